@@ -17,22 +17,23 @@ fn main() -> ExitCode {
         // The wasm splitter builds its reference graph from the linker's relocations.
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
-    let done = content(&root, &out_dir).and_then(|()| site::put_into(&out_dir, &root).map_err(|problem| vec![problem]));
-    match done {
+    let result =
+        compile_content(&root, &out_dir).and_then(|()| site::embed(&out_dir, &root).map_err(|error| vec![error]));
+    match result {
         Ok(()) => ExitCode::SUCCESS,
-        Err(problems) => {
-            for problem in problems {
-                println!("cargo::error={problem}");
+        Err(errors) => {
+            for error in errors {
+                println!("cargo::error={error}");
             }
             ExitCode::FAILURE
         }
     }
 }
 
-fn content(root: &Path, out_dir: &Path) -> Result<(), Vec<String>> {
+fn compile_content(root: &Path, out_dir: &Path) -> Result<(), Vec<String>> {
     println!("cargo::rerun-if-changed=content");
     let content = faultline_content::load(&root.join("content"))
-        .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+        .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
     faultline_content::write(&content, out_dir).expect("the build folder can be written");
     Ok(())
 }

@@ -10,41 +10,41 @@ use std::process::{Command, Stdio};
 use std::{env, fs, io};
 
 /// The environment variable that names a prebuilt site.
-const GIVEN: &str = "FAULTLINE_SITE";
+const PREBUILT_ENV: &str = "FAULTLINE_SITE";
 /// Folders that are not copied with the source.
-const LEFT_OUT: [&str; 5] = ["target", "dist", ".git", ".tools", "node_modules"];
+const EXCLUDED: [&str; 5] = ["target", "dist", ".git", ".tools", "node_modules"];
 const TARGET: &str = "wasm32-unknown-unknown";
 
 /// Puts the site into `OUT_DIR/site`, or leaves that folder empty.
-pub fn put_into(out_dir: &Path, root: &Path) -> Result<(), String> {
+pub fn embed(out_dir: &Path, root: &Path) -> Result<(), String> {
     let site = out_dir.join("site");
-    let at = |error: io::Error| format!("the site cannot be put into {}: {error}", site.display());
+    let io_error = |error: io::Error| format!("cannot write the site to {}: {error}", site.display());
     if site.exists() {
-        fs::remove_dir_all(&site).map_err(at)?;
+        fs::remove_dir_all(&site).map_err(io_error)?;
     }
-    fs::create_dir_all(&site).map_err(at)?;
-    println!("cargo::rerun-if-env-changed={GIVEN}");
+    fs::create_dir_all(&site).map_err(io_error)?;
+    println!("cargo::rerun-if-env-changed={PREBUILT_ENV}");
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|it| it == value);
-    let is_wanted = is("PROFILE", "release") || env::var_os(GIVEN).is_some();
-    if env::var_os("CARGO_FEATURE_SITE").is_none() || !is_wanted || is("CARGO_CFG_TARGET_ARCH", "wasm32") {
+    let should_embed = is("PROFILE", "release") || env::var_os(PREBUILT_ENV).is_some();
+    if env::var_os("CARGO_FEATURE_SITE").is_none() || !should_embed || is("CARGO_CFG_TARGET_ARCH", "wasm32") {
         return Ok(());
     }
-    if let Some(folder) = env::var_os(GIVEN).map(PathBuf::from) {
+    if let Some(folder) = env::var_os(PREBUILT_ENV).map(PathBuf::from) {
         println!("cargo::rerun-if-changed={}", folder.display());
         if !folder.join("index.html").is_file() {
             return Err(format!(
-                "{GIVEN} names {}, where no site is; build one with `cargo xtask build`",
+                "{PREBUILT_ENV} is set to {}, which has no index.html; build the site with `cargo xtask build`",
                 folder.display()
             ));
         }
-        return copy(&folder, &site).map_err(at);
+        return copy(&folder, &site).map_err(io_error);
     }
     for name in ["src", "crates", "static", "index.html", "xtask"] {
         println!("cargo::rerun-if-changed={name}");
     }
     let source = out_dir.join("source");
     build(root, &source)?;
-    fs::remove_dir_all(&site).and_then(|()| fs::rename(source.join("dist"), &site)).map_err(at)?;
+    fs::remove_dir_all(&site).and_then(|()| fs::rename(source.join("dist"), &site)).map_err(io_error)?;
     // The copy takes several gigabytes and is no longer needed.
     let _ = fs::remove_dir_all(source);
     Ok(())
@@ -52,37 +52,37 @@ pub fn put_into(out_dir: &Path, root: &Path) -> Result<(), String> {
 
 /// Builds the site in a copy of the source.
 fn build(root: &Path, source: &Path) -> Result<(), String> {
-    has_target()?;
-    copy(root, source).map_err(|error| format!("the source cannot be copied to {}: {error}", source.display()))?;
+    check_wasm_target()?;
+    copy(root, source).map_err(|error| format!("cannot copy the source to {}: {error}", source.display()))?;
     // No service worker: the CLI already works offline, and a cached site would keep appearing at this address after
     // the CLI exits.
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(["run", "--package", "xtask", "--", "build", "--no-offline"]).current_dir(source);
     // These variables are meant for this build script, not for the nested build.
-    let ours = ["CARGO_ENCODED_RUSTFLAGS", "CARGO_MAKEFLAGS", "MAKEFLAGS", "TARGET", "HOST", "OUT_DIR", "PROFILE"];
-    for name in ours {
+    let inherited = ["CARGO_ENCODED_RUSTFLAGS", "CARGO_MAKEFLAGS", "MAKEFLAGS", "TARGET", "HOST", "OUT_DIR", "PROFILE"];
+    for name in inherited {
         cargo.env_remove(name);
     }
     cargo.env("CARGO_TARGET_DIR", source.join("target")).env("CARGO_PROFILE_DEV_DEBUG", "0");
-    let built = cargo.stdin(Stdio::null()).output().map_err(|error| format!("cargo cannot be started: {error}"))?;
+    let built = cargo.stdin(Stdio::null()).output().map_err(|error| format!("cannot run cargo: {error}"))?;
     if built.status.success() {
         return Ok(());
     }
     let stderr = String::from_utf8_lossy(&built.stderr);
     eprintln!("{stderr}");
     let reason = stderr.lines().rev().find(|line| line.starts_with("error")).unwrap_or("see above");
-    Err(format!("the site could not be built: {reason}"))
+    Err(format!("building the site failed: {reason}"))
 }
 
 /// Checks that the wasm target is installed.
-fn has_target() -> Result<(), String> {
+fn check_wasm_target() -> Result<(), String> {
     let rustc = env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
     let sysroot = Command::new(rustc).args(["--print", "sysroot"]).output().ok();
     let sysroot = sysroot.map(|it| String::from_utf8_lossy(&it.stdout).trim().to_owned()).unwrap_or_default();
     if Path::new(&sysroot).join("lib/rustlib").join(TARGET).is_dir() {
         return Ok(());
     }
-    Err(format!("the site is compiled for browsers. Run `rustup target add {TARGET}`, then install again."))
+    Err(format!("the wasm target is not installed. Run `rustup target add {TARGET}`, then install again."))
 }
 
 fn copy(from: &Path, to: &Path) -> io::Result<()> {
@@ -91,7 +91,7 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
         let entry = entry?;
         let target = to.join(entry.file_name());
         // The build folder may be inside the source.
-        if LEFT_OUT.iter().any(|name| entry.file_name() == *name) || to.starts_with(entry.path()) {
+        if EXCLUDED.iter().any(|name| entry.file_name() == *name) || to.starts_with(entry.path()) {
             continue;
         }
         if entry.file_type()?.is_dir() {

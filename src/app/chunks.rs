@@ -23,7 +23,7 @@ use crate::platform::route::Route;
 
 /// The render function that a chunk exports.
 #[derive(Clone, Copy)]
-enum Code {
+enum EntryPoint {
     /// Renders a page. Returns `None` if its text bundles are not loaded.
     Pages(fn(&Route) -> Option<Html>),
     /// Renders a lab's interactive view.
@@ -32,68 +32,68 @@ enum Code {
 
 /// A lazily loaded chunk of the wasm bundle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Part {
+pub enum Chunk {
     /// The home page and its demo run.
-    Opening,
+    Home,
     /// Topics, glossary, myths and search.
     Reading,
     /// Flashcards.
     Studying,
     /// Interview preparation, including its runs.
-    Tonight,
+    InterviewPrep,
     /// The progress page.
     Progress,
     /// Exams and numeric practice.
     Examining,
     /// The capacity calculator.
-    Service,
+    CapacityCalculator,
     /// User decks, including the import parsers.
-    OwnDecks,
+    UserDecks,
     /// Pages for teachers.
     Teaching,
     /// The protocol editor and the player for recorded runs.
-    Writing,
+    ProtocolEditor,
     /// The lab with this id.
     Lab(&'static str),
 }
 
-impl Part {
+impl Chunk {
     /// Returns the chunk that renders a route.
-    pub fn of(route: &Route) -> Part {
+    pub fn for_route(route: &Route) -> Chunk {
         match route {
-            Route::Lab(lab) => Part::Lab(lab.id),
-            Route::Study | Route::Cards | Route::TopicCards(_) => Part::Studying,
-            Route::Tonight => Part::Tonight,
-            Route::Progress => Part::Progress,
-            Route::Exam | Route::Practice => Part::Examining,
-            Route::Service => Part::Service,
-            Route::Deck => Part::OwnDecks,
-            Route::Write | Route::Play => Part::Writing,
-            Route::Teachers | Route::Class | Route::Builder | Route::Embedding => Part::Teaching,
-            Route::Home => Part::Opening,
-            Route::Topic(_) | Route::Glossary | Route::Doubts | Route::Search | Route::NotFound(_) => Part::Reading,
+            Route::Lab(lab) => Chunk::Lab(lab.id),
+            Route::Study | Route::Cards | Route::TopicCards(_) => Chunk::Studying,
+            Route::InterviewPrep => Chunk::InterviewPrep,
+            Route::Progress => Chunk::Progress,
+            Route::Exam | Route::Practice => Chunk::Examining,
+            Route::CapacityCalculator => Chunk::CapacityCalculator,
+            Route::Deck => Chunk::UserDecks,
+            Route::ProtocolEditor | Route::Play => Chunk::ProtocolEditor,
+            Route::Teachers | Route::ClassResults | Route::EmbedBuilder | Route::Embedding => Chunk::Teaching,
+            Route::Home => Chunk::Home,
+            Route::Topic(_) | Route::Glossary | Route::Myths | Route::Search | Route::NotFound(_) => Chunk::Reading,
         }
     }
 
     /// Returns the chunk's `#[wasm_split]` name, which the build uses to find its files.
     pub fn name(self) -> &'static str {
         match self {
-            Part::Opening => "opening",
-            Part::Reading => "reading",
-            Part::Studying => "studying",
-            Part::Tonight => "tonight",
-            Part::Progress => "progress",
-            Part::Examining => "examining",
-            Part::Service => "service",
-            Part::OwnDecks => "own_decks",
-            Part::Teaching => "teaching",
-            Part::Writing => "writing",
-            Part::Lab(id) => id,
+            Chunk::Home => "opening",
+            Chunk::Reading => "reading",
+            Chunk::Studying => "studying",
+            Chunk::InterviewPrep => "tonight",
+            Chunk::Progress => "progress",
+            Chunk::Examining => "examining",
+            Chunk::CapacityCalculator => "service",
+            Chunk::UserDecks => "own_decks",
+            Chunk::Teaching => "teaching",
+            Chunk::ProtocolEditor => "writing",
+            Chunk::Lab(id) => id,
         }
     }
 
-    pub fn is_here(self) -> bool {
-        code::of(self).is_some()
+    pub fn is_loaded(self) -> bool {
+        registry::entry_point(self).is_some()
     }
 
     /// Loads the chunk unless it is already loaded.
@@ -101,105 +101,105 @@ impl Part {
     /// # Errors
     /// Returns the reason as a clause to end an error message with.
     pub async fn fetch(self) -> Result<(), String> {
-        if self.is_here() { Ok(()) } else { code::fetch(self).await }
+        if self.is_loaded() { Ok(()) } else { registry::fetch(self).await }
     }
 }
 
 /// Renders the page for a route, or returns `None` if its chunk or text bundles are not loaded.
 pub fn page(route: &Route) -> Option<Html> {
-    match (code::of(Part::of(route))?, route) {
-        (Code::Lab(view), Route::Lab(lab)) => Some(pages::lab_page(lab, view)),
-        (Code::Pages(view), route) => view(route),
+    match (registry::entry_point(Chunk::for_route(route))?, route) {
+        (EntryPoint::Lab(view), Route::Lab(lab)) => Some(pages::lab_page(lab, view)),
+        (EntryPoint::Pages(view), route) => view(route),
         _ => None,
     }
 }
 
 /// Unsplit build: every chunk is always available.
 #[cfg(not(feature = "split"))]
-mod code {
+mod registry {
     use super::*;
 
-    pub fn of(part: Part) -> Option<Code> {
-        Some(match part {
-            Part::Opening => Code::Pages(pages::opening_page),
-            Part::Reading => Code::Pages(pages::reading_page),
-            Part::Studying => Code::Pages(pages::studying_page),
-            Part::Tonight => Code::Pages(pages::tonight_page),
-            Part::Progress => Code::Pages(pages::progress_page),
-            Part::Examining => Code::Pages(pages::examining_page),
-            Part::Service => Code::Pages(pages::service_page),
-            Part::OwnDecks => Code::Pages(pages::own_decks_page),
-            Part::Teaching => Code::Pages(pages::teaching_page),
-            Part::Writing => Code::Pages(pages::writing_page),
-            Part::Lab(id) => Code::Lab(labs::exhibit(id)?.view),
+    pub fn entry_point(chunk: Chunk) -> Option<EntryPoint> {
+        Some(match chunk {
+            Chunk::Home => EntryPoint::Pages(pages::home_page),
+            Chunk::Reading => EntryPoint::Pages(pages::reading_page),
+            Chunk::Studying => EntryPoint::Pages(pages::study_page),
+            Chunk::InterviewPrep => EntryPoint::Pages(pages::interview_prep_page),
+            Chunk::Progress => EntryPoint::Pages(pages::progress_page),
+            Chunk::Examining => EntryPoint::Pages(pages::assessment_page),
+            Chunk::CapacityCalculator => EntryPoint::Pages(pages::capacity_calculator_page),
+            Chunk::UserDecks => EntryPoint::Pages(pages::user_decks_page),
+            Chunk::Teaching => EntryPoint::Pages(pages::teaching_page),
+            Chunk::ProtocolEditor => EntryPoint::Pages(pages::protocol_editor_page),
+            Chunk::Lab(id) => EntryPoint::Lab(labs::descriptor(id)?.view),
         })
     }
 
-    pub async fn fetch(_: Part) -> Result<(), String> {
+    pub async fn fetch(_: Chunk) -> Result<(), String> {
         Ok(())
     }
 }
 
 /// Split build: loads chunks on demand and records which are loaded.
 #[cfg(feature = "split")]
-mod code {
+mod registry {
     use std::cell::RefCell;
 
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     use super::*;
-    use crate::labs::Fetched;
+    use crate::labs::ChunkFuture;
     use crate::platform::loader;
 
     type View = fn(&Route) -> Option<Html>;
 
     thread_local! {
-        static HERE: RefCell<Vec<(Part, Code)>> = const { RefCell::new(Vec::new()) };
+        static LOADED: RefCell<Vec<(Chunk, EntryPoint)>> = const { RefCell::new(Vec::new()) };
     }
 
-    pub fn of(part: Part) -> Option<Code> {
-        HERE.with_borrow(|parts| parts.iter().find(|(here, _)| *here == part).map(|(_, code)| *code))
+    pub fn entry_point(chunk: Chunk) -> Option<EntryPoint> {
+        LOADED.with_borrow(|chunks| chunks.iter().find(|(loaded, _)| *loaded == chunk).map(|(_, entry)| *entry))
     }
 
-    pub async fn fetch(part: Part) -> Result<(), String> {
+    pub async fn fetch(chunk: Chunk) -> Result<(), String> {
         // Boxed, so that this future does not embed the futures of all chunks.
-        let view: Fetched<View> = match part {
-            Part::Opening => Box::pin(opening()),
-            Part::Reading => Box::pin(reading()),
-            Part::Studying => Box::pin(studying()),
-            Part::Tonight => Box::pin(tonight()),
-            Part::Progress => Box::pin(progress()),
-            Part::Examining => Box::pin(examining()),
-            Part::Service => Box::pin(service()),
-            Part::OwnDecks => Box::pin(own_decks()),
-            Part::Teaching => Box::pin(teaching()),
-            Part::Writing => Box::pin(writing()),
-            Part::Lab(id) => {
-                let looks = loader::looks(id);
-                let view = labs::fetch(id).await.map_err(failure_text)?;
-                if let Some(looks) = looks {
-                    let _ = looks.await;
+        let view: ChunkFuture<View> = match chunk {
+            Chunk::Home => Box::pin(opening()),
+            Chunk::Reading => Box::pin(reading()),
+            Chunk::Studying => Box::pin(studying()),
+            Chunk::InterviewPrep => Box::pin(tonight()),
+            Chunk::Progress => Box::pin(progress()),
+            Chunk::Examining => Box::pin(examining()),
+            Chunk::CapacityCalculator => Box::pin(service()),
+            Chunk::UserDecks => Box::pin(own_decks()),
+            Chunk::Teaching => Box::pin(teaching()),
+            Chunk::ProtocolEditor => Box::pin(writing()),
+            Chunk::Lab(id) => {
+                let stylesheet = loader::load_stylesheet(id);
+                let view = labs::fetch(id).await.map_err(error_message)?;
+                if let Some(stylesheet) = stylesheet {
+                    let _ = stylesheet.await;
                 }
-                add(part, Code::Lab(view));
+                register(chunk, EntryPoint::Lab(view));
                 return Ok(());
             }
         };
-        let view = view.await.map_err(failure_text)?;
-        add(part, Code::Pages(view));
+        let view = view.await.map_err(error_message)?;
+        register(chunk, EntryPoint::Pages(view));
         Ok(())
     }
 
-    fn add(part: Part, code: Code) {
-        HERE.with_borrow_mut(|parts| parts.push((part, code)));
+    fn register(chunk: Chunk, entry: EntryPoint) {
+        LOADED.with_borrow_mut(|chunks| chunks.push((chunk, entry)));
     }
 
-    fn failure_text(_: SplitLoaderError) -> String {
+    fn error_message(_: SplitLoaderError) -> String {
         "a part of the program did not arrive".to_owned()
     }
 
     #[wasm_split(opening, fallible)]
     fn opening() -> Result<View, SplitLoaderError> {
-        Ok(pages::opening_page)
+        Ok(pages::home_page)
     }
 
     #[wasm_split(reading, fallible)]
@@ -209,12 +209,12 @@ mod code {
 
     #[wasm_split(studying, fallible)]
     fn studying() -> Result<View, SplitLoaderError> {
-        Ok(pages::studying_page)
+        Ok(pages::study_page)
     }
 
     #[wasm_split(tonight, fallible)]
     fn tonight() -> Result<View, SplitLoaderError> {
-        Ok(pages::tonight_page)
+        Ok(pages::interview_prep_page)
     }
 
     #[wasm_split(progress, fallible)]
@@ -224,17 +224,17 @@ mod code {
 
     #[wasm_split(examining, fallible)]
     fn examining() -> Result<View, SplitLoaderError> {
-        Ok(pages::examining_page)
+        Ok(pages::assessment_page)
     }
 
     #[wasm_split(service, fallible)]
     fn service() -> Result<View, SplitLoaderError> {
-        Ok(pages::service_page)
+        Ok(pages::capacity_calculator_page)
     }
 
     #[wasm_split(own_decks, fallible)]
     fn own_decks() -> Result<View, SplitLoaderError> {
-        Ok(pages::own_decks_page)
+        Ok(pages::user_decks_page)
     }
 
     #[wasm_split(teaching, fallible)]
@@ -244,6 +244,6 @@ mod code {
 
     #[wasm_split(writing, fallible)]
     fn writing() -> Result<View, SplitLoaderError> {
-        Ok(pages::writing_page)
+        Ok(pages::protocol_editor_page)
     }
 }

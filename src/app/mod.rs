@@ -16,36 +16,36 @@ use gloo::timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::app::route_deps::{Needs, use_next, use_page};
+use crate::app::route_deps::{RouteDeps, use_prefetch, use_route_deps};
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::loader::Loading;
-use crate::platform::navigation::{Arrival, Link, Location, Root, Site, current_location, use_site};
+use crate::platform::loader::LoadState;
+use crate::platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
 use crate::platform::route::Route;
 use crate::ui::search_box::search_box;
-use crate::ui::theme::use_theme_choice;
+use crate::ui::theme::use_theme_picker;
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
-    pub root: Root,
+    pub root: BaseUrl,
     /// The initial location.
     pub location: Location,
 }
 
 /// How long the previous page stays on screen while the next one loads, in milliseconds. Most pages load within this
 /// time, which avoids flicker; slower ones show a loading message.
-const PATIENCE_MS: u32 = 300;
+const LOADING_DELAY_MS: u32 = 300;
 
 /// Attribute set on the root element while a navigation is pending. Used by the style sheet.
-const MOVING: &str = "data-moving";
+const NAVIGATING_ATTR: &str = "data-moving";
 /// Debounce interval for saving the scroll position, in milliseconds.
-const SCROLL_REST_MS: u32 = 200;
+const SCROLL_DEBOUNCE_MS: u32 = 200;
 
 /// The root component.
 #[component]
 pub fn App(props: &AppProps) -> Html {
     let site = use_router(props);
-    let theme = use_theme_choice();
+    let theme = use_theme_picker();
     let header = header(&site, theme);
     html! {
         <ContextProvider<Site> context={site.clone()}>
@@ -67,125 +67,138 @@ fn skip_to_main(event: MouseEvent) {
 
 /// The current location and the navigation that led to it.
 #[derive(Clone, PartialEq)]
-struct Place {
+struct RouterState {
     location: Location,
-    arrival: Arrival,
-    n_moves: u32,
+    arrival: NavigationKind,
+    navigation_id: u32,
 }
 
 /// Navigation counters. Kept outside [`RouterState`] because callbacks may be older than the last render.
 #[derive(Default)]
-struct Moves {
-    asked: Cell<u32>,
+struct NavigationCounters {
+    requested: Cell<u32>,
     /// The last navigation whose page is on screen.
-    landed: Cell<u32>,
+    committed: Cell<u32>,
 }
 
-impl Moves {
+impl NavigationCounters {
     /// Returns whether a navigation was requested but is not on screen yet.
-    fn is_under_way(&self) -> bool {
-        self.asked != self.landed
+    fn is_pending(&self) -> bool {
+        self.requested != self.committed
     }
 }
 
 #[hook]
 fn use_router(props: &AppProps) -> Site {
-    let place = use_state(|| Place { location: props.location.clone(), arrival: Arrival::Here, n_moves: 0 });
-    let moves = use_memo((), |()| Moves::default());
+    let state = use_state(|| RouterState {
+        location: props.location.clone(),
+        arrival: NavigationKind::InPage,
+        navigation_id: 0,
+    });
+    let counters = use_memo((), |()| NavigationCounters::default());
     let root = props.root.clone();
-    let arrive = {
-        let (setter, moves) = (place.setter(), moves.clone());
-        move |location: Location, arrival: Arrival| arrive(&setter, &moves, location, arrival)
+    let navigate = {
+        let (setter, counters) = (state.setter(), counters.clone());
+        move |location: Location, kind: NavigationKind| navigate_to(&setter, &counters, location, kind)
     };
-    let go_by = |arrival: Arrival| {
-        let (arrive, moves, root) = (arrive.clone(), moves.clone(), root.clone());
+    let push_with = |kind: NavigationKind| {
+        let (navigate, counters, root) = (navigate.clone(), counters.clone(), root.clone());
         move |location: Location| {
-            let address = embed::kept_in(root.address(&location.route, &location.query));
-            if browser::address().is_none_or(|(path, query)| format!("{path}{query}") != address) {
-                if !moves.is_under_way() {
-                    browser::remember_scroll();
+            let url = embed::with_options(root.url(&location.route, &location.query));
+            if browser::path_and_query().is_none_or(|(path, query)| format!("{path}{query}") != url) {
+                if !counters.is_pending() {
+                    browser::save_scroll();
                 }
-                browser::push_address(&address);
+                browser::push_url(&url);
             }
-            arrive(location, arrival);
+            navigate(location, kind);
         }
     };
-    let (follow, change) = (go_by(Arrival::Link), go_by(Arrival::Here));
+    let (follow, change) = (push_with(NavigationKind::Link), push_with(NavigationKind::InPage));
     let go = use_memo((), move |()| Callback::from(follow));
     let go_here = use_memo((), move |()| Callback::from(change));
     let write_query = {
-        let (setter, moves, root) = (place.setter(), moves.clone(), root.clone());
-        use_memo((place.location.route.clone(), place.n_moves), move |(route, n_moves)| {
-            let (route, n_moves) = (route.clone(), *n_moves);
+        let (setter, counters, root) = (state.setter(), counters.clone(), root.clone());
+        use_memo((state.location.route.clone(), state.navigation_id), move |(route, navigation_id)| {
+            let (route, navigation_id) = (route.clone(), *navigation_id);
             Callback::from(move |query: String| {
                 // The URL may already be that of the next page.
-                if moves.is_under_way() {
+                if counters.is_pending() {
                     return;
                 }
                 let location = Location { route: route.clone(), query };
-                browser::replace_address(&embed::kept_in(root.address(&location.route, &location.query)));
-                setter.set(Place { location, arrival: Arrival::Here, n_moves });
+                browser::replace_url(&embed::with_options(root.url(&location.route, &location.query)));
+                setter.set(RouterState { location, arrival: NavigationKind::InPage, navigation_id });
             })
         })
     };
-    use_history(&root, &moves, arrive);
-    use_effect_with(place.location.route.clone(), |route| browser::set_title(&route.document_title()));
+    use_history(&root, &counters, navigate);
+    use_effect_with(state.location.route.clone(), |route| browser::set_title(&route.document_title()));
     use_effect_with((), |()| browser::set_root_attribute("data-app", Some("ready")));
     Site {
         root,
-        location: place.location.clone(),
-        arrival: place.arrival,
-        n_moves: place.n_moves,
-        go: (*go).clone(),
-        go_here: (*go_here).clone(),
-        write_query: (*write_query).clone(),
+        location: state.location.clone(),
+        navigation_kind: state.arrival,
+        navigation_id: state.navigation_id,
+        push: (*go).clone(),
+        push_in_page: (*go_here).clone(),
+        replace_query: (*write_query).clone(),
     }
 }
 
 /// Shows a page once its dependencies have loaded, or after [`LOADING_DELAY_MS`] at the latest.
-fn arrive(place: &UseStateSetter<Place>, moves: &Rc<Moves>, location: Location, arrival: Arrival) {
-    let n_moves = moves.asked.get() + 1;
-    moves.asked.set(n_moves);
-    let needs = Needs::of(&location.route);
-    let land = {
-        let (place, moves) = (place.clone(), moves.clone());
+fn navigate_to(
+    state: &UseStateSetter<RouterState>,
+    counters: &Rc<NavigationCounters>,
+    location: Location,
+    kind: NavigationKind,
+) {
+    let navigation_id = counters.requested.get() + 1;
+    counters.requested.set(navigation_id);
+    let deps = RouteDeps::for_route(&location.route);
+    let commit = {
+        let (state, counters) = (state.clone(), counters.clone());
         move || {
-            if moves.asked.get() == n_moves && moves.landed.replace(n_moves) != n_moves {
-                browser::set_root_attribute(MOVING, None);
-                place.set(Place { location: location.clone(), arrival, n_moves });
+            if counters.requested.get() == navigation_id && counters.committed.replace(navigation_id) != navigation_id {
+                browser::set_root_attribute(NAVIGATING_ATTR, None);
+                state.set(RouterState { location: location.clone(), arrival: kind, navigation_id });
             }
         }
     };
-    if needs.are_met() {
-        return land();
+    if deps.are_loaded() {
+        return commit();
     }
-    browser::set_root_attribute(MOVING, Some(""));
-    Timeout::new(PATIENCE_MS, land.clone()).forget();
+    browser::set_root_attribute(NAVIGATING_ATTR, Some(""));
+    Timeout::new(LOADING_DELAY_MS, commit.clone()).forget();
     spawn_local(async move {
         // On failure, the page itself shows the error and a retry button.
-        let _ = needs.fetch().await;
-        land();
+        let _ = deps.fetch().await;
+        commit();
     });
 }
 
 /// Handles back and forward navigation, and saves each page's scroll position.
 #[hook]
-fn use_history(root: &Root, moves: &Rc<Moves>, arrive: impl Fn(Location, Arrival) + 'static) {
-    let (root, moves) = (root.clone(), moves.clone());
+fn use_history(
+    root: &BaseUrl,
+    counters: &Rc<NavigationCounters>,
+    navigate: impl Fn(Location, NavigationKind) + 'static,
+) {
+    let (root, counters) = (root.clone(), counters.clone());
     use_effect_with((), move |()| {
         let window = web_sys::window().expect("effects run in a browser");
         let back = EventListener::new(&window, "popstate", move |_| {
             if let Some(location) = current_location(&root) {
-                arrive(location, Arrival::History);
+                navigate(location, NavigationKind::History);
             }
         });
-        let rest = RefCell::new(None);
+        let debounce = RefCell::new(None);
         let scroll = EventListener::new(&window, "scroll", move |_| {
-            let moves = moves.clone();
+            let counters = counters.clone();
             // Debounce: replacing the timeout cancels the previous one.
-            rest.replace(Some(Timeout::new(SCROLL_REST_MS, move || {
-                if !moves.is_under_way() {
-                    browser::remember_scroll();
+            debounce.replace(Some(Timeout::new(SCROLL_DEBOUNCE_MS, move || {
+                if !counters.is_pending() {
+                    browser::save_scroll();
                 }
             })));
         });
@@ -223,9 +236,9 @@ fn footer() -> Html {
             <p>
                 { "Every number here is computed in your browser, and every link carries all that a result depends on. " }
                 { "Your answers stay in this browser. " }
-                <Link to={Route::Doubts}>{ "Common myths" }</Link>
+                <Link to={Route::Myths}>{ "Common myths" }</Link>
                 { " · " }
-                <Link to={Route::Service}>{ "Your own service" }</Link>
+                <Link to={Route::CapacityCalculator}>{ "Your own service" }</Link>
                 { " · " }
                 <Link to={Route::Play}>{ "Your own run" }</Link>
                 { " · " }
@@ -247,30 +260,30 @@ struct PageProps {
 fn Page(props: &PageProps) -> Html {
     let route = &props.route;
     let site = use_site();
-    let loading = use_page(route);
-    use_next(route);
-    let page = if Needs::of(route).are_met() { chunks::page(route) } else { None };
-    let was_waiting = use_mut_ref(|| false);
-    let arrival = site.arrival;
-    use_effect_with((site.n_moves, page.is_some()), move |(n_moves, is_there)| {
-        let has_come = was_waiting.replace(!is_there) && *is_there;
-        match arrival {
-            Arrival::Here if has_come => browser::focus_if_lost("h1"),
-            Arrival::Here => {}
-            _ if *n_moves == 0 => {}
+    let loading = use_route_deps(route);
+    use_prefetch(route);
+    let page = if RouteDeps::for_route(route).are_loaded() { chunks::page(route) } else { None };
+    let was_loading = use_mut_ref(|| false);
+    let kind = site.navigation_kind;
+    use_effect_with((site.navigation_id, page.is_some()), move |(navigation_id, is_loaded)| {
+        let just_loaded = was_loading.replace(!is_loaded) && *is_loaded;
+        match kind {
+            NavigationKind::InPage if just_loaded => browser::focus_if_lost("h1"),
+            NavigationKind::InPage => {}
+            _ if *navigation_id == 0 => {}
             // The placeholder's heading is gone. If it had the focus, move the focus to the page's heading.
-            Arrival::Link => {
-                browser::scroll_to_asked();
-                if has_come { browser::focus_if_lost("h1") } else { browser::focus("h1") }
+            NavigationKind::Link => {
+                browser::scroll_to_target();
+                if just_loaded { browser::focus_if_lost("h1") } else { browser::focus("h1") }
             }
-            Arrival::History => browser::restore_scroll(),
+            NavigationKind::History => browser::restore_scroll(),
         }
     });
-    html! { <div key={route.path()}>{ page.unwrap_or_else(|| waiting(route, &loading)) }</div> }
+    html! { <div key={route.path()}>{ page.unwrap_or_else(|| loading_page(route, &loading)) }</div> }
 }
 
 /// Renders the placeholder for a page that is still loading.
-fn waiting(route: &Route, loading: &Loading) -> Html {
+fn loading_page(route: &Route, loading: &LoadState) -> Html {
     html! {
         <div class="page">
             <h1 tabindex="-1">{ route.title() }</h1>

@@ -5,12 +5,12 @@ use std::panic;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::platform::spawn_local;
 
-use crate::app::route_deps::Needs;
+use crate::app::route_deps::RouteDeps;
 use crate::app::{App, AppProps};
-use crate::lab_kit::session::newest_query;
+use crate::lab_kit::session::latest_query;
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::navigation::{Location, Root, current_location};
+use crate::platform::navigation::{BaseUrl, Location, current_location};
 use crate::platform::route::Route;
 
 /// Mounts the app in `#app`, replacing the prerendered HTML (there is no hydration).
@@ -22,29 +22,34 @@ use crate::platform::route::Route;
 /// If the document has no `#app` element.
 pub fn start() {
     panic::set_hook(Box::new(show_panic));
-    fix_addresses();
-    embed::begin(browser::address().map_or(String::new(), |(_, query)| query).trim_start_matches('?'));
-    let root = Root::Absolute(browser::named_address("data-root").map_or("/".to_owned(), |url| root_of(&url)));
+    resolve_relative_urls();
+    embed::init(browser::path_and_query().map_or(String::new(), |(_, query)| query).trim_start_matches('?'));
+    let root =
+        BaseUrl::Absolute(browser::root_attribute_url("data-root").map_or("/".to_owned(), |url| url_prefix(&url)));
     let location = current_location(&root).unwrap_or(Location { route: Route::Home, query: String::new() });
     let element = browser::document().and_then(|document| document.get_element_by_id("app"));
     let element = element.expect("the page has an #app");
-    let needs = Needs::of(&location.route);
+    let deps = RouteDeps::for_route(&location.route);
     spawn_local(async move {
-        let _ = needs.fetch().await;
-        browser::keep_first_frames();
+        let _ = deps.fetch().await;
+        browser::save_prerendered_svgs();
         yew::Renderer::<App>::with_root_and_props(element, AppProps { root, location }).render();
     });
 }
 
 /// Returns the prefix shared by all page URLs.
-fn root_of(root: &web_sys::Url) -> String {
-    if root.href().ends_with(browser::FRAGMENT) { browser::FRAGMENT.to_owned() } else { root.pathname() }
+fn url_prefix(root: &web_sys::Url) -> String {
+    if root.href().ends_with(browser::HASH_ROUTE_PREFIX) {
+        browser::HASH_ROUTE_PREFIX.to_owned()
+    } else {
+        root.pathname()
+    }
 }
 
 /// Resolves the document's relative URLs once, because client-side navigation changes the base URL.
-fn fix_addresses() {
+fn resolve_relative_urls() {
     for attribute in ["data-root", "data-words"] {
-        if let Some(url) = browser::named_address(attribute) {
+        if let Some(url) = browser::root_attribute_url(attribute) {
             browser::set_root_attribute(attribute, Some(&url.href()));
         }
     }
@@ -73,21 +78,21 @@ fn write_panic(message: &str) -> Option<()> {
         parent.append_child(&element).ok()?;
         Some(element)
     };
-    let (page, query) = browser::address()?;
+    let (page, query) = browser::path_and_query()?;
     // The URL lags behind edits, and the latest edit is the one that panicked.
-    let query = newest_query().map_or(query, |query| format!("?{query}"));
-    let address = browser::absolute(&format!("{page}{query}"));
+    let query = latest_query().map_or(query, |query| format!("?{query}"));
+    let url = browser::absolute_url(&format!("{page}{query}"));
     let panel = document.create_element("section").ok()?;
     panel.set_id("panic");
     panel.set_attribute("role", "alert").ok()?;
     add(&panel, "h2", "Something in Faultline broke")?;
     add(&panel, "p", "The page stopped, and that is our fault. Nothing you saved is lost. This link shows it again:")?;
-    let link = add(&add(&panel, "p", "")?, "a", &address)?;
-    link.set_attribute("href", &address).ok()?;
+    let link = add(&add(&panel, "p", "")?, "a", &url)?;
+    link.set_attribute("href", &url).ok()?;
     add(&panel, "pre", message)?;
     // A link, because a button's handler would need the wasm app that has just panicked.
     let reload = add(&panel, "a", "Reload this page")?;
-    reload.set_attribute("href", &address).ok()?;
+    reload.set_attribute("href", &url).ok()?;
     reload.set_class_name("button primary");
     let fresh = add(&panel, "a", "Start this page afresh")?;
     fresh.set_attribute("href", &page).ok()?;

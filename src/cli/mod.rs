@@ -94,7 +94,7 @@ fn parse(arguments: &[String]) -> Result<Command, String> {
         ["pages", ..] => Ok(Command::Pages(arguments[1..].to_vec())),
         ["knobs", lab] => Ok(Command::Knobs(lab.to_owned())),
         ["knobs", ..] => Err(format!("`faultline knobs` needs a lab\n\n{USAGE}")),
-        ["report", lab, run] => Ok(Command::Report(lab.to_owned(), query::from_readable(run))),
+        ["report", lab, run] => Ok(Command::Report(lab.to_owned(), query::encode_query(run))),
         ["report", link] => of_link(link),
         ["report", ..] => Err(format!("`faultline report` needs a lab and a run\n\n{USAGE}")),
         ["play", file] => Ok(Command::Open(file.to_owned())),
@@ -132,9 +132,9 @@ fn of_options(options: &[&str]) -> Result<Command, String> {
 }
 
 fn report(lab: &str, query: &str) -> Result<(), String> {
-    let exhibit = labs::exhibit(lab).ok_or_else(|| no_such(lab))?;
+    let exhibit = labs::descriptor(lab).ok_or_else(|| no_such(lab))?;
     let report = (exhibit.report)(query);
-    for note in &report.notes {
+    for note in &report.warnings {
         eprintln!("note: {note}");
     }
     // Whoever reads it may have seen enough: `faultline report … | head`.
@@ -149,13 +149,13 @@ fn no_such(lab: &str) -> String {
 
 /// Lines of a kind, a name in links and a label.
 fn knobs(lab: &str) -> Result<(), String> {
-    let knobs = labs::knobs(lab).ok_or_else(|| no_such(lab))?;
+    let knobs = labs::embed_options(lab).ok_or_else(|| no_such(lab))?;
     let _ = write!(io::stdout(), "{}", knobs.to_text());
     Ok(())
 }
 
 fn pages(options: &[String]) -> ExitCode {
-    ssg::leave_out_what_is_later();
+    ssg::omit_lazy_views();
     let written = ssg::Options::parse(options).and_then(|options| options.write_site());
     match written {
         Ok(n_pages) => {

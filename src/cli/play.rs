@@ -6,15 +6,15 @@ use std::fs;
 use std::io::{self, Write as _};
 
 use faultline::platform::query;
-use faultline::platform::route::{GIVEN_RUN, Route};
+use faultline::platform::route::{CLI_RUN, Route};
 use faultline_model::checks::one_leader;
 use faultline_model::job;
-use faultline_model::run_file::{BadRecord, Recorded};
+use faultline_model::run_file::{RecordedRun, RunFileError};
 use faultline_model::scenario::write_steps;
 use faultline_model::trace::Recording;
-use faultline_script::Scripted;
-use faultline_script::challenges::{LADDER, named};
-use faultline_script::search::{How, Hunt};
+use faultline_script::ScriptedCluster;
+use faultline_script::challenges::{CHALLENGES, by_name};
+use faultline_script::search::{CounterexampleSearch, SearchMethod};
 
 use super::serve::Page;
 
@@ -31,24 +31,24 @@ pub fn page(file: &str) -> Result<Page, String> {
 }
 
 fn page_of(file: &str, text: String) -> Result<Page, String> {
-    let [key, name] = GIVEN_RUN;
-    match Recorded::from_text(&text) {
+    let [key, name] = CLI_RUN;
+    match RecordedRun::from_text(&text) {
         Ok(_) => {
             let path = Route::Play.path();
             let given = (format!("{path}{name}"), text.into_bytes());
             return Ok(Page { address: format!("{path}?{key}=1"), file: Some(given) });
         }
-        Err(BadRecord::OtherFormat) => {}
+        Err(RunFileError::OtherFormat) => {}
         Err(why) => return Err(format!("{file} cannot be played: {why}.")),
     }
-    let challenge = named(FREE).unwrap_or(&LADDER[0]);
+    let challenge = by_name(FREE).unwrap_or(&CHALLENGES[0]);
     if let Err(fault) = challenge.servers(&text) {
         return Err(format!(
             "{file} is neither a run that `faultline-model` recorded nor a program for servers. {fault}"
         ));
     }
     let query = query::write(&[("c", challenge.name.to_owned()), ("p", text)]);
-    Ok(Page { address: format!("{}?{query}", Route::Write.path()), file: None })
+    Ok(Page { address: format!("{}?{query}", Route::ProtocolEditor.path()), file: None })
 }
 
 fn print(text: &str) {
@@ -63,11 +63,11 @@ pub fn play(file: &str, steps: &str) -> Result<(), String> {
 }
 
 fn played(program: &str, steps: &str) -> Result<String, String> {
-    let challenge = named(FREE).unwrap_or(&LADDER[0]);
-    let servers: Scripted = challenge.servers(program).map_err(|fault| fault.to_string())?;
+    let challenge = by_name(FREE).unwrap_or(&CHALLENGES[0]);
+    let servers: ScriptedCluster = challenge.servers(program).map_err(|fault| fault.to_string())?;
     let run = challenge.play(&servers, steps).map_err(|error| error.to_string())?.run;
     let mut text = run.trace.story();
-    for verdict in run.judge(&servers).iter().chain([&one_leader::judge(&run.trace)]) {
+    for verdict in run.check(&servers).iter().chain([&one_leader::check(&run.trace)]) {
         let _ = write!(text, "\n{}", verdict.sentence(&run.trace.operations));
     }
     Ok(text)
@@ -80,19 +80,19 @@ pub fn hunt(file: &str, challenge: &str) -> Result<(), String> {
 }
 
 fn hunted(program: &str, name: &str) -> Result<String, String> {
-    let challenge = named(name).ok_or_else(|| {
-        let names: Vec<&str> = LADDER.iter().map(|challenge| challenge.name).collect();
+    let challenge = by_name(name).ok_or_else(|| {
+        let names: Vec<&str> = CHALLENGES.iter().map(|challenge| challenge.name).collect();
         format!("there is no challenge `{name}`; there are {}", names.join(", "))
     })?;
     let servers = challenge.servers(program).map_err(|fault| fault.to_string())?;
-    let hunted = job::run(Hunt::new(challenge, servers));
+    let hunted = job::run(CounterexampleSearch::new(challenge, servers));
     let Some(find) = hunted.found else {
         return Ok(format!("No run out of {} breaks it. A longer one still might.", hunted.n_runs));
     };
     let how = match find.how {
-        How::Shortest => "the shortest run that breaks it",
-        How::ByLuck => "found by luck, and made shorter",
-        How::Prepared => "prepared for the first program of the challenge",
+        SearchMethod::Shortest => "the shortest run that breaks it",
+        SearchMethod::ByLuck => "found by luck, and made shorter",
+        SearchMethod::Prepared => "prepared for the first program of the challenge",
     };
     Ok(format!("{}\n{} ({how}; {} runs tried)", find.trouble, write_steps(&find.scenario.steps), hunted.n_runs))
 }
@@ -103,7 +103,7 @@ mod tests {
 
     #[test]
     fn a_program_is_played_and_hunted() {
-        let first = &LADDER[0];
+        let first = &CHALLENGES[0];
         let text = played(first.starter, "0 write c0 r0 x=1;9 read c1 r1 x").expect("it runs");
         assert!(text.contains("c1 read x: 1") && text.contains("\nno stale read: kept"), "{text}");
         let text = hunted(first.starter, first.name).expect("it runs");
@@ -112,13 +112,13 @@ mod tests {
 
     #[test]
     fn a_run_or_a_program_is_opened_on_the_page_that_shows_it() {
-        let run = Recorded::empty(3, 1).to_text();
+        let run = RecordedRun::empty(3, 1).to_text();
         let page = page_of("my.run", run.clone()).expect("a run");
         assert_eq!(
             (page.address.as_str(), page.file),
             ("play/?given=1", Some(("play/given.run".into(), run.into_bytes())))
         );
-        let page = page_of("my.js", LADDER[0].starter.to_owned()).expect("a program");
+        let page = page_of("my.js", CHALLENGES[0].starter.to_owned()).expect("a program");
         assert!(page.address.starts_with("write/?c=back-in-time&p=function"), "{}", page.address);
         let error_of = |text: &str| page_of("it", text.to_owned()).err().expect("neither");
         assert!(error_of("faultline-run 9").contains("use a newer Faultline"));

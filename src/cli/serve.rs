@@ -33,7 +33,7 @@ pub fn serve(port: u16, is_opened: bool, page: Page) -> Result<(), String> {
         Some((own, bytes)) if own == path => Some(bytes.clone()),
         _ => SITE.get_file(path).map(|file| file.contents().to_vec()),
     };
-    faultline_server::answer_each(&server, move |request| faultline_server::answer(request, &read));
+    faultline_server::serve(&server, move |request| faultline_server::serve_file(request, &read));
     Ok(())
 }
 

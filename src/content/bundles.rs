@@ -7,55 +7,57 @@ use std::sync::Mutex;
 
 #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
 use super::PACKED;
-use super::{Card, Distractor, Inline, Line, Misconception, Term, Texts, Topic, held, open_topics, quoted};
+use super::{Card, Distractor, Inline, ListEntry, Misconception, Term, Texts, Topic, lock, published_topics, quoted};
 
 /// Identifies a text bundle: one file with all the text for one kind of page.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Pack {
+pub enum TextBundle {
     /// A topic's lesson and myths.
     Concept(&'static Topic),
     /// A topic's cards.
     Cards(&'static Topic),
     /// All myths.
-    Doubts,
+    Myths,
     /// All glossary terms.
     Glossary,
     /// All card prompts, misconception names and search keywords.
     Lists,
     /// The cards that come up most often in interviews.
-    Tonight,
+    InterviewPrep,
 }
 
 /// The loaded bundles.
-pub static TEXTS: Mutex<Vec<(Pack, &'static Texts)>> = Mutex::new(Vec::new());
+pub static LOADED_BUNDLES: Mutex<Vec<(TextBundle, &'static Texts)>> = Mutex::new(Vec::new());
 
-impl Pack {
+impl TextBundle {
     /// Returns every bundle, in teaching order.
-    pub fn all() -> Vec<Pack> {
-        let of_topics = open_topics().flat_map(|topic| [Pack::Concept(topic), Pack::Cards(topic)]);
-        of_topics.chain([Pack::Doubts, Pack::Glossary, Pack::Lists, Pack::Tonight]).collect()
+    pub fn all() -> Vec<TextBundle> {
+        let of_topics = published_topics().flat_map(|topic| [TextBundle::Concept(topic), TextBundle::Cards(topic)]);
+        of_topics
+            .chain([TextBundle::Myths, TextBundle::Glossary, TextBundle::Lists, TextBundle::InterviewPrep])
+            .collect()
     }
 
     /// Returns the bundle's file name without its extension.
     pub fn name(self) -> String {
         match self {
-            Pack::Concept(topic) => format!("concept-{}", topic.id),
-            Pack::Cards(topic) => format!("cards-{}", topic.id),
-            Pack::Doubts => "doubts".to_owned(),
-            Pack::Glossary => "glossary".to_owned(),
-            Pack::Lists => "lists".to_owned(),
-            Pack::Tonight => "tonight".to_owned(),
+            TextBundle::Concept(topic) => format!("concept-{}", topic.id),
+            TextBundle::Cards(topic) => format!("cards-{}", topic.id),
+            TextBundle::Myths => "doubts".to_owned(),
+            TextBundle::Glossary => "glossary".to_owned(),
+            TextBundle::Lists => "lists".to_owned(),
+            TextBundle::InterviewPrep => "tonight".to_owned(),
         }
     }
 
     /// Returns the bundle's contents if it is loaded. In native builds it always is.
     pub fn texts(self) -> Option<&'static Texts> {
-        let find = || held(&TEXTS).iter().find(|(part, _)| *part == self).map(|(_, texts)| *texts);
+        let find = || lock(&LOADED_BUNDLES).iter().find(|(bundle, _)| *bundle == self).map(|(_, texts)| *texts);
         #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
         if find().is_none() {
             let name = self.name();
             let (_, bytes) = PACKED.iter().find(|(packed, _)| *packed == name)?;
-            self.take(bytes).expect("the build step packed them");
+            self.register(bytes).expect("embedded bundles are valid");
         }
         find()
     }
@@ -64,71 +66,71 @@ impl Pack {
     ///
     /// # Errors
     /// Fails if the file is truncated or belongs to another version of the app.
-    pub fn take(self, bytes: &[u8]) -> Result<(), String> {
-        let texts = Texts::unpack(bytes).ok_or("the file of texts does not fit this version of the page; reload it")?;
+    pub fn register(self, bytes: &[u8]) -> Result<(), String> {
+        let texts = Texts::decode(bytes).ok_or("the file of texts does not fit this version of the page; reload it")?;
         // Leaked: the text is needed for the lifetime of the page.
-        held(&TEXTS).push((self, Box::leak(Box::new(texts))));
+        lock(&LOADED_BUNDLES).push((self, Box::leak(Box::new(texts))));
         Ok(())
     }
 }
 
 /// Returns all card prompts in teaching order, or nothing if they are not loaded.
-pub fn prompts() -> &'static [Line] {
-    Pack::Lists.texts().map_or(&[], |texts| &texts.prompts)
+pub fn prompts() -> &'static [ListEntry] {
+    TextBundle::Lists.texts().map_or(&[], |texts| &texts.prompts)
 }
 
 /// Returns the names of all misconceptions, or nothing if they are not loaded.
-pub fn beliefs() -> &'static [Line] {
-    Pack::Lists.texts().map_or(&[], |texts| &texts.beliefs)
+pub fn misconception_names() -> &'static [ListEntry] {
+    TextBundle::Lists.texts().map_or(&[], |texts| &texts.misconception_names)
 }
 
 /// Returns the search keywords of labs and cards by id, or nothing if they are not loaded.
-pub fn finds() -> &'static [Line] {
-    Pack::Lists.texts().map_or(&[], |texts| &texts.finds)
+pub fn search_keywords() -> &'static [ListEntry] {
+    TextBundle::Lists.texts().map_or(&[], |texts| &texts.keywords)
 }
 
 /// Returns all glossary terms, or nothing if they are not loaded.
 pub fn terms() -> &'static [Term] {
-    Pack::Glossary.texts().map_or(&[], |texts| &texts.terms)
+    TextBundle::Glossary.texts().map_or(&[], |texts| &texts.terms)
 }
 
 /// Looks up a card in the loaded bundles.
 pub fn card(id: &str) -> Option<&'static Card> {
-    held(&TEXTS).iter().find_map(|(_, texts)| texts.cards.iter().find(|card| card.id == id))
+    lock(&LOADED_BUNDLES).iter().find_map(|(_, texts)| texts.cards.iter().find(|card| card.id == id))
 }
 
 /// Looks up a glossary term in the loaded bundles.
 pub fn term(id: &str) -> Option<&'static Term> {
-    held(&TEXTS).iter().find_map(|(_, texts)| texts.terms.iter().find(|term| term.id == id))
+    lock(&LOADED_BUNDLES).iter().find_map(|(_, texts)| texts.terms.iter().find(|term| term.id == id))
 }
 
 /// Feedback for a wrong choice.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Note<'a> {
+pub struct Feedback<'a> {
     /// The name of the misconception behind the choice, or empty.
-    pub belief: &'a str,
+    pub misconception: &'a str,
     /// The explanation of why the choice is wrong.
     pub because: &'a [Inline],
 }
 
-impl Note<'_> {
+impl Feedback<'_> {
     /// Returns the misconception in quotation marks with a trailing space, or an empty string.
     pub fn quoted(&self) -> String {
-        quoted(self.belief)
+        quoted(self.misconception)
     }
 }
 
 /// Returns the feedback for a distractor, if there is any.
-pub fn note_on(wrong: &Distractor) -> Option<Note<'_>> {
-    let belief = misconception(&wrong.misconception);
-    let name = belief.map_or("", |belief| &belief.name);
-    let general = belief.map_or(&[][..], |belief| &belief.explanation);
-    let because = if wrong.because.is_empty() { general } else { &wrong.because };
-    let note = Note { belief: name, because };
+pub fn feedback_for(distractor: &Distractor) -> Option<Feedback<'_>> {
+    let known = misconception(&distractor.misconception);
+    let name = known.map_or("", |known| &known.name);
+    let general = known.map_or(&[][..], |known| &known.explanation);
+    let because = if distractor.because.is_empty() { general } else { &distractor.because };
+    let note = Feedback { misconception: name, because };
     (!name.is_empty() || !because.is_empty()).then_some(note)
 }
 
 /// Looks up a misconception in the loaded bundles.
 fn misconception(id: &str) -> Option<&'static Misconception> {
-    held(&TEXTS).iter().find_map(|(_, texts)| texts.misconceptions.iter().find(|belief| belief.id == id))
+    lock(&LOADED_BUNDLES).iter().find_map(|(_, texts)| texts.misconceptions.iter().find(|known| known.id == id))
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use super::held;
+use super::lock;
 #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
 use super::{LESSONS, is_prerendering};
 
@@ -17,7 +17,7 @@ pub struct Preset {
     pub choices: Vec<&'static str>,
     pub correct: usize,
     /// The misconception that the preset refutes, or empty.
-    pub belief: &'static str,
+    pub misconception: &'static str,
     /// The lab's query string, not percent-encoded.
     pub scenario: &'static str,
 }
@@ -37,33 +37,33 @@ pub struct Challenge {
 
 /// A lab's presets and challenges.
 #[derive(Debug)]
-pub struct Lessons {
+pub struct Exercises {
     pub lab: &'static str,
     pub presets: Vec<Preset>,
     pub challenges: Vec<Challenge>,
 }
 
-impl Lessons {
+impl Exercises {
     /// Parses the tab-separated lines written by the build script.
-    pub fn read(lab: &'static str, lines: &'static str) -> Lessons {
-        let mut lessons = Lessons { lab, presets: Vec::new(), challenges: Vec::new() };
+    pub fn parse(lab: &'static str, lines: &'static str) -> Exercises {
+        let mut parsed = Exercises { lab, presets: Vec::new(), challenges: Vec::new() };
         for line in lines.lines() {
             let mut fields = line.split('\t');
             let is_preset = fields.next() == Some("preset");
             let mut next = || fields.next().unwrap_or_default();
             match is_preset {
-                true => lessons.presets.push(Preset {
+                true => parsed.presets.push(Preset {
                     id: next(),
                     lab,
                     title: next(),
                     claim: next(),
                     question: next(),
                     correct: next().parse().unwrap_or_default(),
-                    belief: next(),
+                    misconception: next(),
                     scenario: next(),
                     choices: fields.collect(),
                 }),
-                false => lessons.challenges.push(Challenge {
+                false => parsed.challenges.push(Challenge {
                     id: next(),
                     lab,
                     title: next(),
@@ -73,35 +73,35 @@ impl Lessons {
                 }),
             }
         }
-        lessons
+        parsed
     }
 }
 
 /// Returns a lab's exercises if they are loaded. In native builds they always are, except while prerendering.
-pub fn lessons(lab: &str) -> Option<&'static Lessons> {
-    let find = || held(&TAKEN_LESSONS).iter().copied().find(|lessons| lessons.lab == lab);
+pub fn exercises(lab: &str) -> Option<&'static Exercises> {
+    let find = || lock(&LOADED_EXERCISES).iter().copied().find(|parsed| parsed.lab == lab);
     #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
     if find().is_none() && !is_prerendering() {
-        let (lab, lines) = LESSONS.iter().find(|(of, _)| *of == lab)?;
-        take_lessons(lab, lines);
+        let (lab, lines) = LESSONS.iter().find(|(id, _)| *id == lab)?;
+        register_exercises(lab, lines);
     }
     find()
 }
 
 /// Parses a lab's exercises and registers them as loaded.
-pub fn take_lessons(lab: &'static str, lines: &'static str) {
+pub fn register_exercises(lab: &'static str, lines: &'static str) {
     // Leaked: they are needed for the lifetime of the page.
-    held(&TAKEN_LESSONS).push(Box::leak(Box::new(Lessons::read(lab, lines))));
+    lock(&LOADED_EXERCISES).push(Box::leak(Box::new(Exercises::parse(lab, lines))));
 }
 
-static TAKEN_LESSONS: Mutex<Vec<&'static Lessons>> = Mutex::new(Vec::new());
+static LOADED_EXERCISES: Mutex<Vec<&'static Exercises>> = Mutex::new(Vec::new());
 
 /// Returns a lab's presets in teaching order, or nothing if they are not loaded.
 pub fn presets_of(lab: &str) -> &'static [Preset] {
-    lessons(lab).map_or(&[], |lessons| &lessons.presets)
+    exercises(lab).map_or(&[], |parsed| &parsed.presets)
 }
 
 /// Returns a lab's challenges, easiest first, or nothing if they are not loaded.
 pub fn challenges_of(lab: &str) -> &'static [Challenge] {
-    lessons(lab).map_or(&[], |lessons| &lessons.challenges)
+    exercises(lab).map_or(&[], |parsed| &parsed.challenges)
 }

@@ -12,15 +12,17 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 pub use faultline_content::types::{
-    Asked, Block, Card, Distractor, Doubt, Draw, Evidence, Figure, FigureControl, Inline, Kind, Line, Misconception,
-    Numeric, Predict, Target, Term, Texts, Tolerance, Unit, plain, quoted,
+    Block, Card, CardKind, Distractor, Draw, Evidence, Figure, FigureControl, Inline, InterviewQuestion, ListEntry,
+    Misconception, Myth, Numeric, Predict, Target, Term, Texts, Tolerance, Unit, plain, quoted,
 };
 
-pub use self::bundles::{Note, Pack, beliefs, card, finds, note_on, prompts, term, terms};
-pub use self::exercises::{Challenge, Preset, challenges_of, lessons, presets_of, take_lessons};
-pub use self::stories::{Step, asked, story, take_story};
-use self::user_topics::OWN_TOPICS;
-pub use self::user_topics::{OwnTopic, is_own, take_own_topics};
+pub use self::bundles::{
+    Feedback, TextBundle, card, feedback_for, misconception_names, prompts, search_keywords, term, terms,
+};
+pub use self::exercises::{Challenge, Preset, challenges_of, exercises, presets_of, register_exercises};
+pub use self::stories::{Step, preset_story, register_story, story};
+use self::user_topics::USER_TOPICS;
+pub use self::user_topics::{UserTopic, is_user_topic, register_user_topics};
 
 /// A course topic.
 #[derive(Debug)]
@@ -28,7 +30,7 @@ pub struct Topic {
     pub id: &'static str,
     pub title: &'static str,
     /// Whether the topic has a page yet.
-    pub is_open: bool,
+    pub is_published: bool,
     pub labs: &'static [&'static str],
     pub n_cards: usize,
 }
@@ -83,8 +85,8 @@ pub fn lab(id: &str) -> Option<&'static Lab> {
 }
 
 /// Returns the topics that have a page.
-pub fn open_topics() -> impl Iterator<Item = &'static Topic> {
-    TOPICS.iter().filter(|topic| topic.is_open)
+pub fn published_topics() -> impl Iterator<Item = &'static Topic> {
+    TOPICS.iter().filter(|topic| topic.is_published)
 }
 
 /// Returns the topic that a lab belongs to.
@@ -99,19 +101,19 @@ pub fn outline(topic: &Topic) -> &'static Outline {
 
 /// Returns the ids of a topic's cards, in order.
 pub fn card_ids(topic: &str) -> &'static [&'static str] {
-    let own = || held(&OWN_TOPICS).iter().find(|(own, _)| own.id == topic).map(|(_, ids)| *ids);
+    let own = || lock(&USER_TOPICS).iter().find(|(own, _)| own.id == topic).map(|(_, ids)| *ids);
     CARD_IDS.iter().find(|(id, _)| *id == topic).map(|(_, ids)| *ids).or_else(own).unwrap_or(&[])
 }
 
 /// Returns the topic that a card belongs to.
 pub fn topic_of_card(card: &str) -> Option<&'static Topic> {
-    let own = || held(&OWN_TOPICS).iter().find(|(_, ids)| ids.contains(&card)).map(|(own, _)| *own);
+    let own = || lock(&USER_TOPICS).iter().find(|(_, ids)| ids.contains(&card)).map(|(own, _)| *own);
     CARD_IDS.iter().find(|(_, ids)| ids.contains(&card)).and_then(|(id, _)| topic(id)).or_else(own)
 }
 
 /// Returns whether a card belongs to a topic.
-pub fn is_of(topic: &Topic, card: &str) -> bool {
-    if is_own(topic) {
+pub fn topic_has_card(topic: &Topic, card: &str) -> bool {
+    if is_user_topic(topic) {
         // A user deck can have thousands of cards, so check the id prefix instead of searching.
         return card.strip_prefix(topic.id).is_some_and(|rest| rest.starts_with("--"));
     }
@@ -133,7 +135,7 @@ pub fn is_prerendering() -> bool {
 }
 
 /// Locks a list, ignoring poisoning: an append-only list stays valid after a panic.
-fn held<T>(list: &Mutex<Vec<T>>) -> MutexGuard<'_, Vec<T>> {
+fn lock<T>(list: &Mutex<Vec<T>>) -> MutexGuard<'_, Vec<T>> {
     list.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 
 #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
 use super::STORIES;
-use super::{Preset, held};
+use super::{Preset, lock};
 
 /// A story step: either a caption with a run and a "next" button, or a question about the next step's run.
 #[derive(Debug, PartialEq)]
@@ -21,7 +21,7 @@ pub struct Step {
     /// The key of the setting that changed since the previous step, or empty.
     pub control: &'static str,
     /// Other values of `control` for which the text is still true, separated by spaces.
-    enough: &'static str,
+    other_values: &'static str,
     /// The time at which playback starts. It ends at the scenario's playhead.
     pub from: Tick,
     /// The lab's query string, not percent-encoded.
@@ -32,7 +32,7 @@ pub struct Step {
 
 impl Step {
     /// Parses a tab-separated line written by the build script.
-    fn read(line: &'static str) -> Step {
+    fn parse(line: &'static str) -> Step {
         let mut fields = line.split('\t');
         let mut next = || fields.next().unwrap_or_default();
         Step {
@@ -40,7 +40,7 @@ impl Step {
             then: next(),
             next: next(),
             control: next(),
-            enough: next(),
+            other_values: next(),
             from: Tick(next().parse::<u64>().unwrap_or_default() * 1_000),
             scenario: next(),
             choices: fields.collect(),
@@ -50,8 +50,8 @@ impl Step {
     /// Returns whether the step's text is still true when `control` has this value instead of the scenario's. A step
     /// that states no outcome is true for all values.
     pub fn holds_with(&self, value: &str) -> bool {
-        let is_about_all = self.then.is_empty() && self.enough.is_empty();
-        !self.control.is_empty() && (is_about_all || self.enough.split(' ').any(|enough| enough == value))
+        let holds_for_all = self.then.is_empty() && self.other_values.is_empty();
+        !self.control.is_empty() && (holds_for_all || self.other_values.split(' ').any(|other| other == value))
     }
 
     /// Returns whether the step asks for a prediction of the next step's run.
@@ -60,31 +60,31 @@ impl Step {
     }
 }
 
-static TAKEN: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());
+static LOADED_STORIES: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());
 
 /// Returns a lab's story if it is loaded. In native builds it always is.
 pub fn story(lab: &str) -> Option<&'static [Step]> {
-    let find = || held(&TAKEN).iter().find(|(of, _)| *of == lab).map(|(_, steps)| *steps);
+    let find = || lock(&LOADED_STORIES).iter().find(|(id, _)| *id == lab).map(|(_, steps)| *steps);
     #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
     if find().is_none() {
-        let (lab, lines) = STORIES.iter().find(|(of, _)| *of == lab)?;
-        take_story(lab, lines);
+        let (lab, lines) = STORIES.iter().find(|(id, _)| *id == lab)?;
+        register_story(lab, lines);
     }
     find()
 }
 
 /// Parses a lab's story, one step per line, and registers it as loaded.
-pub fn take_story(lab: &'static str, lines: &'static str) {
+pub fn register_story(lab: &'static str, lines: &'static str) {
     // Leaked: it is needed for the lifetime of the page.
-    held(&TAKEN).push((lab, lines.lines().map(Step::read).collect::<Vec<_>>().leak()));
+    lock(&LOADED_STORIES).push((lab, lines.lines().map(Step::parse).collect::<Vec<_>>().leak()));
 }
 
-static ASKED: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());
+static PRESET_STORIES: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());
 
 /// Converts a preset into a two-step story: the question, then the run that answers it.
-pub fn asked(preset: &'static Preset) -> &'static [Step] {
-    let mut asked = held(&ASKED);
-    if let Some((_, steps)) = asked.iter().find(|(id, _)| *id == preset.id) {
+pub fn preset_story(preset: &'static Preset) -> &'static [Step] {
+    let mut cache = lock(&PRESET_STORIES);
+    if let Some((_, steps)) = cache.iter().find(|(id, _)| *id == preset.id) {
         return steps;
     }
     let step = |then, choices| Step {
@@ -92,7 +92,7 @@ pub fn asked(preset: &'static Preset) -> &'static [Step] {
         then,
         next: "",
         control: "",
-        enough: "",
+        other_values: "",
         from: Tick::ZERO,
         scenario: preset.scenario,
         choices,
@@ -102,6 +102,6 @@ pub fn asked(preset: &'static Preset) -> &'static [Step] {
         choices.swap(0, preset.correct);
     }
     let steps: &[Step] = vec![step("", choices), step(preset.claim, Vec::new())].leak();
-    asked.push((preset.id, steps));
+    cache.push((preset.id, steps));
     steps
 }

@@ -6,18 +6,18 @@ use crate::content::{self, Challenge};
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query;
 use crate::platform::route::Route;
-use crate::ui::presenter_link::{self, going, present_button};
-use crate::ui::widgets::nothing;
+use crate::ui::presenter_link::{self, present_button, present_callback};
+use crate::ui::widgets::placeholder;
 
 /// The section heading.
 pub const CHALLENGES: &str = "Challenges";
-const WON: &str = "✓ Solved. Copy the link to show it.";
+const SOLVED: &str = "✓ Solved. Copy the link to show it.";
 const START_HERE: &str = "Start here";
 
 /// One condition of a challenge, evaluated against the current run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Condition {
-    pub words: String,
+    pub text: String,
     pub is_met: bool,
 }
 
@@ -38,37 +38,37 @@ pub fn challenges_with(
     html! {
         <section class="panel challenges">
             <h2>{ CHALLENGES }</h2>
-            { for content::challenges_of(lab).iter().map(|challenge| entry(challenge, condition, more)) }
+            { for content::challenges_of(lab).iter().map(|challenge| challenge_entry(challenge, condition, more)) }
         </section>
     }
 }
 
-fn entry(
+fn challenge_entry(
     challenge: &'static Challenge,
     condition: &dyn Fn(&str, &str) -> Option<Condition>,
     more: &dyn Fn(&Challenge) -> Option<Html>,
 ) -> Html {
-    let marked = |&(name, value): &(&str, &str)| Some(([name, ":", value].concat(), condition(name, value)?));
-    let conditions: Vec<(String, Condition)> = challenge.conditions.iter().filter_map(marked).collect();
+    let evaluate = |&(name, value): &(&str, &str)| Some(([name, ":", value].concat(), condition(name, value)?));
+    let conditions: Vec<(String, Condition)> = challenge.conditions.iter().filter_map(evaluate).collect();
     let is_won = !conditions.is_empty() && conditions.iter().all(|(_, condition)| condition.is_met);
     html! {
-        <Challenging key={challenge.id} {challenge} {is_won}>
+        <ChallengeCard key={challenge.id} {challenge} {is_won}>
             <h3>{ challenge.title }</h3>
             <p>{ challenge.goal }</p>
             // `data-condition` lets an embedded lab report which conditions of the host's goal it does not have.
             <ul>{ for conditions.into_iter().enumerate().map(|(at, (name, condition))| html! {
                 <li key={at} class={if condition.is_met { "met" } else { "open" }} data-condition={name}>
-                    { if condition.is_met { "✓ " } else { "○ " } }{ condition.words }
+                    { if condition.is_met { "✓ " } else { "○ " } }{ condition.text }
                 </li>
             }) }</ul>
-            <p role="status">{ if is_won { WON } else { "" } }</p>
-            { Some(challenge).filter(|_| is_won).and_then(more).unwrap_or_else(nothing) }
-        </Challenging>
+            <p role="status">{ if is_won { SOLVED } else { "" } }</p>
+            { Some(challenge).filter(|_| is_won).and_then(more).unwrap_or_else(placeholder) }
+        </ChallengeCard>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct ChallengingProps {
+struct ChallengeCardProps {
     is_won: bool,
     challenge: &'static Challenge,
     children: Html,
@@ -77,16 +77,16 @@ struct ChallengingProps {
 /// A challenge with its start and present buttons. It reads the presenter state itself, so the surrounding page need
 /// not re-render when that changes.
 #[component]
-fn Challenging(ChallengingProps { challenge, is_won, children }: &ChallengingProps) -> Html {
+fn ChallengeCard(ChallengeCardProps { challenge, is_won, children }: &ChallengeCardProps) -> Html {
     let (site, challenge) = (use_site(), *challenge);
-    let is_shown = presenter_link::shown(&site).as_deref() == Some(challenge.id);
-    let start = move || query::from_readable(challenge.start);
+    let is_presented = presenter_link::current_slide(&site).as_deref() == Some(challenge.id);
+    let start = move || query::encode_query(challenge.start);
     html! {
-        <article class={classes!("challenge", is_won.then_some("won"), is_shown.then_some("shown"))}>
+        <article class={classes!("challenge", is_won.then_some("won"), is_presented.then_some("shown"))}>
             { children.clone() }
             <p>
                 <Link to={Route::lab(challenge.lab)} query={start()} class="button">{ START_HERE }</Link>{ " " }
-                { present_button(going(&site, challenge.lab, start, challenge.id)) }
+                { present_button(present_callback(&site, challenge.lab, start, challenge.id)) }
             </p>
         </article>
     }

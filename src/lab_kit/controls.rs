@@ -6,12 +6,12 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::session::Session;
-use super::setting::{Config, Control, Setting, Value};
+use super::setting::{Config, Control, Setting, SettingValue};
 use crate::platform::browser;
-use crate::ui::format::grouped;
+use crate::ui::format::format_thousands;
 use crate::ui::slider::{Drag, Slider, slider};
-use crate::ui::text_field::{Given, Read, TextField, sentence};
-use crate::ui::widgets::{button, nothing, select, tool};
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::{button, placeholder, select, tool_button};
 
 const UNDO: &str = "Undo";
 const REDO: &str = "Redo";
@@ -27,16 +27,17 @@ pub fn fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str
 /// # Panics
 /// If the lab has no such setting.
 pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
-    let (marked, session) = (session, session.clone());
+    let (session_ref, session) = (session, session.clone());
     let (config, drag) = (session.config.clone(), session.drag.clone());
-    let on_give = Callback::from(move |(value, Given { text, is_gesture }): (&'static dyn Value<C>, Given)| {
-        session.change(is_gesture, move |config| {
-            // The control has already validated the text.
-            let _ = value.read(config, &text);
+    let on_input =
+        Callback::from(move |(value, InputValue { text, is_gesture }): (&'static dyn SettingValue<C>, InputValue)| {
+            session.change(is_gesture, move |config| {
+                // The control has already validated the text.
+                let _ = value.read(config, &text);
+            });
         });
-    });
-    let control = field_of(&config, key, &drag, on_give);
-    html! { <div key={key.to_owned()} class={marking(marked, key)}>{ control }</div> }
+    let control = field_for_config(&config, key, &drag, on_input);
+    html! { <div key={key.to_owned()} class={wrapper_classes(session_ref, key)}>{ control }</div> }
 }
 
 /// Like [`field`], for a configuration other than the session's. `on_input` receives the setting's parser and the new
@@ -44,11 +45,11 @@ pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
 ///
 /// # Panics
 /// If the lab has no such setting.
-pub fn field_of<C: Config>(
+pub fn field_for_config<C: Config>(
     config: &C,
     key: &str,
     drag: &Drag,
-    on_give: Callback<(&'static dyn Value<C>, Given)>,
+    on_input: Callback<(&'static dyn SettingValue<C>, InputValue)>,
 ) -> Html {
     let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
     let Setting { key, label, hint, value } = setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
@@ -56,18 +57,18 @@ pub fn field_of<C: Config>(
         let config = config.clone();
         move |text: &str| {
             let mut config = config.clone();
-            value.read(&mut config, text).map(|()| value.write(&config)).map_err(sentence)
+            value.read(&mut config, text).map(|()| value.write(&config)).map_err(error_sentence)
         }
     };
-    let on_give = on_give.reform(move |given| (*value, given));
+    let on_input = on_input.reform(move |input| (*value, input));
     let text = value.write(config);
-    let field = Field { key, label, hint, text, read: Rc::new(read), on_give };
-    field.draw(value.control(config), drag)
+    let field = Field { key, label, hint, text, parse: Rc::new(read), on_input };
+    field.render(value.control(config), drag)
 }
 
 /// Returns the classes for a control's wrapper, which is highlighted while the story refers to the setting.
-pub fn marking<C: Config>(session: &Session<C>, key: &str) -> Classes {
-    classes!("setting", session.is_marked(key).then_some("marked"))
+pub fn wrapper_classes<C: Config>(session: &Session<C>, key: &str) -> Classes {
+    classes!("setting", session.is_highlighted(key).then_some("marked"))
 }
 
 /// The lab-independent data needed to render a control.
@@ -77,63 +78,63 @@ struct Field {
     hint: &'static str,
     /// The current value.
     text: String,
-    read: Read,
-    on_give: Callback<Given>,
+    parse: Validator,
+    on_input: Callback<InputValue>,
 }
 
 impl Field {
-    fn draw(self, control: Control, drag: &Drag) -> Html {
+    fn render(self, control: Control, drag: &Drag) -> Html {
         match control {
             Control::Slider { min, max, unit } => self.slider([min, max], unit, drag),
             Control::Stops(stops) => self.stops(stops, drag),
             Control::Choice(choices) => self.choice(choices),
-            Control::Tick { off, on } => self.tick(off, on),
+            Control::Checkbox { off, on } => self.checkbox(off, on),
             Control::Text { chars_max } => self.text(chars_max),
             Control::Examples { examples, other, label } => self.examples(examples, other, label),
             Control::Seed => self.seed(),
-            Control::Elsewhere => nothing(),
+            Control::Hidden => placeholder(),
         }
     }
 
     /// Returns a function that emits a value generated by the control, which needs no validation.
-    fn give(&self) -> impl Fn(String, bool) + use<> {
-        let on_give = self.on_give.clone();
-        move |text, is_gesture| on_give.emit(Given { text, is_gesture })
+    fn emitter(&self) -> impl Fn(String, bool) + use<> {
+        let on_input = self.on_input.clone();
+        move |text, is_gesture| on_input.emit(InputValue { text, is_gesture })
     }
 
     fn slider(self, [min, max]: [i32; 2], unit: &'static str, drag: &Drag) -> Html {
-        let give = self.give();
-        let on_slide = Callback::from(move |(number, is_gesture)| give(format!("{number}{unit}"), is_gesture));
+        let emit = self.emitter();
+        let on_slide = Callback::from(move |(number, is_gesture)| emit(format!("{number}{unit}"), is_gesture));
         let value = self.text.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default().to_owned();
-        slider(Slider { id: self.key, label: self.label, min, max, value, shown: self.text }, drag, on_slide)
+        slider(Slider { id: self.key, label: self.label, min, max, value, value_text: self.text }, drag, on_slide)
     }
 
     /// Renders a slider with discrete stops. A value from a URL that lies between two stops is shown at the lower one.
     fn stops(self, stops: &'static [u32], drag: &Drag) -> Html {
-        let give = self.give();
+        let emit = self.emitter();
         let on_slide = Callback::from(move |(at, is_gesture): (i32, bool)| {
             if let Some(number) = usize::try_from(at).ok().and_then(|at| stops.get(at)) {
-                give(number.to_string(), is_gesture);
+                emit(number.to_string(), is_gesture);
             }
         });
         let number: u32 = self.text.parse().unwrap_or_default();
         let value = stops.partition_point(|stop| *stop <= number).saturating_sub(1).to_string();
         let max = stops.len() as i32 - 1;
-        let shown = grouped(number.into());
-        slider(Slider { id: self.key, label: self.label, min: 0, max, value, shown }, drag, on_slide)
+        let value_label = format_thousands(number.into());
+        slider(Slider { id: self.key, label: self.label, min: 0, max, value, value_text: value_label }, drag, on_slide)
     }
 
     fn choice(self, choices: Vec<(&'static str, &'static str)>) -> Html {
-        let options = choices.into_iter().map(|(word, name)| (word.to_owned(), name.to_owned())).collect();
-        let give = self.give();
-        select(self.label, options, &self.text, Callback::from(move |word| give(word, false)))
+        let options = choices.into_iter().map(|(key, name)| (key.to_owned(), name.to_owned())).collect();
+        let emit = self.emitter();
+        select(self.label, options, &self.text, Callback::from(move |key| emit(key, false)))
     }
 
-    fn tick(self, off: &'static str, on: &'static str) -> Html {
-        let give = self.give();
+    fn checkbox(self, off: &'static str, on: &'static str) -> Html {
+        let emit = self.emitter();
         let onchange = Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            give(if field.checked() { on } else { off }.to_owned(), false);
+            emit(if field.checked() { on } else { off }.to_owned(), false);
         });
         html! {
             <label class="field check">
@@ -144,8 +145,8 @@ impl Field {
     }
 
     fn text(self, chars_max: u32) -> Html {
-        let Field { key: id, label, hint, text: value, read, on_give } = self;
-        html! { <TextField {id} {label} {hint} {value} {read} {on_give} {chars_max} /> }
+        let Field { key: id, label, hint, text: value, parse: read, on_input } = self;
+        html! { <TextField {id} {label} {hint} {value} validate={read} {on_input} {chars_max} /> }
     }
 
     /// Renders a dropdown of examples above a text field. A value that matches no example gets an extra option.
@@ -154,33 +155,33 @@ impl Field {
         let mut options: Vec<(String, String)> =
             examples.iter().map(|(text, name)| ((*text).to_owned(), (*name).to_owned())).collect();
         options.extend(is_other.then(|| (self.text.clone(), other.to_owned())));
-        let give = self.give();
-        let list = select(self.label, options, &self.text, Callback::from(move |text| give(text, false)));
+        let emit = self.emitter();
+        let list = select(self.label, options, &self.text, Callback::from(move |text| emit(text, false)));
         html! { <>{ list }{ Field { label, ..self }.text(30) }</> }
     }
 
     fn seed(self) -> Html {
-        let give = self.give();
-        let draw = Callback::from(move |_| {
+        let emit = self.emitter();
+        let on_new_seed = Callback::from(move |_| {
             if let Some(seed) = browser::new_seed() {
-                give(seed.to_string(), false);
+                emit(seed.to_string(), false);
             }
         });
-        html! { <div class="seed">{ self.text(20) }{ button(NEW_SEED, draw) }</div> }
+        html! { <div class="seed">{ self.text(20) }{ button(NEW_SEED, on_new_seed) }</div> }
     }
 }
 
 /// Renders the undo, redo and reset buttons.
 pub fn session_tools<C: Config>(session: &Session<C>, reset: &'static str) -> Html {
-    let session_tool = |name, is_possible, act: fn(&Session<C>)| {
+    let session_tool = |name, is_enabled, action: fn(&Session<C>)| {
         let session = session.clone();
-        tool(name, is_possible, Callback::from(move |_| act(&session)))
+        tool_button(name, is_enabled, Callback::from(move |_| action(&session)))
     };
     html! {
         <>
             { session_tool(UNDO, session.can_undo, Session::undo) }
             { session_tool(REDO, session.can_redo, Session::redo) }
-            { session_tool(reset, true, Session::start_over) }
+            { session_tool(reset, true, Session::reset) }
         </>
     }
 }

@@ -3,20 +3,20 @@
 use yew::Html;
 
 use crate::content::Lab;
-use crate::platform::query::Note;
-use crate::ui::viewport::Room;
+use crate::platform::query::QueryWarning;
+use crate::ui::viewport::Viewport;
 
 /// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
-pub type Knob = (&'static str, &'static str);
+pub type EmbedOption = (&'static str, &'static str);
 
 /// A lab's metadata and entry points. Only the lab's own chunk and tests may refer to it, because a reference links in
 /// all of the lab's code.
-pub struct Exhibit {
+pub struct LabDescriptor {
     pub lab: Lab,
     /// The query keys that an embed can lock, each with its control's label. Excludes the fingerprint and the playhead.
-    pub keys: &'static [Knob],
+    pub lockable: &'static [EmbedOption],
     /// The elements that an embed can hide, as CSS class and label.
-    pub parts: &'static [Knob],
+    pub hideable: &'static [EmbedOption],
     /// Renders the lab's interactive view.
     pub view: fn() -> Html,
     /// Runs the scenario in a query string and describes the outcome as text.
@@ -24,12 +24,12 @@ pub struct Exhibit {
     /// Normalises a query string to its canonical form.
     pub canonical: fn(query: &str) -> String,
     /// Renders a scenario's visualisation statically, as it appears on the page.
-    pub picture: fn(&PictureQuery) -> Html,
+    pub static_view: fn(&StaticViewProps) -> Html,
     /// Query strings that must replay identically in all future versions, with their trace fingerprints.
-    pub promised: &'static [(&'static str, &'static str)],
+    pub pinned_links: &'static [(&'static str, &'static str)],
 }
 
-impl PartialEq for Exhibit {
+impl PartialEq for LabDescriptor {
     fn eq(&self, other: &Self) -> bool {
         self.lab == other.lab
     }
@@ -37,10 +37,10 @@ impl PartialEq for Exhibit {
 
 /// Input to a static rendering: a scenario and the viewport to fit it into.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct PictureQuery {
+pub struct StaticViewProps {
     /// The lab's query string.
     pub query: String,
-    pub room: Room,
+    pub viewport: Viewport,
 }
 
 /// A scenario's outcome as text. Users can copy it, and tests check the evidence of cards and presets against it.
@@ -50,5 +50,5 @@ pub struct Report {
     /// A short hash of the whole trace.
     pub fingerprint: String,
     /// Warnings about invalid parts of the query.
-    pub notes: Vec<Note>,
+    pub warnings: Vec<QueryWarning>,
 }

@@ -14,44 +14,44 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::file_import::{self, Doubt, Reading as How, Unread};
-use crate::ui::format::grouped;
+use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions as How};
+use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{hint, message, nothing};
+use crate::ui::widgets::{hint, message, placeholder};
 use crate::viz::strings::{self, own_keys as key_words};
 
 /// Bytes read per step: a few milliseconds of work, even on a slow phone.
 const PIECE_BYTES: usize = 1 << 17;
 /// Interval between progress updates, in milliseconds.
-const NEWS_MS: f64 = 150.0;
+const PROGRESS_INTERVAL_MS: f64 = 150.0;
 
 /// The result of a key import.
 #[derive(Clone)]
-pub struct Taken {
-    pub own: ImportedKeys,
+pub struct KeyImport {
+    pub imported: ImportedKeys,
     /// The source text, if it is at most `text_max` bytes long.
     pub text: Option<String>,
 }
 
 #[derive(Properties)]
-pub struct OwnKeysFieldProps {
+pub struct KeyImportFieldProps {
     /// Maximum length of [`KeyImport::text`], in bytes.
     pub text_max: usize,
     /// Initial content of the text area.
     #[prop_or_default]
     pub text: AttrValue,
-    pub on_take: Callback<Taken>,
+    pub on_import: Callback<KeyImport>,
 }
 
 /// Never equal: `on_import` is recreated on every render and captures new state.
-impl PartialEq for OwnKeysFieldProps {
+impl PartialEq for KeyImportFieldProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
 #[derive(Clone, PartialEq)]
-enum Stage {
+enum ImportState {
     Idle,
     Reading {
         n_bytes: usize,
@@ -61,46 +61,47 @@ enum Stage {
     /// The import failed with this message.
     Failed(&'static str),
     /// The format is ambiguous, so the user must choose.
-    Asking(Blob, Doubt),
+    Ambiguous(Blob, Ambiguity),
 }
 
 /// A text area, a file picker and the import's progress.
 #[component]
-pub fn OwnKeysField(props: &OwnKeysFieldProps) -> Html {
-    let stage = use_state(|| Stage::Idle);
+pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
+    let state = use_state(|| ImportState::Idle);
     let field = use_node_ref();
-    file_import::use_readers_ahead();
+    file_import::use_prefetch_importers();
     // Incremented for each import. An import with an older generation stops.
-    let wanted = use_memo((), |()| Cell::new(0_u32));
+    let generation = use_memo((), |()| Cell::new(0_u32));
     {
-        let wanted = wanted.clone();
-        use_effect_with((), move |()| move || wanted.set(u32::MAX));
+        let generation = generation.clone();
+        use_effect_with((), move |()| move || generation.set(u32::MAX));
     }
-    let reading = Reading { wanted, stage: stage.setter(), text_max: props.text_max, on_take: props.on_take.clone() };
+    let importer =
+        Importer { generation, state: state.setter(), text_max: props.text_max, on_import: props.on_import.clone() };
     let on_paste = {
-        let (reading, field) = (reading.clone(), field.clone());
+        let (importer, field) = (importer.clone(), field.clone());
         Callback::from(move |_: MouseEvent| {
             let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
-            reading.begin(browser::blob_of(&text), How::default());
+            importer.start(browser::text_blob(&text), How::default());
         })
     };
     let on_open = {
-        let reading = reading.clone();
+        let importer = importer.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                reading.begin(Some(file.into()), How::default());
+                importer.start(Some(file.into()), How::default());
             }
             field.set_value("");
         })
     };
     let on_drop = {
-        let reading = reading.clone();
+        let importer = importer.clone();
         Callback::from(move |event: DragEvent| {
             let file = event.data_transfer().and_then(|data| data.files()?.get(0));
             if let Some(file) = file {
                 event.prevent_default();
-                reading.begin(Some(file.into()), How::default());
+                importer.start(Some(file.into()), How::default());
             }
         })
     };
@@ -120,7 +121,7 @@ pub fn OwnKeysField(props: &OwnKeysFieldProps) -> Html {
                     <input type="file" accept=".csv,.tsv,.txt,.xlsx,text/*" onchange={on_open} />
                 </label>
             </div>
-            { progress(&stage, reading) }
+            { progress(&state, importer) }
             { hint(key_words::STAYS) }
         </div>
     }
@@ -128,17 +129,17 @@ pub fn OwnKeysField(props: &OwnKeysFieldProps) -> Html {
 
 /// Renders the progress bar and cancel button. The live region is always present, so that screen readers announce
 /// changes.
-fn progress(stage: &Stage, reading: Reading) -> Html {
-    let (text, bar) = match stage {
-        Stage::Idle => ("", nothing()),
-        Stage::Stopped => (key_words::STOPPED, nothing()),
-        Stage::Failed(why) => (*why, nothing()),
-        Stage::Asking(blob, doubt) => {
+fn progress(state: &ImportState, importer: Importer) -> Html {
+    let (text, bar) = match state {
+        ImportState::Idle => ("", placeholder()),
+        ImportState::Stopped => (key_words::STOPPED, placeholder()),
+        ImportState::Failed(error) => (*error, placeholder()),
+        ImportState::Ambiguous(blob, ambiguity) => {
             let blob = blob.clone();
-            ("", doubt.view(&Callback::from(move |how| reading.begin(Some(blob.clone()), how))))
+            ("", ambiguity.view(&Callback::from(move |options| importer.start(Some(blob.clone()), options))))
         }
-        Stage::Reading { n_bytes, n_read } => {
-            let onclick = Callback::from(move |_: MouseEvent| reading.stop());
+        ImportState::Reading { n_bytes, n_read } => {
+            let onclick = Callback::from(move |_: MouseEvent| importer.cancel());
             let (max, value) = (n_bytes.to_string(), n_read.to_string());
             let bar = html! {
                 <span class="work">
@@ -154,113 +155,116 @@ fn progress(stage: &Stage, reading: Reading) -> Html {
 
 /// Runs imports asynchronously. Starting a new one cancels the previous one.
 #[derive(Clone)]
-struct Reading {
-    wanted: Rc<Cell<u32>>,
-    stage: UseStateSetter<Stage>,
+struct Importer {
+    generation: Rc<Cell<u32>>,
+    state: UseStateSetter<ImportState>,
     text_max: usize,
-    on_take: Callback<Taken>,
+    on_import: Callback<KeyImport>,
 }
 
-impl Reading {
+impl Importer {
     /// Starts an import and abandons the one in progress.
-    fn begin(&self, blob: Option<Blob>, how: How) {
-        let number = self.wanted.get().wrapping_add(1);
-        self.wanted.set(number);
-        let Some(blob) = blob else { return self.stage.set(Stage::Failed(key_words::FAILED)) };
-        let reading = self.clone();
+    fn start(&self, blob: Option<Blob>, options: How) {
+        let id = self.generation.get().wrapping_add(1);
+        self.generation.set(id);
+        let Some(blob) = blob else { return self.state.set(ImportState::Failed(key_words::FAILED)) };
+        let importer = self.clone();
         spawn_local(async move {
-            let taken = reading.read(&blob, number, how).await;
-            if reading.wanted.get() != number {
+            let result = importer.read(&blob, id, options).await;
+            if importer.generation.get() != id {
                 return;
             }
-            match taken {
-                Ok(taken) if taken.own.keys.is_empty() => reading.stage.set(Stage::Failed(key_words::NOTHING)),
-                Ok(taken) => {
-                    reading.stage.set(Stage::Idle);
-                    reading.on_take.emit(taken);
+            match result {
+                Ok(result) if result.imported.keys.is_empty() => {
+                    importer.state.set(ImportState::Failed(key_words::NOTHING))
                 }
-                Err(Unread::Fault(why)) => reading.stage.set(Stage::Failed(why)),
-                Err(Unread::Doubt(doubt)) => reading.stage.set(Stage::Asking(blob, doubt)),
+                Ok(result) => {
+                    importer.state.set(ImportState::Idle);
+                    importer.on_import.emit(result);
+                }
+                Err(ImportBlocked::Invalid(error)) => importer.state.set(ImportState::Failed(error)),
+                Err(ImportBlocked::Ambiguous(ambiguity)) => importer.state.set(ImportState::Ambiguous(blob, ambiguity)),
             }
         });
     }
 
-    fn stop(&self) {
-        self.wanted.set(self.wanted.get().wrapping_add(1));
-        self.stage.set(Stage::Stopped);
+    fn cancel(&self) {
+        self.generation.set(self.generation.get().wrapping_add(1));
+        self.state.set(ImportState::Stopped);
     }
 
     /// Reads the whole blob, or stops early if `id` is no longer the current generation.
-    async fn read(&self, blob: &Blob, number: u32, mut how: How) -> Result<Taken, Unread> {
-        let readers = file_import::readers().await?;
-        let blob = &(readers.plain)(blob.clone()).await;
+    async fn read(&self, blob: &Blob, id: u32, mut options: How) -> Result<KeyImport, ImportBlocked> {
+        let readers = file_import::load_importers().await?;
+        let blob = &(readers.first_sheet)(blob.clone()).await;
         // One byte over the limit, so that the parser notices the excess.
         let n_bytes = (blob.size() as usize).min(BYTES_MAX + 1);
         let mut whole = Vec::new();
         let (mut reader, mut decoder, mut is_plain) = (Reader::new(n_bytes), None, true);
-        let (mut n_read, mut told_ms) = (0, browser::clock_ms());
+        let (mut n_read, mut reported_ms) = (0, browser::clock_ms());
         while n_read < n_bytes {
             let end = (n_read + PIECE_BYTES).min(n_bytes);
-            let piece = browser::piece_of(blob, n_read, end).await.ok_or(Unread::Fault(key_words::FAILED))?;
-            if self.wanted.get() != number {
+            let piece =
+                browser::read_slice(blob, n_read, end).await.ok_or(ImportBlocked::Invalid(key_words::FAILED))?;
+            if self.generation.get() != id {
                 break;
             }
             if n_read == 0 {
-                let plan = (readers.keys)(&piece, how)?;
+                let plan = (readers.keys)(&piece, options)?;
                 reader = Reader::new(n_bytes);
                 if let Some((layout, n_above)) = plan.layout {
-                    reader = reader.by(layout, n_above);
+                    reader = reader.with_layout(layout, n_above);
                 }
-                decoder = (plan.letters != UTF_8).then(|| (readers.decoder)(plan.letters));
+                decoder = (plan.encoding != UTF_8).then(|| (readers.decoder)(plan.encoding));
                 is_plain = decoder.is_none() && plan.layout.is_none();
             } else if decoder.is_none() {
                 // The first invalid UTF-8 may appear late. The text is then read again from the start in the new
                 // encoding.
-                let n_cut = piece.iter().take(3).take_while(|byte| **byte & 0xc0 == 0x80).count();
-                let plan = (readers.keys)(&piece[n_cut..], How { letters: None, part: Some(0) });
+                let n_continuation = piece.iter().take(3).take_while(|byte| **byte & 0xc0 == 0x80).count();
+                let plan = (readers.keys)(&piece[n_continuation..], How { encoding: None, selection: Some(0) });
                 match plan {
-                    Ok(plan) if plan.letters == UTF_8 => {}
+                    Ok(plan) if plan.encoding == UTF_8 => {}
                     Ok(plan) => {
-                        (how.letters, n_read) = (Some(plan.letters), 0);
+                        (options.encoding, n_read) = (Some(plan.encoding), 0);
                         continue;
                     }
-                    Err(Unread::Doubt(mut doubt)) => {
-                        doubt.answers.iter_mut().for_each(|(_, answer)| answer.part = how.part);
-                        return Err(Unread::Doubt(doubt));
+                    Err(ImportBlocked::Ambiguous(mut ambiguity)) => {
+                        ambiguity.candidates.iter_mut().for_each(|(_, answer)| answer.selection = options.selection);
+                        return Err(ImportBlocked::Ambiguous(ambiguity));
                     }
-                    Err(why) => return Err(why),
+                    Err(error) => return Err(error),
                 }
             }
             match &mut decoder {
-                Some(decoder) => reader.take(decoder(&piece, end == n_bytes).as_bytes()),
+                Some(decoder) => reader.feed(decoder(&piece, end == n_bytes).as_bytes()),
                 // Strip the byte order mark, which would become part of the first key.
-                None if n_read == 0 => reader.take(piece.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&piece)),
-                None => reader.take(&piece),
+                None if n_read == 0 => reader.feed(piece.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&piece)),
+                None => reader.feed(&piece),
             }
             if n_bytes <= self.text_max {
                 whole.extend_from_slice(&piece);
             }
             n_read = end;
-            if browser::clock_ms() - told_ms > NEWS_MS {
-                told_ms = browser::clock_ms();
-                self.stage.set(Stage::Reading { n_bytes, n_read });
+            if browser::clock_ms() - reported_ms > PROGRESS_INTERVAL_MS {
+                reported_ms = browser::clock_ms();
+                self.state.set(ImportState::Reading { n_bytes, n_read });
             }
         }
-        let own = reader.finish();
+        let imported = reader.finish();
         // Keys in a URL are parsed without prompting the user, so convert the text to an unambiguous form.
-        let text = if is_plain { String::from_utf8(whole).ok() } else { Some(written(&own)) };
-        Ok(Taken { own, text: text.filter(|text| n_bytes <= self.text_max && text.len() <= self.text_max) })
+        let text = if is_plain { String::from_utf8(whole).ok() } else { Some(to_csv(&imported)) };
+        Ok(KeyImport { imported, text: text.filter(|text| n_bytes <= self.text_max && text.len() <= self.text_max) })
     }
 }
 
 const UTF_8: &str = "utf-8";
 
 /// Serialises the keys and their columns as unambiguous CSV with a header.
-pub fn written(own: &ImportedKeys) -> String {
-    let columns = [("reads", &own.reads), ("writes", &own.writes), ("bytes", &own.bytes)];
+pub fn to_csv(imported: &ImportedKeys) -> String {
+    let columns = [("reads", &imported.reads), ("writes", &imported.writes), ("bytes", &imported.bytes)];
     let columns = columns.into_iter().filter_map(|(name, column)| Some((name, column.as_ref()?)));
     let mut text = columns.clone().fold("key".to_owned(), |text, (name, _)| text + "," + name);
-    for (at, key) in own.keys.iter().enumerate() {
+    for (at, key) in imported.keys.iter().enumerate() {
         let key = String::from_utf8_lossy(key);
         text.push('\n');
         text += &if key.contains([',', '"']) { format!("\"{}\"", key.replace('"', "\"\"")) } else { key.into_owned() };
@@ -271,20 +275,20 @@ pub fn written(own: &ImportedKeys) -> String {
 
 /// Renders an import summary and the first invalid rows, each with its fix. `n_keys` is passed separately because the
 /// keys may have been moved out of `imported`.
-pub fn account(own: &ImportedKeys, n_keys: usize) -> Html {
+pub fn import_report(imported: &ImportedKeys, n_keys: usize) -> Html {
     let bad_row = |bad: &BadRow| Row {
         class: "",
         name: text(bad.line.to_string()),
         cells: vec![text(bad.text.clone()), message(&bad.fault.to_string())],
     };
-    let n_more = own.n_bad as usize - own.bad.len();
+    let n_more = imported.n_bad as usize - imported.bad.len();
     html! {
         <div>
-            <p role="status">{ sentence(own, n_keys) }</p>
-            if !own.bad.is_empty() {
-                { table(key_words::BAD, &head(&key_words::BAD_HEAD), own.bad.iter().map(bad_row).collect()) }
+            <p role="status">{ import_summary(imported, n_keys) }</p>
+            if !imported.bad.is_empty() {
+                { table(key_words::BAD, &head(&key_words::BAD_HEAD), imported.bad.iter().map(bad_row).collect()) }
                 if n_more > 0 {
-                    <p class="hint">{ strings::more_faults(n_more) }</p>
+                    <p class="hint">{ strings::more_errors(n_more) }</p>
                 }
             }
         </div>
@@ -292,21 +296,21 @@ pub fn account(own: &ImportedKeys, n_keys: usize) -> Html {
 }
 
 /// Summarises an import: the number of keys and rows, the format, and how many rows were invalid or duplicates.
-pub fn sentence(own: &ImportedKeys, n_keys: usize) -> String {
-    let format = match own.format {
+pub fn import_summary(imported: &ImportedKeys, n_keys: usize) -> String {
+    let format = match imported.format {
         None => return key_words::NOTHING.to_owned(),
         Some(Format::Lines) => "one per line",
         Some(Format::Table) => "a table without a header",
         Some(Format::TableWithHeader) => "a table with a header",
     };
-    let rows = |n: u32| format!("{} {}", grouped(n.into()), if n == 1 { "row" } else { "rows" });
+    let rows = |n: u32| format!("{} {}", format_thousands(n.into()), if n == 1 { "row" } else { "rows" });
     let keys = if n_keys == 1 { "key" } else { "keys" };
-    let mut text = format!("{} {keys} from {} ({format})", grouped(n_keys as u64), rows(own.n_rows));
-    if own.n_bad > 0 {
-        text.push_str(&format!("; {} could not be used", rows(own.n_bad)));
+    let mut text = format!("{} {keys} from {} ({format})", format_thousands(n_keys as u64), rows(imported.n_rows));
+    if imported.n_bad > 0 {
+        text.push_str(&format!("; {} could not be used", rows(imported.n_bad)));
     }
-    if own.n_duplicates > 0 {
-        text.push_str(&format!("; {} repeated an earlier key", rows(own.n_duplicates)));
+    if imported.n_duplicates > 0 {
+        text.push_str(&format!("; {} repeated an earlier key", rows(imported.n_duplicates)));
     }
     text.push('.');
     text
@@ -318,25 +322,25 @@ mod tests {
 
     fn check(text: &str, expect: &str) {
         let mut reader = Reader::new(text.len());
-        reader.take(text.as_bytes());
-        let own = reader.finish();
-        assert_eq!(sentence(&own, own.keys.len()), expect, "{text:?}");
+        reader.feed(text.as_bytes());
+        let imported = reader.finish();
+        assert_eq!(import_summary(&imported, imported.keys.len()), expect, "{text:?}");
     }
 
     #[test]
-    fn a_list_that_was_asked_about_is_written_so_that_a_link_need_not_ask() {
+    fn to_csv_round_trips() {
         let read = |text: &str| {
             let mut reader = Reader::new(text.len());
-            reader.take(text.as_bytes());
+            reader.feed(text.as_bytes());
             reader.finish()
         };
         for text in ["key,reads\nann,3\n\"Smith, \"\"Jo\"\"\",4", "key\nann", "key,writes,bytes\na,1,2"] {
-            assert_eq!(written(&read(text)), text);
+            assert_eq!(to_csv(&read(text)), text);
         }
     }
 
     #[test]
-    fn what_was_read_is_said_with_what_was_not() {
+    fn summary_counts_invalid_and_duplicate_rows() {
         check("ann\nbob\nann\n", "2 keys from 3 rows (one per line); 1 row repeated an earlier key.");
         check(
             "key,reads\nann,5\nbob,many\ncy,1,2\n",

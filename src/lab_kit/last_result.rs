@@ -4,20 +4,20 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The last computed value and its key.
-pub struct Newest<K, V>(RefCell<Option<(K, Rc<V>)>>);
+pub struct LastResult<K, V>(RefCell<Option<(K, Rc<V>)>>);
 
-impl<K: Clone + PartialEq, V> Newest<K, V> {
+impl<K: Clone + PartialEq, V> LastResult<K, V> {
     /// Creates an empty cache.
-    pub const fn none() -> Newest<K, V> {
-        Newest(RefCell::new(None))
+    pub const fn new() -> LastResult<K, V> {
+        LastResult(RefCell::new(None))
     }
 
     /// Returns the value for `key`, recomputing it only if the key has changed.
-    pub fn of(&self, key: &K, make: impl FnOnce(&K) -> V) -> Rc<V> {
-        let mut newest = self.0.borrow_mut();
-        match &*newest {
-            Some((of, made)) if of == key => made.clone(),
-            _ => newest.insert((key.clone(), Rc::new(make(key)))).1.clone(),
+    pub fn get_or_compute(&self, key: &K, compute: impl FnOnce(&K) -> V) -> Rc<V> {
+        let mut last = self.0.borrow_mut();
+        match &*last {
+            Some((last_key, value)) if last_key == key => value.clone(),
+            _ => last.insert((key.clone(), Rc::new(compute(key)))).1.clone(),
         }
     }
 }

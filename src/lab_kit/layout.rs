@@ -18,41 +18,41 @@ use yew::prelude::*;
 use super::controls::undo_keys;
 use super::session::Session;
 use super::setting::Config;
-use super::tabs::PREDICTIONS_DRAWER;
+use super::tabs::PREDICTIONS_TAB;
 use crate::lab_kit::predictions::PICTURE_ID;
-use crate::lab_kit::share::{Copied, trace_note};
-use crate::platform::loader::use_lessons;
+use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
+use crate::platform::loader::use_exercises;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::{browser, embed};
-use crate::ui::notice::link_notes;
-use crate::ui::viewport::{Room, use_room};
+use crate::ui::notice::query_warnings;
+use crate::ui::viewport::{Viewport, use_viewport};
 
 /// A lab page's UI state, apart from its settings.
 #[derive(Clone)]
-pub struct Frame {
+pub struct LabLayout {
     pub lab: &'static str,
-    pub room: Room,
+    pub viewport: Viewport,
     /// The id of the open tab, if any.
     pub open: UseStateHandle<Option<&'static str>>,
     /// Called to play the run that answers a prediction question.
     pub on_run: Callback<()>,
     /// Placeholder text shown while the exercises load.
-    pub(super) waiting: AttrValue,
+    pub(super) loading_text: AttrValue,
     pub(super) site: Site,
-    pub(super) copied: UseStateHandle<Copied>,
+    pub(super) copied: UseStateHandle<CopyStatus>,
 }
 
 /// The content that a lab supplies to the layout.
 #[derive(Default)]
-pub struct Page<'a> {
+pub struct PageSlots<'a> {
     /// The lab's CSS class.
     pub class: &'static str,
     /// The ARIA labels of the stage and the sidebar.
-    pub names: [&'static str; 2],
+    pub aria_labels: [&'static str; 2],
     /// Computes the run's fingerprint. Only called if the URL has one to compare with.
     pub fingerprint: Option<&'a dyn Fn() -> String>,
     /// Whether the stage still shows the run for earlier settings.
-    pub is_behind: bool,
+    pub is_stale: bool,
     /// A notice shown above the stage.
     pub notice: Html,
     pub stage: Html,
@@ -66,57 +66,68 @@ pub struct Page<'a> {
 
 /// Creates a lab's layout state. All tabs start closed, except in an embed of a single prediction question.
 #[hook]
-pub fn use_frame(lab: &'static str) -> Frame {
-    Frame {
+pub fn use_layout(lab: &'static str) -> LabLayout {
+    LabLayout {
         lab,
-        room: use_room(),
-        open: use_state(|| embed::preset().map(|_| PREDICTIONS_DRAWER)),
+        viewport: use_viewport(),
+        open: use_state(|| embed::preset().map(|_| PREDICTIONS_TAB)),
         on_run: Callback::noop(),
-        waiting: use_lessons(lab),
+        loading_text: use_exercises(lab),
         site: use_site(),
-        copied: use_state(Copied::default),
+        copied: use_state(CopyStatus::default),
     }
 }
 
-impl Frame {
+impl LabLayout {
     /// Sets the `on_run` callback, for labs with playback.
-    pub fn playing(self, on_run: Callback<()>) -> Frame {
-        Frame { on_run, ..self }
+    pub fn with_on_run(self, on_run: Callback<()>) -> LabLayout {
+        LabLayout { on_run, ..self }
     }
 
     /// Returns whether the tab `id` is open.
-    pub fn has_open(&self, id: &str) -> bool {
+    pub fn is_open(&self, id: &str) -> bool {
         *self.open == Some(id)
     }
 
     /// Returns a callback that opens a tab and moves the focus to it, since the button that was pressed may be gone by
     /// then.
-    pub fn opening(&self, id: &'static str) -> Callback<()> {
+    pub fn open_tab_callback(&self, id: &'static str) -> Callback<()> {
         let open = self.open.clone();
         Callback::from(move |()| {
             open.set(Some(id));
             // Wait until it has rendered.
-            Timeout::new(0, move || browser::reach(&format!("[aria-controls={id}]"))).forget();
+            Timeout::new(0, move || browser::focus_and_reveal(&format!("[aria-controls={id}]"))).forget();
         })
     }
 
     /// Renders the page.
-    pub fn view<C: Config>(&self, session: &Session<C>, page: Page) -> Html {
-        self.around(page, link_notes(&session.notes), session.config.trace().as_deref(), undo_keys(session))
+    pub fn view<C: Config>(&self, session: &Session<C>, page: PageSlots) -> Html {
+        self.view_inner(
+            page,
+            query_warnings(&session.warnings),
+            session.config.fingerprint().as_deref(),
+            undo_keys(session),
+        )
     }
 
     /// Non-generic body of `view`, so that it is compiled only once for all labs.
-    fn around(&self, page: Page, notes: Html, promised: Option<&str>, onkeydown: Callback<KeyboardEvent>) -> Html {
-        let [stage, beside] = page.names;
-        let fingerprint = page.fingerprint.filter(|_| !page.is_behind);
+    fn view_inner(
+        &self,
+        page: PageSlots,
+        warnings: Html,
+        expected: Option<&str>,
+        onkeydown: Callback<KeyboardEvent>,
+    ) -> Html {
+        let [stage, sidebar] = page.aria_labels;
+        let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
         html! {
             <div class={classes!(page.class, self.open.map(|_| "with-drawer"))} {onkeydown}>
-                { notes }
-                { trace_note(fingerprint.and(promised), || fingerprint.map(|now| now()).unwrap_or_default()) }
+                { warnings }
+                { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
                 { page.notice }
                 <div class="bench">
                     <section id={PICTURE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
-                    <section class="beside" aria-label={beside}>{ page.story }{ page.controls }</section>
+                    <section class="beside" aria-label={sidebar}>{ page.story }{ page.controls }</section>
                     { page.under }
                 </div>
                 { page.below }
@@ -127,11 +138,11 @@ impl Frame {
 
 /// Returns the prerendered visualisation, if this page was the entry page and still shows the same scenario.
 #[hook]
-pub fn use_first_picture() -> Option<Node> {
-    (*use_state(browser::first_picture)).clone()
+pub fn use_prerendered_view() -> Option<Node> {
+    (*use_state(browser::take_prerendered_view)).clone()
 }
 
 /// Renders the stage while the first run is being computed.
-pub fn unfinished(first: Option<Node>, bar: Html) -> Html {
-    html! { <><div class="squared unfinished">{ first.map_or_else(Html::default, Html::VRef) }</div>{ bar }</> }
+pub fn pending_stage(prerendered: Option<Node>, progress_bar: Html) -> Html {
+    html! { <><div class="squared unfinished">{ prerendered.map_or_else(Html::default, Html::VRef) }</div>{ progress_bar }</> }
 }

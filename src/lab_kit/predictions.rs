@@ -12,7 +12,7 @@ use crate::platform::query;
 use crate::platform::route::Route;
 use crate::study::shuffle::shuffled;
 use crate::ui::flashcard::choices::{Choices, choices};
-use crate::ui::presenter_link::{going, present_button};
+use crate::ui::presenter_link::{present_button, present_callback};
 
 /// DOM id of a lab's visualisation.
 pub const PICTURE_ID: &str = "picture";
@@ -37,12 +37,12 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
     // Until the user selects a preset, the one named in the URL is open.
     let open = use_state(|| None::<usize>);
     // The answer given for each preset. Answers cannot be changed.
-    let made = use_state(Vec::<(&'static str, usize)>::new);
+    let answers = use_state(Vec::<(&'static str, usize)>::new);
     let site = use_site();
-    let asked = || embed::preset().and_then(|id| presets.iter().position(|preset| preset.id == id));
-    let open_at = open.or_else(asked).unwrap_or_default();
+    let from_url = || embed::preset().and_then(|id| presets.iter().position(|preset| preset.id == id));
+    let open_at = open.or_else(from_url).unwrap_or_default();
     // The pressed choice is now disabled, so move focus to the next control.
-    use_effect_with(made.len(), |n| {
+    use_effect_with(answers.len(), |n| {
         if *n > 0 {
             browser::focus_if_lost(".show-run");
         }
@@ -51,22 +51,22 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
         return html! { <section class="panel predictions"><p role="status">{ props.waiting.clone() }</p></section> };
     };
     let on_run = props.on_run.clone();
-    let on_present = going(&site, preset.lab, || query::from_readable(preset.scenario), preset.id);
+    let on_present = present_callback(&site, preset.lab, || query::encode_query(preset.scenario), preset.id);
     let run = move || {
         on_run.emit(());
         if let Some(lab) = content::lab(preset.lab) {
-            let query = query::from_readable(preset.scenario);
-            site.go_here.emit(Location { route: Route::Lab(lab), query });
+            let query = query::encode_query(preset.scenario);
+            site.push_in_page.emit(Location { route: Route::Lab(lab), query });
         }
     };
     let on_choose = {
-        let (made, run) = (made.clone(), run.clone());
+        let (answers, run) = (answers.clone(), run.clone());
         Callback::from(move |at| {
-            made.set([made.as_slice(), &[(preset.id, at)]].concat());
+            answers.set([answers.as_slice(), &[(preset.id, at)]].concat());
             run();
         })
     };
-    let chosen = made.iter().find(|(id, _)| *id == preset.id).map(|(_, at)| *at);
+    let chosen = answers.iter().find(|(id, _)| *id == preset.id).map(|(_, at)| *at);
     let tab = |(at, preset): (usize, &'static Preset)| {
         let open_setter = open.setter();
         let onclick = Callback::from(move |_| open_setter.set(Some(at)));
@@ -81,14 +81,14 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
             <h2>{ PREDICT_FIRST }</h2>
             <p class="hint">{ "Choose a claim, say what you expect, and the lab shows the run." }</p>
             <ul class="presets">{ for presets.iter().enumerate().map(tab) }</ul>
-            { prediction(preset, chosen, &on_choose, Callback::from(move |_| show(&run))) }
+            { prediction(preset, chosen, &on_choose, Callback::from(move |_| show_run(&run))) }
             <p>{ present_button(on_present) }</p>
         </section>
     }
 }
 
 /// Reloads the preset, discarding later changes, and scrolls to the visualisation.
-fn show(run: &impl Fn()) {
+fn show_run(run: &impl Fn()) {
     run();
     browser::scroll_to(PICTURE_ID);
 }
@@ -110,7 +110,7 @@ fn prediction(
             <div role="status">
                 if chosen.is_some() {
                     <p><strong>{ preset.claim }</strong></p>
-                    <p class="belief">{ preset.belief }</p>
+                    <p class="belief">{ preset.misconception }</p>
                 } else {
                     <p class="hint">{ "You get one guess. Then watch." }</p>
                 }

@@ -1,12 +1,12 @@
 //! Generates a Prometheus rules file for burn-rate alerts: a recording rule for each window and an alerting rule for
-//! each [`Rule`]. Pure.
+//! each [`AlertRule`]. Pure.
 //!
 //! It follows the Prometheus conventions: recorded series are named `level:metric:operations`, and each duration has a
 //! single unit.
 
 use std::fmt::Write;
 
-use faultline_model::alerting::{PERIOD, RULES, Rule, Settings};
+use faultline_model::alerting::{AlertRule, PERIOD, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use crate::viz::chart::axis::label;
@@ -14,7 +14,7 @@ use crate::viz::chart::axis::label;
 /// File name for the download.
 pub const FILE: &str = "error-budget.rules.yml";
 /// MIME type of the file.
-pub const TYPE: &str = "application/yaml";
+pub const MIME_TYPE: &str = "application/yaml";
 const NO_RULES: &str = "# Choose a rule in the settings first.\n";
 
 /// Returns the settings with all rules and their short windows enabled.
@@ -23,8 +23,8 @@ pub fn all_rules(settings: &Settings) -> Settings {
 }
 
 /// Returns the file with all rules, for an error budget of `allowed_ppm` failures per million requests.
-pub fn workbook(allowed_ppm: u32) -> String {
-    rules(&Settings {
+pub fn workbook_rules(allowed_ppm: u32) -> String {
+    rules_yaml(&Settings {
         per_hour: 1,
         allowed_ppm,
         curve: Vec::new(),
@@ -42,13 +42,13 @@ pub fn percent(ppm: u32) -> String {
 }
 
 /// Returns the percentage of the monthly error budget that is spent when the rule fires.
-pub fn gone_percent(rule: &Rule) -> u64 {
+pub fn budget_spent_percent(rule: &AlertRule) -> u64 {
     // At a burn rate of 1, the budget lasts exactly one month.
     u64::from(rule.rate_tenths) * 10 * rule.long.0 / PERIOD.0
 }
 
 /// Returns the error rate at which the rule fires, in parts per million.
-pub fn limit_ppm(settings: &Settings, rule: &Rule) -> u32 {
+pub fn threshold_ppm(settings: &Settings, rule: &AlertRule) -> u32 {
     rule.rate_tenths * settings.allowed_ppm / 10
 }
 
@@ -62,19 +62,19 @@ pub fn long_window(window: Tick) -> &'static str {
 }
 
 /// Explains how the rule's threshold follows from its burn rate.
-pub fn pace(settings: &Settings, rule: &Rule) -> String {
-    let (limit, allowed) = (percent(limit_ppm(settings, rule)), percent(settings.allowed_ppm));
+pub fn explain_burn_rate(settings: &Settings, rule: &AlertRule) -> String {
+    let (limit, allowed) = (percent(threshold_ppm(settings, rule)), percent(settings.allowed_ppm));
     let why = match rule.rate_tenths {
         10 => format!("{limit} % is all that is allowed"),
         rate => format!("{limit} % is {} times the allowed {allowed} %", label(i64::from(rate) * 100_000)),
     };
-    let (gone, window) = (gone_percent(rule), long_window(rule.long));
-    format!("{why}. At this pace, {gone} % of a month’s allowed errors are gone in {window}.")
+    let (spent, window) = (budget_spent_percent(rule), long_window(rule.long));
+    format!("{why}. At this pace, {spent} % of a month’s allowed errors are gone in {window}.")
 }
 
 /// Returns the rules file as YAML.
-pub fn rules(settings: &Settings) -> String {
-    let chosen: Vec<&Rule> =
+pub fn rules_yaml(settings: &Settings) -> String {
+    let chosen: Vec<&AlertRule> =
         RULES.iter().enumerate().filter(|(nth, _)| settings.has_rule[*nth]).map(|(_, rule)| rule).collect();
     if chosen.is_empty() {
         return NO_RULES.to_owned();
@@ -106,9 +106,9 @@ pub fn rules(settings: &Settings) -> String {
     text
 }
 
-fn alert(settings: &Settings, rule: &Rule) -> String {
+fn alert(settings: &Settings, rule: &AlertRule) -> String {
     let (rate, allowed) = (label(i64::from(rule.rate_tenths) * 100_000), label(settings.allowed_ppm.into()));
-    let limit = percent(limit_ppm(settings, rule));
+    let limit = percent(threshold_ppm(settings, rule));
     let burns = |window: Tick| format!("job:http_request_errors:ratio_rate{} > {rate} * {allowed}", window.compact());
     let long = rule.long.compact();
     let mut conditions = vec![burns(rule.long)];
@@ -123,7 +123,7 @@ fn alert(settings: &Settings, rule: &Rule) -> String {
         "      # {}\n      - alert: ErrorBudgetBurn{long}\n        expr: |\n          {}\n        labels:\n          \
          severity: {severity}\n        annotations:\n          \
          summary: \"{{{{ $labels.job }}}} fails more than {limit} % of its requests\"\n",
-        pace(settings, rule),
+        explain_burn_rate(settings, rule),
         conditions.join("\n          and\n          ")
     )
 }
@@ -140,7 +140,7 @@ mod tests {
 
     /// Parses our subset of YAML into (indent, key, value) lines. A list item's dash counts as indentation, and a `|`
     /// block is one value.
-    fn read(text: &str) -> Vec<(usize, &str, String)> {
+    fn parse_yaml(text: &str) -> Vec<(usize, &str, String)> {
         let mut read: Vec<(usize, &str, String)> = Vec::new();
         let mut block = None;
         for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
@@ -164,7 +164,7 @@ mod tests {
     /// Checks what `promtool check rules` requires: one named group of recording and alerting rules, each with an
     /// expression and a valid name.
     fn check_grammar(text: &str) {
-        let read = read(text);
+        let read = parse_yaml(text);
         assert_eq!(read[..3].iter().map(|(_, key, _)| *key).collect::<Vec<_>>(), ["groups", "name", "rules"]);
         let rules = read[3..].chunk_by(|_, (_, key, _)| !matches!(*key, "record" | "alert"));
         let mut recorded: Vec<String> = Vec::new();
@@ -192,14 +192,14 @@ mod tests {
     }
 
     #[test]
-    fn every_choice_of_rules_is_a_file_that_promtool_takes() {
+    fn every_rule_combination_is_well_formed() {
         for allowed_ppm in [10_000, 5_000, 1_000, 500, 100] {
             for nth in 1..1 << RULES.len() {
                 let has_rule = std::array::from_fn(|rule| nth & 1 << rule != 0);
                 for (has_short, n_failed_min) in [(true, 1), (false, 1), (true, 3)] {
                     let settings = settings(allowed_ppm, has_rule, has_short, n_failed_min);
-                    check_grammar(&rules(&settings));
-                    let all = rules(&all_rules(&settings));
+                    check_grammar(&rules_yaml(&settings));
+                    let all = rules_yaml(&all_rules(&settings));
                     assert_eq!(all.matches("- alert:").count(), RULES.len(), "{all}");
                 }
             }
@@ -208,10 +208,10 @@ mod tests {
 
     /// `promtool check rules` accepts these files.
     #[test]
-    fn the_workbooks_rules_are_a_file_for_prometheus() {
-        expect_file!["../../tests/native/prometheus/workbook.rules.yml"].assert_eq(&workbook(1_000));
+    fn rules_match_the_golden_files() {
+        expect_file!["../../tests/native/prometheus/workbook.rules.yml"].assert_eq(&workbook_rules(1_000));
         let own = settings(500, [true, false, false], false, 2);
-        expect_file!["../../tests/native/prometheus/own.rules.yml"].assert_eq(&rules(&own));
-        assert_eq!(rules(&settings(1_000, [false; 3], true, 1)), "# Choose a rule in the settings first.\n");
+        expect_file!["../../tests/native/prometheus/own.rules.yml"].assert_eq(&rules_yaml(&own));
+        assert_eq!(rules_yaml(&settings(1_000, [false; 3], true, 1)), "# Choose a rule in the settings first.\n");
     }
 }

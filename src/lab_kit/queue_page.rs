@@ -8,41 +8,41 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use super::controls::{fields, session_tools};
-use super::layout::{Frame, Page, unfinished, use_first_picture, use_frame};
-use super::service_inputs::chosen;
+use super::layout::{LabLayout, PageSlots, pending_stage, use_layout, use_prerendered_view};
+use super::service_inputs::sidebar_controls;
 use super::session::{Session, use_session};
 use super::setting::Config;
 use super::story::use_story;
-use super::tabs::CHALLENGES_DRAWER;
-use crate::ui::lazy::{Coming, Later, use_later};
-use crate::ui::widgets::{changing, once_running, panel};
-use crate::viz::playback::player::Played;
+use super::tabs::CHALLENGES_TAB;
+use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
+use crate::ui::widgets::{client_only, dynamic_text, panel};
+use crate::viz::playback::player::Player;
 use crate::viz::playback::{Playhead, use_playhead};
-use crate::viz::queue::layout::end_of;
+use crate::viz::queue::layout::window_length;
 
 /// The stage of such a lab, whose runs are `R`.
-pub struct QueueStage<C: Config, R: 'static> {
+pub struct QueuePage<C: Config, R: 'static> {
     pub session: Session<C>,
-    pub frame: Frame,
+    pub layout: LabLayout,
     /// The page without a run.
-    page: Page<'static>,
+    page: PageSlots<'static>,
     first: Option<Node>,
     playhead: Playhead,
-    promises: Coming<QueueVisit<C, R>>,
-    drawers: Coming<QueueVisit<C, R>>,
+    guarantees: LazyHandle<QueueTabProps<C, R>>,
+    tabs: LazyHandle<QueueTabProps<C, R>>,
 }
 
 /// Props of the lazily loaded guarantees and tabs.
 #[derive(Clone)]
-pub struct QueueVisit<C: Config, R> {
+pub struct QueueTabProps<C: Config, R> {
     pub session: Session<C>,
-    pub frame: Frame,
+    pub layout: LabLayout,
     pub run: Rc<R>,
     pub playhead: Playhead,
 }
 
 /// A run as shown on the stage.
-pub struct QueuePicture<'a, R> {
+pub struct QueuePageSpec<'a, R> {
     pub run: Rc<R>,
     /// The setup that is drawn, and a name that no other run's picture has.
     pub setup: &'a Setup,
@@ -66,59 +66,59 @@ pub struct QueuePicture<'a, R> {
 
 /// Creates the page host. `names` are the ARIA labels in [`PageSlots`]. The lazy views load after the first render.
 #[hook]
-pub fn use_stage<C: Config, R: 'static>(
+pub fn use_queue_page<C: Config, R: 'static>(
     names: [&'static str; 2],
-    promises: &'static Later<QueueVisit<C, R>>,
-    drawers: &'static Later<QueueVisit<C, R>>,
-) -> QueueStage<C, R> {
-    let (session, frame) = (use_session::<C>(), use_frame(C::LAB));
-    let story = use_story(&session).view(&session, None, frame.opening(CHALLENGES_DRAWER));
-    let (promises, drawers, first) = (use_later(promises), use_later(drawers), use_first_picture());
+    guarantees: &'static LazyView<QueueTabProps<C, R>>,
+    tabs: &'static LazyView<QueueTabProps<C, R>>,
+) -> QueuePage<C, R> {
+    let (session, layout) = (use_session::<C>(), use_layout(C::LAB));
+    let story = use_story(&session).view(&session, None, layout.open_tab_callback(CHALLENGES_TAB));
+    let (guarantees, tabs, first) = (use_lazy_idle(guarantees), use_lazy_idle(tabs), use_prerendered_view());
     // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
-    let page = Page { class: "queues", names, story, ..Page::default() };
-    QueueStage { session, frame, page, first, playhead, promises, drawers }
+    let page = PageSlots { class: "queues", aria_labels: names, story, ..PageSlots::default() };
+    QueuePage { session, layout, page, first, playhead, guarantees, tabs }
 }
 
-impl<C: Config, R> QueueStage<C, R> {
+impl<C: Config, R> QueuePage<C, R> {
     /// The page before there is any run. `bar` says how far that is.
     pub fn waiting(self, bar: Html) -> Html {
-        self.frame.view(&self.session, Page { stage: unfinished(self.first, bar), ..self.page })
+        self.layout.view(&self.session, PageSlots { stage: pending_stage(self.first, bar), ..self.page })
     }
 
     /// The page.
-    pub fn view(self, picture: QueuePicture<R>) -> Html {
-        let QueuePicture { run, setup, name, look, at, draw, outcome: [figure, rest], .. } = picture;
-        let visit = QueueVisit { session: self.session, frame: self.frame, run, playhead: self.playhead };
+    pub fn view(self, spec: QueuePageSpec<R>) -> Html {
+        let QueuePageSpec { run, setup, name, look, at, draw, outcome: [figure, rest], .. } = spec;
+        let props = QueueTabProps { session: self.session, layout: self.layout, run, playhead: self.playhead };
         let stage = html! {
             <>
-                <Played run={name} {look} {at} end={end_of(setup)} drag={visit.session.drag.clone()} {draw} />
-                <p class="outcome" role="status"><strong>{ changing(figure) }</strong>{ " " }{ changing(rest) }</p>
-                { picture.bar }
+                <Player run={name} {look} {at} end={window_length(setup)} drag={props.session.drag.clone()} {draw} />
+                <p class="outcome" role="status"><strong>{ dynamic_text(figure) }</strong>{ " " }{ dynamic_text(rest) }</p>
+                { spec.bar }
             </>
         };
-        let page = Page {
-            fingerprint: Some(picture.fingerprint),
-            is_behind: !picture.is_settled,
+        let page = PageSlots {
+            fingerprint: Some(spec.fingerprint),
+            is_stale: !spec.is_settled,
             stage,
-            controls: html! { <>{ chosen(&visit.session, picture.chosen) }{ self.promises.of(&visit) }</> },
-            under: picture.under,
-            below: self.drawers.of(&visit),
+            controls: html! { <>{ sidebar_controls(&props.session, spec.chosen) }{ self.guarantees.render(&props) }</> },
+            under: spec.under,
+            below: self.tabs.render(&props),
             ..self.page
         };
-        visit.frame.view(&visit.session, page)
+        props.layout.view(&props.session, page)
     }
 }
 
-impl<C: Config, R> QueueVisit<C, R> {
+impl<C: Config, R> QueueTabProps<C, R> {
     /// Names the settings and the run.
     pub fn stamp(&self) -> String {
-        format!("{} {}", self.session.stamp(), Rc::as_ptr(&self.run) as usize)
+        format!("{} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize)
     }
 
     /// The settings with these keys under a heading, and the button back to the defaults.
     pub fn settings(&self, heading: &'static str, keys: &[&str], reset: &'static str) -> Html {
         let tools = html! { <div class="tools">{ session_tools(&self.session, reset) }</div> };
-        once_running(|| panel("more", heading, vec![fields(&self.session, "", keys), tools]))
+        client_only(|| panel("more", heading, vec![fields(&self.session, "", keys), tools]))
     }
 }

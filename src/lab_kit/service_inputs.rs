@@ -13,19 +13,19 @@ use yew::prelude::*;
 
 use super::controls::fields;
 use super::session::Session;
-use super::setting::{Config, Control, Place, Value};
+use super::setting::{Config, Control, Lens, SettingValue};
 use crate::platform::browser;
-use crate::platform::query::Fields;
-use crate::platform::query_values::parse_whole;
-use crate::ui::inline_input::Blank;
-use crate::ui::widgets::{button, changing, nothing};
+use crate::platform::query::QueryParams;
+use crate::platform::query_values::parse_integer;
+use crate::ui::inline_input::InlineInput;
+use crate::ui::widgets::{button, dynamic_text, placeholder};
 
 /// Range of the simulated load, in requests per second.
-pub const LOADS: [u32; 2] = [1, 2_000];
+pub const LOAD_RANGE: [u32; 2] = [1, 2_000];
 /// Range of the service time per request, in milliseconds.
-pub const WORKS_MS: [u32; 2] = [1, 10_000];
+pub const SERVICE_TIME_RANGE_MS: [u32; 2] = [1, 10_000];
 /// Range of the client timeout, in milliseconds.
-pub const TIMEOUTS_MS: [u32; 2] = [10, 30_000];
+pub const TIMEOUT_RANGE_MS: [u32; 2] = [10, 30_000];
 
 /// Key of the requests-per-second setting in every lab.
 const LOAD: &str = "load";
@@ -33,31 +33,31 @@ const LOAD_NAME: &str = "Requests a second";
 const LABEL: &str = "Your own service";
 const BEGIN: &str = "Use your own numbers";
 /// Unit suffix for requests per second in URLs, for labs that also use other units.
-pub const A_SECOND: &str = "/s";
+pub const PER_SECOND: &str = "/s";
 
 /// A lab's form for describing the user's own service.
-pub struct Numbers<C: 'static> {
-    pub sentence: &'static [Piece<C>],
+pub struct ServiceInputs<C: 'static> {
+    pub sentence: &'static [SentencePart<C>],
     /// Returns whether the form is active.
-    pub is_on: fn(&C) -> bool,
+    pub is_active: fn(&C) -> bool,
     /// Activates the form, initialising it from the lab's other settings.
-    pub begin: fn(&mut C),
+    pub activate: fn(&mut C),
     /// Computes the metrics shown below the sentence.
-    pub result: fn(&C) -> Follows,
+    pub result: fn(&C) -> DerivedMetrics,
     /// The keys of the settings that the form replaces.
-    pub instead_of: &'static [&'static str],
+    pub replaces: &'static [&'static str],
     /// The keys of extra settings shown below the form.
-    pub with: &'static [&'static str],
+    pub extra_keys: &'static [&'static str],
 }
 
 /// A part of the sentence.
-pub enum Piece<C: 'static> {
-    Says(&'static str),
-    Asks(Number<C>),
+pub enum SentencePart<C: 'static> {
+    Text(&'static str),
+    Input(NumberInput<C>),
 }
 
 /// A numeric input in the sentence.
-pub struct Number<C: 'static> {
+pub struct NumberInput<C: 'static> {
     /// The key of the setting that it edits.
     pub key: &'static str,
     pub range: [u32; 2],
@@ -67,60 +67,60 @@ pub struct Number<C: 'static> {
 
 /// The result computed from the user's inputs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Follows {
+pub struct DerivedMetrics {
     /// The headline result.
-    pub figure: String,
+    pub headline: String,
     pub is_bad: bool,
-    pub rest: String,
+    pub detail: String,
 }
 
 /// Renders the sidebar controls for `keys`. If the service form is active, it replaces some of them.
-pub fn chosen<C: Config>(session: &Session<C>, keys: &[&'static str]) -> Html {
-    let Some(numbers) = C::NUMBERS else { return fields(session, "sizes", keys) };
-    let is_on = (numbers.is_on)(&session.config);
-    let left = keys.iter().filter(|key| !is_on || !numbers.instead_of.contains(key));
-    let more = numbers.with.iter().filter(|key| is_on && !keys.contains(key));
-    let shown: Vec<&str> = left.chain(more).copied().collect();
+pub fn sidebar_controls<C: Config>(session: &Session<C>, keys: &[&'static str]) -> Html {
+    let Some(inputs) = C::SERVICE_INPUTS else { return fields(session, "sizes", keys) };
+    let is_active = (inputs.is_active)(&session.config);
+    let remaining = keys.iter().filter(|key| !is_active || !inputs.replaces.contains(key));
+    let extra = inputs.extra_keys.iter().filter(|key| is_active && !keys.contains(key));
+    let visible_keys: Vec<&str> = remaining.chain(extra).copied().collect();
     html! {
         <>
-            { if is_on { sentence(session, numbers) } else { nothing() } }
-            { fields(session, "sizes", &shown) }
-            { if is_on { nothing() } else { entrance(session, numbers) } }
+            { if is_active { sentence(session, inputs) } else { placeholder() } }
+            { fields(session, "sizes", &visible_keys) }
+            { if is_active { placeholder() } else { activate_button(session, inputs) } }
         </>
     }
 }
 
-fn entrance<C: Config>(session: &Session<C>, numbers: &'static Numbers<C>) -> Html {
+fn activate_button<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) -> Html {
     let session = session.clone();
     let on_begin = Callback::from(move |_| {
-        session.change(false, numbers.begin);
+        session.change(false, inputs.activate);
         // The sentence replaces the button, so move the focus to its first input.
         Timeout::new(0, || browser::focus(".own-numbers input")).forget();
     });
     html! { <p class="own-numbers-begin">{ button(BEGIN, on_begin) }</p> }
 }
 
-fn sentence<C: Config>(session: &Session<C>, numbers: &'static Numbers<C>) -> Html {
-    let piece = |piece: &'static Piece<C>| match piece {
-        Piece::Says(text) => html! { <>{ *text }</> },
-        Piece::Asks(number) => {
-            let session_then = session.clone();
-            let on_give = Callback::from(move |(value, is_gesture)| {
-                session_then.change(is_gesture, move |config| (number.set)(config, value));
+fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) -> Html {
+    let part = |part: &'static SentencePart<C>| match part {
+        SentencePart::Text(text) => html! { <>{ *text }</> },
+        SentencePart::Input(number) => {
+            let session_clone = session.clone();
+            let on_input = Callback::from(move |(value, is_gesture)| {
+                session_clone.change(is_gesture, move |config| (number.set)(config, value));
             });
             // A lab's own label may use another time unit; here it is always per second.
             let label = || C::SETTINGS.iter().find(|row| row.key == number.key).map_or("", |row| row.label);
             let name = if number.key == LOAD { LOAD_NAME } else { label() };
             let value = (number.get)(&session.config);
-            html! { <Blank {name} setting={number.key} range={number.range} number={value} {on_give} /> }
+            html! { <InlineInput {name} setting={number.key} range={number.range} number={value} on_change={on_input} /> }
         }
     };
-    let Follows { figure, is_bad, rest } = (numbers.result)(&session.config);
+    let DerivedMetrics { headline: figure, is_bad, detail: rest } = (inputs.result)(&session.config);
     html! {
         <section class="own-numbers" aria-label={LABEL}>
-            <p class="blanks">{ for numbers.sentence.iter().map(piece) }</p>
+            <p class="blanks">{ for inputs.sentence.iter().map(part) }</p>
             <p class="follows" aria-live="polite">
-                <strong class={is_bad.then_some("bad")}>{ changing(figure) }</strong>{ " " }{ changing(rest) }
+                <strong class={is_bad.then_some("bad")}>{ dynamic_text(figure) }</strong>{ " " }{ dynamic_text(rest) }
             </p>
         </section>
     }
@@ -129,29 +129,29 @@ fn sentence<C: Config>(session: &Session<C>, numbers: &'static Numbers<C>) -> Ht
 // --- Derived metrics
 
 /// Computes the utilisation and headroom of `servers` at `load` requests per second with service time `work`.
-pub fn busy(load: u32, servers: u32, work: Tick) -> Follows {
+pub fn utilisation(load: u32, servers: u32, work: Tick) -> DerivedMetrics {
     let service = Service { load, servers, work, timeout: work, tries: 1, hits_percent: 0, database: load };
     let figure = format!("The servers are {}\u{a0}% busy.", service.busy_percent());
-    Follows { figure, is_bad: !service.holds(), rest: headroom(&service) }
+    DerivedMetrics { headline: figure, is_bad: !service.is_stable(), detail: headroom(&service) }
 }
 
 /// Returns the requests per second that give this utilisation, rounded and clamped to [`LOAD_RANGE`].
-pub fn load_of(busy_percent: u16, servers: u32, work: Tick) -> u32 {
+pub fn load_for_utilisation(busy_percent: u16, servers: u32, work: Tick) -> u32 {
     let all = u64::from(busy_percent) * u64::from(servers) * Tick::SECOND.0;
     let load = (all + 50 * work.0) / (100 * work.0.max(1));
-    u32::try_from(load).unwrap_or(u32::MAX).clamp(LOADS[0], LOADS[1])
+    u32::try_from(load).unwrap_or(u32::MAX).clamp(LOAD_RANGE[0], LOAD_RANGE[1])
 }
 
 /// Describes whether the servers keep up, how many may fail, and the recommended number.
 pub fn headroom(service: &Service) -> String {
-    let (servers, least, advised) = (service.servers, service.least(), service.advised());
-    if !service.holds() {
-        let who = if servers == 1 { "One server".to_owned() } else { format!("{servers} servers") };
-        return format!("{who} cannot keep up. You need at least {least}, better {advised}.");
+    let (servers, minimum, recommended) = (service.servers, service.servers_min(), service.servers_recommended());
+    if !service.is_stable() {
+        let subject = if servers == 1 { "One server".to_owned() } else { format!("{servers} servers") };
+        return format!("{subject} cannot keep up. You need at least {minimum}, better {recommended}.");
     }
-    match servers - least {
-        0 => format!("It just holds. If one server fails, the queue grows. Better take {advised}."),
-        spare if servers < advised => format!("It holds, and {spare} may fail. Better take {advised}."),
+    match servers - minimum {
+        0 => format!("It just holds. If one server fails, the queue grows. Better take {recommended}."),
+        spare if servers < recommended => format!("It holds, and {spare} may fail. Better take {recommended}."),
         spare => format!("There is room: {spare} may fail, and the rest still keeps up."),
     }
 }
@@ -160,28 +160,28 @@ pub fn headroom(service: &Service) -> String {
 
 /// An optional requests-per-second setting, for labs where another setting can also determine the load.
 pub struct PerSecond<C> {
-    pub place: Place<C, Option<u32>>,
+    pub lens: Lens<C, Option<u32>>,
 }
 
-impl<C> Value<C> for PerSecond<C> {
+impl<C> SettingValue<C> for PerSecond<C> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        let number = text.trim().strip_suffix(A_SECOND).unwrap_or(text);
-        (self.place.set)(config, Some(parse_whole(number, LOADS[0], LOADS[1])?));
+        let number = text.trim().strip_suffix(PER_SECOND).unwrap_or(text);
+        (self.lens.set)(config, Some(parse_integer(number, LOAD_RANGE[0], LOAD_RANGE[1])?));
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        (self.place.get)(config).map(|load| load.to_string()).unwrap_or_default()
+        (self.lens.get)(config).map(|load| load.to_string()).unwrap_or_default()
     }
 
     fn control(&self, _: &C) -> Control {
-        Control::Elsewhere
+        Control::Hidden
     }
 }
 
 /// Maps the shared query keys to a lab's own, such as `servers` to `n`. Only numeric values are mapped: in some labs,
 /// `work=uneven` is a different setting.
-pub fn rename(fields: &mut Fields, keys: &[(&str, &str)]) {
+pub fn apply_key_aliases(fields: &mut QueryParams, keys: &[(&str, &str)]) {
     let is_number = |text: &str| text.trim_start().starts_with(|c: char| c.is_ascii_digit());
     keys.iter().for_each(|(from, to)| fields.rename(from, to, is_number));
 }
@@ -192,6 +192,6 @@ pub const fn to_ms(time: Tick) -> u32 {
 }
 
 /// Converts milliseconds to a duration.
-pub const fn of_ms(ms: u32) -> Tick {
+pub const fn from_ms(ms: u32) -> Tick {
     Tick(ms as u64 * Tick::MILLISECOND.0)
 }

@@ -14,25 +14,25 @@ use super::setting::Config;
 use crate::content;
 use crate::platform::embed;
 use crate::platform::navigation::use_site;
-use crate::platform::query::{self, Note};
+use crate::platform::query::{self, QueryWarning};
 use crate::ui::presenter_link;
 use crate::ui::slider::Drag;
 
 /// Maximum depth of the undo stack.
 pub const UNDO_MAX: usize = 200;
 /// Debounce interval for writing the URL, in milliseconds.
-const LINK_DELAY_MS: u32 = 300;
+const URL_DEBOUNCE_MS: u32 = 300;
 
 /// A configuration with its undo and redo stacks.
 #[derive(Debug, Clone, PartialEq)]
-struct History<C> {
+struct UndoHistory<C> {
     // First field, because histories are compared on every edit and this one differs soonest.
     present: C,
     past: Vec<Rc<C>>,
     future: Vec<Rc<C>>,
-    notes: Vec<Note>,
+    warnings: Vec<QueryWarning>,
     /// Whether the last change was a direct user edit, rather than navigation, undo or a story step.
-    is_by_hand: bool,
+    is_user_edit: bool,
 }
 
 enum Action<C> {
@@ -43,23 +43,23 @@ enum Action<C> {
         change: Box<dyn FnOnce(&mut C)>,
     },
     /// Changes view state that does not affect the run.
-    Note(Box<dyn FnOnce(&mut C)>),
+    UpdateViewState(Box<dyn FnOnce(&mut C)>),
     Undo,
     Redo,
     Open(String),
 }
 
-impl<C: Config> History<C> {
+impl<C: Config> UndoHistory<C> {
     /// Creates a history from a query string. An empty query opens the lab's story. An embed with locks or a preset has
     /// no story, so its run starts at time zero.
-    fn open(query: &str) -> Self {
-        let story = content::story(C::LAB).and_then(<[_]>::first).filter(|_| query.is_empty() && embed::tells_story());
-        let (present, notes) = match story {
-            Some(step) => C::from_query(&query::from_readable(step.scenario)),
-            None if query.is_empty() && embed::is_on() => (from_start(C::default()), Vec::new()),
+    fn from_query(query: &str) -> Self {
+        let story = content::story(C::LAB).and_then(<[_]>::first).filter(|_| query.is_empty() && embed::allows_story());
+        let (present, warnings) = match story {
+            Some(step) => C::from_query(&query::encode_query(step.scenario)),
+            None if query.is_empty() && embed::is_embedded() => (rewound(C::default()), Vec::new()),
             None => C::from_query(query),
         };
-        History { past: Vec::new(), present, future: Vec::new(), notes, is_by_hand: false }
+        UndoHistory { past: Vec::new(), present, future: Vec::new(), warnings, is_user_edit: false }
     }
 
     fn edited(&self, next: C) -> Self {
@@ -69,11 +69,11 @@ impl<C: Config> History<C> {
         let mut past = self.past.clone();
         past.push(Rc::new(self.present.clone()));
         past.drain(..past.len().saturating_sub(UNDO_MAX));
-        History { past, present: next, future: Vec::new(), notes: Vec::new(), is_by_hand: false }
+        UndoHistory { past, present: next, future: Vec::new(), warnings: Vec::new(), is_user_edit: false }
     }
 
     fn undone(&self) -> Self {
-        let mut history = History { is_by_hand: false, ..self.clone() };
+        let mut history = UndoHistory { is_user_edit: false, ..self.clone() };
         if let Some(before) = history.past.pop() {
             history.future.push(Rc::new(std::mem::replace(&mut history.present, Rc::unwrap_or_clone(before))));
         }
@@ -81,7 +81,7 @@ impl<C: Config> History<C> {
     }
 
     fn redone(&self) -> Self {
-        let mut history = History { is_by_hand: false, ..self.clone() };
+        let mut history = UndoHistory { is_user_edit: false, ..self.clone() };
         if let Some(after) = history.future.pop() {
             history.past.push(Rc::new(std::mem::replace(&mut history.present, Rc::unwrap_or_clone(after))));
         }
@@ -90,7 +90,7 @@ impl<C: Config> History<C> {
 }
 
 /// Moves the playhead to time zero, if the lab has one.
-pub fn from_start<C: Config>(mut config: C) -> C {
+pub fn rewound<C: Config>(mut config: C) -> C {
     if let Some(at) = C::SETTINGS.iter().find(|row| row.key == "at") {
         // Zero is always a valid time.
         let _ = at.value.read(&mut config, "0ms");
@@ -99,78 +99,82 @@ pub fn from_start<C: Config>(mut config: C) -> C {
 }
 
 /// Resolves a URL's query to the lab's query: its own settings, or those of the story step that `present=` selects.
-fn opened<C: Config>(query: &str) -> String {
-    let (own, shown) = presenter_link::split(query);
+fn resolve_query<C: Config>(query: &str) -> String {
+    let (lab_query, slide) = presenter_link::split(query);
     // A prediction question must not reveal any of its run.
-    if content::presets_of(C::LAB).iter().any(|preset| Some(preset.id) == shown.as_deref()) {
-        return from_start(C::from_query(&own).0).to_query();
+    if content::presets_of(C::LAB).iter().any(|preset| Some(preset.id) == slide.as_deref()) {
+        return rewound(C::from_query(&lab_query).0).to_query();
     }
     // The first step opens by default.
-    let nth = shown.and_then(|shown| shown.parse::<usize>().ok()).filter(|nth| *nth > 1 && own.is_empty());
-    match nth.and_then(|nth| content::story(C::LAB)?.get(nth - 1)) {
-        Some(step) => query::from_readable(step.scenario),
-        None => own,
+    let step_number = slide
+        .and_then(|slide| slide.parse::<usize>().ok())
+        .filter(|step_number| *step_number > 1 && lab_query.is_empty());
+    match step_number.and_then(|step_number| content::story(C::LAB)?.get(step_number - 1)) {
+        Some(step) => query::encode_query(step.scenario),
+        None => lab_query,
     }
 }
 
 thread_local! {
     /// Computes the query of the latest configuration. Set before rendering and before the URL is updated.
-    static NEWEST: RefCell<Option<Box<dyn Fn() -> String>>> = const { RefCell::new(None) };
+    static LATEST_QUERY: RefCell<Option<Box<dyn Fn() -> String>>> = const { RefCell::new(None) };
 }
 
 /// Returns the query of the latest configuration, even if rendering it panicked.
-pub fn newest_query() -> Option<String> {
-    NEWEST.with_borrow(|newest| newest.as_ref().map(|query| query()))
+pub fn latest_query() -> Option<String> {
+    LATEST_QUERY.with_borrow(|latest| latest.as_ref().map(|query| query()))
 }
 
-impl<C: Config> Reducible for History<C> {
+impl<C: Config> Reducible for UndoHistory<C> {
     type Action = Action<C>;
 
     fn reduce(self: Rc<Self>, action: Action<C>) -> Rc<Self> {
-        let next = Self::with_locks(&self, self.clone().after(action));
-        let newest = next.clone();
-        NEWEST.set(Some(Box::new(move || newest.present.to_query())));
+        let next = Self::enforce_locks(&self, self.clone().apply(action));
+        let latest = next.clone();
+        LATEST_QUERY.set(Some(Box::new(move || latest.present.to_query())));
         next
     }
 }
 
-impl<C: Config> History<C> {
+impl<C: Config> UndoHistory<C> {
     /// Restores the settings that the embed host has locked. Rejects the edit if the result would be invalid.
-    fn with_locks(before: &Rc<Self>, next: Rc<Self>) -> Rc<Self> {
+    fn enforce_locks(before: &Rc<Self>, next: Rc<Self>) -> Rc<Self> {
         // Fast path: few pages have locks, and this runs on every slider step.
         if !embed::has_locks() {
             return next;
         }
-        let Some(held) = embed::held(&next.present.to_query(), &before.present.to_query()) else { return next };
-        let (present, notes) = C::from_query(&held);
-        if notes.is_empty() { Rc::new(History { present, ..(*next).clone() }) } else { before.clone() }
+        let Some(locked_query) = embed::apply_locks(&next.present.to_query(), &before.present.to_query()) else {
+            return next;
+        };
+        let (present, warnings) = C::from_query(&locked_query);
+        if warnings.is_empty() { Rc::new(UndoHistory { present, ..(*next).clone() }) } else { before.clone() }
     }
 
-    fn after(self: Rc<Self>, action: Action<C>) -> Rc<Self> {
+    fn apply(self: Rc<Self>, action: Action<C>) -> Rc<Self> {
         Rc::new(match action {
             Action::Edit(next) => self.edited(next),
             Action::Change { is_gesture, change } => {
                 let mut next = self.present.clone();
-                next.forget_trace();
+                next.clear_fingerprint();
                 change(&mut next);
                 let changed = match is_gesture {
-                    true => History { present: next, ..(*self).clone() },
+                    true => UndoHistory { present: next, ..(*self).clone() },
                     false => self.edited(next),
                 };
-                History { is_by_hand: true, ..changed }
+                UndoHistory { is_user_edit: true, ..changed }
             }
-            Action::Note(change) => {
-                let mut noted = (*self).clone();
-                change(&mut noted.present);
-                noted
+            Action::UpdateViewState(change) => {
+                let mut updated = (*self).clone();
+                change(&mut updated.present);
+                updated
             }
             Action::Undo => self.undone(),
             Action::Redo => self.redone(),
             // A URL that we wrote ourselves matches the current state.
             Action::Open(query) if query == self.present.to_query() => return self,
             Action::Open(query) => {
-                let opened = Self::open(&query);
-                History { notes: opened.notes, ..self.edited(opened.present) }
+                let opened = Self::from_query(&query);
+                UndoHistory { warnings: opened.warnings, ..self.edited(opened.present) }
             }
         })
     }
@@ -180,32 +184,32 @@ impl<C: Config> History<C> {
 pub struct Session<C: Config> {
     pub config: C,
     /// Warnings about invalid parts of the query string.
-    pub notes: Vec<Note>,
+    pub warnings: Vec<QueryWarning>,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the last change was a direct user edit, rather than navigation, undo or a story step.
-    pub is_by_hand: bool,
+    pub is_user_edit: bool,
     /// Whether one of the lab's sliders is being dragged.
     pub drag: Drag,
     /// The keys of the settings that the current and the next story step change, separated by spaces.
-    pub marked: Rc<Cell<[&'static str; 2]>>,
+    pub highlighted: Rc<Cell<[&'static str; 2]>>,
     /// The value of `present=`, if presenter mode is on.
-    pub shown: Option<Rc<str>>,
-    history: UseReducerDispatcher<History<C>>,
+    pub slide: Option<Rc<str>>,
+    history: UseReducerDispatcher<UndoHistory<C>>,
     /// The settings as a query string, cached because several views ask for the memo key.
-    settings: Rc<OnceCell<String>>,
+    settings_query: Rc<OnceCell<String>>,
 }
 
 impl<C: Config> Clone for Session<C> {
     fn clone(&self) -> Self {
         Session {
             config: self.config.clone(),
-            notes: self.notes.clone(),
+            warnings: self.warnings.clone(),
             drag: self.drag.clone(),
-            marked: self.marked.clone(),
-            shown: self.shown.clone(),
+            highlighted: self.highlighted.clone(),
+            slide: self.slide.clone(),
             history: self.history.clone(),
-            settings: self.settings.clone(),
+            settings_query: self.settings_query.clone(),
             ..*self
         }
     }
@@ -213,25 +217,25 @@ impl<C: Config> Clone for Session<C> {
 
 impl<C: Config> PartialEq for Session<C> {
     fn eq(&self, other: &Self) -> bool {
-        (&self.config, &self.notes, &self.shown, self.can_undo, self.can_redo)
-            == (&other.config, &other.notes, &other.shown, other.can_undo, other.can_redo)
+        (&self.config, &self.warnings, &self.slide, self.can_undo, self.can_redo)
+            == (&other.config, &other.warnings, &other.slide, other.can_undo, other.can_redo)
     }
 }
 
 impl<C: Config> Session<C> {
     /// Returns whether the story highlights this setting.
-    pub fn is_marked(&self, key: &str) -> bool {
-        self.marked.get().iter().any(|keys| keys.split(' ').any(|marked| marked == key))
+    pub fn is_highlighted(&self, key: &str) -> bool {
+        self.highlighted.get().iter().any(|keys| keys.split(' ').any(|highlighted| highlighted == key))
     }
 
     /// Returns a memoisation key that covers everything the controls show. It excludes the playhead.
-    pub fn stamp(&self) -> String {
-        let settings = self.settings.get_or_init(|| {
-            let mut config = from_start(self.config.clone());
-            config.forget_trace();
+    pub fn memo_key(&self) -> String {
+        let settings = self.settings_query.get_or_init(|| {
+            let mut config = rewound(self.config.clone());
+            config.clear_fingerprint();
             config.to_query()
         });
-        format!("{settings} {} {} {}", self.can_undo, self.can_redo, self.marked.get().join(" "))
+        format!("{settings} {} {} {}", self.can_undo, self.can_redo, self.highlighted.get().join(" "))
     }
 
     /// Replaces the configuration. Undoable.
@@ -247,13 +251,13 @@ impl<C: Config> Session<C> {
 
     /// Modifies view state that does not affect the run, such as the playhead. Adds no undo step and keeps the
     /// fingerprint.
-    pub fn note(&self, change: impl FnOnce(&mut C) + 'static) {
-        self.dispatch(Action::Note(Box::new(change)));
+    pub fn update_view_state(&self, change: impl FnOnce(&mut C) + 'static) {
+        self.dispatch(Action::UpdateViewState(Box::new(change)));
     }
 
     /// Resets the lab to its initial configuration. Undoable.
-    pub fn start_over(&self) {
-        self.edit(History::<C>::open("").present);
+    pub fn reset(&self) {
+        self.edit(UndoHistory::<C>::from_query("").present);
     }
 
     pub fn undo(&self) {
@@ -274,26 +278,26 @@ impl<C: Config> Session<C> {
 pub fn use_session<C: Config>() -> Session<C> {
     let site = use_site();
     let drag = use_memo((), |()| Cell::new(false));
-    let marked = use_memo((), |()| Cell::default());
-    let shown = presenter_link::shown(&site).map(Rc::from);
+    let highlighted = use_memo((), |()| Cell::default());
+    let slide = presenter_link::current_slide(&site).map(Rc::from);
     let history = use_reducer_eq({
         let query = site.location.query.clone();
-        move || History::<C>::open(&opened::<C>(&query))
+        move || UndoHistory::<C>::from_query(&resolve_query::<C>(&query))
     });
     {
         // Re-read the URL only on navigation. Our own debounced writes may be older than the latest edit.
-        let (history, query) = (history.dispatcher(), opened::<C>(&site.location.query));
-        use_effect_with(site.n_moves, move |_| history.dispatch(Action::Open(query)));
+        let (history, query) = (history.dispatcher(), resolve_query::<C>(&site.location.query));
+        use_effect_with(site.navigation_id, move |_| history.dispatch(Action::Open(query)));
     }
     {
-        let (written, _) = presenter_link::split(&site.location.query);
-        let write = site.write_query.clone();
-        use_effect_with((history.present.clone(), shown.clone()), move |newest| {
-            let (present, shown) = newest.clone();
-            let timer = Timeout::new(LINK_DELAY_MS, move || {
+        let (url_query, _) = presenter_link::split(&site.location.query);
+        let write = site.replace_query.clone();
+        use_effect_with((history.present.clone(), slide.clone()), move |latest| {
+            let (present, slide) = latest.clone();
+            let timer = Timeout::new(URL_DEBOUNCE_MS, move || {
                 // Leave an equivalent URL as it is, such as an empty query for the defaults.
-                if History::<C>::open(&written).present != present {
-                    write.emit(presenter_link::with(&present.to_query(), shown.as_deref()));
+                if UndoHistory::<C>::from_query(&url_query).present != present {
+                    write.emit(presenter_link::with_slide(&present.to_query(), slide.as_deref()));
                 }
             });
             move || drop(timer)
@@ -301,15 +305,15 @@ pub fn use_session<C: Config>() -> Session<C> {
     }
     Session {
         config: history.present.clone(),
-        notes: history.notes.clone(),
+        warnings: history.warnings.clone(),
         can_undo: !history.past.is_empty(),
         can_redo: !history.future.is_empty(),
-        is_by_hand: history.is_by_hand,
+        is_user_edit: history.is_user_edit,
         drag,
-        marked,
-        shown,
+        highlighted,
+        slide,
         history: history.dispatcher(),
-        settings: Rc::default(),
+        settings_query: Rc::default(),
     }
 }
 
@@ -323,17 +327,17 @@ pub mod testing {
 
     /// Parses an unencoded query and compares its canonical form and warnings with the snapshot.
     pub fn check<C: Config>(query: &str, expect: Expect) {
-        let (config, notes) = C::from_query(&query::from_readable(query));
-        let notes: Vec<String> = notes.iter().map(Note::to_string).collect();
-        expect.assert_eq(&format!("{}\n{}", config.to_query(), notes.join("\n")));
+        let (config, warnings) = C::from_query(&query::encode_query(query));
+        let warnings: Vec<String> = warnings.iter().map(QueryWarning::to_string).collect();
+        expect.assert_eq(&format!("{}\n{}", config.to_query(), warnings.join("\n")));
     }
 
     /// Asserts that the configuration parsed from `query` round-trips through its own query without warnings.
-    pub fn survives_its_link<C: Config + std::fmt::Debug>(query: &str) -> Result<(), TestCaseError> {
+    pub fn assert_query_round_trip<C: Config + std::fmt::Debug>(query: &str) -> Result<(), TestCaseError> {
         let (config, _) = C::from_query(query);
-        let (again, notes) = C::from_query(&config.to_query());
-        prop_assert_eq!(again, config);
-        prop_assert_eq!(notes, vec![]);
+        let (reparsed, warnings) = C::from_query(&config.to_query());
+        prop_assert_eq!(reparsed, config);
+        prop_assert_eq!(warnings, vec![]);
         Ok(())
     }
 }
@@ -341,7 +345,7 @@ pub mod testing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::setting::{Setting, Whole, place, row};
+    use crate::lab_kit::setting::{IntegerSetting, Setting, lens, row};
 
     #[derive(Debug, Clone, Default, PartialEq)]
     struct Number(u32, Option<String>);
@@ -349,13 +353,13 @@ mod tests {
     impl Config for Number {
         const LAB: &'static str = "none";
         const SETTINGS: &'static [Setting<Self>] =
-            &[row("n", "Number", &Whole { place: place!(0), min: 0, max: 1_000, stops: &[] })];
+            &[row("n", "Number", &IntegerSetting { lens: lens!(0), min: 0, max: 1_000, stops: &[] })];
 
-        fn trace(&self) -> &Option<String> {
+        fn fingerprint(&self) -> &Option<String> {
             &self.1
         }
 
-        fn trace_mut(&mut self) -> &mut Option<String> {
+        fn fingerprint_mut(&mut self) -> &mut Option<String> {
             &mut self.1
         }
     }
@@ -364,8 +368,8 @@ mod tests {
         Number(n, None)
     }
 
-    fn after(actions: Vec<Action<Number>>) -> Rc<History<Number>> {
-        actions.into_iter().fold(Rc::new(History::open("")), |history, action| history.reduce(action))
+    fn after(actions: Vec<Action<Number>>) -> Rc<UndoHistory<Number>> {
+        actions.into_iter().fold(Rc::new(UndoHistory::from_query("")), |history, action| history.reduce(action))
     }
 
     #[test]
@@ -376,39 +380,39 @@ mod tests {
     }
 
     #[test]
-    fn an_edit_after_undoing_drops_what_was_undone() {
+    fn an_edit_after_undo_clears_the_redo_stack() {
         let history = after(vec![Action::Edit(number(1)), Action::Undo, Action::Edit(number(7)), Action::Redo]);
         assert_eq!((history.present.clone(), history.future.len()), (number(7), 0));
     }
 
     #[test]
-    fn a_gesture_is_one_step() {
+    fn a_gesture_is_one_undo_step() {
         let drag = |n| Action::Change { is_gesture: true, change: Box::new(move |it: &mut Number| *it = number(n)) };
         let history = after(vec![Action::Edit(number(1)), drag(2), drag(3), Action::Undo]);
         assert_eq!(history.present, number(0));
     }
 
     #[test]
-    fn a_change_is_made_to_what_is_present_by_then() {
+    fn a_change_applies_to_the_latest_config() {
         let add = |is_gesture| Action::Change { is_gesture, change: Box::new(|number: &mut Number| number.0 += 1) };
         let history = after(vec![add(false), add(true), add(false)]);
         assert_eq!((history.present.clone(), history.past.len()), (number(3), 2));
     }
 
     #[test]
-    fn following_a_link_can_be_undone() {
+    fn navigation_can_be_undone() {
         let history = after(vec![Action::Edit(number(1)), Action::Open("n=9".into()), Action::Undo]);
         assert_eq!(history.present, number(1));
     }
 
     #[test]
-    fn our_own_link_changes_nothing() {
+    fn opening_the_current_query_adds_no_undo_step() {
         let history = after(vec![Action::Edit(number(4)), Action::Open("n=4".into())]);
         assert_eq!((history.present.clone(), history.past.len()), (number(4), 1));
     }
 
     #[test]
-    fn the_past_has_a_limit() {
+    fn the_undo_stack_is_bounded() {
         let history = after((1..=UNDO_MAX as u32 + 50).map(|n| Action::Edit(number(n))).collect());
         assert_eq!(history.past.len(), UNDO_MAX);
     }

@@ -14,12 +14,12 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::tick::Tick;
 
-use super::descriptor::Knob;
-use super::service_inputs::Numbers;
-use crate::platform::permalink::signed;
-use crate::platform::query::{self, Fields, Note};
+use super::descriptor::EmbedOption;
+use super::service_inputs::ServiceInputs;
+use crate::platform::permalink::versioned_fingerprint;
+use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{
-    Choices, choice_word, parse_choice, parse_count, parse_percent, parse_seed, parse_span, parse_whole,
+    Choices, choice_name, parse_choice, parse_count, parse_duration_in, parse_integer, parse_percent, parse_seed,
 };
 use crate::ui::presenter_link;
 
@@ -32,11 +32,11 @@ pub struct Setting<C: 'static> {
     pub label: &'static str,
     /// Help text below the control.
     pub hint: &'static str,
-    pub value: &'static dyn Value<C>,
+    pub value: &'static dyn SettingValue<C>,
 }
 
 /// Creates a setting from its query key, control label and value kind.
-pub const fn row<C>(key: &'static str, label: &'static str, value: &'static dyn Value<C>) -> Setting<C> {
+pub const fn row<C>(key: &'static str, label: &'static str, value: &'static dyn SettingValue<C>) -> Setting<C> {
     Setting { key, label, hint: "", value }
 }
 
@@ -48,7 +48,7 @@ impl<C> Setting<C> {
 }
 
 /// Parses and formats a setting's value, and selects its control.
-pub trait Value<C> {
+pub trait SettingValue<C> {
     /// Parses text from a URL or form field into the configuration.
     ///
     /// # Errors
@@ -62,16 +62,16 @@ pub trait Value<C> {
     fn control(&self, config: &C) -> Control;
 
     /// Parses as much of a URL value as is valid, and reports the rest as warnings.
-    fn take(&self, config: &mut C, text: &str, note: &mut dyn FnMut(String)) {
-        if let Err(why) = self.read(config, text) {
-            note(with_what_was_used(why, &self.write(config)));
+    fn read_lenient(&self, config: &mut C, text: &str, warn: &mut dyn FnMut(String)) {
+        if let Err(error) = self.read(config, text) {
+            warn(fallback_message(error, &self.write(config)));
         }
     }
 }
 
 /// Non-generic, so that it is not duplicated for every `SettingValue` implementation.
-fn with_what_was_used(why: String, used: &str) -> String {
-    if used.is_empty() { format!("{why}; ignored") } else { format!("{why}; used {used} instead") }
+fn fallback_message(error: String, fallback: &str) -> String {
+    if fallback.is_empty() { format!("{error}; ignored") } else { format!("{error}; used {fallback} instead") }
 }
 
 /// The kind of form control for a setting.
@@ -84,7 +84,7 @@ pub enum Control {
     /// A dropdown. Each option is a URL value and a label.
     Choice(Vec<(&'static str, &'static str)>),
     /// A checkbox, with the values for unchecked and checked.
-    Tick { off: &'static str, on: &'static str },
+    Checkbox { off: &'static str, on: &'static str },
     /// A text field with a maximum length in characters.
     Text { chars_max: u32 },
     /// A dropdown of labelled examples, above a text field for any other value.
@@ -98,7 +98,7 @@ pub enum Control {
     /// A seed field with a button that generates a new seed.
     Seed,
     /// No control: another part of the page edits the setting.
-    Elsewhere,
+    Hidden,
 }
 
 /// A lab's configuration: a settings table, plus the trace fingerprint that a shared URL carries.
@@ -110,59 +110,59 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     const SETTINGS: &'static [Setting<Self>];
 
     /// The lab's form for the user's own service, if it has one.
-    const NUMBERS: Option<&'static Numbers<Self>> = None;
+    const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = None;
 
     /// Returns the fingerprint of the trace that the URL's author saw.
-    fn trace(&self) -> &Option<String>;
+    fn fingerprint(&self) -> &Option<String>;
 
     /// Returns the fingerprint mutably.
-    fn trace_mut(&mut self) -> &mut Option<String>;
+    fn fingerprint_mut(&mut self) -> &mut Option<String>;
 
     /// Maps alias keys in a query to their canonical keys.
-    fn rename(_: &mut Fields) {}
+    fn apply_aliases(_: &mut QueryParams) {}
 
     /// Removes keys that this lab no longer supports, with a warning that says where the feature moved.
-    fn note_moved(_: &mut Fields) {}
+    fn warn_about_moved_keys(_: &mut QueryParams) {}
 
     /// Parses a query string. Never fails: invalid input produces warnings.
-    fn from_query(query: &str) -> (Self, Vec<Note>) {
-        let mut fields = Fields::parse(query);
-        Self::rename(&mut fields);
+    fn from_query(query: &str) -> (Self, Vec<QueryWarning>) {
+        let mut fields = QueryParams::parse(query);
+        Self::apply_aliases(&mut fields);
         let mut config = Self::default();
         for Setting { key, value, .. } in Self::SETTINGS {
             if let Some(text) = fields.take_text(key) {
-                value.take(&mut config, &text, &mut |message| fields.note(key, message));
+                value.read_lenient(&mut config, &text, &mut |message| fields.warn(key, message));
             }
         }
         // Presenter mode is handled by the page and does not affect the run.
         let _ = fields.take_text(presenter_link::KEY);
-        *config.trace_mut() = fields.take_text(TRACE).filter(|trace| !trace.is_empty());
-        Self::note_moved(&mut fields);
-        let known: Vec<&str> = Self::SETTINGS.iter().map(|setting| setting.key).chain([TRACE]).collect();
+        *config.fingerprint_mut() = fields.take_text(FINGERPRINT_KEY).filter(|trace| !trace.is_empty());
+        Self::warn_about_moved_keys(&mut fields);
+        let known: Vec<&str> = Self::SETTINGS.iter().map(|setting| setting.key).chain([FINGERPRINT_KEY]).collect();
         (config, fields.finish(&known))
     }
 
     /// Serialises the configuration as a query string, omitting defaults.
     fn to_query(&self) -> String {
-        let mut reader = Self::default();
+        let mut parsed = Self::default();
         let mut pairs = Vec::new();
         for Setting { key, value, .. } in Self::SETTINGS {
             let text = value.write(self);
-            if text != value.write(&reader) {
+            if text != value.write(&parsed) {
                 // Mirror the parser's state, because this row may change later defaults. Our own output always parses.
-                let _ = value.read(&mut reader, &text);
+                let _ = value.read(&mut parsed, &text);
                 pairs.push((*key, text));
             }
         }
-        pairs.extend(self.trace().clone().map(|trace| (TRACE, trace)));
+        pairs.extend(self.fingerprint().clone().map(|trace| (FINGERPRINT_KEY, trace)));
         query::write(&pairs)
     }
 
     /// Serialises the configuration together with its run's fingerprint.
-    fn to_signed_query(&self, fingerprint: &str) -> String {
-        let mut shown = self.clone();
-        *shown.trace_mut() = Some(signed(fingerprint));
-        shown.to_query()
+    fn to_permalink_query(&self, fingerprint: &str) -> String {
+        let mut config = self.clone();
+        *config.fingerprint_mut() = Some(versioned_fingerprint(fingerprint));
+        config.to_query()
     }
 
     /// Returns whether both configurations give the same run, ignoring view state and the space-separated keys in
@@ -174,13 +174,13 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     }
 
     /// Clears the fingerprint, which no longer applies once the configuration changes.
-    fn forget_trace(&mut self) {
-        *self.trace_mut() = None;
+    fn clear_fingerprint(&mut self) {
+        *self.fingerprint_mut() = None;
     }
 }
 
 /// The query key of the fingerprint.
-const TRACE: &str = "trace";
+const FINGERPRINT_KEY: &str = "trace";
 
 /// Counts the lockable settings.
 pub const fn n_lockable<C>(settings: &[Setting<C>]) -> usize {
@@ -194,71 +194,71 @@ pub const fn n_lockable<C>(settings: &[Setting<C>]) -> usize {
 
 /// Returns the lockable keys with their labels. Evaluated at compile time, so that a page listing every lab's settings
 /// links in only their names, not their code.
-pub const fn lockable<C, const N: usize>(settings: &[Setting<C>]) -> [Knob; N] {
-    let mut knobs = [("", ""); N];
+pub const fn lockable<C, const N: usize>(settings: &[Setting<C>]) -> [EmbedOption; N] {
+    let mut options = [("", ""); N];
     let (mut n, mut at) = (0, 0);
     while at < settings.len() {
         if !settings[at].label.is_empty() {
-            knobs[n] = (settings[at].key, settings[at].label);
+            options[n] = (settings[at].key, settings[at].label);
             n += 1;
         }
         at += 1;
     }
-    knobs
+    options
 }
 
 // --- Value kinds
 
 /// A getter and setter for one field of a configuration.
-pub struct Place<C, T> {
+pub struct Lens<C, T> {
     pub get: fn(&C) -> T,
     pub set: fn(&mut C, T),
 }
 
 /// Creates a [`Lens`] for a field of `Self`, for use in a settings table: `lens!(network.loss)`.
-macro_rules! place {
+macro_rules! lens {
     ($($field:tt)+) => {
-        $crate::lab_kit::setting::Place {
-            get: |of: &Self| Clone::clone(&of.$($field)+),
-            set: |of: &mut Self, value| of.$($field)+ = value,
+        $crate::lab_kit::setting::Lens {
+            get: |config: &Self| Clone::clone(&config.$($field)+),
+            set: |config: &mut Self, value| config.$($field)+ = value,
         }
     };
 }
 
-pub(crate) use place;
+pub(crate) use lens;
 
 /// Implements the fingerprint accessors of [`Config`] for a field: `fingerprint_field!(script.trace);`.
-macro_rules! keeps_trace {
+macro_rules! fingerprint_field {
     ($($field:tt)+) => {
-        fn trace(&self) -> &Option<String> {
+        fn fingerprint(&self) -> &Option<String> {
             &self.$($field)+
         }
 
-        fn trace_mut(&mut self) -> &mut Option<String> {
+        fn fingerprint_mut(&mut self) -> &mut Option<String> {
             &mut self.$($field)+
         }
     };
 }
 
-pub(crate) use keeps_trace;
+pub(crate) use fingerprint_field;
 
 /// A small integer with a slider.
-pub struct Count<C> {
-    pub place: Place<C, u8>,
+pub struct SliderSetting<C> {
+    pub lens: Lens<C, u8>,
     pub min: u8,
     /// The maximum, which may depend on other settings.
     pub max: fn(&C) -> u8,
 }
 
-impl<C> Value<C> for Count<C> {
+impl<C> SettingValue<C> for SliderSetting<C> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
         let count = parse_count(text, self.min, (self.max)(config))?;
-        (self.place.set)(config, count);
+        (self.lens.set)(config, count);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        (self.place.get)(config).to_string()
+        (self.lens.get)(config).to_string()
     }
 
     fn control(&self, config: &C) -> Control {
@@ -267,24 +267,24 @@ impl<C> Value<C> for Count<C> {
 }
 
 /// An integer that may be large. `T` is its type in the configuration and must be able to hold `max`.
-pub struct Whole<C, T> {
-    pub place: Place<C, T>,
+pub struct IntegerSetting<C, T> {
+    pub lens: Lens<C, T>,
     pub min: u32,
     pub max: u32,
     /// The slider's stops in ascending order. If empty, the control is a text field.
     pub stops: &'static [u32],
 }
 
-impl<C, T: Copy + Into<u32> + TryFrom<u32>> Value<C> for Whole<C, T> {
+impl<C, T: Copy + Into<u32> + TryFrom<u32>> SettingValue<C> for IntegerSetting<C, T> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        let number = parse_whole(text, self.min, self.max)?;
-        let Ok(number) = T::try_from(number) else { unreachable!("the type holds the greatest number") };
-        (self.place.set)(config, number);
+        let number = parse_integer(text, self.min, self.max)?;
+        let Ok(number) = T::try_from(number) else { unreachable!("`T` can hold `max`") };
+        (self.lens.set)(config, number);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        let number: u32 = (self.place.get)(config).into();
+        let number: u32 = (self.lens.get)(config).into();
         number.to_string()
     }
 
@@ -294,20 +294,20 @@ impl<C, T: Copy + Into<u32> + TryFrom<u32>> Value<C> for Whole<C, T> {
 }
 
 /// One of a few options, each with a URL value and a label.
-pub struct Choice<C, T: 'static> {
-    pub place: Place<C, T>,
+pub struct ChoiceSetting<C, T: 'static> {
+    pub lens: Lens<C, T>,
     pub choices: Choices<T>,
     pub name: fn(T) -> &'static str,
 }
 
-impl<C, T: Copy + PartialEq> Value<C> for Choice<C, T> {
+impl<C, T: Copy + PartialEq> SettingValue<C> for ChoiceSetting<C, T> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        (self.place.set)(config, parse_choice(text, self.choices)?);
+        (self.lens.set)(config, parse_choice(text, self.choices)?);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        choice_word((self.place.get)(config), self.choices).to_owned()
+        choice_name((self.lens.get)(config), self.choices).to_owned()
     }
 
     fn control(&self, _: &C) -> Control {
@@ -316,8 +316,8 @@ impl<C, T: Copy + PartialEq> Value<C> for Choice<C, T> {
 }
 
 /// A boolean with a checkbox.
-pub struct Switch<C> {
-    pub place: Place<C, bool>,
+pub struct BoolSetting<C> {
+    pub lens: Lens<C, bool>,
     /// Whether the box is checked when the setting is off.
     pub is_inverted: bool,
 }
@@ -325,40 +325,44 @@ pub struct Switch<C> {
 /// The URL values of a boolean.
 pub const OFF_ON: Choices<bool> = &[("off", false), ("on", true)];
 
-impl<C> Value<C> for Switch<C> {
+impl<C> SettingValue<C> for BoolSetting<C> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        (self.place.set)(config, parse_choice(text, OFF_ON)?);
+        (self.lens.set)(config, parse_choice(text, OFF_ON)?);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        choice_word((self.place.get)(config), OFF_ON).to_owned()
+        choice_name((self.lens.get)(config), OFF_ON).to_owned()
     }
 
     fn control(&self, _: &C) -> Control {
-        if self.is_inverted { Control::Tick { off: "on", on: "off" } } else { Control::Tick { off: "off", on: "on" } }
+        if self.is_inverted {
+            Control::Checkbox { off: "on", on: "off" }
+        } else {
+            Control::Checkbox { off: "off", on: "on" }
+        }
     }
 }
 
 /// A value with a custom parser and formatter.
-pub struct Text<C, T> {
-    pub place: Place<C, T>,
+pub struct TextSetting<C, T> {
+    pub lens: Lens<C, T>,
     pub parse: fn(&str) -> Result<T, String>,
-    pub show: fn(&T) -> String,
+    pub format: fn(&T) -> String,
     pub control: Control,
 }
 
 /// The default text field.
-pub const FIELD: Control = Control::Text { chars_max: 30 };
+pub const TEXT_FIELD: Control = Control::Text { chars_max: 30 };
 
-impl<C, T> Value<C> for Text<C, T> {
+impl<C, T> SettingValue<C> for TextSetting<C, T> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        (self.place.set)(config, (self.parse)(text)?);
+        (self.lens.set)(config, (self.parse)(text)?);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        (self.show)(&(self.place.get)(config))
+        (self.format)(&(self.lens.get)(config))
     }
 
     fn control(&self, _: &C) -> Control {
@@ -367,60 +371,60 @@ impl<C, T> Value<C> for Text<C, T> {
 }
 
 /// A bounded duration, written like `1h30m` or `50ms`.
-pub struct Span<C> {
-    pub place: Place<C, Tick>,
+pub struct DurationSetting<C> {
+    pub lens: Lens<C, Tick>,
     pub min: Tick,
     pub max: Tick,
 }
 
-impl<C> Value<C> for Span<C> {
+impl<C> SettingValue<C> for DurationSetting<C> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        (self.place.set)(config, parse_span(text, self.min, self.max)?);
+        (self.lens.set)(config, parse_duration_in(text, self.min, self.max)?);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        (self.place.get)(config).compact()
+        (self.lens.get)(config).compact()
     }
 
     fn control(&self, _: &C) -> Control {
-        FIELD
+        TEXT_FIELD
     }
 }
 
 /// A percentage.
-pub struct Percent<C> {
-    pub place: Place<C, Decimal>,
+pub struct PercentSetting<C> {
+    pub lens: Lens<C, Decimal>,
 }
 
-impl<C> Value<C> for Percent<C> {
+impl<C> SettingValue<C> for PercentSetting<C> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        (self.place.set)(config, parse_percent(text)?);
+        (self.lens.set)(config, parse_percent(text)?);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        (self.place.get)(config).to_string()
+        (self.lens.get)(config).to_string()
     }
 
     fn control(&self, _: &C) -> Control {
-        FIELD
+        TEXT_FIELD
     }
 }
 
 /// The RNG seed of a run.
-pub struct Seed<C> {
-    pub place: Place<C, u64>,
+pub struct SeedSetting<C> {
+    pub lens: Lens<C, u64>,
 }
 
-impl<C> Value<C> for Seed<C> {
+impl<C> SettingValue<C> for SeedSetting<C> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        (self.place.set)(config, parse_seed(text)?);
+        (self.lens.set)(config, parse_seed(text)?);
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        (self.place.get)(config).to_string()
+        (self.lens.get)(config).to_string()
     }
 
     fn control(&self, _: &C) -> Control {

@@ -14,10 +14,10 @@ use crate::platform::navigation::Site;
 use crate::platform::permalink;
 use crate::platform::route::Route;
 use crate::ui::notice::notice;
-use crate::ui::presenter_link::{self, going, present_button};
+use crate::ui::presenter_link::{self, present_button, present_callback};
 
 /// The panel's title.
-pub const TAKE: &str = "Share";
+pub const SHARE: &str = "Share";
 pub const COPY_RESULT: &str = "Copy the result";
 pub const COPY_LINK: &str = "Copy the link";
 const EMBED: &str = "Embed";
@@ -28,28 +28,28 @@ const COPIED_LINK: &str = "Link copied";
 const NOT_COPIED: &str = "The browser did not allow copying. Copy the text here:";
 
 /// `detail` of a synthetic click from a script. The text is then sent to the script instead of the clipboard.
-const ASKED: i32 = -1;
+const SCRIPT_CLICK: i32 = -1;
 
 /// The latest copy status message, and the text itself if the browser refused clipboard access.
-pub type Copied = (String, String);
+pub type CopyStatus = (String, String);
 
 /// Renders the share buttons.
 ///
 /// `query` returns the permalink's query string, including the run's fingerprint, and `report` the result as text. Both
 /// are called only on demand, because a fingerprint may hash whole traces.
-pub fn take(
+pub fn share_panel(
     lab: &'static str,
     query: impl Fn() -> String + 'static,
     report: impl Fn() -> String + 'static,
     site: &Site,
-    copied: &UseStateHandle<Copied>,
+    copied: &UseStateHandle<CopyStatus>,
 ) -> Html {
     let copy = |text: Rc<dyn Fn() -> String>, done: &'static str| {
         let copied = copied.setter();
         Callback::from(move |event: MouseEvent| {
             let (text, copied) = (text(), copied.clone());
-            if event.detail() == ASKED {
-                return browser::ask_script("faultline-taken", &[("text", &text)]);
+            if event.detail() == SCRIPT_CLICK {
+                return browser::call_script("faultline-taken", &[("text", &text)]);
             }
             spawn_local(async move {
                 match browser::copy(&text).await {
@@ -59,14 +59,15 @@ pub fn take(
             });
         })
     };
-    let embed = site.href(&Route::Builder, &format!("lab={lab}&{}", presenter_link::split(&site.location.query).0));
+    let embed =
+        site.href(&Route::EmbedBuilder, &format!("lab={lab}&{}", presenter_link::split(&site.location.query).0));
     let query = Rc::new(query);
     let present = {
         let query = query.clone();
-        present_button(going(site, lab, move || query(), presenter_link::ON))
+        present_button(present_callback(site, lab, move || query(), presenter_link::ON))
     };
     let site = site.clone();
-    let link = copy(Rc::new(move || browser::absolute(&site.href(&Route::lab(lab), &query()))), COPIED_LINK);
+    let link = copy(Rc::new(move || browser::absolute_url(&site.href(&Route::lab(lab), &query()))), COPIED_LINK);
     html! {
         <div class="take">
             <p class="actions">
@@ -87,8 +88,8 @@ pub fn take(
 
 /// Renders a notice if the fingerprint or version in the URL differs from the current run's. `actual` is called only if
 /// the URL has a fingerprint.
-pub fn trace_note(then: Option<&str>, now: impl FnOnce() -> String) -> Html {
-    match then.and_then(|then| permalink::difference(then, &now())) {
+pub fn fingerprint_notice(expected: Option<&str>, actual: impl FnOnce() -> String) -> Html {
+    match expected.and_then(|expected| permalink::mismatch_warning(expected, &actual())) {
         Some((title, text)) => notice(title, html! { <p>{ text }</p> }),
         None => html! { <div hidden=true></div> },
     }

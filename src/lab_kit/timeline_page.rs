@@ -7,17 +7,17 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::controls::session_tools;
-use super::layout::{Frame, Page, use_frame};
-use super::service_inputs::chosen;
+use super::layout::{LabLayout, PageSlots, use_layout};
+use super::service_inputs::sidebar_controls;
 use super::session::Session;
-use super::setting::{Config, Place};
-use super::story::{use_played, use_story};
-use super::tabs::Panels;
-use crate::ui::lazy::View;
-use crate::ui::memo::Still;
+use super::setting::{Config, Lens};
+use super::story::{use_autoplay, use_story};
+use super::tabs::TabSet;
+use crate::ui::lazy::RenderFn;
+use crate::ui::memo::Memo;
 use crate::ui::widgets::panel;
-use crate::viz::playback::controls::timeline;
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::controls::playback_controls;
+use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::{Playhead, use_playhead};
 
 const STAGE: &str = "The run";
@@ -32,11 +32,11 @@ pub const LOG: &str = "Log";
 const EVENTS_MAX: usize = 100;
 
 /// A lab's static description of its page.
-pub struct Plan<C: 'static> {
+pub struct TimelinePageSpec<C: 'static> {
     /// Names the lab for the style sheets.
     pub class: &'static str,
     /// The playhead's initial position.
-    pub at: Place<C, Tick>,
+    pub at: Lens<C, Tick>,
     /// The keys of the settings in the sidebar.
     pub chosen: &'static [&'static str],
     /// The tab that opens when the story ends.
@@ -45,68 +45,72 @@ pub struct Plan<C: 'static> {
 
 /// The page host's state.
 #[derive(Clone)]
-pub struct FilmStage {
-    pub frame: Frame,
+pub struct TimelinePage {
+    pub layout: LabLayout,
     pub playhead: Playhead,
-    film: Rc<Film>,
+    trace_index: Rc<TraceIndex>,
     story: Html,
     /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
     /// playback.
-    stamp: Rc<str>,
+    memo_key: Rc<str>,
     /// Makes the query of a link to this moment of the run.
     link: Rc<dyn Fn() -> String>,
 }
 
 /// The rendered parts of a run.
-pub struct FilmParts {
+pub struct TimelineSlots {
     pub picture: Html,
     /// A progress bar, for slow runs.
     pub work: Html,
     /// Whether it is the run of the present settings.
     pub is_settled: bool,
     /// The run's guarantees, hidden until `is_checked`.
-    pub promises: Html,
-    pub is_judged: bool,
-    pub drawers: Html,
+    pub guarantees: Html,
+    pub is_checked: bool,
+    pub tabs: Html,
 }
 
 /// The stage of the lab on this page.
 #[hook]
-pub fn use_stage<C: Config>(session: &Session<C>, film: &Rc<Film>, plan: &'static Plan<C>) -> FilmStage {
+pub fn use_timeline_page<C: Config>(
+    session: &Session<C>,
+    trace_index: &Rc<TraceIndex>,
+    spec: &'static TimelinePageSpec<C>,
+) -> TimelinePage {
     let on_rest = {
         let session = session.clone();
-        Callback::from(move |at: Tick| session.note(move |config| (plan.at.set)(config, at)))
+        Callback::from(move |at: Tick| session.update_view_state(move |config| (spec.at.set)(config, at)))
     };
-    let playhead = use_playhead(std::slice::from_ref(film), (plan.at.get)(&session.config), &on_rest);
-    let (story, frame) = (use_story(session), use_frame(C::LAB).playing(playhead.on_run()));
-    let playhead = use_played(&story, session, playhead);
+    let playhead = use_playhead(std::slice::from_ref(trace_index), (spec.at.get)(&session.config), &on_rest);
+    let (story, layout) = (use_story(session), use_layout(C::LAB).with_on_run(playhead.on_run()));
+    let playhead = use_autoplay(&story, session, playhead);
     let link = {
-        let (mut config, film) = (session.config.clone(), film.clone());
-        (plan.at.set)(&mut config, playhead.at);
-        Rc::new(move || config.to_signed_query(&film.recording().fingerprint()))
+        let (mut config, trace_index) = (session.config.clone(), trace_index.clone());
+        (spec.at.set)(&mut config, playhead.at);
+        Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
-    let story = story.view(session, Some(&playhead), frame.opening(plan.on_end));
-    let stamp = format!("{} {}", film.number(), session.stamp()).into();
-    FilmStage { frame, playhead, film: film.clone(), story, stamp, link }
+    let story = story.view(session, Some(&playhead), layout.open_tab_callback(spec.on_end));
+    let memo_key = format!("{} {}", trace_index.id(), session.memo_key()).into();
+    TimelinePage { layout, playhead, trace_index: trace_index.clone(), story, memo_key, link }
 }
 
-impl FilmStage {
+impl TimelinePage {
     /// The page.
-    pub fn view<C: Config>(&self, session: &Session<C>, plan: &Plan<C>, parts: FilmParts) -> Html {
+    pub fn view<C: Config>(&self, session: &Session<C>, spec: &TimelinePageSpec<C>, slots: TimelineSlots) -> Html {
         let tools = (session.can_undo || session.can_redo).then(|| session_tools(session, RESET));
-        let promises = html! { <div hidden={!parts.is_judged}>{ parts.promises }</div> };
-        let page = Page {
-            class: plan.class,
-            names: [STAGE, SETTINGS],
-            fingerprint: Some(&|| self.film.recording().fingerprint()),
-            is_behind: !parts.is_settled,
-            stage: self.playing(parts.picture, tools, parts.work),
+        let guarantees = html! { <div hidden={!slots.is_checked}>{ slots.guarantees }</div> };
+        let page = PageSlots {
+            class: spec.class,
+            aria_labels: [STAGE, SETTINGS],
+            fingerprint: Some(&|| self.trace_index.recording().fingerprint()),
+            is_stale: !slots.is_settled,
+            stage: self.playing(slots.picture, tools, slots.work),
             story: self.story.clone(),
-            controls: html! { <>{ chosen(session, plan.chosen) }{ promises }</> },
-            below: parts.drawers,
-            ..Page::default()
+            controls: html! { <>{ sidebar_controls(session, spec.chosen) }{ guarantees }</> },
+            below: slots.tabs,
+            ..PageSlots::default()
         };
-        self.frame.view(session, page)
+        self.layout.view(session, page)
     }
 
     fn playing(&self, picture: Html, tools: Option<Html>, work: Html) -> Html {
@@ -116,7 +120,7 @@ impl FilmStage {
                     { picture }
                 </div>
                 <div class="under-picture">
-                    { timeline(&self.playhead, std::slice::from_ref(&self.film)) }
+                    { playback_controls(&self.playhead, std::slice::from_ref(&self.trace_index)) }
                     <p class="tools" hidden={tools.is_none()}>{ for tools }</p>
                 </div>
                 { work }
@@ -126,11 +130,12 @@ impl FilmStage {
 
     /// Renders the event log. Clicking an event moves the playhead to it.
     pub fn log(&self, time: fn(Tick) -> String) -> Html {
-        let recording = self.film.recording();
-        let lines = (0..self.film.n_lines().min(EVENTS_MAX)).filter_map(|nth| self.film.line(nth)).enumerate();
+        let recording = self.trace_index.recording();
+        let lines =
+            (0..self.trace_index.n_lines().min(EVENTS_MAX)).filter_map(|nth| self.trace_index.line(nth)).enumerate();
         let line = lines.map(|(nth, event)| {
             let (playhead, at) = (self.playhead.clone(), event.at);
-            let onclick = Callback::from(move |_: MouseEvent| playhead.go(at));
+            let onclick = Callback::from(move |_: MouseEvent| playhead.seek(at));
             html! {
                 <li key={nth}>
                     <button type="button" class="plain" {onclick}>{ time(at) }</button>{ " " }
@@ -144,20 +149,20 @@ impl FilmStage {
 
 /// Props of the lazily loaded guarantees and tabs: the page host and the lab's run `R`.
 #[derive(Clone)]
-pub struct FilmVisit<R> {
+pub struct TimelineTabProps<R> {
     pub run: R,
-    pub stage: FilmStage,
+    pub page: TimelinePage,
 }
 
-impl<R: Clone + 'static> FilmVisit<R> {
+impl<R: Clone + 'static> TimelineTabProps<R> {
     /// Memoises a view that depends on the run but not on the playhead.
-    pub fn still(&self, view: View<Self>) -> Html {
-        let of = self.clone();
-        html! { <Still stamp={self.stage.stamp.clone()} view={Callback::from(move |()| view(&of))} /> }
+    pub fn memo(&self, view: RenderFn<Self>) -> Html {
+        let props = self.clone();
+        html! { <Memo memo_key={self.page.memo_key.clone()} view={Callback::from(move |()| view(&props))} /> }
     }
 
     /// Renders all tabs.
-    pub fn drawers(&self, panels: &Panels<Self>) -> Html {
-        self.stage.frame.drawers(self, panels, &self.stage.stamp, |of| (of.stage.link)())
+    pub fn render_tabs(&self, tab_set: &TabSet<Self>) -> Html {
+        self.page.layout.render_tabs(self, tab_set, &self.page.memo_key, |props| (props.page.link)())
     }
 }

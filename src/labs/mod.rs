@@ -26,82 +26,87 @@ pub mod single_leader;
 pub mod storm;
 
 use crate::content;
-pub use crate::lab_kit::descriptor::{Exhibit, Knob, PictureQuery, Report};
-use crate::ui::lazy::Later;
+pub use crate::lab_kit::descriptor::{EmbedOption, LabDescriptor, Report, StaticViewProps};
+use crate::ui::lazy::LazyView;
 
 /// The predictions tab, which every lab has.
-pub const PREDICTIONS: Knob = ("predictions", crate::lab_kit::predictions::PREDICT_FIRST);
+pub const PREDICTIONS: EmbedOption = ("predictions", crate::lab_kit::predictions::PREDICT_FIRST);
 /// The challenges tab, which every lab has.
-pub const CHALLENGES: Knob = ("challenges", crate::lab_kit::challenges::CHALLENGES);
+pub const CHALLENGES: EmbedOption = ("challenges", crate::lab_kit::challenges::CHALLENGES);
 /// The share tab, which every lab has.
-pub const TAKE: Knob = ("take", crate::lab_kit::share::TAKE);
+pub const SHARE: EmbedOption = ("take", crate::lab_kit::share::SHARE);
 /// The timeline, in labs that use the simulator.
-pub const TIMELINE: Knob = ("timeline", crate::viz::strings::TIMELINE);
+pub const TIMELINE: EmbedOption = ("timeline", crate::viz::strings::TIMELINE);
 
 /// The settings and elements that an embed of a lab can lock and hide. Used by the teachers' pages, and written to a
 /// file that embeds fetch.
-pub struct Knobs {
+pub struct EmbedOptions {
     pub lab: &'static str,
     /// See [`LabDescriptor::lockable`].
-    pub keys: &'static [Knob],
+    pub lockable: &'static [EmbedOption],
     /// See [`LabDescriptor::hideable`].
-    pub parts: &'static [Knob],
+    pub hideable: &'static [EmbedOption],
 }
 
 /// A chunk being loaded.
 #[cfg(feature = "split")]
-pub type Fetched<T> = std::pin::Pin<Box<dyn Future<Output = Result<T, wasm_split_helpers::SplitLoaderError>>>>;
+pub type ChunkFuture<T> = std::pin::Pin<Box<dyn Future<Output = Result<T, wasm_split_helpers::SplitLoaderError>>>>;
 
 macro_rules! labs {
     ($($lab:ident),* $(,)?) => {
         /// Each lab's embed options, in teaching order.
-        pub static KNOBS: &[Knobs] = &[$(
-            Knobs { lab: $lab::EXHIBIT.lab.id, keys: $lab::EXHIBIT.keys, parts: $lab::EXHIBIT.parts }
+        pub static EMBED_OPTIONS: &[EmbedOptions] = &[$(
+            EmbedOptions {
+                lab: $lab::DESCRIPTOR.lab.id,
+                lockable: $lab::DESCRIPTOR.lockable,
+                hideable: $lab::DESCRIPTOR.hideable,
+            }
         ),*];
         /// Each lab's static view for other pages, such as lessons. Each is a chunk of its own.
-        static PICTURES: &[(&str, &Later<PictureQuery>)] = &[$(($lab::EXHIBIT.lab.id, &$lab::PICTURE)),*];
+        static STATIC_VIEWS: &[(&str, &LazyView<StaticViewProps>)] =
+            &[$(($lab::DESCRIPTOR.lab.id, &$lab::STATIC_VIEW)),*];
         /// Every lab's descriptor, in teaching order.
-        pub static EXHIBITS: &[Exhibit] = &[$($lab::EXHIBIT),*];
+        pub static DESCRIPTORS: &[LabDescriptor] = &[$($lab::DESCRIPTOR),*];
 
         /// Loads a lab's chunk and returns its interactive view.
         #[cfg(feature = "split")]
-        pub fn fetch(id: &str) -> Fetched<fn() -> yew::Html> {
+        pub fn fetch(id: &str) -> ChunkFuture<fn() -> yew::Html> {
             $(
                 #[wasm_split_helpers::wasm_split($lab, fallible)]
                 fn $lab() -> Result<fn() -> yew::Html, wasm_split_helpers::SplitLoaderError> {
-                    Ok($lab::EXHIBIT.view)
+                    Ok($lab::DESCRIPTOR.view)
                 }
-                if id == $lab::EXHIBIT.lab.id {
+                if id == $lab::DESCRIPTOR.lab.id {
                     return Box::pin($lab());
                 }
             )*
-            unreachable!("routes know only labs that there are")
+            unreachable!("routes only refer to existing labs")
         }
     };
 }
 
 content::with_labs!(labs);
 
-impl Knobs {
+impl EmbedOptions {
     /// Serialises the options for `frame.js`, as tab-separated lines of kind, name and label.
     pub fn to_text(&self) -> String {
-        let line = |kind: &str, (name, label): &Knob| format!("{kind}\t{name}\t{label}\n");
-        let keys = self.keys.iter().map(|key| line("key", key));
-        keys.chain(self.parts.iter().map(|part| line("part", part))).collect()
+        let line = |kind: &str, (name, label): &EmbedOption| format!("{kind}\t{name}\t{label}\n");
+        let keys = self.lockable.iter().map(|key| line("key", key));
+        keys.chain(self.hideable.iter().map(|part| line("part", part))).collect()
     }
 }
 
 /// Returns a lab's embed options.
-pub fn knobs(id: &str) -> Option<&'static Knobs> {
-    KNOBS.iter().find(|knobs| knobs.lab == id)
+pub fn embed_options(id: &str) -> Option<&'static EmbedOptions> {
+    EMBED_OPTIONS.iter().find(|options| options.lab == id)
 }
 
 /// Returns a lab's lazily loaded static view.
-pub fn picture(id: &str) -> Option<&'static Later<PictureQuery>> {
-    PICTURES.iter().find(|(lab, _)| *lab == id).map(|(_, picture)| *picture)
+pub fn static_view(id: &str) -> Option<&'static LazyView<StaticViewProps>> {
+    STATIC_VIEWS.iter().find(|(lab, _)| *lab == id).map(|(_, view)| *view)
 }
 
 /// Returns a lab's descriptor.
-pub fn exhibit(id: &str) -> Option<&'static Exhibit> {
-    EXHIBITS.iter().find(|exhibit| exhibit.lab.id == id)
+pub fn descriptor(id: &str) -> Option<&'static LabDescriptor> {
+    DESCRIPTORS.iter().find(|descriptor| descriptor.lab.id == id)
 }

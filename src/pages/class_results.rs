@@ -8,16 +8,16 @@ use crate::platform::browser;
 use crate::platform::file_import;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::exam::class_results::{Class, Handed, Mistake, read};
+use crate::study::exam::class_results::{ClassResults, Mistake, Submission, parse_results};
 use crate::ui::evidence_link::run_link;
 use crate::ui::table::{Row, head, row, table, text};
-use crate::ui::widgets::{button, hint, once_running};
+use crate::ui::widgets::{button, client_only, hint};
 
 /// Maximum number of bytes read from a file. A report takes a few thousand.
 const FILE_MAX: usize = 2_000_000;
 
 #[component]
-pub fn ClassPage() -> Html {
+pub fn ClassResultsPage() -> Html {
     let pasted = use_state(String::new);
     let opened = use_state(Vec::<(String, String)>::new);
     let on_type = {
@@ -39,7 +39,7 @@ pub fn ClassPage() -> Html {
             spawn_local(async move {
                 let mut all = (*opened).clone();
                 for file in chosen {
-                    let bytes = browser::piece_of(&file, 0, FILE_MAX).await.unwrap_or_default();
+                    let bytes = browser::read_slice(&file, 0, FILE_MAX).await.unwrap_or_default();
                     all.push((file.name(), file_import::plain_text(&bytes)));
                 }
                 opened.set(all);
@@ -49,7 +49,7 @@ pub fn ClassPage() -> Html {
     let texts: Vec<(String, String)> =
         opened.iter().cloned().chain(std::iter::once((String::new(), (*pasted).clone()))).collect();
     let has_text = texts.iter().any(|(_, text)| !text.trim().is_empty());
-    let (classes, notes) = read(&texts);
+    let (classes, notes) = parse_results(&texts);
     html! {
         <div class="page class-results">
             <h1 tabindex="-1">{ "Results of a class" }</h1>
@@ -60,7 +60,7 @@ pub fn ClassPage() -> Html {
                 { "Send them the link of an " }<Link to={Route::Exam}>{ "exam" }</Link>
                 { ". At its end they press “Copy the report” and send you the text. Put all texts here." }
             </p>
-            { once_running(|| html! {
+            { client_only(|| html! {
                 <div class="opening">
                     <div class="field">
                         <label for="reports">{ "Paste the reports, one below the other" }</label>
@@ -91,8 +91,8 @@ pub fn ClassPage() -> Html {
 }
 
 /// Summarises how many reports were found.
-fn classes_sentence(has_text: bool, classes: &[Class]) -> String {
-    let n: usize = classes.iter().map(|class| class.handed.len()).sum();
+fn classes_sentence(has_text: bool, classes: &[ClassResults]) -> String {
+    let n: usize = classes.iter().map(|class| class.submissions.len()).sum();
     match (has_text, n, classes.len()) {
         (false, ..) => String::new(),
         (true, 0, _) => {
@@ -104,11 +104,11 @@ fn classes_sentence(has_text: bool, classes: &[Class]) -> String {
     }
 }
 
-fn class_view(class: &Class) -> Html {
-    let (n, average) = (class.handed.len(), class.average());
+fn class_view(class: &ClassResults) -> Html {
+    let (n, average) = (class.submissions.len(), class.average());
     let mistakes = class.mistakes();
     let questions = class.questions();
-    let of_questions = questions
+    let question_rows = questions
         .iter()
         .enumerate()
         .map(|(at, (question, n_right))| row(format!("{}. {question}", at + 1), vec![format!("{n_right} of {n}")]));
@@ -126,8 +126,8 @@ fn class_view(class: &Class) -> Html {
             } else {
                 <ol class="mistakes">{ for mistakes.iter().map(|mistake| mistake_view(mistake, n)) }</ol>
             }
-            { table("Right answers by question", &head(&["Question", "Right"]), of_questions.collect()) }
-            { table("Answers by student", &of_students(questions.len()), class.handed.iter().map(student).collect()) }
+            { table("Right answers by question", &head(&["Question", "Right"]), question_rows.collect()) }
+            { table("Answers by student", &student_columns(questions.len()), class.submissions.iter().map(student_row).collect()) }
             <p>{ button("Save as a table (CSV)", on_save) }</p>
         </section>
     }
@@ -136,8 +136,8 @@ fn class_view(class: &Class) -> Html {
 /// Renders a common mistake: how many made it, the correct answer and a link to the run that shows it.
 fn mistake_view(mistake: &Mistake, n: usize) -> Html {
     let answer = &mistake.answer;
-    let heading = match (answer.belief.is_empty(), answer.given.is_empty()) {
-        (false, _) => format!("{} of {n} think: “{}”", mistake.n, answer.belief),
+    let heading = match (answer.misconception.is_empty(), answer.given.is_empty()) {
+        (false, _) => format!("{} of {n} think: “{}”", mistake.n, answer.misconception),
         (true, false) => format!("{} of {n} answered: “{}”", mistake.n, answer.given),
         (true, true) => format!("{} of {n} had no answer", mistake.n),
     };
@@ -150,17 +150,17 @@ fn mistake_view(mistake: &Mistake, n: usize) -> Html {
     }
 }
 
-fn of_students(n_questions: usize) -> Vec<Html> {
+fn student_columns(n_questions: usize) -> Vec<Html> {
     let names = ["Name", "Right", "Time"].map(str::to_owned).into_iter();
     names.chain((1..=n_questions).map(|at| at.to_string())).map(text).collect()
 }
 
-fn student(handed: &Handed) -> Row {
-    let signs = handed.answers.iter().map(|answer| match (answer.is_right, answer.given.is_empty()) {
+fn student_row(submission: &Submission) -> Row {
+    let marks = submission.answers.iter().map(|answer| match (answer.is_right, answer.given.is_empty()) {
         (true, _) => "✓ right",
         (false, false) => "✗ wrong",
         (false, true) => "– none",
     });
-    let own = [format!("{} of {}", handed.n_right, handed.n), handed.time.clone()];
-    row(handed.name.clone(), own.into_iter().chain(signs.map(str::to_owned)).collect())
+    let totals = [format!("{} of {}", submission.n_right, submission.n), submission.time.clone()];
+    row(submission.name.clone(), totals.into_iter().chain(marks.map(str::to_owned)).collect())
 }

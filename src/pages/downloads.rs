@@ -13,13 +13,13 @@ use crate::platform::route::Route;
 /// Standards for which each topic and challenge has its own package, as (file name slug, display name).
 pub const STANDARDS: [(&str, &str); 2] = [("scorm12", "SCORM 1.2"), ("scorm2004", "SCORM 2004")];
 /// File name of the single-file build.
-const ONE_FILE: &str = "faultline.html";
+const SINGLE_FILE: &str = "faultline.html";
 /// The standard that is offered only for the whole course.
-const WHOLE: (&str, &str) = ("cmi5", "cmi5 (xAPI)");
+const WHOLE_COURSE_STANDARD: (&str, &str) = ("cmi5", "cmi5 (xAPI)");
 
 /// Renders the course packages section. `root` is the site root relative to the page.
 pub fn packages(root: &str) -> Html {
-    let wholes = STANDARDS.into_iter().chain([WHOLE]);
+    let standards = STANDARDS.into_iter().chain([WHOLE_COURSE_STANDARD]);
     html! {
         <section class="packages courses on-a-host" aria-labelledby="packages">
             <h2 id="packages">{ "Course packages" }</h2>
@@ -29,8 +29,8 @@ pub fn packages(root: &str) -> Html {
                    answer, and when all are answered, and it goes on where the student left off. A package works by \
                    itself: nothing is loaded from here." }
             </p>
-            <p class="transfer">{ for wholes.map(|(word, name)| {
-                file(root, word, "", [&format!("The whole course, {name}"), ""], "button")
+            <p class="transfer">{ for standards.map(|(slug, name)| {
+                package_link(root, slug, "", [&format!("The whole course, {name}"), ""], "button")
             }) }</p>
             <details>
                 <summary>{ "A package for each topic" }</summary>
@@ -38,12 +38,12 @@ pub fn packages(root: &str) -> Html {
                     <thead>
                         <tr>
                             <th scope="col">{ "Topic" }</th>
-                            { for STANDARDS.iter().map(|(word, name)| html! {
-                                <th key={*word} scope="col">{ *name }</th>
+                            { for STANDARDS.iter().map(|(slug, name)| html! {
+                                <th key={*slug} scope="col">{ *name }</th>
                             }) }
                         </tr>
                     </thead>
-                    <tbody>{ for content::open_topics().map(|topic| row(root, topic)) }</tbody>
+                    <tbody>{ for content::published_topics().map(|topic| row(root, topic)) }</tbody>
                 </table>
             </details>
             { challenges(root) }
@@ -53,24 +53,24 @@ pub fn packages(root: &str) -> Html {
 
 /// Renders the packages of all protocol editor challenges. Single challenges are offered on their own pages.
 fn challenges(root: &str) -> Html {
-    let wholes = STANDARDS.into_iter().chain([WHOLE]);
+    let standards = STANDARDS.into_iter().chain([WHOLE_COURSE_STANDARD]);
     html! {
         <details>
             <summary>{ "Programs that students write" }</summary>
             <p>
-                { "The eight challenges of " }<Link to={Route::Write}>{ Route::Write.title() }</Link>
+                { "The eight challenges of " }<Link to={Route::ProtocolEditor}>{ Route::ProtocolEditor.title() }</Link>
                 { ". Each reports 100 points once we find no run that breaks the student’s program, and the course \
                    system keeps the program. To set a single one, open it and choose “Set it as homework”." }
             </p>
-            <p class="transfer">{ for wholes.map(|(word, name)| {
-                file(root, word, "-write", [&format!("All challenges, {name}"), ""], "button")
+            <p class="transfer">{ for standards.map(|(slug, name)| {
+                package_link(root, slug, "-write", [&format!("All challenges, {name}"), ""], "button")
             }) }</p>
         </details>
     }
 }
 
 /// Renders the section for the single-file build and the offline cache.
-pub fn one_file(root: &str) -> Html {
+pub fn single_file(root: &str) -> Html {
     html! {
         <section class="packages on-a-host" aria-labelledby="one-file">
             <h2 id="one-file">{ "The whole site in one file" }</h2>
@@ -79,7 +79,7 @@ pub fn one_file(root: &str) -> Html {
                    megabytes, which a browser opens from the disk." }
             </p>
             <p class="transfer">
-                <a class="button" href={format!("{root}{ONE_FILE}")} download={ONE_FILE}>{ "Faultline in one file" }</a>
+                <a class="button" href={format!("{root}{SINGLE_FILE}")} download={SINGLE_FILE}>{ "Faultline in one file" }</a>
             </p>
             <p>
                 { "If you bring your own browser, it can store this site instead. Do that the day before, and open the \
@@ -96,10 +96,10 @@ pub fn one_file(root: &str) -> Html {
 }
 
 fn row(root: &str, topic: &Topic) -> Html {
-    let cell = |(word, name): &(&'static str, &'static str)| {
+    let cell = |(slug, name): &(&'static str, &'static str)| {
         let hidden_name = format!(" of {}, {name}", topic.title);
-        let link = file(root, word, &format!("-{}", topic.id), ["Package", &hidden_name], "");
-        html! { <td key={*word}>{ link }</td> }
+        let link = package_link(root, slug, &format!("-{}", topic.id), ["Package", &hidden_name], "");
+        html! { <td key={*slug}>{ link }</td> }
     };
     html! {
         <tr key={topic.id}>
@@ -110,11 +110,11 @@ fn row(root: &str, topic: &Topic) -> Html {
 }
 
 /// Renders a download link. `hidden_name` gives screen readers the context that sighted users get from the table.
-fn file(root: &str, word: &str, ending: &str, [shown, hidden_name]: [&str; 2], class: &'static str) -> Html {
-    let name = format!("faultline-{word}{ending}.zip");
+fn package_link(root: &str, slug: &str, suffix: &str, [label, hidden_name]: [&str; 2], class: &'static str) -> Html {
+    let name = format!("faultline-{slug}{suffix}.zip");
     html! {
         <a key={name.clone()} href={format!("{root}packages/{name}")} download={name} {class}>
-            { shown }<span class="hidden-name">{ hidden_name }</span>
+            { label }<span class="hidden-name">{ hidden_name }</span>
         </a>
     }
 }

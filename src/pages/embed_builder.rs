@@ -8,33 +8,33 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::content::{self, Pack};
-use crate::labs::Knob;
-use crate::pages::embed_snippet::markup::{oembed_address, title};
-use crate::pages::embed_snippet::platforms::{PLACES, Place, Text};
-use crate::pages::embed_snippet::{Embedding, Framed, LOOKS, Look, goal_of, parse_height};
-use crate::pages::query_state::use_linked;
+use crate::content::{self, TextBundle};
+use crate::labs::EmbedOption;
+use crate::pages::embed_snippet::markup::{oembed_url, title};
+use crate::pages::embed_snippet::platforms::{HostPlatform, PLATFORMS, Snippet};
+use crate::pages::embed_snippet::{EmbedConfig, EmbedContent, THEMES, Theme, goal_param, parse_height};
+use crate::pages::query_state::use_query_state;
 use crate::platform::browser;
-use crate::platform::loader::{use_lessons, use_loading};
+use crate::platform::loader::{use_exercises, use_text_bundles};
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query;
-use crate::platform::query_values::choice_word;
+use crate::platform::query_values::choice_name;
 use crate::platform::route::Route;
-use crate::ui::auto_iframe::PageFrame;
-use crate::ui::notice::link_notes;
-use crate::ui::text_field::{Given, Read, TextField, sentence};
-use crate::ui::widgets::{nothing, once_running, select};
+use crate::ui::auto_iframe::AutoIframe;
+use crate::ui::notice::query_warnings;
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::{client_only, placeholder, select};
 
 /// Value of the `<option>` for a setting that matches no predefined option.
-const AS_GIVEN: &str = "=";
+const CUSTOM: &str = "=";
 const CARD: &str = "card";
 
 /// Replaces the snippets in the single-file build, which has no URL to embed.
-const NO_ADDRESS: &str = "Other pages can’t load Faultline from this file. Put the site on a web server, and open this page \
+const SINGLE_FILE_NOTICE: &str = "Other pages can’t load Faultline from this file. Put the site on a web server, and open this page \
                           there to copy the HTML.";
 
 /// Help text for each group of options.
-const CHOICES: [(&str, &str); 6] = [
+const OPTION_HELP: [(&str, &str); 6] = [
     (
         "What is shown",
         "a single card, or a lab. The lab can open as usual, in the state of a link that you copied, or with a prediction to make first.",
@@ -59,24 +59,24 @@ const CHOICES: [(&str, &str); 6] = [
 ];
 
 /// Applies an edit to the embed configuration.
-type Change = Rc<dyn Fn(&dyn Fn(&mut Embedding))>;
+type Change = Rc<dyn Fn(&dyn Fn(&mut EmbedConfig))>;
 
 #[component]
 pub fn EmbedBuilder() -> Html {
     let site = use_site();
-    let (embedding, notes) = Embedding::from_query(&site.location.query);
-    let waiting = use_lessons(embedding.lab().map_or(content::LABS[0].id, |lab| lab.id));
-    let parts = if embedding.lab().is_none() { vec![Pack::Lists] } else { Vec::new() };
-    let _ = use_loading(parts);
+    let (config, warnings) = EmbedConfig::from_query(&site.location.query);
+    let loading_status = use_exercises(config.lab().map_or(content::LABS[0].id, |lab| lab.id));
+    let bundles = if config.lab().is_none() { vec![TextBundle::Lists] } else { Vec::new() };
+    let _ = use_text_bundles(bundles);
     let copy_status = use_state(String::new);
-    let newest = use_linked(&embedding);
+    let latest = use_query_state(&config);
     let change: Change = {
         let (site, copy_status) = (site.clone(), copy_status.setter());
-        Rc::new(move |change: &dyn Fn(&mut Embedding)| {
-            change(&mut newest.borrow_mut());
-            let query = newest.borrow().to_query();
+        Rc::new(move |change: &dyn Fn(&mut EmbedConfig)| {
+            change(&mut latest.borrow_mut());
+            let query = latest.borrow().to_query();
             copy_status.set(String::new());
-            site.write_query.emit(query);
+            site.replace_query.emit(query);
         })
     };
     let copy = {
@@ -93,31 +93,31 @@ pub fn EmbedBuilder() -> Html {
     };
     html! {
         <div class="page">
-            <h1 tabindex="-1">{ Route::Builder.title() }</h1>
+            <h1 tabindex="-1">{ Route::EmbedBuilder.title() }</h1>
             <p class="lead">{ "Choose what readers see, look at it, and copy it into your page." }</p>
-            { link_notes(&notes) }
-            { once_running(|| html! {
+            { query_warnings(&warnings) }
+            { client_only(|| html! {
                 <div class="building">
                     <section class="panel choosing-embed" aria-label="What readers see">
-                        { choices(&embedding, &change, &waiting) }
+                        { options_form(&config, &change, &loading_status) }
                     </section>
                     <section class="panel" aria-labelledby="copy-title">
                         <h2 id="copy-title">{ "Copy it" }</h2>
-                        if site.root.is_one_file() {
-                            <p key="none">{ NO_ADDRESS }</p>
+                        if site.root.is_single_file() {
+                            <p key="none">{ SINGLE_FILE_NOTICE }</p>
                         } else {
-                            { copying(&embedding, &change, &browser::absolute(&site.href(&Route::Home, "")), copy) }
+                            { snippets(&config, &change, &browser::absolute_url(&site.href(&Route::Home, "")), copy) }
                         }
                         <p class="message" role="status">{ &*copy_status }</p>
                     </section>
                     <section class="preview" aria-label="Preview">
-                        { preview(&embedding, &site) }
+                        { preview(&config, &site) }
                     </section>
                 </div>
             }) }
             <section class="prose">
                 <h2>{ "What you can choose" }</h2>
-                <ul>{ for CHOICES.iter().map(|(name, meaning)| html! {
+                <ul>{ for OPTION_HELP.iter().map(|(name, meaning)| html! {
                     <li key={*name}><strong>{ *name }</strong>{ ": " }{ *meaning }</li>
                 }) }</ul>
                 <p>
@@ -131,99 +131,101 @@ pub fn EmbedBuilder() -> Html {
 }
 
 /// Renders the form with all embed options.
-fn choices(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html {
-    let of_framed = match &embedding.framed {
-        Framed::Lab { .. } => {
-            html! { <div class="fields pairs" key="lab">{ opening(embedding, change, waiting) }</div> }
+fn options_form(config: &EmbedConfig, change: &Change, loading_status: &AttrValue) -> Html {
+    let content_fields = match &config.content {
+        EmbedContent::Lab { .. } => {
+            html! { <div class="fields pairs" key="lab">{ initial_state_fields(config, change, loading_status) }</div> }
         }
-        Framed::Card { .. } => html! { <div class="fields pairs" key="card">{ which_card(embedding, change) }</div> },
+        EmbedContent::Card { .. } => {
+            html! { <div class="fields pairs" key="card">{ card_picker(config, change) }</div> }
+        }
     };
     html! {
         <>
-            <div class="fields">{ framed(embedding, change) }</div>
-            { of_framed }
+            <div class="fields">{ content_picker(config, change) }</div>
+            { content_fields }
             <div class="fields pairs">
-                { look(embedding, change) }
-                { height(embedding, change) }
-                { checkbox("still", "Nothing moves by itself", embedding.is_still, change, |embedding, is_on| {
-                    embedding.is_still = is_on;
+                { theme_select(config, change) }
+                { height_field(config, change) }
+                { checkbox("still", "Nothing moves by itself", config.is_motion_off, change, |config, is_on| {
+                    config.is_motion_off = is_on;
                 }) }
-                { checkbox("kept", "Answers may be kept in the reader’s browser", embedding.is_kept, change,
-                    |embedding, is_on| embedding.is_kept = is_on) }
+                { checkbox("kept", "Answers may be kept in the reader’s browser", config.allows_storage, change,
+                    |config, is_on| config.allows_storage = is_on) }
             </div>
-            { knobs(embedding, change) }
+            { embed_options(config, change) }
         </>
     }
 }
 
 /// Renders the selector for a lab or card, and the field for pasting its URL.
-fn framed(embedding: &Embedding, change: &Change) -> Html {
+fn content_picker(config: &EmbedConfig, change: &Change) -> Html {
     let labs = content::LABS.iter().map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
     let options = labs.chain([(CARD.to_owned(), "A card".to_owned())]).collect();
     let on_select = {
         let change = change.clone();
         Callback::from(move |id: String| {
-            change(&|embedding| {
+            change(&|config| {
                 // Keep the options that do not depend on the lab.
-                let Embedding { look, is_still, is_kept, place, .. } = *embedding;
+                let EmbedConfig { theme, is_motion_off, allows_storage, platform, .. } = *config;
                 let first =
-                    content::open_topics().find_map(|topic| Some((topic, *content::card_ids(topic.id).first()?)));
-                let of_another = match (content::lab(&id), first) {
-                    (None, Some((topic, id))) => Embedding::of_card(topic, id),
-                    (lab, _) => lab.map_or_else(Embedding::default, Embedding::of_lab),
+                    content::published_topics().find_map(|topic| Some((topic, *content::card_ids(topic.id).first()?)));
+                let defaults = match (content::lab(&id), first) {
+                    (None, Some((topic, id))) => EmbedConfig::for_card(topic, id),
+                    (lab, _) => lab.map_or_else(EmbedConfig::default, EmbedConfig::for_lab),
                 };
-                *embedding = Embedding { look, is_still, is_kept, place, ..of_another };
+                *config = EmbedConfig { theme, is_motion_off, allows_storage, platform, ..defaults };
             });
         })
     };
-    let on_give = {
+    let on_input = {
         let change = change.clone();
-        Callback::from(move |given: Given| {
-            if let Ok(pasted) = Embedding::from_address(&given.text) {
-                change(&|embedding| {
-                    let (place, height) = (embedding.place, embedding.height);
-                    *embedding = Embedding { place, height, ..pasted.clone() };
+        Callback::from(move |input: InputValue| {
+            if let Ok(pasted) = EmbedConfig::from_url(&input.text) {
+                change(&|config| {
+                    let (platform, height) = (config.platform, config.height);
+                    *config = EmbedConfig { platform, height, ..pasted.clone() };
                 });
             }
         })
     };
-    let read: Read = Rc::new(|text: &str| match text.trim() {
+    let read: Validator = Rc::new(|text: &str| match text.trim() {
         "" => Ok(String::new()),
-        text => Embedding::from_address(text).map(|_| text.to_owned()).map_err(sentence),
+        text => EmbedConfig::from_url(text).map(|_| text.to_owned()).map_err(error_sentence),
     });
-    let chosen = embedding.lab().map_or(CARD, |lab| lab.id);
+    let chosen = config.lab().map_or(CARD, |lab| lab.id);
     html! {
         <>
             { select("What to embed", options, chosen, on_select) }
-            <TextField id="address" label="Or paste the link of a lab or a card" value="" {read} {on_give}
+            <TextField id="address" label="Or paste the link of a lab or a card" value="" validate={read} {on_input}
                 is_live=true chars_max={query::QUERY_MAX as u32} />
         </>
     }
 }
 
 /// Renders the selectors for the lab's initial state and goal.
-fn opening(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html {
-    let Framed::Lab { lab, preset, scenario } = &embedding.framed else { return nothing() };
+fn initial_state_fields(config: &EmbedConfig, change: &Change, loading_status: &AttrValue) -> Html {
+    let EmbedContent::Lab { lab, preset, scenario } = &config.content else { return placeholder() };
     let (lab, presets) = (*lab, content::presets_of(lab.id));
     let mut options = vec![(String::new(), "The usual start".to_owned())];
     if !scenario.is_empty() {
-        options.push((AS_GIVEN.to_owned(), "The state of the link".to_owned()));
+        options.push((CUSTOM.to_owned(), "The state of the link".to_owned()));
     }
     options.extend(presets.iter().map(|preset| (preset.id.to_owned(), format!("Predict: {}", preset.title))));
     let chosen = match (preset.as_str(), scenario.is_empty()) {
         ("", true) => "",
-        ("", false) => AS_GIVEN,
+        ("", false) => CUSTOM,
         (preset, _) => preset,
     };
     let on_select = {
         let change = change.clone();
         Callback::from(move |id: String| {
-            change(&|embedding| {
-                if let Framed::Lab { preset, scenario, .. } = &mut embedding.framed {
+            change(&|config| {
+                if let EmbedContent::Lab { preset, scenario, .. } = &mut config.content {
                     if id.is_empty() {
                         scenario.clear();
                     }
-                    *preset = if id == AS_GIVEN { String::new() } else { id.clone() };
+                    *preset = if id == CUSTOM { String::new() } else { id.clone() };
                 }
             });
         })
@@ -231,31 +233,31 @@ fn opening(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html 
     html! {
         <>
             { select("Start with", options, chosen, on_select) }
-            { goal(embedding, lab.id, change) }
-            <p class="hint" role="status" hidden={content::lessons(lab.id).is_some()}>{ waiting }</p>
+            { goal_select(config, lab.id, change) }
+            <p class="hint" role="status" hidden={content::exercises(lab.id).is_some()}>{ loading_status }</p>
         </>
     }
 }
 
 /// Renders the selector for the challenge whose goal the embed tracks.
-fn goal(embedding: &Embedding, lab: &'static str, change: &Change) -> Html {
+fn goal_select(config: &EmbedConfig, lab: &'static str, change: &Change) -> Html {
     let challenges = content::challenges_of(lab);
     let mut options = vec![(String::new(), "None".to_owned())];
     options.extend(challenges.iter().map(|challenge| (challenge.id.to_owned(), challenge.title.to_owned())));
-    let known = challenges.iter().find(|challenge| goal_of(challenge) == embedding.goal);
+    let known = challenges.iter().find(|challenge| goal_param(challenge) == config.goal);
     let chosen = match known {
         Some(challenge) => challenge.id,
-        None if embedding.goal.is_empty() => "",
-        None => AS_GIVEN,
+        None if config.goal.is_empty() => "",
+        None => CUSTOM,
     };
-    if chosen == AS_GIVEN {
-        options.push((AS_GIVEN.to_owned(), query::shortened(&embedding.goal)));
+    if chosen == CUSTOM {
+        options.push((CUSTOM.to_owned(), query::truncate(&config.goal)));
     }
     let change = change.clone();
     let on_select = Callback::from(move |id: String| {
-        change(&|embedding| match content::challenges_of(lab).iter().find(|challenge| challenge.id == id) {
-            Some(challenge) => embedding.aim_at(challenge),
-            None if id.is_empty() => embedding.goal.clear(),
+        change(&|config| match content::challenges_of(lab).iter().find(|challenge| challenge.id == id) {
+            Some(challenge) => config.set_challenge(challenge),
+            None if id.is_empty() => config.goal.clear(),
             None => {}
         });
     });
@@ -263,22 +265,22 @@ fn goal(embedding: &Embedding, lab: &'static str, change: &Change) -> Html {
 }
 
 /// Renders the topic and card selectors.
-fn which_card(embedding: &Embedding, change: &Change) -> Html {
-    let Framed::Card { topic, id } = embedding.framed else { return nothing() };
-    let topics = content::open_topics().filter(|topic| !content::card_ids(topic.id).is_empty());
+fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
+    let EmbedContent::Card { topic, id } = config.content else { return placeholder() };
+    let topics = content::published_topics().filter(|topic| !content::card_ids(topic.id).is_empty());
     let topics = topics.map(|topic| (topic.id.to_owned(), topic.title.to_owned())).collect();
     let prompt = |id: &str| {
         let line = content::prompts().iter().find(|line| line.id == id);
-        line.map_or_else(|| id.to_owned(), |line| query::shortened(&line.text))
+        line.map_or_else(|| id.to_owned(), |line| query::truncate(&line.text))
     };
     let cards = content::card_ids(topic.id).iter().map(|id| ((*id).to_owned(), prompt(id))).collect();
     let on_topic = {
         let change = change.clone();
         Callback::from(move |chosen: String| {
             let first = content::topic(&chosen).zip(content::card_ids(&chosen).first());
-            change(&|embedding| {
+            change(&|config| {
                 if let Some((topic, id)) = first {
-                    embedding.framed = Framed::Card { topic, id };
+                    config.content = EmbedContent::Card { topic, id };
                 }
             });
         })
@@ -287,9 +289,9 @@ fn which_card(embedding: &Embedding, change: &Change) -> Html {
         let change = change.clone();
         Callback::from(move |chosen: String| {
             let id = content::card_ids(topic.id).iter().find(|id| **id == chosen);
-            change(&|embedding| {
+            change(&|config| {
                 if let Some(id) = id {
-                    embedding.framed = Framed::Card { topic, id };
+                    config.content = EmbedContent::Card { topic, id };
                 }
             });
         })
@@ -297,63 +299,64 @@ fn which_card(embedding: &Embedding, change: &Change) -> Html {
     html! { <>{ select("Topic", topics, topic.id, on_topic) }{ select("Card", cards, id, on_card) }</> }
 }
 
-fn look(embedding: &Embedding, change: &Change) -> Html {
-    let name = |look: Look| match look {
-        Look::Auto => "The reader’s own setting",
-        Look::Light => "Light",
-        Look::Dark => "Dark",
-        Look::Projector => "For a projector",
+fn theme_select(config: &EmbedConfig, change: &Change) -> Html {
+    let name = |theme: Theme| match theme {
+        Theme::Auto => "The reader’s own setting",
+        Theme::Light => "Light",
+        Theme::Dark => "Dark",
+        Theme::Projector => "For a projector",
     };
-    let options = LOOKS.iter().map(|(word, look)| ((*word).to_owned(), name(*look).to_owned())).collect();
+    let options = THEMES.iter().map(|(word, theme)| ((*word).to_owned(), name(*theme).to_owned())).collect();
     let change = change.clone();
     let on_select = Callback::from(move |word: String| {
-        let look = LOOKS.iter().find(|(known, _)| *known == word).map_or(Look::Auto, |(_, look)| *look);
-        change(&|embedding| embedding.look = look);
+        let theme = THEMES.iter().find(|(known, _)| *known == word).map_or(Theme::Auto, |(_, theme)| *theme);
+        change(&|config| config.theme = theme);
     });
-    select("Light or dark", options, choice_word(embedding.look, LOOKS), on_select)
+    select("Light or dark", options, choice_name(config.theme, THEMES), on_select)
 }
 
-fn height(embedding: &Embedding, change: &Change) -> Html {
+fn height_field(config: &EmbedConfig, change: &Change) -> Html {
     let change = change.clone();
-    let on_give = Callback::from(move |given: Given| {
-        if let Ok(height) = parse_height(&given.text) {
-            change(&|embedding| embedding.height = height);
+    let on_input = Callback::from(move |input: InputValue| {
+        if let Ok(height) = parse_height(&input.text) {
+            change(&|config| config.height = height);
         }
     });
-    let read: Read = Rc::new(|text: &str| parse_height(text).map(|height| height.to_string()).map_err(sentence));
+    let read: Validator =
+        Rc::new(|text: &str| parse_height(text).map(|height| height.to_string()).map_err(error_sentence));
     html! {
-        <TextField id="height" label="Height, in pixels" value={embedding.height.to_string()} {read} {on_give}
+        <TextField id="height" label="Height, in pixels" value={config.height.to_string()} validate={read} {on_input}
             hint="A plain frame keeps this height. The element grows with its content." chars_max=6 />
     }
 }
 
 /// Renders the lists of locked settings and hidden panels.
-fn knobs(embedding: &Embedding, change: &Change) -> Html {
-    if embedding.lab().is_none() {
-        return nothing();
+fn embed_options(config: &EmbedConfig, change: &Change) -> Html {
+    if config.lab().is_none() {
+        return placeholder();
     }
-    let (keys, parts) = (embedding.keys().to_vec(), embedding.parts());
+    let (keys, hideable) = (config.lockable().to_vec(), config.hideable());
     html! {
         <>
-            { knob_list("Readers cannot change", keys, &embedding.locked, change, |it| &mut it.locked) }
-            { knob_list("Not shown", parts, &embedding.hidden, change, |it| &mut it.hidden) }
+            { option_list("Readers cannot change", keys, &config.locked, change, |it| &mut it.locked) }
+            { option_list("Not shown", hideable, &config.hidden, change, |it| &mut it.hidden) }
         </>
     }
 }
 
 /// Renders a collapsible checkbox list whose summary shows how many are ticked.
-fn knob_list(
+fn option_list(
     name: &'static str,
-    all: Vec<Knob>,
+    all: Vec<EmbedOption>,
     chosen: &[&'static str],
     change: &Change,
-    list: fn(&mut Embedding) -> &mut Vec<&'static str>,
+    list: fn(&mut EmbedConfig) -> &mut Vec<&'static str>,
 ) -> Html {
     let names: Rc<[&'static str]> = all.iter().map(|(name, _)| *name).collect();
-    let one = |(key, label): &Knob| {
+    let one = |(key, label): &EmbedOption| {
         let (key, names) = (*key, names.clone());
-        checkbox(key, label, chosen.contains(&key), change, move |embedding, is_on| {
-            let list = list(embedding);
+        checkbox(key, label, chosen.contains(&key), change, move |config, is_on| {
+            let list = list(config);
             let is_chosen = |other: &&str| if *other == key { is_on } else { list.contains(other) };
             *list = names.iter().copied().filter(is_chosen).collect();
         })
@@ -375,31 +378,32 @@ fn checkbox(
     label: &'static str,
     is_on: bool,
     change: &Change,
-    set: impl Fn(&mut Embedding, bool) + 'static,
+    set: impl Fn(&mut EmbedConfig, bool) + 'static,
 ) -> Html {
     let change = change.clone();
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let is_on = field.checked();
-        change(&|embedding| set(embedding, is_on));
+        change(&|config| set(config, is_on));
     });
     html! { <label {key} class="check"><input type="checkbox" checked={is_on} {onchange} />{ " " }{ label }</label> }
 }
 
 /// Renders the target platform selector, its instructions and the snippets to copy.
-fn copying(
-    embedding: &Embedding,
+fn snippets(
+    config: &EmbedConfig,
     change: &Change,
     root: &str,
     copy: impl Fn(&'static str, String) + Clone + 'static,
 ) -> Html {
-    let options = PLACES.iter().map(|(word, place)| ((*word).to_owned(), place.name().to_owned())).collect();
+    let options = PLATFORMS.iter().map(|(word, platform)| ((*word).to_owned(), platform.name().to_owned())).collect();
     let change = change.clone();
     let on_select = Callback::from(move |word: String| {
-        let place = PLACES.iter().find(|(known, _)| *known == word).map_or(Place::Html, |(_, place)| *place);
-        change(&|embedding| embedding.place = place);
+        let platform =
+            PLATFORMS.iter().find(|(known, _)| *known == word).map_or(HostPlatform::Html, |(_, platform)| *platform);
+        change(&|config| config.platform = platform);
     });
-    let text = |Text { name, text }: Text| {
+    let text = |Snippet { name, text }: Snippet| {
         let onclick = {
             let (copy, text) = (copy.clone(), text.clone());
             Callback::from(move |_: MouseEvent| copy(name, text.clone()))
@@ -414,33 +418,33 @@ fn copying(
     };
     html! {
         <>
-            { select("Into", options, choice_word(embedding.place, PLACES), on_select) }
+            { select("Into", options, choice_name(config.platform, PLATFORMS), on_select) }
             <ol class="steps-of-place">
-                { for embedding.place.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }
+                { for config.platform.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }
             </ol>
-            { for embedding.place.texts(embedding, root).into_iter().chain(oembed(embedding)).map(text) }
+            { for config.platform.snippets(config, root).into_iter().chain(oembed(config)).map(text) }
         </>
     }
 }
 
 /// Returns the lab's oEmbed URL. It exists only if the site was built with its public URL.
-fn oembed(embedding: &Embedding) -> Option<Text> {
-    let lab = embedding.lab().filter(|_| embedding.place == Place::Elsewhere)?;
-    let address = browser::meta_property("og:url")?;
-    let site = address.strip_suffix(&Route::Builder.path())?;
-    Some(Text { name: "oEmbed, of the lab as it comes", text: format!("{}\n", oembed_address(lab, site)) })
+fn oembed(config: &EmbedConfig) -> Option<Snippet> {
+    let lab = config.lab().filter(|_| config.platform == HostPlatform::Elsewhere)?;
+    let url = browser::meta_property("og:url")?;
+    let site = url.strip_suffix(&Route::EmbedBuilder.path())?;
+    Some(Snippet { name: "oEmbed, of the lab as it comes", text: format!("{}\n", oembed_url(lab, site)) })
 }
 
 /// Renders the live preview. The iframe is recreated on every change, because changing its `src` would add a browser
 /// history entry.
-fn preview(embedding: &Embedding, site: &Site) -> Html {
-    let has_frames = !site.root.is_one_file();
-    let src = site.href(&embedding.route(), &embedding.frame_query());
+fn preview(config: &EmbedConfig, site: &Site) -> Html {
+    let has_frames = !site.root.is_single_file();
+    let src = site.href(&config.route(), &config.iframe_query());
     html! {
         <>
             <h2>{ "What readers see" }</h2>
             if has_frames {
-                <PageFrame key={src.clone()} src={src.clone()} title={title(embedding)} least={embedding.height} />
+                <AutoIframe key={src.clone()} src={src.clone()} title={title(config)} min_height={config.height} />
             } else {
                 <p key="none">{ "The site in one file shows no frames. Readers need a site on a host." }</p>
             }

@@ -4,8 +4,8 @@
 
 use yew::prelude::*;
 
-use crate::pages::embed_snippet::Embedding;
-use crate::pages::embed_snippet::platforms::{PLACES, Place, Text};
+use crate::pages::embed_snippet::EmbedConfig;
+use crate::pages::embed_snippet::platforms::{HostPlatform, PLATFORMS, Snippet};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;
@@ -18,42 +18,42 @@ const ROOT: &str = "https://example.org/faultline/";
 #[component]
 pub fn EmbeddingPage() -> Html {
     let site = use_site();
-    let example = Embedding::from_query(EXAMPLE).0;
+    let example = EmbedConfig::from_query(EXAMPLE).0;
     // A prerendered page does not know its host, and the single-file build has none.
-    let has_host = browser::IS_LIVE && !site.root.is_one_file();
-    let root = if has_host { browser::absolute(&site.href(&Route::Home, "")) } else { ROOT.to_owned() };
+    let has_host = browser::IS_BROWSER && !site.root.is_single_file();
+    let root = if has_host { browser::absolute_url(&site.href(&Route::Home, "")) } else { ROOT.to_owned() };
     html! {
         <div class="page prose">
             <h1 tabindex="-1">{ Route::Embedding.title() }</h1>
             <p class="lead">
                 { "One piece of HTML puts a lab into your own page. The " }
-                <Link to={Route::Builder} query={EXAMPLE}>{ "builder" }</Link>
+                <Link to={Route::EmbedBuilder} query={EXAMPLE}>{ "builder" }</Link>
                 { " writes it. This page shows where it goes." }
             </p>
-            if site.root.is_one_file() {
+            if site.root.is_single_file() {
                 <p key="none">
                     { "Other pages can’t load Faultline from this file. Put the site on a web server, and write its address \
                        in the place of " }<code>{ ROOT }</code>{ "." }
                 </p>
             }
-            <ul>{ for PLACES.iter().map(|(id, place)| html! {
-                <li key={*id}><a href={format!("#{id}")}>{ place.name() }</a></li>
+            <ul>{ for PLATFORMS.iter().map(|(id, platform)| html! {
+                <li key={*id}><a href={format!("#{id}")}>{ platform.name() }</a></li>
             }) }</ul>
-            { for PLACES.iter().map(|(id, place)| section(id, *place, &example, &root)) }
+            { for PLATFORMS.iter().map(|(id, platform)| section(id, *platform, &example, &root)) }
             { hosting() }
         </div>
     }
 }
 
-fn section(id: &'static str, place: Place, example: &Embedding, root: &str) -> Html {
-    let text = |Text { name, text }: Text| {
+fn section(id: &'static str, platform: HostPlatform, example: &EmbedConfig, root: &str) -> Html {
+    let text = |Snippet { name, text }: Snippet| {
         html! { <div key={name}><h3>{ name }</h3><pre tabindex="0" aria-label={name}>{ text }</pre></div> }
     };
     html! {
         <section key={id}>
-            <h2 {id}>{ place.name() }</h2>
-            <ol>{ for place.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
-            { for place.texts(example, root).into_iter().map(text) }
+            <h2 {id}>{ platform.name() }</h2>
+            <ol>{ for platform.steps().iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
+            { for platform.snippets(example, root).into_iter().map(text) }
         </section>
     }
 }

@@ -5,45 +5,45 @@ use yew::prelude::*;
 use crate::content::{self, Term};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{Fields, Note};
+use crate::platform::query::{QueryParams, QueryWarning};
 use crate::platform::route::Route;
-use crate::ui::notice::link_notes;
+use crate::ui::notice::query_warnings;
 use crate::ui::rich_text::definition;
 
 #[component]
 pub fn Glossary() -> Html {
     let site = use_site();
     let terms = content::terms();
-    let (asked, notes) = asked_term(&site.location.query, terms);
-    use_effect_with(asked, |asked| {
-        if asked.is_some() {
-            browser::scroll_to_asked();
+    let (requested, warnings) = term_from_query(&site.location.query, terms);
+    use_effect_with(requested, |requested| {
+        if requested.is_some() {
+            browser::scroll_to_target();
         }
     });
     html! {
         <div class="page glossary">
             <h1 tabindex="-1">{ "Glossary" }</h1>
-            { link_notes(&notes) }
+            { query_warnings(&warnings) }
             <p class="lead">{ format!("{} terms, one meaning each.", terms.len()) }</p>
-            <dl>{ for terms.iter().map(|each| term(each, asked == Some(each.id.as_str()))) }</dl>
+            <dl>{ for terms.iter().map(|each| term(each, requested == Some(each.id.as_str()))) }</dl>
         </div>
     }
 }
 
 /// Returns the term named by the query, and any query warnings.
-fn asked_term(query: &str, terms: &'static [Term]) -> (Option<&'static str>, Vec<Note>) {
-    let mut fields = Fields::parse(query);
+fn term_from_query(query: &str, terms: &'static [Term]) -> (Option<&'static str>, Vec<QueryWarning>) {
+    let mut fields = QueryParams::parse(query);
     let find = |id: &str| terms.iter().map(|term| term.id.as_str()).find(|known| *known == id);
-    let asked = fields.take_known("term", find, |id| format!("the glossary has no `{id}`"));
-    (asked, fields.finish(&["term"]))
+    let requested = fields.take_known("term", find, |id| format!("the glossary has no `{id}`"));
+    (requested, fields.finish(&["term"]))
 }
 
-fn term(term: &'static Term, is_asked: bool) -> Html {
-    let topics = term.topics.iter().filter_map(|id| content::topic(id)).filter(|topic| topic.is_open);
+fn term(term: &'static Term, is_requested: bool) -> Html {
+    let topics = term.topics.iter().filter_map(|id| content::topic(id)).filter(|topic| topic.is_published);
     html! {
-        <div key={term.id.clone()} id={term.id.clone()} class={is_asked.then_some("here")}
-            data-asked={is_asked.then_some("")}>
-            <dt>{ &term.title }<span class="also">{ term.also.join(", ") }</span></dt>
+        <div key={term.id.clone()} id={term.id.clone()} class={is_requested.then_some("here")}
+            data-asked={is_requested.then_some("")}>
+            <dt>{ &term.title }<span class="also">{ term.synonyms.join(", ") }</span></dt>
             <dd>
                 { definition(&term.definition) }
                 <span class="meta">

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::content::{self, Lab};
-use crate::lab_kit::presenter::Hall;
+use crate::lab_kit::presenter::PresenterMode;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 
@@ -20,14 +20,14 @@ pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
                 }
             </header>
             { view() }
-            { onward(lab) }
-            <Hall />
+            { topic_links(lab) }
+            <PresenterMode />
         </div>
     }
 }
 
 /// Renders links to the cards and lesson of the lab's topic.
-fn onward(lab: &Lab) -> Html {
+fn topic_links(lab: &Lab) -> Html {
     match content::topic_of_lab(lab.id) {
         Some(topic) => html! {
             <p class="onward">

@@ -1,24 +1,24 @@
 //! Interactive figure in a lesson: a lab's visualisation with playback controls, at most one setting, and a caption.
 //!
 //! Each lab's renderer is a separate chunk, lazy-loaded after the lesson text is displayed. Until then the figure
-//! reuses its prerendered DOM node (see [`keep_first_frames`](crate::browser::keep_first_frames)).
+//! reuses its prerendered DOM node (see [`save_prerendered_svgs`](crate::browser::save_prerendered_svgs)).
 
 use faultline_model::tick::{Tick, parse_duration};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Figure, FigureControl};
-use crate::labs::{self, PictureQuery};
+use crate::labs::{self, StaticViewProps};
 use crate::platform::browser;
 use crate::platform::loader;
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;
-use crate::ui::lazy::use_drawn;
+use crate::ui::lazy::use_lazy_prerendered;
 use crate::ui::rich_text::rich_text;
-use crate::ui::viewport::use_room;
-use crate::ui::widgets::{changing, nothing};
-use crate::viz::playback::tween::{Time, use_time};
+use crate::ui::viewport::use_viewport;
+use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::viz::playback::tween::{Tween, use_tween};
 use crate::viz::strings::{PAUSE, PLAY};
 
 #[derive(Properties, PartialEq)]
@@ -31,21 +31,21 @@ pub struct FigureProps {
 #[component]
 pub fn LessonFigure(props: &FigureProps) -> Html {
     let FigureProps { figure, nth } = *props;
-    let later = labs::picture(&figure.lab).expect("the build step checks the labs that texts name");
-    let draw = use_drawn(later);
-    use_effect_with(&figure.lab, |lab| drop(loader::looks(lab)));
-    let room = use_room();
-    let first = use_state(|| browser::first_frame(nth));
-    let chosen = use_state(|| value_of(&figure.query, figure.control.as_ref()));
-    let end = end_of(&figure.query);
-    let time = use_time(end);
+    let lazy_view = labs::static_view(&figure.lab).expect("the build step checks the labs that texts name");
+    let render = use_lazy_prerendered(lazy_view);
+    use_effect_with(&figure.lab, |lab| drop(loader::load_stylesheet(lab)));
+    let viewport = use_viewport();
+    let prerendered = use_state(|| browser::take_prerendered_figure(nth));
+    let chosen = use_state(|| control_value(&figure.query, figure.control.as_ref()));
+    let end = end_time(&figure.query);
+    let time = use_tween(end);
     let query = with_value(&figure.query, figure.control.as_ref(), &chosen);
-    let picture = match (draw, &*first) {
-        (Some(draw), _) => {
+    let picture = match (render, &*prerendered) {
+        (Some(render), _) => {
             let query = if figure.from_ms.is_some() { at_time(&query, time.at) } else { query.clone() };
-            draw(&PictureQuery { query: query::from_readable(&query), room })
+            render(&StaticViewProps { query: query::encode_query(&query), viewport })
         }
-        (None, Some(frame)) => Html::VRef(frame.clone()),
+        (None, Some(node)) => Html::VRef(node.clone()),
         (None, None) => html! { <p class="waiting" role="status">{ "The picture is on its way …" }</p> },
     };
     let from = figure.from_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
@@ -64,9 +64,9 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
         <figure class="run-figure" id={id.clone()} aria-labelledby={format!("{id}-caption")}>
             <div class="squared">{ picture }</div>
             <div class="controls">
-                { from.map_or_else(nothing, |from| player(&time, from, end)) }
+                { from.map_or_else(placeholder, |from| player(&time, from, end)) }
                 { setting(&id, figure, &chosen, &on_choose) }
-                <Link to={lab} query={query::from_readable(&query)}>{ "Open in the lab" }</Link>
+                <Link to={lab} query={query::encode_query(&query)}>{ "Open in the lab" }</Link>
             </div>
             <figcaption id={format!("{id}-caption")}>
                 <strong>{ format!("Figure {nth}.") }</strong>{ " " }{ rich_text(&figure.caption) }
@@ -76,12 +76,12 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
 }
 
 /// Renders the play/pause button and the time slider.
-fn player(time: &Time, from: Tick, end: Tick) -> Html {
+fn player(time: &Tween, from: Tick, end: Tick) -> Html {
     let is_playing = time.is_playing();
     let onclick = {
         let time = time.clone();
         Callback::from(move |_: MouseEvent| match time.is_playing() {
-            true => time.stand(time.at),
+            true => time.pause_at(time.at),
             false => time.play_briefly(if time.at < end { time.at } else { from }, end),
         })
     };
@@ -89,22 +89,22 @@ fn player(time: &Time, from: Tick, end: Tick) -> Html {
         let time = time.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            time.stand(Tick(field.value_as_number() as u64));
+            time.pause_at(Tick(field.value_as_number() as u64));
         })
     };
-    let now = shown(time.at, end);
+    let now = format_time(time.at, end);
     html! {
         <div class="player">
-            <button type="button" {onclick}>{ changing(if is_playing { PAUSE } else { PLAY }) }</button>
+            <button type="button" {onclick}>{ dynamic_text(if is_playing { PAUSE } else { PLAY }) }</button>
             <input type="range" aria-label="Time" aria-valuetext={now.clone()} min={from.0.to_string()}
                 max={end.0.to_string()} step="any" value={time.at.0.to_string()} {oninput} />
-            <output>{ changing(now) }</output>
+            <output>{ dynamic_text(now) }</output>
         </div>
     }
 }
 
 /// Formats a time in a unit that suits the run's length: `43 ms`, `4.2 s`, `4 min 05 s`.
-fn shown(at: Tick, end: Tick) -> String {
+fn format_time(at: Tick, end: Tick) -> String {
     let seconds = at.0 / Tick::SECOND.0;
     if end < Tick::SECOND {
         format!("{} ms", at.0 / Tick::MILLISECOND.0)
@@ -117,17 +117,17 @@ fn shown(at: Tick, end: Tick) -> String {
 
 /// Renders the figure's adjustable setting as radio buttons.
 fn setting(id: &str, figure: &Figure, chosen: &str, on_choose: &Callback<String>) -> Html {
-    let Some(control) = &figure.control else { return nothing() };
-    let keys = labs::knobs(&figure.lab).map_or(&[][..], |knobs| knobs.keys);
-    let of_lab = keys.iter().find(|(key, _)| *key == control.key).map_or(control.key.as_str(), |(_, label)| label);
-    let label = if control.label.is_empty() { of_lab } else { control.label.as_str() };
-    let choice = |(value, shown): &(String, String)| {
-        let (on_choose, own) = (on_choose.clone(), value.clone());
-        let onchange = Callback::from(move |_: Event| on_choose.emit(own.clone()));
+    let Some(control) = &figure.control else { return placeholder() };
+    let keys = labs::embed_options(&figure.lab).map_or(&[][..], |options| options.lockable);
+    let lab_label = keys.iter().find(|(key, _)| *key == control.key).map_or(control.key.as_str(), |(_, label)| label);
+    let label = if control.label.is_empty() { lab_label } else { control.label.as_str() };
+    let choice = |(value, text): &(String, String)| {
+        let (on_choose, selected) = (on_choose.clone(), value.clone());
+        let onchange = Callback::from(move |_: Event| on_choose.emit(selected.clone()));
         html! {
             <label key={value.clone()}>
                 <input type="radio" name={format!("{id}-{}", control.key)} checked={value == chosen} {onchange} />
-                <span>{ shown }</span>
+                <span>{ text }</span>
             </label>
         }
     };
@@ -142,21 +142,21 @@ fn setting(id: &str, figure: &Figure, chosen: &str, on_choose: &Callback<String>
 // --- Queries as written in content files (not percent-encoded)
 
 /// Returns the control's value in `query`. The content build checks that it is present.
-fn value_of(query: &str, control: Option<&FigureControl>) -> String {
+fn control_value(query: &str, control: Option<&FigureControl>) -> String {
     let Some(control) = control else { return String::new() };
-    value_in(query, &control.key).unwrap_or_default().to_owned()
+    get_param(query, &control.key).unwrap_or_default().to_owned()
 }
 
-fn value_in<'a>(query: &'a str, key: &str) -> Option<&'a str> {
+fn get_param<'a>(query: &'a str, key: &str) -> Option<&'a str> {
     query.split('&').filter_map(|pair| pair.split_once('=')).find(|(name, _)| *name == key).map(|(_, value)| value)
 }
 
 fn with_value(query: &str, control: Option<&FigureControl>, value: &str) -> String {
-    control.map_or_else(|| query.to_owned(), |control| with(query, &control.key, value))
+    control.map_or_else(|| query.to_owned(), |control| with_param(query, &control.key, value))
 }
 
 /// Replaces the value of an existing key in `query`.
-fn with(query: &str, key: &str, value: &str) -> String {
+fn with_param(query: &str, key: &str, value: &str) -> String {
     let pairs = query.split('&').map(|pair| match pair.split_once('=') {
         Some((name, _)) if name == key => format!("{key}={value}"),
         _ => pair.to_owned(),
@@ -165,12 +165,12 @@ fn with(query: &str, key: &str, value: &str) -> String {
 }
 
 fn at_time(query: &str, at: Tick) -> String {
-    with(query, "at", &at.compact())
+    with_param(query, "at", &at.compact())
 }
 
 /// Returns the playhead position (`at=`) of `query`, where the figure's playback ends.
-fn end_of(query: &str) -> Tick {
-    value_in(query, "at").and_then(|at| parse_duration(at).ok()).unwrap_or_default()
+fn end_time(query: &str) -> Tick {
+    get_param(query, "at").and_then(|at| parse_duration(at).ok()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -178,18 +178,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_told_in_the_unit_of_the_whole_run() {
+    fn time_unit_depends_on_the_length_of_the_run() {
         let table = [(43_000, 125_000, "43 ms"), (0, 4_000_000, "0.0 s"), (59_990_000, 60_000_000, "59.9 s")];
         for (at, end, expected) in table.into_iter().chain([(245_000_000, 270_000_000, "4 min 05 s")]) {
-            assert_eq!(shown(Tick(at), Tick(end)), expected);
+            assert_eq!(format_time(Tick(at), Tick(end)), expected);
         }
     }
 
     #[test]
-    fn a_link_keeps_its_other_pairs_whatever_is_chosen() {
+    fn replacing_a_param_keeps_the_others() {
         let query = "r=1&at=43ms&do=0 write c0 x=1;5 read c1 x";
-        assert_eq!(with(query, "r", "2"), "r=2&at=43ms&do=0 write c0 x=1;5 read c1 x");
+        assert_eq!(with_param(query, "r", "2"), "r=2&at=43ms&do=0 write c0 x=1;5 read c1 x");
         assert_eq!(at_time(query, Tick(2_500)), "r=1&at=2.5ms&do=0 write c0 x=1;5 read c1 x");
-        assert_eq!((end_of(query), value_in(query, "do")), (Tick(43_000), Some("0 write c0 x=1;5 read c1 x")));
+        assert_eq!((end_time(query), get_param(query, "do")), (Tick(43_000), Some("0 write c0 x=1;5 read c1 x")));
     }
 }

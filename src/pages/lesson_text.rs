@@ -10,9 +10,9 @@ use crate::ui::table::{Row, table};
 /// Renders the body of a lesson, numbering its figures.
 pub fn blocks(blocks: &'static [Block]) -> Html {
     let mut n_figures = 0;
-    let block = |shown: &'static Block| {
-        n_figures += usize::from(matches!(shown, Block::Figure(_)));
-        block(shown, n_figures)
+    let block = |item: &'static Block| {
+        n_figures += usize::from(matches!(item, Block::Figure(_)));
+        block(item, n_figures)
     };
     html! { <>{ for blocks.iter().map(block) }</> }
 }
@@ -26,7 +26,7 @@ fn block(block: &'static Block, nth: usize) -> Html {
         Block::Quote(text) => html! { <blockquote><p>{ rich_text(text) }</p></blockquote> },
         Block::Code(code) => html! { <pre translate="no"><code>{ code }</code></pre> },
         Block::Note(text) => html! { <div class="note" role="note">{ rich_text(text) }</div> },
-        Block::Say(text) => html! {
+        Block::ModelAnswer(text) => html! {
             <div class="define" role="note"><p class="title">{ "In an interview, say:" }</p><p>{ rich_text(text) }</p></div>
         },
         Block::Figure(figure) => html! { <LessonFigure {figure} {nth} /> },
@@ -35,7 +35,7 @@ fn block(block: &'static Block, nth: usize) -> Html {
         Block::Table { head, rows } => {
             let names: Vec<String> = head.iter().map(|cell| plain(cell)).collect();
             let columns: Vec<Html> = head.iter().map(|part| cell(part)).collect();
-            let named: &[String] = if is_wordy(rows) { &names } else { &[] };
+            let named: &[String] = if needs_stacking(rows) { &names } else { &[] };
             table(names.join(", "), &columns, rows.iter().map(|row| table_row(row, named)).collect())
         }
     }
@@ -60,7 +60,7 @@ fn is_short(text: &[Inline]) -> bool {
 }
 
 /// Returns whether the table is too wide for a phone: it has several columns that contain sentences.
-fn is_wordy(rows: &[Vec<Vec<Inline>>]) -> bool {
+fn needs_stacking(rows: &[Vec<Vec<Inline>>]) -> bool {
     const COLUMNS_MIN: usize = 3;
     rows.iter().any(|row| row.len() >= COLUMNS_MIN && row[1..].iter().any(|text| !is_short(text)))
 }

@@ -13,20 +13,20 @@ impl Route {
             Route::Study => "Quiz yourself".to_owned(),
             Route::Cards => "All cards".to_owned(),
             Route::TopicCards(topic) => format!("Cards: {}", topic.title),
-            Route::Tonight => "Interview tonight".to_owned(),
+            Route::InterviewPrep => "Interview tonight".to_owned(),
             Route::Glossary => "Glossary".to_owned(),
-            Route::Doubts => "Common myths".to_owned(),
+            Route::Myths => "Common myths".to_owned(),
             Route::Search => "Search".to_owned(),
             Route::Progress => "Your progress".to_owned(),
             Route::Exam => "Exam".to_owned(),
             Route::Practice => "Practice with numbers".to_owned(),
-            Route::Service => "Your own service".to_owned(),
+            Route::CapacityCalculator => "Your own service".to_owned(),
             Route::Deck => "Your own decks".to_owned(),
-            Route::Write => "Write it yourself".to_owned(),
+            Route::ProtocolEditor => "Write it yourself".to_owned(),
             Route::Play => "Play your own run".to_owned(),
             Route::Teachers => "For teachers".to_owned(),
-            Route::Class => "Results of a class".to_owned(),
-            Route::Builder => "Embed a lab or a card".to_owned(),
+            Route::ClassResults => "Results of a class".to_owned(),
+            Route::EmbedBuilder => "Embed a lab or a card".to_owned(),
             Route::Embedding => "Embedding, step by step".to_owned(),
             Route::NotFound(_) => "Page not found".to_owned(),
         }
@@ -53,17 +53,17 @@ impl Route {
             Route::TopicCards(topic) => {
                 format!("Questions on {}: think, then reveal.", topic.title.to_ascii_lowercase())
             }
-            Route::Tonight => {
+            Route::InterviewPrep => {
                 "The questions that interviewers ask most: predict, watch the run, and say the answer aloud.".to_owned()
             }
             Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
-            Route::Doubts => "What you may have heard, what is true, and the run that shows it.".to_owned(),
+            Route::Myths => "What you may have heard, what is true, and the run that shows it.".to_owned(),
             Route::Search => "Every topic, term and card of Faultline on one page.".to_owned(),
             Route::Teachers => {
                 "The cards as a file for Anki, Moodle or a spreadsheet, or as a sheet to print.".to_owned()
             }
-            Route::Class => "What the students of a class believe, from the reports of an exam.".to_owned(),
-            Route::Builder => {
+            Route::ClassResults => "What the students of a class believe, from the reports of an exam.".to_owned(),
+            Route::EmbedBuilder => {
                 "Choose what readers of your page see, look at it, and copy the line that does it.".to_owned()
             }
             Route::Embedding => {
@@ -77,11 +77,11 @@ impl Route {
             Route::Exam => {
                 "A number of questions, a limit of time, a report: the same for everybody with the link.".to_owned()
             }
-            Route::Service => {
+            Route::CapacityCalculator => {
                 "Requests a second, servers, time-out: will your service hold, and what does an outage lead to?"
                     .to_owned()
             }
-            Route::Write => {
+            Route::ProtocolEditor => {
                 "Say in ten lines what a server does, break it, and find the shortest run that breaks it.".to_owned()
             }
             Route::Play => "Open the run that your Rust program recorded, and watch it message by message.".to_owned(),

@@ -37,73 +37,77 @@ mod welcome_back;
 
 use yew::prelude::*;
 
-use crate::content::Pack;
+use crate::content::TextBundle;
 use crate::platform::route::Route;
-use crate::study::progress::{Above, Keeper};
-use crate::ui::storage_warning::keeping;
+use crate::study::progress::{ProgressProvider, StorageBanner};
+use crate::ui::storage_warning::storage_warnings;
 
 pub use lab::lab_page;
 pub use not_found::not_found;
 
 /// Renders the home page.
-pub fn opening_page(route: &Route) -> Option<Html> {
-    (*route == Route::Home).then(|| html! { <Keeper><home::Home /></Keeper> })
+pub fn home_page(route: &Route) -> Option<Html> {
+    (*route == Route::Home).then(|| html! { <ProgressProvider><home::Home /></ProgressProvider> })
 }
 
 /// Renders a lesson, the glossary, the myths page, search or the 404 page.
 pub fn reading_page(route: &Route) -> Option<Html> {
     let page = match route {
-        Route::Topic(topic) => topic::topic_page(topic, Pack::Concept(topic).texts()?),
+        Route::Topic(topic) => topic::topic_page(topic, TextBundle::Concept(topic).texts()?),
         Route::Glossary => html! { <glossary::Glossary /> },
-        Route::Doubts => html! { <myths::Doubts texts={Pack::Doubts.texts()?} /> },
+        Route::Myths => html! { <myths::MythsPage texts={TextBundle::Myths.texts()?} /> },
         Route::Search => html! { <search::Search /> },
         _ => not_found(&route.path()),
     };
-    Some(html! { <Keeper>{ page }</Keeper> })
+    Some(html! { <ProgressProvider>{ page }</ProgressProvider> })
 }
 
 /// Renders the quiz or the card browser.
-pub fn studying_page(route: &Route) -> Option<Html> {
+pub fn study_page(route: &Route) -> Option<Html> {
     let page = match route {
-        Route::Study => html! { <study::Study /> },
+        Route::Study => html! { <study::StudyPage /> },
         Route::Cards => cards::all_cards(),
-        Route::TopicCards(topic) => cards::topic_cards(topic, Pack::Cards(topic).texts()?),
+        Route::TopicCards(topic) => cards::topic_cards(topic, TextBundle::Cards(topic).texts()?),
         _ => return None,
     };
-    Some(html! { <Keeper above={Above(keeping)}>{ page }</Keeper> })
+    Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
 }
 
 /// Renders the interview preparation page.
-pub fn tonight_page(route: &Route) -> Option<Html> {
-    let texts = if *route == Route::Tonight { Pack::Tonight.texts()? } else { return None };
-    Some(html! { <Keeper above={Above(keeping)}><interview_prep::Tonight {texts} /></Keeper> })
+pub fn interview_prep_page(route: &Route) -> Option<Html> {
+    let texts = if *route == Route::InterviewPrep { TextBundle::InterviewPrep.texts()? } else { return None };
+    Some(
+        html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><interview_prep::InterviewPrep {texts} /></ProgressProvider> },
+    )
 }
 
 /// Renders the progress and backup page.
 pub fn progress_page(route: &Route) -> Option<Html> {
-    let is_here = *route == Route::Progress;
-    is_here.then(|| html! { <Keeper above={Above(keeping)}><progress::ProgressPage /></Keeper> })
+    let matches_route = *route == Route::Progress;
+    matches_route.then(|| html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><progress::ProgressPage /></ProgressProvider> })
 }
 
 /// Renders the exam or the numeric practice page.
-pub fn examining_page(route: &Route) -> Option<Html> {
+pub fn assessment_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Exam => html! { <exam::ExamPage /> },
         Route::Practice => html! { <practice::PracticePage /> },
         _ => return None,
     };
-    Some(html! { <Keeper above={Above(keeping)}>{ page }</Keeper> })
+    Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
 }
 
 /// Renders the capacity calculator.
-pub fn service_page(route: &Route) -> Option<Html> {
-    (*route == Route::Service).then(|| html! { <capacity_calculator::ServicePage /> })
+pub fn capacity_calculator_page(route: &Route) -> Option<Html> {
+    (*route == Route::CapacityCalculator).then(|| html! { <capacity_calculator::CapacityCalculator /> })
 }
 
 /// Renders the page for user-created decks.
-pub fn own_decks_page(route: &Route) -> Option<Html> {
+pub fn user_decks_page(route: &Route) -> Option<Html> {
     match route {
-        Route::Deck => Some(html! { <Keeper above={Above(keeping)}><decks::DecksPage /></Keeper> }),
+        Route::Deck => Some(
+            html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><decks::DecksPage /></ProgressProvider> },
+        ),
         _ => None,
     }
 }
@@ -112,8 +116,8 @@ pub fn own_decks_page(route: &Route) -> Option<Html> {
 pub fn teaching_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Teachers => html! { <teachers::TeachersPage /> },
-        Route::Class => html! { <class_results::ClassPage /> },
-        Route::Builder => html! { <embed_builder::EmbedBuilder /> },
+        Route::ClassResults => html! { <class_results::ClassResultsPage /> },
+        Route::EmbedBuilder => html! { <embed_builder::EmbedBuilder /> },
         Route::Embedding => html! { <embedding::EmbeddingPage /> },
         _ => return None,
     };
@@ -121,9 +125,9 @@ pub fn teaching_page(route: &Route) -> Option<Html> {
 }
 
 /// Renders the protocol editor or the run file player.
-pub fn writing_page(route: &Route) -> Option<Html> {
+pub fn protocol_editor_page(route: &Route) -> Option<Html> {
     match route {
-        Route::Write => Some(html! { <protocol_editor::WritePage /> }),
+        Route::ProtocolEditor => Some(html! { <protocol_editor::ProtocolEditorPage /> }),
         Route::Play => Some(html! { <play::PlayPage /> }),
         _ => None,
     }

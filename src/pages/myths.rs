@@ -4,80 +4,80 @@
 
 use yew::prelude::*;
 
-use crate::content::{self, Doubt, Texts, Topic};
+use crate::content::{self, Myth, Texts, Topic};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{Fields, Note};
+use crate::platform::query::{QueryParams, QueryWarning};
 use crate::platform::route::Route;
 use crate::ui::evidence_link::evidence_link;
-use crate::ui::notice::link_notes;
+use crate::ui::notice::query_warnings;
 use crate::ui::rich_text::{definitions, rich_text};
 
 #[derive(Properties, PartialEq)]
-pub struct DoubtsProps {
+pub struct MythsProps {
     pub texts: &'static Texts,
 }
 
 #[component]
-pub fn Doubts(props: &DoubtsProps) -> Html {
+pub fn MythsPage(props: &MythsProps) -> Html {
     let site = use_site();
-    let doubts = &props.texts.doubts;
-    let (asked, notes) = asked_doubt(&site.location.query, doubts);
-    use_effect_with(asked, |asked| {
-        if asked.is_some() {
-            browser::scroll_to_asked();
+    let myths = &props.texts.myths;
+    let (requested, warnings) = myth_from_query(&site.location.query, myths);
+    use_effect_with(requested, |requested| {
+        if requested.is_some() {
+            browser::scroll_to_target();
         }
     });
-    let n_run = doubts.iter().filter(|doubt| doubt.evidence.is_some()).count();
+    let n_with_evidence = myths.iter().filter(|myth| myth.evidence.is_some()).count();
     let section = |topic: &'static Topic| {
-        let own: Vec<&'static Doubt> = doubts.iter().filter(|doubt| doubt.topic == topic.id).collect();
+        let in_topic: Vec<&'static Myth> = myths.iter().filter(|myth| myth.topic == topic.id).collect();
         html! {
-            <section key={topic.id} hidden={own.is_empty()}>
+            <section key={topic.id} hidden={in_topic.is_empty()}>
                 <h2>
-                    if topic.is_open {
+                    if topic.is_published {
                         <Link to={Route::Topic(topic)}>{ topic.title }</Link>
                     } else {
                         { topic.title }
                     }
                 </h2>
-                { for own.into_iter().map(|each| doubt(each, asked == Some(each.id.as_str()))) }
+                { for in_topic.into_iter().map(|each| myth_view(each, requested == Some(each.id.as_str()))) }
             </section>
         }
     };
     html! {
         <div class="page doubts-page">
             <h1 tabindex="-1">{ "Common myths" }</h1>
-            { link_notes(&notes) }
+            { query_warnings(&warnings) }
             <p class="lead">
-                { format!("{} things that many people say about distributed systems, and what is true. ", doubts.len()) }
-                { format!("You can watch {n_run} of them fail in a lab.") }
+                { format!("{} things that many people say about distributed systems, and what is true. ", myths.len()) }
+                { format!("You can watch {n_with_evidence} of them fail in a lab.") }
             </p>
             { for content::TOPICS.iter().map(section) }
-            { definitions(doubts.iter().map(|doubt| doubt.holds.as_slice())) }
+            { definitions(myths.iter().map(|myth| myth.correction.as_slice())) }
         </div>
     }
 }
 
 /// Returns the myth named by the query, and any query warnings.
-fn asked_doubt(query: &str, doubts: &'static [Doubt]) -> (Option<&'static str>, Vec<Note>) {
-    let mut fields = Fields::parse(query);
-    let find = |id: &str| doubts.iter().map(|doubt| doubt.id.as_str()).find(|known| *known == id);
-    let asked = fields.take_known("doubt", find, |id| format!("there is no statement `{id}` here"));
-    (asked, fields.finish(&["doubt"]))
+fn myth_from_query(query: &str, myths: &'static [Myth]) -> (Option<&'static str>, Vec<QueryWarning>) {
+    let mut fields = QueryParams::parse(query);
+    let find = |id: &str| myths.iter().map(|myth| myth.id.as_str()).find(|known| *known == id);
+    let requested = fields.take_known("doubt", find, |id| format!("there is no statement `{id}` here"));
+    (requested, fields.finish(&["doubt"]))
 }
 
 /// Renders a myth and its correction.
-pub fn doubt(doubt: &'static Doubt, is_asked: bool) -> Html {
+pub fn myth_view(myth_view: &'static Myth, is_requested: bool) -> Html {
     html! {
-        <dl key={doubt.id.clone()} id={doubt.id.clone()} class={if is_asked { "doubt here" } else { "doubt" }}
-            data-asked={is_asked.then_some("")}>
+        <dl key={myth_view.id.clone()} id={myth_view.id.clone()} class={if is_requested { "doubt here" } else { "doubt" }}
+            data-asked={is_requested.then_some("")}>
             <div class="says">
                 <dt>{ "You may have heard" }</dt>
-                <dd>{ &doubt.says }{ " " }<cite>{ &doubt.source }</cite></dd>
+                <dd>{ &myth_view.claim }{ " " }<cite>{ &myth_view.source }</cite></dd>
             </div>
             <div class="holds">
                 <dt>{ "In fact" }</dt>
-                <dd>{ rich_text(&doubt.holds) }{ evidence_link(doubt.evidence.as_ref()) }</dd>
+                <dd>{ rich_text(&myth_view.correction) }{ evidence_link(myth_view.evidence.as_ref()) }</dd>
             </div>
         </dl>
     }
@@ -86,22 +86,22 @@ pub fn doubt(doubt: &'static Doubt, is_asked: bool) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::Pack;
-    use crate::platform::route::doubt_query;
+    use crate::content::TextBundle;
+    use crate::platform::route::myth_query;
 
     #[test]
-    fn a_link_finds_its_doubt_and_one_to_none_is_named() {
-        let doubts = &Pack::Doubts.texts().expect("natively there").doubts;
-        let id = doubts[1].id.as_str();
-        assert_eq!(asked_doubt(&doubt_query(id), doubts), (Some(id), vec![]));
-        let (asked, notes) = asked_doubt("doubt=nonsense", doubts);
-        assert_eq!((asked, notes.len()), (None, 1));
+    fn query_selects_a_myth_or_warns_about_an_unknown_id() {
+        let myths = &TextBundle::Myths.texts().expect("always loaded in native builds").myths;
+        let id = myths[1].id.as_str();
+        assert_eq!(myth_from_query(&myth_query(id), myths), (Some(id), vec![]));
+        let (requested, warnings) = myth_from_query("doubt=nonsense", myths);
+        assert_eq!((requested, warnings.len()), (None, 1));
     }
 
     #[test]
-    fn every_doubt_stands_under_a_topic() {
-        for doubt in &Pack::Doubts.texts().expect("natively there").doubts {
-            assert!(content::topic(&doubt.topic).is_some(), "{}", doubt.id);
+    fn every_myth_belongs_to_a_topic() {
+        for myth in &TextBundle::Myths.texts().expect("always loaded in native builds").myths {
+            assert!(content::topic(&myth.topic).is_some(), "{}", myth.id);
         }
     }
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::content;
 use crate::platform::navigation::Link;
-use crate::platform::query::shortened;
+use crate::platform::query::truncate;
 use crate::platform::route::Route;
 
 /// Renders the 404 page for `path`.
@@ -14,12 +14,12 @@ pub fn not_found(path: &str) -> Html {
             <h1 tabindex="-1">{ "There is no page at this address" }</h1>
             <p class="lead">
                 { "The link may be mistyped, or the page has moved. " }
-                <code>{ shortened(path) }</code>
+                <code>{ truncate(path) }</code>
             </p>
             <p>{ "What there is:" }</p>
             <ul>
                 <li><Link to={Route::Home}>{ "The map of all topics" }</Link></li>
-                { for content::open_topics().map(|topic| html! {
+                { for content::published_topics().map(|topic| html! {
                     <li key={topic.id}><Link to={Route::Topic(topic)}>{ topic.title }</Link></li>
                 }) }
                 { for content::LABS.iter().map(|lab| html! {

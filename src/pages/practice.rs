@@ -7,39 +7,39 @@
 use faultline_model::prng;
 use yew::prelude::*;
 
-use crate::content::{self, Card, Kind, Pack, Topic};
+use crate::content::{self, Card, CardKind, TextBundle, Topic};
 use crate::platform::browser;
-use crate::platform::loader::use_loading;
+use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, Location, use_site};
-use crate::platform::query::{self, Fields, Note};
+use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;
 use crate::study::progress::Review;
-use crate::ui::flashcard::Question;
-use crate::ui::notice::link_notes;
-use crate::ui::widgets::{nothing, select};
+use crate::ui::flashcard::Flashcard;
+use crate::ui::notice::query_warnings;
+use crate::ui::widgets::{placeholder, select};
 
 /// The page's query parameters.
 #[derive(Debug, Clone, PartialEq)]
-struct Asking {
+struct PracticeParams {
     topic: Option<&'static Topic>,
     /// Id of the card to practise exclusively, if any.
     template: Option<String>,
     seed: u64,
 }
 
-impl Asking {
-    fn from_query(query: &str) -> (Asking, Vec<Note>) {
-        let mut fields = Fields::parse(query);
-        let find = |id: &str| content::topic(id).filter(|topic| topic.is_open);
+impl PracticeParams {
+    fn from_query(query: &str) -> (PracticeParams, Vec<QueryWarning>) {
+        let mut fields = QueryParams::parse(query);
+        let find = |id: &str| content::topic(id).filter(|topic| topic.is_published);
         let missing = |id: &str| format!("there is no topic `{id}`; these are questions of all");
         let topic = fields.take_known("topic", find, missing);
         let known = |id: &str| content::topic_of_card(id).map(|_| id.to_owned());
         let template =
             fields.take_known("template", known, |id| format!("there is no card `{id}`; this is a question of all"));
         let seed = fields.take("seed", 1, |text| {
-            text.parse().map_err(|_| format!("a seed is a whole number such as 7, not `{}`", query::shortened(text)))
+            text.parse().map_err(|_| format!("a seed is a whole number such as 7, not `{}`", query::truncate(text)))
         });
-        (Asking { topic, template, seed }, fields.finish(&["topic", "template", "seed"]))
+        (PracticeParams { topic, template, seed }, fields.finish(&["topic", "template", "seed"]))
     }
 
     fn query(&self) -> String {
@@ -51,23 +51,23 @@ impl Asking {
 
     /// Returns the topics that questions may come from.
     fn topics(&self) -> Vec<&'static Topic> {
-        let of_template = self.template.as_deref().and_then(content::topic_of_card);
-        match of_template.or(self.topic) {
+        let template_topic = self.template.as_deref().and_then(content::topic_of_card);
+        match template_topic.or(self.topic) {
             Some(topic) => vec![topic],
-            None => content::open_topics().collect(),
+            None => content::published_topics().collect(),
         }
     }
 
     /// Picks the numeric card for this seed from the loaded topics. Returns `None` if they have no numeric card.
     fn card(&self) -> Option<&'static Card> {
-        let texts = self.topics().into_iter().filter_map(|topic| Pack::Cards(topic).texts());
-        let templates = texts.flat_map(|texts| &texts.cards).filter(|card| matches!(card.kind, Kind::Numeric(_)));
+        let texts = self.topics().into_iter().filter_map(|topic| TextBundle::Cards(topic).texts());
+        let templates = texts.flat_map(|texts| &texts.cards).filter(|card| matches!(card.kind, CardKind::Numeric(_)));
         let templates: Vec<&Card> = templates.collect();
         if let Some(id) = &self.template {
             return templates.into_iter().find(|card| card.id == *id);
         }
-        let mut stream = prng::stream(self.seed, "practice", self.topic.map_or("", |topic| topic.id));
-        let at = prng::uniform_53(&mut stream) % (templates.len() as u64).max(1);
+        let mut rng = prng::stream(self.seed, "practice", self.topic.map_or("", |topic| topic.id));
+        let at = prng::uniform_53(&mut rng) % (templates.len() as u64).max(1);
         templates.get(at as usize).copied()
     }
 }
@@ -75,28 +75,28 @@ impl Asking {
 #[component]
 pub fn PracticePage() -> Html {
     let site = use_site();
-    let (asking, notes) = Asking::from_query(&site.location.query);
-    let loading = use_loading(asking.topics().into_iter().map(Pack::Cards).collect());
+    let (params, warnings) = PracticeParams::from_query(&site.location.query);
+    let loading = use_text_bundles(params.topics().into_iter().map(TextBundle::Cards).collect());
     let score = use_state(|| (0_u32, 0_u32));
     let answered = use_state(|| None::<String>);
-    let query = asking.query();
-    let is_there = asking.topics().into_iter().all(|topic| Pack::Cards(topic).texts().is_some());
+    let query = params.query();
+    let is_loaded = params.topics().into_iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     // The cards of all topics are too many to prerender.
-    let card = if is_there && !content::is_prerendering() { asking.card() } else { None };
+    let card = if is_loaded && !content::is_prerendering() { params.card() } else { None };
     let go = {
-        let go = site.go_here.clone();
-        move |asking: &Asking| go.emit(Location { route: Route::Practice, query: asking.query() })
+        let go = site.push_in_page.clone();
+        move |params: &PracticeParams| go.emit(Location { route: Route::Practice, query: params.query() })
     };
     // Move focus to the question after navigating, but not on the first one.
-    let seen = use_mut_ref(|| query.clone());
+    let previous_query = use_mut_ref(|| query.clone());
     use_effect_with(query.clone(), move |query| {
-        if seen.replace(query.clone()) != *query {
-            browser::lead_to(".prompt");
+        if previous_query.replace(query.clone()) != *query {
+            browser::focus_and_scroll_up(".prompt");
         }
     });
     let next = {
-        let (go, asking) = (go.clone(), Asking { seed: asking.seed.wrapping_add(1), ..asking.clone() });
-        Callback::from(move |()| go(&asking))
+        let (go, params) = (go.clone(), PracticeParams { seed: params.seed.wrapping_add(1), ..params.clone() });
+        Callback::from(move |()| go(&params))
     };
     let on_review = {
         let (score, answered, query) = (score.clone(), answered.clone(), query.clone());
@@ -113,23 +113,23 @@ pub fn PracticePage() -> Html {
         <div class="page">
             <h1 tabindex="-1">{ Route::Practice.title() }</h1>
             <p class="lead">{ "Questions with numbers, each drawn anew, worked out once you have answered." }</p>
-            { link_notes(&notes) }
+            { query_warnings(&warnings) }
             <div class="study-head">
-                { choose_topic(asking.clone(), go.clone()) }
+                { choose_topic(params.clone(), go.clone()) }
                 <p role="status">{ if n > 0 { format!("{n_right} of {n} right") } else { String::new() } }</p>
             </div>
             <div class="session">
                 if let Some(card) = card {
-                    <Question key={query.clone()} {card} seed={asking.seed} is_practice=true {on_review}
+                    <Flashcard key={query.clone()} {card} seed={params.seed} is_practice=true {on_review}
                         on_next={next.clone()}
-                        place={content::topic_of_card(&card.id).map_or("", |topic| topic.title)} />
-                } else if is_there && !content::is_prerendering() {
+                        position={content::topic_of_card(&card.id).map_or("", |topic| topic.title)} />
+                } else if is_loaded && !content::is_prerendering() {
                     <p>{ "No card of this topic asks for a number. Choose another." }</p>
                 } else {
                     { loading.view() }
                 }
                 <p class="session-moves" hidden={card.is_none()}>
-                    { only_these(card, &asking, go) }
+                    { template_toggle(card, &params, go) }
                     <button type="button" class={if is_answered { "primary" } else { "" }} {onclick}>
                         { "Another one" }
                     </button>
@@ -143,26 +143,30 @@ pub fn PracticePage() -> Html {
     }
 }
 
-fn choose_topic(asking: Asking, go: impl Fn(&Asking) + 'static) -> Html {
+fn choose_topic(params: PracticeParams, go: impl Fn(&PracticeParams) + 'static) -> Html {
     let all = std::iter::once((String::new(), "All topics".to_owned()));
-    let options = all.chain(content::open_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
-    let topic = asking.topic.map_or("", |topic| topic.id);
+    let options = all.chain(content::published_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
+    let topic = params.topic.map_or("", |topic| topic.id);
     let on_select = Callback::from(move |id: String| {
-        go(&Asking { topic: content::topic(&id), template: None, ..asking });
+        go(&PracticeParams { topic: content::topic(&id), template: None, ..params });
     });
     select("Questions of", options.collect(), topic, on_select)
 }
 
 /// Renders the button that toggles between practising only this template and all questions.
-fn only_these(card: Option<&'static Card>, asking: &Asking, go: impl Fn(&Asking) + 'static) -> Html {
-    let Some(card) = card else { return nothing() };
-    let (template, text) = match asking.template {
+fn template_toggle(
+    card: Option<&'static Card>,
+    params: &PracticeParams,
+    go: impl Fn(&PracticeParams) + 'static,
+) -> Html {
+    let Some(card) = card else { return placeholder() };
+    let (template, text) = match params.template {
         Some(_) => (None, "Other questions too"),
         None => (Some(card.id.clone()), "Only this question, other numbers"),
     };
-    let seed = asking.seed.wrapping_add(u64::from(template.is_some()));
-    let asking = Asking { template, seed, ..asking.clone() };
-    let onclick = Callback::from(move |_: MouseEvent| go(&asking));
+    let seed = params.seed.wrapping_add(u64::from(template.is_some()));
+    let params = PracticeParams { template, seed, ..params.clone() };
+    let onclick = Callback::from(move |_: MouseEvent| go(&params));
     html! { <button type="button" {onclick}>{ text }</button> }
 }
 
@@ -171,24 +175,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_is_read_back_as_it_was_written_and_a_wrong_one_is_named() {
-        let (asking, notes) = Asking::from_query("topic=reliability&seed=7");
-        assert_eq!((asking.query().as_str(), notes.len()), ("topic=reliability&seed=7", 0));
-        let (asking, notes) = Asking::from_query("topic=none&template=none&seed=many&colour=red");
-        assert_eq!((asking.query().as_str(), notes.len()), ("seed=1", 4));
+    fn query_round_trips_and_reports_invalid_values() {
+        let (params, warnings) = PracticeParams::from_query("topic=reliability&seed=7");
+        assert_eq!((params.query().as_str(), warnings.len()), ("topic=reliability&seed=7", 0));
+        let (params, warnings) = PracticeParams::from_query("topic=none&template=none&seed=many&colour=red");
+        assert_eq!((params.query().as_str(), warnings.len()), ("seed=1", 4));
     }
 
     #[test]
-    fn a_link_asks_the_same_card_and_seeds_ask_all_of_them() {
-        let all = Asking { topic: None, template: None, seed: 0 };
-        let card = |seed| Asking { seed, ..all.clone() }.card().map(|card| card.id.as_str());
-        let asked: std::collections::BTreeSet<&str> = (0..2_000).filter_map(card).collect();
-        let n_templates = content::open_topics().filter_map(|topic| Pack::Cards(topic).texts());
+    fn seed_determines_the_card_and_seeds_cover_all_cards() {
+        let all = PracticeParams { topic: None, template: None, seed: 0 };
+        let card = |seed| PracticeParams { seed, ..all.clone() }.card().map(|card| card.id.as_str());
+        let picked: std::collections::BTreeSet<&str> = (0..2_000).filter_map(card).collect();
+        let n_templates = content::published_topics().filter_map(|topic| TextBundle::Cards(topic).texts());
         let n_templates = n_templates.flat_map(|texts| &texts.cards);
-        let n_templates = n_templates.filter(|card| matches!(card.kind, Kind::Numeric(_))).count();
-        assert_eq!((asked.len(), card(7)), (n_templates, card(7)));
-        for id in asked {
-            let one = Asking { template: Some(id.to_owned()), ..all.clone() };
+        let n_templates = n_templates.filter(|card| matches!(card.kind, CardKind::Numeric(_))).count();
+        assert_eq!((picked.len(), card(7)), (n_templates, card(7)));
+        for id in picked {
+            let one = PracticeParams { template: Some(id.to_owned()), ..all.clone() };
             assert_eq!(one.card().map(|card| card.id.as_str()), Some(id));
         }
     }

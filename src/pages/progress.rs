@@ -4,23 +4,23 @@ use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::cards::cards_of;
+use super::cards::cards_location;
 use super::due::schedule;
-use super::study_settings::pace;
-use crate::content::{self, Line, Pack, Topic};
+use super::study_settings::settings_form;
+use crate::content::{self, ListEntry, TextBundle, Topic};
 use crate::platform::browser;
-use crate::platform::file_import::{self, Unread};
-use crate::platform::loader::use_loading;
+use crate::platform::file_import::{self, ImportBlocked};
+use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::decks::use_deck_keeper;
-use crate::study::progress::{Counts, FILE_NAME, Progress, ProgressHandle, use_progress};
-use crate::study::scheduler::forecast::reviews_a_day;
-use crate::study::scheduler::{Moment, Schedule};
+use crate::study::decks::use_decks;
+use crate::study::progress::{BACKUP_FILE_NAME, CardCounts, Progress, ProgressHandle, use_progress};
+use crate::study::scheduler::forecast::reviews_per_day;
+use crate::study::scheduler::{LocalTime, Schedule};
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{hint, nothing};
-use crate::viz::chart::heatmap::{calendar, days_of_weeks};
-use crate::viz::chart::review_forecast::bars;
+use crate::ui::widgets::{hint, placeholder};
+use crate::viz::chart::heatmap::{days_of_weeks, heatmap};
+use crate::viz::chart::review_forecast::review_forecast;
 
 const N_WEEKS: usize = 26;
 const N_DAYS_AHEAD: u32 = 30;
@@ -30,25 +30,25 @@ pub fn ProgressPage() -> Html {
     let handle = use_progress();
     let message = use_state(String::new);
     // Re-render once the misconception names have loaded.
-    let has_beliefs = handle.progress.reviews().iter().any(|review| review.misconception.is_some());
-    let _ = use_loading(if has_beliefs { vec![Pack::Lists] } else { Vec::new() });
-    let now = use_state(|| None::<Moment>);
+    let has_misconceptions = handle.progress.reviews().iter().any(|review| review.misconception.is_some());
+    let _ = use_text_bundles(if has_misconceptions { vec![TextBundle::Lists] } else { Vec::new() });
+    let now = use_state(|| None::<LocalTime>);
     {
         let now = now.setter();
-        use_effect_with((), move |()| now.set(Some(browser::moment())));
+        use_effect_with((), move |()| now.set(Some(browser::local_time())));
     }
-    let topics = use_deck_keeper().all_topics();
-    let schedule = now.map(|now| schedule(&topics, &handle.aim, &handle.progress, now));
-    let transfer = use_transfer(&handle, &message.setter());
+    let topics = use_decks().all_topics();
+    let schedule = now.map(|now| schedule(&topics, &handle.selected_topics, &handle.progress, now));
+    let transfer = use_backup_controls(&handle, &message.setter());
     html! {
         <div class="page progress">
             <h1 tabindex="-1">{ "Your progress" }</h1>
             <p class="lead">{ "Your answers are kept in this browser and nowhere else." }</p>
-            { standing(&handle.progress, schedule.as_ref(), &topics) }
+            { overview(&handle.progress, schedule.as_ref(), &topics) }
             { topics_table(&handle.progress, &topics) }
             { misconceptions(&handle.progress) }
-            { days(&handle.progress, schedule.as_ref().zip(*now)) }
-            { pace(&handle, schedule.as_ref(), &topics) }
+            { history_and_forecast(&handle.progress, schedule.as_ref().zip(*now)) }
+            { settings_form(&handle, schedule.as_ref(), &topics) }
             <h2>{ "Back up your progress" }</h2>
             { transfer }
             <p class="message" role="status">{ &*message }</p>
@@ -57,9 +57,9 @@ pub fn ProgressPage() -> Html {
 }
 
 /// Renders the overall mastery bar and today's workload.
-fn standing(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
+fn overview(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
     let [n_cards, n_learning, n_known, n_unseen] =
-        numbers(progress.count(topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied()));
+        breakdown(progress.count(topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied()));
     let plan = schedule.map(|schedule| schedule.plan(|_| true));
     let today = match plan.as_ref().map(|plan| (plan.n_due, plan.n_new)) {
         None => String::new(),
@@ -84,14 +84,14 @@ fn standing(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static
 }
 
 /// Returns the card counts as [total, learning, known, new].
-fn numbers(Counts { n_cards, n_answered, n_known }: Counts) -> [usize; 4] {
+fn breakdown(CardCounts { n_cards, n_answered, n_known }: CardCounts) -> [usize; 4] {
     [n_cards, n_answered - n_known, n_known, n_cards - n_answered]
 }
 
 fn topics_table(progress: &Progress, topics: &[&'static Topic]) -> Html {
     let topic_row = |topic: &'static Topic| {
-        let counts = numbers(progress.count(content::card_ids(topic.id).iter().copied()));
-        let (route, query) = cards_of(topic);
+        let counts = breakdown(progress.count(content::card_ids(topic.id).iter().copied()));
+        let (route, query) = cards_location(topic);
         let name = html! { <Link to={route} {query}>{ topic.title }</Link> };
         Row { name, cells: counts.map(|n| text(n.to_string())).to_vec(), ..Row::default() }
     };
@@ -106,15 +106,15 @@ fn topics_table(progress: &Progress, topics: &[&'static Topic]) -> Html {
 }
 
 /// Renders the review heatmap for the past six months and the forecast for the next month.
-fn days(progress: &Progress, at: Option<(&Schedule, Moment)>) -> Html {
-    let Some((schedule, now)) = at else { return nothing() };
-    let reviews = reviews_a_day(progress, now, days_of_weeks(N_WEEKS, schedule.today));
+fn history_and_forecast(progress: &Progress, at: Option<(&Schedule, LocalTime)>) -> Html {
+    let Some((schedule, now)) = at else { return placeholder() };
+    let reviews = reviews_per_day(progress, now, days_of_weeks(N_WEEKS, schedule.today));
     html! {
         <section>
             <h2>{ "Reviews in the last six months" }</h2>
-            { calendar("Reviews a day", &reviews, schedule.today) }
+            { heatmap("Reviews a day", &reviews, schedule.today) }
             <h2>{ "The next 30 days" }</h2>
-            { bars(&schedule.forecast(N_DAYS_AHEAD), schedule.today, progress.pace.exam) }
+            { review_forecast(&schedule.forecast(N_DAYS_AHEAD), schedule.today, progress.settings.exam) }
             { hint("Filled: cards that you have seen before. Outlined: new cards. This is what comes if you study every day \
                     and know each card. A card that you miss comes more often.") }
         </section>
@@ -123,20 +123,20 @@ fn days(progress: &Progress, at: Option<(&Schedule, Moment)>) -> Html {
 
 /// Lists the misconceptions behind the latest wrong answers, most frequent first.
 fn misconceptions(progress: &Progress) -> Html {
-    let cards = content::open_topics().flat_map(|topic| content::card_ids(topic.id));
+    let cards = content::published_topics().flat_map(|topic| content::card_ids(topic.id));
     let answers = cards.filter_map(|card| progress.latest(card));
     let wrong: Vec<&str> = answers.filter_map(|answer| answer.misconception.as_deref()).collect();
-    let count = |belief: &Line| wrong.iter().filter(|id| **id == belief.id).count();
-    let mut counted: Vec<(usize, &'static Line)> = Vec::new();
-    for belief in content::beliefs().iter().filter(|belief| count(belief) > 0) {
-        let place = counted.partition_point(|(before, _)| *before >= count(belief));
-        counted.insert(place, (count(belief), belief));
+    let count = |misconception: &ListEntry| wrong.iter().filter(|id| **id == misconception.id).count();
+    let mut ranked: Vec<(usize, &'static ListEntry)> = Vec::new();
+    for misconception in content::misconception_names().iter().filter(|misconception| count(misconception) > 0) {
+        let position = ranked.partition_point(|(before, _)| *before >= count(misconception));
+        ranked.insert(position, (count(misconception), misconception));
     }
     html! {
-        <section hidden={counted.is_empty()}>
+        <section hidden={ranked.is_empty()}>
             <h2>{ "Beliefs to look at again" }</h2>
-            <ul>{ for counted.into_iter().map(|(count, belief)| html! {
-                <li key={belief.id.clone()}>{ format!("“{}” ({count})", belief.text) }</li>
+            <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
+                <li key={misconception.id.clone()}>{ format!("“{}” ({count})", misconception.text) }</li>
             }) }</ul>
         </section>
     }
@@ -144,15 +144,15 @@ fn misconceptions(progress: &Progress) -> Html {
 
 /// Renders the Export, Import and Delete buttons.
 #[hook]
-fn use_transfer(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Html {
-    let is_sure = use_state(|| false);
+fn use_backup_controls(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Html {
+    let is_confirming = use_state(|| false);
     let export = {
         let (handle, message) = (handle.clone(), message.clone());
         Callback::from(move |_| {
             message.set(match handle.back_up() {
                 Ok(()) => match handle.progress.reviews().len() {
-                    1 => format!("1 answer saved as {FILE_NAME}."),
-                    n => format!("{n} answers saved as {FILE_NAME}."),
+                    1 => format!("1 answer saved as {BACKUP_FILE_NAME}."),
+                    n => format!("{n} answers saved as {BACKUP_FILE_NAME}."),
                 },
                 Err(_) => "The browser did not let the page save a file.".to_owned(),
             });
@@ -165,28 +165,28 @@ fn use_transfer(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Ht
             let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
             let (handle, message) = (handle.clone(), message.clone());
             spawn_local(async move {
-                message.set(match backup(&file).await {
+                message.set(match read_backup(&file).await {
                     Ok(text) => import_message(&file.name(), &handle, &text),
-                    Err(Unread::Fault(why)) => format!("{} was not imported. {why}", file.name()),
-                    Err(Unread::Doubt(doubt)) => doubt.question.to_owned(),
+                    Err(ImportBlocked::Invalid(error)) => format!("{} was not imported. {error}", file.name()),
+                    Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.question.to_owned(),
                 });
             });
             field.set_value("");
         })
     };
-    let forget = {
-        let (handle, message, is_sure) = (handle.clone(), message.clone(), is_sure.clone());
+    let delete_all = {
+        let (handle, message, is_confirming) = (handle.clone(), message.clone(), is_confirming.clone());
         Callback::from(move |_| {
-            if *is_sure {
-                handle.forget();
+            if *is_confirming {
+                handle.delete_all();
                 message.set("Every answer is forgotten.".to_owned());
             }
-            is_sure.set(!*is_sure);
+            is_confirming.set(!*is_confirming);
         })
     };
-    let keep = {
-        let is_sure = is_sure.setter();
-        Callback::from(move |_| is_sure.set(false))
+    let cancel = {
+        let is_confirming = is_confirming.setter();
+        Callback::from(move |_| is_confirming.set(false))
     };
     html! {
         <div class="transfer">
@@ -195,18 +195,18 @@ fn use_transfer(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Ht
                 <span>{ "Import" }</span>
                 <input type="file" accept=".csv,.xlsx,text/csv" onchange={import} />
             </label>
-            <button type="button" class={if *is_sure { "danger" } else { "" }} onclick={forget}>
-                { if *is_sure { "Yes, delete every answer" } else { "Delete all progress" } }
+            <button type="button" class={if *is_confirming { "danger" } else { "" }} onclick={delete_all}>
+                { if *is_confirming { "Yes, delete every answer" } else { "Delete all progress" } }
             </button>
-            <button type="button" onclick={keep} hidden={!*is_sure}>{ "Cancel" }</button>
+            <button type="button" onclick={cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
         </div>
     }
 }
 
 /// Reads the text of a backup file, even if a spreadsheet application has re-saved it.
-async fn backup(file: &File) -> Result<String, Unread> {
-    let readers = file_import::readers().await?;
-    let bytes = file_import::bytes_of(&(readers.plain)(file.clone().into()).await).await?;
+async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
+    let readers = file_import::load_importers().await?;
+    let bytes = file_import::read_bytes(&(readers.first_sheet)(file.clone().into()).await).await?;
     (readers.backup)(&bytes)
 }
 
@@ -215,6 +215,6 @@ fn import_message(name: &str, handle: &ProgressHandle, text: &str) -> String {
         Ok(imported) => {
             format!("{} answers added from {name}; {} were there already.", imported.n_added, imported.n_known)
         }
-        Err(why) => format!("{name} was not imported: {why}. Your answers are as they were."),
+        Err(error) => format!("{name} was not imported: {error}. Your answers are as they were."),
     }
 }

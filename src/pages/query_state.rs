@@ -9,17 +9,17 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Shared handle to the latest state.
-pub type Linked<T> = Rc<RefCell<T>>;
+pub type QueryState<T> = Rc<RefCell<T>>;
 
 /// Tracks the state parsed from the query, plus local changes made since. A re-render that happens before the URL has
 /// caught up does not discard those changes.
 #[hook]
-pub fn use_linked<T: Clone + PartialEq + 'static>(from_link: &T) -> Linked<T> {
-    let newest = use_mut_ref(|| from_link.clone());
-    let drawn = use_mut_ref(|| from_link.clone());
-    if *drawn.borrow() != *from_link {
-        drawn.replace(from_link.clone());
-        newest.replace(from_link.clone());
+pub fn use_query_state<T: Clone + PartialEq + 'static>(from_query: &T) -> QueryState<T> {
+    let latest = use_mut_ref(|| from_query.clone());
+    let rendered = use_mut_ref(|| from_query.clone());
+    if *rendered.borrow() != *from_query {
+        rendered.replace(from_query.clone());
+        latest.replace(from_query.clone());
     }
-    newest
+    latest
 }

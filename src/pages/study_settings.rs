@@ -3,54 +3,54 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::due::learnt;
-use super::topic_checkboxes::{toggled, topic_boxes};
+use super::due::active_topics;
+use super::topic_checkboxes::{toggled, topic_checkboxes};
 use crate::content::Topic;
 use crate::platform::browser;
-use crate::study::progress::{Pace, ProgressHandle};
+use crate::study::progress::{ProgressHandle, StudySettings};
 use crate::study::scheduler::{Day, Schedule};
-use crate::ui::flashcard::when;
-use crate::ui::widgets::{hint, nothing, select};
+use crate::ui::flashcard::format_interval;
+use crate::ui::widgets::{hint, placeholder, select};
 
 const RETENTIONS: [u16; 6] = [80, 85, 90, 92, 95, 97];
-const NEW_A_DAY: [u16; 8] = [0, 5, 10, 15, 20, 30, 50, 100];
+const NEW_PER_DAY: [u16; 8] = [0, 5, 10, 15, 20, 30, 50, 100];
 
 /// Updates and persists the study settings, advancing their timestamp.
-pub fn set_pace(handle: &ProgressHandle, set: impl FnOnce(&mut Pace)) {
-    let mut pace = handle.progress.pace;
-    set(&mut pace);
-    pace.at = browser::moment().at.max(pace.at + 1);
-    handle.set_pace(pace);
+pub fn update_settings(handle: &ProgressHandle, set: impl FnOnce(&mut StudySettings)) {
+    let mut settings = handle.progress.settings;
+    set(&mut settings);
+    settings.at = browser::local_time().at.max(settings.at + 1);
+    handle.set_settings(settings);
 }
 
 /// Renders the form and the effect of the settings on today's schedule.
-pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
-    let present = handle.progress.pace;
-    let choose = |label, values: &[u16], present: u16, unit: &'static str, set: fn(&mut Pace, u16)| {
+pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
+    let current = handle.progress.settings;
+    let choose = |label, values: &[u16], current: u16, unit: &'static str, set: fn(&mut StudySettings, u16)| {
         let handle = handle.clone();
         let on_select = Callback::from(move |text: String| {
             if let Ok(value) = text.parse() {
-                set_pace(&handle, |pace| set(pace, value));
+                update_settings(&handle, |settings| set(settings, value));
             }
         });
         // An imported backup may contain a value that is not one of the options.
-        let own = (!values.contains(&present)).then_some(present);
-        let options = values.iter().copied().chain(own).map(|value| (value.to_string(), format!("{value}{unit}")));
-        select(label, options.collect(), &present.to_string(), on_select)
+        let custom = (!values.contains(&current)).then_some(current);
+        let options = values.iter().copied().chain(custom).map(|value| (value.to_string(), format!("{value}{unit}")));
+        select(label, options.collect(), &current.to_string(), on_select)
     };
     html! {
         <section>
             <h2 id="settings">{ "How to study" }</h2>
             <div class="transfer">
-                { choose("Cards to be known when they are due", &RETENTIONS, present.retention_percent.into(), " %", |pace, to| {
-                    pace.retention_percent = to as u8;
+                { choose("Cards to be known when they are due", &RETENTIONS, current.retention_percent.into(), " %", |settings, to| {
+                    settings.retention_percent = to as u8;
                 }) }
-                { choose("New cards a day", &NEW_A_DAY, present.new_a_day, "", |pace, to| pace.new_a_day = to) }
+                { choose("New cards a day", &NEW_PER_DAY, current.new_per_day, "", |settings, to| settings.new_per_day = to) }
                 { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} /> }) }
             </div>
             // Always render an element: a change in the child count would recreate the fields above and lose focus.
-            { schedule.and_then(exam_plan).map_or_else(nothing, hint) }
-            { aim(handle, topics) }
+            { schedule.and_then(exam_plan).map_or_else(placeholder, hint) }
+            { topic_selection(handle, topics) }
             { hint("To know more of them, each is asked sooner: for 95 % after two fifths of the time that 90 % takes. \
                     A day starts at four in the morning.") }
         </section>
@@ -58,21 +58,21 @@ pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'st
 }
 
 /// Renders the checkboxes for the topics that new cards come from.
-fn aim(handle: &ProgressHandle, known: &[&'static Topic]) -> Html {
-    let chosen = learnt(known, &handle.aim);
+fn topic_selection(handle: &ProgressHandle, all_topics: &[&'static Topic]) -> Html {
+    let chosen = active_topics(all_topics, &handle.selected_topics);
     let on_toggle = {
-        let (handle, known, chosen) = (handle.clone(), known.to_vec(), chosen.clone());
+        let (handle, all_topics, chosen) = (handle.clone(), all_topics.to_vec(), chosen.clone());
         move |topic: &'static Topic, is_on| {
-            let chosen = toggled(&known, &chosen, topic, is_on);
+            let chosen = toggled(&all_topics, &chosen, topic, is_on);
             // Store "all" as an empty list, so that it includes topics added in later releases.
-            let chosen = if chosen.len() == known.len() { Vec::new() } else { chosen };
-            handle.set_aim(chosen.iter().map(|topic| topic.id.to_owned()).collect());
+            let chosen = if chosen.len() == all_topics.len() { Vec::new() } else { chosen };
+            handle.set_selected_topics(chosen.iter().map(|topic| topic.id.to_owned()).collect());
         }
     };
     html! {
         <details class="choosing">
-            <summary>{ format!("New cards come from {} of {} topics", chosen.len(), known.len()) }</summary>
-            { topic_boxes(known, &chosen, on_toggle) }
+            <summary>{ format!("New cards come from {} of {} topics", chosen.len(), all_topics.len()) }</summary>
+            { topic_checkboxes(all_topics, &chosen, on_toggle) }
         </details>
     }
 }
@@ -89,8 +89,8 @@ fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
     // Input that is not yet a valid date, with the date it was typed over. Without this, each render would overwrite
     // the field. A date changed elsewhere, such as in another tab, still replaces it.
     let draft = use_state(|| None::<(String, Option<Day>)>);
-    let exam = handle.progress.pace.exam.filter(|exam| exam > today);
-    let typed = (*draft).clone().filter(|(_, over)| *over == exam).map(|(typed, _)| typed);
+    let exam = handle.progress.settings.exam.filter(|exam| exam > today);
+    let typed = (*draft).clone().filter(|(_, base)| *base == exam).map(|(typed, _)| typed);
     let value = typed.or_else(|| exam.map(|exam| exam.to_string()));
     let handle = handle.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -98,7 +98,7 @@ fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
         // The browser's validation catches incomplete dates and dates before `min`.
         let (value, is_valid) = (field.value(), field.check_validity());
         if is_valid {
-            set_pace(&handle, |pace| pace.exam = Day::parse(&value));
+            update_settings(&handle, |settings| settings.exam = Day::parse(&value));
         } else if !value.is_empty() && !value.starts_with('0') {
             // Show the browser's message, except while a year is being typed (it starts as 0002).
             field.report_validity();
@@ -115,9 +115,9 @@ fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
 
 /// Describes how an upcoming exam affects today's new cards.
 fn exam_plan(schedule: &Schedule) -> Option<String> {
-    let days = schedule.pace.exam?.since(schedule.today);
-    let (when, n_new) = (when(days), schedule.new_today);
-    (days > 0).then(|| match (schedule.back, schedule.is_exam_too_near()) {
+    let days = schedule.settings.exam?.since(schedule.today);
+    let (when, n_new) = (format_interval(days), schedule.new_today);
+    (days > 0).then(|| match (schedule.returned_on, schedule.is_exam_too_near()) {
         (Some(_), _) => format!("Your exam is {when}. New cards come again once you have caught up."),
         (None, true) => format!(
             "Your exam is {when}. That is too soon to see every card: {n_new} are new today. Fewer topics help."

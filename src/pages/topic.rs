@@ -3,15 +3,15 @@
 use yew::prelude::*;
 
 use super::lesson_text::blocks;
-use super::myths::doubt;
+use super::myths::myth_view;
 use crate::content::{self, Block, Texts, Topic, plain};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::rich_text::definitions;
 
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
-    let Texts { concept, doubts, .. } = texts;
-    let texts = concept.iter().flat_map(Block::texts).chain(doubts.iter().map(|doubt| doubt.holds.as_slice()));
+    let Texts { concept, myths: doubts, .. } = texts;
+    let texts = concept.iter().flat_map(Block::texts).chain(doubts.iter().map(|doubt| doubt.correction.as_slice()));
     let definitions = definitions(texts);
     html! {
         <div class="page">
@@ -30,8 +30,8 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                     { blocks(concept) }
                     <section hidden={doubts.is_empty()}>
                         <h2 id="doubts">{ "Common myths" }</h2>
-                        { for doubts.iter().map(|each| doubt(each, false)) }
-                        <p><Link to={Route::Doubts}>{ "All common myths" }</Link></p>
+                        { for doubts.iter().map(|each| myth_view(each, false)) }
+                        <p><Link to={Route::Myths}>{ "All common myths" }</Link></p>
                     </section>
                     <section>
                         <h2 id="cards">{ "Cards" }</h2>
@@ -40,7 +40,7 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                             <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
                         </p>
                     </section>
-                    { onward(topic) }
+                    { next_topic_link(topic) }
                 </div>
             </div>
             { definitions }
@@ -48,22 +48,22 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     }
 }
 
-fn contents(concept: &[Block], has_doubts: bool) -> Html {
+fn contents(concept: &[Block], has_myths: bool) -> Html {
     let headings = concept.iter().filter_map(|block| match block {
         Block::Heading { level: 2, id, text, .. } => Some((id.clone(), plain(text))),
         _ => None,
     });
-    let doubts = has_doubts.then(|| ("doubts".to_owned(), "Common myths".to_owned()));
-    let all = headings.chain(doubts).chain([("cards".to_owned(), "Cards".to_owned())]);
+    let myths = has_myths.then(|| ("doubts".to_owned(), "Common myths".to_owned()));
+    let all = headings.chain(myths).chain([("cards".to_owned(), "Cards".to_owned())]);
     html! {
         <ul>{ for all.map(|(id, text)| html! { <li key={id.clone()}><a href={format!("#{id}")}>{ text }</a></li> }) }</ul>
     }
 }
 
 /// Links to the next published topic in teaching order.
-fn onward(topic: &'static Topic) -> Html {
+fn next_topic_link(topic: &'static Topic) -> Html {
     let mut after = content::TOPICS.iter().skip_while(|other| other.id != topic.id).skip(1);
-    match after.find(|topic| topic.is_open) {
+    match after.find(|topic| topic.is_published) {
         Some(next) => html! { <p class="onward">{ "Next: " }<Link to={Route::Topic(next)}>{ next.title }</Link></p> },
         None => html! { <p class="onward"><Link to={Route::Home}>{ "Back to the course" }</Link></p> },
     }

@@ -6,8 +6,8 @@ use yew::prelude::*;
 use crate::content::{self, Topic};
 
 /// Renders a checkbox for each topic, with its card count. `on_toggle` receives the topic and its new state.
-pub fn topic_boxes(
-    known: &[&'static Topic],
+pub fn topic_checkboxes(
+    topics: &[&'static Topic],
     chosen: &[&'static Topic],
     on_toggle: impl Fn(&'static Topic, bool) + Clone + 'static,
 ) -> Html {
@@ -19,20 +19,20 @@ pub fn topic_boxes(
     html! {
         <fieldset>
             <legend>{ "Topics" }</legend>
-            { for known.iter().map(|known| topic(known)) }
+            { for topics.iter().map(|topics| topic(topics)) }
         </fieldset>
     }
 }
 
 /// Returns the selection after one checkbox has changed, in the order of `topics`.
 pub fn toggled(
-    known: &[&'static Topic],
+    topics: &[&'static Topic],
     chosen: &[&'static Topic],
     changed: &'static Topic,
     is_on: bool,
 ) -> Vec<&'static Topic> {
     let is_chosen = |topic: &&'static Topic| if *topic == changed { is_on } else { chosen.contains(topic) };
-    known.iter().copied().filter(is_chosen).collect()
+    topics.iter().copied().filter(is_chosen).collect()
 }
 
 /// Renders a labelled checkbox.

@@ -11,10 +11,10 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, Document, Element, HtmlAnchorElement, HtmlElement, Node, Url, Window};
 use yew::platform::spawn_local;
 
-use crate::platform::local_date::Moment;
+use crate::platform::local_date::LocalTime;
 
 /// Whether the code runs in a browser. False while prerendering, where there are no animations or events.
-pub const IS_LIVE: bool = cfg!(target_arch = "wasm32");
+pub const IS_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 fn window() -> Option<Window> {
     web_sys::window()
@@ -25,12 +25,12 @@ pub fn document() -> Option<Document> {
 }
 
 /// The URL prefix of the single-file build, which uses hash routing.
-pub const FRAGMENT: &str = "#/";
+pub const HASH_ROUTE_PREFIX: &str = "#/";
 
 /// Returns the current URL's path and query string, still encoded.
-pub fn address() -> Option<(String, String)> {
+pub fn path_and_query() -> Option<(String, String)> {
     let location = window()?.location();
-    if !is_one_file()? {
+    if !is_single_file()? {
         return Some((location.pathname().ok()?, location.search().ok()?));
     }
     let fragment = location.hash().ok()?;
@@ -39,23 +39,23 @@ pub fn address() -> Option<(String, String)> {
 }
 
 /// Returns whether this is the single-file build.
-fn is_one_file() -> Option<bool> {
-    Some(document()?.document_element()?.get_attribute("data-root")?.ends_with(FRAGMENT))
+fn is_single_file() -> Option<bool> {
+    Some(document()?.document_element()?.get_attribute("data-root")?.ends_with(HASH_ROUTE_PREFIX))
 }
 
 /// Resolves a site path to an absolute URL.
-pub fn absolute(path: &str) -> String {
-    whole(path).map_or_else(String::new, |url| url.href())
+pub fn absolute_url(path: &str) -> String {
+    resolve_url(path).map_or_else(String::new, |url| url.href())
 }
 
 /// Resolves the URL in an attribute of the root element, such as `data-words`.
-pub fn named_address(attribute: &str) -> Option<Url> {
-    whole(&document()?.document_element()?.get_attribute(attribute)?)
+pub fn root_attribute_url(attribute: &str) -> Option<Url> {
+    resolve_url(&document()?.document_element()?.get_attribute(attribute)?)
 }
 
 /// Resolves a URL against the document's base URL.
-fn whole(address: &str) -> Option<Url> {
-    Url::new_with_base(address, &document()?.base_uri().ok()??).ok()
+fn resolve_url(url: &str) -> Option<Url> {
+    Url::new_with_base(url, &document()?.base_uri().ok()??).ok()
 }
 
 /// Returns the content of a `<meta property>` tag, such as `og:url`.
@@ -65,10 +65,10 @@ pub fn meta_property(property: &str) -> Option<String> {
 }
 
 /// Pushes a history entry.
-pub fn push_address(address: &str) {
+pub fn push_url(url: &str) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Fails only if the page has no URL of its own, as in a sandboxed iframe. The page still works.
-        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(address));
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(url));
     }
 }
 
@@ -82,41 +82,41 @@ pub fn reload() {
 
 /// Returns whether the user has turned on Save-Data.
 pub fn saves_data() -> bool {
-    let get = |of: &JsValue, name: &str| js_sys::Reflect::get(of, &JsValue::from_str(name)).ok();
+    let get = |target: &JsValue, name: &str| js_sys::Reflect::get(target, &JsValue::from_str(name)).ok();
     let connection = window().and_then(|window| get(&window.navigator(), "connection"));
-    connection.and_then(|connection| get(&connection, "saveData")).is_some_and(|saves| saves.is_truthy())
+    connection.and_then(|connection| get(&connection, "saveData")).is_some_and(|save_data| save_data.is_truthy())
 }
 
 /// Resolves after a few animation frames, once the browser is idle (`requestIdleCallback`).
 #[cfg(feature = "split")]
 pub async fn idle() {
     /// The initial delay, and the longest further wait for a busy browser, in milliseconds.
-    const FRAMES_MS: u32 = 100;
-    const PATIENCE_MS: u32 = 500;
+    const DELAY_MS: u32 = 100;
+    const IDLE_TIMEOUT_MS: u32 = 500;
     let idle = js_sys::Promise::new(&mut |resolve, _| {
-        let ask = move || {
+        let request = move || {
             let options = web_sys::IdleRequestOptions::new();
-            options.set_timeout(PATIENCE_MS);
+            options.set_timeout(IDLE_TIMEOUT_MS);
             // Safari has no `requestIdleCallback`.
             if window().is_none_or(|window| window.request_idle_callback_with_options(&resolve, &options).is_err()) {
                 let _ = resolve.call0(&JsValue::NULL);
             }
         };
-        Timeout::new(FRAMES_MS, ask).forget();
+        Timeout::new(DELAY_MS, request).forget();
     });
     let _ = JsFuture::from(idle).await;
 }
 
 /// Replaces the URL of the current history entry.
-pub fn replace_address(address: &str) {
+pub fn replace_url(url: &str) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         let state = history.state().unwrap_or(JsValue::NULL);
-        let _ = history.replace_state_with_url(&state, "", Some(address));
+        let _ = history.replace_state_with_url(&state, "", Some(url));
     }
 }
 
 /// Saves the scroll position in the current history entry.
-pub fn remember_scroll() {
+pub fn save_scroll() {
     let Some(window) = window() else { return };
     let (Ok(history), Ok(y)) = (window.history(), window.scroll_y()) else { return };
     let _ = history.replace_state(&JsValue::from_f64(y), "");
@@ -130,9 +130,9 @@ pub fn restore_scroll() {
 }
 
 /// Scrolls to the element that the URL targets (marked `data-asked`), or to the top.
-pub fn scroll_to_asked() {
+pub fn scroll_to_target() {
     match document().and_then(|document| document.query_selector("[data-asked]").ok()?) {
-        Some(asked) => asked.scroll_into_view(),
+        Some(target) => target.scroll_into_view(),
         None => restore_scroll(),
     }
 }
@@ -177,7 +177,7 @@ pub fn focus(selector: &str) {
 
 /// Focuses the first matching element, and scrolls up to it if it is above the viewport. This keeps a "next" button
 /// visible wherever the user has scrolled.
-pub fn lead_to(selector: &str) {
+pub fn focus_and_scroll_up(selector: &str) {
     focus(selector);
     let element = document().and_then(|document| document.query_selector(selector).ok()?);
     if let Some(element) = element.filter(|element| element.get_bounding_client_rect().top() < 0.0) {
@@ -186,17 +186,17 @@ pub fn lead_to(selector: &str) {
 }
 
 /// The lowest position for a revealed element, as a fraction of the viewport height.
-const REACHED_AT: f64 = 0.4;
+const REVEAL_FRACTION: f64 = 0.4;
 
 /// Focuses the first matching element, and scrolls down until the content below it is visible too.
-pub fn reach(selector: &str) {
+pub fn focus_and_reveal(selector: &str) {
     focus(selector);
     let element = document().and_then(|document| document.query_selector(selector).ok()?);
     let height = window().and_then(|window| window.inner_height().ok()?.as_f64());
     if let Some(((element, height), window)) = element.zip(height).zip(window()) {
-        let too_low = element.get_bounding_client_rect().top() - height * REACHED_AT;
-        if too_low > 0.0 {
-            window.scroll_by_with_x_and_y(0.0, too_low);
+        let distance = element.get_bounding_client_rect().top() - height * REVEAL_FRACTION;
+        if distance > 0.0 {
+            window.scroll_by_with_x_and_y(0.0, distance);
         }
     }
 }
@@ -250,43 +250,44 @@ pub fn root_attribute(name: &str) -> Option<String> {
 
 thread_local! {
     /// The prerendered SVGs of a lesson's figures, until each is taken.
-    static FIRST_FRAMES: RefCell<Vec<Option<Node>>> = const { RefCell::new(Vec::new()) };
+    static PRERENDERED_FIGURES: RefCell<Vec<Option<Node>>> = const { RefCell::new(Vec::new()) };
 }
 
 thread_local! {
     /// The prerendered SVG of a lab whose first run is slow to compute.
-    static FIRST_PICTURE: RefCell<Option<Node>> = const { RefCell::new(None) };
+    static PRERENDERED_VIEW: RefCell<Option<Node>> = const { RefCell::new(None) };
 }
 
 /// Saves the prerendered SVGs of a lesson's figures and of a lab's first run, which mounting the app removes from the
 /// DOM.
 #[cfg(target_arch = "wasm32")]
-pub fn keep_first_frames() {
-    let is_first_run = address().is_some_and(|(_, query)| query.is_empty());
-    let picture = document().filter(|_| is_first_run).and_then(|it| it.query_selector(FIRST_RUN).ok()?);
-    FIRST_PICTURE.set(picture.map(Node::from));
+pub fn save_prerendered_svgs() {
+    let is_first_run = path_and_query().is_some_and(|(_, query)| query.is_empty());
+    let picture =
+        document().filter(|_| is_first_run).and_then(|it| it.query_selector(PRERENDERED_VIEW_SELECTOR).ok()?);
+    PRERENDERED_VIEW.set(picture.map(Node::from));
     let found = document().and_then(|document| document.query_selector_all(".run-figure .squared > svg").ok());
     let frames = found.map(|found| (0..found.length()).map(|nth| found.item(nth)).collect());
-    FIRST_FRAMES.set(frames.unwrap_or_default());
+    PRERENDERED_FIGURES.set(frames.unwrap_or_default());
 }
 
 /// Selector of the prerendered SVG in labs whose first run is slow to compute.
 #[cfg(target_arch = "wasm32")]
-const FIRST_RUN: &str = ":is(.queues, .cache, .rebalancing) #picture svg[role=img]";
+const PRERENDERED_VIEW_SELECTOR: &str = ":is(.queues, .cache, .rebalancing) #picture svg[role=img]";
 
 /// Takes the lab's prerendered SVG. Later calls return `None`.
-pub fn first_picture() -> Option<Node> {
-    FIRST_PICTURE.take()
+pub fn take_prerendered_view() -> Option<Node> {
+    PRERENDERED_VIEW.take()
 }
 
 /// Takes the prerendered SVG of the `nth` figure, counted from 1. Later calls return `None`.
-pub fn first_frame(nth: usize) -> Option<Node> {
-    FIRST_FRAMES.with_borrow_mut(|frames| frames.get_mut(nth.checked_sub(1)?)?.take())
+pub fn take_prerendered_figure(nth: usize) -> Option<Node> {
+    PRERENDERED_FIGURES.with_borrow_mut(|frames| frames.get_mut(nth.checked_sub(1)?)?.take())
 }
 
 /// Returns whether the user or the embed host has turned animation off.
-pub fn wants_no_motion() -> bool {
-    has("(prefers-reduced-motion: reduce)") || has_root_attribute("data-still")
+pub fn prefers_reduced_motion() -> bool {
+    matches_media("(prefers-reduced-motion: reduce)") || has_root_attribute("data-still")
 }
 
 /// Returns whether the root element has an attribute. The page's scripts set some.
@@ -300,37 +301,37 @@ pub fn now_ms() -> f64 {
 }
 
 /// Returns the current time and UTC offset.
-pub fn moment() -> Moment {
+pub fn local_time() -> LocalTime {
     // `getTimezoneOffset` has the opposite sign, and is always less than a day.
     let zone_min = -js_sys::Date::new_0().get_timezone_offset() as i16;
-    Moment { at: now_ms() as u64, zone_min }
+    LocalTime { at: now_ms() as u64, utc_offset_min: zone_min }
 }
 
 /// Returns a time in milliseconds for measuring durations. Always zero outside a browser.
 pub fn clock_ms() -> f64 {
-    if IS_LIVE { now_ms() } else { 0.0 }
+    if IS_BROWSER { now_ms() } else { 0.0 }
 }
 
 /// Returns whether the viewport is too narrow for left-to-right diagrams.
 pub fn is_narrow() -> bool {
-    has("(max-width: 40rem)")
+    matches_media("(max-width: 40rem)")
 }
 
 /// Returns whether the viewport is too short for a visualisation with its timeline and surroundings, but wider than a
 /// phone's.
-pub fn is_low() -> bool {
-    has("(max-height: 32.5rem) and (min-width: 30rem)")
+pub fn is_short() -> bool {
+    matches_media("(max-height: 32.5rem) and (min-width: 30rem)")
 }
 
 /// Evaluates a media query.
-pub fn has(query: &str) -> bool {
+pub fn matches_media(query: &str) -> bool {
     let query = window().and_then(|window| window.match_media(query).ok()?);
     query.is_some_and(|query| query.matches())
 }
 
 /// Returns whether the panel around the matching element is in the viewport. A panel has a position even if its content
 /// was not laid out. Forces a reflow if the DOM changed since the last paint.
-pub fn is_panel_in_sight(selector: &str) -> bool {
+pub fn is_panel_visible(selector: &str) -> bool {
     let found = document().and_then(|document| document.query_selector(selector).ok()?);
     let Some(panel) = found.and_then(|found| found.closest(".panel").ok()?) else { return true };
     let area = panel.get_bounding_client_rect();
@@ -345,7 +346,7 @@ pub fn is_hidden(selector: &str) -> bool {
 }
 
 /// Sends a request to one of the page's JavaScript files, as a custom event on the document.
-pub fn ask_script(name: &str, detail: &[(&str, &str)]) {
+pub fn call_script(name: &str, detail: &[(&str, &str)]) {
     dispatch(name, detail.iter().map(|(key, value)| (*key, JsValue::from_str(value))));
 }
 
@@ -365,13 +366,13 @@ pub fn dispatch<'a>(name: &str, detail: impl Iterator<Item = (&'a str, JsValue)>
 }
 
 /// Asks one of the page's JavaScript files to convert a file to text. Returns `None` if it cannot.
-pub async fn text_by_script(name: &str, file: &Blob) -> Option<String> {
-    let answer = js_sys::Promise::new(&mut |resolve, reject| {
+pub async fn convert_with_script(name: &str, file: &Blob) -> Option<String> {
+    let promise = js_sys::Promise::new(&mut |resolve, reject| {
         let values: [(&str, JsValue); 3] =
             [("file", file.into()), ("resolve", resolve.into()), ("reject", reject.into())];
         dispatch(name, values.into_iter());
     });
-    JsFuture::from(answer).await.ok()?.as_string()
+    JsFuture::from(promise).await.ok()?.as_string()
 }
 
 /// Copies text to the clipboard.
@@ -387,16 +388,16 @@ pub async fn copy(text: &str) -> Result<(), ()> {
 }
 
 /// Delay before revoking a download's object URL, by when every browser has started the download.
-const SAVED_AFTER_MS: u32 = 10_000;
+const REVOKE_DELAY_MS: u32 = 10_000;
 
 /// Downloads text as a file.
 ///
 /// # Errors
 /// Fails if the browser cannot create the blob.
-pub fn save_file(name: &str, kind: &str, text: &str) -> Result<(), JsValue> {
+pub fn save_file(name: &str, mime_type: &str, text: &str) -> Result<(), JsValue> {
     let document = document().ok_or(JsValue::NULL)?;
     let options = BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(mime_type);
     let parts = js_sys::Array::of1(&JsValue::from_str(text));
     let blob = Blob::new_with_str_sequence_and_options(&parts, &options)?;
     let url = Url::create_object_url_with_blob(&blob)?;
@@ -405,35 +406,35 @@ pub fn save_file(name: &str, kind: &str, text: &str) -> Result<(), JsValue> {
     link.set_download(name);
     link.click();
     // Safari reads the blob only after the click returns.
-    Timeout::new(SAVED_AFTER_MS, move || drop(Url::revoke_object_url(&url))).forget();
+    Timeout::new(REVOKE_DELAY_MS, move || drop(Url::revoke_object_url(&url))).forget();
     Ok(())
 }
 
-pub fn fills_screen() -> bool {
+pub fn is_fullscreen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
 /// Enters or exits full screen. Entering needs a user gesture. If the browser refuses, nothing changes.
-pub fn fill_screen(is_wanted: bool) {
-    if fills_screen() == is_wanted {
+pub fn set_fullscreen(enable: bool) {
+    if is_fullscreen() == enable {
         return;
     }
-    let call = |of: &JsValue, name: &str| {
-        let method = js_sys::Reflect::get(of, &JsValue::from_str(name)).ok()?;
-        method.dyn_into::<js_sys::Function>().ok()?.call0(of).ok()?.dyn_into::<js_sys::Promise>().ok()
+    let call = |target: &JsValue, name: &str| {
+        let method = js_sys::Reflect::get(target, &JsValue::from_str(name)).ok()?;
+        method.dyn_into::<js_sys::Function>().ok()?.call0(target).ok()?.dyn_into::<js_sys::Promise>().ok()
     };
-    let asked = document().and_then(|document| match is_wanted {
+    let promise = document().and_then(|document| match enable {
         true => call(&document.document_element()?.into(), "requestFullscreen"),
         false => call(&document.into(), "exitFullscreen"),
     });
-    if let Some(asked) = asked {
+    if let Some(promise) = promise {
         // Await the promise so that a refusal is not logged as an unhandled rejection.
-        spawn_local(async move { drop(JsFuture::from(asked).await) });
+        spawn_local(async move { drop(JsFuture::from(promise).await) });
     }
 }
 
 /// Dispatches a `resize` event on the window, so that views measure their space again.
-pub fn tell_resized() {
+pub fn dispatch_resize() {
     if let (Some(window), Ok(event)) = (window(), web_sys::Event::new("resize")) {
         let _ = window.dispatch_event(&event);
     }
@@ -448,12 +449,12 @@ pub fn print() {
 }
 
 /// Wraps text in a blob, so that it can be read like a file. Returns `None` if the browser is out of memory.
-pub fn blob_of(text: &str) -> Option<Blob> {
+pub fn text_blob(text: &str) -> Option<Blob> {
     Blob::new_with_str_sequence(&js_sys::Array::of1(&JsValue::from_str(text))).ok()
 }
 
 /// Reads the bytes `from..to` of a blob. Returns `None` if the browser cannot read it.
-pub async fn piece_of(blob: &Blob, from: usize, to: usize) -> Option<Vec<u8>> {
+pub async fn read_slice(blob: &Blob, from: usize, to: usize) -> Option<Vec<u8>> {
     let piece = blob.slice_with_f64_and_f64(from as f64, to as f64).ok()?;
     let buffer = JsFuture::from(piece.array_buffer()).await.ok()?;
     Some(js_sys::Uint8Array::new(&buffer).to_vec())
@@ -468,10 +469,10 @@ pub fn new_seed() -> Option<u64> {
 
 /// Requests persistent storage (`navigator.storage.persist()`) and returns whether it was granted. The browser may
 /// prompt the user.
-pub async fn promises_to_keep() -> bool {
+pub async fn request_persistent_storage() -> bool {
     let manager = window().map(|window| window.navigator().storage()).filter(|manager| !manager.is_undefined());
-    let Some(Ok(answer)) = manager.map(|manager| manager.persist()) else { return false };
-    JsFuture::from(answer).await.is_ok_and(|promises| promises.is_truthy())
+    let Some(Ok(promise)) = manager.map(|manager| manager.persist()) else { return false };
+    JsFuture::from(promise).await.is_ok_and(|granted| granted.is_truthy())
 }
 
 /// Access to localStorage, which may be blocked or full, and to sessionStorage.
@@ -507,18 +508,18 @@ pub mod storage {
         local()?.set_item(key, text).map_err(|_| StorageError::Full)
     }
 
-    fn of_tab() -> Option<Storage> {
+    fn session() -> Option<Storage> {
         super::window()?.session_storage().ok()?
     }
 
     /// Reads a value from sessionStorage.
-    pub fn read_in_tab(key: &str) -> Option<String> {
-        of_tab()?.get_item(key).ok()?
+    pub fn read_session(key: &str) -> Option<String> {
+        session()?.get_item(key).ok()?
     }
 
     /// Writes a value to sessionStorage, whose quota is separate from that of [`write()`]. Returns `None` on failure.
-    pub fn write_in_tab(key: &str, text: &str) -> Option<()> {
-        of_tab()?.set_item(key, text).ok()
+    pub fn write_session(key: &str, text: &str) -> Option<()> {
+        session()?.set_item(key, text).ok()
     }
 
     /// Removes a value from localStorage.

@@ -15,7 +15,7 @@ use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 
 use crate::platform::browser;
-use crate::platform::query::Fields;
+use crate::platform::query::QueryParams;
 
 /// The query keys of the embed options, in documentation order.
 pub const KEYS: [&str; 11] =
@@ -24,13 +24,13 @@ pub const KEYS: [&str; 11] =
 /// The query key that selects the initial preset.
 const PRESET: &str = "preset";
 /// The name of the DOM event that carries messages to `frame.js`.
-const TOLD: &str = "faultline";
+const EVENT_NAME: &str = "faultline";
 /// The start of the challenge line for a host's goal. Its conditions follow.
-const GOAL: &str = "goal\tgoal\tGoal\tReach all of this:\t\t";
+const GOAL_PREFIX: &str = "goal\tgoal\tGoal\tReach all of this:\t\t";
 
 thread_local! {
     /// The embed options in the initial URL. Empty for a standalone page.
-    static KEPT: RefCell<String> = const { RefCell::new(String::new()) };
+    static EMBED_QUERY: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 /// Splits a query into the page's query and the embed options. Without `embed=1`, the only embed option is `preset`.
@@ -38,81 +38,82 @@ pub fn split(query: &str) -> (String, String) {
     let is_pair = |pair: &&str| !pair.is_empty();
     let pairs = || query.split('&').filter(is_pair);
     let is_embedded = pairs().any(|pair| pair == "embed=1");
-    let is_frames = |pair: &&str| key_of(pair) == PRESET || is_embedded && KEYS.contains(&key_of(pair));
-    let (frames, own): (Vec<&str>, Vec<&str>) = pairs().partition(is_frames);
-    (own.join("&"), frames.join("&"))
+    let is_embed_option = |pair: &&str| key_of(pair) == PRESET || is_embedded && KEYS.contains(&key_of(pair));
+    let (options, page): (Vec<&str>, Vec<&str>) = pairs().partition(is_embed_option);
+    (page.join("&"), options.join("&"))
 }
 
 /// Stores the embed options of the initial URL.
-pub fn begin(query: &str) {
-    KEPT.set(split(query).1);
+pub fn init(query: &str) {
+    EMBED_QUERY.set(split(query).1);
 }
 
 /// Returns whether the page has any embed options.
-pub fn is_on() -> bool {
-    KEPT.with_borrow(|kept| !kept.is_empty())
+pub fn is_embedded() -> bool {
+    EMBED_QUERY.with_borrow(|options| !options.is_empty())
 }
 
 /// Returns whether a lab may open with its story: on a standalone page, or in an embed with no lock, goal or preset.
-pub fn tells_story() -> bool {
-    !is_on() || !["lock", "goal", PRESET].into_iter().any(|key| given(key).is_some())
+pub fn allows_story() -> bool {
+    !is_embedded() || !["lock", "goal", PRESET].into_iter().any(|key| option(key).is_some())
 }
 
 /// Returns whether persistence is off, which is the default in an embed unless `store=1`.
-pub fn keeps_nothing() -> bool {
-    given("embed").is_some() && given("store").as_deref() != Some("1")
+pub fn is_storage_disabled() -> bool {
+    option("embed").is_some() && option("store").as_deref() != Some("1")
 }
 
 /// Appends the embed options to a URL.
-pub fn kept_in(mut address: String) -> String {
-    KEPT.with_borrow(|kept| {
-        if !kept.is_empty() {
-            address.push(if address.contains('?') { '&' } else { '?' });
-            address.push_str(kept);
+pub fn with_options(mut url: String) -> String {
+    EMBED_QUERY.with_borrow(|options| {
+        if !options.is_empty() {
+            url.push(if url.contains('?') { '&' } else { '?' });
+            url.push_str(options);
         }
     });
-    address
+    url
 }
 
 /// Returns the value of an embed option.
-fn given(key: &str) -> Option<String> {
-    KEPT.with_borrow(|kept| if kept.is_empty() { None } else { Fields::parse(kept).take_text(key) })
+fn option(key: &str) -> Option<String> {
+    EMBED_QUERY
+        .with_borrow(|options| if options.is_empty() { None } else { QueryParams::parse(options).take_text(key) })
 }
 
 /// Returns the preset that the URL selects.
 pub fn preset() -> Option<String> {
-    given(PRESET)
+    option(PRESET)
 }
 
 /// Returns whether the host has locked any settings.
 pub fn has_locks() -> bool {
-    given("lock").is_some()
+    option("lock").is_some()
 }
 
 /// Merges two queries, taking locked settings from `before` and all others from `next`. Returns `None` if nothing is
 /// locked.
-pub fn held(next: &str, before: &str) -> Option<String> {
-    let lock = given("lock")?;
+pub fn apply_locks(next: &str, before: &str) -> Option<String> {
+    let lock = option("lock")?;
     let is_locked = |pair: &&str| lock.split(',').any(|key| key == key_of(pair));
-    let kept = before.split('&').filter(is_locked);
-    let free = next.split('&').filter(|pair| !is_locked(pair));
-    Some(kept.chain(free).filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&"))
+    let locked = before.split('&').filter(is_locked);
+    let unlocked = next.split('&').filter(|pair| !is_locked(pair));
+    Some(locked.chain(unlocked).filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&"))
 }
 
 /// Converts the host's goal, such as `nothing_lost:kept,leader_crashes_min:1`, to a challenge line of the exercises
 /// format.
 pub fn goal_line() -> Option<String> {
-    let goal = given("goal")?;
+    let goal = option("goal")?;
     // Replace control characters, so that a URL cannot inject further lines.
     let conditions = goal.replace(|c: char| c.is_control(), " ").replace(':', "=").replace(',', "\t");
-    Some(format!("{GOAL}{conditions}\n"))
+    Some(format!("{GOAL_PREFIX}{conditions}\n"))
 }
 
 /// Posts a message of type `kind` to the host. Values are strings, booleans or null. Has no effect on a standalone
 /// page.
-pub fn tell(kind: &str, values: &[(&str, JsValue)]) {
+pub fn post_to_host(kind: &str, values: &[(&str, JsValue)]) {
     let kind = [("type", JsValue::from_str(kind))];
-    browser::dispatch(TOLD, kind.iter().chain(values).cloned());
+    browser::dispatch(EVENT_NAME, kind.iter().chain(values).cloned());
 }
 
 /// Returns the key of a `key=value` pair. The keys used here need no decoding.
@@ -126,9 +127,9 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn the_frames_part_is_taken_out_of_the_query_only_where_the_page_is_embedded() {
-        let check = |query: &str, own: &str, frames: &str| {
-            assert_eq!(split(query), (own.to_owned(), frames.to_owned()), "{query}");
+    fn embed_options_are_split_off_only_when_embedded() {
+        let check = |query: &str, page: &str, options: &str| {
+            assert_eq!(split(query), (page.to_owned(), options.to_owned()), "{query}");
         };
         check("", "", "");
         check("n=3&preset=x", "n=3", "preset=x");
@@ -141,72 +142,72 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_tells_the_story_unless_its_host_has_asked_for_something_else() {
-        for (query, tells) in [
+    fn an_embed_has_a_story_unless_it_has_a_lock_goal_or_preset() {
+        for (query, expected) in [
             ("", true),
             ("embed=1&theme=dark&hide=take", true),
             ("embed=1&lock=n", false),
             ("embed=1&goal=writes_min:2", false),
             ("preset=x", false),
         ] {
-            begin(query);
-            assert_eq!(tells_story(), tells, "{query}");
+            init(query);
+            assert_eq!(allows_story(), expected, "{query}");
         }
-        begin("");
+        init("");
     }
 
     #[test]
-    fn an_address_keeps_the_frames_part() {
-        begin("n=3&embed=1&lock=n");
-        assert_eq!(kept_in("/labs/quorum/?w=2".to_owned()), "/labs/quorum/?w=2&embed=1&lock=n");
-        assert_eq!(kept_in("/labs/quorum/".to_owned()), "/labs/quorum/?embed=1&lock=n");
-        begin("n=3");
-        assert_eq!(kept_in("/labs/quorum/?n=3".to_owned()), "/labs/quorum/?n=3");
+    fn urls_keep_the_embed_options() {
+        init("n=3&embed=1&lock=n");
+        assert_eq!(with_options("/labs/quorum/?w=2".to_owned()), "/labs/quorum/?w=2&embed=1&lock=n");
+        assert_eq!(with_options("/labs/quorum/".to_owned()), "/labs/quorum/?embed=1&lock=n");
+        init("n=3");
+        assert_eq!(with_options("/labs/quorum/?n=3".to_owned()), "/labs/quorum/?n=3");
     }
 
     #[test]
-    fn what_is_locked_stays_as_it_was() {
+    fn locked_settings_keep_their_values() {
         let check = |lock: &str, next: &str, before: &str, expect: Option<&str>| {
-            begin(&format!("embed=1{lock}"));
-            assert_eq!(held(next, before).as_deref(), expect, "{lock}: {before} → {next}");
+            init(&format!("embed=1{lock}"));
+            assert_eq!(apply_locks(next, before).as_deref(), expect, "{lock}: {before} → {next}");
         };
         check("", "n=5&w=2", "n=3", None);
         check("&lock=n", "n=5&w=2", "n=3", Some("n=3&w=2"));
         check("&lock=n", "n=5&w=2", "", Some("w=2"));
         check("&lock=n%2Cw", "n=5&w=2&r=1", "w=3&n=4", Some("w=3&n=4&r=1"));
         check("&lock=no-such", "n=5", "n=3", Some("n=5"));
-        begin("");
-        assert_eq!(held("n=5", "n=3"), None);
+        init("");
+        assert_eq!(apply_locks("n=5", "n=3"), None);
     }
 
     #[test]
-    fn a_goal_is_one_line_whatever_the_link_holds() {
+    fn a_goal_cannot_inject_extra_lines() {
         let check = |goal: &str, expect: &str| {
-            begin(&format!("embed=1&goal={goal}"));
-            assert_eq!(goal_line().expect("a goal"), format!("{GOAL}{expect}\n"), "{goal}");
+            init(&format!("embed=1&goal={goal}"));
+            assert_eq!(goal_line().expect("a goal"), format!("{GOAL_PREFIX}{expect}\n"), "{goal}");
         };
         check("nothing_lost:kept,writes_min:2", "nothing_lost=kept\twrites_min=2");
         check("a:b%0Apreset%09x", "a=b preset x");
-        begin("embed=1");
+        init("embed=1");
         assert_eq!(goal_line(), None);
     }
 
     proptest! {
         #[test]
-        fn any_query_is_split_without_a_loss(query in "([a-z]{1,6}=[^&]{0,5}|embed=1|lock=n|&){0,6}") {
-            let (own, frames) = split(&query);
+        fn splitting_a_query_loses_no_pair(query in "([a-z]{1,6}=[^&]{0,5}|embed=1|lock=n|&){0,6}") {
+            let (page, options) = split(&query);
             let sorted = |text: &str| {
                 let mut pairs: Vec<String> = text.split('&').map(str::to_owned).filter(|it| !it.is_empty()).collect();
                 pairs.sort();
                 pairs
             };
-            prop_assert_eq!(sorted(&format!("{own}&{frames}")), sorted(&query));
+            prop_assert_eq!(sorted(&format!("{page}&{options}")), sorted(&query));
         }
 
         #[test]
-        fn any_query_is_taken_without_a_panic(query in ".*", next in ".*", before in ".*") {
-            begin(&format!("embed=1&{query}"));
-            held(&next, &before);
+        fn no_query_panics(query in ".*", next in ".*", before in ".*") {
+            init(&format!("embed=1&{query}"));
+            apply_locks(&next, &before);
             prop_assert!(goal_line().is_none_or(|line| line.lines().count() == 1));
         }
     }

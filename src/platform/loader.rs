@@ -13,32 +13,32 @@ use web_sys::{ReadableWritablePair, RequestCache, RequestInit, Response};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::content::{self, Pack};
+use crate::content::{self, TextBundle};
 use crate::platform::browser;
 use crate::platform::embed;
 
 /// The error state of a fetch, with a retry callback. Callers check for themselves whether the data has arrived.
 #[derive(Clone)]
-pub struct Loading {
-    failure: Option<Rc<str>>,
+pub struct LoadState {
+    error: Option<Rc<str>>,
     retry: Callback<MouseEvent>,
 }
 
-impl Loading {
+impl LoadState {
     /// Renders a loading message, or the error.
     pub fn view(&self) -> Html {
-        match self.failure {
-            Some(_) => self.trouble(),
+        match self.error {
+            Some(_) => self.error_view(),
             None => html! { <p role="status">{ "Fetching this part of the page …" }</p> },
         }
     }
 
     /// Renders only the error, for content that the user is not waiting for.
-    pub fn trouble(&self) -> Html {
-        let Some(why) = &self.failure else { return html! { <div hidden=true></div> } };
+    pub fn error_view(&self) -> Html {
+        let Some(error) = &self.error else { return html! { <div hidden=true></div> } };
         html! {
             <div role="alert" data-missing="">
-                <p>{ format!("This part of the page could not be fetched: {why}.") }</p>
+                <p>{ format!("This part of the page could not be fetched: {error}.") }</p>
                 <p>
                     <button type="button" onclick={self.retry.clone()}>{ "Try again" }</button>
                     { " " }
@@ -52,148 +52,151 @@ impl Loading {
 
 /// Fetches text bundles and re-renders when they arrive.
 #[hook]
-pub fn use_loading(packs: Vec<Pack>) -> Loading {
-    let is_there = packs.iter().all(|pack| pack.texts().is_some());
-    use_fetching(packs.clone(), is_there, move || Box::pin(async { Asked::new(packs, None)?.take_in().await }))
+pub fn use_text_bundles(bundles: Vec<TextBundle>) -> LoadState {
+    let is_loaded = bundles.iter().all(|bundle| bundle.texts().is_some());
+    use_fetch(bundles.clone(), is_loaded, move || Box::pin(async { PendingFetch::new(bundles, None)?.finish().await }))
 }
 
 /// A fetch in progress. Its error is a clause to end an error message with.
-pub type Fetching = Pin<Box<dyn Future<Output = Result<(), String>>>>;
+pub type FetchFuture = Pin<Box<dyn Future<Output = Result<(), String>>>>;
 
 /// Runs `fetch` unless the resource for `key` is already loaded, and re-renders when it completes.
 #[hook]
-pub fn use_fetching<K: Clone + PartialEq + 'static>(
+pub fn use_fetch<K: Clone + PartialEq + 'static>(
     key: K,
-    is_there: bool,
-    fetch: impl FnOnce() -> Fetching + 'static,
-) -> Loading {
+    is_loaded: bool,
+    fetch: impl FnOnce() -> FetchFuture + 'static,
+) -> LoadState {
     let attempt = use_state(|| 0_u32);
     // The key that failed, and the error.
     let failure = use_state(|| None::<(K, Rc<str>)>);
-    let why = failure.as_ref().filter(|(of, _)| *of == key).map(|(_, why)| why.clone());
+    let error = failure.as_ref().filter(|(failed_key, _)| *failed_key == key).map(|(_, error)| error.clone());
     {
         let failure = failure.setter();
         use_effect_with((key, *attempt), move |(key, _)| {
-            if !is_there {
+            if !is_loaded {
                 let (key, fetched) = (key.clone(), fetch());
                 spawn_local(async move {
                     let fetched = fetched.await;
-                    if fetched.is_err() && is_replaced().await {
+                    if fetched.is_err() && is_release_outdated().await {
                         return browser::reload();
                     }
                     // Setting the state triggers a re-render, which is all that success needs.
-                    failure.set(fetched.err().map(|why| (key, Rc::from(why))));
+                    failure.set(fetched.err().map(|error| (key, Rc::from(error))));
                 });
             }
         });
     }
     let retry = Callback::from(move |_| attempt.set(*attempt + 1));
-    Loading { failure: why, retry }
+    LoadState { error, retry }
 }
 
 // --- Text bundles
 
 /// In-flight requests for text bundles and a story.
-pub struct Asked {
-    packs: Vec<(Pack, JsFuture)>,
+pub struct PendingFetch {
+    bundles: Vec<(TextBundle, JsFuture)>,
     story: Option<(&'static str, JsFuture)>,
 }
 
-impl Asked {
+impl PendingFetch {
     /// Starts parallel requests for the bundles and the lab's story, skipping what is already loaded.
     ///
     /// # Errors
     /// Returns the reason as a clause to end an error message with.
-    pub fn new(packs: Vec<Pack>, lab: Option<&'static str>) -> Result<Asked, String> {
-        let missing = packs.into_iter().filter(|pack| pack.texts().is_none());
-        let packs = missing.map(|pack| ask(&format!("{}.bin", pack.name())).map(|answer| (pack, answer)));
+    pub fn new(bundles: Vec<TextBundle>, lab: Option<&'static str>) -> Result<PendingFetch, String> {
+        let missing = bundles.into_iter().filter(|bundle| bundle.texts().is_none());
+        let bundles =
+            missing.map(|bundle| request_file(&format!("{}.bin", bundle.name())).map(|request| (bundle, request)));
         let lab = lab.filter(|lab| content::story(lab).is_none());
-        let story = lab.map(|lab| ask(&story_file(lab)).map(|answer| (lab, answer)));
-        Ok(Asked { packs: packs.collect::<Result<_, _>>()?, story: story.transpose()? })
+        let story = lab.map(|lab| request_file(&story_file(lab)).map(|request| (lab, request)));
+        Ok(PendingFetch { bundles: bundles.collect::<Result<_, _>>()?, story: story.transpose()? })
     }
 
     /// Awaits the responses and registers their contents.
     ///
     /// # Errors
     /// Returns the first failure as a clause to end an error message with.
-    pub async fn take_in(self) -> Result<(), String> {
-        if let Some((lab, answer)) = self.story {
-            content::take_story(lab, lines(read(answer).await?)?.leak());
+    pub async fn finish(self) -> Result<(), String> {
+        if let Some((lab, request)) = self.story {
+            content::register_story(lab, decode_utf8(read_body(request).await?)?.leak());
         }
-        let mut outcome = Ok(());
-        for (pack, answer) in self.packs {
-            let bytes = read(answer).await;
-            outcome = outcome.and(bytes.and_then(|bytes| pack.take(&bytes)));
+        let mut result = Ok(());
+        for (bundle, request) in self.bundles {
+            let bytes = read_body(request).await;
+            result = result.and(bytes.and_then(|bytes| bundle.register(&bytes)));
         }
-        outcome
+        result
     }
 }
 
 /// Requests a file from the content folder named by `data-words`.
-fn ask(name: &str) -> Result<JsFuture, String> {
-    let folder = browser::named_address("data-words").ok_or("the page does not say where they are")?.href();
+fn request_file(name: &str) -> Result<JsFuture, String> {
+    let folder = browser::root_attribute_url("data-words").ok_or("the page does not say where they are")?.href();
     let window = web_sys::window().ok_or("there is no window")?;
     Ok(window.fetch_with_str(&format!("{folder}{name}")).into())
 }
 
 /// The name of the live mode style sheet, which several labs share.
-pub const LIVING_LOOKS: &str = "living";
+pub const LIVE_STYLES: &str = "living";
 
 /// The name of the protocol editor's style sheet.
-pub const WRITING_LOOKS: &str = "write";
+pub const EDITOR_STYLES: &str = "write";
 
 /// Returns the file name of a lab's style sheet.
-pub fn looks_file(lab: &str) -> String {
+pub fn stylesheet_file(lab: &str) -> String {
     format!("looks-{lab}.css")
 }
 
 /// Loads a lab's style sheet unless the page has it. The future also resolves on failure, since the page is usable
 /// without it.
-pub fn looks(lab: &str) -> Option<JsFuture> {
-    let file = looks_file(lab);
+pub fn load_stylesheet(lab: &str) -> Option<JsFuture> {
+    let file = stylesheet_file(lab);
     let document = web_sys::window()?.document()?;
-    let is_here = document.query_selector(&format!("[href$='{file}'],[data-file$='{file}']")).ok()?.is_some();
-    if is_here || !cfg!(feature = "split") {
+    let is_loaded = document.query_selector(&format!("[href$='{file}'],[data-file$='{file}']")).ok()?.is_some();
+    if is_loaded || !cfg!(feature = "split") {
         return None;
     }
     let link = document.create_element("link").ok()?;
     link.set_attribute("rel", "stylesheet").ok()?;
-    link.set_attribute("href", &format!("{}{file}", browser::named_address("data-words")?.href())).ok()?;
-    let ended = js_sys::Promise::new(&mut |resolve, _| {
+    link.set_attribute("href", &format!("{}{file}", browser::root_attribute_url("data-words")?.href())).ok()?;
+    let settled = js_sys::Promise::new(&mut |resolve, _| {
         for event in ["load", "error"] {
             let _ = link.add_event_listener_with_callback(event, &resolve);
         }
     });
     document.head()?.append_child(&link).ok()?;
-    Some(ended.into())
+    Some(settled.into())
 }
 
 /// Fetches a lab's exercises without blocking the page, and re-renders when they arrive. Returns the loading or error
 /// text.
 #[hook]
-pub fn use_lessons(lab: &'static str) -> AttrValue {
+pub fn use_exercises(lab: &'static str) -> AttrValue {
     let status = use_state(|| AttrValue::from("Fetching the questions …"));
     let setter = status.setter();
     use_effect_with(lab, move |&lab| {
         spawn_local(async move {
-            let fetched = fetch_lessons(lab).await;
+            let fetched = fetch_exercises(lab).await;
             setter.set(match fetched {
                 Ok(()) => AttrValue::default(),
-                Err(why) => format!("The questions could not be fetched: {why}. Reload the page to try again.").into(),
+                Err(error) => {
+                    format!("The questions could not be fetched: {error}. Reload the page to try again.").into()
+                }
             });
         });
     });
     (*status).clone()
 }
 
-async fn fetch_lessons(lab: &'static str) -> Result<(), String> {
-    if content::lessons(lab).is_some() {
+async fn fetch_exercises(lab: &'static str) -> Result<(), String> {
+    if content::exercises(lab).is_some() {
         return Ok(());
     }
-    let answer = ask(&format!("lessons-{lab}.txt"))?;
-    let mut lines = lines(read(answer).await?)?;
+    let request = request_file(&format!("lessons-{lab}.txt"))?;
+    let mut lines = decode_utf8(read_body(request).await?)?;
     lines.push_str(&embed::goal_line().unwrap_or_default());
-    content::take_lessons(lab, lines.leak());
+    content::register_exercises(lab, lines.leak());
     Ok(())
 }
 
@@ -201,9 +204,9 @@ async fn fetch_lessons(lab: &'static str) -> Result<(), String> {
 ///
 /// # Errors
 /// Returns the reason as a clause to end an error message with.
-pub async fn text_at(address: &str) -> Result<String, String> {
+pub async fn fetch_text(url: &str) -> Result<String, String> {
     let window = web_sys::window().ok_or("there is no window")?;
-    lines(read(window.fetch_with_str(address).into()).await?)
+    decode_utf8(read_body(window.fetch_with_str(url).into()).await?)
 }
 
 /// Returns the file name of a lab's story.
@@ -211,32 +214,33 @@ pub fn story_file(lab: &str) -> String {
     format!("story-{lab}.txt")
 }
 
-fn lines(bytes: Vec<u8>) -> Result<String, String> {
+fn decode_utf8(bytes: Vec<u8>) -> Result<String, String> {
     String::from_utf8(bytes).map_err(|_| "it is damaged".to_owned())
 }
 
-async fn read(answer: JsFuture) -> Result<Vec<u8>, String> {
-    let unreachable = |_| "the network did not answer".to_owned();
-    let response: Response = answer.await.map_err(unreachable)?.unchecked_into();
+async fn read_body(request: JsFuture) -> Result<Vec<u8>, String> {
+    let network_error = |_| "the network did not answer".to_owned();
+    let response: Response = request.await.map_err(network_error)?.unchecked_into();
     if !response.ok() {
         return Err(format!("the server answered with status {}", response.status()));
     }
-    let buffer = response.array_buffer().map_err(unreachable)?;
-    let bytes = js_sys::Uint8Array::new(&JsFuture::from(buffer).await.map_err(unreachable)?).to_vec();
-    if bytes.starts_with(&GZIP) { unpacked(&bytes).await.ok_or("it is damaged".to_owned()) } else { Ok(bytes) }
+    let buffer = response.array_buffer().map_err(network_error)?;
+    let bytes = js_sys::Uint8Array::new(&JsFuture::from(buffer).await.map_err(network_error)?).to_vec();
+    if bytes.starts_with(&GZIP_MAGIC) { gunzip(&bytes).await.ok_or("it is damaged".to_owned()) } else { Ok(bytes) }
 }
 
 /// The gzip magic number. The build compresses files itself, because many hosts do not compress unknown file types.
-const GZIP: [u8; 2] = [0x1f, 0x8b];
+const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
 /// Decompresses gzip data with `DecompressionStream`. Returns `None` if it is corrupt.
-async fn unpacked(bytes: &[u8]) -> Option<Vec<u8>> {
-    let packed = Response::new_with_opt_js_u8_array(Some(&js_sys::Uint8Array::from(bytes))).ok()?.body()?;
+async fn gunzip(bytes: &[u8]) -> Option<Vec<u8>> {
+    let compressed = Response::new_with_opt_js_u8_array(Some(&js_sys::Uint8Array::from(bytes))).ok()?.body()?;
     // `DecompressionStream` is not in the stable web-sys API.
-    let unpacker = Reflect::get(&js_sys::global(), &"DecompressionStream".into()).ok()?.dyn_into::<Function>().ok()?;
-    let unpacker = Reflect::construct(&unpacker, &Array::of1(&"gzip".into())).ok()?;
-    let unpacked = packed.pipe_through(unpacker.unchecked_ref::<ReadableWritablePair>());
-    let response = Response::new_with_opt_readable_stream(Some(&unpacked)).ok()?;
+    let decompressor =
+        Reflect::get(&js_sys::global(), &"DecompressionStream".into()).ok()?.dyn_into::<Function>().ok()?;
+    let decompressor = Reflect::construct(&decompressor, &Array::of1(&"gzip".into())).ok()?;
+    let decompressed = compressed.pipe_through(decompressor.unchecked_ref::<ReadableWritablePair>());
+    let response = Response::new_with_opt_readable_stream(Some(&decompressed)).ok()?;
     let buffer = JsFuture::from(response.array_buffer().ok()?).await.ok()?;
     Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }
@@ -244,10 +248,10 @@ async fn unpacked(bytes: &[u8]) -> Option<Vec<u8>> {
 // --- Detecting a new release
 
 /// Returns whether the host now serves a different release from the one that is running.
-async fn is_replaced() -> bool {
-    let Some(own) = browser::root_attribute("data-release") else { return false };
+async fn is_release_outdated() -> bool {
+    let Some(current) = browser::root_attribute("data-release") else { return false };
     let Some(page) = fetch_page().await else { return false };
-    page.contains("data-release=") && !page.contains(&format!("data-release=\"{own}\""))
+    page.contains("data-release=") && !page.contains(&format!("data-release=\"{current}\""))
 }
 
 /// Fetches this page's current HTML from the host.
@@ -256,7 +260,7 @@ async fn fetch_page() -> Option<String> {
     let options = RequestInit::new();
     // Bypass the HTTP cache and update it, since the reload will read from it.
     options.set_cache(RequestCache::Reload);
-    let answer = window.fetch_with_str_and_init(&window.location().href().ok()?, &options);
-    let response: Response = JsFuture::from(answer).await.ok()?.unchecked_into();
+    let request = window.fetch_with_str_and_init(&window.location().href().ok()?, &options);
+    let response: Response = JsFuture::from(request).await.ok()?.unchecked_into();
     JsFuture::from(response.text().ok()?).await.ok()?.as_string()
 }

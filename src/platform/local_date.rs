@@ -8,17 +8,17 @@ use std::fmt;
 const MINUTE_MS: i64 = 60_000;
 pub const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
 /// A study day starts at 04:00, so that studying past midnight counts towards the evening before.
-const START_MS: i64 = 4 * 60 * MINUTE_MS;
+const DAY_START_MS: i64 = 4 * 60 * MINUTE_MS;
 /// The largest timestamp of a JavaScript `Date`. Anything above it is corrupt.
-const AT_MAX: u64 = 8_640_000_000_000_000;
+const TIMESTAMP_MAX: u64 = 8_640_000_000_000_000;
 
 /// A timestamp with the local UTC offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Moment {
+pub struct LocalTime {
     /// Unix time in milliseconds.
     pub at: u64,
     /// The offset from UTC in minutes, positive to the east.
-    pub zone_min: i16,
+    pub utc_offset_min: i16,
 }
 
 /// A local study day, counted from 1 January 1970.
@@ -35,17 +35,17 @@ pub struct Date {
     pub day: i64,
 }
 
-impl Moment {
+impl LocalTime {
     /// Returns the local study day.
     pub fn day(self) -> Day {
-        let wall = self.at.min(AT_MAX) as i64 + i64::from(self.zone_min) * MINUTE_MS;
-        Day((wall - START_MS).div_euclid(DAY_MS))
+        let local_ms = self.at.min(TIMESTAMP_MAX) as i64 + i64::from(self.utc_offset_min) * MINUTE_MS;
+        Day((local_ms - DAY_START_MS).div_euclid(DAY_MS))
     }
 
     /// Returns the time 24 hours later.
     #[must_use]
-    pub fn tomorrow(self) -> Moment {
-        Moment { at: self.at.saturating_add(DAY_MS as u64), ..self }
+    pub fn tomorrow(self) -> LocalTime {
+        LocalTime { at: self.at.saturating_add(DAY_MS as u64), ..self }
     }
 }
 
@@ -114,8 +114,8 @@ mod tests {
     }
 
     #[test]
-    fn a_day_starts_at_four_in_the_morning_on_the_wall() {
-        for (name, at, zone_min, day) in [
+    fn a_day_starts_at_four_local_time() {
+        for (name, at, utc_offset_min, day) in [
             ("just before four in London", at(3, 59), 0, 20),
             ("four in London", at(4, 0), 0, 21),
             ("just before four in Berlin", at(2, 59), 60, 20),
@@ -124,16 +124,18 @@ mod tests {
             ("evening in Los Angeles", at(3, 0), -480, 20),
             ("half past four in Kolkata", at(23, 0), 330, 22),
         ] {
-            let date = Moment { at, zone_min }.day().date();
+            let date = LocalTime { at, utc_offset_min }.day().date();
             assert_eq!(date, Date { year: 2026, month: 11, day }, "{name}");
         }
     }
 
     #[test]
-    fn a_day_of_a_clock_change_is_one_day() {
+    fn a_daylight_saving_change_counts_as_one_day() {
         // Berlin left summer time on 25 October 2026 at 01:00 UTC. Each timestamp has its own offset.
         let sunday = 20_751 * DAY_MS;
-        let day = |hours: i64, zone_min| Moment { at: (sunday + hours * 60 * MINUTE_MS) as u64, zone_min }.day();
+        let day = |hours: i64, utc_offset_min| {
+            LocalTime { at: (sunday + hours * 60 * MINUTE_MS) as u64, utc_offset_min }.day()
+        };
         let saturday_evening = day(-4, 120); // 22:00
         let sunday_early = day(1, 60); // 02:00, the second time
         let sunday_late = day(22, 60); // 23:00
@@ -144,18 +146,18 @@ mod tests {
     }
 
     #[test]
-    fn moments_that_nobody_measured_do_no_harm() {
-        for at in [0, AT_MAX, u64::MAX] {
-            for zone_min in [i16::MIN, 0, i16::MAX] {
-                let moment = Moment { at, zone_min };
-                assert!(moment.day().date().month <= 12 && moment.day().since(moment.day()) == 0);
+    fn extreme_timestamps_do_not_panic() {
+        for at in [0, TIMESTAMP_MAX, u64::MAX] {
+            for utc_offset_min in [i16::MIN, 0, i16::MAX] {
+                let time = LocalTime { at, utc_offset_min };
+                assert!(time.day().date().month <= 12 && time.day().since(time.day()) == 0);
             }
         }
         assert_eq!(Day(5).since(Day(9)), 0);
     }
 
     #[test]
-    fn days_have_their_dates() {
+    fn days_convert_to_dates_and_weekdays() {
         for (day, year, month, date, weekday) in [
             (0, 1970, 1, 1, 3),
             (-1, 1969, 12, 31, 2),
@@ -171,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn a_date_is_read_as_it_is_written_and_what_is_none_is_not() {
+    fn dates_round_trip_and_invalid_ones_are_rejected() {
         // From the year 1 to the year 9999.
         for day in (-719_162..2_932_896).step_by(97) {
             assert_eq!(Day::parse(&Day(day).to_string()), Some(Day(day)));

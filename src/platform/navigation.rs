@@ -8,7 +8,7 @@ use crate::platform::route::Route;
 
 /// The base URL of the site, as seen from the page.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Root {
+pub enum BaseUrl {
     /// For prerendered pages, which do not know their host: `./`, `../`, `../../`.
     Relative(&'static str),
     /// In the browser: the path of the site's folder, such as `/a/b/`.
@@ -25,9 +25,9 @@ pub struct Location {
 
 /// The kind of navigation that led to the current page. It determines the scroll position and the focus.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Arrival {
+pub enum NavigationKind {
     /// The initial load, or an in-page change. Scroll position and focus stay.
-    Here,
+    InPage,
     /// A link was followed. Scrolls to the top.
     Link,
     /// Back or forward. Restores the scroll position.
@@ -37,37 +37,37 @@ pub enum Arrival {
 /// The router's context: the current location and the navigation callbacks.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Site {
-    pub root: Root,
+    pub root: BaseUrl,
     pub location: Location,
-    pub arrival: Arrival,
+    pub navigation_kind: NavigationKind,
     /// Counts navigations. [`Site::replace_query`] does not increment it.
-    pub n_moves: u32,
+    pub navigation_id: u32,
     /// Navigates to a page and pushes a history entry.
-    pub go: Callback<Location>,
+    pub push: Callback<Location>,
     /// Navigates within the page and pushes a history entry, without scrolling or moving the focus.
-    pub go_here: Callback<Location>,
+    pub push_in_page: Callback<Location>,
     /// Replaces the query of the current history entry without navigating.
-    pub write_query: Callback<String>,
+    pub replace_query: Callback<String>,
 }
 
 impl Site {
     /// Returns a page's URL, for an `href`.
     pub fn href(&self, route: &Route, query: &str) -> String {
-        self.root.address(route, query)
+        self.root.url(route, query)
     }
 }
 
-impl Root {
+impl BaseUrl {
     /// Returns whether this is the single-file build, which cannot show iframes.
-    pub fn is_one_file(&self) -> bool {
-        *self == Root::Absolute(browser::FRAGMENT.to_owned())
+    pub fn is_single_file(&self) -> bool {
+        *self == BaseUrl::Absolute(browser::HASH_ROUTE_PREFIX.to_owned())
     }
 
     /// Returns a page's URL under this base.
-    pub fn address(&self, route: &Route, query: &str) -> String {
+    pub fn url(&self, route: &Route, query: &str) -> String {
         let root = match self {
-            Root::Relative(root) => root,
-            Root::Absolute(root) => root.as_str(),
+            BaseUrl::Relative(root) => root,
+            BaseUrl::Absolute(root) => root.as_str(),
         };
         let path = route.path();
         let mark = if query.is_empty() { "" } else { "?" };
@@ -78,7 +78,7 @@ impl Root {
 /// Returns the navigation context.
 #[hook]
 pub fn use_site() -> Site {
-    use_context::<Site>().expect("every page stands inside the app, which provides the site")
+    use_context::<Site>().expect("`App` provides the navigation context")
 }
 
 #[derive(Properties, PartialEq)]
@@ -103,10 +103,10 @@ pub fn Link(props: &LinkProps) -> Html {
     let href = site.href(&props.to, &props.query);
     let is_current = props.is_nav && site.location.route == props.to;
     let onclick = Callback::from(move |event: MouseEvent| {
-        let wants_own_window = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
-        if !wants_own_window && event.button() == 0 && !event.default_prevented() {
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
+        if !has_modifier && event.button() == 0 && !event.default_prevented() {
             event.prevent_default();
-            site.go.emit(location.clone());
+            site.push.emit(location.clone());
         }
     });
     html! {
@@ -117,17 +117,17 @@ pub fn Link(props: &LinkProps) -> Html {
 }
 
 /// Parses a URL's path and query into a [`Location`].
-pub fn locate(root: &str, path: &str, query: &str) -> Location {
-    let below = path.strip_prefix(root).unwrap_or(path);
+pub fn parse_location(root: &str, path: &str, query: &str) -> Location {
+    let relative = path.strip_prefix(root).unwrap_or(path);
     let (query, _) = embed::split(query.strip_prefix('?').unwrap_or(query));
-    Location { route: Route::parse(below), query }
+    Location { route: Route::parse(relative), query }
 }
 
 /// Returns the location in the browser's URL.
-pub fn current_location(root: &Root) -> Option<Location> {
-    let (path, query) = browser::address()?;
+pub fn current_location(root: &BaseUrl) -> Option<Location> {
+    let (path, query) = browser::path_and_query()?;
     match root {
-        Root::Absolute(root) => Some(locate(root, &path, &query)),
-        Root::Relative(_) => None,
+        BaseUrl::Absolute(root) => Some(parse_location(root, &path, &query)),
+        BaseUrl::Relative(_) => None,
     }
 }

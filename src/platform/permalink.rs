@@ -10,42 +10,49 @@
 
 use faultline_model::{CHANGES, VERSION};
 
-use crate::platform::query::shortened;
+use crate::platform::query::truncate;
 
 /// The model version of fingerprints without a version prefix.
-const FIRST: u32 = 1;
+const UNVERSIONED: u32 = 1;
 
-pub const OTHER_RUN: &str = "This link showed another run";
+pub const MISMATCH_TITLE: &str = "This link showed another run";
 
 /// Returns the value of `trace=`: the fingerprint prefixed with the model version.
-pub fn signed(fingerprint: &str) -> String {
+pub fn versioned_fingerprint(fingerprint: &str) -> String {
     format!("{VERSION}.{fingerprint}")
 }
 
 /// Returns a warning's title and text if the URL's `trace=` value `expected` does not match the fingerprint `actual`.
-pub fn difference(then: &str, now: &str) -> Option<(&'static str, String)> {
-    difference_of(then, now, VERSION, CHANGES)
+pub fn mismatch_warning(expected: &str, actual: &str) -> Option<(&'static str, String)> {
+    mismatch_warning_for(expected, actual, VERSION, CHANGES)
 }
 
-fn difference_of(then: &str, now: &str, here: u32, changes: &[(u32, &str)]) -> Option<(&'static str, String)> {
-    let (made_by, then) = read(then);
-    if then == now {
+fn mismatch_warning_for(
+    expected: &str,
+    actual: &str,
+    current_version: u32,
+    changes: &[(u32, &str)],
+) -> Option<(&'static str, String)> {
+    let (link_version, expected) = parse_trace(expected);
+    if expected == actual {
         return None;
     }
-    let mut text = match made_by == here {
+    let mut text = match link_version == current_version {
         true => "It was changed after it was copied.".to_owned(),
-        false => format!("It was made with version {made_by} of the model; this page has version {here}."),
+        false => {
+            format!("It was made with version {link_version} of the model; this page has version {current_version}.")
+        }
     };
-    for (version, change) in changes.iter().filter(|(version, _)| *version > made_by) {
+    for (version, change) in changes.iter().filter(|(version, _)| *version > link_version) {
         text += &format!(" Since version {version} {change}.");
     }
-    Some((OTHER_RUN, format!("{text} Its fingerprint was {}, and here it is {now}.", shortened(then))))
+    Some((MISMATCH_TITLE, format!("{text} Its fingerprint was {}, and here it is {actual}.", truncate(expected))))
 }
 
 /// Splits a `trace=` value into version and fingerprint.
-fn read(trace: &str) -> (u32, &str) {
-    let signed = trace.split_once('.').and_then(|(version, then)| Some((version.parse().ok()?, then)));
-    signed.unwrap_or((FIRST, trace))
+fn parse_trace(trace: &str) -> (u32, &str) {
+    let versioned = trace.split_once('.').and_then(|(version, expected)| Some((version.parse().ok()?, expected)));
+    versioned.unwrap_or((UNVERSIONED, trace))
 }
 
 #[cfg(test)]
@@ -54,20 +61,20 @@ mod tests {
     use expect_test::{Expect, expect};
     use proptest::prelude::*;
 
-    fn check(then: &str, expect: Expect) {
+    fn check(expected: &str, expect: Expect) {
         let changes = [(2, "a crash loses more"), (3, "hints are handed over at once")];
-        let warning = difference_of(then, "9pf9z79", 3, &changes);
+        let warning = mismatch_warning_for(expected, "9pf9z79", 3, &changes);
         let warning = warning.map(|(title, text)| format!("{title}.\n{}\n", text.replace(". ", ".\n")));
         expect.assert_eq(&warning.unwrap_or_default());
     }
 
     #[test]
-    fn a_link_of_this_version_with_its_run_says_nothing() {
+    fn a_matching_fingerprint_gives_no_warning() {
         check("3.9pf9z79", expect![[""]]);
     }
 
     #[test]
-    fn a_link_of_an_older_version_says_what_changed_since() {
+    fn an_older_version_lists_the_changes_since() {
         check(
             "2.vpk012h",
             expect![[r#"
@@ -90,12 +97,12 @@ mod tests {
     }
 
     #[test]
-    fn a_link_of_an_older_version_with_the_same_run_says_nothing() {
+    fn an_older_version_with_the_same_run_gives_no_warning() {
         check("1.9pf9z79", expect![[""]]);
     }
 
     #[test]
-    fn a_link_of_a_newer_version_opens_and_says_so() {
+    fn a_newer_version_gives_a_warning() {
         check(
             "7.vpk012h",
             expect![[r#"
@@ -107,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_changed_by_hand_says_so() {
+    fn an_edited_url_gives_a_warning() {
         check(
             "3.vpk012h",
             expect![[r#"
@@ -139,15 +146,15 @@ mod tests {
     }
 
     #[test]
-    fn what_is_signed_is_read_back() {
-        assert_eq!(read(&signed("9pf9z79")), (VERSION, "9pf9z79"));
-        assert_eq!(difference(&signed("9pf9z79"), "9pf9z79"), None);
+    fn versioned_fingerprints_round_trip() {
+        assert_eq!(parse_trace(&versioned_fingerprint("9pf9z79")), (VERSION, "9pf9z79"));
+        assert_eq!(mismatch_warning(&versioned_fingerprint("9pf9z79"), "9pf9z79"), None);
     }
 
     proptest! {
         #[test]
-        fn whatever_a_link_says_of_its_trace_is_answered_briefly(then in "\\PC*") {
-            let n_chars = difference(&then, "9pf9z79").map_or(0, |(_, text)| text.chars().count());
+        fn warnings_are_short_for_any_input(expected in "\\PC*") {
+            let n_chars = mismatch_warning(&expected, "9pf9z79").map_or(0, |(_, text)| text.chars().count());
             prop_assert!(n_chars < 400);
         }
     }

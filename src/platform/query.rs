@@ -20,19 +20,19 @@ const ENCODED: &AsciiSet =
     &CONTROLS.add(b'"').add(b'#').add(b'<').add(b'>').add(b'%').add(b'&').add(b'+').add(b'\'').add(b'`');
 
 /// Prefixes of tracking parameters, which are silently ignored.
-const TRACKING: [&str; 12] =
+const TRACKING_PREFIXES: [&str; 12] =
     ["utm_", "mtm_", "pk_", "mc_", "_hs", "fbclid", "gclid", "gbraid", "wbraid", "msclkid", "twclid", "igsh"];
 
 /// A warning about an invalid query parameter.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Note {
+pub struct QueryWarning {
     /// The parameter's name.
     pub key: String,
     /// The problem and the fallback that was used.
     pub message: String,
 }
 
-impl fmt::Display for Note {
+impl fmt::Display for QueryWarning {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.key, self.message)
     }
@@ -48,7 +48,7 @@ pub fn write(pairs: &[(&str, String)]) -> String {
 /// Encodes a hand-written query from a content file, such as `d=a 99% | b 99%&seed=7`.
 ///
 /// In the input, `%` and `+` are literal and only `&` separates parameters.
-pub fn from_readable(query: &str) -> String {
+pub fn encode_query(query: &str) -> String {
     let pairs: Vec<_> = query
         .split('&')
         .filter(|pair| !pair.is_empty())
@@ -60,33 +60,33 @@ pub fn from_readable(query: &str) -> String {
 
 /// Parsed query parameters. Callers take them out one by one, and any left at the end are reported as unknown.
 #[derive(Debug, Default)]
-pub struct Fields {
+pub struct QueryParams {
     pairs: Vec<(String, String)>,
-    notes: Vec<Note>,
+    warnings: Vec<QueryWarning>,
 }
 
-impl Fields {
+impl QueryParams {
     /// Parses a query, with or without its question mark.
-    pub fn parse(query: &str) -> Fields {
-        let mut fields = Fields::default();
+    pub fn parse(query: &str) -> QueryParams {
+        let mut params = QueryParams::default();
         let query = query.strip_prefix('?').unwrap_or(query);
         if query.len() > QUERY_MAX {
-            fields.note("link", format!("it is longer than {QUERY_MAX} characters and was not read"));
-            return fields;
+            params.warn("link", format!("it is longer than {QUERY_MAX} characters and was not read"));
+            return params;
         }
         for pair in query.split('&').filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
             let (key, value) = (decode(key), decode(value));
-            if TRACKING.iter().any(|start| key.starts_with(start)) {
+            if TRACKING_PREFIXES.iter().any(|start| key.starts_with(start)) {
                 continue;
             }
-            if fields.pairs.iter().any(|(known, _)| *known == key) {
-                fields.note(&key, "it appears twice in the link; the first value is used");
+            if params.pairs.iter().any(|(known, _)| *known == key) {
+                params.warn(&key, "it appears twice in the link; the first value is used");
             } else {
-                fields.pairs.push((key, value));
+                params.pairs.push((key, value));
             }
         }
-        fields
+        params
     }
 
     /// Removes and parses a parameter. Returns `default` if it is absent, or if `parse` fails, in which case the error
@@ -97,17 +97,17 @@ impl Fields {
     {
         let Some(value) = self.take_text(key) else { return default };
         parse(&value).unwrap_or_else(|message| {
-            self.note_unused(key, &message, &default);
+            self.warn_fallback(key, &message, &default);
             default
         })
     }
 
     /// Renames a parameter, if its value passes `matches_value` and the new name is not already present.
-    pub fn rename(&mut self, from: &str, to: &str, is_meant: fn(&str) -> bool) {
+    pub fn rename(&mut self, from: &str, to: &str, matches_value: fn(&str) -> bool) {
         if self.pairs.iter().any(|(key, _)| key == to) {
             return;
         }
-        if let Some((key, _)) = self.pairs.iter_mut().find(|(key, value)| key == from && is_meant(value)) {
+        if let Some((key, _)) = self.pairs.iter_mut().find(|(key, value)| key == from && matches_value(value)) {
             to.clone_into(key);
         }
     }
@@ -134,27 +134,27 @@ impl Fields {
         let name = self.take_text(key)?;
         let found = find(&name);
         if found.is_none() {
-            self.note(key, unknown(&shortened(&name)));
+            self.warn(key, unknown(&truncate(&name)));
         }
         found
     }
 
     /// Records a warning about a parameter.
-    pub fn note(&mut self, key: &str, message: impl Into<String>) {
-        self.notes.push(Note { key: key.to_owned(), message: message.into() });
+    pub fn warn(&mut self, key: &str, message: impl Into<String>) {
+        self.warnings.push(QueryWarning { key: key.to_owned(), message: message.into() });
     }
 
-    fn note_unused(&mut self, key: &str, message: &str, used: &dyn fmt::Display) {
-        self.note(key, format!("{message}; used {used} instead"));
+    fn warn_fallback(&mut self, key: &str, message: &str, used: &dyn fmt::Display) {
+        self.warn(key, format!("{message}; used {used} instead"));
     }
 
     /// Returns all warnings, adding one for each leftover parameter that lists the `known` keys.
-    pub fn finish(mut self, known: &[&str]) -> Vec<Note> {
+    pub fn finish(mut self, known: &[&str]) -> Vec<QueryWarning> {
         for (key, _) in std::mem::take(&mut self.pairs) {
             let message = format!("this page has no such setting and ignored it; it knows {}", known.join(", "));
-            self.notes.push(Note { key: shortened(&key), message });
+            self.warnings.push(QueryWarning { key: truncate(&key), message });
         }
-        self.notes
+        self.warnings
     }
 }
 
@@ -163,12 +163,12 @@ fn decode(text: &str) -> String {
 }
 
 /// Truncates untrusted text for display.
-pub fn shortened(text: &str) -> String {
-    const SHOWN_MAX: usize = 60;
-    if text.chars().count() <= SHOWN_MAX {
+pub fn truncate(text: &str) -> String {
+    const CHARS_MAX: usize = 60;
+    if text.chars().count() <= CHARS_MAX {
         return text.to_owned();
     }
-    text.chars().take(SHOWN_MAX).chain(['…']).collect()
+    text.chars().take(CHARS_MAX).chain(['…']).collect()
 }
 
 #[cfg(test)]
@@ -178,15 +178,15 @@ mod tests {
     use proptest::prelude::*;
 
     fn check(query: &str, expect: Expect) {
-        let mut fields = Fields::parse(query);
-        let n = fields.take("n", 3, |text| text.parse().map_err(|_| format!("`{text}` is not a whole number")));
-        let d = fields.take_text("d");
-        let notes: Vec<String> = fields.finish(&["n", "d"]).iter().map(Note::to_string).collect();
-        expect.assert_eq(&format!("n={n} d={d:?}\n{}", notes.join("\n")));
+        let mut params = QueryParams::parse(query);
+        let n = params.take("n", 3, |text| text.parse().map_err(|_| format!("`{text}` is not a whole number")));
+        let d = params.take_text("d");
+        let warnings: Vec<String> = params.finish(&["n", "d"]).iter().map(QueryWarning::to_string).collect();
+        expect.assert_eq(&format!("n={n} d={d:?}\n{}", warnings.join("\n")));
     }
 
     #[test]
-    fn a_link_reads_as_it_was_written() {
+    fn values_are_percent_decoded() {
         check(
             "?n=5&d=a+99.9%25+%3E+(b+|+c)",
             expect![[r#"
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn what_counts_visitors_is_not_spoken_of() {
+    fn tracking_parameters_are_silently_ignored() {
         check(
             "fbclid=IwAR0&n=5&utm_source=moodle&utm_source=mail&gclid=1",
             expect![[r#"
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_used_is_named() {
+    fn invalid_parameters_produce_warnings() {
         check(
             "n=five&n=6&colour=red&d=%ff%",
             expect![[r#"
@@ -218,20 +218,20 @@ mod tests {
     }
 
     #[test]
-    fn an_authors_query_needs_no_encoding() {
-        assert_eq!(from_readable("d=a 99% | b 99%&seed=7"), "d=a+99%25+|+b+99%25&seed=7");
+    fn hand_written_queries_are_encoded() {
+        assert_eq!(encode_query("d=a 99% | b 99%&seed=7"), "d=a+99%25+|+b+99%25&seed=7");
     }
 
     proptest! {
         #[test]
-        fn every_value_survives_a_link(value in "\\PC*") {
-            let mut fields = Fields::parse(&write(&[("d", value.clone())]));
-            prop_assert_eq!(fields.take_text("d"), Some(value));
+        fn any_value_round_trips(value in "\\PC*") {
+            let mut params = QueryParams::parse(&write(&[("d", value.clone())]));
+            prop_assert_eq!(params.take_text("d"), Some(value));
         }
 
         #[test]
-        fn any_text_is_read_without_a_panic(query in ".*") {
-            Fields::parse(&query).finish(&[]);
+        fn no_query_panics(query in ".*") {
+            QueryParams::parse(&query).finish(&[]);
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::content::{self, Lab, Topic};
 use crate::platform::query;
 
 /// The query key and the file name through which `faultline play` passes a run to [`Route::Play`].
-pub const GIVEN_RUN: [&str; 2] = ["given", "given.run"];
+pub const CLI_RUN: [&str; 2] = ["given", "given.run"];
 
 /// A page of the site.
 #[derive(Debug, Clone, PartialEq)]
@@ -21,10 +21,10 @@ pub enum Route {
     Cards,
     TopicCards(&'static Topic),
     /// The most common interview questions, with model answers.
-    Tonight,
+    InterviewPrep,
     Glossary,
     /// Common myths and their corrections, for all topics.
-    Doubts,
+    Myths,
     Search,
     Progress,
     /// A timed exam, identical for everyone with the same URL.
@@ -32,19 +32,19 @@ pub enum Route {
     /// Endless numeric practice questions.
     Practice,
     /// The capacity calculator for the user's own service.
-    Service,
+    CapacityCalculator,
     /// The user's own decks.
     Deck,
     /// The editor in which users script a protocol.
-    Write,
+    ProtocolEditor,
     /// The player for a run recorded by the user's own Rust code.
     Play,
     /// Card exports and printouts for teachers.
     Teachers,
     /// A class's exam results.
-    Class,
+    ClassResults,
     /// Generates the embed code for a lab or card.
-    Builder,
+    EmbedBuilder,
     /// The embedding guide, with worked examples.
     Embedding,
     /// An unknown path, as requested.
@@ -61,20 +61,20 @@ impl Route {
             Route::Study => "study/".to_owned(),
             Route::Cards => "cards/".to_owned(),
             Route::TopicCards(topic) => format!("cards/{}/", topic.id),
-            Route::Tonight => "tonight/".to_owned(),
+            Route::InterviewPrep => "tonight/".to_owned(),
             Route::Glossary => "glossary/".to_owned(),
-            Route::Doubts => "doubts/".to_owned(),
+            Route::Myths => "doubts/".to_owned(),
             Route::Search => "search/".to_owned(),
             Route::Progress => "progress/".to_owned(),
             Route::Exam => "exam/".to_owned(),
             Route::Practice => "practice/".to_owned(),
-            Route::Service => "service/".to_owned(),
+            Route::CapacityCalculator => "service/".to_owned(),
             Route::Deck => "deck/".to_owned(),
-            Route::Write => "write/".to_owned(),
+            Route::ProtocolEditor => "write/".to_owned(),
             Route::Play => "play/".to_owned(),
             Route::Teachers => "teachers/".to_owned(),
-            Route::Class => "class/".to_owned(),
-            Route::Builder => "embed/".to_owned(),
+            Route::ClassResults => "class/".to_owned(),
+            Route::EmbedBuilder => "embed/".to_owned(),
             Route::Embedding => "embedding/".to_owned(),
             Route::NotFound(path) => path.clone(),
         }
@@ -84,7 +84,7 @@ impl Route {
     pub fn parse(path: &str) -> Route {
         let clean = path.strip_suffix("index.html").unwrap_or(path).trim_matches('/');
         let parts: Vec<&str> = clean.split('/').collect();
-        let open_topic = |id| content::topic(id).filter(|topic| topic.is_open);
+        let open_topic = |id| content::topic(id).filter(|topic| topic.is_published);
         let route = match parts.as_slice() {
             [""] => Some(Route::Home),
             ["topics", id] => open_topic(id).map(Route::Topic),
@@ -92,20 +92,20 @@ impl Route {
             ["study"] => Some(Route::Study),
             ["cards"] => Some(Route::Cards),
             ["cards", id] => open_topic(id).map(Route::TopicCards),
-            ["tonight"] => Some(Route::Tonight),
+            ["tonight"] => Some(Route::InterviewPrep),
             ["glossary"] => Some(Route::Glossary),
-            ["doubts"] => Some(Route::Doubts),
+            ["doubts"] => Some(Route::Myths),
             ["search"] => Some(Route::Search),
             ["progress"] => Some(Route::Progress),
             ["exam"] => Some(Route::Exam),
             ["practice"] => Some(Route::Practice),
-            ["service"] => Some(Route::Service),
+            ["service"] => Some(Route::CapacityCalculator),
             ["deck"] => Some(Route::Deck),
-            ["write"] => Some(Route::Write),
+            ["write"] => Some(Route::ProtocolEditor),
             ["play"] => Some(Route::Play),
             ["teachers"] => Some(Route::Teachers),
-            ["class"] => Some(Route::Class),
-            ["embed"] => Some(Route::Builder),
+            ["class"] => Some(Route::ClassResults),
+            ["embed"] => Some(Route::EmbedBuilder),
             ["embedding"] => Some(Route::Embedding),
             _ => None,
         };
@@ -118,23 +118,23 @@ impl Route {
             Route::Home,
             Route::Study,
             Route::Cards,
-            Route::Tonight,
+            Route::InterviewPrep,
             Route::Glossary,
-            Route::Doubts,
+            Route::Myths,
             Route::Search,
             Route::Progress,
             Route::Exam,
             Route::Practice,
-            Route::Service,
+            Route::CapacityCalculator,
             Route::Deck,
-            Route::Write,
+            Route::ProtocolEditor,
             Route::Play,
             Route::Teachers,
-            Route::Class,
-            Route::Builder,
+            Route::ClassResults,
+            Route::EmbedBuilder,
             Route::Embedding,
         ];
-        for topic in content::open_topics() {
+        for topic in content::published_topics() {
             routes.push(Route::Topic(topic));
             routes.push(Route::TopicCards(topic));
         }
@@ -149,7 +149,7 @@ impl Route {
 }
 
 /// Returns the query that selects a myth.
-pub fn doubt_query(id: &str) -> String {
+pub fn myth_query(id: &str) -> String {
     query::write(&[("doubt", id.to_owned())])
 }
 
@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_page_is_found_again_by_its_path() {
+    fn every_route_round_trips_through_its_path() {
         for route in Route::all() {
             assert_eq!(Route::parse(&route.path()), route);
             assert_eq!(Route::parse(&format!("/{}index.html", route.path())), route);
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn planned_topics_and_strange_paths_are_not_found() {
+    fn unknown_paths_are_not_found() {
         for path in ["topics/nothing/", "labs/", "x", "cards/availability/y", "//"] {
             let route = Route::parse(path);
             let is_found = !matches!(route, Route::NotFound(_));

@@ -10,21 +10,21 @@
 use yew::prelude::*;
 
 use crate::content::{self, Lab, Topic};
-use crate::labs::{EXHIBITS, PictureQuery};
-use crate::pages::embed_snippet::Embedding;
-use crate::pages::embed_snippet::markup::{escaped, frame, oembed_address, title};
+use crate::labs::{DESCRIPTORS, StaticViewProps};
+use crate::pages::embed_snippet::EmbedConfig;
+use crate::pages::embed_snippet::markup::{escape_html, iframe, oembed_url, title};
 use crate::platform::route::Route;
 use crate::ssg::render::render;
 
 /// The folder of the preview images.
-pub const PICTURES: &str = "pictures/";
+pub const IMAGE_FOLDER: &str = "pictures/";
 /// The size of a preview image in pixels, as drawn by `crates/previews`.
-const SIZE: (u32, u32) = (1_200, 630);
+const IMAGE_SIZE: (u32, u32) = (1_200, 630);
 /// The iframe width declared in oEmbed, in pixels. The iframe itself fills its container.
-const WIDTH: u32 = 900;
+const OEMBED_WIDTH: u32 = 900;
 
 /// Returns the file stem of a page's preview image, such as `labs-quorum`.
-pub fn name(route: &Route) -> String {
+pub fn image_name(route: &Route) -> String {
     match route.path().trim_end_matches('/') {
         "" => "home".to_owned(),
         path => path.replace('/', "-"),
@@ -32,43 +32,43 @@ pub fn name(route: &Route) -> String {
 }
 
 /// Returns a page's Open Graph and oEmbed tags. `site` is the absolute URL of the site root, if known.
-pub fn head(route: &Route, site: Option<&str>, has_picture: bool) -> String {
-    let address = |path: &str| format!("{}{path}", site.unwrap_or("./"));
+pub fn head_tags(route: &Route, site: Option<&str>, has_image: bool) -> String {
+    let url = |path: &str| format!("{}{path}", site.unwrap_or("./"));
     let (title, description) = (route.title(), route.description());
-    let mut all = vec![
+    let mut properties = vec![
         ("og:site_name", "Faultline".to_owned()),
         ("og:type", "website".to_owned()),
         ("og:title", title.clone()),
         ("og:description", description),
     ];
-    if has_picture {
-        all.extend([
-            ("og:image", address(&format!("{PICTURES}{}.png", name(route)))),
+    if has_image {
+        properties.extend([
+            ("og:image", url(&format!("{IMAGE_FOLDER}{}.png", image_name(route)))),
             ("og:image:type", "image/png".to_owned()),
-            ("og:image:width", SIZE.0.to_string()),
-            ("og:image:height", SIZE.1.to_string()),
-            ("og:image:alt", alternative(route)),
+            ("og:image:width", IMAGE_SIZE.0.to_string()),
+            ("og:image:height", IMAGE_SIZE.1.to_string()),
+            ("og:image:alt", alt_text(route)),
         ]);
     }
-    all.extend(site.map(|site| ("og:url", format!("{site}{}", route.path()))));
-    let mut head: String = all
+    properties.extend(site.map(|site| ("og:url", format!("{site}{}", route.path()))));
+    let mut head: String = properties
         .iter()
-        .map(|(property, content)| format!("<meta property=\"{property}\" content=\"{}\">", escaped(content)))
+        .map(|(property, content)| format!("<meta property=\"{property}\" content=\"{}\">", escape_html(content)))
         .collect();
-    let card = if has_picture { "summary_large_image" } else { "summary" };
+    let card = if has_image { "summary_large_image" } else { "summary" };
     head.push_str(&format!("<meta name=\"twitter:card\" content=\"{card}\">"));
     if let (Some(site), Route::Lab(lab)) = (site, route) {
         head.push_str(&format!(
             "<link rel=\"alternate\" type=\"application/json+oembed\" href=\"{}\" title=\"{}\">",
-            escaped(&oembed_address(lab, site)),
-            escaped(&title)
+            escape_html(&oembed_url(lab, site)),
+            escape_html(&title)
         ));
     }
     head
 }
 
 /// Returns the alt text of a page's preview image.
-fn alternative(route: &Route) -> String {
+fn alt_text(route: &Route) -> String {
     match lab_of(route) {
         Some(lab) => format!("{}, and a picture from the lab “{}”", route.title(), lab.title),
         None => route.title(),
@@ -77,23 +77,23 @@ fn alternative(route: &Route) -> String {
 
 /// Returns a lab's oEmbed document, for the site at the absolute URL `site`.
 pub fn oembed(lab: &'static Lab, site: &str) -> String {
-    let embedding = Embedding::of_lab(lab);
-    let picture = format!("{site}{PICTURES}{}.png", name(&Route::Lab(lab)));
+    let embedding = EmbedConfig::for_lab(lab);
+    let image = format!("{site}{IMAGE_FOLDER}{}.png", image_name(&Route::Lab(lab)));
     let texts = [
         ("version", "1.0"),
         ("type", "rich"),
         ("provider_name", "Faultline"),
         ("provider_url", site),
         ("title", &title(&embedding)),
-        ("thumbnail_url", &picture),
-        ("html", frame(&embedding, site).trim_end()),
+        ("thumbnail_url", &image),
+        ("html", iframe(&embedding, site).trim_end()),
     ]
-    .map(|(key, value)| format!("  \"{key}\": {}", quoted(value)));
+    .map(|(key, value)| format!("  \"{key}\": {}", json_string(value)));
     let numbers = [
-        ("width", WIDTH),
+        ("width", OEMBED_WIDTH),
         ("height", embedding.height),
-        ("thumbnail_width", SIZE.0),
-        ("thumbnail_height", SIZE.1),
+        ("thumbnail_width", IMAGE_SIZE.0),
+        ("thumbnail_height", IMAGE_SIZE.1),
         ("cache_age", 86_400),
     ]
     .map(|(key, value)| format!("  \"{key}\": {value}"));
@@ -101,7 +101,7 @@ pub fn oembed(lab: &'static Lab, site: &str) -> String {
 }
 
 /// Encodes a JSON string literal.
-fn quoted(text: &str) -> String {
+fn json_string(text: &str) -> String {
     let mut quoted = String::from("\"");
     for c in text.chars() {
         match c {
@@ -115,9 +115,11 @@ fn quoted(text: &str) -> String {
 
 /// Returns the input from which `crates/previews` draws a page's image: title, description and CSS classes on one line
 /// each, then the lab's SVG.
-pub fn sheet(route: &Route) -> String {
-    let (class, picture) = match lab_of(route) {
-        Some(lab) => (format!("page lab {} simulated", lab.id), render::<Still>(StillProps { lab: lab.id })),
+pub fn image_spec(route: &Route) -> String {
+    let (class, image) = match lab_of(route) {
+        Some(lab) => {
+            (format!("page lab {} simulated", lab.id), render::<DefaultView>(DefaultViewProps { lab: lab.id }))
+        }
         None => (String::new(), String::new()),
     };
     let title = match route {
@@ -125,29 +127,29 @@ pub fn sheet(route: &Route) -> String {
         Route::Home => "A playground for reliable distributed systems".to_owned(),
         route => route.title(),
     };
-    format!("{title}\n{}\n{class}\n{picture}", route.description())
+    format!("{title}\n{}\n{class}\n{image}", route.description())
 }
 
 /// Returns the lab shown in a page's preview: the page's own, or its topic's first.
 fn lab_of(route: &Route) -> Option<&'static Lab> {
-    let of_topic = |topic: &Topic| topic.labs.first().and_then(|id| content::lab(id));
+    let first_lab = |topic: &Topic| topic.labs.first().and_then(|id| content::lab(id));
     match route {
         Route::Lab(lab) => Some(lab),
-        Route::Topic(topic) | Route::TopicCards(topic) => of_topic(topic),
+        Route::Topic(topic) | Route::TopicCards(topic) => first_lab(topic),
         _ => None,
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct StillProps {
+struct DefaultViewProps {
     lab: &'static str,
 }
 
 /// A lab's static view with default settings.
 #[component]
-fn Still(props: &StillProps) -> Html {
-    let exhibit = EXHIBITS.iter().find(|exhibit| exhibit.lab.id == props.lab);
-    exhibit.map(|exhibit| (exhibit.picture)(&PictureQuery::default())).unwrap_or_default()
+fn DefaultView(props: &DefaultViewProps) -> Html {
+    let descriptor = DESCRIPTORS.iter().find(|descriptor| descriptor.lab.id == props.lab);
+    descriptor.map(|descriptor| (descriptor.static_view)(&StaticViewProps::default())).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -158,8 +160,8 @@ mod tests {
     const SITE: &str = "https://example.org/faultline/";
 
     #[test]
-    fn a_page_says_what_it_is_and_where_its_picture_is() {
-        let shown = |head: String| head.replace("><", ">\n<");
+    fn a_page_has_open_graph_tags() {
+        let one_per_line = |head: String| head.replace("><", ">\n<");
         expect![[r#"
             <meta property="og:site_name" content="Faultline">
             <meta property="og:type" content="website">
@@ -171,12 +173,12 @@ mod tests {
             <meta property="og:image:height" content="630">
             <meta property="og:image:alt" content="Glossary">
             <meta name="twitter:card" content="summary_large_image">"#]]
-        .assert_eq(&shown(head(&Route::Glossary, None, true)));
+        .assert_eq(&one_per_line(head_tags(&Route::Glossary, None, true)));
     }
 
     #[test]
-    fn addresses_are_whole_where_the_site_is_known() {
-        let head = head(&Route::lab("quorum"), Some(SITE), true);
+    fn urls_are_absolute_when_the_site_url_is_known() {
+        let head = head_tags(&Route::lab("quorum"), Some(SITE), true);
         for part in [
             "og:image\" content=\"https://example.org/faultline/pictures/labs-quorum.png\"",
             "og:url\" content=\"https://example.org/faultline/labs/quorum/\"",
@@ -187,18 +189,18 @@ mod tests {
     }
 
     #[test]
-    fn every_page_has_a_picture_of_its_own() {
-        let mut names: Vec<String> = Route::all().iter().map(name).collect();
+    fn every_page_has_its_own_preview_image() {
+        let mut names: Vec<String> = Route::all().iter().map(image_name).collect();
         names.sort();
         names.dedup();
         assert_eq!(names.len(), Route::all().len());
         for route in Route::all() {
-            let sheet = sheet(&route);
-            let lines: Vec<&str> = sheet.splitn(4, '\n').collect();
+            let spec = image_spec(&route);
+            let lines: Vec<&str> = spec.splitn(4, '\n').collect();
             assert!(!lines[0].is_empty() && lines[1].len() > 20, "{}", route.path());
             assert_eq!(lines[3].starts_with("<svg"), !lines[2].is_empty(), "{}", route.path());
             assert_eq!(lines[2].is_empty(), lab_of(&route).is_none(), "{}", route.path());
-            let head = head(&route, None, true);
+            let head = head_tags(&route, None, true);
             for property in ["og:title", "og:description", "og:image", "og:image:alt"] {
                 assert!(head.contains(&format!("\"{property}\" content=\"")), "{property} of {}", route.path());
             }
@@ -207,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_of_oembed_has_what_the_format_demands() {
+    fn oembed_documents_have_the_required_fields() {
         expect![[r#"
             {
               "version": "1.0",
@@ -228,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn json_keeps_its_quotes() {
-        assert_eq!(quoted("a \"b\" \\ \n"), "\"a \\\"b\\\" \\\\ \\u000a\"");
+    fn json_strings_are_escaped() {
+        assert_eq!(json_string("a \"b\" \\ \n"), "\"a \\\"b\\\" \\\\ \\u000a\"");
     }
 }

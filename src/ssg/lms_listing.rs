@@ -25,27 +25,27 @@
 //!
 //! Other topics that the text mentions are not included, since they have their own packages.
 
-use faultline_script::challenges::{Challenge, LADDER};
+use faultline_script::challenges::{CHALLENGES, Challenge};
 
-use crate::content::{self, Kind, Pack, Topic};
+use crate::content::{self, CardKind, TextBundle, Topic};
 use crate::platform::route::Route;
 
 /// Returns the listing for all published topics in teaching order, followed by all challenges.
 pub fn listing() -> String {
-    content::open_topics().map(of_topic).chain(LADDER.iter().map(of_challenge)).collect()
+    content::published_topics().map(topic_course).chain(CHALLENGES.iter().map(challenge_course)).collect()
 }
 
-fn of_challenge(challenge: &Challenge) -> String {
+fn challenge_course(challenge: &Challenge) -> String {
     let Challenge { name, title, question, .. } = challenge;
     [
         line(&["challenge", name, title, question]),
-        line(&["step", "task", &Route::Write.path(), title]),
+        line(&["step", "task", &Route::ProtocolEditor.path(), title]),
         line(&["card", name, "marked"]),
     ]
     .concat()
 }
 
-fn of_topic(topic: &'static Topic) -> String {
+fn topic_course(topic: &'static Topic) -> String {
     let mut lines = line(&["topic", topic.id, topic.title, content::outline(topic).question]);
     let labs_of_topic: Vec<Route> = topic.labs.iter().filter_map(|id| content::lab(id)).map(Route::Lab).collect();
     let mut steps = vec![("read", Route::Topic(topic))];
@@ -59,33 +59,35 @@ fn of_topic(topic: &'static Topic) -> String {
     for route in &linked {
         lines += &line(&["also", &route.path()]);
     }
-    let is_there = |lab: &Route| labs_of_topic.contains(lab) || linked.contains(lab);
-    let labs = content::LABS.iter().filter(|lab| is_there(&Route::Lab(lab)));
+    let is_included = |lab: &Route| labs_of_topic.contains(lab) || linked.contains(lab);
+    let labs = content::LABS.iter().filter(|lab| is_included(&Route::Lab(lab)));
     // Each lab's exercises and embed options.
-    let lessons = labs.flat_map(|lab| [format!("lessons-{}.txt", lab.id), format!("lab-{}.txt", lab.id)]);
-    let parts = parts(topic).map(|part| format!("{}.bin", part.name()));
-    for file in parts.into_iter().chain(lessons) {
+    let lab_files = labs.flat_map(|lab| [format!("lessons-{}.txt", lab.id), format!("lab-{}.txt", lab.id)]);
+    let bundles = topic_bundles(topic).map(|bundle| format!("{}.bin", bundle.name()));
+    for file in bundles.into_iter().chain(lab_files) {
         lines += &line(&["words", &file]);
     }
-    for card in Pack::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards) {
-        let how = if card.kind == Kind::Recall { "told" } else { "marked" };
-        lines += &line(&["card", &card.id, how]);
+    for card in TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards) {
+        let marking = if card.kind == CardKind::Recall { "told" } else { "marked" };
+        lines += &line(&["card", &card.id, marking]);
     }
     lines
 }
 
-fn parts(topic: &'static Topic) -> [Pack; 3] {
-    [Pack::Concept(topic), Pack::Cards(topic), Pack::Glossary]
+fn topic_bundles(topic: &'static Topic) -> [TextBundle; 3] {
+    [TextBundle::Concept(topic), TextBundle::Cards(topic), TextBundle::Glossary]
 }
 
 /// Returns the labs that a topic's text refers to in any field.
 fn linked_labs(topic: &'static Topic) -> Vec<Route> {
     // Searching the `Debug` output covers every field, including future ones. The glossary is skipped because all
     // topics share it.
-    let source = parts(topic).into_iter().take(2).filter_map(Pack::texts).map(|texts| format!("{texts:?}"));
+    let source =
+        topic_bundles(topic).into_iter().take(2).filter_map(TextBundle::texts).map(|texts| format!("{texts:?}"));
     let source: String = source.collect();
-    let is_named =
-        |id: &str| ["Lab(\"", "lab: \"", "lab: Some(\""].iter().any(|way| source.contains(&format!("{way}{id}\"")));
+    let is_named = |id: &str| {
+        ["Lab(\"", "lab: \"", "lab: Some(\""].iter().any(|pattern| source.contains(&format!("{pattern}{id}\"")))
+    };
     content::LABS.iter().filter(|lab| is_named(lab.id)).map(Route::Lab).collect()
 }
 
@@ -99,14 +101,14 @@ fn line(values: &[&str]) -> String {
 mod tests {
     use super::*;
 
-    fn of(id: &str) -> String {
-        of_topic(content::topic(id).expect("a topic"))
+    fn course(id: &str) -> String {
+        topic_course(content::topic(id).expect("a topic"))
     }
 
     #[test]
-    fn a_course_reads_then_tries_then_asks() {
+    fn a_course_lists_lesson_then_labs_then_cards() {
         let steps: Vec<String> =
-            of("quorums").lines().filter(|line| line.starts_with("step")).map(str::to_owned).collect();
+            course("quorums").lines().filter(|line| line.starts_with("step")).map(str::to_owned).collect();
         let expect = ["read\ttopics/quorums/", "lab\tlabs/quorum/", "lab\tlabs/families/", "cards\tcards/quorums/"];
         assert_eq!(steps.len(), expect.len(), "{steps:?}");
         for (step, expect) in steps.iter().zip(expect) {
@@ -115,26 +117,26 @@ mod tests {
     }
 
     #[test]
-    fn labs_that_the_texts_lead_to_come_along() {
-        let cap = of("cap");
+    fn linked_labs_are_included() {
+        let cap = course("cap");
         assert!(cap.contains("also\tlabs/quorum/\n") && cap.contains("also\tglossary/\n"), "{cap}");
-        assert!(!cap.contains("also\tlabs/cap/"), "a step is not named twice");
-        assert!(!of("scaling").contains("labs/cap/"), "no text of it leads there");
+        assert!(!cap.contains("also\tlabs/cap/"), "a step is not listed twice");
+        assert!(!course("scaling").contains("labs/cap/"), "its text does not link there");
     }
 
     #[test]
-    fn a_challenge_is_a_course_with_a_name_of_its_own() {
-        for challenge in &LADDER {
-            assert!(content::topic(challenge.name).is_none(), "{}: a topic is called so", challenge.name);
-            assert_eq!(of_challenge(challenge).lines().count(), 3);
+    fn each_challenge_is_a_course_with_a_unique_name() {
+        for challenge in &CHALLENGES {
+            assert!(content::topic(challenge.name).is_none(), "{}: a topic has the same id", challenge.name);
+            assert_eq!(challenge_course(challenge).lines().count(), 3);
         }
         assert!(listing().ends_with("step\ttask\twrite/\tVote only once\ncard\tvote-only-once\tmarked\n"));
     }
 
     #[test]
     fn every_card_is_in_the_course_of_its_topic() {
-        for topic in content::open_topics() {
-            let listed = of_topic(topic);
+        for topic in content::published_topics() {
+            let listed = topic_course(topic);
             assert_eq!(listed.lines().filter(|line| line.starts_with("card\t")).count(), topic.n_cards, "{}", topic.id);
             assert!(listed.lines().all(|line| !line.contains("\t\t") && !line.ends_with('\t')), "{listed}");
         }

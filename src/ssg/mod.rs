@@ -15,78 +15,80 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline_model::prng::Fnv1a;
-use faultline_server::POLICY;
+use faultline_server::CSP_META;
 
 pub use self::render::render;
-use crate::app::chunks::Part;
-use crate::app::route_deps::packs;
+use crate::app::chunks::Chunk;
+use crate::app::route_deps::text_bundles;
 use crate::app::{App, AppProps};
-use crate::content::{self, Block, LABS, LESSONS, PACKED, Pack, STORIES};
-use crate::labs::KNOBS;
-use crate::pages::embed_snippet::markup::oembed_address;
-use crate::platform::loader::{LIVING_LOOKS, WRITING_LOOKS, looks_file, story_file};
-use crate::platform::navigation::{Location, Root};
+use crate::content::{self, Block, LABS, LESSONS, PACKED, STORIES, TextBundle};
+use crate::labs::EMBED_OPTIONS;
+use crate::pages::embed_snippet::markup::oembed_url;
+use crate::platform::loader::{EDITOR_STYLES, LIVE_STYLES, story_file, stylesheet_file};
+use crate::platform::navigation::{BaseUrl, Location};
 use crate::platform::route::Route;
 
 /// The template's placeholder for the content folder.
-const WORDS_PLACE: &str = "./words/";
+const CONTENT_PLACEHOLDER: &str = "./words/";
 
 /// The first line of the head. The content security policy is inserted after it.
 const CHARSET: &str = "<meta charset=\"utf-8\">";
 
 /// The template's placeholder for the release hash.
-const RELEASE_PLACE: &str = "data-release=\"\"";
+const RELEASE_PLACEHOLDER: &str = "data-release=\"\"";
 /// The empty app shell.
 const SHELL: &str = "shell.html";
 /// The script that finds the site root for `404.html` (`static/root/lost.js`), and the number of folder levels searched
 /// for it.
-const FINDER: &str = "lost.js";
+const ROOT_FINDER: &str = "lost.js";
 const DEPTH_MAX: usize = 5;
 
 /// The files of the content folder: text bundles, exercises, stories, embed options and lab style sheets.
-struct Words {
+struct ContentFiles {
     /// File names and contents.
     files: Vec<(String, Vec<u8>)>,
     /// The folder's name. It contains a hash of all files, so a page need not list them for cache busting.
     folder: String,
 }
 
-impl Words {
+impl ContentFiles {
     /// Collects the content that is compiled into this binary.
-    fn packed(looks: Looks) -> Words {
-        let packs = PACKED.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
-        let lessons = LESSONS.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
+    fn embedded(stylesheets: Stylesheets) -> ContentFiles {
+        let bundles = PACKED.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
+        let exercises = LESSONS.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
         let stories = STORIES.iter().map(|(lab, lines)| (story_file(lab), lines.as_bytes().to_vec()));
-        Words::of(packs.chain(lessons).chain(stories).collect(), looks)
+        ContentFiles::new(bundles.chain(exercises).chain(stories).collect(), stylesheets)
     }
 
-    fn of(mut files: Vec<(String, Vec<u8>)>, looks: Looks) -> Words {
-        files.extend(KNOBS.iter().map(|knobs| (format!("lab-{}.txt", knobs.lab), knobs.to_text().into_bytes())));
-        files.extend(looks);
+    fn new(mut files: Vec<(String, Vec<u8>)>, stylesheets: Stylesheets) -> ContentFiles {
+        files.extend(
+            EMBED_OPTIONS.iter().map(|options| (format!("lab-{}.txt", options.lab), options.to_text().into_bytes())),
+        );
+        files.extend(stylesheets);
         let mut hash = Fnv1a::default();
         files.iter().for_each(|(_, bytes)| hash.bytes(bytes));
-        Words { files, folder: format!("assets/words-{:016x}/", hash.value()) }
+        ContentFiles { files, folder: format!("assets/words-{:016x}/", hash.value()) }
     }
 }
 
 /// Per-lab style sheets, as file name and contents. Empty if every page loads all styles.
-type Looks = Vec<(String, Vec<u8>)>;
+type Stylesheets = Vec<(String, Vec<u8>)>;
 
-fn read_looks(folder: &Path) -> Result<Looks, String> {
+fn read_stylesheets(folder: &Path) -> Result<Stylesheets, String> {
     let read = |name: &str| {
         let path = folder.join(format!("{name}.css"));
-        Ok((looks_file(name), fs::read(&path).map_err(|error| named(&path, &error))?))
+        Ok((stylesheet_file(name), fs::read(&path).map_err(|error| io_error(&path, &error))?))
     };
-    LABS.iter().map(|lab| lab.id).chain([LIVING_LOOKS, WRITING_LOOKS]).map(read).collect()
+    LABS.iter().map(|lab| lab.id).chain([LIVE_STYLES, EDITOR_STYLES]).map(read).collect()
 }
 
 /// Returns the labs whose style sheets a page needs.
 fn labs_in(route: &Route) -> Vec<&str> {
     let mut labs: Vec<&str> = match route {
         Route::Lab(lab) => vec![lab.id],
-        Route::Write => vec![WRITING_LOOKS],
+        Route::ProtocolEditor => vec![EDITOR_STYLES],
         Route::Topic(topic) => {
-            let blocks = Pack::Concept(topic).texts().map(|texts| texts.concept.iter()).into_iter().flatten();
+            let blocks = TextBundle::Concept(topic).texts().map(|texts| texts.concept.iter()).into_iter().flatten();
             let lab = |block: &'static Block| if let Block::Figure(figure) = block { Some(&*figure.lab) } else { None };
             blocks.filter_map(lab).collect()
         }
@@ -98,14 +100,14 @@ fn labs_in(route: &Route) -> Vec<&str> {
 }
 
 /// Makes labs render without their lazily loaded views.
-pub use crate::ui::lazy::leave_out as leave_out_what_is_later;
+pub use crate::ui::lazy::omit_lazy_views;
 
 /// The prerenderer's inputs and outputs.
 #[derive(Debug)]
 pub struct Options {
     template: PathBuf,
     /// The chunk manifest: one line per chunk, with its name and the URLs of its files.
-    parts: Option<PathBuf>,
+    chunks: Option<PathBuf>,
     out: PathBuf,
     base_path: String,
     /// The output path of the LMS course listing, if wanted.
@@ -115,7 +117,7 @@ pub struct Options {
     /// The absolute URL of the site root, if known.
     site_url: Option<String>,
     /// The folder of per-lab style sheets, unless every page loads all styles.
-    looks: Option<PathBuf>,
+    stylesheets: Option<PathBuf>,
 }
 
 impl Options {
@@ -125,30 +127,30 @@ impl Options {
     /// Describes the invalid or missing option.
     pub fn parse(arguments: &[String]) -> Result<Options, String> {
         let (mut template, mut out, mut base_path, mut courses) = (None, None, "/".to_owned(), None);
-        let (mut parts, mut previews, mut site_url, mut looks) = (None, None, None, None);
+        let (mut chunks, mut previews, mut site_url, mut stylesheets) = (None, None, None, None);
         for pair in arguments.chunks(2) {
             let [name, value] = pair else { return Err(format!("{} needs a value", pair[0])) };
             match name.as_str() {
                 "--template" => template = Some(PathBuf::from(value)),
-                "--parts" => parts = Some(PathBuf::from(value)),
+                "--parts" => chunks = Some(PathBuf::from(value)),
                 "--out" => out = Some(PathBuf::from(value)),
                 "--courses" => courses = Some(PathBuf::from(value)),
                 "--previews" => previews = Some(PathBuf::from(value)),
                 "--site-url" => site_url = Some(value.clone()),
-                "--looks" => looks = Some(PathBuf::from(value)),
+                "--looks" => stylesheets = Some(PathBuf::from(value)),
                 "--base-path" if value.starts_with('/') && value.ends_with('/') => base_path.clone_from(value),
-                "--base-path" => return Err(format!("the base path starts and ends with a slash, not `{value}`")),
+                "--base-path" => return Err(format!("--base-path must start and end with a slash, got `{value}`")),
                 _ => {
                     return Err(format!(
-                        "there is no option {name}; there are --template, --parts, --out, --courses, --previews, \
-                         --site-url, --looks and --base-path"
+                        "unknown option {name}; expected one of --template, --parts, --out, --courses, --previews, \
+                         --site-url, --looks or --base-path"
                     ));
                 }
             }
         }
         let template = template.ok_or("--template is missing")?;
         let out = out.ok_or("--out is missing")?;
-        Ok(Options { template, parts, out, base_path, courses, previews, site_url, looks })
+        Ok(Options { template, chunks, out, base_path, courses, previews, site_url, stylesheets })
     }
 
     /// Writes every page and returns the number of pages.
@@ -157,47 +159,47 @@ impl Options {
     /// Fails if a file cannot be read or written.
     pub fn write_site(&self) -> Result<usize, String> {
         content::begin_prerendering();
-        let looks = self.looks.as_deref().map(read_looks).transpose()?.unwrap_or_default();
-        let has_looks = !looks.is_empty();
-        let words = Words::packed(looks);
-        let template = Template::read(&self.template, self.parts.as_deref(), words.folder.clone())?;
-        let template = Template { has_looks, ..template };
-        for (name, bytes) in &words.files {
-            self.write(Path::new(&format!("{}{name}", words.folder)), bytes)?;
+        let stylesheets = self.stylesheets.as_deref().map(read_stylesheets).transpose()?.unwrap_or_default();
+        let has_stylesheets = !stylesheets.is_empty();
+        let content_files = ContentFiles::embedded(stylesheets);
+        let template = Template::read(&self.template, self.chunks.as_deref(), content_files.folder.clone())?;
+        let template = Template { has_stylesheets, ..template };
+        for (name, bytes) in &content_files.files {
+            self.write(Path::new(&format!("{}{name}", content_files.folder)), bytes)?;
         }
         if let Some(path) = &self.courses {
-            fs::write(path, lms_listing::listing()).map_err(|error| named(path, &error))?;
+            fs::write(path, lms_listing::listing()).map_err(|error| io_error(path, &error))?;
         }
         let routes = Route::all();
         for route in &routes {
             let html = template.page(route, None);
-            let head = link_previews::head(route, self.site_url.as_deref(), self.previews.is_some());
+            let head = link_previews::head_tags(route, self.site_url.as_deref(), self.previews.is_some());
             let html = html.replacen("</head>", &format!("{}</head>", relative_to(route, &head)), 1);
             self.write(&Path::new(&route.path()).join("index.html"), html.as_bytes())?;
         }
-        self.write_for_others(&routes)?;
-        let lost = template.page(&Route::NotFound(String::new()), Some(&self.base_path));
+        self.write_link_previews(&routes)?;
+        let not_found = template.page(&Route::NotFound(String::new()), Some(&self.base_path));
         let finders =
-            (0..DEPTH_MAX).map(|depth| format!("<script src=\"./{}{FINDER}\"></script>", "../".repeat(depth)));
-        let lost = lost.replacen("</head>", &format!("{}</head>", finders.collect::<String>()), 1);
-        self.write(Path::new("404.html"), lost.as_bytes())?;
+            (0..DEPTH_MAX).map(|depth| format!("<script src=\"./{}{ROOT_FINDER}\"></script>", "../".repeat(depth)));
+        let not_found = not_found.replacen("</head>", &format!("{}</head>", finders.collect::<String>()), 1);
+        self.write(Path::new("404.html"), not_found.as_bytes())?;
         self.write(Path::new(SHELL), template.shell(&self.base_path).as_bytes())?;
         Ok(routes.len() + 1)
     }
 
     /// Writes the files for link previews: oEmbed documents and preview image specs.
-    fn write_for_others(&self, routes: &[Route]) -> Result<(), String> {
+    fn write_link_previews(&self, routes: &[Route]) -> Result<(), String> {
         if let Some(site) = &self.site_url {
             for lab in LABS {
-                let path = oembed_address(lab, "");
+                let path = oembed_url(lab, "");
                 self.write(Path::new(&path), link_previews::oembed(lab, site).as_bytes())?;
             }
         }
         let Some(folder) = &self.previews else { return Ok(()) };
-        fs::create_dir_all(folder).map_err(|error| named(folder, &error))?;
+        fs::create_dir_all(folder).map_err(|error| io_error(folder, &error))?;
         for route in routes {
-            let path = folder.join(format!("{}.txt", link_previews::name(route)));
-            fs::write(&path, link_previews::sheet(route)).map_err(|error| named(&path, &error))?;
+            let path = folder.join(format!("{}.txt", link_previews::image_name(route)));
+            fs::write(&path, link_previews::image_spec(route)).map_err(|error| io_error(&path, &error))?;
         }
         Ok(())
     }
@@ -205,22 +207,22 @@ impl Options {
     fn write(&self, path: &Path, bytes: &[u8]) -> Result<(), String> {
         let path = self.out.join(path);
         let folder = path.parent().unwrap_or(&self.out);
-        fs::create_dir_all(folder).map_err(|error| named(folder, &error))?;
-        fs::write(&path, bytes).map_err(|error| named(&path, &error))
+        fs::create_dir_all(folder).map_err(|error| io_error(folder, &error))?;
+        fs::write(&path, bytes).map_err(|error| io_error(&path, &error))
     }
 }
 
-fn named(path: &Path, error: &std::io::Error) -> String {
+fn io_error(path: &Path, error: &std::io::Error) -> String {
     format!("{}: {error}", path.display())
 }
 
 /// Rewrites root-relative `"./` URLs in `text` to be relative to a route's page.
 fn relative_to(route: &Route, text: &str) -> String {
-    text.replace("\"./", &format!("\"{}", way_up(route)))
+    text.replace("\"./", &format!("\"{}", path_to_root(route)))
 }
 
 /// Returns the relative path from a route's page to the site root.
-fn way_up(route: &Route) -> &'static str {
+fn path_to_root(route: &Route) -> &'static str {
     ["./", "../", "../../"][route.path().matches('/').count()]
 }
 
@@ -228,70 +230,73 @@ fn way_up(route: &Route) -> &'static str {
 struct Template {
     text: String,
     /// The content folder, relative to the site root.
-    words: String,
+    content_folder: String,
     /// The URLs of each chunk's files.
-    parts: Vec<(String, Vec<String>)>,
+    chunks: Vec<(String, Vec<String>)>,
     /// Whether styles are split per lab, so that each page must link those of its labs.
-    has_looks: bool,
+    has_stylesheets: bool,
 }
 
 impl Template {
-    fn read(path: &Path, parts: Option<&Path>, words: String) -> Result<Template, String> {
-        let text = fs::read_to_string(path).map_err(|error| named(path, &error))?;
-        let parts = match parts {
-            Some(path) => fs::read_to_string(path).map_err(|error| named(path, &error))?,
+    fn read(path: &Path, chunks: Option<&Path>, content_folder: String) -> Result<Template, String> {
+        let text = fs::read_to_string(path).map_err(|error| io_error(path, &error))?;
+        let chunks = match chunks {
+            Some(path) => fs::read_to_string(path).map_err(|error| io_error(path, &error))?,
             None => String::new(),
         };
-        Ok(Template::of(&text, &parts, words))
+        Ok(Template::new(&text, &chunks, content_folder))
     }
 
-    fn of(text: &str, parts: &str, words: String) -> Template {
-        let text = text.replace(WORDS_PLACE, &format!("./{words}"));
+    fn new(text: &str, chunks: &str, content_folder: String) -> Template {
+        let text = text.replace(CONTENT_PLACEHOLDER, &format!("./{content_folder}"));
         // All asset names are content hashes, so this hash changes whenever any part of the site does.
         let mut hash = Fnv1a::default();
-        [text.as_str(), parts].iter().for_each(|text| hash.bytes(text.as_bytes()));
-        let text = text.replace(RELEASE_PLACE, &format!("data-release=\"{:016x}\"", hash.value()));
+        [text.as_str(), chunks].iter().for_each(|text| hash.bytes(text.as_bytes()));
+        let text = text.replace(RELEASE_PLACEHOLDER, &format!("data-release=\"{:016x}\"", hash.value()));
         let line = |line: &str| {
             let mut words = line.split(' ').map(str::to_owned);
             Some((words.next()?, words.collect()))
         };
-        Template { text, words, parts: parts.lines().filter_map(line).collect(), has_looks: false }
+        Template { text, content_folder, chunks: chunks.lines().filter_map(line).collect(), has_stylesheets: false }
     }
 
     /// Returns the `<link>` tags for a page's lab style sheets, and for preloading its chunk, text bundles and story.
     fn preloads(&self, route: &Route) -> String {
-        let sheet = |lab: &&str| format!("<link rel=\"stylesheet\" href=\"./{}{}\">", self.words, looks_file(lab));
-        let looks: String = labs_in(route).iter().filter(|_| self.has_looks).map(sheet).collect();
-        let link = |address: &str| format!("<link rel=\"preload\" href=\"./{address}\" as=\"fetch\" crossorigin>");
-        let part = Part::of(route).name();
-        let code = self.parts.iter().filter(|(name, _)| name == part).flat_map(|(_, files)| files);
-        let texts = packs(route).into_iter().map(|pack| format!("{}{}.bin", self.words, pack.name()));
+        let stylesheet_link = |lab: &&str| {
+            format!("<link rel=\"stylesheet\" href=\"./{}{}\">", self.content_folder, stylesheet_file(lab))
+        };
+        let stylesheets: String = labs_in(route).iter().filter(|_| self.has_stylesheets).map(stylesheet_link).collect();
+        let link = |url: &str| format!("<link rel=\"preload\" href=\"./{url}\" as=\"fetch\" crossorigin>");
+        let chunk = Chunk::for_route(route).name();
+        let code = self.chunks.iter().filter(|(name, _)| name == chunk).flat_map(|(_, files)| files);
+        let texts =
+            text_bundles(route).into_iter().map(|bundle| format!("{}{}.bin", self.content_folder, bundle.name()));
         let story = match route {
-            Route::Lab(lab) => Some(format!("{}{}", self.words, story_file(lab.id))),
+            Route::Lab(lab) => Some(format!("{}{}", self.content_folder, story_file(lab.id))),
             _ => None,
         };
-        looks + &code.map(|file| link(file)).chain(texts.chain(story).map(|file| link(&file))).collect::<String>()
+        stylesheets + &code.map(|file| link(file)).chain(texts.chain(story).map(|file| link(&file))).collect::<String>()
     }
 
     /// Renders a page. `base_path` is given if the page cannot know its own depth.
     fn page(&self, route: &Route, base_path: Option<&str>) -> String {
-        let relative = way_up(route);
-        let root = base_path.map_or(Root::Relative(relative), |base| Root::Absolute(base.to_owned()));
+        let relative = path_to_root(route);
+        let root = base_path.map_or(BaseUrl::Relative(relative), |base| BaseUrl::Absolute(base.to_owned()));
         let location = Location { route: route.clone(), query: String::new() };
         let body = render::<App>(AppProps { root, location });
         let (title, description) = (escape(&route.document_title()), escape(&route.description()));
-        self.filled(&title, &description, &self.preloads(route), base_path.unwrap_or(relative))
+        self.fill(&title, &description, &self.preloads(route), base_path.unwrap_or(relative))
             .replace("<div id=\"app\"></div>", &format!("<div id=\"app\">{body}</div>"))
     }
 
     /// Renders the empty app shell.
     fn shell(&self, base_path: &str) -> String {
-        self.filled("Faultline", "", "", base_path)
+        self.fill("Faultline", "", "", base_path)
     }
 
-    fn filled(&self, title: &str, description: &str, preloads: &str, root: &str) -> String {
+    fn fill(&self, title: &str, description: &str, preloads: &str, root: &str) -> String {
         self.text
-            .replace(CHARSET, &format!("{CHARSET}{POLICY}"))
+            .replace(CHARSET, &format!("{CHARSET}{CSP_META}"))
             .replace("</head>", &format!("{preloads}</head>"))
             .replace("\"./", &format!("\"{root}"))
             .replace("<title>Faultline</title>", &format!("<title>{title}</title>"))
@@ -311,11 +316,11 @@ mod tests {
                             <link href=\"./a.css\"></head><div id=\"app\"></div>";
 
     fn template() -> Template {
-        Template::of(TEMPLATE, "quorum p/chunk.wasm p/quorum.wasm\ncap p/cap.wasm\n", "words/".to_owned())
+        Template::new(TEMPLATE, "quorum p/chunk.wasm p/quorum.wasm\ncap p/cap.wasm\n", "words/".to_owned())
     }
 
     #[test]
-    fn a_deep_page_finds_its_assets_and_its_way_home() {
+    fn a_nested_page_uses_relative_urls() {
         let html = template().page(&Route::parse("topics/reliability/"), None);
         for part in [
             "data-root=\"../../\"",
@@ -329,15 +334,15 @@ mod tests {
     }
 
     #[test]
-    fn a_page_preloads_its_part_of_the_program_and_no_other() {
+    fn a_page_preloads_only_its_own_chunk() {
         let html = |path: &str| template().page(&Route::parse(path), None);
         assert!(html("labs/quorum/").contains("href=\"../../p/quorum.wasm\" as=\"fetch\""));
         assert!(!html("labs/cap/").contains("quorum.wasm") && !html("").contains("quorum.wasm"));
     }
 
     #[test]
-    fn a_change_of_anything_is_another_release() {
-        let release = |text: &str, parts: &str| Template::of(text, parts, String::new()).text;
+    fn any_change_gives_a_new_release_hash() {
+        let release = |text: &str, parts: &str| Template::new(text, parts, String::new()).text;
         let page = "<html data-release=\"\">";
         assert!(release(page, "").starts_with("<html data-release=\"") && !release(page, "").contains("\"\""));
         assert_eq!(release(page, "a b"), release(page, "a b"));
@@ -345,7 +350,7 @@ mod tests {
     }
 
     #[test]
-    fn no_page_holds_a_frame_before_its_program_runs() {
+    fn prerendered_pages_contain_no_iframe() {
         let template = template();
         for route in Route::all() {
             assert!(!template.page(&route, None).contains("<iframe"), "{}", route.path());
@@ -353,13 +358,13 @@ mod tests {
     }
 
     #[test]
-    fn the_shell_is_a_page_without_text() {
+    fn the_shell_has_an_empty_app_element() {
         let html = template().shell("/course/");
         assert!(html.contains("href=\"/course/a.css\"") && html.contains("<div id=\"app\"></div>"), "{html}");
     }
 
     #[test]
-    fn the_page_for_lost_visitors_starts_at_the_base_path() {
+    fn the_404_page_uses_the_base_path() {
         let html = template().page(&Route::NotFound(String::new()), Some("/course/"));
         assert!(html.contains("data-root=\"/course/\"") && html.contains("href=\"/course/glossary/\""), "{html}");
     }

@@ -13,7 +13,7 @@ pub fn shuffled(n: usize, by: &str) -> Vec<usize> {
 
 /// Like [`shuffled`], rotated for each `attempt` from 0. No choice keeps its previous position, so students cannot
 /// memorise positions.
-pub fn shuffled_again(n: usize, by: &str, time: u64) -> Vec<usize> {
+pub fn shuffled_for_attempt(n: usize, by: &str, time: u64) -> Vec<usize> {
     let mut order = shuffled(n, by);
     order.rotate_left((time % n.max(1) as u64) as usize);
     order
@@ -21,25 +21,25 @@ pub fn shuffled_again(n: usize, by: &str, time: u64) -> Vec<usize> {
 
 /// The current order of the steps, each identified by its correct position.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct Arranged {
+pub struct Arrangement {
     pub order: Vec<usize>,
     /// Destination of the last move, for the screen reader announcement.
     pub moved_to: Option<usize>,
 }
 
-impl Arranged {
+impl Arrangement {
     /// Returns a card's initial order, which is never the correct one.
-    pub fn first(n: usize, card: &str) -> Arranged {
-        Arranged::again(n, card, 0)
+    pub fn initial(n: usize, card: &str) -> Arrangement {
+        Arrangement::for_attempt(n, card, 0)
     }
 
     /// Returns the initial order for the given attempt, counted from 0.
-    pub fn again(n: usize, card: &str, time: u64) -> Arranged {
-        let mut order = shuffled_again(n, card, time);
+    pub fn for_attempt(n: usize, card: &str, time: u64) -> Arrangement {
+        let mut order = shuffled_for_attempt(n, card, time);
         if n > 1 && order.is_sorted() {
             order.rotate_left(1);
         }
-        Arranged { order, moved_to: None }
+        Arrangement { order, moved_to: None }
     }
 
     /// Returns whether the order is correct.
@@ -61,22 +61,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_choice_stands_where_it_stood_the_time_before() {
+    fn no_choice_keeps_its_previous_position() {
         for n in 2..=7 {
-            let orders = (0..20).map(|time| shuffled_again(n, "a-card", time)).collect::<Vec<_>>();
+            let orders = (0..20).map(|time| shuffled_for_attempt(n, "a-card", time)).collect::<Vec<_>>();
             assert_eq!(orders[0], shuffled(n, "a-card"), "exports have the first order");
             for pair in orders.windows(2) {
                 assert!(pair[0].iter().zip(&pair[1]).all(|(before, after)| before != after), "{pair:?}");
             }
         }
-        assert!(shuffled_again(0, "none", 3).is_empty());
+        assert!(shuffled_for_attempt(0, "none", 3).is_empty());
     }
 
     #[test]
-    fn steps_never_stand_in_their_order_at_first_and_come_into_it_by_moves() {
+    fn initial_order_is_never_correct_and_can_be_sorted() {
         for n in 2..=7 {
             for at in 0..50 {
-                let mut arranged = Arranged::again(n, "card", at);
+                let mut arranged = Arrangement::for_attempt(n, "card", at);
                 assert!(!arranged.is_right(), "{arranged:?}");
                 for end in (1..n).rev() {
                     for place in 0..end {

@@ -13,57 +13,59 @@ const HEIGHT_MIN: f64 = 200.0;
 const HEIGHT_MAX: f64 = 2_000.0;
 
 #[derive(Properties, PartialEq)]
-pub struct PageFrameProps {
+pub struct AutoIframeProps {
     pub src: String,
     pub title: String,
     /// Minimum height in pixels.
-    pub least: u32,
+    pub min_height: u32,
 }
 
 /// An iframe that follows the `height` messages of its page.
 #[component]
-pub fn PageFrame(props: &PageFrameProps) -> Html {
-    let frame = use_node_ref();
+pub fn AutoIframe(props: &AutoIframeProps) -> Html {
+    let iframe = use_node_ref();
     {
-        let frame = frame.clone();
-        use_effect_with(props.least, move |least| {
-            let least = f64::from(*least);
+        let iframe = iframe.clone();
+        use_effect_with(props.min_height, move |min_height| {
+            let min_height = f64::from(*min_height);
             let listener = web_sys::window().map(|window| {
                 EventListener::new(&window, "message", move |event| {
-                    let Some(frame) = frame.cast::<Element>() else { return };
-                    if let Some((kind, data)) = message_of(event, &frame)
+                    let Some(iframe) = iframe.cast::<Element>() else { return };
+                    if let Some((kind, data)) = message_from(event, &iframe)
                         && kind == "height"
                     {
-                        resize(&frame, &data, least);
+                        resize(&iframe, &data, min_height);
                     }
                 })
             });
             move || drop(listener)
         });
     }
-    let (src, title, height) = (props.src.clone(), props.title.clone(), props.least.to_string());
-    html! { <iframe ref={frame} {src} {title} width="100%" {height} allow="clipboard-write"></iframe> }
+    let (src, title, height) = (props.src.clone(), props.title.clone(), props.min_height.to_string());
+    html! { <iframe ref={iframe} {src} {title} width="100%" {height} allow="clipboard-write"></iframe> }
 }
 
 /// Reads a property of an untrusted JavaScript value.
-pub fn get(of: &JsValue, key: &str) -> Option<JsValue> {
-    Reflect::get(of, &JsValue::from_str(key)).ok()
+pub fn js_property(object: &JsValue, key: &str) -> Option<JsValue> {
+    Reflect::get(object, &JsValue::from_str(key)).ok()
 }
 
 /// Returns the type and data of a message event, if it comes from this iframe and uses our protocol version.
-pub fn message_of(event: &Event, frame: &Element) -> Option<(String, JsValue)> {
-    let target = get(frame.as_ref(), "contentWindow").filter(JsValue::is_object)?;
-    let data = get(event.as_ref(), "data").filter(JsValue::is_object)?;
-    if !Object::is(&get(event.as_ref(), "source")?, &target) || get(&data, "faultline")?.as_f64() != Some(VERSION) {
+pub fn message_from(event: &Event, iframe: &Element) -> Option<(String, JsValue)> {
+    let target = js_property(iframe.as_ref(), "contentWindow").filter(JsValue::is_object)?;
+    let data = js_property(event.as_ref(), "data").filter(JsValue::is_object)?;
+    if !Object::is(&js_property(event.as_ref(), "source")?, &target)
+        || js_property(&data, "faultline")?.as_f64() != Some(VERSION)
+    {
         return None;
     }
-    Some((get(&data, "type")?.as_string()?, data))
+    Some((js_property(&data, "type")?.as_string()?, data))
 }
 
 /// Sets the iframe's height from a `height` message, clamped to the limits and at least `min_height` pixels.
-pub fn resize(frame: &Element, data: &JsValue, least: f64) {
-    let height = get(data, "height").and_then(|height| height.as_f64()).unwrap_or(least);
-    let height = height.max(least).clamp(HEIGHT_MIN, HEIGHT_MAX) as u32;
+pub fn resize(iframe: &Element, data: &JsValue, min_height: f64) {
+    let height = js_property(data, "height").and_then(|height| height.as_f64()).unwrap_or(min_height);
+    let height = height.max(min_height).clamp(HEIGHT_MIN, HEIGHT_MAX) as u32;
     // Fails only for an invalid attribute name.
-    let _ = frame.set_attribute("height", &height.to_string());
+    let _ = iframe.set_attribute("height", &height.to_string());
 }

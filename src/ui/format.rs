@@ -19,7 +19,7 @@ pub fn rounded(number: f64, decimals: u32) -> f64 {
 }
 
 /// Formats an integer with thousands separators: `1,000,000`.
-pub fn grouped(number: u64) -> String {
+pub fn format_thousands(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (at, digit) in digits.chars().enumerate() {
@@ -32,7 +32,7 @@ pub fn grouped(number: u64) -> String {
 }
 
 /// Formats a count with its noun: `1 card`, `2 cards`.
-pub fn counted(n: usize, noun: &str) -> String {
+pub fn pluralise(n: usize, noun: &str) -> String {
     format!("{n} {noun}{}", if n == 1 { "" } else { "s" })
 }
 
@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_shown_with_as_many_digits_as_make_sense() {
+    fn formats_numbers() {
         let table = [
             (0.0, "0"),
             (1.0, "1"),
@@ -83,10 +83,13 @@ mod tests {
             (365.2425, "365.2"),
             (12_345.6, "12346"),
         ];
-        for (number, shown) in table {
-            assert_eq!(significant(number), shown, "{number}");
+        for (number, expected) in table {
+            assert_eq!(significant(number), expected, "{number}");
         }
-        assert_eq!([grouped(7), grouped(999), grouped(1_000), grouped(1_234_567)], ["7", "999", "1,000", "1,234,567"]);
+        assert_eq!(
+            [format_thousands(7), format_thousands(999), format_thousands(1_000), format_thousands(1_234_567)],
+            ["7", "999", "1,000", "1,234,567"]
+        );
         assert_eq!([fixed(2.996, 2), fixed(0.5, 0), fixed(99.999, 1)], ["3.00", "1", "100.0"]);
     }
 }

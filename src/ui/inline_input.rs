@@ -4,10 +4,10 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::format::grouped;
+use super::format::format_thousands;
 
 #[derive(Properties, PartialEq)]
-pub struct BlankProps {
+pub struct InlineInputProps {
     /// Accessible name.
     pub name: &'static str,
     /// The setting's key, if an embedding page can lock it.
@@ -17,22 +17,22 @@ pub struct BlankProps {
     pub range: [u32; 2],
     pub number: u32,
     /// Receives a valid number, and whether it continues a burst of typing.
-    pub on_give: Callback<(u32, bool)>,
+    pub on_change: Callback<(u32, bool)>,
 }
 
 /// An integer input within a sentence.
 #[component]
-pub fn Blank(props: &BlankProps) -> Html {
-    let BlankProps { name, setting, range, number, on_give } = props;
+pub fn InlineInput(props: &InlineInputProps) -> Html {
+    let InlineInputProps { name, setting, range, number, on_change } = props;
     let typed = use_state(|| None::<String>);
     let text = typed.as_ref().map_or_else(|| number.to_string(), Clone::clone);
-    let fault = typed.as_ref().and_then(|text| read(text, *range).err());
+    let error = typed.as_ref().and_then(|text| parse_integer(text, *range).err());
     let oninput = {
-        let (typed, on_give, range, is_typing) = (typed.setter(), on_give.clone(), *range, typed.is_some());
+        let (typed, on_change, range, is_typing) = (typed.setter(), on_change.clone(), *range, typed.is_some());
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            if let Ok(number) = read(&text, range) {
-                on_give.emit((number, is_typing));
+            if let Ok(number) = parse_integer(&text, range) {
+                on_change.emit((number, is_typing));
             }
             typed.set(Some(text));
         })
@@ -45,8 +45,8 @@ pub fn Blank(props: &BlankProps) -> Html {
     html! {
         <span class="blank">
             <input type="text" inputmode="numeric" autocomplete="off" aria-label={*name} data-key={*setting} {size}
-                value={text} aria-invalid={fault.is_some().then_some("true")} {oninput} {onblur} />
-            <span class="fault" role="status">{ fault }</span>
+                value={text} aria-invalid={error.is_some().then_some("true")} {oninput} {onblur} />
+            <span class="fault" role="status">{ error }</span>
         </span>
     }
 }
@@ -55,10 +55,12 @@ pub fn Blank(props: &BlankProps) -> Html {
 ///
 /// # Errors
 /// Returns a message that states the allowed range.
-pub fn read(text: &str, [min, max]: [u32; 2]) -> Result<u32, String> {
+pub fn parse_integer(text: &str, [min, max]: [u32; 2]) -> Result<u32, String> {
     let digits: String = text.chars().filter(|c| !matches!(c, ' ' | ',' | '\u{a0}' | '\u{202f}')).collect();
     let number = digits.parse().ok().filter(|number| (min..=max).contains(number));
-    number.ok_or_else(|| format!("Write a whole number from {} to {}.", grouped(min.into()), grouped(max.into())))
+    number.ok_or_else(|| {
+        format!("Write a whole number from {} to {}.", format_thousands(min.into()), format_thousands(max.into()))
+    })
 }
 
 #[cfg(test)]
@@ -66,13 +68,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_read_as_people_write_them() {
+    fn parses_thousands_separators_and_enforces_the_range() {
         assert_eq!(
-            [" 300", "1,200", "1\u{202f}200"].map(|text| read(text, [1, 2_000])),
+            [" 300", "1,200", "1\u{202f}200"].map(|text| parse_integer(text, [1, 2_000])),
             [Ok(300), Ok(1_200), Ok(1_200)]
         );
         for text in ["", "0", "2,001", "-3", "40 ms", "1.5"] {
-            assert_eq!(read(text, [1, 2_000]), Err("Write a whole number from 1 to 2,000.".to_owned()), "{text}");
+            assert_eq!(
+                parse_integer(text, [1, 2_000]),
+                Err("Write a whole number from 1 to 2,000.".to_owned()),
+                "{text}"
+            );
         }
     }
 }

@@ -20,45 +20,45 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use yew::prelude::*;
 
 #[cfg(feature = "split")]
-use crate::platform::loader::{Fetching, Loading, use_fetching};
+use crate::platform::loader::{FetchFuture, LoadState, use_fetch};
 
 #[cfg(not(feature = "split"))]
-use crate::ui::widgets::nothing;
+use crate::ui::widgets::placeholder;
 
 /// A render function for props `T`.
-pub type View<T> = fn(&T) -> Html;
+pub type RenderFn<T> = fn(&T) -> Html;
 
 /// A view whose code is lazy-loaded. Declared with `lazy_view!`.
-pub struct Later<T: 'static> {
+pub struct LazyView<T: 'static> {
     #[cfg(not(feature = "split"))]
-    pub view: View<T>,
+    pub view: RenderFn<T>,
     /// The render function, once its chunk has loaded.
     #[cfg(feature = "split")]
-    pub here: OnceLock<View<T>>,
+    pub loaded: OnceLock<RenderFn<T>>,
     #[cfg(feature = "split")]
-    pub fetch: fn() -> Fetching,
+    pub fetch: fn() -> FetchFuture,
 }
 
 /// Declares a [`LazyView`] in a wasm chunk. In `chunk::name`, the name must be unique within the chunk.
-macro_rules! later {
-    ($visible:vis static $later:ident: $shown:ty = $part:ident::$name:ident($view:path);) => {
+macro_rules! lazy_view {
+    ($vis:vis static $lazy:ident: $props:ty = $chunk:ident::$name:ident($view:path);) => {
         #[cfg(not(feature = "split"))]
-        $visible static $later: $crate::ui::lazy::Later<$shown> =
-            $crate::ui::lazy::Later { view: $view };
+        $vis static $lazy: $crate::ui::lazy::LazyView<$props> =
+            $crate::ui::lazy::LazyView { view: $view };
 
         #[cfg(feature = "split")]
-        #[wasm_split_helpers::wasm_split($part, fallible)]
-        fn $name() -> Result<$crate::ui::lazy::View<$shown>, wasm_split_helpers::SplitLoaderError> {
+        #[wasm_split_helpers::wasm_split($chunk, fallible)]
+        fn $name() -> Result<$crate::ui::lazy::RenderFn<$props>, wasm_split_helpers::SplitLoaderError> {
             Ok($view)
         }
 
         #[cfg(feature = "split")]
-        $visible static $later: $crate::ui::lazy::Later<$shown> = $crate::ui::lazy::Later {
-            here: std::sync::OnceLock::new(),
+        $vis static $lazy: $crate::ui::lazy::LazyView<$props> = $crate::ui::lazy::LazyView {
+            loaded: std::sync::OnceLock::new(),
             fetch: || {
                 Box::pin(async {
                     let view = $name().await.map_err(|_| "a part of the program did not arrive")?;
-                    let _ = $later.here.set(view); // the chunk may have been fetched twice
+                    let _ = $lazy.loaded.set(view); // the chunk may have been fetched twice
                     Ok(())
                 })
             },
@@ -66,81 +66,81 @@ macro_rules! later {
     };
 }
 
-pub(crate) use later;
+pub(crate) use lazy_view;
 
 /// Returns the render function of a view that is also prerendered.
 #[cfg(not(feature = "split"))]
 #[hook]
-pub fn use_drawn<T: 'static>(later: &'static Later<T>) -> Option<View<T>> {
-    Some(later.view)
+pub fn use_lazy_prerendered<T: 'static>(lazy: &'static LazyView<T>) -> Option<RenderFn<T>> {
+    Some(lazy.view)
 }
 
 /// Fetches a view that is also prerendered, and returns its render function once it has loaded.
 #[cfg(feature = "split")]
 #[hook]
-pub fn use_drawn<T: 'static>(later: &'static Later<T>) -> Option<View<T>> {
-    use_fetching((), later.here.get().is_some(), later.fetch);
-    later.here.get().copied()
+pub fn use_lazy_prerendered<T: 'static>(lazy: &'static LazyView<T>) -> Option<RenderFn<T>> {
+    use_fetch((), lazy.loaded.get().is_some(), lazy.fetch);
+    lazy.loaded.get().copied()
 }
 
 /// Handle to a lazily loaded view.
-pub struct Coming<T: 'static> {
-    view: Option<View<T>>,
+pub struct LazyHandle<T: 'static> {
+    view: Option<RenderFn<T>>,
     #[cfg(feature = "split")]
-    loading: Loading,
+    loading: LoadState,
 }
 
-impl<T> Coming<T> {
+impl<T> LazyHandle<T> {
     /// Renders the view. Renders nothing while the chunk loads, and an error if loading failed.
-    pub fn of(&self, shown: &T) -> Html {
+    pub fn render(&self, props: &T) -> Html {
         match self.view {
-            Some(view) => view(shown),
+            Some(view) => view(props),
             #[cfg(feature = "split")]
-            None => self.loading.trouble(),
+            None => self.loading.error_view(),
             #[cfg(not(feature = "split"))]
-            None => nothing(),
+            None => placeholder(),
         }
     }
 
     /// Like `render`, but shows a loading message, for views that the user is waiting for.
-    pub fn awaited(&self, shown: &T) -> Html {
+    pub fn render_or_spinner(&self, props: &T) -> Html {
         #[cfg(feature = "split")]
         if self.view.is_none() {
             return self.loading.view();
         }
-        self.of(shown)
+        self.render(props)
     }
 }
 
 /// Whether lazy views are omitted.
 #[cfg(not(feature = "split"))]
-static IS_LEFT_OUT: AtomicBool = AtomicBool::new(false);
+static IS_OMITTED: AtomicBool = AtomicBool::new(false);
 
 /// Omits lazy views from now on, as in a page's first render. In prerendered HTML they would be useless, and would
 /// vanish and reappear when the app mounts.
 #[cfg(not(any(feature = "split", target_arch = "wasm32")))]
-pub fn leave_out() {
-    IS_LEFT_OUT.store(true, Ordering::Relaxed);
+pub fn omit_lazy_views() {
+    IS_OMITTED.store(true, Ordering::Relaxed);
 }
 
 /// Unsplit build: the view is always available.
 #[cfg(not(feature = "split"))]
 #[hook]
-pub fn use_later<T: 'static>(later: &'static Later<T>) -> Coming<T> {
-    Coming { view: (!IS_LEFT_OUT.load(Ordering::Relaxed)).then_some(later.view) }
+pub fn use_lazy_idle<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
+    LazyHandle { view: (!IS_OMITTED.load(Ordering::Relaxed)).then_some(lazy.view) }
 }
 
 /// Fetches a view's chunk after the first render, once the browser is idle.
 #[cfg(feature = "split")]
 #[hook]
-pub fn use_later<T: 'static>(later: &'static Later<T>) -> Coming<T> {
-    let fetch = later.fetch;
-    let loading = use_fetching((), later.here.get().is_some(), move || once_idle(fetch));
-    Coming { view: later.here.get().copied(), loading }
+pub fn use_lazy_idle<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
+    let fetch = lazy.fetch;
+    let loading = use_fetch((), lazy.loaded.get().is_some(), move || when_idle(fetch));
+    LazyHandle { view: lazy.loaded.get().copied(), loading }
 }
 
 #[cfg(feature = "split")]
-fn once_idle(fetch: fn() -> Fetching) -> Fetching {
+fn when_idle(fetch: fn() -> FetchFuture) -> FetchFuture {
     Box::pin(async move {
         crate::platform::browser::idle().await;
         fetch().await
@@ -150,38 +150,38 @@ fn once_idle(fetch: fn() -> Fetching) -> Fetching {
 /// Unsplit build: the view is always available.
 #[cfg(not(feature = "split"))]
 #[hook]
-pub fn use_wanted<T: 'static>(later: &'static Later<T>) -> Coming<T> {
-    use_later(later)
+pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
+    use_lazy_idle(lazy)
 }
 
 /// Fetches a view's chunk immediately, for views that the user has asked for.
 #[cfg(feature = "split")]
 #[hook]
-pub fn use_wanted<T: 'static>(later: &'static Later<T>) -> Coming<T> {
-    let loading = use_fetching((), later.here.get().is_some(), later.fetch);
-    Coming { view: later.here.get().copied(), loading }
+pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
+    let loading = use_fetch((), lazy.loaded.get().is_some(), lazy.fetch);
+    LazyHandle { view: lazy.loaded.get().copied(), loading }
 }
 
 /// Unsplit build: the view is always available.
 #[cfg(not(feature = "split"))]
 #[hook]
-pub fn use_ahead<T: 'static>(later: &'static Later<T>, _is_needed: bool) -> Coming<T> {
-    use_later(later)
+pub fn use_lazy_prefetch<T: 'static>(lazy: &'static LazyView<T>, _is_needed: bool) -> LazyHandle<T> {
+    use_lazy_idle(lazy)
 }
 
 /// Fetches a view's chunk when it is needed, and prefetches it after a short delay unless Save-Data is on.
 #[cfg(feature = "split")]
 #[hook]
-pub fn use_ahead<T: 'static>(later: &'static Later<T>, is_needed: bool) -> Coming<T> {
+pub fn use_lazy_prefetch<T: 'static>(lazy: &'static LazyView<T>, is_needed: bool) -> LazyHandle<T> {
     /// Gives the rest of the page time to load and its story time to start.
-    const AHEAD_MS: u32 = 2_000;
+    const PREFETCH_DELAY_MS: u32 = 2_000;
     use_effect_with((), move |()| {
         // A failed prefetch is retried when the view is needed.
-        let fetch = move || yew::platform::spawn_local(async { drop((later.fetch)().await) });
-        let timer =
-            (!crate::platform::browser::saves_data()).then(|| gloo::timers::callback::Timeout::new(AHEAD_MS, fetch));
+        let fetch = move || yew::platform::spawn_local(async { drop((lazy.fetch)().await) });
+        let timer = (!crate::platform::browser::saves_data())
+            .then(|| gloo::timers::callback::Timeout::new(PREFETCH_DELAY_MS, fetch));
         move || drop(timer)
     });
-    let loading = use_fetching(is_needed, !is_needed || later.here.get().is_some(), later.fetch);
-    Coming { view: later.here.get().copied(), loading }
+    let loading = use_fetch(is_needed, !is_needed || lazy.loaded.get().is_some(), lazy.fetch);
+    LazyHandle { view: lazy.loaded.get().copied(), loading }
 }

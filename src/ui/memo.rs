@@ -13,102 +13,102 @@ use yew::prelude::*;
 use crate::platform::browser;
 
 /// Delay before a deferred view renders, in milliseconds: one frame.
-const LATE_MS: u32 = 20;
+const DEFER_MS: u32 = 20;
 /// Additional delay for a hidden view, in milliseconds. Longer than the interval between drag or playback updates.
 const HIDDEN_MS: u32 = 200;
 
 #[derive(Properties)]
-pub struct StillProps {
+pub struct MemoProps {
     /// Identifies all inputs of the view. `None` disables memoisation.
-    pub stamp: Option<AttrValue>,
+    pub memo_key: Option<AttrValue>,
     /// Renders the view.
     pub view: Callback<(), Html>,
     #[prop_or_default]
-    pub late: Option<Late>,
+    pub deferred: Option<Deferred>,
 }
 
 /// Options for a deferred view.
 #[derive(Clone, Copy)]
-pub struct Late {
+pub struct Deferred {
     /// CSS selector of the view or one of its ancestors.
-    pub place: &'static str,
+    pub selector: &'static str,
     /// Whether playback is running. The view then changes again soon, so it may stay outdated while off screen.
     pub is_playing: bool,
 }
 
 /// Ignores `view`, which is a new closure on every render.
-impl PartialEq for StillProps {
+impl PartialEq for MemoProps {
     fn eq(&self, other: &Self) -> bool {
-        let is_playing = |props: &StillProps| props.late.is_some_and(|late| late.is_playing);
-        self.stamp.is_some() && (&self.stamp, is_playing(self)) == (&other.stamp, is_playing(other))
+        let is_playing = |props: &MemoProps| props.deferred.is_some_and(|deferred| deferred.is_playing);
+        self.memo_key.is_some() && (&self.memo_key, is_playing(self)) == (&other.memo_key, is_playing(other))
     }
 }
 
 /// A view that re-renders only when its key changes.
 #[derive(Default)]
-pub struct Still {
+pub struct Memo {
     timer: Option<Timeout>,
 }
 
-impl Component for Still {
+impl Component for Memo {
     /// Whether the additional delay for a hidden view has elapsed.
     type Message = bool;
-    type Properties = StillProps;
+    type Properties = MemoProps;
 
-    fn create(_: &Context<Still>) -> Still {
-        Still::default()
+    fn create(_: &Context<Memo>) -> Memo {
+        Memo::default()
     }
 
-    fn changed(&mut self, context: &Context<Still>, _: &StillProps) -> bool {
+    fn changed(&mut self, context: &Context<Memo>, _: &MemoProps) -> bool {
         let link = context.link().clone();
-        let late = context.props().late;
-        self.timer = late.map(|_| Timeout::new(LATE_MS, move || link.send_message(false)));
-        late.is_none()
+        let deferred = context.props().deferred;
+        self.timer = deferred.map(|_| Timeout::new(DEFER_MS, move || link.send_message(false)));
+        deferred.is_none()
     }
 
     /// Called when a deferral timer fires.
-    fn update(&mut self, context: &Context<Still>, has_waited: bool) -> bool {
-        let Some(Late { place, is_playing }) = context.props().late else { return true };
-        if !has_waited && browser::is_hidden(place) {
+    fn update(&mut self, context: &Context<Memo>, has_waited: bool) -> bool {
+        let Some(Deferred { selector, is_playing }) = context.props().deferred else { return true };
+        if !has_waited && browser::is_hidden(selector) {
             let link = context.link().clone();
             self.timer = Some(Timeout::new(HIDDEN_MS, move || link.send_message(true)));
             return false;
         }
-        !is_playing || browser::is_panel_in_sight(place)
+        !is_playing || browser::is_panel_visible(selector)
     }
 
-    fn view(&self, context: &Context<Still>) -> Html {
+    fn view(&self, context: &Context<Memo>) -> Html {
         context.props().view.emit(())
     }
 }
 
 /// Memoises `view` on `value`. Anything else that `view` captures must be constant for the life of the page.
-pub fn same<T: PartialEq + 'static>(value: T, view: impl Fn(&T) -> Html + 'static) -> Html {
+pub fn memo<T: PartialEq + 'static>(value: T, view: impl Fn(&T) -> Html + 'static) -> Html {
     fn is_same<T: PartialEq + 'static>(one: &dyn Any, other: &dyn Any) -> bool {
         one.downcast_ref::<T>().is_some_and(|one| other.downcast_ref::<T>() == Some(one))
     }
     let value = Rc::new(value);
-    let kept: Rc<dyn Any> = value.clone();
-    html! { <Same value={kept} is_same={is_same::<T> as IsSame} view={Callback::from(move |()| view(&value))} /> }
+    let erased: Rc<dyn Any> = value.clone();
+    html! { <MemoByValue value={erased} is_same={is_same::<T> as IsSame} view={Callback::from(move |()| view(&value))} /> }
 }
 
 type IsSame = fn(&dyn Any, &dyn Any) -> bool;
 
 /// The value is type-erased, so that all uses of [`memo`] share one component's code.
 #[derive(Properties)]
-struct SameProps {
+struct MemoByValueProps {
     value: Rc<dyn Any>,
     is_same: IsSame,
     view: Callback<(), Html>,
 }
 
-impl PartialEq for SameProps {
+impl PartialEq for MemoByValueProps {
     fn eq(&self, other: &Self) -> bool {
         (self.is_same)(&*self.value, &*other.value)
     }
 }
 
 #[component]
-fn Same(props: &SameProps) -> Html {
+fn MemoByValue(props: &MemoByValueProps) -> Html {
     props.view.emit(())
 }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::widgets::message;
-use crate::platform::query::Note;
+use crate::platform::query::QueryWarning;
 
 /// Renders a boxed notice that screen readers announce when it appears.
 pub fn notice(title: &'static str, content: Html) -> Html {
@@ -16,12 +16,15 @@ pub fn notice(title: &'static str, content: Html) -> Html {
 }
 
 /// Renders the warnings about invalid URL parameters and their fallbacks.
-pub fn link_notes(notes: &[Note]) -> Html {
-    if notes.is_empty() {
+pub fn query_warnings(warnings: &[QueryWarning]) -> Html {
+    if warnings.is_empty() {
         return html! { <div hidden=true></div> };
     }
-    let item = |(at, note): (usize, &Note)| {
-        html! { <li key={at}><code>{ &note.key }</code>{ ": " }{ message(&note.message) }</li> }
+    let item = |(at, warning): (usize, &QueryWarning)| {
+        html! { <li key={at}><code>{ &warning.key }</code>{ ": " }{ message(&warning.message) }</li> }
     };
-    notice("Not everything in this link could be used", html! { <ul>{ for notes.iter().enumerate().map(item) }</ul> })
+    notice(
+        "Not everything in this link could be used",
+        html! { <ul>{ for warnings.iter().enumerate().map(item) }</ul> },
+    )
 }

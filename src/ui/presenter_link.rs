@@ -12,7 +12,7 @@
 
 use yew::prelude::*;
 
-use super::widgets::nothing;
+use super::widgets::placeholder;
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::navigation::{Location, Site};
@@ -29,20 +29,20 @@ pub const PRESENT: &str = "Present";
 /// Splits a query into the lab's own query and the value of `present`.
 pub fn split(query: &str) -> (String, Option<String>) {
     let is_own = |pair: &&str| pair.split('=').next() != Some(KEY);
-    let (own, shown): (Vec<&str>, Vec<&str>) = query.split('&').filter(|pair| !pair.is_empty()).partition(is_own);
-    let shown = shown.first().and_then(|pair| query::Fields::parse(pair).take_text(KEY));
-    (own.join("&"), shown.map(|text| if text.is_empty() { ON.to_owned() } else { text }))
+    let (lab_query, slide): (Vec<&str>, Vec<&str>) = query.split('&').filter(|pair| !pair.is_empty()).partition(is_own);
+    let slide = slide.first().and_then(|pair| query::QueryParams::parse(pair).take_text(KEY));
+    (lab_query.join("&"), slide.map(|text| if text.is_empty() { ON.to_owned() } else { text }))
 }
 
 /// Returns the query with `present` set to `slide`, or removed.
-pub fn with(query: &str, shown: Option<&str>) -> String {
-    let (own, _) = split(query);
-    let pair = shown.map(|shown| query::write(&[(KEY, shown.to_owned())]));
-    [own].into_iter().chain(pair).filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
+pub fn with_slide(query: &str, slide: Option<&str>) -> String {
+    let (lab_query, _) = split(query);
+    let pair = slide.map(|slide| query::write(&[(KEY, slide.to_owned())]));
+    [lab_query].into_iter().chain(pair).filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
 }
 
 /// Returns the value of `present` if the page is a lab in presenter mode.
-pub fn shown(site: &Site) -> Option<String> {
+pub fn current_slide(site: &Site) -> Option<String> {
     match site.location.route {
         Route::Lab(_) => split(&site.location.query).1,
         _ => None,
@@ -50,29 +50,29 @@ pub fn shown(site: &Site) -> Option<String> {
 }
 
 /// Changes the presented slide, or leaves presenter mode with `None`.
-pub fn show(site: &Site, view: Option<&str>) {
-    site.write_query.emit(with(&site.location.query, view));
+pub fn set_slide(site: &Site, view: Option<&str>) {
+    site.replace_query.emit(with_slide(&site.location.query, view));
 }
 
 /// Returns a callback that opens a lab in presenter mode. `query` is evaluated on click.
-pub fn going(
+pub fn present_callback(
     site: &Site,
     lab: &'static str,
     query: impl Fn() -> String + 'static,
     view: &'static str,
 ) -> Callback<MouseEvent> {
-    let go = site.go_here.clone();
+    let go = site.push_in_page.clone();
     Callback::from(move |_: MouseEvent| {
         // Browsers allow full screen only in response to a user gesture.
-        browser::fill_screen(true);
-        go.emit(Location { route: Route::lab(lab), query: with(&query(), Some(view)) });
+        browser::set_fullscreen(true);
+        go.emit(Location { route: Route::lab(lab), query: with_slide(&query(), Some(view)) });
     })
 }
 
 /// Renders the Present button. Embedded labs have none, because the host page controls the screen.
 pub fn present_button(onclick: Callback<MouseEvent>) -> Html {
-    if embed::is_on() {
-        return nothing();
+    if embed::is_embedded() {
+        return placeholder();
     }
     html! { <button type="button" class="plain" {onclick}>{ PRESENT }</button> }
 }
@@ -83,9 +83,9 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn the_parameter_is_no_part_of_the_labs_query() {
-        let check = |query: &str, own: &str, shown: Option<&str>| {
-            assert_eq!(split(query), (own.to_owned(), shown.map(str::to_owned)), "{query}");
+    fn split_removes_the_parameter_from_the_query() {
+        let check = |query: &str, lab_query: &str, slide: Option<&str>| {
+            assert_eq!(split(query), (lab_query.to_owned(), slide.map(str::to_owned)), "{query}");
         };
         check("", "", None);
         check("present=3", "", Some("3"));
@@ -96,16 +96,16 @@ mod tests {
     }
 
     #[test]
-    fn a_link_is_shown_otherwise_and_no_longer() {
-        assert_eq!(with("r=1", Some("a & b")), "r=1&present=a+%26+b");
-        assert_eq!(with("r=1&present=2", Some("3")), "r=1&present=3");
-        assert_eq!(with("present=2", None), "");
+    fn with_slide_sets_replaces_and_removes_the_parameter() {
+        assert_eq!(with_slide("r=1", Some("a & b")), "r=1&present=a+%26+b");
+        assert_eq!(with_slide("r=1&present=2", Some("3")), "r=1&present=3");
+        assert_eq!(with_slide("present=2", None), "");
     }
 
     proptest! {
         #[test]
-        fn every_question_survives_its_link(own in "[a-z]{1,3}=[a-z0-9+]{0,5}", text in "\\PC{1,40}") {
-            prop_assert_eq!(split(&with(&own, Some(&text))), (own, Some(text)));
+        fn any_question_round_trips(lab_query in "[a-z]{1,3}=[a-z0-9+]{0,5}", text in "\\PC{1,40}") {
+            prop_assert_eq!(split(&with_slide(&lab_query, Some(&text))), (lab_query, Some(text)));
         }
     }
 }

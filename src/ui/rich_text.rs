@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::content::{self, Inline, Target, Term};
 use crate::platform::navigation::Link;
 use crate::platform::query;
-use crate::platform::route::{Route, doubt_query, term_query};
+use crate::platform::route::{Route, myth_query, term_query};
 
 /// Renders inline text.
 pub fn rich_text(text: &[Inline]) -> Html {
@@ -28,32 +28,32 @@ fn inline(part: &Inline) -> Html {
 }
 
 fn link_to(target: &Target, text: &[Inline]) -> Html {
-    let shown = rich_text(text);
+    let label = rich_text(text);
     match target {
-        Target::Term(id) => term_button(id, shown),
+        Target::Term(id) => term_button(id, label),
         // A planned topic has no page yet, so render its name as plain text.
-        Target::Topic(id) => match content::topic(id).filter(|topic| topic.is_open) {
-            Some(topic) => html! { <Link to={Route::Topic(topic)}>{ shown }</Link> },
-            None => shown,
+        Target::Topic(id) => match content::topic(id).filter(|topic| topic.is_published) {
+            Some(topic) => html! { <Link to={Route::Topic(topic)}>{ label }</Link> },
+            None => label,
         },
         Target::Cards(id) => match content::topic(id) {
-            Some(topic) => html! { <Link to={Route::TopicCards(topic)}>{ shown }</Link> },
-            None => shown,
+            Some(topic) => html! { <Link to={Route::TopicCards(topic)}>{ label }</Link> },
+            None => label,
         },
         Target::Lab(id, query) => match content::lab(id) {
             Some(lab) => {
-                html! { <Link to={Route::Lab(lab)} query={query::from_readable(query)} class="to-lab">{ shown }</Link> }
+                html! { <Link to={Route::Lab(lab)} query={query::encode_query(query)} class="to-lab">{ label }</Link> }
             }
-            None => shown,
+            None => label,
         },
-        Target::Doubt(id) => html! { <Link to={Route::Doubts} query={doubt_query(id)}>{ shown }</Link> },
-        Target::Web(url) => html! { <a href={url.clone()} rel="external">{ shown }</a> },
+        Target::Myth(id) => html! { <Link to={Route::Myths} query={myth_query(id)}>{ label }</Link> },
+        Target::Web(url) => html! { <a href={url.clone()} rel="external">{ label }</a> },
     }
 }
 
 /// Renders a glossary term. Its popover is rendered once per page by [`definitions`].
-fn term_button(id: &str, shown: Html) -> Html {
-    html! { <button type="button" class="term" popovertarget={definition_id(id)}>{ shown }</button> }
+fn term_button(id: &str, label: Html) -> Html {
+    html! { <button type="button" class="term" popovertarget={definition_id(id)}>{ label }</button> }
 }
 
 fn definition_id(term: &str) -> String {

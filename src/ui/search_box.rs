@@ -18,7 +18,7 @@ pub fn search_box(site: &Site) -> Html {
             let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else { return };
             event.prevent_default();
             let query = query::write(&[("q", field.value())]);
-            site.go.emit(Location { route: Route::Search, query });
+            site.push.emit(Location { route: Route::Search, query });
         })
     };
     html! {

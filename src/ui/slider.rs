@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::widgets::changing;
+use super::widgets::dynamic_text;
 
 /// Whether a slider on the page is being dragged, in which case its next value continues the same gesture.
 pub type Drag = Rc<Cell<bool>>;
@@ -22,7 +22,7 @@ pub struct Slider {
     /// The current numeric value, which may lie between two steps.
     pub value: String,
     /// The current value as displayed.
-    pub shown: String,
+    pub value_text: String,
 }
 
 /// Renders the slider. `on_slide` receives the value, and whether it continues a drag.
@@ -40,14 +40,14 @@ pub fn slider(slider: Slider, drag: &Drag, on_slide: Callback<(i32, bool)>) -> H
         let drag = drag.clone();
         Callback::from(move |_| drag.set(false))
     };
-    let Slider { id, label, min, max, value, shown } = slider;
+    let Slider { id, label, min, max, value, value_text } = slider;
     html! {
         <div class="field">
             <label for={id}>{ label }</label>
             <span class="slider">
                 <input {id} type="range" min={min.to_string()} max={max.to_string()} step="1" {value} {oninput}
-                    {onchange} aria-valuetext={shown.clone()} />
-                <output for={id}>{ changing(shown) }</output>
+                    {onchange} aria-valuetext={value_text.clone()} />
+                <output for={id}>{ dynamic_text(value_text) }</output>
             </span>
         </div>
     }

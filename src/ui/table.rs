@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::widgets::changing;
+use super::widgets::dynamic_text;
 
 /// A table row: its header and its cells.
 #[derive(Debug, Clone, Default)]
@@ -15,7 +15,7 @@ pub struct Row {
 
 /// Creates a row of plain text.
 pub fn row(name: impl Into<AttrValue>, cells: Vec<String>) -> Row {
-    Row { class: "", name: text(name), cells: cells.into_iter().map(changing).collect() }
+    Row { class: "", name: text(name), cells: cells.into_iter().map(dynamic_text).collect() }
 }
 
 /// Creates a text node.

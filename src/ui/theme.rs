@@ -55,7 +55,7 @@ impl Theme {
 
 /// Renders the theme picker.
 #[hook]
-pub fn use_theme_choice() -> Html {
+pub fn use_theme_picker() -> Html {
     let theme = use_state(|| Theme::System);
     {
         let theme = theme.setter();

@@ -3,7 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::platform::browser::IS_LIVE;
+use crate::platform::browser::IS_BROWSER;
 
 /// Renders a titled panel with the given CSS class.
 pub fn panel(class: &'static str, title: &'static str, parts: Vec<Html>) -> Html {
@@ -19,7 +19,7 @@ pub fn panel(class: &'static str, title: &'static str, parts: Vec<Html>) -> Html
 ///
 /// Browser translation replaces text nodes with its own elements, so updates to the original nodes are never seen.
 /// Keying on the text creates a new element whenever it changes.
-pub fn changing(text: impl Into<AttrValue>) -> Html {
+pub fn dynamic_text(text: impl Into<AttrValue>) -> Html {
     keyed(text.into())
 }
 
@@ -39,7 +39,7 @@ pub fn by_key(items: impl Iterator<Item = Html>) -> Html {
 pub fn message(text: &str) -> Html {
     let parts: Vec<&str> = text.split('`').collect();
     if parts.len().is_multiple_of(2) {
-        return changing(text.to_owned());
+        return dynamic_text(text.to_owned());
     }
     let part = |(at, part): (usize, &&str)| match at % 2 {
         0 => html! { <>{ *part }</> },
@@ -50,33 +50,33 @@ pub fn message(text: &str) -> Html {
 
 /// Renders a paragraph.
 pub fn paragraph(text: impl Into<AttrValue>) -> Html {
-    html! { <p>{ changing(text) }</p> }
+    html! { <p>{ dynamic_text(text) }</p> }
 }
 
 /// Renders an explanatory paragraph in smaller type.
 pub fn hint(text: impl Into<AttrValue>) -> Html {
-    html! { <p class="hint">{ changing(text) }</p> }
+    html! { <p class="hint">{ dynamic_text(text) }</p> }
 }
 
 /// Renders a status that screen readers announce when it changes.
 pub fn status(text: impl Into<AttrValue>) -> Html {
-    html! { <p role="status">{ changing(text) }</p> }
+    html! { <p role="status">{ dynamic_text(text) }</p> }
 }
 
 /// Renders an error that screen readers announce when it appears.
-pub fn fault(text: impl Into<AttrValue>) -> Html {
+pub fn error_message(text: impl Into<AttrValue>) -> Html {
     html! { <p class="fault" role="status">{ message(&text.into()) }</p> }
 }
 
 /// Renders a hidden element, which keeps the position of a node that other renders have.
-pub fn nothing() -> Html {
+pub fn placeholder() -> Html {
     html! { <div hidden=true></div> }
 }
 
 /// Renders `view` only in the browser. Leaving controls and secondary views out of the prerendered page makes it much
 /// smaller.
-pub fn once_running(part: impl FnOnce() -> Html) -> Html {
-    if IS_LIVE { part() } else { nothing() }
+pub fn client_only(view: impl FnOnce() -> Html) -> Html {
+    if IS_BROWSER { view() } else { placeholder() }
 }
 
 /// Renders a button.
@@ -85,8 +85,8 @@ pub fn button(name: &'static str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders a button that stays visible and focusable while disabled.
-pub fn tool(name: &'static str, is_possible: bool, onclick: Callback<MouseEvent>) -> Html {
-    let is_disabled = (!is_possible).to_string();
+pub fn tool_button(name: &'static str, is_enabled: bool, onclick: Callback<MouseEvent>) -> Html {
+    let is_disabled = (!is_enabled).to_string();
     html! { <button key={name} type="button" {onclick} aria-disabled={is_disabled}>{ name }</button> }
 }
 
@@ -102,9 +102,9 @@ pub fn select(
         on_select.emit(select.value());
     });
     // Keyed by index, so that the browser does not rebuild the list when only a value changes.
-    let option = |(at, (value, shown)): (usize, (String, String))| {
+    let option = |(at, (value, text)): (usize, (String, String))| {
         let is_selected = value == selected;
-        html! { <option key={at} {value} selected={is_selected}>{ shown }</option> }
+        html! { <option key={at} {value} selected={is_selected}>{ text }</option> }
     };
     html! {
         <label class="field">

@@ -6,34 +6,34 @@ use super::primitives::text;
 
 /// A client's facial expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mood {
+pub enum Expression {
     Calm,
     Good,
     Bad,
 }
 
-impl Mood {
+impl Expression {
     /// Returns the CSS class.
     pub fn class(self) -> &'static str {
         match self {
-            Mood::Calm => "calm",
-            Mood::Good => "good",
-            Mood::Bad => "bad",
+            Expression::Calm => "calm",
+            Expression::Good => "good",
+            Expression::Bad => "bad",
         }
     }
 
     fn mouth(self) -> &'static str {
         match self {
-            Mood::Calm => "M-4 5H4",
-            Mood::Good => "M-6 3Q0 9 6 3",
-            Mood::Bad => "M-5 7Q0 3 5 7",
+            Expression::Calm => "M-4 5H4",
+            Expression::Good => "M-6 3Q0 9 6 3",
+            Expression::Bad => "M-5 7Q0 3 5 7",
         }
     }
 }
 
 /// Renders a head and shoulders centred on (0, 0), about 74 units wide and 85 high. Clients 0, 1 and 2 are Ana, Ben and
 /// Cleo; higher numbers reuse their faces.
-pub fn face(person: u8, mood: Mood) -> Html {
+pub fn face(person: u8, expression: Expression) -> Html {
     let has_glasses = person % 3 == 1;
     html! {
         <>
@@ -43,42 +43,42 @@ pub fn face(person: u8, mood: Mood) -> Html {
             <path class="hair" d={[ANAS_HAIR, BENS_HAIR, CLEOS_HAIR][usize::from(person % 3)]} />
             <path class="line" d={if has_glasses { GLASSES } else { "" }} />
             <circle class="eye" cx="-7" cy="-7" r="1.9" /><circle class="eye" cx="7" cy="-7" r="1.9" />
-            <path class="line" d={mood.mouth()} />
+            <path class="line" d={expression.mouth()} />
         </>
     }
 }
 
 /// Renders a client's avatar at a position. `scale` is an SVG number.
-pub fn person(who: u8, [x, y]: [i32; 2], scale: &'static str, mood: Mood) -> Html {
-    let class = classes!("person", ["ana", "ben", "cleo"][usize::from(who % 3)], mood.class());
-    html! { <g {class} transform={format!("translate({x} {y}) scale({scale})")}>{ face(who, mood) }</g> }
+pub fn avatar(client: u8, [x, y]: [i32; 2], scale: &'static str, expression: Expression) -> Html {
+    let class = classes!("person", ["ana", "ben", "cleo"][usize::from(client % 3)], expression.class());
+    html! { <g {class} transform={format!("translate({x} {y}) scale({scale})")}>{ face(client, expression) }</g> }
 }
 
 /// The speaker's position relative to a speech bubble.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Speaker {
+pub enum SpeakerSide {
     Below,
     Left,
     Right,
 }
 
 /// Renders a speech bubble centred on a position. The second line may be empty.
-pub fn says(
+pub fn speech_bubble(
     [x, y]: [i32; 2],
     [width, height]: [i32; 2],
-    speaker: Speaker,
-    mood: Mood,
+    speaker: SpeakerSide,
+    expression: Expression,
     size: i32,
     [first, second]: [AttrValue; 2],
 ) -> Html {
     let (left, top) = (x - width / 2, y - height / 2);
     let tail = match speaker {
-        Speaker::Below => format!("M{} {}l10 15l10-15", x - 10, top + height - 1),
-        Speaker::Left => format!("M{} {}l-15 9l15 9", left + 1, y - 9),
-        Speaker::Right => format!("M{} {}l15 9l-15 9", left + width - 1, y - 9),
+        SpeakerSide::Below => format!("M{} {}l10 15l10-15", x - 10, top + height - 1),
+        SpeakerSide::Left => format!("M{} {}l-15 9l15 9", left + 1, y - 9),
+        SpeakerSide::Right => format!("M{} {}l15 9l-15 9", left + width - 1, y - 9),
     };
-    let class = classes!("bubble", mood.class());
-    let (line, middle) = (if mood == Mood::Bad { "second" } else { "" }, y + size * 7 / 20);
+    let class = classes!("bubble", expression.class());
+    let (line, middle) = (if expression == Expression::Bad { "second" } else { "" }, y + size * 7 / 20);
     let apart = if second.is_empty() { 0 } else { size * 5 / 8 };
     html! {
         <g {class}>
@@ -92,32 +92,32 @@ pub fn says(
 }
 
 /// Renders Ana, who represents all users, with a speech bubble in the top left corner. The second line may be empty.
-pub fn ana(is_tall: bool, mood: Mood, [first, second]: [AttrValue; 2]) -> Html {
+pub fn ana(is_narrow: bool, expression: Expression, [first, second]: [AttrValue; 2]) -> Html {
     const NAME: &str = "Ana";
-    let place = if is_tall { "translate(42 50) scale(0.8)" } else { "translate(96 182) scale(1.12)" };
-    let ([x, y, width], size) = if is_tall { ([86, 14, 130], 16) } else { ([14, 52, 164], 21) };
-    let height = match (is_tall, second.is_empty()) {
+    let placement = if is_narrow { "translate(42 50) scale(0.8)" } else { "translate(96 182) scale(1.12)" };
+    let ([x, y, width], size) = if is_narrow { ([86, 14, 130], 16) } else { ([14, 52, 164], 21) };
+    let height = match (is_narrow, second.is_empty()) {
         (true, _) => 46,
         (false, true) => 52,
         (false, false) => 70,
     };
     let (middle, line) =
         (x + width / 2, if second.is_empty() { y + height / 2 + size / 3 } else { y + height * 2 / 5 });
-    let tail = match is_tall {
+    let tail = match is_narrow {
         true => format!("M{x} {}l-12 8l12 6", y + height / 2 - 8),
         false => format!("M{} {}l10 14l10-14", middle - 10, y + height),
     };
-    let class = classes!("bubble", (mood == Mood::Bad).then_some("bad"));
+    let class = classes!("bubble", (expression == Expression::Bad).then_some("bad"));
     html! {
         <>
-            <g class={classes!("person", mood.class())} transform={place}>{ face(0, mood) }</g>
+            <g class={classes!("person", expression.class())} transform={placement}>{ face(0, expression) }</g>
             <g {class}>
                 <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="7" />
                 <path d={tail} />
                 { text("", [middle, line], size, first) }
                 { text("second", [middle, y + height - 10], size - 3, second) }
             </g>
-            { text("", [96, 256], 20, if is_tall { "" } else { NAME }) }
+            { text("", [96, 256], 20, if is_narrow { "" } else { NAME }) }
         </>
     }
 }

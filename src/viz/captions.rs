@@ -3,11 +3,11 @@
 //! The event log uses the step notation instead (`c0 write x=3: done`), so that a step can be copied from it.
 
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::scenario::{Action, Links, Wait, ms};
+use faultline_model::scenario::{Action, HoldTarget, Links, ms};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, Fate, Recording};
+use faultline_model::trace::{DeliveryStatus, Event, EventKind, Recording};
 
-use super::strings::called;
+use super::strings::display_name;
 
 /// Caption templates, keyed by the first word of a message's label. `*` is replaced by the rest of the label, and `#`
 /// by only the next word, which omits the protocol's counters.
@@ -60,11 +60,13 @@ const PHRASES: &[(&str, &str)] = &[
 ];
 
 /// Returns the caption of an event, using the display names of servers and clients.
-pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
+pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
     match event.what {
         EventKind::Sent(message) => return message_sentence(recording, message),
-        EventKind::Step(step) => return done(&recording.steps()[usize::from(step)].deed),
-        EventKind::Leads { replica, .. } => return format!("{} leads from now on", called(Endpoint::Replica(replica))),
+        EventKind::Step(step) => return action_caption(&recording.steps()[usize::from(step)].deed),
+        EventKind::Leads { replica, .. } => {
+            return format!("{} leads from now on", display_name(Endpoint::Replica(replica)));
+        }
         _ => {}
     }
     let sentence = recording.sentence(event);
@@ -72,23 +74,23 @@ pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
         EventKind::Invoked(op) | EventKind::Returned(op) => recording.operations().get(op.0 as usize),
         _ => None,
     };
-    let Some(operation) = operation else { return named(&sentence) };
-    let (client, about) = (called(Endpoint::Client(operation.client)), operation.action.about(operation.key));
+    let Some(operation) = operation else { return with_display_names(&sentence) };
+    let (client, about) = (display_name(Endpoint::Client(operation.client)), operation.action.describe(operation.key));
     match sentence.split_once(": ") {
         Some((_, answer)) => format!("{client} asked to {about}: {answer}"),
-        None => format!("{client} asks {} to {about}", called(Endpoint::Replica(operation.replica))),
+        None => format!("{client} asks {} to {about}", display_name(Endpoint::Replica(operation.replica))),
     }
 }
 
 /// Describes a message between servers, and why it is lost if it is.
 fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
-    let journey = recording.journey(message);
-    let [from, to] = [journey.from, journey.to].map(called);
-    let but = match journey.fate {
-        Fate::Underway | Fate::Delivered => String::new(),
-        Fate::Cut => "but the cable is cut".to_owned(),
-        Fate::Lost | Fate::Dropped => "but it is lost".to_owned(),
-        Fate::Down => format!("but {to} is down"),
+    let record = recording.journey(message);
+    let [from, to] = [record.from, record.to].map(display_name);
+    let but = match record.fate {
+        DeliveryStatus::Underway | DeliveryStatus::Delivered => String::new(),
+        DeliveryStatus::Cut => "but the cable is cut".to_owned(),
+        DeliveryStatus::Lost | DeliveryStatus::Dropped => "but it is lost".to_owned(),
+        DeliveryStatus::Down => format!("but {to} is down"),
     };
     let content = phrase(&recording.label(message));
     let joint = match (but.is_empty(), content.ends_with('?')) {
@@ -102,11 +104,11 @@ fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
 /// Translates a message label into plain language.
 fn phrase(label: &str) -> String {
     let (word, rest) = label.split_once(' ').unwrap_or((label, ""));
-    let rest = named(rest);
+    let rest = with_display_names(rest);
     match PHRASES.iter().find(|(known, _)| *known == word) {
         Some((_, phrase)) => phrase.replace('*', &rest).replace('#', rest.split(' ').next().unwrap_or_default()),
         None => {
-            let mut worded = named(label);
+            let mut worded = with_display_names(label);
             if let Some(first) = worded.get_mut(..1) {
                 first.make_ascii_lowercase();
             }
@@ -122,9 +124,9 @@ pub fn has_phrase(word: &str) -> bool {
 }
 
 /// Describes a scenario action.
-fn done(deed: &Action) -> String {
-    let server = |id: u8| called(Endpoint::Replica(id));
-    match deed {
+fn action_caption(action: &Action) -> String {
+    let server = |id: u8| display_name(Endpoint::Replica(id));
+    match action {
         Action::Crash(id) => format!("{} crashes", server(*id)),
         Action::Restart(id) => format!("{} starts again", server(*id)),
         Action::Stand(id) => format!("{} wants to lead", server(*id)),
@@ -138,18 +140,18 @@ fn done(deed: &Action) -> String {
         Action::Partition(links) => format!("The network is cut {}", between(links)),
         Action::Heal(None) => "All cables are repaired".to_owned(),
         Action::Heal(Some(links)) => format!("The network is repaired {}", between(links)),
-        Action::Hold(Wait::Links(links)) => format!("Messages wait {}", between(links)),
-        Action::Hold(Wait::Message(_)) => "A message is held back".to_owned(),
+        Action::Hold(HoldTarget::Links(links)) => format!("Messages wait {}", between(links)),
+        Action::Hold(HoldTarget::Message(_)) => "A message is held back".to_owned(),
         Action::Release(_) => "What was held back goes on".to_owned(),
         Action::Drop(_) => "A message is lost".to_owned(),
         Action::Duplicate(_) => "A message is doubled".to_owned(),
-        Action::Ask(ask) => format!("{} asks for something", called(Endpoint::Client(ask.client))),
+        Action::Ask(ask) => format!("{} asks for something", display_name(Endpoint::Client(ask.client))),
     }
 }
 
 /// Describes a set of links: `between A, Ana and B, C, Ben`.
 fn between(links: &Links) -> String {
-    let group = |ends: &Vec<Endpoint>| ends.iter().copied().map(called).collect::<Vec<_>>().join(", ");
+    let group = |ends: &Vec<Endpoint>| ends.iter().copied().map(display_name).collect::<Vec<_>>().join(", ");
     match links {
         Links::Between(groups) => format!("between {}", groups.iter().map(group).collect::<Vec<_>>().join(" and ")),
         Links::From(from, to) => format!("from {} to {}", group(from), group(to)),
@@ -157,12 +159,12 @@ fn between(links: &Links) -> String {
 }
 
 /// Replaces ids such as `r0` and `c0` with display names. Text after an equals sign is a value and is left alone.
-pub fn named(text: &str) -> String {
+pub fn with_display_names(text: &str) -> String {
     let mut with_names = String::with_capacity(text.len());
-    for word in text.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric()) {
-        let bare = word.trim_end_matches(|letter: char| !letter.is_ascii_alphanumeric());
+    for word in text.split_inclusive(|c: char| !c.is_ascii_alphanumeric()) {
+        let bare = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
         match bare.parse::<Endpoint>() {
-            Ok(endpoint) if !with_names.ends_with('=') => with_names += &(called(endpoint) + &word[bare.len()..]),
+            Ok(endpoint) if !with_names.ends_with('=') => with_names += &(display_name(endpoint) + &word[bare.len()..]),
             _ => with_names += word,
         }
     }
@@ -172,12 +174,12 @@ pub fn named(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::viz::test_trace::{ByHand, small_run};
+    use crate::viz::test_trace::{TestTrace, small_run};
 
     #[test]
-    fn a_message_is_told_with_what_becomes_of_it() {
-        let film = small_run().film();
-        let recording = film.recording();
+    fn message_captions_include_the_reason_for_a_loss() {
+        let index = small_run().index();
+        let recording = index.recording();
         let sentences: Vec<String> =
             (1..recording.journeys().len()).map(|at| message_sentence(recording, MessageId(at as u32))).collect();
         expect_test::expect![[r#"
@@ -191,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_and_deeds_are_said_in_plain_words() {
+    fn captions_messages_and_actions() {
         let check = |label: &str, expect: &str| assert_eq!(phrase(label), expect);
         check("HandOff balance=20", "you missed balance=20");
         check("Keep x=2 for r1", "keep x=2 for B");
@@ -199,9 +201,9 @@ mod tests {
         check("Forward write x=1", "somebody asks you to write x=1");
         check("Prepare balance 1.r0", "may I decide about balance?");
         check("Vote yes", "yes");
-        let deeds = ByHand::new(3, 2, "1 partition r0 c0 | r1 r2 c1;2 slow r1 30;3 crash r2;4 heal").film();
+        let faults = TestTrace::new(3, 2, "1 partition r0 c0 | r1 r2 c1;2 slow r1 30;3 crash r2;4 heal").index();
         let sentences: Vec<String> =
-            deeds.recording().events().iter().map(|event| plainly(deeds.recording(), event)).collect();
+            faults.recording().events().iter().map(|event| event_caption(faults.recording(), event)).collect();
         let expected = [
             "The network is cut between A, Ana and B, C, Ben",
             "Each message to B takes 30 ms longer",
@@ -212,8 +214,8 @@ mod tests {
     }
 
     #[test]
-    fn servers_and_clients_have_their_names_and_values_stay() {
-        let check = |text: &str, expect: &str| assert_eq!(named(text), expect);
+    fn ids_are_replaced_but_values_are_not() {
+        let check = |text: &str, expect: &str| assert_eq!(with_display_names(text), expect);
         check("r0 → r1 write x=c0 arrives", "A → B write x=c0 arrives");
         check("c1 → r2 read x (lost: r2 is down)", "Ben → C read x (lost: C is down)");
         check("partition r0 r1 | r2", "partition A B | C");

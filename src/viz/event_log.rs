@@ -11,22 +11,22 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::playback::Playhead;
-use super::playback::trace_index::Film;
+use super::playback::trace_index::TraceIndex;
 use super::strings;
 use crate::platform::browser;
-use crate::ui::memo::{Late, Still};
+use crate::ui::memo::{Deferred, Memo};
 
 /// Number of lines rendered on each side of the playhead.
-const AROUND: usize = 14;
+const CONTEXT_LINES: usize = 14;
 /// The same during playback: only as many as are visible.
-const AROUND_PLAYING: usize = 7;
+const CONTEXT_LINES_PLAYING: usize = 7;
 
 /// CSS selector of all event logs on the page.
-const LOGS: &str = ".log";
+const LOG_SELECTOR: &str = ".log";
 
 /// The range of lines to render.
 #[derive(Clone, Copy)]
-struct Lines {
+struct VisibleLines {
     first: usize,
     /// Exclusive.
     last: usize,
@@ -35,46 +35,46 @@ struct Lines {
 }
 
 /// Renders the event log. `id` must be unique on the page, and `system` names the run if there are several.
-pub fn event_log(id: &'static str, of: &str, film: &Rc<Film>, playhead: &Playhead) -> Html {
-    let n_past = film.n_lines_until(playhead.at);
-    let around = if playhead.is_playing { AROUND_PLAYING } else { AROUND };
-    let (first, last) = (n_past.saturating_sub(around), (n_past + around).min(film.n_lines()));
-    let lines = Lines { first, last, current: n_past.checked_sub(1) };
+pub fn event_log(id: &'static str, system: &str, index: &Rc<TraceIndex>, playhead: &Playhead) -> Html {
+    let n_past = index.n_lines_until(playhead.at);
+    let around = if playhead.is_playing { CONTEXT_LINES_PLAYING } else { CONTEXT_LINES };
+    let (first, last) = (n_past.saturating_sub(around), (n_past + around).min(index.n_lines()));
+    let lines = VisibleLines { first, last, current: n_past.checked_sub(1) };
     let region = NodeRef::default();
     {
         let (region, is_playing) = (region.clone(), playhead.is_playing);
-        playhead.watch_last(move || follow(&region, lines.current, is_playing));
+        playhead.after_paint(move || scroll_to_current(&region, lines.current, is_playing));
     }
-    let stamp = format!("{} {first} {n_past} {last}", film.number());
-    let late = Late { place: LOGS, is_playing: playhead.is_playing };
+    let memo_key = format!("{} {first} {n_past} {last}", index.id());
+    let deferred = Deferred { selector: LOG_SELECTOR, is_playing: playhead.is_playing };
     let view = {
-        let (film, playhead) = (film.clone(), playhead.clone());
-        Callback::from(move |()| view(lines, &film, &playhead))
+        let (index, playhead) = (index.clone(), playhead.clone());
+        Callback::from(move |()| view(lines, &index, &playhead))
     };
     html! {
-        <div ref={region} class="log" role="region" tabindex="0" aria-label={strings::of(strings::LOG, of)} {id}
+        <div ref={region} class="log" role="region" tabindex="0" aria-label={strings::qualified(strings::LOG, system)} {id}
             onkeydown={list_keys(playhead)}>
-            <Still {stamp} {view} {late} />
+            <Memo {memo_key} {view} {deferred} />
         </div>
     }
 }
 
-fn view(lines: Lines, film: &Film, playhead: &Playhead) -> Html {
-    let Lines { first, last, current } = lines;
+fn view(lines: VisibleLines, index: &TraceIndex, playhead: &Playhead) -> Html {
+    let VisibleLines { first, last, current } = lines;
     html! {
         <>
-            { jump(strings::earlier(first), first.checked_sub(1), film, playhead) }
-            <ol start={(first + 1).to_string()}>{ for (first..last).map(|at| line(at, film, playhead, current)) }</ol>
-            { jump(strings::later(film.n_lines() - last), (last < film.n_lines()).then_some(last), film, playhead) }
+            { jump(strings::earlier(first), first.checked_sub(1), index, playhead) }
+            <ol start={(first + 1).to_string()}>{ for (first..last).map(|at| line(at, index, playhead, current)) }</ol>
+            { jump(strings::later(index.n_lines() - last), (last < index.n_lines()).then_some(last), index, playhead) }
         </>
     }
 }
 
-fn line(at: usize, film: &Film, playhead: &Playhead, current: Option<usize>) -> Html {
-    let Some(event) = film.line(at) else { return Html::default() };
+fn line(at: usize, index: &TraceIndex, playhead: &Playhead, current: Option<usize>) -> Html {
+    let Some(event) = index.line(at) else { return Html::default() };
     let onclick = {
         let (playhead, at) = (playhead.clone(), event.at);
-        Callback::from(move |_| playhead.go(at))
+        Callback::from(move |_| playhead.seek(at))
     };
     let is_current = (current == Some(at)).then_some("true");
     let class = if current.is_none_or(|current| at > current) { "later" } else { "" };
@@ -83,18 +83,18 @@ fn line(at: usize, film: &Film, playhead: &Playhead, current: Option<usize>) -> 
         <li key={at} {class} aria-current={is_current}>
             <button type="button" tabindex="-1" {onclick}>
                 <span class="time">{ ms(event.at) }</span>
-                <span>{ film.recording().sentence(event) }</span>
+                <span>{ index.recording().sentence(event) }</span>
             </button>
         </li>
     }
 }
 
 /// Renders a button that seeks to a line outside the rendered range.
-fn jump(name: String, to: Option<usize>, film: &Film, playhead: &Playhead) -> Html {
-    let at = to.and_then(|to| film.line(to)).map(|event| event.at);
+fn jump(name: String, to: Option<usize>, index: &TraceIndex, playhead: &Playhead) -> Html {
+    let at = to.and_then(|to| index.line(to)).map(|event| event.at);
     let onclick = {
         let playhead = playhead.clone();
-        Callback::from(move |_| playhead.go(at.unwrap_or(Tick::ZERO)))
+        Callback::from(move |_| playhead.seek(at.unwrap_or(Tick::ZERO)))
     };
     html! { <button type="button" class="jump" hidden={at.is_none()} {onclick}>{ name }</button> }
 }
@@ -114,9 +114,9 @@ fn list_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
 
 /// Centres the current line in the log when it changes, without scrolling the page. During playback, an off-screen log
 /// is skipped to avoid forcing a layout.
-fn follow(region: &NodeRef, current: Option<usize>, is_playing: bool) {
+fn scroll_to_current(region: &NodeRef, current: Option<usize>, is_playing: bool) {
     let Some(region) = region.cast::<HtmlElement>() else { return };
-    if is_playing && !browser::is_panel_in_sight(LOGS) {
+    if is_playing && !browser::is_panel_visible(LOG_SELECTOR) {
         return;
     }
     let name = current.map(|current| current.to_string()).unwrap_or_default();
@@ -137,32 +137,32 @@ fn follow(region: &NodeRef, current: Option<usize>, is_playing: bool) {
 mod tests {
     use super::*;
     use crate::ssg::render;
-    use crate::viz::test_trace::{ByHand, ms, small_run};
+    use crate::viz::test_trace::{TestTrace, ms, small_run};
 
     #[component]
     fn LongLog() -> Html {
-        let film = ByHand::new(1, 1, "0..400/1 heal").film();
-        let playhead = Playhead::standing(std::slice::from_ref(&film), ms(200));
-        event_log("log", "", &film, &playhead)
+        let index = TestTrace::new(1, 1, "0..400/1 heal").index();
+        let playhead = Playhead::paused(std::slice::from_ref(&index), ms(200));
+        event_log("log", "", &index, &playhead)
     }
 
     #[component]
     fn ShortLog() -> Html {
-        let film = small_run().film();
-        let playhead = Playhead::standing(std::slice::from_ref(&film), ms(5));
-        event_log("log", "", &film, &playhead)
+        let index = small_run().index();
+        let playhead = Playhead::paused(std::slice::from_ref(&index), ms(5));
+        event_log("log", "", &index, &playhead)
     }
 
     #[test]
-    fn only_lines_near_the_playhead_are_made_and_the_others_can_be_gone_to() {
+    fn renders_only_lines_near_the_playhead() {
         let html = render::<LongLog>(());
-        assert_eq!(html.matches("<li").count(), 2 * AROUND, "{html}");
-        assert!(html.contains(&format!("{} earlier", 201 - AROUND)), "{html}");
-        assert!(html.contains(&format!("{} later", 200 - AROUND)), "{html}");
+        assert_eq!(html.matches("<li").count(), 2 * CONTEXT_LINES, "{html}");
+        assert!(html.contains(&format!("{} earlier", 201 - CONTEXT_LINES)), "{html}");
+        assert!(html.contains(&format!("{} later", 200 - CONTEXT_LINES)), "{html}");
     }
 
     #[test]
-    fn one_line_is_current_and_what_follows_is_later() {
+    fn one_line_is_current_and_later_lines_are_dimmed() {
         let html = render::<ShortLog>(());
         assert_eq!(html.matches("aria-current=\"true\"").count(), 1);
         let current = html.find("aria-current").expect("a current line");

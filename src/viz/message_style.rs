@@ -3,7 +3,7 @@
 use faultline_model::ids::{Endpoint, MessageId};
 use yew::prelude::*;
 
-use super::playback::trace_index::Film;
+use super::playback::trace_index::TraceIndex;
 use super::strings;
 
 /// The visual category of a message type. Each has its own colour.
@@ -19,16 +19,16 @@ pub enum Shape {
 
 /// The style of a message type, which is identified by the first word of a message's label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Kind {
-    pub word: &'static str,
+pub struct MessageStyle {
+    pub label: &'static str,
     pub shape: Shape,
     /// Replies are drawn hollow.
-    pub is_answer: bool,
+    pub is_reply: bool,
 }
 
-pub const CLIENT_ASKS: Kind = Kind { word: strings::ASK, shape: Shape::Square, is_answer: false };
-pub const CLIENT_TOLD: Kind = Kind { word: strings::ANSWER, shape: Shape::Square, is_answer: true };
-pub const OTHER: Kind = Kind { word: strings::OTHER, shape: Shape::Star, is_answer: false };
+pub const CLIENT_REQUEST: MessageStyle = MessageStyle { label: strings::ASK, shape: Shape::Square, is_reply: false };
+pub const CLIENT_RESPONSE: MessageStyle = MessageStyle { label: strings::ANSWER, shape: Shape::Square, is_reply: true };
+pub const OTHER: MessageStyle = MessageStyle { label: strings::OTHER, shape: Shape::Star, is_reply: false };
 
 impl Shape {
     /// Returns the CSS class.
@@ -45,34 +45,34 @@ impl Shape {
 }
 
 /// Returns the style of a message, or [`OTHER`] if its type is not in `styles`.
-pub fn kind_of(film: &Film, kinds: &[Kind], message: MessageId) -> Kind {
-    let journey = film.recording().journey(message);
-    match (journey.from, journey.to) {
-        (Endpoint::Client(_), _) => CLIENT_ASKS,
-        (_, Endpoint::Client(_)) => CLIENT_TOLD,
+pub fn style_of(index: &TraceIndex, styles: &[MessageStyle], message: MessageId) -> MessageStyle {
+    let record = index.recording().journey(message);
+    match (record.from, record.to) {
+        (Endpoint::Client(_), _) => CLIENT_REQUEST,
+        (_, Endpoint::Client(_)) => CLIENT_RESPONSE,
         _ => {
-            let label = film.recording().label(message);
+            let label = index.recording().label(message);
             let word = label.split(' ').next().unwrap_or_default();
-            kinds.iter().find(|kind| kind.word == word).copied().unwrap_or(OTHER)
+            styles.iter().find(|style| style.label == word).copied().unwrap_or(OTHER)
         }
     }
 }
 
 /// Renders the legend of message styles.
-pub fn legend(kinds: &[Kind]) -> Html {
-    let entry = |kind: &Kind| {
+pub fn legend(styles: &[MessageStyle]) -> Html {
+    let entry = |style: &MessageStyle| {
         html! {
-            <li key={kind.word}>
+            <li key={style.label}>
                 <svg viewBox="-10 -10 20 20" width="18" height="18" aria-hidden="true">
-                    <g class={classes!("glyph", kind.shape.class(), kind.is_answer.then_some("hollow"))}>
+                    <g class={classes!("glyph", style.shape.class(), style.is_reply.then_some("hollow"))}>
                         <path class="way" d="M-9 6L9-6" />
                     </g>
                 </svg>
-                { kind.word }
+                { style.label }
             </li>
         }
     };
-    html! { <ul class="legend">{ for kinds.iter().chain(&[CLIENT_ASKS, CLIENT_TOLD]).map(entry) }</ul> }
+    html! { <ul class="legend">{ for styles.iter().chain(&[CLIENT_REQUEST, CLIENT_RESPONSE]).map(entry) }</ul> }
 }
 
 /// Appends a number of tenths as a decimal. It bypasses `std::fmt`, because it runs hundreds of times per frame.
@@ -97,7 +97,7 @@ pub fn push_tenths(text: &mut String, value: i32) {
 }
 
 /// Formats a number of tenths: `123` becomes `12.3`.
-pub fn tenths(value: i32) -> String {
+pub fn format_tenths(value: i32) -> String {
     let mut text = String::new();
     push_tenths(&mut text, value);
     text
@@ -108,10 +108,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tenths_are_written_with_their_sign_and_their_point() {
+    fn formats_tenths_with_sign_and_point() {
         let table = [(0, "0.0"), (7, "0.7"), (-7, "-0.7"), (123, "12.3"), (-1_230, "-123.0")];
         for (value, text) in table {
-            assert_eq!(tenths(value), text);
+            assert_eq!(format_tenths(value), text);
         }
     }
 }

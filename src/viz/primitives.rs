@@ -5,7 +5,7 @@
 use yew::prelude::*;
 
 use super::strings;
-use crate::ui::widgets::changing;
+use crate::ui::widgets::dynamic_text;
 
 /// Renders SVG text with the given font size.
 pub fn text(class: &'static str, [x, y]: [i32; 2], size: i32, content: impl Into<AttrValue>) -> Html {
@@ -25,14 +25,21 @@ pub fn squares(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String
 
 /// Renders a server's box around its centre. It must be inside a group with the class `server`.
 pub fn machine(middle: [i32; 2], size: [i32; 2]) -> Html {
-    machine_of_lines(middle, size, 3)
+    machine_with_overshoot(middle, size, 3)
 }
 
 /// Like [`machine`], with edges that extend `overshoot` units past the corners.
-pub fn machine_of_lines([x, y]: [i32; 2], [width, height]: [i32; 2], over: i32) -> Html {
+pub fn machine_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], overshoot: i32) -> Html {
     let (left, right, top, bottom) = (x - width / 2, x + width / 2, y - height / 2, y + height / 2);
-    let thin = format!("M{} {top}H{}M{left} {}V{}", left - over, right + over, top - over, bottom + over);
-    let thick = format!("M{} {bottom}H{}M{right} {}V{}", left - over, right + over, top - over, bottom + over);
+    let thin =
+        format!("M{} {top}H{}M{left} {}V{}", left - overshoot, right + overshoot, top - overshoot, bottom + overshoot);
+    let thick = format!(
+        "M{} {bottom}H{}M{right} {}V{}",
+        left - overshoot,
+        right + overshoot,
+        top - overshoot,
+        bottom + overshoot
+    );
     html! {
         <>
             <rect class="fill" x={left.to_string()} y={top.to_string()} width={width.to_string()}
@@ -44,7 +51,7 @@ pub fn machine_of_lines([x, y]: [i32; 2], [width, height]: [i32; 2], over: i32) 
 }
 
 /// Renders a crash within a server's box: a jagged line, with hatching from there to `right`.
-pub fn tear([x, y]: [i32; 2], [right, height]: [i32; 2]) -> Html {
+pub fn crash_mark([x, y]: [i32; 2], [right, height]: [i32; 2]) -> Html {
     const GAP: i32 = 7;
     let (half, wide) = (height / 2, height / 12);
     let line = |from: i32| {
@@ -72,17 +79,23 @@ pub fn tear([x, y]: [i32; 2], [right, height]: [i32; 2]) -> Html {
 }
 
 /// The selected row and the selection callback.
-pub struct Rows {
-    pub chosen: Option<usize>,
-    pub on_choose: Callback<usize>,
+pub struct RowSelection {
+    pub selected: Option<usize>,
+    pub on_select: Callback<usize>,
 }
 
 /// Renders row `at`, as a button if `rows` is given. `title_text` is its tooltip, and `hit_area` the position and size
 /// of the clickable area.
-pub fn pressable(at: usize, rows: Option<&Rows>, title_text: String, reach: [[i32; 2]; 2], parts: Html) -> Html {
-    let chosen = rows.map(|rows| (rows.chosen == Some(at)).to_string());
-    let choose = |rows: &Rows| {
-        let on_choose = rows.on_choose.clone();
+pub fn selectable_row(
+    at: usize,
+    rows: Option<&RowSelection>,
+    title_text: String,
+    hit_area: [[i32; 2]; 2],
+    parts: Html,
+) -> Html {
+    let chosen = rows.map(|rows| (rows.selected == Some(at)).to_string());
+    let choose = |rows: &RowSelection| {
+        let on_choose = rows.on_select.clone();
         move || on_choose.emit(at)
     };
     let onclick = rows.map(choose).map(|choose| Callback::from(move |_: MouseEvent| choose()));
@@ -94,7 +107,7 @@ pub fn pressable(at: usize, rows: Option<&Rows>, title_text: String, reach: [[i3
             }
         })
     });
-    let [[x, y], [width, height]] = reach.map(|pair| pair.map(|n| n.to_string()));
+    let [[x, y], [width, height]] = hit_area.map(|pair| pair.map(|n| n.to_string()));
     html! {
         <g key={at} class={format!("crash-row row{at}")} role={rows.map(|_| "button")} tabindex={rows.map(|_| "0")}
             aria-pressed={chosen} {onclick} {onkeydown}>
@@ -106,27 +119,27 @@ pub fn pressable(at: usize, rows: Option<&Rows>, title_text: String, reach: [[i3
 }
 
 /// Renders a collapsible list of guarantees, each with a description of the row that violates it, if any.
-pub fn promises<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
+pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
     const KEPT: &str = "Kept, wherever the crash is.";
-    let look = |is_broken: bool| if is_broken { ("broken", "✗") } else { ("holds", "✓") };
-    let n_broken = all.iter().filter(|(_, broken)| broken.is_some()).count();
-    let (class, sign) = look(n_broken > 0);
-    let line = if n_broken > 0 { strings::some_broken(n_broken) } else { strings::all_kept(N) };
-    let promise = |(name, broken): (&'static str, Option<String>)| {
-        let (class, sign) = look(broken.is_some());
+    let style = |is_violated: bool| if is_violated { ("broken", "✗") } else { ("holds", "✓") };
+    let n_violated = all.iter().filter(|(_, violation)| violation.is_some()).count();
+    let (class, sign) = style(n_violated > 0);
+    let line = if n_violated > 0 { strings::some_violated(n_violated) } else { strings::all_hold(N) };
+    let guarantee = |(name, violation): (&'static str, Option<String>)| {
+        let (class, sign) = style(violation.is_some());
         html! {
             <li key={name} {class}>
                 <span class="sign" aria-hidden="true">{ sign }</span>
-                <div><strong>{ name }</strong><p>{ changing(broken.unwrap_or_else(|| KEPT.to_owned())) }</p></div>
+                <div><strong>{ name }</strong><p>{ dynamic_text(violation.unwrap_or_else(|| KEPT.to_owned())) }</p></div>
             </li>
         }
     };
     html! {
         <details class={classes!("promises-line", class)}>
             <summary>
-                <span class="sign" aria-hidden="true">{ sign }</span><span role="status">{ changing(line) }</span>
+                <span class="sign" aria-hidden="true">{ sign }</span><span role="status">{ dynamic_text(line) }</span>
             </summary>
-            <ul class="verdicts">{ for all.into_iter().map(promise) }</ul>
+            <ul class="verdicts">{ for all.into_iter().map(guarantee) }</ul>
         </details>
     }
 }

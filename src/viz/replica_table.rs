@@ -9,15 +9,15 @@ use crate::ui::table::{Row, head, table, text};
 
 /// Renders each replica's status and stored values. `system` names the run if there are several, and `stored` has each
 /// replica's lines.
-pub fn replica_table(of: &str, state: &ClusterState, holdings: &[Vec<String>]) -> Html {
-    let row = |(replica, own): (u8, _)| {
-        let held = holdings.get(usize::from(replica)).map_or(&[] as &[String], Vec::as_slice);
-        let held =
-            if held.is_empty() { strings::HOLDS_NOTHING.to_owned() } else { strings::list(held.iter().cloned()) };
-        let state = strings::replica_state(own);
+pub fn replica_table(system: &str, state: &ClusterState, stored: &[Vec<String>]) -> Html {
+    let row = |(replica, replica_state): (u8, _)| {
+        let values = stored.get(usize::from(replica)).map_or(&[] as &[String], Vec::as_slice);
+        let values =
+            if values.is_empty() { strings::HOLDS_NOTHING.to_owned() } else { strings::list(values.iter().cloned()) };
+        let state = strings::replica_state(replica_state);
         let name = text(Endpoint::Replica(replica).to_string());
-        Row { class: if own.is_up { "" } else { "down" }, name, cells: vec![text(state), text(held)] }
+        Row { class: if replica_state.is_up { "" } else { "down" }, name, cells: vec![text(state), text(values)] }
     };
     let columns = head(&[strings::REPLICA, strings::STATE, strings::HOLDS]);
-    table(strings::of(strings::REPLICAS, of), &columns, (0..).zip(&state.replicas).map(row).collect())
+    table(strings::qualified(strings::REPLICAS, system), &columns, (0..).zip(&state.replicas).map(row).collect())
 }

@@ -4,10 +4,10 @@
 //! moved. A moved cell is outlined and labelled with its previous node. With too many nodes for rows, cells are drawn
 //! in their own order, in the colour of their current node.
 
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use super::hash_ring::layout::{N_LOOKS, look};
+use super::hash_ring::layout::{N_STYLES, node_style};
 
 /// Maximum number of nodes for the layout in rows.
 pub const ROWS_MAX: usize = 16;
@@ -19,9 +19,9 @@ const NAME_WIDTH: i32 = 40;
 const CELL_MAX: i32 = 30;
 const ROW_MAX: i32 = 44;
 /// Height of the caption.
-const BELOW: i32 = 64;
+const CAPTION_HEIGHT: i32 = 64;
 /// Minimum cell size that fits a label.
-const NUMBERED: i32 = 13;
+const LABELLED_MIN: i32 = 13;
 
 /// The previous and current node of a shard or key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,7 +48,7 @@ struct Text {
 
 /// The view model of the shard grid.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct CellMapVm {
+pub struct ShardGrid {
     height: i32,
     /// One path per colour.
     fills: Vec<(usize, String)>,
@@ -59,47 +59,47 @@ pub struct CellMapVm {
 }
 
 /// Lays out at most [`CELLS_MAX`] cells. `nodes` lists, in order, every node that has or had cells.
-pub fn cell_map(cells: &[Cell], nodes: &[u16], selected: Option<usize>) -> CellMapVm {
+pub fn shard_grid(cells: &[Cell], nodes: &[u16], selected: Option<usize>) -> ShardGrid {
     let cells = &cells[..cells.len().min(CELLS_MAX)];
     let has_rows = nodes.len() <= ROWS_MAX;
-    let places = if has_rows { in_rows(cells, nodes) } else { in_order(cells) };
-    let mut fills = vec![String::new(); N_LOOKS];
+    let rects = if has_rows { in_rows(cells, nodes) } else { in_order(cells) };
+    let mut fills = vec![String::new(); N_STYLES];
     let (mut moved, mut numbers) = (String::new(), Vec::new());
-    for (cell, place) in cells.iter().zip(&places) {
+    for (cell, rect) in cells.iter().zip(&rects) {
         let node = if has_rows { cell.before.unwrap_or(cell.after) } else { cell.after };
-        fills[look(node)].push_str(&place.path(1));
+        fills[node_style(node)].push_str(&rect.path(1));
         if cell.is_moved() {
-            moved.push_str(&place.path(1));
-            let is_numbered = has_rows && place.width >= NUMBERED && place.height >= NUMBERED;
-            numbers.extend(is_numbered.then(|| place.middle(letters(node))));
+            moved.push_str(&rect.path(1));
+            let is_numbered = has_rows && rect.width >= LABELLED_MIN && rect.height >= LABELLED_MIN;
+            numbers.extend(is_numbered.then(|| rect.middle(node_label(node))));
         }
     }
     let names = nodes.iter().enumerate().filter(|_| has_rows);
     let row = row_height(nodes.len());
-    let height = places.iter().map(|place| place.y + place.height + 3).max().unwrap_or(HEIGHT);
-    CellMapVm {
+    let height = rects.iter().map(|rect| rect.y + rect.height + 3).max().unwrap_or(HEIGHT);
+    ShardGrid {
         height: if has_rows { row * nodes.len() as i32 } else { height },
         fills: fills.into_iter().enumerate().filter(|(_, path)| !path.is_empty()).collect(),
         moved,
-        selected: selected.and_then(|at| places.get(at)).map(|place| place.path(0)).unwrap_or_default(),
+        selected: selected.and_then(|at| rects.get(at)).map(|rect| rect.path(0)).unwrap_or_default(),
         names: names.map(|(at, node)| name(row, at, *node)).collect(),
         numbers,
     }
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Place {
+struct Rect {
     x: i32,
     y: i32,
     width: i32,
     height: i32,
 }
 
-impl Place {
+impl Rect {
     /// Returns the outline as path data, inset by `inset`.
-    fn path(self, within: i32) -> String {
-        let (width, height) = ((self.width - 2 * within).max(1), (self.height - 2 * within).max(1));
-        format!("M{} {}h{width}v{height}h-{width}z", self.x + within, self.y + within)
+    fn path(self, inset: i32) -> String {
+        let (width, height) = ((self.width - 2 * inset).max(1), (self.height - 2 * inset).max(1));
+        format!("M{} {}h{width}v{height}h-{width}z", self.x + inset, self.y + inset)
     }
 
     fn middle(self, text: String) -> Text {
@@ -112,13 +112,13 @@ fn row_height(n_rows: usize) -> i32 {
 }
 
 fn name(row: i32, at: usize, node: u16) -> Text {
-    Text { x: NAME_WIDTH - 8, y: row * at as i32 + row / 2 + 4, text: letters(node) }
+    Text { x: NAME_WIDTH - 8, y: row * at as i32 + row / 2 + 4, text: node_label(node) }
 }
 
 /// Places the cells in one row per node.
-fn in_rows(cells: &[Cell], nodes: &[u16]) -> Vec<Place> {
+fn in_rows(cells: &[Cell], nodes: &[u16]) -> Vec<Rect> {
     let mut counts = vec![0; nodes.len()];
-    let spots: Vec<(usize, i32)> = cells
+    let slots: Vec<(usize, i32)> = cells
         .iter()
         .map(|cell| {
             let row = nodes.iter().position(|node| *node == cell.after).unwrap_or_default();
@@ -129,26 +129,26 @@ fn in_rows(cells: &[Cell], nodes: &[u16]) -> Vec<Place> {
     let most = counts.iter().copied().max().unwrap_or(1).max(1);
     let (width, row) = (((WIDTH - NAME_WIDTH) / most).clamp(1, CELL_MAX), row_height(nodes.len()));
     let height = row - 5;
-    let place = |(at, nth): (usize, i32)| Place {
+    let rect = |(at, nth): (usize, i32)| Rect {
         x: NAME_WIDTH + nth * width,
         y: at as i32 * row + (row - height) / 2,
         width,
         height,
     };
-    spots.into_iter().map(place).collect()
+    slots.into_iter().map(rect).collect()
 }
 
 /// Places the cells in reading order in a square.
-fn in_order(cells: &[Cell]) -> Vec<Place> {
+fn in_order(cells: &[Cell]) -> Vec<Rect> {
     let n_columns = (1..).find(|n| n * n >= cells.len()).unwrap_or(1).max(1) as i32;
     let size = (WIDTH / n_columns).min(CELL_MAX);
-    let place = |at: i32| Place { x: at % n_columns * size, y: at / n_columns * size, width: size, height: size };
-    (0..cells.len() as i32).map(place).collect()
+    let rect = |at: i32| Rect { x: at % n_columns * size, y: at / n_columns * size, width: size, height: size };
+    (0..cells.len() as i32).map(rect).collect()
 }
 
 /// The caption below the grid, for pages that have no other legend.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct MapCaption {
+pub struct GridCaption {
     /// Text that says how many cells moved.
     pub total: String,
     /// Legend text for an outlined cell labelled `A`.
@@ -158,9 +158,9 @@ pub struct MapCaption {
 }
 
 /// Renders the grid. `label` is its text alternative.
-pub fn picture(vm: &CellMapVm, label: String, below: Option<&MapCaption>) -> Html {
-    let fill = |(at, (look, path)): (usize, &(usize, String))| {
-        html! { <path key={at} class={format!("cell look-{look}")} d={path.clone()} /> }
+pub fn render(grid: &ShardGrid, label: String, below: Option<&GridCaption>) -> Html {
+    let fill = |(at, (colour, path)): (usize, &(usize, String))| {
+        html! { <path key={at} class={format!("cell look-{colour}")} d={path.clone()} /> }
     };
     let texts = |class: &'static str, texts: &[Text]| -> Html {
         let text = |(at, it): (usize, &Text)| {
@@ -168,30 +168,30 @@ pub fn picture(vm: &CellMapVm, label: String, below: Option<&MapCaption>) -> Htm
         };
         html! { <g {class}>{ for texts.iter().enumerate().map(text) }</g> }
     };
-    let height = vm.height + below.map_or(0, |_| BELOW);
+    let height = grid.height + below.map_or(0, |_| CAPTION_HEIGHT);
     html! {
         <svg class="cell-map" role="img" aria-label={label} viewBox={format!("0 0 {WIDTH} {height}")}>
-            <g>{ for vm.fills.iter().enumerate().map(fill) }</g>
-            <path class="moved" d={vm.moved.clone()} />
-            <path class="selected" d={vm.selected.clone()} />
-            { texts("names", &vm.names) }
-            { texts("numbers", &vm.numbers) }
-            { for below.map(|below| legend(vm, below)) }
+            <g>{ for grid.fills.iter().enumerate().map(fill) }</g>
+            <path class="moved" d={grid.moved.clone()} />
+            <path class="selected" d={grid.selected.clone()} />
+            { texts("names", &grid.names) }
+            { texts("numbers", &grid.numbers) }
+            { for below.map(|below| legend(grid, below)) }
         </svg>
     }
 }
 
 /// Renders the total and the legend for a moved cell.
-fn legend(vm: &CellMapVm, below: &MapCaption) -> Html {
-    let has_letters = !vm.numbers.is_empty();
-    let y = vm.height + 28;
-    let sample = Place { x: 0, y: y + 12, width: 20, height: 20 };
+fn legend(grid: &ShardGrid, below: &GridCaption) -> Html {
+    let has_letters = !grid.numbers.is_empty();
+    let y = grid.height + 28;
+    let sample = Rect { x: 0, y: y + 12, width: 20, height: 20 };
     let letter = sample.middle("A".to_owned());
     let caption = if has_letters { &below.from_a } else { &below.moved };
     html! {
         <g class="legend">
             <text class="total" x="0" y={y.to_string()}>{ &below.total }</text>
-            if !vm.moved.is_empty() {
+            if !grid.moved.is_empty() {
                 <path class="cell look-0" d={sample.path(1)} />
                 <path class="moved" d={sample.path(1)} />
                 if has_letters {
@@ -212,33 +212,38 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_stands_in_the_row_of_its_node_and_looks_like_the_one_it_came_from() {
-        let vm = cell_map(&[cell(0, 0), cell(0, 1), cell(1, 1)], &[0, 1], None);
-        let looks: Vec<usize> = vm.fills.iter().map(|(look, _)| *look).collect();
+    fn a_cell_has_its_new_nodes_row_and_its_old_nodes_colour() {
+        let grid = shard_grid(&[cell(0, 0), cell(0, 1), cell(1, 1)], &[0, 1], None);
+        let looks: Vec<usize> = grid.fills.iter().map(|(look, _)| *look).collect();
         assert_eq!(looks, [0, 1]);
-        assert_eq!(vm.numbers.iter().map(|number| number.text.as_str()).collect::<Vec<_>>(), ["A"]);
-        assert_eq!(vm.moved.matches('M').count(), 1);
-        assert_eq!(vm.names.iter().map(|name| name.text.as_str()).collect::<Vec<_>>(), ["A", "B"]);
+        assert_eq!(grid.numbers.iter().map(|number| number.text.as_str()).collect::<Vec<_>>(), ["A"]);
+        assert_eq!(grid.moved.matches('M').count(), 1);
+        assert_eq!(grid.names.iter().map(|name| name.text.as_str()).collect::<Vec<_>>(), ["A", "B"]);
     }
 
     #[test]
     fn more_nodes_than_rows_are_drawn_in_order() {
         let nodes: Vec<u16> = (0..40).collect();
         let cells: Vec<Cell> = nodes.iter().map(|node| cell(*node, (*node + 1) % 40)).collect();
-        let vm = cell_map(&cells, &nodes, Some(0));
-        assert!(vm.names.is_empty() && vm.numbers.is_empty() && vm.fills.len() == N_LOOKS && !vm.selected.is_empty());
+        let grid = shard_grid(&cells, &nodes, Some(0));
+        assert!(
+            grid.names.is_empty()
+                && grid.numbers.is_empty()
+                && grid.fills.len() == N_STYLES
+                && !grid.selected.is_empty()
+        );
     }
 
     #[test]
-    fn no_cell_leaves_the_picture() {
+    fn cells_stay_within_the_grid() {
         for n in [1_usize, 7, 100, CELLS_MAX + 9] {
             for n_nodes in [1_u16, 5, 16, 17] {
                 let nodes: Vec<u16> = (0..n_nodes).collect();
                 let cells: Vec<Cell> = (0..n).map(|at| cell(0, at as u16 % n_nodes)).collect();
                 let shown = &cells[..n.min(CELLS_MAX)];
-                let places = if nodes.len() <= ROWS_MAX { in_rows(shown, &nodes) } else { in_order(shown) };
-                let is_within = |p: &Place| p.x >= 0 && p.x + p.width <= WIDTH && p.y >= 0 && p.y + p.height <= HEIGHT;
-                assert!(places.iter().all(is_within), "{n} cells on {n_nodes} nodes");
+                let rects = if nodes.len() <= ROWS_MAX { in_rows(shown, &nodes) } else { in_order(shown) };
+                let is_within = |p: &Rect| p.x >= 0 && p.x + p.width <= WIDTH && p.y >= 0 && p.y + p.height <= HEIGHT;
+                assert!(rects.iter().all(is_within), "{n} cells on {n_nodes} nodes");
             }
         }
     }

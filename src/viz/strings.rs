@@ -2,15 +2,15 @@
 
 use faultline_model::history::{Operation, Outcome};
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use faultline_model::scenario::{BadStep, ms};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Fate, Journey};
+use faultline_model::trace::{DeliveryStatus, MessageRecord};
 
-use super::captions::plainly;
+use super::captions::event_caption;
 use super::cluster::state::{ClusterState, ReplicaState};
-use super::playback::trace_index::Film;
-use super::space_time::layout::{End, SpaceTime};
+use super::playback::trace_index::TraceIndex;
+use super::space_time::layout::{ArrowEnd, SpaceTimeLayout};
 
 pub const TIMELINE: &str = "Timeline";
 pub const STEP_BACK: &str = "Previous event";
@@ -73,7 +73,7 @@ pub const HOLDS_NOTHING: &str = "nothing";
 pub const SHOW_ME: &str = "Show me";
 pub const AT_THE_END: &str = "At the end of this run:";
 /// Formats the number of guarantees that hold.
-pub fn all_kept(n: usize) -> String {
+pub fn all_hold(n: usize) -> String {
     match n {
         0 => "No promise was tested".to_owned(),
         1 => "1 promise kept".to_owned(),
@@ -82,12 +82,12 @@ pub fn all_kept(n: usize) -> String {
 }
 
 /// Formats the number of violated guarantees.
-pub fn some_broken(n: usize) -> String {
+pub fn some_violated(n: usize) -> String {
     if n == 1 { "1 promise broken".to_owned() } else { format!("{n} promises broken") }
 }
 
-pub const KEPT: &str = "kept in this run";
-pub const BROKEN: &str = "broken";
+pub const HOLDS_IN_RUN: &str = "kept in this run";
+pub const VIOLATED: &str = "broken";
 pub const NOT_TESTED: &str = "not tested";
 pub const UNDECIDED: &str = "not decided, because too much happens at once";
 
@@ -113,26 +113,26 @@ pub mod own_keys {
 }
 
 /// Display names of the clients, by number.
-const PEOPLE: [&str; 10] = ["Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gita", "Hugo", "Iris", "Jon"];
+const CLIENT_NAMES: [&str; 10] = ["Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gita", "Hugo", "Iris", "Jon"];
 
 /// Returns the display name of a client or server: `Ana`, `A`.
-pub fn called(endpoint: Endpoint) -> String {
+pub fn display_name(endpoint: Endpoint) -> String {
     match endpoint {
-        Endpoint::Client(client) => PEOPLE[usize::from(client) % PEOPLE.len()].to_owned(),
-        Endpoint::Replica(replica) => letters(replica.into()),
+        Endpoint::Client(client) => CLIENT_NAMES[usize::from(client) % CLIENT_NAMES.len()].to_owned(),
+        Endpoint::Replica(replica) => node_label(replica.into()),
     }
 }
 
 /// Times from this one on are shown in seconds.
-const LONG: Tick = Tick(20_000_000);
+const SECONDS_FROM: Tick = Tick(20_000_000);
 /// Times from this one on are shown in minutes, hours or days.
-const HOURS: Tick = Tick(20 * Tick::MINUTE.0);
+const MINUTES_FROM: Tick = Tick(20 * Tick::MINUTE.0);
 
 /// Formats a time: `12.5 ms`, `20.5 s`.
-pub fn at(at: Tick) -> String {
-    match at {
-        at if at < LONG => format!("{} ms", ms(at)),
-        at if at < HOURS => format!("{} s", ms(Tick(at.0 / 1_000))),
+pub fn format_time(format_time: Tick) -> String {
+    match format_time {
+        at if at < SECONDS_FROM => format!("{} ms", ms(at)),
+        at if at < MINUTES_FROM => format!("{} s", ms(Tick(at.0 / 1_000))),
         at => {
             let (tenth, name) = tenth_of(at);
             format!("{}.{} {name}", at.0 / tenth / 10, at.0 / tenth % 10)
@@ -150,16 +150,16 @@ fn tenth_of(time: Tick) -> (u64, &'static str) {
 }
 
 /// Formats a time for display, rounded to 0.1 ms from 10 ms on.
-pub fn about(time: Tick) -> String {
-    at(if time.0 < 10_000 { time } else { Tick((time.0 + 50) / 100 * 100) })
+pub fn format_time_rounded(time: Tick) -> String {
+    format_time(if time.0 < 10_000 { time } else { Tick((time.0 + 50) / 100 * 100) })
 }
 
 /// Formats the playhead position with a fixed number of decimals, so that the text does not jitter during playback.
-pub fn place(at: Tick, end: Tick) -> String {
+pub fn playhead_position(at: Tick, end: Tick) -> String {
     let (unit, places, name) = match end.0 {
         ..20_000 => (10, 2, "ms"),
-        20_000.. if end < LONG => (100, 1, "ms"),
-        _ if end <= HOURS => (100_000, 1, "s"),
+        20_000.. if end < SECONDS_FROM => (100, 1, "ms"),
+        _ if end <= MINUTES_FROM => (100_000, 1, "s"),
         _ => {
             let (tenth, name) = tenth_of(end);
             (tenth, 1, name)
@@ -173,10 +173,10 @@ pub fn place(at: Tick, end: Tick) -> String {
 }
 
 /// Describes the playhead's time and the latest event: `12.5 ms: A tells B: save x=7`.
-pub fn here(film: &Film, now: Tick) -> String {
-    match film.newest(now) {
-        Some(event) => format!("{}: {}", about(now), plainly(film.recording(), event)),
-        None => at(now),
+pub fn playhead_caption(index: &TraceIndex, now: Tick) -> String {
+    match index.latest_event(now) {
+        Some(event) => format!("{}: {}", format_time_rounded(now), event_caption(index.recording(), event)),
+        None => format_time(now),
     }
 }
 
@@ -194,9 +194,9 @@ pub fn site(at: usize) -> String {
 pub fn replica_state(state: &ReplicaState) -> String {
     let mut text = if state.is_up { "up" } else { DOWN }.to_owned();
     text.extend(state.term.map(|term| format!(", {}", leader(term))));
-    for trouble in troubles(state) {
+    for fault in fault_labels(state) {
         text.push_str(", ");
-        text.push_str(&trouble);
+        text.push_str(&fault);
     }
     text
 }
@@ -213,16 +213,16 @@ pub const LEADER: &str = "leader";
 pub const LEADS: &str = "leads";
 
 /// Describes a replica's slowness and clock skew: `30 ms slow`, `clock 50 ms behind`.
-pub fn troubles(state: &ReplicaState) -> Vec<String> {
-    let mut troubles = Vec::new();
+pub fn fault_labels(state: &ReplicaState) -> Vec<String> {
+    let mut faults = Vec::new();
     if state.slow > Tick::ZERO {
-        troubles.push(format!("{} ms slow", ms(state.slow)));
+        faults.push(format!("{} ms slow", ms(state.slow)));
     }
     if state.skew_us != 0 {
         let side = if state.skew_us < 0 { "behind" } else { "ahead" };
-        troubles.push(format!("clock {} ms {side}", ms(Tick(state.skew_us.unsigned_abs()))));
+        faults.push(format!("clock {} ms {side}", ms(Tick(state.skew_us.unsigned_abs()))));
     }
-    troubles
+    faults
 }
 
 /// Joins names with commas: `r0, r1`.
@@ -241,12 +241,12 @@ pub fn list(names: impl Iterator<Item = String>) -> String {
 const NAMED_MAX: usize = 4;
 
 /// Returns the text alternative of a cluster view: replica status, partitions, held messages and messages in flight.
-pub fn summary(film: &Film, state: &ClusterState, now: Tick) -> String {
+pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
     let replicas = |is_up: bool| {
         let like = (0..).zip(&state.replicas).filter(move |(_, replica)| replica.is_up == is_up);
         list(like.map(|(replica, _)| Endpoint::Replica(replica).to_string()))
     };
-    let mut text = format!("At {}: ", at(now));
+    let mut text = format!("At {}: ", format_time(now));
     let (up, down) = (replicas(true), replicas(false));
     match (up.is_empty(), down.is_empty()) {
         (false, true) => text.push_str("all replicas are up"),
@@ -262,11 +262,11 @@ pub fn summary(film: &Film, state: &ClusterState, now: Tick) -> String {
     if state.has_hold() {
         text.push_str("; some messages are held back");
     }
-    let flying = film.in_flight(now);
-    match flying.len() {
+    let in_flight = index.in_flight(now);
+    match in_flight.len() {
         0 => text.push_str("; no message in flight."),
         n => {
-            let named = list(flying.iter().take(NAMED_MAX).map(|message| flight(film, *message)));
+            let named = list(in_flight.iter().take(NAMED_MAX).map(|message| message_summary(index, *message)));
             let plural = if n == 1 { "message" } else { "messages" };
             let more = if n > NAMED_MAX { ", …" } else { "." };
             text.push_str(&format!("; {n} {plural} in flight: {named}{more}"));
@@ -276,22 +276,22 @@ pub fn summary(film: &Film, state: &ClusterState, now: Tick) -> String {
 }
 
 /// Describes a message with its sender and receiver: `r0 → r1 Store x=7`.
-pub fn flight(film: &Film, message: MessageId) -> String {
-    let journey = film.recording().journey(message);
-    format!("{} → {} {}", journey.from, journey.to, film.recording().label(message))
+pub fn message_summary(index: &TraceIndex, message: MessageId) -> String {
+    let record = index.recording().journey(message);
+    format!("{} → {} {}", record.from, record.to, index.recording().label(message))
 }
 
 /// Describes a message's delivery status.
-pub fn fate(journey: &Journey) -> String {
-    let ended = ms(journey.ended.unwrap_or(journey.due));
-    match journey.fate {
-        Fate::Underway => "still on its way".into(),
-        Fate::Delivered if journey.was_held => format!("held, arrives at {ended} ms"),
-        Fate::Delivered => format!("arrives at {ended} ms"),
-        Fate::Cut => "lost: the link is cut".into(),
-        Fate::Lost => "lost by chance".into(),
-        Fate::Dropped => "dropped".into(),
-        Fate::Down => format!("lost: {} is down", journey.to),
+pub fn delivery_status(record: &MessageRecord) -> String {
+    let ended = ms(record.ended.unwrap_or(record.due));
+    match record.fate {
+        DeliveryStatus::Underway => "still on its way".into(),
+        DeliveryStatus::Delivered if record.was_held => format!("held, arrives at {ended} ms"),
+        DeliveryStatus::Delivered => format!("arrives at {ended} ms"),
+        DeliveryStatus::Cut => "lost: the link is cut".into(),
+        DeliveryStatus::Lost => "lost by chance".into(),
+        DeliveryStatus::Dropped => "dropped".into(),
+        DeliveryStatus::Down => format!("lost: {} is down", record.to),
     }
 }
 
@@ -306,8 +306,8 @@ pub fn answer(operation: &Operation) -> String {
 /// Formats an endpoint with its display name and id: `Server A (r0)`.
 pub fn endpoint(endpoint: Endpoint) -> String {
     match endpoint {
-        Endpoint::Replica(_) => format!("Server {} ({endpoint})", called(endpoint)),
-        Endpoint::Client(_) => format!("{} ({endpoint})", called(endpoint)),
+        Endpoint::Replica(_) => format!("Server {} ({endpoint})", display_name(endpoint)),
+        Endpoint::Client(_) => format!("{} ({endpoint})", display_name(endpoint)),
     }
 }
 
@@ -324,33 +324,33 @@ pub fn set_clock(skew_us: i64) -> String {
 
 /// Returns the label of the button that sends a client's request to the selected replica.
 pub fn ask_here(label: &str, client: u8) -> String {
-    format!("{label} here ({})", called(Endpoint::Client(client)))
+    format!("{label} here ({})", display_name(Endpoint::Client(client)))
 }
 
 /// Returns the label of the button that partitions one direction of a link.
-pub fn cut_way(from: Endpoint, to: Endpoint) -> String {
-    format!("Cut only {} → {}", called(from), called(to))
+pub fn partition_one_way(from: Endpoint, to: Endpoint) -> String {
+    format!("Cut only {} → {}", display_name(from), display_name(to))
 }
 
 /// Returns the label of the button that holds messages in one direction.
-pub fn hold_way(from: Endpoint, to: Endpoint) -> String {
-    format!("Hold back {} → {}", called(from), called(to))
+pub fn hold_one_way(from: Endpoint, to: Endpoint) -> String {
+    format!("Hold back {} → {}", display_name(from), display_name(to))
 }
 
 /// Returns the label of the button that releases messages in one direction.
-pub fn release_way(from: Endpoint, to: Endpoint) -> String {
-    format!("Release {} → {}", called(from), called(to))
+pub fn release_one_way(from: Endpoint, to: Endpoint) -> String {
+    format!("Release {} → {}", display_name(from), display_name(to))
 }
 
 /// Returns the label of the button that moves an endpoint to the other side of a partition.
 pub fn on_side(endpoint: Endpoint, is_b: bool) -> String {
     let (own, other) = if is_b { ("2", "1") } else { ("1", "2") };
-    format!("{} {own}, move to side {other}", called(endpoint))
+    format!("{} {own}, move to side {other}", display_name(endpoint))
 }
 
 /// Describes a message that is not in flight at the playhead.
-pub fn gone(film: &Film, message: MessageId) -> String {
-    format!("{} (not in flight now)", flight(film, message))
+pub fn not_in_flight(index: &TraceIndex, message: MessageId) -> String {
+    format!("{} (not in flight now)", message_summary(index, message))
 }
 
 /// Returns the label of the button that seeks to earlier log lines.
@@ -364,8 +364,8 @@ pub fn later(n: usize) -> String {
 }
 
 /// Returns the accessible name of a verdict's "Show me" button.
-pub fn show(name: &str, place: Tick) -> String {
-    format!("{SHOW_ME}: {name}, at {}", at(place))
+pub fn show(name: &str, time: Tick) -> String {
+    format!("{SHOW_ME}: {name}, at {}", format_time(time))
 }
 
 /// Returns the accessible name of a step's seek button.
@@ -384,19 +384,19 @@ pub fn bad_step(bad: &BadStep) -> String {
 }
 
 /// Formats the number of errors that are not listed.
-pub fn more_faults(n: usize) -> String {
+pub fn more_errors(n: usize) -> String {
     format!("and {n} more")
 }
 
 /// Returns the text alternative of a space-time diagram. The event log has the details.
-pub fn space_time(film: &Film, picture: &SpaceTime) -> String {
-    let (window, recording) = (picture.window, film.recording());
-    let n_lost = picture.arrows.iter().filter(|arrow| arrow.end == End::Lost).count();
+pub fn space_time(index: &TraceIndex, picture: &SpaceTimeLayout) -> String {
+    let (window, recording) = (picture.window, index.recording());
+    let n_lost = picture.arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost).count();
     format!(
         "From {} to {}: {} clients, {} replicas, {} operations, {} messages, {n_lost} of them lost. The event log \
          says the same in words.",
-        at(window.from),
-        at(window.to),
+        format_time(window.from),
+        format_time(window.to),
         recording.n_clients(),
         recording.n_replicas(),
         picture.bars.len(),
@@ -415,6 +415,6 @@ pub fn more(n: usize) -> String {
 }
 
 /// Appends the system's name to a label, if there are several systems: `Event log, CP`.
-pub fn of(part: &str, run: &str) -> String {
-    if run.is_empty() { part.to_owned() } else { format!("{part}, {run}") }
+pub fn qualified(label: &str, system: &str) -> String {
+    if system.is_empty() { label.to_owned() } else { format!("{label}, {system}") }
 }

@@ -2,19 +2,19 @@
 
 use std::rc::Rc;
 
-use faultline_model::history::{Command, Operation, Outcome, Seen, Value};
-use faultline_model::ids::{Endpoint, MessageId, OpId, Word};
+use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
+use faultline_model::ids::{Endpoint, MessageId, OpId, ShortStr};
 use faultline_model::scenario::{Step, parse_steps};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
+use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
 
-use super::playback::trace_index::Film;
+use super::playback::trace_index::TraceIndex;
 
 /// A [`Recording`] that is built event by event. Times are in milliseconds.
 #[derive(Debug, Clone, Default)]
-pub struct ByHand {
+pub struct TestTrace {
     events: Vec<Event>,
-    journeys: Vec<Journey>,
+    journeys: Vec<MessageRecord>,
     labels: Vec<String>,
     operations: Vec<Operation>,
     steps: Vec<Step>,
@@ -27,59 +27,62 @@ pub fn ms(ms: u64) -> Tick {
     Tick(ms * 1_000)
 }
 
-impl ByHand {
+impl TestTrace {
     /// Creates a trace that contains only these steps.
-    pub fn new(n_replicas: u8, n_clients: u8, steps: &str) -> ByHand {
-        let (steps, bad) = parse_steps(steps);
-        assert_eq!(bad, []);
-        let mut run = ByHand { n_replicas, n_clients, ..ByHand::default() };
+    pub fn new(n_replicas: u8, n_clients: u8, steps: &str) -> TestTrace {
+        let (steps, errors) = parse_steps(steps);
+        assert_eq!(errors, []);
+        let mut run = TestTrace { n_replicas, n_clients, ..TestTrace::default() };
         for (number, step) in (0..).zip(&steps) {
-            step.times().for_each(|at| run.tell(at, EventKind::Step(number)));
+            step.times().for_each(|at| run.push_event(at, EventKind::Step(number)));
         }
-        ByHand { steps, ..run }
+        TestTrace { steps, ..run }
     }
 
-    fn tell(&mut self, at: Tick, kind: EventKind) {
-        let place = self.events.partition_point(|event| event.at <= at);
-        self.events.insert(place, Event { at, what: kind });
+    fn push_event(&mut self, at: Tick, kind: EventKind) {
+        let position = self.events.partition_point(|event| event.at <= at);
+        self.events.insert(position, Event { at, what: kind });
     }
 
     /// Adds a message on a route such as `r0 > r1`, with its send and due times, its delivery status and when that was
     /// reached.
     pub fn message(
         mut self,
-        way: &str,
+        route: &str,
         label: &str,
         (sent, due): (u64, u64),
-        fate: Fate,
+        status: DeliveryStatus,
         ended: Option<u64>,
-    ) -> ByHand {
-        let (from, to) = way.split_once(" > ").expect("two ends");
+    ) -> TestTrace {
+        let (from, to) = route.split_once(" > ").expect("two ends");
         let end = |text: &str| text.parse::<Endpoint>().expect("an endpoint");
         let id = MessageId(self.journeys.len() as u32);
         let was_held = ended.is_none_or(|ended| ended > due);
         let (sent, due, ended) = (ms(sent), ms(due), ended.map(ms));
-        self.journeys.push(Journey { from: end(from), to: end(to), sent, due, ended, fate, was_held });
+        self.journeys.push(MessageRecord { from: end(from), to: end(to), sent, due, ended, fate: status, was_held });
         self.labels.push(label.to_owned());
-        self.tell(sent, EventKind::Sent(id));
+        self.push_event(sent, EventKind::Sent(id));
         if was_held {
-            self.tell(due, EventKind::Held(id));
+            self.push_event(due, EventKind::Held(id));
         }
         if let Some(ended) = ended {
-            self.tell(ended, if fate == Fate::Delivered { EventKind::Delivered(id) } else { EventKind::Lost(id) });
+            self.push_event(
+                ended,
+                if status == DeliveryStatus::Delivered { EventKind::Delivered(id) } else { EventKind::Lost(id) },
+            );
         }
         self
     }
 
     /// Adds a client's read of `x`, which returns 7 or stays pending.
-    pub fn read(mut self, client: u8, invoked: u64, returned: Option<u64>) -> ByHand {
+    pub fn read(mut self, client: u8, invoked: u64, returned: Option<u64>) -> TestTrace {
         let id = OpId(self.operations.len() as u32);
-        let seen = Seen { value: Value::Number(7), write: id };
+        let seen = ReadValue { value: Value::Number(7), write: id };
         self.operations.push(Operation {
             id,
             client,
             replica: client % self.n_replicas,
-            key: "x".parse::<Word>().expect("a word"),
+            key: "x".parse::<ShortStr>().expect("a word"),
             action: Command::Read,
             invoked: ms(invoked),
             received: None,
@@ -87,25 +90,25 @@ impl ByHand {
             outcome: if returned.is_some() { Outcome::Done(vec![seen]) } else { Outcome::Pending },
             after: Vec::new(),
         });
-        self.tell(ms(invoked), EventKind::Invoked(id));
+        self.push_event(ms(invoked), EventKind::Invoked(id));
         if let Some(returned) = returned {
-            self.tell(ms(returned), EventKind::Returned(id));
+            self.push_event(ms(returned), EventKind::Returned(id));
         }
         self
     }
 
     /// Builds the trace index.
-    pub fn film(self) -> Rc<Film> {
-        Film::of(Rc::new(self))
+    pub fn index(self) -> Rc<TraceIndex> {
+        TraceIndex::new(Rc::new(self))
     }
 }
 
-impl Recording for ByHand {
+impl Recording for TestTrace {
     fn events(&self) -> &[Event] {
         &self.events
     }
 
-    fn journeys(&self) -> &[Journey] {
+    fn journeys(&self) -> &[MessageRecord] {
         &self.journeys
     }
 
@@ -153,15 +156,15 @@ impl Recording for ByHand {
 
 /// Returns a small trace with messages that are delivered, lost at a partition, lost on arrival, held and released, and
 /// held for ever.
-pub fn small_run() -> ByHand {
-    ByHand::new(3, 2, "0 hold r1 > r0;2 partition r0 c0 | r2;5 crash r2;9 release;10 restart r2;11 heal")
-        .message("c0 > r0", "read x", (0, 1), Fate::Delivered, Some(1))
-        .message("r0 > r1", "Fetch x", (1, 4), Fate::Delivered, Some(4))
-        .message("r0 > r2", "Fetch x", (2, 6), Fate::Cut, Some(2))
-        .message("r1 > r0", "Fetched x=7", (4, 7), Fate::Delivered, Some(9))
-        .message("r1 > r2", "Gossip", (4, 8), Fate::Down, Some(8))
-        .message("r2 > r1", "Gossip", (4, 12), Fate::Underway, None)
-        .message("r0 > c0", "7", (9, 12), Fate::Delivered, Some(12))
+pub fn small_run() -> TestTrace {
+    TestTrace::new(3, 2, "0 hold r1 > r0;2 partition r0 c0 | r2;5 crash r2;9 release;10 restart r2;11 heal")
+        .message("c0 > r0", "read x", (0, 1), DeliveryStatus::Delivered, Some(1))
+        .message("r0 > r1", "Fetch x", (1, 4), DeliveryStatus::Delivered, Some(4))
+        .message("r0 > r2", "Fetch x", (2, 6), DeliveryStatus::Cut, Some(2))
+        .message("r1 > r0", "Fetched x=7", (4, 7), DeliveryStatus::Delivered, Some(9))
+        .message("r1 > r2", "Gossip", (4, 8), DeliveryStatus::Down, Some(8))
+        .message("r2 > r1", "Gossip", (4, 12), DeliveryStatus::Underway, None)
+        .message("r0 > c0", "7", (9, 12), DeliveryStatus::Delivered, Some(12))
         .read(0, 0, Some(12))
         .read(1, 3, None)
 }

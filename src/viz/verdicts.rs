@@ -5,14 +5,14 @@ use yew::prelude::*;
 
 use super::playback::Playhead;
 use super::strings;
-use crate::ui::widgets::changing;
+use crate::ui::widgets::dynamic_text;
 
 /// The view model of one verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VerdictLine {
     /// The property, such as `No stale read`.
     pub name: String,
-    pub standing: Standing,
+    pub status: VerdictStatus,
     /// A one-sentence explanation.
     pub sentence: String,
     /// The time of the violation.
@@ -21,9 +21,9 @@ pub struct VerdictLine {
 
 /// The result of checking a property in one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Standing {
-    Kept,
-    Broken,
+pub enum VerdictStatus {
+    Holds,
+    Violated,
     /// Nothing in the run could have violated the property.
     NotTested,
     /// The checker gave up.
@@ -31,22 +31,22 @@ pub enum Standing {
 }
 
 /// Renders the verdicts as a collapsible summary.
-pub fn folded_verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
-    folded_with(lines, playhead, &|_| Html::default())
+pub fn collapsible_verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
+    collapsible_verdicts_with(lines, playhead, &|_| Html::default())
 }
 
 /// Like [`collapsible_verdicts`], and appends `more(index)` to each verdict.
-pub fn folded_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
-    let count = |standing: Standing| lines.iter().filter(|line| line.standing == standing).count();
-    let (class, sign, headline) = match count(Standing::Broken) {
-        0 => ("holds", "✓", strings::all_kept(count(Standing::Kept))),
-        n => ("broken", "✗", strings::some_broken(n)),
+pub fn collapsible_verdicts_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
+    let count = |status: VerdictStatus| lines.iter().filter(|line| line.status == status).count();
+    let (class, sign, headline) = match count(VerdictStatus::Violated) {
+        0 => ("holds", "✓", strings::all_hold(count(VerdictStatus::Holds))),
+        n => ("broken", "✗", strings::some_violated(n)),
     };
     html! {
         <details class={classes!("promises-line", class)}>
             <summary>
                 <span class="sign" aria-hidden="true">{ sign }</span>
-                <span role="status">{ changing(headline) }</span>
+                <span role="status">{ dynamic_text(headline) }</span>
             </summary>
             { verdicts_with(lines, playhead, more) }
         </details>
@@ -69,15 +69,15 @@ pub fn verdicts_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(u
 }
 
 fn verdict(line: &VerdictLine, playhead: &Playhead, more: Html) -> Html {
-    let (class, sign, word) = match line.standing {
-        Standing::Kept => ("holds", "✓", strings::KEPT),
-        Standing::Broken => ("broken", "✗", strings::BROKEN),
-        Standing::NotTested => ("unknown", "–", strings::NOT_TESTED),
-        Standing::Undecided => ("unknown", "–", strings::UNDECIDED),
+    let (class, sign, word) = match line.status {
+        VerdictStatus::Holds => ("holds", "✓", strings::HOLDS_IN_RUN),
+        VerdictStatus::Violated => ("broken", "✗", strings::VIOLATED),
+        VerdictStatus::NotTested => ("unknown", "–", strings::NOT_TESTED),
+        VerdictStatus::Undecided => ("unknown", "–", strings::UNDECIDED),
     };
     let show = line.show_at.map(|at| {
         let playhead = playhead.clone();
-        let onclick = Callback::from(move |_| playhead.go(at));
+        let onclick = Callback::from(move |_| playhead.seek(at));
         let label = strings::show(&line.name, at);
         html! { <button type="button" {onclick} aria-label={label}>{ strings::SHOW_ME }</button> }
     });
@@ -85,8 +85,8 @@ fn verdict(line: &VerdictLine, playhead: &Playhead, more: Html) -> Html {
         <li key={line.name.clone()} {class}>
             <span class="sign" aria-hidden="true">{ sign }</span>
             <div>
-                <strong>{ &line.name }</strong>{ ": " }<em>{ changing(word) }</em>
-                <p>{ changing(line.sentence.clone()) }</p>
+                <strong>{ &line.name }</strong>{ ": " }<em>{ dynamic_text(word) }</em>
+                <p>{ dynamic_text(line.sentence.clone()) }</p>
             </div>
             { show.unwrap_or_default() }
             { more }

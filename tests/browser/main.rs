@@ -10,10 +10,10 @@ mod links;
 mod parity;
 
 use faultline::app::{App, AppProps};
-use faultline::content::{self, LESSONS, PACKED, Pack, STORIES, take_lessons, take_story};
-use faultline::labs::EXHIBITS;
+use faultline::content::{self, LESSONS, PACKED, STORIES, TextBundle, register_exercises, register_story};
+use faultline::labs::DESCRIPTORS;
 use faultline::platform::jobs;
-use faultline::platform::navigation::{Location, Root};
+use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::route::Route;
 use faultline_model::compat::{EVALUATIONS, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
 use faultline_model::compat::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
@@ -27,114 +27,114 @@ use yew::prelude::*;
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn simulations_give_the_promised_fingerprints() {
-    for &(diagram, seed, promised) in SCENARIOS {
-        assert_eq!(fingerprint(diagram, seed).as_deref(), Ok(promised), "{diagram}, seed {seed}");
+fn simulations_match_their_pinned_fingerprints() {
+    for &(diagram, seed, expected) in SCENARIOS {
+        assert_eq!(fingerprint(diagram, seed).as_deref(), Ok(expected), "{diagram}, seed {seed}");
     }
 }
 
 #[wasm_bindgen_test]
-fn evaluations_give_the_promised_bits() {
-    for &(diagram, beta, promised) in EVALUATIONS {
+fn evaluations_match_their_pinned_bits() {
+    for &(diagram, beta, expected) in EVALUATIONS {
         let bits = down_bits(diagram, beta);
-        assert_eq!(bits, Ok(promised), "{diagram}, β = {beta} %: {bits:x?} and not {promised:x}");
+        assert_eq!(bits, Ok(expected), "{diagram}, β = {beta} %: {bits:x?} and not {expected:x}");
     }
 }
 
 #[wasm_bindgen_test]
-fn runs_give_the_promised_fingerprints() {
-    for &(protocol, latency, promised) in RUNS {
-        assert_eq!(run_fingerprint(protocol, latency).as_deref(), Ok(promised), "{protocol}, {latency}");
+fn runs_match_their_pinned_fingerprints() {
+    for &(protocol, latency, expected) in RUNS {
+        assert_eq!(run_fingerprint(protocol, latency).as_deref(), Ok(expected), "{protocol}, {latency}");
     }
 }
 
 #[wasm_bindgen_test]
-fn what_goes_on_over_time_has_the_promised_fingerprints() {
-    for &(name, seed, promised) in OVER_TIME {
-        assert_eq!(over_time_fingerprint(name, seed).as_deref(), Ok(promised), "{name}, seed {seed}");
+fn time_series_match_their_pinned_fingerprints() {
+    for &(name, seed, expected) in OVER_TIME {
+        assert_eq!(over_time_fingerprint(name, seed).as_deref(), Ok(expected), "{name}, seed {seed}");
     }
 }
 
 #[wasm_bindgen_test]
-fn plans_give_the_promised_fingerprints() {
-    for &(scheme, changes, promised) in PLANS {
-        assert_eq!(plan_fingerprint(scheme, changes).as_deref(), Ok(promised), "{scheme}: {changes}");
+fn rebalancing_plans_match_their_pinned_fingerprints() {
+    for &(scheme, changes, expected) in PLANS {
+        assert_eq!(plan_fingerprint(scheme, changes).as_deref(), Ok(expected), "{scheme}: {changes}");
     }
 }
 
 #[wasm_bindgen_test]
-fn placed_keys_have_the_promised_fingerprints() {
-    for &(kind, access, promised) in PLACED {
-        assert_eq!(placed_fingerprint(kind, access), promised, "{kind:?}, {access:?}");
+fn key_placements_match_their_pinned_fingerprints() {
+    for &(kind, access, expected) in PLACED {
+        assert_eq!(placed_fingerprint(kind, access), expected, "{kind:?}, {access:?}");
     }
 }
 
 #[wasm_bindgen_test]
-fn promised_links_give_the_fingerprints_they_gave_when_they_were_made() {
-    for exhibit in EXHIBITS {
-        for &(query, promised) in exhibit.promised {
-            assert_eq!((exhibit.report)(query).fingerprint, promised, "{}?{query}", exhibit.lab.id);
+fn pinned_links_keep_their_fingerprints() {
+    for descriptor in DESCRIPTORS {
+        for &(query, expected) in descriptor.pinned_links {
+            assert_eq!((descriptor.report)(query).fingerprint, expected, "{}?{query}", descriptor.lab.id);
         }
     }
 }
 
 #[wasm_bindgen_test]
-fn a_sample_of_the_kept_links_comes_to_what_it_came_to_when_it_was_kept() {
-    for kept in links::present().step_by(11) {
-        let now = (kept.exhibit().report)(kept.query).fingerprint;
-        assert_eq!(now, kept.fingerprint, "{}?{}", kept.lab, kept.query);
+fn a_sample_of_corpus_links_keeps_its_fingerprints() {
+    for link in links::current().step_by(11) {
+        let actual = (link.descriptor().report)(link.query).fingerprint;
+        assert_eq!(actual, link.fingerprint, "{}?{}", link.lab, link.query);
     }
 }
 
 #[wasm_bindgen_test]
-fn every_report_reads_as_it_does_natively() {
-    LESSONS.iter().for_each(|(lab, lines)| take_lessons(lab, lines));
-    let (here, native) = (parity::reports(), include_str!("../parity/reports.txt"));
-    for (at, (here, native)) in here.lines().zip(native.lines()).enumerate() {
-        assert_eq!(here, native, "line {}", at + 1);
+fn reports_match_the_native_ones() {
+    LESSONS.iter().for_each(|(lab, lines)| register_exercises(lab, lines));
+    let (wasm, native) = (parity::reports(), include_str!("../parity/reports.txt"));
+    for (at, (wasm, native)) in wasm.lines().zip(native.lines()).enumerate() {
+        assert_eq!(wasm, native, "line {}", at + 1);
     }
-    assert_eq!(here.len(), native.len());
+    assert_eq!(wasm.len(), native.len());
 }
 
 #[wasm_bindgen_test]
-async fn every_lab_shows_its_title_and_its_picture() {
-    STORIES.iter().for_each(|(lab, lines)| take_story(lab, lines));
-    for exhibit in EXHIBITS {
-        let page = Page::open(Route::Lab(&exhibit.lab), "");
-        assert!(page.text_of("h1").await.starts_with(exhibit.lab.title));
+async fn every_lab_shows_its_title_and_visualisation() {
+    STORIES.iter().for_each(|(lab, lines)| register_story(lab, lines));
+    for descriptor in DESCRIPTORS {
+        let page = Page::open(Route::Lab(&descriptor.lab), "");
+        assert!(page.text_of("h1").await.starts_with(descriptor.lab.title));
         assert!(!page.text_of("main svg").await.is_empty());
-        assert_eq!(page.find(".notice"), None, "nothing is wrong with the default");
+        assert_eq!(page.find(".notice"), None, "the defaults give no warning");
         page.close();
     }
 }
 
 #[wasm_bindgen_test]
-async fn a_bad_parameter_is_named_and_the_rest_of_the_page_works() {
-    STORIES.iter().for_each(|(lab, lines)| take_story(lab, lines));
-    let page = Page::open(Route::Lab(&EXHIBITS[0].lab), "seed=soon&colour=red");
+async fn an_invalid_parameter_warns_and_the_page_still_works() {
+    STORIES.iter().for_each(|(lab, lines)| register_story(lab, lines));
+    let page = Page::open(Route::Lab(&DESCRIPTORS[0].lab), "seed=soon&colour=red");
     let notice = page.text_of(".notice").await;
     assert!(notice.contains("seed") && notice.contains("soon"), "{notice}");
     assert!(notice.contains("colour"), "{notice}");
-    assert!(page.text_of("h1").await.starts_with(EXHIBITS[0].lab.title));
+    assert!(page.text_of("h1").await.starts_with(DESCRIPTORS[0].lab.title));
     page.close();
 }
 
 #[wasm_bindgen_test]
-async fn a_path_that_leads_nowhere_says_so() {
+async fn an_unknown_path_shows_the_not_found_page() {
     let page = Page::open(Route::parse("labs/nowhere/"), "");
     assert!(page.text_of("h1").await.contains("no page"));
-    assert!(page.find("main a[href='/']").is_some(), "there is a way back to the map");
+    assert!(page.find("main a[href='/']").is_some(), "there is a link to the home page");
     page.close();
 }
 
 #[wasm_bindgen_test]
-async fn the_words_open_in_the_browser_and_a_topic_is_read_from_them() {
-    for part in Pack::all() {
-        assert!(part.take(&[9, 9, 9]).is_err() && part.texts().is_none(), "a damaged file is refused");
-        let (_, bytes) = PACKED.iter().find(|(name, _)| *name == part.name()).expect("every part has its file");
-        part.take(bytes).expect("the build step packed them");
+async fn text_bundles_decode_and_topics_render_from_them() {
+    for bundle in TextBundle::all() {
+        assert!(bundle.register(&[9, 9, 9]).is_err() && bundle.texts().is_none(), "a corrupt bundle is rejected");
+        let (_, bytes) = PACKED.iter().find(|(name, _)| *name == bundle.name()).expect("every bundle has a file");
+        bundle.register(bytes).expect("embedded bundles are valid");
     }
-    for topic in content::open_topics() {
+    for topic in content::published_topics() {
         let page = Page::open(Route::Topic(topic), "");
         assert_eq!(page.text_of("h1").await, topic.title);
         assert!(page.text_of("main h2[id]").await.len() > 1);
@@ -143,21 +143,25 @@ async fn the_words_open_in_the_browser_and_a_topic_is_read_from_them() {
 }
 
 #[wasm_bindgen_test]
-async fn long_work_says_how_far_it_is_stops_and_begins_anew_with_other_settings() {
-    let page = Page::of::<Counter>(());
+async fn a_long_job_shows_progress_stops_and_restarts_on_a_new_key() {
+    let page = Page::mount::<Counter>(());
     assert_eq!(page.text_of(".outcome").await, "none");
     assert_eq!(page.text_of(".work button").await, "Stop");
     click(&page.find(".work button").expect("it is there"));
     wait().await;
     let stopped = page.find(".work progress").and_then(|bar| bar.get_attribute("value"));
-    assert!(stopped.is_some(), "it is somewhere between nothing and all");
+    assert!(stopped.is_some(), "the progress bar is shown");
     wait().await;
     wait().await;
-    assert_eq!(page.find(".work progress").and_then(|bar| bar.get_attribute("value")), stopped, "nothing goes on");
+    assert_eq!(
+        page.find(".work progress").and_then(|bar| bar.get_attribute("value")),
+        stopped,
+        "a stopped job makes no progress"
+    );
     assert_eq!(page.text_of(".work [role=status]").await, "stopped");
     click(&page.find("#shorter").expect("it is there"));
     wait().await;
-    assert_eq!(page.text_of(".outcome").await, "1000", "other settings begin anew");
+    assert_eq!(page.text_of(".outcome").await, "1000", "a new key restarts the job");
     assert!(page.find(".work progress").is_none());
     page.close();
 }
@@ -185,15 +189,16 @@ impl Job for Count {
 
 #[component]
 fn Counter() -> Html {
-    const WORDS: jobs::Words = jobs::Words { doing: "counting", stopped: "stopped", stop: "Stop", go_on: "Go on" };
+    const STRINGS: jobs::ProgressStrings =
+        jobs::ProgressStrings { running: "counting", stopped: "stopped", stop: "Stop", resume: "Go on" };
     let to = use_state(|| 5_000_000_000_u64);
-    let count = jobs::use_work(*to, || Some(Count { done: 0, to: *to }));
+    let count = jobs::use_job(*to, || Some(Count { done: 0, to: *to }));
     let outcome = count.output.map_or("none".to_owned(), |output| output.to_string());
     let onclick = Callback::from(move |_: MouseEvent| to.set(1_000));
     html! {
         <>
             <p class="outcome">{ outcome }</p>
-            { jobs::bar(&count.progress, &WORDS) }
+            { jobs::progress_bar(&count.progress, &STRINGS) }
             <button id="shorter" type="button" {onclick}>{ "Shorter" }</button>
         </>
     }
@@ -211,13 +216,13 @@ struct Page {
 
 impl Page {
     fn open(route: Route, query: &str) -> Page {
-        let root = Root::Absolute("/".to_owned());
+        let root = BaseUrl::Absolute("/".to_owned());
         let props = AppProps { root, location: Location { route, query: query.to_owned() } };
-        Page::of::<App>(props)
+        Page::mount::<App>(props)
     }
 
     /// Mounts any component.
-    fn of<C: yew::BaseComponent>(props: C::Properties) -> Page {
+    fn mount<C: yew::BaseComponent>(props: C::Properties) -> Page {
         let element = document().create_element("div").expect("a div");
         document().body().expect("the page has a body").append_child(&element).expect("it can be added");
         let app = yew::Renderer::<C>::with_root_and_props(element.clone(), props).render();
@@ -252,9 +257,9 @@ fn document() -> Document {
 
 /// Yields to the event loop for 20 ms.
 async fn wait() {
-    let moment = js_sys::Promise::new(&mut |resolve, _| {
+    let timer = js_sys::Promise::new(&mut |resolve, _| {
         let window = web_sys::window().expect("the test runs in a page");
         window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, 20).expect("timers work");
     });
-    JsFuture::from(moment).await.expect("a timer does not fail");
+    JsFuture::from(timer).await.expect("a timer does not fail");
 }

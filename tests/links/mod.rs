@@ -7,7 +7,7 @@
 //! `UPDATE_EXPECT=1 cargo test --test native` appends links to the current version's file and changes none. Files of older
 //! versions are never modified. The native tests replay every link, and the browser tests a sample.
 
-use faultline::labs::{self, Exhibit};
+use faultline::labs::{self, LabDescriptor};
 use faultline_model::VERSION;
 
 /// Each model version with its file's contents.
@@ -15,34 +15,36 @@ pub const FILES: &[(u32, &str)] = &[(1, include_str!("v1.txt")), (2, include_str
 
 /// An entry in the corpus.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Kept<'a> {
+pub struct CorpusLink<'a> {
     pub lab: &'a str,
     pub query: &'a str,
     pub fingerprint: &'a str,
 }
 
-impl<'a> Kept<'a> {
+impl<'a> CorpusLink<'a> {
     /// Parses a line.
-    pub fn read(line: &'a str) -> Option<Kept<'a>> {
+    pub fn parse(line: &'a str) -> Option<CorpusLink<'a>> {
         let (link, fingerprint) = line.split_once(' ')?;
         let (lab, query) = link.split_once('?')?;
-        Some(Kept { lab, query, fingerprint })
+        Some(CorpusLink { lab, query, fingerprint })
     }
 
     /// Returns the link's lab.
-    pub fn exhibit(&self) -> &'static Exhibit {
-        labs::exhibit(self.lab).unwrap_or_else(|| panic!("there is no lab `{}` any more", self.lab))
+    pub fn descriptor(&self) -> &'static LabDescriptor {
+        labs::descriptor(self.lab).unwrap_or_else(|| panic!("there is no lab `{}` any more", self.lab))
     }
 }
 
 /// Parses the links in a file.
-pub fn links(text: &str) -> impl Iterator<Item = Kept<'_>> {
-    text.lines().map(|line| Kept::read(line).unwrap_or_else(|| panic!("`{line}` is no link with a fingerprint")))
+pub fn links(text: &str) -> impl Iterator<Item = CorpusLink<'_>> {
+    text.lines()
+        .map(|line| CorpusLink::parse(line).unwrap_or_else(|| panic!("`{line}` is not a link with a fingerprint")))
 }
 
 /// Returns the links of the current model version.
-pub fn present() -> impl Iterator<Item = Kept<'static>> {
+pub fn current() -> impl Iterator<Item = CorpusLink<'static>> {
     let file = FILES.iter().find(|(version, _)| *version == VERSION);
-    let (_, text) = file.expect("the present version has its file: `UPDATE_EXPECT=1 cargo test --test native`");
+    let (_, text) =
+        file.expect("the current version needs a corpus file; run `UPDATE_EXPECT=1 cargo test --test native`");
     links(text)
 }

@@ -7,7 +7,7 @@ use expect_test::{Expect, expect};
 use crate::project::TemporaryFolder;
 
 /// A valid content folder with one topic, one card and one preset.
-const SOUND: &[(&str, &str)] = &[
+const VALID: &[(&str, &str)] = &[
     (
         "topics.toml",
         r#"[[topic]]
@@ -78,59 +78,59 @@ evidence = { lab = "availability", scenario = "d=a 99.9%", shows = ["Nines: 3.00
 /// Loads the valid folder with one file replaced, and checks the diagnostics.
 fn check(file: &str, text: &str, expect: Expect) {
     let folder = TemporaryFolder::new("content");
-    for (sound, text) in SOUND {
-        folder.write(sound, text);
+    for (path, text) in VALID {
+        folder.write(path, text);
     }
     folder.write(file, text);
     let report = match faultline_content::load(folder.path()) {
-        Ok(_) => "no fault".to_owned(),
-        Err(problems) => problems.iter().map(|problem| format!("{problem}\n")).collect(),
+        Ok(_) => "no errors".to_owned(),
+        Err(diagnostics) => diagnostics.iter().map(|diagnostic| format!("{diagnostic}\n")).collect(),
     };
     expect.assert_eq(&report);
 }
 
 fn check_card(from: &str, to: &str, expect: Expect) {
-    assert!(CARD.contains(from), "the card has no `{from}` to spoil");
+    assert!(CARD.contains(from), "the card has no `{from}` to replace");
     check("reliability/cards.toml", &CARD.replace(from, to), expect);
 }
 
 #[test]
-fn a_lab_has_one_story_whose_steps_prove_what_they_say() {
+fn a_lab_needs_one_story_with_assertions() {
     check(
         "reliability/stories.toml",
         "",
         expect![[r#"
-        content/reliability/stories.toml:0: needs one story of the lab `availability`
+        content/reliability/stories.toml:0: needs exactly one story for the lab `availability`
     "#]],
     );
-    let spoilt = STORY.replace("shows = [\"99.99 %\"]", "shows = []\nenough = [\"2\"]");
+    let broken = STORY.replace("shows = [\"99.99 %\"]", "shows = []\nenough = [\"2\"]");
     check(
         "reliability/stories.toml",
-        &spoilt,
+        &broken,
         expect![[r#"
-        content/reliability/stories.toml:2: `availability` proves nothing in step 1: add `shows` or `never_shows`
-        content/reliability/stories.toml:2: `availability` says what is enough in step 1, and not of what: add `control`
+        content/reliability/stories.toml:2: `availability` has no assertions in step 1: add `shows` or `never_shows`
+        content/reliability/stories.toml:2: `availability` sets `enough` without a setting in step 1: add `control`
     "#]],
     );
 }
 
 #[test]
-fn a_question_of_a_story_stands_between_two_runs() {
+fn a_story_question_must_come_between_two_runs() {
     let question = "\n[[stories.steps]]\nsay = \"Better?\"\nchoices = [{ text = \"Yes\", shows = \"99.99 %\" }]\nthen = \"Yes.\"\n";
     check(
         "reliability/stories.toml",
         &format!("{STORY}{question}"),
         expect![[r#"
-        content/reliability/stories.toml:2: `availability` asks in step 2, where no run comes before or after it
-        content/reliability/stories.toml:2: `availability` asks in step 2: a question has only `say` and `choices`
+        content/reliability/stories.toml:2: `availability` asks a question in step 2, which needs a run before and after it
+        content/reliability/stories.toml:2: `availability` asks a question in step 2: it may only have `say` and `choices`
         content/reliability/stories.toml:2: `availability` has 1 choices in step 2; a question has two to four
     "#]],
     );
 }
 
 #[test]
-fn a_sound_folder_has_no_fault() {
-    check("reliability/cards.toml", CARD, expect!["no fault"]);
+fn a_valid_folder_has_no_errors() {
+    check("reliability/cards.toml", CARD, expect!["no errors"]);
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn a_misspelt_key() {
 }
 
 #[test]
-fn a_misspelt_key_of_evidence() {
+fn a_misspelt_evidence_key() {
     check_card(
         "shows = [\"Nines: 3.00\"]",
         "shows = [\"Nines: 3.00\"], never_show = [\"Nines: 4\"]",
@@ -156,7 +156,7 @@ fn a_misspelt_key_of_evidence() {
 }
 
 #[test]
-fn a_forgotten_key() {
+fn a_missing_key() {
     check_card(
         "answer = \"Three\"\n",
         "",
@@ -167,7 +167,7 @@ fn a_forgotten_key() {
 }
 
 #[test]
-fn toml_that_is_none() {
+fn invalid_toml() {
     check_card(
         "\"Three\"",
         "Three",
@@ -178,12 +178,12 @@ fn toml_that_is_none() {
 }
 
 #[test]
-fn an_id_that_stands_twice() {
+fn a_duplicate_id() {
     check(
         "reliability/cards.toml",
         &format!("{CARD}\n{CARD}"),
         expect![[r#"
-        content/reliability/cards.toml:10: `nines` is the id of a card of `reliability` already; ids are unique over all topics
+        content/reliability/cards.toml:10: `nines` is already a card id in `reliability`; ids must be unique across topics
     "#]],
     );
     let term = "[[term]]\nid = \"mtbf\"\ntitle = \"MTBF\"\ndefinition = \"A mean time.\"\n";
@@ -191,18 +191,18 @@ fn an_id_that_stands_twice() {
         "glossary.toml",
         &format!("{term}\n{term}"),
         expect![[r#"
-        content/glossary.toml:7: `mtbf` stands twice in this file
+        content/glossary.toml:7: `mtbf` is defined twice in this file
     "#]],
     );
 }
 
 #[test]
-fn an_id_that_cannot_be_an_address() {
+fn an_id_that_is_not_url_safe() {
     check_card(
         "id = \"nines\"",
         "id = \"The Nines\"",
         expect![[r#"
-        content/reliability/cards.toml:2: `The Nines` is not an id; use small letters, digits and hyphens, such as `two-in-parallel`
+        content/reliability/cards.toml:2: `The Nines` is not a valid id; use lowercase letters, digits and hyphens, such as `two-in-parallel`
     "#]],
     );
 }
@@ -224,13 +224,13 @@ fn a_link_without_a_scheme() {
         "reliability/concept.md",
         "## Nines {#nines}\n\n[here](../lab)\n",
         expect![[r#"
-        content/reliability/concept.md:3: a link leads to term:, topic:, lab:, cards:, doubt: or https:, such as `term:mtbf`, not to `../lab`
+        content/reliability/concept.md:3: a link must start with term:, topic:, lab:, cards:, doubt: or https:, such as `term:mtbf`, not `../lab`
     "#]],
     );
 }
 
 #[test]
-fn a_belief_that_nobody_named_gives_the_nearest_name() {
+fn an_unknown_misconception_suggests_the_nearest_id() {
     check_card(
         "misconception = \"nines-are-linear\"",
         "misconception = \"nines-are-liner\"",
@@ -259,7 +259,7 @@ fn an_unknown_syllabus_entry() {
 }
 
 #[test]
-fn a_card_without_an_entry_of_the_syllabus() {
+fn a_card_without_a_syllabus_entry() {
     check_card(
         "[\"rp-nines\"]",
         "[]",
@@ -281,12 +281,12 @@ fn an_unknown_lab() {
 }
 
 #[test]
-fn evidence_that_could_not_fail() {
+fn evidence_without_assertions() {
     check_card(
         ", shows = [\"Nines: 3.00\"]",
         "",
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` has evidence that could not fail: add `shows` or `never_shows`
+        content/reliability/cards.toml:2: `nines` has evidence with no assertions: add `shows` or `never_shows`
     "#]],
     );
 }
@@ -314,14 +314,14 @@ choices = [
 "#;
 
 #[test]
-fn cards_of_every_kind_without_fault() {
+fn valid_cards_of_every_kind() {
     for card in [NUMERIC, ORDER, PREDICT] {
-        check_kind(card, expect!["no fault"]);
+        check_kind(card, expect!["no errors"]);
     }
 }
 
 #[test]
-fn a_number_that_no_model_answers() {
+fn a_numeric_card_that_does_not_match_its_formula() {
     check_kind(
         &NUMERIC.replace("\"downtime\"", "\"dwntime\""),
         expect![[r#"
@@ -331,52 +331,52 @@ fn a_number_that_no_model_answers() {
     check_kind(
         &NUMERIC.replace(", period = [\"year\"]", ""),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` draws no `period`, which the model `downtime` needs
+        content/reliability/cards.toml:2: `nines` has no `draw` values for `period`, which the model `downtime` needs
     "#]],
     );
     check_kind(
         &NUMERIC.replace("\"duration\"", "\"percent\""),
         expect![[r#"
-            content/reliability/cards.toml:2: `nines` has the unit `percent`; what the model `downtime` gives is in duration or ms
+            content/reliability/cards.toml:2: `nines` has the unit `percent`; the model `downtime` needs duration or ms
         "#]],
     );
     check_kind(
         &NUMERIC.replace("\"duration\"", "\"minutes\""),
         expect![[r#"
-            content/reliability/cards.toml:2: `nines` has the unit `minutes`; there are duration, percent, count, share, ms
+            content/reliability/cards.toml:2: `nines` has the unit `minutes`; expected one of duration, percent, count, share, ms
         "#]],
     );
 }
 
 #[test]
-fn a_number_whose_question_does_not_say_what_is_given() {
+fn a_numeric_card_with_missing_or_undefined_placeholders() {
     check_kind(
         &NUMERIC.replace("Up {availability} %", "Up {uptime} %"),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` does not say `{availability}` in its prompt
-        content/reliability/cards.toml:2: `nines` uses `{uptime}` in its prompt, which is not drawn
+        content/reliability/cards.toml:2: `nines` does not use `{availability}` in its prompt
+        content/reliability/cards.toml:2: `nines` uses `{uptime}` in its prompt, which is not defined in `draw`
     "#]],
     );
     check_kind(
         &NUMERIC.replace("{working}", "{wrking}"),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` uses `{wrking}` in its answer, which is not drawn
+        content/reliability/cards.toml:2: `nines` uses `{wrking}` in its answer, which is not defined in `draw`
     "#]],
     );
 }
 
 #[test]
-fn values_and_tolerances_that_are_none() {
+fn invalid_values_and_tolerances() {
     check_kind(
         &NUMERIC.replace("[\"99\", \"99.9\"]", "[99, 99.9]"),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` draws `availability` from [99, 99.9]; write at most 1000 values as ["99", "99.9"] or "3..9" (both ends count)
+        content/reliability/cards.toml:2: `nines` draws `availability` from [99, 99.9]; write at most 1000 values as ["99", "99.9"] or "3..9" (inclusive)
     "#]],
     );
     check_kind(
         &NUMERIC.replace("[\"99\", \"99.9\"]", "\"9..1\""),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` draws `availability` from "9..1"; write at most 1000 values as ["99", "99.9"] or "3..9" (both ends count)
+        content/reliability/cards.toml:2: `nines` draws `availability` from "9..1"; write at most 1000 values as ["99", "99.9"] or "3..9" (inclusive)
     "#]],
     );
     check_kind(
@@ -388,11 +388,11 @@ fn values_and_tolerances_that_are_none() {
 }
 
 #[test]
-fn steps_that_cannot_be_put_in_order() {
+fn invalid_ordering_cards() {
     check_kind(
         &ORDER.replace(", \"third\"", ""),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` puts 2 steps in order; three to seven can be kept in mind
+        content/reliability/cards.toml:2: `nines` has 2 steps in `order`; expected three to seven
     "#]],
     );
     check_kind(
@@ -404,23 +404,23 @@ fn steps_that_cannot_be_put_in_order() {
     check_kind(
         &format!("{ORDER}answer = \"So\"\n"),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` needs no answer: that is the order, or the first choice of the prediction
+        content/reliability/cards.toml:2: `nines` must not have `answer`: it comes from `order` or the prediction's first choice
     "#]],
     );
 }
 
 #[test]
-fn a_prediction_that_does_not_tell_its_choices_apart() {
+fn invalid_prediction_choices() {
     check_kind(
         &PREDICT.replace("Availability: 98.01 %", "Availability: 99.99 %"),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` offers “98.01 %” twice, or by the same line of the report
+        content/reliability/cards.toml:2: `nines` has the choice “98.01 %” twice, or two choices with the same `shows`
     "#]],
     );
     check_kind(
         &PREDICT.replace("shows = \"Availability: 98.01 %\"", "shows = \"\""),
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` does not say by which line of the report “98.01 %” would show: add `shows`
+        content/reliability/cards.toml:2: `nines` has no report line for the choice “98.01 %”: add `shows`
     "#]],
     );
     check_kind(
@@ -432,24 +432,24 @@ fn a_prediction_that_does_not_tell_its_choices_apart() {
 }
 
 #[test]
-fn a_card_that_asks_for_two_things() {
+fn a_card_of_two_kinds() {
     check_kind(
-        &format!("{ORDER}answer = \"So\"\n{}", &CARD[CARD.find("distractors").expect("it has")..]),
+        &format!("{ORDER}answer = \"So\"\n{}", &CARD[CARD.find("distractors").expect("the card has distractors")..]),
         expect![[r#"
-            content/reliability/cards.toml:2: `nines` asks for several things: a card has distractors, `numeric`, `order` or `predict`
-            content/reliability/cards.toml:2: `nines` needs no answer: that is the order, or the first choice of the prediction
+            content/reliability/cards.toml:2: `nines` combines several card kinds: use only one of `distractors`, `numeric`, `order` or `predict`
+            content/reliability/cards.toml:2: `nines` must not have `answer`: it comes from `order` or the prediction's first choice
         "#]],
     );
 }
 
 #[test]
-fn a_choice_that_is_refuted_by_nothing() {
+fn a_refuting_run_without_assertions() {
     let refuted = "\"nines-are-linear\", refuted = { scenario = \"d=a 99%\" } }";
     check_card(
         "\"nines-are-linear\" }",
         refuted,
         expect![[r#"
-        content/reliability/cards.toml:2: `nines` refutes a choice by a run that could not fail: add `shows` or `never_shows`
+        content/reliability/cards.toml:2: `nines` has a `refuted` run with no assertions: add `shows` or `never_shows`
     "#]],
     );
 }
@@ -466,12 +466,12 @@ fn a_heading_without_an_anchor() {
 }
 
 #[test]
-fn an_anchor_that_stands_twice() {
+fn a_duplicate_anchor() {
     check(
         "reliability/concept.md",
         "## Nines {#nines}\n\n## More {#nines}\n",
         expect![[r#"
-        content/reliability/concept.md:3: the anchor `nines` stands twice on this page
+        content/reliability/concept.md:3: the anchor `nines` is used twice on this page
     "#]],
     );
 }
@@ -482,18 +482,18 @@ fn a_heading_of_the_wrong_level() {
         "reliability/concept.md",
         "# Nines {#nines}\n",
         expect![[r#"
-        content/reliability/concept.md:1: a heading starts with ## or ###: the page's title is the topic's
+        content/reliability/concept.md:1: a heading must start with ## or ###; the page title comes from the topic
     "#]],
     );
 }
 
 #[test]
-fn an_image_in_a_text() {
+fn an_image_that_is_not_a_lab_run() {
     check(
         "reliability/concept.md",
         "## Nines {#nines}\n\n![a picture](nines.png)\n",
         expect![[r#"
-            content/reliability/concept.md:3: an image is a run of a lab, such as `![Ben asks only C.](<lab:quorum?r=1> "shows Stale reads: 0")`
+            content/reliability/concept.md:3: an image must link to a lab run, such as `![Ben asks only C.](<lab:quorum?r=1> "shows Stale reads: 0")`
         "#]],
     );
 }
@@ -504,14 +504,14 @@ fn a_list_in_a_card() {
         "\"Three\"",
         "\"- Three\"",
         expect![[r#"
-            content/reliability/cards.toml:2: `nines` only running text is possible here: one paragraph, no list, table or heading
+            content/reliability/cards.toml:2: `nines` only inline text is allowed here: one paragraph, no list, table or heading
         "#]],
     );
 }
 
 #[test]
-fn a_preset_whose_right_answer_is_not_there() {
-    let (_, preset) = SOUND[SOUND.len() - 1];
+fn a_preset_without_a_valid_answer_or_assertions() {
+    let (_, preset) = VALID[VALID.len() - 1];
     check(
         "reliability/presets.toml",
         &preset.replace("correct = 0", "correct = 2"),
@@ -523,14 +523,14 @@ fn a_preset_whose_right_answer_is_not_there() {
         "reliability/presets.toml",
         &preset.replace("shows = [\"99.99 %\"]\n", ""),
         expect![[r#"
-        content/reliability/presets.toml:2: `pair` claims something but says not how it shows: add `shows` or `never_shows`
+        content/reliability/presets.toml:2: `pair` has a claim with no assertions: add `shows` or `never_shows`
     "#]],
     );
 }
 
 #[test]
-fn a_topic_that_is_open_without_a_folder() {
-    let (_, topics) = SOUND[0];
+fn a_published_topic_without_a_folder() {
+    let (_, topics) = VALID[0];
     let second = topics.replace("id = \"reliability\"", "id = \"quorums\"");
     check(
         "topics.toml",
@@ -543,13 +543,13 @@ fn a_topic_that_is_open_without_a_folder() {
 }
 
 #[test]
-fn a_lab_needs_a_topic_and_an_id_that_a_folder_of_the_source_can_have() {
+fn a_lab_needs_a_known_topic_and_a_valid_module_name() {
     let other = LAB.replace("availability", "two-banks").replace("reliability", "reliabilty");
     check(
         "labs.toml",
         &format!("{LAB}{other}"),
         expect![[r#"
-        content/labs.toml:8: `two-banks` is not the id of a lab; use small letters and underscores, such as `single_leader`
+        content/labs.toml:8: `two-banks` is not a valid lab id; use lowercase letters and underscores, such as `single_leader`
         content/labs.toml:8: `two-banks` names the topic `reliabilty`, which does not exist; the nearest is `reliability`
     "#]],
     );

@@ -5,28 +5,28 @@
 use std::collections::BTreeSet;
 use std::{env, fs};
 
-use faultline::content::{self, Block, Inline, Kind, Pack, Target};
-use faultline::labs::{self, EXHIBITS};
+use faultline::content::{self, Block, CardKind, Inline, Target, TextBundle};
+use faultline::labs::{self, DESCRIPTORS};
 use faultline::platform::query;
 
 use crate::project;
 
 #[test]
-fn every_link_of_the_content_and_of_the_labs_is_kept() {
+fn the_corpus_lists_every_link_in_the_content_and_labs() {
     let path = project::root().join(format!("tests/links/v{}.txt", faultline_model::VERSION));
     let mut text = fs::read_to_string(&path).unwrap_or_default();
-    let kept: BTreeSet<String> = text.lines().filter_map(|line| Some(line.split_once(' ')?.0.to_owned())).collect();
+    let recorded: BTreeSet<String> = text.lines().filter_map(|line| Some(line.split_once(' ')?.0.to_owned())).collect();
     let links =
         known_links().into_iter().chain(older_links()).map(|(lab, query)| (format!("{lab}?{query}"), lab, query));
-    let new: BTreeSet<(String, String, String)> = links.filter(|(link, ..)| !kept.contains(link)).collect();
+    let new: BTreeSet<(String, String, String)> = links.filter(|(link, ..)| !recorded.contains(link)).collect();
     if env::var_os("UPDATE_EXPECT").is_none() {
         let new: Vec<&str> = new.iter().map(|(link, ..)| link.as_str()).collect();
-        assert!(new.is_empty(), "run this test with UPDATE_EXPECT=1 to keep:\n{}", new.join("\n"));
+        assert!(new.is_empty(), "run this test with UPDATE_EXPECT=1 to record:\n{}", new.join("\n"));
         return;
     }
     for (link, lab, query) in new {
-        let exhibit = labs::exhibit(&lab).expect("the content names labs that there are");
-        text += &format!("{link} {}\n", (exhibit.report)(&query).fingerprint);
+        let descriptor = labs::descriptor(&lab).expect("the content refers to existing labs");
+        text += &format!("{link} {}\n", (descriptor.report)(&query).fingerprint);
     }
     fs::write(&path, text).expect("the file can be written");
 }
@@ -43,21 +43,21 @@ fn older_links() -> Vec<(String, String)> {
 /// Returns every lab link in the labs and the content, as lab id and encoded query.
 fn known_links() -> BTreeSet<(String, String)> {
     let mut links = BTreeSet::new();
-    for exhibit in EXHIBITS {
-        let id = exhibit.lab.id;
+    for descriptor in DESCRIPTORS {
+        let id = descriptor.lab.id;
         let presets = content::presets_of(id).iter().map(|preset| preset.scenario);
         let challenges = content::challenges_of(id).iter().map(|challenge| challenge.start);
-        links.extend(presets.chain(challenges).map(|readable| (id.to_owned(), query::from_readable(readable))));
-        links.extend(exhibit.promised.iter().map(|(query, _)| (id.to_owned(), (*query).to_owned())));
+        links.extend(presets.chain(challenges).map(|unencoded| (id.to_owned(), query::encode_query(unencoded))));
+        links.extend(descriptor.pinned_links.iter().map(|(query, _)| (id.to_owned(), (*query).to_owned())));
     }
-    for texts in Pack::all().into_iter().filter_map(Pack::texts) {
+    for texts in TextBundle::all().into_iter().filter_map(TextBundle::texts) {
         // A numeric card's scenario is only a template.
-        let cards = texts.cards.iter().filter(|card| !matches!(card.kind, Kind::Numeric(_)));
-        let proofs = cards.clone().map(|card| &card.evidence);
+        let cards = texts.cards.iter().filter(|card| !matches!(card.kind, CardKind::Numeric(_)));
+        let card_evidence = cards.clone().map(|card| &card.evidence);
         let refuting = cards.flat_map(|card| card.distractors.iter().map(|distractor| &distractor.refuted));
-        let doubts = texts.doubts.iter().map(|doubt| &doubt.evidence);
-        let evidence = proofs.chain(refuting).chain(doubts).flatten();
-        links.extend(evidence.map(|it| (it.lab.clone(), query::from_readable(&it.scenario))));
+        let myths = texts.myths.iter().map(|myth| &myth.evidence);
+        let evidence = card_evidence.chain(refuting).chain(myths).flatten();
+        links.extend(evidence.map(|it| (it.lab.clone(), query::encode_query(&it.scenario))));
         texts.concept.iter().for_each(|block| add_links_of(block, &mut links));
     }
     links
@@ -65,7 +65,7 @@ fn known_links() -> BTreeSet<(String, String)> {
 
 fn add_links_of(block: &Block, links: &mut BTreeSet<(String, String)>) {
     if let Block::Figure(figure) = block {
-        links.insert((figure.lab.clone(), query::from_readable(&figure.query)));
+        links.insert((figure.lab.clone(), query::encode_query(&figure.query)));
     }
     block.texts().into_iter().for_each(|text| add_links_in(text, links));
 }
@@ -76,9 +76,9 @@ fn add_links_in(text: &[Inline], links: &mut BTreeSet<(String, String)>) {
             Inline::Text(_) | Inline::Code(_) => {}
             Inline::Emphasis(text) | Inline::Strong(text) => add_links_in(text, links),
             Inline::Link(Target::Lab(lab, query), _) => {
-                links.insert((lab.clone(), query::from_readable(query)));
+                links.insert((lab.clone(), query::encode_query(query)));
             }
-            Inline::Link(_, words) => add_links_in(words, links),
+            Inline::Link(_, label) => add_links_in(label, links),
         }
     }
 }

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::{env, fs};
 
 use faultline::content::{self, LABS, LESSONS};
-use faultline::labs::{self, EXHIBITS, KNOBS};
+use faultline::labs::{self, DESCRIPTORS, EMBED_OPTIONS};
 use faultline::platform::embed;
-use faultline::platform::query::{QUERY_MAX, from_readable};
+use faultline::platform::query::{QUERY_MAX, encode_query};
 
 use crate::project;
 use crate::reports;
@@ -20,23 +20,23 @@ fn script(path: &str) -> String {
 }
 
 /// Returns the string literals of an array constant in a script.
-fn list(script: &str, name: &str) -> Vec<String> {
+fn string_array(script: &str, name: &str) -> Vec<String> {
     let (_, rest) = script.split_once(&format!("const {name} = [")).expect("the script has the list");
     let (list, _) = rest.split_once(']').expect("the list has an end");
     list.split('"').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
 #[test]
-fn the_script_of_a_frame_takes_the_same_parameters_as_the_program() {
+fn frame_js_and_the_app_use_the_same_embed_options() {
     let frame = script("frame.js");
-    assert_eq!(list(&frame, "OURS"), embed::KEYS);
+    assert_eq!(string_array(&frame, "OURS"), embed::KEYS);
     assert!(frame.replace('_', "").contains(&format!("const QUERYMAX = {QUERY_MAX};")));
-    let take = read("src/lab_kit/share.rs");
-    assert!(frame.contains("const ASKED = -1;") && take.contains("const ASKED: i32 = -1;"));
+    let share = read("src/lab_kit/share.rs");
+    assert!(frame.contains("const ASKED = -1;") && share.contains("const SCRIPT_CLICK: i32 = -1;"));
 }
 
 #[test]
-fn the_element_hands_every_parameter_of_a_frame_on_but_two() {
+fn the_custom_element_forwards_all_but_two_embed_options() {
     let element = script("root/embed.js");
     let (_, rest) = element.split_once("const FRAME = /^(").expect("the script has the pattern");
     let mut names: Vec<&str> = rest.split(')').next().unwrap_or_default().split('|').collect();
@@ -49,26 +49,26 @@ fn the_element_hands_every_parameter_of_a_frame_on_but_two() {
 }
 
 #[test]
-fn no_setting_of_a_lab_has_the_name_of_a_frames_parameter_or_of_an_attribute_of_other_use() {
-    for knobs in KNOBS {
-        for (key, _) in knobs.keys {
-            let is_taken =
+fn setting_keys_do_not_clash_with_embed_options_or_attributes() {
+    for options in EMBED_OPTIONS {
+        for (key, _) in options.lockable {
+            let reserved =
                 ["lab", "topic", "write", "height", "sandbox", "class", "id", "style", "title", "dir", "hidden"];
-            assert!(!embed::KEYS.contains(key) && !is_taken.contains(key), "{}: {key}", knobs.lab);
-            assert!(!key.contains('-') && (*key == "on" || !key.starts_with("on")), "{}: {key}", knobs.lab);
+            assert!(!embed::KEYS.contains(key) && !reserved.contains(key), "{}: {key}", options.lab);
+            assert!(!key.contains('-') && (*key == "on" || !key.starts_with("on")), "{}: {key}", options.lab);
         }
     }
 }
 
 #[test]
-fn a_goal_can_follow_the_lines_of_every_lab() {
+fn exercise_files_end_in_a_newline_so_a_goal_can_be_appended() {
     for (lab, lines) in LESSONS {
         assert!(lines.ends_with('\n'), "{lab}");
     }
 }
 
 #[test]
-fn the_example_of_the_readme_shows_what_it_is_named_after() {
+fn the_readme_example_shows_a_stale_read() {
     let readme = read("README.md");
     let (_, example) = readme.split_once("<faultline-lab lab=\"quorum\" ").expect("the README has an element");
     let (attributes, title) = example.split_once('>').expect("the element has a content");
@@ -76,8 +76,8 @@ fn the_example_of_the_readme_shows_what_it_is_named_after() {
     let attributes = attributes.split('"').collect::<Vec<_>>();
     let settings = attributes.chunks_exact(2).filter(|pair| pair[0].trim() != "lock=");
     let query = settings.map(|pair| format!("{}{}", pair[0].trim(), pair[1])).collect::<Vec<_>>().join("&");
-    let report = (labs::exhibit("quorum").expect("it is there").report)(&from_readable(&query));
-    assert!(report.notes.is_empty() && report.text.contains("\nStale reads: 1\n"), "{query}: {}", report.text);
+    let report = (labs::descriptor("quorum").expect("the lab exists").report)(&encode_query(&query));
+    assert!(report.warnings.is_empty() && report.text.contains("\nStale reads: 1\n"), "{query}: {}", report.text);
 }
 
 /// Returns one example of each condition in a lab's challenges, in the syntax of the `goal` embed option.
@@ -92,13 +92,13 @@ fn goals_of(lab: &str) -> Vec<String> {
 fn the_manual_lists_the_goals_of_every_lab() {
     let mut manual = read("EMBEDDING.md");
     for lab in LABS.iter().filter(|lab| !goals_of(lab.id).is_empty()) {
-        let begin = format!("| `{}` | `", lab.id);
+        let prefix = format!("| `{}` | `", lab.id);
         let row = format!("| `{}` | {} |", lab.id, goals_of(lab.id).join(", "));
-        let now = manual.lines().find(|line| line.starts_with(&begin)).unwrap_or_default().to_owned();
-        if env::var_os("UPDATE_EXPECT").is_some() && !now.is_empty() {
-            manual = manual.replacen(&now, &row, 1);
+        let current = manual.lines().find(|line| line.starts_with(&prefix)).unwrap_or_default().to_owned();
+        if env::var_os("UPDATE_EXPECT").is_some() && !current.is_empty() {
+            manual = manual.replacen(&current, &row, 1);
         } else {
-            assert_eq!(now, row, "the table of goals in EMBEDDING.md");
+            assert_eq!(current, row, "the table of goals in EMBEDDING.md");
         }
     }
     if env::var_os("UPDATE_EXPECT").is_some() {
@@ -107,11 +107,11 @@ fn the_manual_lists_the_goals_of_every_lab() {
 }
 
 #[test]
-fn what_frames_fetch_of_a_lab_are_lines_of_three_fields() {
-    for knobs in KNOBS {
-        let text = knobs.to_text();
-        assert_eq!(text.lines().count(), knobs.keys.len() + knobs.parts.len(), "{}", knobs.lab);
-        assert!(text.lines().all(|line| line.split('\t').count() == 3), "{}: {text}", knobs.lab);
+fn embed_option_files_have_three_fields_per_line() {
+    for options in EMBED_OPTIONS {
+        let text = options.to_text();
+        assert_eq!(text.lines().count(), options.lockable.len() + options.hideable.len(), "{}", options.lab);
+        assert!(text.lines().all(|line| line.split('\t').count() == 3), "{}: {text}", options.lab);
     }
 }
 
@@ -121,23 +121,28 @@ fn pair<'a>(query: &'a str, key: &str) -> Option<&'a str> {
 }
 
 #[test]
-fn a_locked_setting_survives_every_other_state_of_its_lab() {
-    let mut n_held = 0;
-    for exhibit in EXHIBITS {
-        let states: Vec<String> = exhibit.promised.iter().map(|(query, _)| (exhibit.canonical)(query)).collect();
+fn a_locked_setting_survives_any_other_configuration() {
+    let mut n_preserved = 0;
+    for descriptor in DESCRIPTORS {
+        let states: Vec<String> =
+            descriptor.pinned_links.iter().map(|(query, _)| (descriptor.canonical)(query)).collect();
         for (at, before) in states.iter().enumerate() {
             let next = &states[(at + 1) % states.len()];
-            for (key, _) in exhibit.keys {
-                embed::begin(&format!("embed=1&lock={key}"));
-                let held = embed::held(next, before).expect("something is locked");
+            for (key, _) in descriptor.lockable {
+                embed::init(&format!("embed=1&lock={key}"));
+                let locked = embed::apply_locks(next, before).expect("something is locked");
                 // If the locked value conflicts with another setting, the query has a warning and the edit is rejected.
-                if pair(&(exhibit.canonical)(&held), key) == pair(before, key) {
-                    n_held += 1;
+                if pair(&(descriptor.canonical)(&locked), key) == pair(before, key) {
+                    n_preserved += 1;
                 } else {
-                    assert!(!reports::report(exhibit, &held).notes.is_empty(), "{}: {key} in {held}", exhibit.lab.id);
+                    assert!(
+                        !reports::report(descriptor, &locked).warnings.is_empty(),
+                        "{}: {key} in {locked}",
+                        descriptor.lab.id
+                    );
                 }
             }
         }
     }
-    assert!(n_held > 200, "{n_held}");
+    assert!(n_preserved > 200, "{n_preserved}");
 }

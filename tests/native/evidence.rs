@@ -4,15 +4,15 @@
 use std::sync::LazyLock;
 
 use faultline::app::{App, AppProps};
-use faultline::content::{self, Block, Card, Challenge, Evidence, Figure, Inline, Kind, Target, plain};
-use faultline::labs::{self, Exhibit, Report};
-use faultline::platform::navigation::{Location, Root};
+use faultline::content::{self, Block, Card, CardKind, Challenge, Evidence, Figure, Inline, Target, plain};
+use faultline::labs::{self, LabDescriptor, Report};
+use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::query;
 use faultline::platform::route::Route;
 use faultline::ssg::render;
-use faultline::study::practice::Asked;
+use faultline::study::practice::NumericQuestion;
 use faultline_content::schema::{Story, StoryStep};
-use faultline_content::types::Words;
+use faultline_content::types::Catalog;
 
 use crate::reports;
 use crate::{markup, project};
@@ -22,18 +22,18 @@ type Claim = (String, Evidence);
 
 fn claims() -> Vec<Claim> {
     // A numeric card's evidence is a template. It is tested separately, with drawn values.
-    let cards = all_words().cards().flat_map(|(topic, card)| {
-        let place = format!("content/{topic}/cards.toml, `{}`", card.id);
-        let own = if matches!(card.kind, Kind::Numeric(_)) { None } else { card.evidence.clone() };
+    let cards = catalog().cards().flat_map(|(topic, card)| {
+        let source = format!("content/{topic}/cards.toml, `{}`", card.id);
+        let own = if matches!(card.kind, CardKind::Numeric(_)) { None } else { card.evidence.clone() };
         let refuting = card.distractors.iter().map({
-            let place = place.clone();
-            move |wrong| (format!("{place}, refuting “{}”", plain(&wrong.text)), wrong.refuted.clone())
+            let source = source.clone();
+            move |distractor| (format!("{source}, refuting “{}”", plain(&distractor.text)), distractor.refuted.clone())
         });
-        std::iter::once((place, own)).chain(refuting)
+        std::iter::once((source, own)).chain(refuting)
     });
-    let doubts = all_words().doubts.iter().map(|doubt| {
-        let place = format!("content/doubts.toml, `{}`", doubt.id);
-        (place, doubt.evidence.clone())
+    let myths = catalog().myths.iter().map(|myth| {
+        let source = format!("content/doubts.toml, `{}`", myth.id);
+        (source, myth.evidence.clone())
     });
     let presets = authored().topics.iter().flat_map(|entry| {
         entry.presets.iter().map(|preset| {
@@ -47,29 +47,29 @@ fn claims() -> Vec<Claim> {
             (format!("content/{topic}/presets.toml, `{}`", preset.id.get_ref()), Some(evidence))
         })
     });
-    let stories = stories().flat_map(|(place, story)| {
+    let stories = stories().flat_map(|(source, story)| {
         let steps = (1..).zip(&story.steps);
         steps.flat_map(move |(nth, step)| {
-            let place = format!("{place}, step {nth}");
-            claims_of(story.lab.get_ref(), step).map(move |evidence| (place.clone(), Some(evidence)))
+            let source = format!("{source}, step {nth}");
+            step_claims(story.lab.get_ref(), step).map(move |evidence| (source.clone(), Some(evidence)))
         })
     });
-    let figures = all_words().topics.iter().flat_map(|topic| {
+    let figures = catalog().topics.iter().flat_map(|topic| {
         let figures = topic.concept.iter().filter_map(|block| match block {
             Block::Figure(figure) => Some(figure),
             _ => None,
         });
         figures.flat_map(move |figure| {
-            let place = format!("content/{}/concept.md, the figure “{}”", topic.id, plain(&figure.caption));
-            proofs(figure).into_iter().map(move |evidence| (place.clone(), Some(evidence)))
+            let source = format!("content/{}/concept.md, the figure “{}”", topic.id, plain(&figure.caption));
+            figure_claims(figure).into_iter().map(move |evidence| (source.clone(), Some(evidence)))
         })
     });
-    let all = cards.chain(doubts).chain(presets).chain(stories).chain(figures);
-    all.filter_map(|(place, evidence)| Some((place, evidence?))).collect()
+    let all = cards.chain(myths).chain(presets).chain(stories).chain(figures);
+    all.filter_map(|(source, evidence)| Some((source, evidence?))).collect()
 }
 
 /// Returns a figure's claims, for its initial state and for other values of its setting.
-fn proofs(figure: &Figure) -> Vec<Evidence> {
+fn figure_claims(figure: &Figure) -> Vec<Evidence> {
     let own = evidence(&figure.lab, &figure.query, &[], &[]);
     let key = figure.control.as_ref().map_or("", |control| control.key.as_str());
     let others = figure.shows_with.iter().map(|(value, line)| {
@@ -89,15 +89,15 @@ fn stories() -> impl Iterator<Item = (String, &'static Story)> {
 }
 
 /// Returns a story step's claims, for its own setting value and each value in `enough`. A question has none.
-fn claims_of<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evidence> + 'a {
+fn step_claims<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evidence> + 'a {
     step.scenario.iter().flat_map(move |own| {
-        let others = step.enough.iter().map(move |value| with(own, &step.control, Some(value)));
-        std::iter::once(own.clone()).chain(others).map(move |scenario| claimed(lab, step, scenario))
+        let others = step.enough.iter().map(move |value| with_setting(own, &step.control, Some(value)));
+        std::iter::once(own.clone()).chain(others).map(move |scenario| step_claim(lab, step, scenario))
     })
 }
 
 /// Returns a step's assertions as a claim about `scenario`.
-fn claimed(lab: &str, step: &StoryStep, scenario: String) -> Evidence {
+fn step_claim(lab: &str, step: &StoryStep, scenario: String) -> Evidence {
     Evidence { lab: lab.to_owned(), scenario, shows: step.shows.clone(), never_shows: step.never_shows.clone() }
 }
 
@@ -107,7 +107,7 @@ fn value_in<'a>(scenario: &'a str, key: &str) -> Option<&'a str> {
 }
 
 /// Sets or removes a setting in an unencoded query.
-fn with(scenario: &str, key: &str, value: Option<&str>) -> String {
+fn with_setting(scenario: &str, key: &str, value: Option<&str>) -> String {
     let others = scenario.split('&').filter(|pair| !pair.is_empty() && !pair.starts_with(&format!("{key}=")));
     others.map(str::to_owned).chain(value.map(|value| format!("{key}={value}"))).collect::<Vec<_>>().join("&")
 }
@@ -115,13 +115,13 @@ fn with(scenario: &str, key: &str, value: Option<&str>) -> String {
 /// Returns the content as authored. The app's bundles lack the assertions.
 fn authored() -> &'static faultline_content::Content {
     static CONTENT: LazyLock<faultline_content::Content> =
-        LazyLock::new(|| faultline_content::load(&project::root().join("content")).expect("the content is sound"));
+        LazyLock::new(|| faultline_content::load(&project::root().join("content")).expect("the content is valid"));
     &CONTENT
 }
 
-fn all_words() -> &'static Words {
-    static WORDS: LazyLock<Words> = LazyLock::new(|| authored().words());
-    &WORDS
+fn catalog() -> &'static Catalog {
+    static CATALOG: LazyLock<Catalog> = LazyLock::new(|| authored().catalog());
+    &CATALOG
 }
 
 fn evidence(lab: &str, scenario: &str, shows: &[&str], never_shows: &[&str]) -> Evidence {
@@ -134,104 +134,111 @@ fn evidence(lab: &str, scenario: &str, shows: &[&str], never_shows: &[&str]) -> 
     }
 }
 
-fn exhibit(id: &str) -> &'static Exhibit {
-    labs::exhibit(id).unwrap_or_else(|| panic!("there is no lab `{id}`"))
+fn descriptor(id: &str) -> &'static LabDescriptor {
+    labs::descriptor(id).unwrap_or_else(|| panic!("there is no lab `{id}`"))
 }
 
 /// Runs an unencoded query and returns its report.
 fn report(lab_id: &str, scenario: &str) -> Report {
-    reports::report(exhibit(lab_id), &query::from_readable(scenario))
+    reports::report(descriptor(lab_id), &query::encode_query(scenario))
 }
 
 /// Runs a claim's scenario and returns its failed assertions.
-fn faults(evidence: &Evidence) -> Vec<String> {
-    faults_in(&report(&evidence.lab, &evidence.scenario), evidence)
+fn failures(evidence: &Evidence) -> Vec<String> {
+    failures_in(&report(&evidence.lab, &evidence.scenario), evidence)
 }
 
 /// Returns a claim's assertions that fail for `report`.
-fn faults_in(report: &Report, evidence: &Evidence) -> Vec<String> {
-    let notes = report.notes.iter().map(|note| format!("its scenario is not understood: {note}"));
+fn failures_in(report: &Report, evidence: &Evidence) -> Vec<String> {
+    let warnings = report.warnings.iter().map(|warning| format!("its scenario is invalid: {warning}"));
     let absent = evidence.shows.iter().filter(|part| !report.text.contains(*part));
     let present = evidence.never_shows.iter().filter(|part| report.text.contains(*part));
     let missing = report.text.lines().filter(|line| line.contains("does nothing: there is no r")).map(str::to_owned);
-    let faults = notes
+    let failures = warnings
         .chain(missing)
         .chain(absent.map(|part| format!("does not show `{part}`")))
         .chain(present.map(|part| format!("shows `{part}` and must not")));
-    faults.collect()
+    failures.collect()
 }
 
 #[test]
 fn every_claim_holds() {
-    let wrong = claims().into_iter().filter_map(|(place, evidence)| {
+    let failed = claims().into_iter().filter_map(|(source, evidence)| {
         let report = report(&evidence.lab, &evidence.scenario);
-        let (faults, shown) = (faults_in(&report, &evidence), &report.text);
-        (!faults.is_empty()).then(|| {
+        let (failures, output) = (failures_in(&report, &evidence), &report.text);
+        (!failures.is_empty()).then(|| {
             format!(
-                "{place}: {}\n  {}\nThe report of {:?}:\n{shown}\n",
+                "{source}: {}\n  {}\nThe report of {:?}:\n{output}\n",
                 evidence.lab,
-                faults.join("\n  "),
+                failures.join("\n  "),
                 evidence.scenario
             )
         })
     });
-    let wrong: Vec<String> = wrong.collect();
-    assert!(wrong.is_empty(), "{} claims do not hold.\n\n{}", wrong.len(), wrong.join("\n"));
+    let failed: Vec<String> = failed.collect();
+    assert!(failed.is_empty(), "{} claims do not hold.\n\n{}", failed.len(), failed.join("\n"));
 }
 
 #[test]
-fn what_a_story_asks_is_answered_by_the_next_run() {
-    for (place, story) in stories() {
-        assert!(story.steps.iter().any(|step| !step.choices.is_empty()), "{place} asks its reader nothing");
+fn story_questions_are_answered_by_the_next_run() {
+    for (source, story) in stories() {
+        assert!(story.steps.iter().any(|step| !step.choices.is_empty()), "{source} has no question");
         for (question, answer) in story.steps.iter().zip(&story.steps[1..]) {
             let Some(right) = question.choices.first() else { continue };
-            let shown = report(story.lab.get_ref(), answer.scenario.as_deref().unwrap_or_default()).text;
-            let seen: Vec<_> = question.choices.iter().filter(|choice| shown.contains(&choice.shows)).collect();
+            let output = report(story.lab.get_ref(), answer.scenario.as_deref().unwrap_or_default()).text;
+            let seen: Vec<_> = question.choices.iter().filter(|choice| output.contains(&choice.shows)).collect();
             let seen: Vec<_> = seen.iter().map(|choice| &choice.text).collect();
-            assert_eq!(seen, [&right.text], "{place}: “{}” The next run shows:\n{shown}", question.say);
+            assert_eq!(seen, [&right.text], "{source}: “{}” The next run shows:\n{output}", question.say);
         }
     }
 }
 
 #[test]
-fn what_a_button_moves_in_a_story_is_what_changes_the_outcome() {
-    for (place, story) in stories() {
+fn the_setting_a_story_step_changes_causes_its_outcome() {
+    for (source, story) in stories() {
         let with_scenario: Vec<_> =
             story.steps.iter().filter_map(|step| Some((step, step.scenario.as_deref()?))).collect();
         for pair in with_scenario.windows(2) {
             let [(_, before), (step, own)] = pair else { unreachable!("a window of two") };
-            let is_about_all = step.then.is_empty() && step.enough.is_empty();
-            if step.control.is_empty() || is_about_all {
+            let holds_for_all = step.then.is_empty() && step.enough.is_empty();
+            if step.control.is_empty() || holds_for_all {
                 continue;
             }
             let value = value_in(before, &step.control);
-            assert_ne!(value, value_in(own, &step.control), "{place}: “{}” moves nothing", step.say);
-            let evidence = claimed(story.lab.get_ref(), step, with(own, &step.control, value));
-            assert_ne!(faults(&evidence), Vec::<String>::new(), "{place}: “{}” holds without it, too", step.say);
+            assert_ne!(value, value_in(own, &step.control), "{source}: “{}” does not change its setting", step.say);
+            let evidence = step_claim(story.lab.get_ref(), step, with_setting(own, &step.control, value));
+            assert_ne!(
+                failures(&evidence),
+                Vec::<String>::new(),
+                "{source}: “{}” also holds without the change",
+                step.say
+            );
         }
     }
 }
 
 #[test]
-fn what_numeric_cards_ask_is_shown_by_their_runs_under_a_dozen_seeds() {
-    for (topic, card) in all_words().cards() {
+fn numeric_card_evidence_holds_for_twelve_seeds() {
+    for (topic, card) in catalog().cards() {
         // Leaked, because a drawn question needs a `'static` card.
         let card: &'static Card = Box::leak(Box::new(card.clone()));
-        let Some(proof) = card.evidence.as_ref().filter(|_| matches!(card.kind, Kind::Numeric(_))) else { continue };
+        let Some(template) = card.evidence.as_ref().filter(|_| matches!(card.kind, CardKind::Numeric(_))) else {
+            continue;
+        };
         for seed in 0..12 {
-            let asked = Asked::of(card, seed).expect("every template has an answer");
-            let evidence = asked.evidence(proof);
+            let question = NumericQuestion::from_card(card, seed).expect("every template has an answer");
+            let evidence = question.evidence(template);
             let report = report(&evidence.lab, &evidence.scenario);
-            let at = format!("content/{topic}/cards.toml, `{}`, seed {seed}: {}", card.id, asked.working());
-            assert_eq!(faults_in(&report, &evidence), Vec::<String>::new(), "{at}\n{}", report.text);
+            let at = format!("content/{topic}/cards.toml, `{}`, seed {seed}: {}", card.id, question.working());
+            assert_eq!(failures_in(&report, &evidence), Vec::<String>::new(), "{at}\n{}", report.text);
         }
     }
 }
 
 #[test]
-fn a_claim_that_does_not_hold_is_noticed() {
+fn a_false_claim_is_detected() {
     let claim = |scenario, shows: &[&str], never_shows: &[&str]| {
-        faults(&evidence("availability", scenario, shows, never_shows)).len()
+        failures(&evidence("availability", scenario, shows, never_shows)).len()
     };
     assert_eq!(claim("d=a 99%", &["Availability: 99 %"], &["Availability: 99.9 %"]), 0);
     assert_eq!(claim("d=a 99%", &["Availability: 99.9 %"], &["Availability: 99 %"]), 2);
@@ -242,24 +249,26 @@ fn a_claim_that_does_not_hold_is_noticed() {
 /// Returns all inline text in the content, with its source.
 fn texts() -> Vec<(String, &'static [Inline])> {
     let mut texts: Vec<(String, &[Inline])> = Vec::new();
-    for topic in &all_words().topics {
+    for topic in &catalog().topics {
         let concept = topic.concept.iter().flat_map(Block::texts);
         texts.extend(concept.map(|text| (format!("content/{}/concept.md", topic.id), text)));
         for card in &topic.cards {
             let parts = [&card.prompt, &card.answer, &card.why].into_iter();
             let parts = parts.chain(card.distractors.iter().map(|distractor| &distractor.text));
-            let place = format!("content/{}/cards.toml, `{}`", topic.id, card.id);
-            texts.extend(parts.map(|text| (place.clone(), text.as_slice())));
-            if let Kind::Order(steps) = &card.kind {
-                texts.extend(steps.iter().map(|text| (place.clone(), text.as_slice())));
+            let source = format!("content/{}/cards.toml, `{}`", topic.id, card.id);
+            texts.extend(parts.map(|text| (source.clone(), text.as_slice())));
+            if let CardKind::Order(steps) = &card.kind {
+                texts.extend(steps.iter().map(|text| (source.clone(), text.as_slice())));
             }
         }
     }
-    let Words { terms, misconceptions, doubts, .. } = all_words();
+    let Catalog { terms, misconceptions, myths, .. } = catalog();
     texts.extend(terms.iter().map(|it| (format!("content/glossary.toml, `{}`", it.id), it.definition.as_slice())));
-    let beliefs = misconceptions.iter();
-    texts.extend(beliefs.map(|it| (format!("content/misconceptions.toml, `{}`", it.id), it.explanation.as_slice())));
-    texts.extend(doubts.iter().map(|it| (format!("content/doubts.toml, `{}`", it.id), it.holds.as_slice())));
+    let all_misconceptions = misconceptions.iter();
+    texts.extend(
+        all_misconceptions.map(|it| (format!("content/misconceptions.toml, `{}`", it.id), it.explanation.as_slice())),
+    );
+    texts.extend(myths.iter().map(|it| (format!("content/doubts.toml, `{}`", it.id), it.correction.as_slice())));
     texts
 }
 
@@ -268,33 +277,33 @@ fn lab_links(text: &'static [Inline]) -> Vec<(&'static str, &'static str, String
     let links = text.iter().map(|part| match part {
         Inline::Text(_) | Inline::Code(_) => Vec::new(),
         Inline::Emphasis(text) | Inline::Strong(text) => lab_links(text),
-        Inline::Link(Target::Lab(lab, query), words) => vec![(lab.as_str(), query.as_str(), plain(words))],
-        Inline::Link(_, words) => lab_links(words),
+        Inline::Link(Target::Lab(lab, query), label) => vec![(lab.as_str(), query.as_str(), plain(label))],
+        Inline::Link(_, label) => lab_links(label),
     });
     links.flatten().collect()
 }
 
 /// Returns the percentages in a text, such as `99.9 %`.
-fn percentages(words: &str) -> Vec<String> {
-    let words = words.replace('\u{a0}', " ");
-    let parts: Vec<&str> = words.split(' ').collect();
+fn percentages(label: &str) -> Vec<String> {
+    let label = label.replace('\u{a0}', " ");
+    let parts: Vec<&str> = label.split(' ').collect();
     let is_number = |part: &str| part.chars().all(|c| c.is_ascii_digit() || c == '.') && !part.is_empty();
     let pairs = parts.windows(2).filter(|pair| is_number(pair[0]) && pair[1].starts_with('%'));
     pairs.map(|pair| format!("{} %", pair[0])).collect()
 }
 
 #[test]
-fn every_lab_link_in_a_text_opens_as_written_and_shows_the_figure_it_stands_on() {
+fn lab_links_are_valid_and_show_the_percentage_in_their_label() {
     let mut n_figures = 0;
-    for (place, text) in texts() {
-        for (lab, query, words) in lab_links(text) {
+    for (source, text) in texts() {
+        for (lab, query, label) in lab_links(text) {
             let report = report(lab, query);
-            assert_eq!(report.notes, Vec::new(), "{place}: [{words}](lab:{lab}?{query})");
-            let shown = report.text.replace('\u{a0}', " ");
-            for figure in percentages(&words) {
+            assert_eq!(report.warnings, Vec::new(), "{source}: [{label}](lab:{lab}?{query})");
+            let output = report.text.replace('\u{a0}', " ");
+            for figure in percentages(&label) {
                 n_figures += 1;
                 let line = format!("Availability: {figure}");
-                assert!(shown.contains(&line), "{place}: [{words}](lab:{lab}?{query}) shows no `{line}`:\n{shown}");
+                assert!(output.contains(&line), "{source}: [{label}](lab:{lab}?{query}) shows no `{line}`:\n{output}");
             }
         }
     }
@@ -302,10 +311,10 @@ fn every_lab_link_in_a_text_opens_as_written_and_shows_the_figure_it_stands_on()
 }
 
 /// Renders a lab at `scenario`, and returns the number of the challenge's conditions listed and whether it is solved.
-fn marked(challenge: &Challenge, scenario: &str) -> (usize, bool) {
-    let query = query::from_readable(scenario);
-    let route = Route::Lab(&exhibit(challenge.lab).lab);
-    let page = render::<App>(AppProps { root: Root::Relative("../../"), location: Location { route, query } });
+fn challenge_status(challenge: &Challenge, scenario: &str) -> (usize, bool) {
+    let query = query::encode_query(scenario);
+    let route = Route::Lab(&descriptor(challenge.lab).lab);
+    let page = render::<App>(AppProps { root: BaseUrl::Relative("../../"), location: Location { route, query } });
     let elements = markup::parse(&page).expect("the page is well-formed");
     let is_title = |text: &str| text.trim() == challenge.title;
     let heading = elements.iter().find(|element| element.name == "h3" && is_title(&element.text));
@@ -317,16 +326,16 @@ fn marked(challenge: &Challenge, scenario: &str) -> (usize, bool) {
 }
 
 #[test]
-fn every_challenge_starts_unsolved_and_its_lab_knows_its_conditions() {
+fn challenges_start_unsolved_and_use_known_conditions() {
     let challenges: Vec<_> = content::LABS.iter().flat_map(|lab| content::challenges_of(lab.id)).collect();
     let n_authored: usize = authored().topics.iter().map(|entry| entry.challenges.len()).sum();
-    assert_eq!(challenges.len(), n_authored, "every challenge is that of a lab");
+    assert_eq!(challenges.len(), n_authored, "every challenge belongs to a lab");
     for challenge in challenges {
-        let place = format!("presets.toml of the {} lab, challenge `{}`", challenge.lab, challenge.id);
-        assert_eq!(report(challenge.lab, challenge.start).notes, Vec::new(), "{place}");
-        let (n_conditions, is_solved) = marked(challenge, challenge.start);
-        assert_eq!(n_conditions, challenge.conditions.len(), "{place}: the lab knows not all of its conditions");
-        assert!(n_conditions > 0 && !is_solved, "{place}: is solved at its start");
+        let source = format!("presets.toml of the {} lab, challenge `{}`", challenge.lab, challenge.id);
+        assert_eq!(report(challenge.lab, challenge.start).warnings, Vec::new(), "{source}");
+        let (n_conditions, is_solved) = challenge_status(challenge, challenge.start);
+        assert_eq!(n_conditions, challenge.conditions.len(), "{source}: has a condition that the lab does not know");
+        assert!(n_conditions > 0 && !is_solved, "{source}: is solved at its start");
     }
 }
 
@@ -348,29 +357,29 @@ fn the_challenges_on_failures_can_be_solved() {
         ),
     ];
     for challenge in ["healing", "storm", "membership"].into_iter().flat_map(content::challenges_of) {
-        let way = table.iter().find(|(id, _)| *id == challenge.id);
-        let (id, scenario) = way.unwrap_or_else(|| panic!("nobody has solved `{}`", challenge.id));
-        assert!(marked(challenge, scenario).1, "{id}: `{scenario}` does not solve it");
+        let solution = table.iter().find(|(id, _)| *id == challenge.id);
+        let (id, scenario) = solution.unwrap_or_else(|| panic!("no solution is listed for `{}`", challenge.id));
+        assert!(challenge_status(challenge, scenario).1, "{id}: `{scenario}` does not solve it");
     }
 }
 
 #[test]
-fn a_preset_predicts_something_and_two_presets_are_never_the_same_run() {
-    for exhibit in labs::EXHIBITS {
+fn presets_ask_a_question_and_have_distinct_runs() {
+    for descriptor in labs::DESCRIPTORS {
         let mut seen: Vec<(&str, String)> = Vec::new();
-        for preset in content::presets_of(exhibit.lab.id) {
-            let canonical = (exhibit.canonical)(&query::from_readable(preset.scenario));
-            let twin = seen.iter().find(|(_, other)| *other == canonical);
-            assert!(twin.is_none(), "`{}` runs the same as {twin:?}", preset.id);
+        for preset in content::presets_of(descriptor.lab.id) {
+            let canonical = (descriptor.canonical)(&query::encode_query(preset.scenario));
+            let duplicate = seen.iter().find(|(_, other)| *other == canonical);
+            assert!(duplicate.is_none(), "`{}` runs the same as {duplicate:?}", preset.id);
             seen.push((preset.id, canonical));
-            assert!(preset.question.ends_with('?'), "`{}` asks nothing: {}", preset.id, preset.question);
+            assert!(preset.question.ends_with('?'), "`{}` has no question mark: {}", preset.id, preset.question);
         }
     }
 }
 
 #[test]
-fn the_card_in_the_guide_can_be_copied() {
-    let guide = std::fs::read_to_string(project::root().join("CONTRIBUTING.md")).expect("the guide is there");
+fn the_example_card_in_the_guide_is_valid() {
+    let guide = std::fs::read_to_string(project::root().join("docs/authoring.md")).expect("the guide is there");
     let (_, rest) = guide.split_once("```toml\n[[cards]]").expect("the guide has a card");
     let (card, _) = rest.split_once("```").expect("the card ends");
     let content = project::TemporaryFolder::new("guide");
@@ -381,10 +390,12 @@ fn the_card_in_the_guide_can_be_copied() {
         }
     }
     let loaded = match faultline_content::load(content.path()) {
-        Ok(loaded) => loaded.words(),
-        Err(problems) => panic!("{}", problems.iter().map(|problem| format!("{problem}\n")).collect::<String>()),
+        Ok(loaded) => loaded.catalog(),
+        Err(diagnostics) => {
+            panic!("{}", diagnostics.iter().map(|diagnostic| format!("{diagnostic}\n")).collect::<String>())
+        }
     };
     let mut cards = loaded.cards().map(|(_, copied)| copied);
     let copied = cards.find(|copied| card.contains(&format!("\"{}\"", copied.id))).expect("it is among the cards");
-    assert_eq!(faults(copied.evidence.as_ref().expect("it has evidence")), Vec::<String>::new());
+    assert_eq!(failures(copied.evidence.as_ref().expect("it has evidence")), Vec::<String>::new());
 }

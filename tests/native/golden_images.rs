@@ -7,10 +7,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline::content;
-use faultline::labs::{EXHIBITS, Exhibit, PictureQuery};
+use faultline::labs::{DESCRIPTORS, LabDescriptor, StaticViewProps};
 use faultline::platform::query;
 use faultline::ssg::render;
-use faultline::ui::viewport::Room;
+use faultline::ui::viewport::Viewport;
 use faultline_model::prng::{self, Fnv1a};
 use yew::prelude::*;
 
@@ -20,70 +20,70 @@ use crate::project;
 
 const FOLDER: &str = "tests/native/pictures/";
 /// The suffixes of a lab's two golden files: its default image, and the hashes of its presets.
-const AS_TEXT: &str = "-default.svg";
-const AS_HASHES: &str = ".txt";
+const SVG_SUFFIX: &str = "-default.svg";
+const HASHES_SUFFIX: &str = ".txt";
 /// The name of the image with default settings.
 const DEFAULT: &str = "default";
 
 #[derive(Properties, PartialEq)]
-struct PictureProps {
-    exhibit: &'static Exhibit,
+struct ImageProps {
+    descriptor: &'static LabDescriptor,
     query: String,
 }
 
 #[component]
-fn Picture(props: &PictureProps) -> Html {
-    (props.exhibit.picture)(&PictureQuery { query: props.query.clone(), room: Room::default() })
+fn Image(props: &ImageProps) -> Html {
+    (props.descriptor.static_view)(&StaticViewProps { query: props.query.clone(), viewport: Viewport::default() })
 }
 
-fn picture(exhibit: &'static Exhibit, query: &str) -> String {
-    render::<Picture>(PictureProps { exhibit, query: query.to_owned() })
+fn render_svg(descriptor: &'static LabDescriptor, query: &str) -> String {
+    render::<Image>(ImageProps { descriptor, query: query.to_owned() })
 }
 
 /// Renders a lab's images by name: `default`, then its presets. Each start tag begins a new line.
-fn named(exhibit: &'static Exhibit) -> Vec<(&'static str, String)> {
-    let presets = content::presets_of(exhibit.lab.id).iter();
-    let presets = presets.map(|preset| (preset.id, query::from_readable(preset.scenario)));
+fn lab_images(descriptor: &'static LabDescriptor) -> Vec<(&'static str, String)> {
+    let presets = content::presets_of(descriptor.lab.id).iter();
+    let presets = presets.map(|preset| (preset.id, query::encode_query(preset.scenario)));
     let queries = std::iter::once((DEFAULT, String::new())).chain(presets);
-    let lined = |svg: String| svg.replace("><", ">\n<").replace(">\n</", "></") + "\n";
-    queries.map(|(name, query)| (name, lined(picture(exhibit, &query)))).collect()
+    let one_tag_per_line = |svg: String| svg.replace("><", ">\n<").replace(">\n</", "></") + "\n";
+    queries.map(|(name, query)| (name, one_tag_per_line(render_svg(descriptor, &query)))).collect()
 }
 
 /// Formats an image's line in the hashes file.
-fn hashed(name: &str, svg: &str) -> String {
+fn hash_line(name: &str, svg: &str) -> String {
     let mut hash = Fnv1a::default();
     hash.bytes(svg.as_bytes());
-    format!("{name} {}\n", prng::short_name(hash.mixed()))
+    format!("{name} {}\n", prng::base32_id(hash.finalize()))
 }
 
 /// A golden file's path and expected contents.
 type Golden = (PathBuf, String);
 
 /// Returns a lab's golden files.
-fn golden(exhibit: &Exhibit, pictures: &[(&str, String)]) -> [Golden; 2] {
-    let path = |end: &str| project::root().join(format!("{FOLDER}{}{end}", exhibit.lab.id));
-    let (default, presets) = pictures.split_first().expect("every lab has a default");
-    let hashes = presets.iter().map(|(name, svg)| hashed(name, svg)).collect();
-    [(path(AS_TEXT), default.1.clone()), (path(AS_HASHES), hashes)]
+fn golden(descriptor: &LabDescriptor, images: &[(&str, String)]) -> [Golden; 2] {
+    let path = |suffix: &str| project::root().join(format!("{FOLDER}{}{suffix}", descriptor.lab.id));
+    let (default, presets) = images.split_first().expect("every lab has a default");
+    let hashes = presets.iter().map(|(name, svg)| hash_line(name, svg)).collect();
+    [(path(SVG_SUFFIX), default.1.clone()), (path(HASHES_SUFFIX), hashes)]
 }
 
 #[test]
-fn pictures_look_as_in_the_golden_files() {
+fn images_match_the_golden_files() {
     let (mut files, mut changed) = (Vec::new(), String::new());
-    for exhibit in EXHIBITS {
-        let pictures = named(exhibit);
-        let golden = golden(exhibit, &pictures);
+    for descriptor in DESCRIPTORS {
+        let images = lab_images(descriptor);
+        let golden = golden(descriptor, &images);
         let [text, hashes] = golden.each_ref().map(|(path, _)| fs::read_to_string(path).unwrap_or_default());
-        for (name, svg) in &pictures {
-            let is_kept = if *name == DEFAULT { text == *svg } else { hashes.contains(&hashed(name, svg)) };
-            if !is_kept {
-                changed += &format!("<h2>{}, {name}</h2>\n{svg}", exhibit.lab.title);
+        for (name, svg) in &images {
+            let is_unchanged = if *name == DEFAULT { text == *svg } else { hashes.contains(&hash_line(name, svg)) };
+            if !is_unchanged {
+                changed += &format!("<h2>{}, {name}</h2>\n{svg}", descriptor.lab.title);
             }
         }
         files.extend(golden);
     }
     if !changed.is_empty() {
-        println!("Look at the pictures that changed: {}", shown(&changed).display());
+        println!("Inspect the changed images: {}", write_review_page(&changed).display());
     }
     for (path, expected) in files {
         expect_test::expect_file![path].assert_eq(&expected);
@@ -91,35 +91,38 @@ fn pictures_look_as_in_the_golden_files() {
 }
 
 /// Writes the images to an HTML page with the site's styles, and returns its path.
-fn shown(pictures: &str) -> PathBuf {
+fn write_review_page(images: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("pictures.html");
-    let sheet = |name: &str| {
+    let link_tag = |name: &str| {
         let file = project::root().join("static/css").join(name);
         format!("<link rel=\"stylesheet\" href=\"file://{}\">\n", file.display())
     };
-    let looks = ["site.css", "labs.css"].map(sheet).concat();
-    let page = format!("<!doctype html>\n<meta charset=\"utf-8\">\n<title>Changed pictures</title>\n{looks}{pictures}");
+    let stylesheets = ["site.css", "labs.css"].map(link_tag).concat();
+    let page =
+        format!("<!doctype html>\n<meta charset=\"utf-8\">\n<title>Changed pictures</title>\n{stylesheets}{images}");
     fs::write(&path, page).expect("the build folder can be written");
     path
 }
 
 #[test]
 fn every_golden_file_belongs_to_a_lab() {
-    let names = |exhibit: &Exhibit| [AS_TEXT, AS_HASHES].map(|end| format!("{FOLDER}{}{end}", exhibit.lab.id));
-    let expected: Vec<String> = EXHIBITS.iter().flat_map(names).collect();
+    let names = |descriptor: &LabDescriptor| {
+        [SVG_SUFFIX, HASHES_SUFFIX].map(|suffix| format!("{FOLDER}{}{suffix}", descriptor.lab.id))
+    };
+    let expected: Vec<String> = DESCRIPTORS.iter().flat_map(names).collect();
     let files = project::files().into_iter().map(|file| file.path);
     let orphans: Vec<String> = files.filter(|path| path.starts_with(FOLDER) && !expected.contains(path)).collect();
     assert!(orphans.is_empty(), "remove {orphans:?}: no lab has these names any more");
 }
 
 #[test]
-fn a_picture_is_well_formed_and_has_a_name() {
-    for exhibit in EXHIBITS {
-        for query in good_links(exhibit) {
-            let svg = picture(exhibit, &query);
-            let at = format!("{}?{query}", exhibit.lab.id);
-            let elements = markup::parse(&svg).unwrap_or_else(|fault| panic!("{at}: {fault}"));
-            let root = elements.first().unwrap_or_else(|| panic!("{at}: no picture"));
+fn images_are_well_formed_and_labelled() {
+    for descriptor in DESCRIPTORS {
+        for query in good_links(descriptor) {
+            let svg = render_svg(descriptor, &query);
+            let at = format!("{}?{query}", descriptor.lab.id);
+            let elements = markup::parse(&svg).unwrap_or_else(|error| panic!("{at}: {error}"));
+            let root = elements.first().unwrap_or_else(|| panic!("{at}: no image"));
             assert_eq!((root.name.as_str(), root.get("role")), ("svg", Some("img")), "{at}");
             assert!(root.get("aria-label").is_some_and(|label| label.len() > 10), "{at}: no label on {}", root.tag());
             for element in &elements {
@@ -134,20 +137,22 @@ fn a_picture_is_well_formed_and_has_a_name() {
 }
 
 #[test]
-fn a_picture_fits_into_its_own_view() {
-    for exhibit in EXHIBITS {
-        for query in good_links(exhibit) {
-            let svg = picture(exhibit, &query);
+fn rectangles_stay_inside_the_view_box() {
+    for descriptor in DESCRIPTORS {
+        for query in good_links(descriptor) {
+            let svg = render_svg(descriptor, &query);
             let elements = markup::parse(&svg).expect("tested above");
             let view: Vec<f64> = numbers(elements[0].get("viewBox").unwrap_or_default());
-            let [left, top, width, height] = view[..] else { panic!("{}?{query}: viewBox {view:?}", exhibit.lab.id) };
+            let [left, top, width, height] = view[..] else {
+                panic!("{}?{query}: viewBox {view:?}", descriptor.lab.id)
+            };
             for (at, element) in elements.iter().enumerate().filter(|(_, element)| element.name == "rect") {
                 let get = |key| element.get(key).and_then(|value| value.parse::<f64>().ok()).unwrap_or(f64::NAN);
-                let moves = markup::ancestors(&elements, at).filter_map(|above| translation(above.get("transform")?));
-                let (x, y) = moves.fold((get("x"), get("y")), |(x, y), (dx, dy)| (x + dx, y + dy));
+                let offsets = markup::ancestors(&elements, at).filter_map(|above| translation(above.get("transform")?));
+                let (x, y) = offsets.fold((get("x"), get("y")), |(x, y), (dx, dy)| (x + dx, y + dy));
                 let is_in_x = left <= x && x + get("width") <= left + width;
                 let is_in_y = top <= y && y + get("height") <= top + height;
-                assert!(is_in_x && is_in_y, "{}?{query}: {} in {view:?}", exhibit.lab.id, element.tag());
+                assert!(is_in_x && is_in_y, "{}?{query}: {} in {view:?}", descriptor.lab.id, element.tag());
             }
         }
     }
@@ -167,21 +172,22 @@ fn numbers(text: &str) -> Vec<f64> {
 /// An availability diagram must show its result, not only its inputs. In other labs' figures, the clients state the
 /// result.
 #[test]
-fn systems_in_lessons_show_their_result() {
-    let availability = EXHIBITS.iter().find(|exhibit| exhibit.lab.id == "availability").expect("there is such a lab");
-    let concepts = content::open_topics().filter_map(|topic| content::Pack::Concept(topic).texts());
+fn availability_figures_show_their_result() {
+    let availability =
+        DESCRIPTORS.iter().find(|descriptor| descriptor.lab.id == "availability").expect("there is such a lab");
+    let concepts = content::published_topics().filter_map(|topic| content::TextBundle::Concept(topic).texts());
     let figures = concepts.flat_map(|texts| &texts.concept).filter_map(|block| match block {
         content::Block::Figure(figure) if figure.lab == availability.lab.id => Some(figure),
         _ => None,
     });
     let mut n_figures = 0;
     for figure in figures {
-        let query = query::from_readable(&figure.query);
+        let query = query::encode_query(&figure.query);
         let report = (availability.report)(&query).text;
         let result = report.lines().find_map(|line| line.strip_prefix("Availability: ")).expect("it has a result");
-        let shown = picture(availability, &query).replace('\u{a0}', " ");
-        assert!(shown.contains(&result.replace('\u{a0}', " ")), "{}: {result} is not in\n{shown}", figure.query);
+        let svg = render_svg(availability, &query).replace('\u{a0}', " ");
+        assert!(svg.contains(&result.replace('\u{a0}', " ")), "{}: {result} is not in\n{svg}", figure.query);
         n_figures += 1;
     }
-    assert!(n_figures > 5, "{n_figures} figures are few");
+    assert!(n_figures > 5, "only {n_figures} figures were checked");
 }

@@ -19,7 +19,7 @@ fn copy(from: &Path, to: &Path) {
 }
 
 #[test]
-fn the_model_is_a_package_wherever_it_is_copied_to() {
+fn the_model_crate_loads_outside_the_workspace() {
     let folder = TemporaryFolder::new("model");
     copy(&project::root().join("crates/model"), folder.path());
     let mut cargo = Command::new(env!("CARGO"));
@@ -30,10 +30,10 @@ fn the_model_is_a_package_wherever_it_is_copied_to() {
 }
 
 #[test]
-fn what_the_model_says_of_itself_is_what_the_workspace_says() {
+fn the_model_manifest_matches_the_workspace_metadata() {
     let read = |path: &str| fs::read_to_string(project::root().join(path)).expect("the file can be read");
     let (workspace, model) = (read("Cargo.toml"), read("crates/model/Cargo.toml"));
     let package = workspace.split("[workspace.package]\n").nth(1).and_then(|text| text.split("\n\n").next());
-    let lines: Vec<&str> = package.expect("the workspace says it").lines().collect();
+    let lines: Vec<&str> = package.expect("the workspace has a package table").lines().collect();
     assert!(lines.len() > 3 && lines.iter().all(|line| model.lines().any(|own| own == *line)), "{lines:?}");
 }

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use faultline::content;
-use faultline::labs::{self, EXHIBITS, Exhibit};
+use faultline::labs::{self, DESCRIPTORS, LabDescriptor};
 use faultline::platform::query;
 use faultline_model::VERSION;
 use proptest::prelude::*;
@@ -18,73 +18,74 @@ use crate::reports;
 mod kept;
 
 /// Returns a lab's known good queries: the default, presets, challenges and pinned links.
-pub fn good_links(exhibit: &Exhibit) -> Vec<String> {
-    let presets = content::presets_of(exhibit.lab.id).iter().map(|preset| query::from_readable(preset.scenario));
+pub fn good_links(descriptor: &LabDescriptor) -> Vec<String> {
+    let presets = content::presets_of(descriptor.lab.id).iter().map(|preset| query::encode_query(preset.scenario));
     let challenges =
-        content::challenges_of(exhibit.lab.id).iter().map(|challenge| query::from_readable(challenge.start));
-    let promised = exhibit.promised.iter().map(|(query, _)| (*query).to_owned());
-    std::iter::once(String::new()).chain(presets).chain(challenges).chain(promised).collect()
+        content::challenges_of(descriptor.lab.id).iter().map(|challenge| query::encode_query(challenge.start));
+    let pinned = descriptor.pinned_links.iter().map(|(query, _)| (*query).to_owned());
+    std::iter::once(String::new()).chain(presets).chain(challenges).chain(pinned).collect()
 }
 
 #[test]
-fn the_canonical_form_says_the_same_and_is_its_own() {
-    for exhibit in EXHIBITS {
-        for query in good_links(exhibit) {
-            let canonical = (exhibit.canonical)(&query);
-            assert_eq!((exhibit.canonical)(&canonical), canonical, "{}?{query}", exhibit.lab.id);
-            let (before, after) = (reports::report(exhibit, &query), reports::report(exhibit, &canonical));
-            assert_eq!(after.text, before.text, "{}?{query}", exhibit.lab.id);
-            assert_eq!(after.fingerprint, before.fingerprint, "{}?{query}", exhibit.lab.id);
-            assert_eq!(after.notes, Vec::new(), "{}?{canonical}", exhibit.lab.id);
+fn the_canonical_form_is_equivalent_and_idempotent() {
+    for descriptor in DESCRIPTORS {
+        for query in good_links(descriptor) {
+            let canonical = (descriptor.canonical)(&query);
+            assert_eq!((descriptor.canonical)(&canonical), canonical, "{}?{query}", descriptor.lab.id);
+            let (before, after) = (reports::report(descriptor, &query), reports::report(descriptor, &canonical));
+            assert_eq!(after.text, before.text, "{}?{query}", descriptor.lab.id);
+            assert_eq!(after.fingerprint, before.fingerprint, "{}?{query}", descriptor.lab.id);
+            assert_eq!(after.warnings, Vec::new(), "{}?{canonical}", descriptor.lab.id);
         }
     }
 }
 
 #[test]
-fn promised_links_give_the_fingerprints_they_gave_when_they_were_made() {
-    for exhibit in EXHIBITS {
-        assert!(!exhibit.promised.is_empty(), "{} promises no link", exhibit.lab.id);
-        let given = |&(query, _): &(&'static str, &str)| (query, reports::report(exhibit, query).fingerprint);
-        let given: Vec<(&str, String)> = exhibit.promised.iter().map(given).collect();
-        let promised: Vec<(&str, String)> =
-            exhibit.promised.iter().map(|&(query, it)| (query, it.to_owned())).collect();
-        assert_eq!(given, promised, "{}: what is promised is never changed, only added to", exhibit.lab.id);
+fn pinned_links_keep_their_fingerprints() {
+    for descriptor in DESCRIPTORS {
+        assert!(!descriptor.pinned_links.is_empty(), "{} has no pinned links", descriptor.lab.id);
+        let actual = |&(query, _): &(&'static str, &str)| (query, reports::report(descriptor, query).fingerprint);
+        let actual: Vec<(&str, String)> = descriptor.pinned_links.iter().map(actual).collect();
+        let pinned: Vec<(&str, String)> =
+            descriptor.pinned_links.iter().map(|&(query, it)| (query, it.to_owned())).collect();
+        assert_eq!(actual, pinned, "{}: pinned links may be added but never changed", descriptor.lab.id);
     }
 }
 
 #[test]
-fn promised_links_are_understood_whole() {
-    for exhibit in EXHIBITS {
-        for (query, _) in exhibit.promised {
-            is_understood_whole(exhibit, query);
+fn pinned_links_parse_without_warnings() {
+    for descriptor in DESCRIPTORS {
+        for (query, _) in descriptor.pinned_links {
+            assert_no_warnings(descriptor, query);
         }
     }
 }
 
 /// Asserts that a link has no warnings, except ones that redirect to a valid link in another lab.
-fn is_understood_whole(exhibit: &Exhibit, query: &str) {
-    let notes = reports::report(exhibit, query).notes;
-    let (moved, notes): (Vec<_>, Vec<_>) = notes.into_iter().partition(|note| note.message.contains(": labs/"));
-    assert_eq!(notes, Vec::new(), "{}?{query}", exhibit.lab.id);
-    for note in moved {
-        let (_, there) = note.message.split_once(": labs/").expect("just seen");
-        let (lab, query) = there.split_once("/?").expect("a lab and a query");
-        let exhibit = labs::exhibit(lab).expect("a lab that exists");
-        assert_eq!(reports::report(exhibit, query).notes, Vec::new(), "{there}");
+fn assert_no_warnings(descriptor: &LabDescriptor, query: &str) {
+    let warnings = reports::report(descriptor, query).warnings;
+    let (moved, warnings): (Vec<_>, Vec<_>) =
+        warnings.into_iter().partition(|warning| warning.message.contains(": labs/"));
+    assert_eq!(warnings, Vec::new(), "{}?{query}", descriptor.lab.id);
+    for warning in moved {
+        let (_, target) = warning.message.split_once(": labs/").expect("just seen");
+        let (lab, query) = target.split_once("/?").expect("a lab and a query");
+        let descriptor = labs::descriptor(lab).expect("a lab that exists");
+        assert_eq!(reports::report(descriptor, query).warnings, Vec::new(), "{target}");
     }
 }
 
 #[test]
-fn kept_links_come_to_what_they_came_to_when_they_were_kept() {
-    let differing = kept::present().filter_map(|it| {
-        let now = reports::report(it.exhibit(), it.query).fingerprint;
+fn corpus_links_keep_their_fingerprints() {
+    let differing = kept::current().filter_map(|it| {
+        let now = reports::report(it.descriptor(), it.query).fingerprint;
         (now != it.fingerprint).then(|| format!("{}?{}: {} and now {now}", it.lab, it.query, it.fingerprint))
     });
     let differing: Vec<String> = differing.collect();
     assert!(
         differing.is_empty(),
-        "{} links show another run. If that is meant, raise `VERSION` in crates/model/src/parity.rs, say in `CHANGES` \
-         what changed, and keep the new outcomes by `UPDATE_EXPECT=1 cargo test --test native`.\n{}",
+        "{} links give a different run. If that is intended, raise `VERSION` in crates/model/src/compat.rs, say in `CHANGES` \
+         what changed, and record the new fingerprints with `UPDATE_EXPECT=1 cargo test --test native`.\n{}",
         differing.len(),
         differing.join("\n")
     );
@@ -92,7 +93,7 @@ fn kept_links_come_to_what_they_came_to_when_they_were_kept() {
 
 /// Lists the links whose run changed with each version, as described by `CHANGES` in `crates/model/src/compat.rs`.
 #[test]
-fn a_new_version_changes_no_run_but_those_that_it_was_made_for() {
+fn a_new_version_changes_only_the_intended_runs() {
     let mut changed = String::new();
     for files in kept::FILES.windows(2) {
         let [(_, before), (version, after)] = files else { unreachable!("windows of two") };
@@ -113,25 +114,25 @@ fn a_new_version_changes_no_run_but_those_that_it_was_made_for() {
 }
 
 #[test]
-fn links_of_every_version_are_understood_whole() {
+fn links_of_every_version_parse_without_warnings() {
     for (version, text) in kept::FILES {
         for it in kept::links(text) {
             println!("version {version}");
-            is_understood_whole(it.exhibit(), it.query);
+            assert_no_warnings(it.descriptor(), it.query);
         }
     }
 }
 
 #[test]
-fn the_corpus_holds_some_hundred_links_of_all_labs_and_every_version_has_its_file() {
-    let present: Vec<kept::Kept> = kept::present().collect();
+fn the_corpus_covers_every_lab_and_version() {
+    let present: Vec<kept::CorpusLink> = kept::current().collect();
     assert!(present.len() >= 300, "{} links", present.len());
-    for exhibit in EXHIBITS {
-        let n = present.iter().filter(|it| it.lab == exhibit.lab.id).count();
-        assert!(n >= 20, "{}: {n} links", exhibit.lab.id);
+    for descriptor in DESCRIPTORS {
+        let n = present.iter().filter(|it| it.lab == descriptor.lab.id).count();
+        assert!(n >= 20, "{}: {n} links", descriptor.lab.id);
     }
-    let once: BTreeSet<(&str, &str)> = present.iter().map(|it| (it.lab, it.query)).collect();
-    assert_eq!(once.len(), present.len(), "a link stands twice");
+    let unique: BTreeSet<(&str, &str)> = present.iter().map(|it| (it.lab, it.query)).collect();
+    assert_eq!(unique.len(), present.len(), "a link is listed twice");
 
     let files = std::fs::read_dir(project::root().join("tests/links")).expect("the corpus has a folder");
     let names = files.map(|file| file.expect("it can be listed").file_name().into_string().expect("plain names"));
@@ -141,30 +142,35 @@ fn the_corpus_holds_some_hundred_links_of_all_labs_and_every_version_has_its_fil
 }
 
 #[test]
-fn hostile_links_open_with_a_note_and_say_something_sound() {
+fn hostile_links_warn_and_fall_back_to_a_valid_config() {
     let hostile = include_str!("../links/hostile.txt").lines().filter(|line| !line.starts_with('#'));
     let long =
         ["x", "d", "do", "own", "w", "trace"].map(|key| format!("quorum?{key}={}", "9".repeat(query::QUERY_MAX)));
     for line in hostile.map(str::to_owned).chain(long) {
         let (lab, query) = line.split_once('?').expect("a lab and a query");
-        for exhibit in EXHIBITS.iter().filter(|exhibit| lab == "*" || lab == exhibit.lab.id) {
-            let (opened, canonical) = (reports::report(exhibit, query), (exhibit.canonical)(query));
-            assert!(!opened.notes.is_empty(), "{}?{query} is taken as it stands: {canonical}", exhibit.lab.id);
-            let again = reports::report(exhibit, &canonical);
-            assert_eq!((again.notes, again.fingerprint), (vec![], opened.fingerprint), "{}?{query}", exhibit.lab.id);
+        for descriptor in DESCRIPTORS.iter().filter(|descriptor| lab == "*" || lab == descriptor.lab.id) {
+            let (opened, canonical) = (reports::report(descriptor, query), (descriptor.canonical)(query));
+            assert!(!opened.warnings.is_empty(), "{}?{query} gave no warning: {canonical}", descriptor.lab.id);
+            let again = reports::report(descriptor, &canonical);
+            assert_eq!(
+                (again.warnings, again.fingerprint),
+                (vec![], opened.fingerprint),
+                "{}?{query}",
+                descriptor.lab.id
+            );
         }
     }
 }
 
 /// One corruption of a URL, as by a typo or a mail client.
 #[derive(Debug, Clone)]
-enum Slip {
-    Cut(Index, Index),
+enum Mutation {
+    Delete(Index, Index),
     Insert(Index, String),
     Repeat(Index, Index),
 }
 
-fn slip() -> impl Strategy<Value = Slip> {
+fn mutation() -> impl Strategy<Value = Mutation> {
     let piece = prop_oneof![
         "[a-z0-9.]{1,3}",
         "[-%&=+|>(),; ]{1,2}",
@@ -175,20 +181,20 @@ fn slip() -> impl Strategy<Value = Slip> {
         Just("%FF".to_owned()),
     ];
     prop_oneof![
-        (any::<Index>(), any::<Index>()).prop_map(|(a, b)| Slip::Cut(a, b)),
-        (any::<Index>(), piece).prop_map(|(at, piece)| Slip::Insert(at, piece)),
-        (any::<Index>(), any::<Index>()).prop_map(|(a, b)| Slip::Repeat(a, b)),
+        (any::<Index>(), any::<Index>()).prop_map(|(a, b)| Mutation::Delete(a, b)),
+        (any::<Index>(), piece).prop_map(|(at, piece)| Mutation::Insert(at, piece)),
+        (any::<Index>(), any::<Index>()).prop_map(|(a, b)| Mutation::Repeat(a, b)),
     ]
 }
 
-fn slipped(query: &str, slip: &Slip) -> String {
+fn mutate(query: &str, mutation: &Mutation) -> String {
     let chars: Vec<char> = query.chars().collect();
-    let place = |at: &Index| at.index(chars.len() + 1);
-    let range = |a: &Index, b: &Index| place(a).min(place(b))..place(a).max(place(b));
-    let (before, between, after) = match slip {
-        Slip::Cut(a, b) => (&chars[..range(a, b).start], String::new(), &chars[range(a, b).end..]),
-        Slip::Insert(at, piece) => (&chars[..place(at)], piece.clone(), &chars[place(at)..]),
-        Slip::Repeat(a, b) => {
+    let index = |at: &Index| at.index(chars.len() + 1);
+    let range = |a: &Index, b: &Index| index(a).min(index(b))..index(a).max(index(b));
+    let (before, between, after) = match mutation {
+        Mutation::Delete(a, b) => (&chars[..range(a, b).start], String::new(), &chars[range(a, b).end..]),
+        Mutation::Insert(at, piece) => (&chars[..index(at)], piece.clone(), &chars[index(at)..]),
+        Mutation::Repeat(a, b) => {
             (&chars[..range(a, b).end], chars[range(a, b)].iter().collect(), &chars[range(a, b).end..])
         }
     };
@@ -197,31 +203,31 @@ fn slipped(query: &str, slip: &Slip) -> String {
 
 thread_local! {
     /// The canonical queries already tested, per lab.
-    static MANGLED: RefCell<BTreeSet<(&'static str, String)>> = RefCell::default();
+    static TESTED: RefCell<BTreeSet<(&'static str, String)>> = RefCell::default();
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(192))]
 
     #[test]
-    fn a_mangled_link_opens_and_what_was_used_survives_the_next_link(
+    fn a_mutated_link_opens_and_its_config_round_trips(
         base in any::<Index>(),
-        slips in prop::collection::vec(slip(), 1..4),
+        mutations in prop::collection::vec(mutation(), 1..4),
     ) {
-        for exhibit in EXHIBITS {
-            let good = good_links(exhibit);
-            let query = slips.iter().fold(base.get(&good).clone(), |query, slip| slipped(&query, slip));
-            let canonical = (exhibit.canonical)(&query);
-            prop_assert_eq!(&(exhibit.canonical)(&canonical), &canonical);
+        for descriptor in DESCRIPTORS {
+            let good = good_links(descriptor);
+            let query = mutations.iter().fold(base.get(&good).clone(), |query, mutation| mutate(&query, mutation));
+            let canonical = (descriptor.canonical)(&query);
+            prop_assert_eq!(&(descriptor.canonical)(&canonical), &canonical);
             // Most mutations just drop a setting, so many lead to a configuration that was already tested.
-            if MANGLED.with_borrow(|tried| tried.contains(&(exhibit.lab.id, canonical.clone()))) {
+            if TESTED.with_borrow(|tried| tried.contains(&(descriptor.lab.id, canonical.clone()))) {
                 continue;
             }
-            let (opened, again) = (reports::report(exhibit, &query), reports::report(exhibit, &canonical));
-            prop_assert_eq!(again.notes, vec![]);
+            let (opened, again) = (reports::report(descriptor, &query), reports::report(descriptor, &canonical));
+            prop_assert_eq!(again.warnings, vec![]);
             prop_assert_eq!(again.text, opened.text);
             prop_assert_eq!(again.fingerprint, opened.fingerprint);
-MANGLED.with_borrow_mut(|tried| tried.insert((exhibit.lab.id, canonical)));
+TESTED.with_borrow_mut(|tried| tried.insert((descriptor.lab.id, canonical)));
         }
     }
 }

@@ -31,19 +31,19 @@ impl Element {
 }
 
 /// Returns an element's ancestors, innermost first.
-pub fn ancestors(elements: &[Element], of: usize) -> impl Iterator<Item = &Element> {
-    let around = |element: &&Element| element.parent.map(|at| &elements[at]);
-    std::iter::successors(elements[of].parent.map(|at| &elements[at]), move |element| around(element))
+pub fn ancestors(elements: &[Element], index: usize) -> impl Iterator<Item = &Element> {
+    let parent = |element: &&Element| element.parent.map(|at| &elements[at]);
+    std::iter::successors(elements[index].parent.map(|at| &elements[at]), move |element| parent(element))
 }
 
 /// Returns whether the element at index `inner` is a descendant of the one at `outer`.
 pub fn is_within(elements: &[Element], inner: usize, outer: usize) -> bool {
-    let mut around = elements[inner].parent;
-    while let Some(at) = around {
+    let mut parent = elements[inner].parent;
+    while let Some(at) = parent {
         if at == outer {
             return true;
         }
-        around = elements[at].parent;
+        parent = elements[at].parent;
     }
     false
 }
@@ -56,10 +56,10 @@ const VOID: &[&str] = &["area", "base", "br", "col", "embed", "hr", "img", "inpu
 /// # Errors
 /// Returns the first error, with the source text at that point.
 pub fn parse(source: &str) -> Result<Vec<Element>, String> {
-    let mut reader = Reader { rest: source, elements: Vec::new(), open: Vec::new() };
+    let mut reader = Parser { rest: source, elements: Vec::new(), open: Vec::new() };
     while !reader.rest.is_empty() {
         let at = reader.rest;
-        reader.node().map_err(|fault| format!("{fault}, at: {}", at.chars().take(120).collect::<String>()))?;
+        reader.node().map_err(|error| format!("{error}, at: {}", at.chars().take(120).collect::<String>()))?;
     }
     match reader.open.last() {
         Some(at) => Err(format!("{} is never closed", reader.elements[*at].tag())),
@@ -67,14 +67,14 @@ pub fn parse(source: &str) -> Result<Vec<Element>, String> {
     }
 }
 
-struct Reader<'a> {
+struct Parser<'a> {
     rest: &'a str,
     elements: Vec<Element>,
     /// The stack of open elements, outermost first.
     open: Vec<usize>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> Parser<'a> {
     fn node(&mut self) -> Result<(), String> {
         if let Some(text) = self.rest.strip_prefix("<!") {
             let (_, rest) = text.split_once('>').ok_or("a declaration does not end")?;
@@ -118,7 +118,7 @@ impl<'a> Reader<'a> {
             }
             let (key, value) = self.attribute()?;
             if attributes.iter().any(|(other, _)| *other == key) {
-                return Err(format!("`{key}` stands twice in one tag"));
+                return Err(format!("`{key}` appears twice in one tag"));
             }
             attributes.push((key, value));
         }
@@ -177,17 +177,17 @@ fn decode(text: &str) -> Result<String, String> {
 }
 
 #[test]
-fn what_a_browser_would_mend_is_a_fault() {
-    fn check(source: &str, fault: Option<&str>) {
+fn malformed_markup_is_rejected() {
+    fn check(source: &str, error: Option<&str>) {
         let read = parse(source);
-        assert_eq!(read.as_ref().err().and_then(|message| message.split(", at").next()), fault, "{source}");
+        assert_eq!(read.as_ref().err().and_then(|message| message.split(", at").next()), error, "{source}");
     }
     check(r#"<!doctype html><p class="a b" hidden>x &amp; <br>y</p>"#, None);
     check("<p><b>x</p></b>", Some("</p> closes <b>"));
     check("<p>x", Some("<p> is never closed"));
     check("</p>", Some("</p> closes nothing"));
     check("<p a=1></p>", Some("`a` is not quoted"));
-    check(r#"<p a="1" a="2"></p>"#, Some("`a` stands twice in one tag"));
+    check(r#"<p a="1" a="2"></p>"#, Some("`a` appears twice in one tag"));
     check(r#"<p a="<"></p>"#, Some("`a` contains a bare <"));
     check("<p>a & b</p>", Some("`& b` is a bare &"));
 }

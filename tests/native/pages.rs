@@ -8,9 +8,9 @@ use std::fs;
 use std::sync::LazyLock;
 
 use faultline::app::{App, AppProps};
-use faultline::content::{self, Pack};
+use faultline::content::{self, TextBundle};
 use faultline::labs;
-use faultline::platform::navigation::{Location, Root};
+use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::route::Route;
 use faultline::ssg::{Options, render};
 use faultline_script::challenges;
@@ -30,7 +30,7 @@ impl Page {
         self.elements.iter().filter_map(|element| element.get("id"))
     }
 
-    fn named<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Element> {
+    fn by_tag<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Element> {
         self.elements.iter().filter(move |element| element.name == name)
     }
 }
@@ -49,10 +49,11 @@ static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
     assert_eq!(n_pages, paths.len());
     let page = |path: String| {
         let html = fs::read_to_string(out.path().join(&path)).unwrap_or_else(|error| panic!("{path}: {error}"));
-        let elements = markup::parse(&html).unwrap_or_else(|fault| panic!("{path}: {fault}"));
-        let words = elements.iter().find_map(|element| element.get("data-words")).expect("a folder of the words");
-        for part in Pack::all() {
-            let (file, _) = resolve(&path, &format!("{words}{}.bin", part.name())).expect("a file of the site");
+        let elements = markup::parse(&html).unwrap_or_else(|error| panic!("{path}: {error}"));
+        let content_folder = elements.iter().find_map(|element| element.get("data-words")).expect("a content folder");
+        for bundle in TextBundle::all() {
+            let (file, _) =
+                resolve(&path, &format!("{content_folder}{}.bin", bundle.name())).expect("a file of the site");
             assert!(out.path().join(&file).is_file(), "{path} does not lead to {file}");
         }
         Page { path, elements }
@@ -61,33 +62,33 @@ static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
 });
 
 /// Runs a check on every page, and fails with all errors found.
-fn check(faults: impl Fn(&Page) -> Vec<String>) {
+fn check(errors: impl Fn(&Page) -> Vec<String>) {
     let all: Vec<String> =
-        PAGES.iter().flat_map(|page| faults(page).into_iter().map(|fault| format!("{}: {fault}", page.path))).collect();
-    assert!(all.is_empty(), "{} faults\n{}", all.len(), all.join("\n"));
+        PAGES.iter().flat_map(|page| errors(page).into_iter().map(|error| format!("{}: {error}", page.path))).collect();
+    assert!(all.is_empty(), "{} errors\n{}", all.len(), all.join("\n"));
 }
 
 #[test]
-fn every_page_has_one_title_one_main_part_and_a_language() {
+fn every_page_has_a_title_main_language_and_description() {
     check(|page| {
-        let mut faults = Vec::new();
+        let mut errors = Vec::new();
         for name in ["h1", "main", "title"] {
             // SVG elements may have their own `<title>`.
-            let is_in_picture = |at| markup::ancestors(&page.elements, at).any(|above| above.name == "svg");
-            let n = (0..page.elements.len()).filter(|&at| page.elements[at].name == name && !is_in_picture(at)).count();
+            let is_in_svg = |at| markup::ancestors(&page.elements, at).any(|above| above.name == "svg");
+            let n = (0..page.elements.len()).filter(|&at| page.elements[at].name == name && !is_in_svg(at)).count();
             if n != 1 {
-                faults.push(format!("has {n} <{name}>"));
+                errors.push(format!("has {n} <{name}>"));
             }
         }
         if page.elements[0].get("lang") != Some("en") {
-            faults.push("does not say its language".to_owned());
+            errors.push("has no `lang` attribute".to_owned());
         }
-        let description = page.named("meta").find(|meta| meta.get("name") == Some("description"));
+        let description = page.by_tag("meta").find(|meta| meta.get("name") == Some("description"));
         let text = description.and_then(|meta| meta.get("content")).unwrap_or_default();
         if text.len() < 20 || text.contains('%') && !text.contains(" %") {
-            faults.push(format!("describes itself as `{text}`"));
+            errors.push(format!("has the invalid description `{text}`"));
         }
-        faults
+        errors
     });
 }
 
@@ -95,10 +96,10 @@ fn every_page_has_one_title_one_main_part_and_a_language() {
 fn no_two_pages_have_the_same_title_or_heading() {
     for name in ["title", "h1"] {
         let mut seen = BTreeSet::new();
-        check(|page| page.named(name).filter(|it| it.text.trim().is_empty()).map(Element::tag).collect());
+        check(|page| page.by_tag(name).filter(|it| it.text.trim().is_empty()).map(Element::tag).collect());
         for page in PAGES.iter() {
-            let text = page.named(name).map(|element| element.text.trim()).collect::<String>();
-            assert!(seen.insert((name, text.clone())), "{}: <{name}> `{text}` is that of another page", page.path);
+            let text = page.by_tag(name).map(|element| element.text.trim()).collect::<String>();
+            assert!(seen.insert((name, text.clone())), "{}: <{name}> `{text}` is also used by another page", page.path);
         }
     }
 }
@@ -107,7 +108,7 @@ fn no_two_pages_have_the_same_title_or_heading() {
 fn ids_are_unique_on_each_page() {
     check(|page| {
         let mut seen = BTreeSet::new();
-        page.ids().filter(|id| !seen.insert(*id)).map(|id| format!("the id `{id}` stands twice")).collect()
+        page.ids().filter(|id| !seen.insert(*id)).map(|id| format!("the id `{id}` is used twice")).collect()
     });
 }
 
@@ -128,12 +129,12 @@ fn headings_do_not_skip_levels() {
 
 /// Resolves a link on a page to a file relative to the site root, and a fragment.
 fn resolve(page: &str, href: &str) -> Result<(String, Option<String>), String> {
-    let (address, fragment) = match href.split_once('#') {
-        Some((address, fragment)) => (address, Some(fragment.to_owned())),
+    let (url, fragment) = match href.split_once('#') {
+        Some((url, fragment)) => (url, Some(fragment.to_owned())),
         None => (href, None),
     };
-    let path = address.split('?').next().unwrap_or_default();
-    if path.is_empty() && !address.starts_with('?') && fragment.is_some() {
+    let path = url.split('?').next().unwrap_or_default();
+    if path.is_empty() && !url.starts_with('?') && fragment.is_some() {
         return Ok((page.to_owned(), fragment));
     }
     let mut parts: Vec<&str> = page.split('/').collect();
@@ -154,7 +155,7 @@ fn resolve(page: &str, href: &str) -> Result<(String, Option<String>), String> {
 }
 
 #[test]
-fn relative_addresses_resolve_as_in_a_browser() {
+fn relative_urls_resolve_as_in_a_browser() {
     fn check(page: &str, href: &str, expected: Result<(&str, Option<&str>), &str>) {
         let expected = expected.map(|(file, fragment)| (file.to_owned(), fragment.map(str::to_owned)));
         assert_eq!(resolve(page, href), expected.map_err(str::to_owned), "{href} on {page}");
@@ -174,17 +175,18 @@ fn is_package(file: &str) -> bool {
     }
     let name = file.strip_prefix("packages/faultline-").and_then(|name| name.strip_suffix(".zip"));
     let Some((standard, topic)) = name.map(|name| name.split_once('-').unwrap_or((name, ""))) else { return false };
-    let is_part = |name| content::topic(name).is_some_and(|topic| topic.is_open) || challenges::named(name).is_some();
+    let is_course =
+        |name| content::topic(name).is_some_and(|topic| topic.is_published) || challenges::by_name(name).is_some();
     match standard {
         // The packages with all topics, and with all "Write it yourself" challenges.
         "scorm12" | "scorm2004" | "cmi5" if ["", "write"].contains(&topic) => true,
-        "scorm12" | "scorm2004" => is_part(topic),
+        "scorm12" | "scorm2004" => is_course(topic),
         _ => false,
     }
 }
 
 /// Returns the problem with one URL on a page, if any.
-fn address_fault(page: &Page, element: &Element, href: &str) -> Option<String> {
+fn url_error(page: &Page, element: &Element, href: &str) -> Option<String> {
     if href.starts_with("https://") {
         return (element.get("rel") != Some("external")).then(|| format!("`{href}` is not marked as external"));
     }
@@ -192,63 +194,64 @@ fn address_fault(page: &Page, element: &Element, href: &str) -> Option<String> {
     let href = if page.path == "404.html" && href.ends_with("/lost.js") { "./lost.js" } else { href };
     let (file, fragment) = match resolve(&page.path, href) {
         Ok(target) => target,
-        Err(fault) => return Some(fault),
+        Err(error) => return Some(error),
     };
     let Some(target) = PAGES.iter().find(|page| page.path == file) else {
-        let is_words = element.get("rel") == Some("preload") && file.starts_with("assets/words-");
+        let is_content = element.get("rel") == Some("preload") && file.starts_with("assets/words-");
         // Files in `static/root/` are served from the site root.
         let is_file = ["", "static/root/"].iter().any(|folder| project::root().join(folder).join(&file).is_file());
-        let is_asset = element.name != "a" && (is_words || is_file);
-        return (!is_asset && !is_package(&file)).then(|| format!("`{href}` leads nowhere"));
+        let is_asset = element.name != "a" && (is_content || is_file);
+        return (!is_asset && !is_package(&file)).then(|| format!("`{href}` is a broken link"));
     };
-    let is_there = fragment.as_deref().is_none_or(|fragment| target.ids().any(|id| id == fragment));
-    (!is_there).then(|| format!("`{href}`: there is no such id on {file}"))
+    let exists = fragment.as_deref().is_none_or(|fragment| target.ids().any(|id| id == fragment));
+    (!exists).then(|| format!("`{href}`: there is no such id on {file}"))
 }
 
 #[test]
-fn every_address_leads_somewhere() {
+fn no_link_is_broken() {
     check(|page| {
         // Trunk removes these elements from the template.
         let elements = page.elements.iter().filter(|element| element.get("data-trunk").is_none());
-        let addresses = elements.flat_map(|element| {
-            let addresses = [element.get("href"), element.get("src")].into_iter().flatten();
-            addresses.map(move |address| (element, address))
+        let urls = elements.flat_map(|element| {
+            let urls = [element.get("href"), element.get("src")].into_iter().flatten();
+            urls.map(move |url| (element, url))
         });
-        addresses.filter_map(|(element, address)| address_fault(page, element, address)).collect()
+        urls.filter_map(|(element, url)| url_error(page, element, url)).collect()
     });
 }
 
 /// Trunk serves the same page at every URL, including nested ones.
 #[test]
-fn the_page_for_trunk_names_its_files_from_the_root() {
+fn the_trunk_template_uses_absolute_paths() {
     for file in ["index.html", "Trunk.toml"] {
         let text = std::fs::read_to_string(project::root().join(file)).expect("the project has it");
         for name in [" src=\"", " href=\"", "data-js=\"", "data-wasm=\"", "data-root=\"", "data-words=\""] {
-            let addresses = text.match_indices(name).map(|(at, _)| &text[at + name.len()..]);
+            let urls = text.match_indices(name).map(|(at, _)| &text[at + name.len()..]);
             // Trunk itself reads the `static` folder that it copies.
-            let mut others = addresses.filter(|address| !address.starts_with('/') && !address.starts_with("static\""));
-            assert_eq!(others.next().map(|address| address.split('"').next()), None, "{file}");
+            let mut others = urls.filter(|url| !url.starts_with('/') && !url.starts_with("static\""));
+            assert_eq!(others.next().map(|url| url.split('"').next()), None, "{file}");
         }
     }
 }
 
 #[test]
-fn every_link_to_a_lab_is_understood_by_it() {
+fn lab_links_parse_without_warnings() {
     check(|page| {
-        let links = page.named("a").filter_map(|link| link.get("href"));
+        let links = page.by_tag("a").filter_map(|link| link.get("href"));
         let to_labs = links.filter_map(|href| {
             let (path, query) = href.split_once('?')?;
             let id = path.trim_end_matches('/').rsplit_once("labs/")?.1;
-            Some((labs::exhibit(id)?, query))
+            Some((labs::descriptor(id)?, query))
         });
-        let notes = to_labs
-            .flat_map(|(lab, query)| reports::report(lab, query).notes.into_iter().map(move |note| (query, note)));
-        notes.map(|(query, note)| format!("{query}: {note}")).collect()
+        let warnings = to_labs.flat_map(|(lab, query)| {
+            reports::report(lab, query).warnings.into_iter().map(move |warning| (query, warning))
+        });
+        warnings.map(|(query, warning)| format!("{query}: {warning}")).collect()
     });
 }
 
 #[test]
-fn whatever_refers_to_an_id_finds_it_on_its_page() {
+fn id_references_resolve_on_their_page() {
     const REFERENCES: &[&str] = &[
         "for",
         "list",
@@ -266,113 +269,116 @@ fn whatever_refers_to_an_id_finds_it_on_its_page() {
             let own = element.attributes.iter().filter(|(key, _)| REFERENCES.contains(&key.as_str()));
             own.flat_map(move |(key, value)| value.split(' ').map(move |id| (element, key, id)))
         });
-        let lost = references.filter(|(_, _, id)| !ids.contains(id));
-        lost.map(|(element, key, id)| format!("{key}={id:?} of <{}> is not on the page", element.name)).collect()
+        let dangling = references.filter(|(_, _, id)| !ids.contains(id));
+        dangling.map(|(element, key, id)| format!("{key}={id:?} of <{}> is not on the page", element.name)).collect()
     });
 }
 
 #[test]
-fn nothing_that_the_content_security_policy_forbids_stands_on_a_page() {
+fn no_page_violates_the_content_security_policy() {
     check(|page| {
-        let mut faults = Vec::new();
+        let mut errors = Vec::new();
         for element in &page.elements {
             let has = |forbidden: fn(&str) -> bool| element.attributes.iter().any(|(key, _)| forbidden(key));
             if has(|key| key == "style" || key.starts_with("on")) || element.name == "style" {
-                faults.push(format!("{} is inline", element.tag()));
+                errors.push(format!("{} is inline", element.tag()));
             }
             if element.name == "script" && (element.get("src").is_none() || !element.text.trim().is_empty()) {
-                faults.push(format!("{} is inline", element.tag()));
+                errors.push(format!("{} is inline", element.tag()));
             }
             if element.attributes.iter().any(|(_, value)| value.trim_start().starts_with("javascript:")) {
-                faults.push(format!("{} runs a script", element.tag()));
+                errors.push(format!("{} runs a script", element.tag()));
             }
         }
-        faults
+        errors
     });
 }
 
 /// Returns whether an element has an explicit accessible name.
-fn has_name(element: &Element) -> bool {
+fn has_accessible_name(element: &Element) -> bool {
     let is_given = |key| element.get(key).is_some_and(|name| !name.trim().is_empty());
     is_given("aria-label") || is_given("aria-labelledby")
 }
 
 #[test]
-fn every_picture_has_a_name_or_is_hidden() {
+fn every_image_has_an_accessible_name_or_is_hidden() {
     check(|page| {
         let is_named = |at: usize| {
             let element = &page.elements[at];
-            element.get("role").is_some() && has_name(element)
+            element.get("role").is_some() && has_accessible_name(element)
         };
-        let pictures = (0..page.elements.len()).filter(|at| matches!(page.elements[*at].name.as_str(), "svg" | "img"));
-        let nameless = pictures.filter(|&at| {
-            let picture = &page.elements[at];
+        let images = (0..page.elements.len()).filter(|at| matches!(page.elements[*at].name.as_str(), "svg" | "img"));
+        let unnamed = images.filter(|&at| {
+            let image = &page.elements[at];
             let has_named_part =
                 || (0..page.elements.len()).any(|part| markup::is_within(&page.elements, part, at) && is_named(part));
-            let is_hidden = picture.get("aria-hidden") == Some("true");
+            let is_hidden = image.get("aria-hidden") == Some("true");
             // A nested `<svg>` belongs to the outer image.
             let is_part = markup::ancestors(&page.elements, at).any(|above| above.name == "svg");
-            !is_hidden && !is_part && picture.get("alt").is_none() && !is_named(at) && !has_named_part()
+            !is_hidden && !is_part && image.get("alt").is_none() && !is_named(at) && !has_named_part()
         });
-        nameless.map(|at| format!("{} has no name", page.elements[at].tag())).collect()
+        unnamed.map(|at| format!("{} has no name", page.elements[at].tag())).collect()
     });
 }
 
 #[test]
-fn every_role_of_a_picture_has_a_name() {
+fn img_tree_and_region_roles_have_accessible_names() {
     check(|page| {
-        let nameless = page.elements.iter().filter(|it| matches!(it.get("role"), Some("img" | "tree" | "region")));
-        nameless.filter(|it| !has_name(it)).map(|it| format!("{} has no name", it.tag())).collect()
+        let unnamed = page.elements.iter().filter(|it| matches!(it.get("role"), Some("img" | "tree" | "region")));
+        unnamed.filter(|it| !has_accessible_name(it)).map(|it| format!("{} has no name", it.tag())).collect()
     });
 }
 
 #[test]
-fn whatever_can_be_operated_has_a_name() {
+fn every_control_has_an_accessible_name() {
     check(|page| {
-        let labels: BTreeSet<&str> = page.named("label").filter_map(|label| label.get("for")).collect();
+        let labels: BTreeSet<&str> = page.by_tag("label").filter_map(|label| label.get("for")).collect();
         let is_in_label = |at: usize| {
             let labels = (0..page.elements.len()).filter(|label| page.elements[*label].name == "label");
             labels.into_iter().any(|label| markup::is_within(&page.elements, at, label))
         };
-        let nameless = (0..page.elements.len()).filter(|&at| {
+        let unnamed = (0..page.elements.len()).filter(|&at| {
             let element = &page.elements[at];
             match element.name.as_str() {
-                "a" | "button" | "summary" => element.text.trim().is_empty() && !has_name(element),
+                "a" | "button" | "summary" => element.text.trim().is_empty() && !has_accessible_name(element),
                 "input" | "select" | "textarea" => {
                     let is_labelled = element.get("id").is_some_and(|id| labels.contains(id));
-                    element.get("type") != Some("hidden") && !is_labelled && !has_name(element) && !is_in_label(at)
+                    element.get("type") != Some("hidden")
+                        && !is_labelled
+                        && !has_accessible_name(element)
+                        && !is_in_label(at)
                 }
                 _ => false,
             }
         });
-        nameless.map(|at| format!("{} has no name", page.elements[at].tag())).collect()
+        unnamed.map(|at| format!("{} has no name", page.elements[at].tag())).collect()
     });
 }
 
 #[test]
-fn nothing_operable_stands_inside_something_operable() {
+fn links_and_buttons_are_not_nested() {
     check(|page| {
-        let is_operable = |at: &usize| matches!(page.elements[*at].name.as_str(), "a" | "button");
-        let all: Vec<usize> = (0..page.elements.len()).filter(is_operable).collect();
+        let is_interactive = |at: &usize| matches!(page.elements[*at].name.as_str(), "a" | "button");
+        let all: Vec<usize> = (0..page.elements.len()).filter(is_interactive).collect();
         let nested =
             all.iter().filter(|inner| all.iter().any(|outer| markup::is_within(&page.elements, **inner, *outer)));
-        nested.map(|at| format!("{} stands inside a link or a button", page.elements[*at].tag())).collect()
+        nested.map(|at| format!("{} is nested in a link or a button", page.elements[*at].tag())).collect()
     });
 }
 
 #[test]
-fn every_page_is_drawn_by_its_part_of_the_program() {
+fn every_route_renders_from_its_chunk() {
     for route in Route::all() {
         let location = Location { route: route.clone(), query: String::new() };
-        let page = render::<App>(AppProps { root: Root::Relative("./"), location });
-        assert!(page.contains("<h1"), "{} waits for a part", route.path());
+        let page = render::<App>(AppProps { root: BaseUrl::Relative("./"), location });
+        assert!(page.contains("<h1"), "{} is still waiting for a chunk", route.path());
     }
 }
 
 #[test]
-fn all_pages_have_one_policy() {
+fn all_pages_share_one_content_security_policy() {
     let policy = |page: &Page| {
-        let meta = page.named("meta").find(|meta| meta.get("http-equiv") == Some("Content-Security-Policy"));
+        let meta = page.by_tag("meta").find(|meta| meta.get("http-equiv") == Some("Content-Security-Policy"));
         meta.and_then(|meta| meta.get("content")).expect("a policy").to_owned()
     };
     let policies: BTreeSet<String> = PAGES.iter().map(policy).collect();

@@ -4,6 +4,6 @@
 mod shared;
 
 #[test]
-fn every_report_reads_as_in_the_golden_file() {
+fn reports_match_the_golden_file() {
     expect_test::expect_file!["../parity/reports.txt"].assert_eq(&shared::reports());
 }

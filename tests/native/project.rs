@@ -64,7 +64,7 @@ impl TemporaryFolder {
     /// Writes a file in the folder, creating any parent folders.
     pub fn write(&self, path: &str, text: &str) {
         let path = self.0.join(path);
-        fs::create_dir_all(path.parent().expect("it lies below the folder")).expect("a folder can be made");
+        fs::create_dir_all(path.parent().expect("the path has a parent")).expect("a folder can be made");
         fs::write(path, text).expect("a file can be written");
     }
 }

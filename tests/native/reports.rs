@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use faultline::labs::{Exhibit, Report};
+use faultline::labs::{LabDescriptor, Report};
 
 /// Returns a lab's report for a query, computing it only once.
-pub fn report(exhibit: &Exhibit, query: &str) -> Report {
-    static KNOWN: Mutex<BTreeMap<(&str, String), Report>> = Mutex::new(BTreeMap::new());
-    let known = || KNOWN.lock().expect("no run is made while it is held");
-    let key = (exhibit.lab.id, query.to_owned());
-    if let Some(report) = known().get(&key) {
+pub fn report(descriptor: &LabDescriptor, query: &str) -> Report {
+    static CACHE: Mutex<BTreeMap<(&str, String), Report>> = Mutex::new(BTreeMap::new());
+    let cache = || CACHE.lock().expect("the lock is never held during a run");
+    let key = (descriptor.lab.id, query.to_owned());
+    if let Some(report) = cache().get(&key) {
         return report.clone();
     }
-    let report = (exhibit.report)(query);
-    known().insert(key, report.clone());
+    let report = (descriptor.report)(query);
+    cache().insert(key, report.clone());
     report
 }

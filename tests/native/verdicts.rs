@@ -6,8 +6,8 @@ use faultline::platform::query;
 /// Asserts that the report for an unencoded query has the lines in `has` and none in `lacks`.
 #[track_caller]
 fn check(lab: &str, query: &str, has: &[&str], lacks: &[&str]) {
-    let exhibit = labs::exhibit(lab).expect(lab);
-    let text = (exhibit.report)(&query::from_readable(query)).text;
+    let descriptor = labs::descriptor(lab).expect(lab);
+    let text = (descriptor.report)(&query::encode_query(query)).text;
     for line in has {
         assert!(text.lines().any(|it| it == *line), "{lab}?{query} lacks `{line}`:\n{text}");
     }
@@ -19,7 +19,7 @@ fn check(lab: &str, query: &str, has: &[&str], lacks: &[&str]) {
 const LOST: &str = "Acknowledged writes lost: 1";
 
 #[test]
-fn a_leader_that_dies_for_good_loses_what_only_it_held() {
+fn a_permanent_leader_crash_loses_unreplicated_writes() {
     let steps =
         "do=0 write c0 x=1;25 partition r0 c0 | r1 r2 c1 c2;25 write c0 r0 x=2;40 crash r0;100 heal;150 read c1 x";
     check("single_leader", steps, &[LOST], &[]);
@@ -27,7 +27,7 @@ fn a_leader_that_dies_for_good_loses_what_only_it_held() {
 }
 
 #[test]
-fn what_a_deposed_leader_confirmed_is_lost_however_late_the_next_write_comes() {
+fn a_deposed_leaders_write_is_lost_whenever_the_next_one_comes() {
     for at in [59, 62, 65, 69] {
         let steps = format!(
             "lag=0ms&do=1 write c0 r0 x=1;5 partition r0 c0 | r1 r2 c1 c2;60 write c0 r0 x=2;{at} write c1 r1 x=3;\
@@ -38,14 +38,14 @@ fn what_a_deposed_leader_confirmed_is_lost_however_late_the_next_write_comes() {
 }
 
 #[test]
-fn two_panels_count_the_same_lost_writes() {
+fn both_panels_count_the_same_lost_writes() {
     let half_a_second =
         "do=0 write c0 x=1;100 partition r0 r1 c0 | r2 r3 c1;200 write c0 x=2;700 write c1 x=3;800 heal";
     check("multi_leader", half_a_second, &[LOST, "Writes lost to a later stamp: 1"], &[]);
 }
 
 #[test]
-fn equal_losses_count_equal_under_every_family() {
+fn lost_writes_are_counted_alike_in_every_family() {
     check(
         "families",
         "",
@@ -67,12 +67,12 @@ fn equal_losses_count_equal_under_every_family() {
 }
 
 #[test]
-fn a_client_that_gave_up_asks_a_replica_that_it_can_reach() {
+fn a_client_that_timed_out_switches_to_a_reachable_replica() {
     check("families", "", &["One leader: 1140    c2 read y (asks r2)", "One leader: 1142    c2 read y: 1"], &[]);
 }
 
 #[test]
-fn what_nothing_tested_is_not_praised() {
+fn untested_properties_are_reported_as_not_tested() {
     let writes_only = "do=0 write c0 r0 x=1";
     let untested = ["Stale reads: not tested", "Linearizable: not tested", "Read your writes: not tested"];
     check("quorum", writes_only, &untested, &[]);
@@ -81,13 +81,13 @@ fn what_nothing_tested_is_not_praised() {
 }
 
 #[test]
-fn requests_are_counted_in_one_way() {
-    let cut = "failover=off&acks=1&do=0 write c0 r0 x=1;20 partition r0 | r1 r2;30 write c0 r0 x=2";
-    check("single_leader", cut, &["Requests answered: 1 of 2", "Writes without an answer: 1"], &[]);
+fn answered_and_unanswered_requests_are_counted_consistently() {
+    let partitioned = "failover=off&acks=1&do=0 write c0 r0 x=1;20 partition r0 | r1 r2;30 write c0 r0 x=2";
+    check("single_leader", partitioned, &["Requests answered: 1 of 2", "Writes without an answer: 1"], &[]);
 }
 
 #[test]
-fn equal_siblings_are_two() {
+fn siblings_with_equal_values_stay_distinct() {
     check(
         "multi_leader",
         "story=likes&conflicts=siblings",
@@ -101,59 +101,59 @@ fn equal_siblings_are_two() {
 }
 
 #[test]
-fn a_step_that_names_nobody_says_so() {
+fn a_step_on_an_unknown_replica_is_reported() {
     check("quorum", "do=10 crash r9", &["`10 crash r9` does nothing: there is no r9, only r0 to r2"], &[]);
     check("quorum", "do=0 read c2 r8 x", &["`0 read c2 r8 x` does nothing: there is no r8, only r0 to r2"], &[]);
 }
 
 #[test]
 fn schemes_are_compared_on_the_same_keys_or_not_at_all() {
-    let exhibit = labs::exhibit("rebalancing").expect("a lab");
-    let text = (exhibit.report)("n=1000&v=256&keys=1000000&do=add").text;
+    let descriptor = labs::descriptor("rebalancing").expect("a lab");
+    let text = (descriptor.report)("n=1000&v=256&keys=1000000&do=add").text;
     assert!(text.contains("20,000 of the keys, too few to compare how even the servers are"), "{text}");
 }
 
 #[test]
-fn between_data_centres_a_reader_anywhere_stands_beside_one_at_the_writers() {
-    let exhibit = labs::exhibit("quorum").expect("a lab");
-    let text = (exhibit.report)("lat=wan&r=1&w=1").text;
+fn wan_reports_include_a_read_in_a_random_data_centre() {
+    let descriptor = labs::descriptor("quorum").expect("a lab");
+    let text = (descriptor.report)("lat=wan&r=1&w=1").text;
     assert!(text.contains("Current right after the write, in a random data centre: 33."), "{text}");
 }
 
 // --- Lost or merely unavailable
 
-const KEPT: &str = "Acknowledged writes lost: 0";
+const NONE_LOST: &str = "Acknowledged writes lost: 0";
 const OUT_OF_REACH: &str = "Out of reach, and not lost: c0 write x=1. Only servers that are down have it, and the \
     others can’t take over.";
 
 #[test]
-fn a_write_is_not_lost_while_everybody_waits_for_the_servers_that_have_it() {
+fn a_write_on_crashed_replicas_is_not_lost_while_the_rest_block() {
     let raft = "do=0 hold r0 > r2;1 write c0 r0 x=1;60 crash r0;60 crash r1;900 read c1 r2 x";
-    check("raft", raft, &[KEPT, OUT_OF_REACH], &[]);
-    check("raft", &format!("{raft};1500 restart r1;3000 read c1 r2 x"), &[KEPT], &[OUT_OF_REACH]);
+    check("raft", raft, &[NONE_LOST, OUT_OF_REACH], &[]);
+    check("raft", &format!("{raft};1500 restart r1;3000 read c1 r2 x"), &[NONE_LOST], &[OUT_OF_REACH]);
     let quorum = "do=0 partition r0 r1 | r2;1 write c0 r0 x=1;60 crash r0;60 crash r1;70 heal;200 read c1 r2 x";
-    check("quorum", quorum, &[KEPT, OUT_OF_REACH], &[]);
+    check("quorum", quorum, &[NONE_LOST, OUT_OF_REACH], &[]);
     // With R = 1 a single replica answers, and it lacks the write.
     check("quorum", &format!("r=1&{quorum}"), &[LOST], &[OUT_OF_REACH]);
     let agreed = "do=0 hold r0 > r2;1 write c0 r0 x=1;60 crash r0;60 crash r1;200 read c2 r2 x";
-    check("cap", &format!("side=cp&{agreed}"), &[&format!("CP: {KEPT}"), &format!("CP: {OUT_OF_REACH}")], &[]);
+    check("cap", &format!("side=cp&{agreed}"), &[&format!("CP: {NONE_LOST}"), &format!("CP: {OUT_OF_REACH}")], &[]);
 }
 
 #[test]
-fn without_a_failover_nobody_goes_on_without_the_leaders_log() {
+fn without_failover_a_crashed_leaders_writes_are_not_lost() {
     let steps = "do=0 partition r0 | r1 r2;1 write c0 r0 x=1;6 crash r0;7 heal;400 read c2 r2 x";
-    check("single_leader", &format!("failover=off&{steps}"), &[KEPT, OUT_OF_REACH], &[]);
+    check("single_leader", &format!("failover=off&{steps}"), &[NONE_LOST, OUT_OF_REACH], &[]);
     check("single_leader", steps, &[LOST], &[OUT_OF_REACH]);
     // Another server is down, so no majority can elect a leader.
-    check("single_leader", &format!("{steps};8 crash r1"), &[KEPT, OUT_OF_REACH], &[]);
+    check("single_leader", &format!("{steps};8 crash r1"), &[NONE_LOST, OUT_OF_REACH], &[]);
 }
 
 // --- Time without a working leader
 
 #[test]
-fn a_leader_that_reaches_nobody_is_none() {
-    let cut = "do=0 write c1 r1 x=1;30 partition r0 | r1 r2;50 write c1 r1 x=2;900 heal";
-    check("raft", cut, &["Elections won: 1", "Without a working leader: 164.055 ms"], &[]);
+fn an_isolated_leader_does_not_count_as_working() {
+    let partitioned = "do=0 write c1 r1 x=1;30 partition r0 | r1 r2;50 write c1 r1 x=2;900 heal";
+    check("raft", partitioned, &["Elections won: 1", "Without a working leader: 164.055 ms"], &[]);
     // The leader keeps acknowledging writes alone, unless each needs a follower's acknowledgement.
     let steps = "do=0 write c0 r0 x=1;30 partition r0 | r1 r2;300 heal";
     check("single_leader", &format!("failover=off&acks=0&{steps}"), &["Without a working leader: 0 ms"], &[]);
@@ -163,14 +163,14 @@ fn a_leader_that_reaches_nobody_is_none() {
 // --- Conflicts with unacknowledged writes
 
 #[test]
-fn a_write_that_a_conflict_lost_stands_beside_a_conflict() {
+fn a_write_lost_to_a_conflict_is_reported_with_the_conflict() {
     check("families", "", &["No leader: Acknowledged writes lost: 1", "No leader: Conflicting writes: 1"], &[]);
 }
 
 // --- Timeouts
 
 #[test]
-fn a_write_that_timed_out_is_without_an_answer_and_not_refused() {
+fn a_timed_out_write_counts_as_unanswered_not_refused() {
     let steps = "acks=2&failover=off&do=0 write c0 x=1;20 crash r1;30 write c0 x=2;300 read c2 r2 x";
     check("single_leader", steps, &["Writes without an answer: 1"], &["Writes refused: 1"]);
     let crashed = "side=cp&do=0 write c0 r0 x=1;20 crash r1;30 write c1 r1 x=2";
@@ -180,27 +180,27 @@ fn a_write_that_timed_out_is_without_an_answer_and_not_refused() {
 // --- Limits of a single run
 
 #[test]
-fn a_read_can_miss_a_write_though_none_does() {
+fn missing_overlap_is_reported_even_without_a_stale_read() {
     let overlap = "Overlap: any 1 of 3 servers for a read and any 2 for a write may share none. So a read can miss the \
         last write. Not every run shows it";
     check("quorum", "r=1", &[overlap, "Stale reads: 0"], &[]);
 }
 
 #[test]
-fn a_rule_that_would_ring_later_is_not_one_that_never_does() {
+fn an_alert_after_the_run_is_not_reported_as_never() {
     check("alarm", "errors=0s 3%", &["Last 3 days, burn rate 1: not within the run (formula: 2.4 h)"], &[]);
     // An error rate of 0.5 % is five times the error budget.
     check("alarm", "errors=0s 0.5%", &["Last hour, burn rate 14.4: never (formula: never)"], &[]);
 }
 
 #[test]
-fn a_server_alone_has_nobody_to_agree_with() {
+fn convergence_is_untested_with_one_live_replica() {
     let steps = "do=0 write c0 r0 x=1;20 crash r1;20 crash r2;30 read c0 r0 x;30 write c0 r0 x=2";
     check("quorum", steps, &["Converged: not tested"], &["Converged: yes"]);
 }
 
 #[test]
-fn no_answer_tells_that_an_overwritten_value_was_thrown_away() {
+fn a_lost_write_that_no_read_reveals_is_explained() {
     let split = "first=off&do=0 partition r0 c0 | r1 r2 c1;400 write c0 r0 x=1;410 write c1 r1 x=2;900 heal;\
         1500 read c1 r1 x";
     let unseen = "Linearizability judges only the answers, and no answer shows that a write is lost.";
@@ -209,7 +209,7 @@ fn no_answer_tells_that_an_overwritten_value_was_thrown_away() {
 }
 
 #[test]
-fn the_best_time_between_checkpoints_says_whose_formula_it_is() {
+fn the_optimal_checkpoint_interval_credits_youngs_formula() {
     let query = "checkpoint=1m&failure=6h";
     check("saved", query, &["Best time between checkpoints, by Young’s formula: 26 min 50.0 s"], &[]);
 }

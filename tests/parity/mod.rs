@@ -9,21 +9,21 @@
 use std::fmt::Write;
 
 use faultline::content;
-use faultline::labs::EXHIBITS;
+use faultline::labs::DESCRIPTORS;
 use faultline::platform::query;
 
 /// Returns the expected contents of `reports.txt`.
 pub fn reports() -> String {
     let mut text = String::new();
-    for exhibit in EXHIBITS {
-        let presets = content::presets_of(exhibit.lab.id).iter().map(|preset| query::from_readable(preset.scenario));
-        let promised = exhibit.promised.iter().map(|(query, _)| (*query).to_owned());
-        let mut queries: Vec<String> = std::iter::once(String::new()).chain(presets).chain(promised).collect();
+    for descriptor in DESCRIPTORS {
+        let presets = content::presets_of(descriptor.lab.id).iter().map(|preset| query::encode_query(preset.scenario));
+        let pinned = descriptor.pinned_links.iter().map(|(query, _)| (*query).to_owned());
+        let mut queries: Vec<String> = std::iter::once(String::new()).chain(presets).chain(pinned).collect();
         queries.dedup();
         for query in queries {
-            let report = (exhibit.report)(&query);
+            let report = (descriptor.report)(&query);
             let (outcome, fingerprint) = (without_log(&report.text), report.fingerprint);
-            writeln!(text, "--- {}?{query}\n{outcome}Trace: {fingerprint}\n", exhibit.lab.id)
+            writeln!(text, "--- {}?{query}\n{outcome}Trace: {fingerprint}\n", descriptor.lab.id)
                 .expect("writing to a string");
         }
     }

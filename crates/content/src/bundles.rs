@@ -16,79 +16,92 @@
 
 use std::collections::BTreeSet;
 
-use crate::types::{Asked, Block, Card, Doubt, Evidence, Inline, Kind, Line, Target, Term, Texts, TopicWords, Words};
+use crate::types::{
+    Block, Card, CardKind, Catalog, Evidence, Inline, InterviewQuestion, ListEntry, Myth, Target, Term, Texts,
+    TopicText,
+};
 
 /// Builds all bundles, each with its name.
-pub fn parts(words: &Words) -> Vec<(String, Texts)> {
-    let glossary = Texts { terms: words.terms.clone(), ..Texts::default() };
-    let doubts = doubts(words, |_| true);
-    let whole = [("doubts", doubts), ("glossary", glossary), ("lists", lists(words)), ("tonight", tonight(words))];
-    let whole = whole.map(|(name, texts)| (name.to_owned(), texts));
-    let of_topics = words.topics.iter().flat_map(|topic| {
-        let (concept, cards) = (concept(topic, words), cards(topic, words));
+pub fn bundles(catalog: &Catalog) -> Vec<(String, Texts)> {
+    let glossary = Texts { terms: catalog.terms.clone(), ..Texts::default() };
+    let myths = myths_bundle(catalog, |_| true);
+    let global = [
+        ("doubts", myths),
+        ("glossary", glossary),
+        ("lists", lists_bundle(catalog)),
+        ("tonight", interview_bundle(catalog)),
+    ];
+    let global = global.map(|(name, texts)| (name.to_owned(), texts));
+    let per_topic = catalog.topics.iter().flat_map(|topic| {
+        let (concept, cards) = (concept_bundle(topic, catalog), topic_cards_bundle(topic, catalog));
         [(format!("concept-{}", topic.id), concept), (format!("cards-{}", topic.id), cards)]
     });
-    whole.into_iter().chain(of_topics).collect()
+    global.into_iter().chain(per_topic).collect()
 }
 
 /// Bundles the myths that pass a filter, in file order.
-fn doubts(words: &Words, is_wanted: impl Fn(&Doubt) -> bool) -> Texts {
-    let wanted = words.doubts.iter().filter(|doubt| is_wanted(doubt));
-    let doubts = wanted.map(|doubt| Doubt { evidence: doubt.evidence.as_ref().map(without_proof), ..doubt.clone() });
-    with_terms(Texts { doubts: doubts.collect(), ..Texts::default() }, words)
+fn myths_bundle(catalog: &Catalog, is_wanted: impl Fn(&Myth) -> bool) -> Texts {
+    let wanted = catalog.myths.iter().filter(|myth| is_wanted(myth));
+    let myths = wanted.map(|myth| Myth { evidence: myth.evidence.as_ref().map(without_assertions), ..myth.clone() });
+    with_terms(Texts { myths: myths.collect(), ..Texts::default() }, catalog)
 }
 
-fn concept(topic: &TopicWords, words: &Words) -> Texts {
-    let Texts { doubts, .. } = doubts(words, |doubt| doubt.topic == topic.id);
-    with_terms(Texts { concept: topic.concept.clone(), doubts, ..Texts::default() }, words)
+fn concept_bundle(topic: &TopicText, catalog: &Catalog) -> Texts {
+    let Texts { myths, .. } = myths_bundle(catalog, |myth| myth.topic == topic.id);
+    with_terms(Texts { concept: topic.concept.clone(), myths, ..Texts::default() }, catalog)
 }
 
-fn cards(topic: &TopicWords, words: &Words) -> Texts {
-    asked(topic.cards.iter().collect(), Vec::new(), words)
+fn topic_cards_bundle(topic: &TopicText, catalog: &Catalog) -> Texts {
+    cards_bundle(topic.cards.iter().collect(), Vec::new(), catalog)
 }
 
-fn tonight(words: &Words) -> Texts {
-    let find = |(id, asked): &(String, Asked)| {
-        words.cards().find(|(_, card)| card.id == *id).map(|(_, card)| (card, asked.clone()))
+fn interview_bundle(catalog: &Catalog) -> Texts {
+    let find = |(id, question): &(String, InterviewQuestion)| {
+        catalog.cards().find(|(_, card)| card.id == *id).map(|(_, card)| (card, question.clone()))
     };
-    let (cards, questions) = words.tonight.iter().filter_map(find).unzip();
-    asked(cards, questions, words)
+    let (cards, questions) = catalog.interview.iter().filter_map(find).unzip();
+    cards_bundle(cards, questions, catalog)
 }
 
 /// Bundles cards with the misconceptions and terms that they refer to.
-fn asked(cards: Vec<&Card>, asked: Vec<Asked>, words: &Words) -> Texts {
+fn cards_bundle(cards: Vec<&Card>, cards_bundle: Vec<InterviewQuestion>, catalog: &Catalog) -> Texts {
     let distractors = cards.iter().flat_map(|card| &card.distractors);
-    let beliefs: BTreeSet<&str> = distractors.map(|distractor| distractor.misconception.as_str()).collect();
-    let misconceptions = words.misconceptions.iter().filter(|it| beliefs.contains(it.id.as_str())).cloned().collect();
+    let misconception_ids: BTreeSet<&str> = distractors.map(|distractor| distractor.misconception.as_str()).collect();
+    let misconceptions =
+        catalog.misconceptions.iter().filter(|it| misconception_ids.contains(it.id.as_str())).cloned().collect();
     let cards = cards.into_iter().map(|card| {
         let mut card = Card { syllabus: Vec::new(), ..card.clone() };
         let refuted = card.distractors.iter_mut().filter_map(|distractor| distractor.refuted.as_mut());
-        refuted.chain(card.evidence.as_mut()).for_each(|evidence| *evidence = without_proof(evidence));
+        refuted.chain(card.evidence.as_mut()).for_each(|evidence| *evidence = without_assertions(evidence));
         card
     });
-    with_terms(Texts { cards: cards.collect(), misconceptions, asked, ..Texts::default() }, words)
+    with_terms(
+        Texts { cards: cards.collect(), misconceptions, interview_questions: cards_bundle, ..Texts::default() },
+        catalog,
+    )
 }
 
-fn lists(words: &Words) -> Texts {
-    let prompts = words.cards().map(|(_, card)| Line { id: card.id.clone(), text: card.title() }).collect();
-    let distractors = words.cards().flat_map(|(_, card)| &card.distractors);
-    let named: BTreeSet<&str> = distractors.map(|distractor| distractor.misconception.as_str()).collect();
-    let beliefs = words.misconceptions.iter().filter(|it| named.contains(it.id.as_str()));
-    let beliefs = beliefs.map(|it| Line { id: it.id.clone(), text: it.name.clone() }).collect();
-    Texts { prompts, beliefs, finds: words.finds.clone(), ..Texts::default() }
+fn lists_bundle(catalog: &Catalog) -> Texts {
+    let prompts = catalog.cards().map(|(_, card)| ListEntry { id: card.id.clone(), text: card.title() }).collect();
+    let distractors = catalog.cards().flat_map(|(_, card)| &card.distractors);
+    let used: BTreeSet<&str> = distractors.map(|distractor| distractor.misconception.as_str()).collect();
+    let misconception_ids = catalog.misconceptions.iter().filter(|it| used.contains(it.id.as_str()));
+    let misconception_ids =
+        misconception_ids.map(|it| ListEntry { id: it.id.clone(), text: it.name.clone() }).collect();
+    Texts { prompts, misconception_names: misconception_ids, keywords: catalog.keywords.clone(), ..Texts::default() }
 }
 
-fn without_proof(evidence: &Evidence) -> Evidence {
+fn without_assertions(evidence: &Evidence) -> Evidence {
     Evidence { shows: Vec::new(), never_shows: Vec::new(), ..evidence.clone() }
 }
 
 /// Adds the terms that the text links to, with only the fields that an inline definition shows.
-fn with_terms(mut texts: Texts, words: &Words) -> Texts {
-    let mut named = BTreeSet::new();
-    each_text(&mut texts, &mut |text| name_terms(text, &mut named));
-    let terms = words.terms.iter().filter(|term| named.contains(&term.id)).map(|term| Term {
-        also: Vec::new(),
-        finds: Vec::new(),
+fn with_terms(mut texts: Texts, catalog: &Catalog) -> Texts {
+    let mut used = BTreeSet::new();
+    for_each_text(&mut texts, &mut |text| collect_terms(text, &mut used));
+    let terms = catalog.terms.iter().filter(|term| used.contains(&term.id)).map(|term| Term {
+        synonyms: Vec::new(),
+        keywords: Vec::new(),
         topics: Vec::new(),
         source: None,
         ..term.clone()
@@ -97,49 +110,49 @@ fn with_terms(mut texts: Texts, words: &Words) -> Texts {
     texts
 }
 
-fn name_terms(text: &[Inline], named: &mut BTreeSet<String>) {
+fn collect_terms(text: &[Inline], used: &mut BTreeSet<String>) {
     for part in text {
         match part {
             Inline::Text(_) | Inline::Code(_) => {}
-            Inline::Emphasis(parts) | Inline::Strong(parts) => name_terms(parts, named),
+            Inline::Emphasis(parts) | Inline::Strong(parts) => collect_terms(parts, used),
             Inline::Link(target, parts) => {
                 if let Target::Term(id) = target {
-                    named.insert(id.clone());
+                    used.insert(id.clone());
                 }
-                name_terms(parts, named);
+                collect_terms(parts, used);
             }
         }
     }
 }
 
 /// Visits all inline text in a bundle.
-fn each_text(texts: &mut Texts, act: &mut impl FnMut(&mut Vec<Inline>)) {
+fn for_each_text(texts: &mut Texts, visit: &mut impl FnMut(&mut Vec<Inline>)) {
     for block in &mut texts.concept {
         match block {
             Block::Heading { text, .. }
             | Block::Paragraph(text)
             | Block::Quote(text)
             | Block::Note(text)
-            | Block::Say(text) => act(text),
-            Block::Figure(figure) => act(&mut figure.caption),
-            Block::List { items, .. } => items.iter_mut().for_each(&mut *act),
-            Block::Table { head, rows } => head.iter_mut().chain(rows.iter_mut().flatten()).for_each(&mut *act),
+            | Block::ModelAnswer(text) => visit(text),
+            Block::Figure(figure) => visit(&mut figure.caption),
+            Block::List { items, .. } => items.iter_mut().for_each(&mut *visit),
+            Block::Table { head, rows } => head.iter_mut().chain(rows.iter_mut().flatten()).for_each(&mut *visit),
             Block::Code(_) => {}
         }
     }
-    texts.asked.iter_mut().for_each(|asked| act(&mut asked.say));
+    texts.interview_questions.iter_mut().for_each(|asked| visit(&mut asked.model_answer));
     for card in &mut texts.cards {
-        [&mut card.prompt, &mut card.answer, &mut card.why].into_iter().for_each(&mut *act);
+        [&mut card.prompt, &mut card.answer, &mut card.why].into_iter().for_each(&mut *visit);
         for distractor in &mut card.distractors {
-            [&mut distractor.text, &mut distractor.because].into_iter().for_each(&mut *act);
+            [&mut distractor.text, &mut distractor.because].into_iter().for_each(&mut *visit);
         }
-        if let Kind::Order(steps) = &mut card.kind {
-            steps.iter_mut().for_each(&mut *act);
+        if let CardKind::Order(steps) = &mut card.kind {
+            steps.iter_mut().for_each(&mut *visit);
         }
     }
-    texts.doubts.iter_mut().for_each(|doubt| act(&mut doubt.holds));
-    texts.misconceptions.iter_mut().for_each(|it| act(&mut it.explanation));
-    texts.terms.iter_mut().for_each(|term| act(&mut term.definition));
+    texts.myths.iter_mut().for_each(|myth| visit(&mut myth.correction));
+    texts.misconceptions.iter_mut().for_each(|it| visit(&mut it.explanation));
+    texts.terms.iter_mut().for_each(|term| visit(&mut term.definition));
 }
 
 #[cfg(test)]
@@ -149,7 +162,7 @@ mod tests {
     use crate::types::{Distractor, Misconception};
 
     fn text(source: &str) -> Vec<Inline> {
-        parse_inline(source).expect("the test's text is sound")
+        parse_inline(source).expect("valid Markdown")
     }
 
     fn term(id: &str) -> Term {
@@ -159,8 +172,8 @@ mod tests {
             id: id.into(),
             title: id.into(),
             definition,
-            also: some.clone(),
-            finds: some.clone(),
+            synonyms: some.clone(),
+            keywords: some.clone(),
             topics: some,
             source: None,
         }
@@ -171,7 +184,7 @@ mod tests {
         Some(Evidence { lab: "x".into(), scenario: "d=a".into(), shows, never_shows: Vec::new() })
     }
 
-    fn topic(id: &str, concept: &str) -> TopicWords {
+    fn topic(id: &str, concept: &str) -> TopicText {
         let distractor = Distractor {
             text: text("[one](term:of-a-choice)"),
             misconception: "believed".into(),
@@ -181,87 +194,87 @@ mod tests {
         let card = Card {
             id: format!("{id}-card"),
             syllabus: vec!["s".into()],
-            kind: Kind::Choice,
+            kind: CardKind::Choice,
             prompt: text("*Is [it](term:of-a-card)?*"),
             answer: text("no"),
             why: text("[See](doubt:d)"),
             distractors: vec![distractor],
             evidence: evidence(),
         };
-        TopicWords { id: id.into(), concept: vec![Block::Paragraph(text(concept))], cards: vec![card] }
+        TopicText { id: id.into(), concept: vec![Block::Paragraph(text(concept))], cards: vec![card] }
     }
 
-    fn words() -> Words {
+    fn catalog() -> Catalog {
         let misconception =
             |id: &str| Misconception { id: id.into(), name: id.into(), explanation: text("[so](term:of-a-belief)") };
-        let doubt = Doubt {
+        let myth = Myth {
             id: "d".into(),
             topic: "b".into(),
             source: "notes".into(),
-            says: "so".into(),
-            holds: text("[no](term:of-a-doubt)"),
+            claim: "so".into(),
+            correction: text("[no](term:of-a-doubt)"),
             evidence: evidence(),
         };
         let terms = ["of-a", "of-a-belief", "of-a-card", "of-a-choice", "of-a-doubt", "other"].map(term);
-        Words {
+        Catalog {
             topics: vec![topic("a", "**An [a](term:of-a)**"), topic("b", "A b")],
             terms: terms.to_vec(),
             misconceptions: vec![misconception("believed"), misconception("never-believed")],
-            doubts: vec![doubt],
-            finds: vec![Line { id: "a-lab".to_owned(), text: "what it shows".to_owned() }],
-            tonight: vec![("a-card".to_owned(), Asked::default())],
+            myths: vec![myth],
+            keywords: vec![ListEntry { id: "a-lab".to_owned(), text: "what it shows".to_owned() }],
+            interview: vec![("a-card".to_owned(), InterviewQuestion::default())],
         }
     }
 
     /// Summarises a bundle's contents by id.
-    fn held(name: &str) -> String {
-        let parts = parts(&words());
-        let (_, texts) = parts.iter().find(|(part, _)| part == name).expect(name);
+    fn summary(name: &str) -> String {
+        let all = bundles(&catalog());
+        let (_, texts) = all.iter().find(|(bundle_name, _)| bundle_name == name).expect(name);
         let ids = |ids: Vec<&String>| ids.into_iter().map(|id| format!(" {id}")).collect::<String>();
         format!(
             "{} blocks; cards{}; doubts{}; beliefs{}; terms{}",
             texts.concept.len(),
             ids(texts.cards.iter().map(|it| &it.id).collect()),
-            ids(texts.doubts.iter().map(|it| &it.id).collect()),
+            ids(texts.myths.iter().map(|it| &it.id).collect()),
             ids(texts.misconceptions.iter().map(|it| &it.id).collect()),
             ids(texts.terms.iter().map(|it| &it.id).collect()),
         )
     }
 
     #[test]
-    fn a_file_holds_what_its_page_shows_and_nothing_else() {
-        assert_eq!(held("concept-a"), "1 blocks; cards; doubts; beliefs; terms of-a");
-        assert_eq!(held("concept-b"), "1 blocks; cards; doubts d; beliefs; terms of-a-doubt");
+    fn a_bundle_holds_exactly_what_its_page_shows() {
+        assert_eq!(summary("concept-a"), "1 blocks; cards; doubts; beliefs; terms of-a");
+        assert_eq!(summary("concept-b"), "1 blocks; cards; doubts d; beliefs; terms of-a-doubt");
         let cards = "0 blocks; cards a-card; doubts; beliefs believed; terms of-a-belief of-a-card of-a-choice";
-        assert_eq!(held("cards-a"), cards);
-        assert_eq!(held("doubts"), "0 blocks; cards; doubts d; beliefs; terms of-a-doubt");
+        assert_eq!(summary("cards-a"), cards);
+        assert_eq!(summary("doubts"), "0 blocks; cards; doubts d; beliefs; terms of-a-doubt");
         let tonight = "0 blocks; cards a-card; doubts; beliefs believed; terms of-a-belief of-a-card of-a-choice";
-        assert_eq!(held("tonight"), tonight);
-        assert_eq!(parts(&words()).len(), 8, "two files a topic, and four for all of them");
-        assert!(held("glossary").ends_with("terms of-a of-a-belief of-a-card of-a-choice of-a-doubt other"));
+        assert_eq!(summary("tonight"), tonight);
+        assert_eq!(bundles(&catalog()).len(), 8, "two bundles per topic and four global ones");
+        assert!(summary("glossary").ends_with("terms of-a of-a-belief of-a-card of-a-choice of-a-doubt other"));
     }
 
     #[test]
-    fn lists_hold_plain_words_of_every_card_and_of_the_beliefs_behind_them() {
-        let parts = parts(&words());
-        let (_, lists) = parts.iter().find(|(part, _)| part == "lists").expect("the lists");
-        let line = |id: &str, text: &str| Line { id: id.to_owned(), text: text.to_owned() };
+    fn the_lists_bundle_has_plain_prompts_and_misconception_names() {
+        let all = bundles(&catalog());
+        let (_, lists) = all.iter().find(|(bundle_name, _)| bundle_name == "lists").expect("the lists");
+        let line = |id: &str, text: &str| ListEntry { id: id.to_owned(), text: text.to_owned() };
         assert_eq!(lists.prompts, [line("a-card", "Is it?"), line("b-card", "Is it?")]);
-        assert_eq!(lists.beliefs, [line("believed", "believed")]);
+        assert_eq!(lists.misconception_names, [line("believed", "believed")]);
     }
 
     #[test]
-    fn what_only_tests_ask_for_stays_at_home() {
-        for (name, texts) in parts(&words()) {
+    fn test_only_data_is_stripped() {
+        for (name, texts) in bundles(&catalog()) {
             assert!(texts.cards.iter().all(|card| card.syllabus.is_empty()), "{name}");
             let evidence = texts.cards.iter().map(|card| &card.evidence);
-            let evidence = evidence.chain(texts.doubts.iter().map(|doubt| &doubt.evidence)).flatten();
+            let evidence = evidence.chain(texts.myths.iter().map(|myth| &myth.evidence)).flatten();
             assert!(evidence.into_iter().all(|evidence| evidence.shows.is_empty()), "{name}");
             let mut wrong = texts.cards.iter().flat_map(|card| &card.distractors);
             let refuted = wrong.by_ref().flat_map(|distractor| &distractor.refuted);
             assert!(refuted.into_iter().all(|run| run.shows.is_empty()), "{name}");
-            let is_whole = name == "glossary";
-            assert!(texts.terms.iter().all(|term| term.also.is_empty() != is_whole), "{name}");
+            let is_glossary = name == "glossary";
+            assert!(texts.terms.iter().all(|term| term.synonyms.is_empty() != is_glossary), "{name}");
         }
     }
 }

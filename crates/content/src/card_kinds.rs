@@ -13,8 +13,8 @@ use std::collections::BTreeSet;
 
 use toml::Value;
 
-use crate::check::unknown;
-use crate::formulas::{MODELS, Signature};
+use crate::check::unknown_id_message;
+use crate::formulas::{FORMULAS, Signature};
 use crate::schema;
 use crate::types::{Draw, Numeric, Tolerance, Unit};
 
@@ -29,51 +29,52 @@ pub(crate) const CHOICES: std::ops::RangeInclusive<usize> = 2..=4;
 
 /// Converts a numeric card to the app's form, and returns any errors.
 pub(crate) fn numeric(numeric: &schema::Numeric) -> (Numeric, Vec<String>) {
-    let mut faults = Vec::new();
-    let mut note = |fault: Result<_, String>| fault.map_err(|fault| faults.push(fault)).unwrap_or_default();
+    let mut errors = Vec::new();
+    let mut or_record = |error: Result<_, String>| error.map_err(|error| errors.push(error)).unwrap_or_default();
     let draw = numeric.draw.iter().map(|(name, values)| {
-        let values = note(values_of(name, values));
+        let values = or_record(parse_values(name, values));
         Draw { name: name.clone(), values }
     });
     let draw = draw.collect();
-    let model = MODELS.iter().find(|model| model.name == numeric.model);
+    let model = FORMULAS.iter().find(|model| model.name == numeric.model);
     if model.is_none() {
-        faults.push(unknown("model", &numeric.model, &MODELS.iter().map(|model| model.name).collect()));
+        errors.push(unknown_id_message("model", &numeric.model, &FORMULAS.iter().map(|model| model.name).collect()));
     }
     let (unit, tolerance) = unit(&numeric.unit).map_or_else(
-        |fault| (Unit::Count, Err(fault)),
+        |error| (Unit::Count, Err(error)),
         |unit| {
-            faults.extend(model.iter().flat_map(|model| misfits(model, numeric, unit)));
+            errors.extend(model.iter().flat_map(|model| signature_errors(model, numeric, unit)));
             (unit, tolerance(&numeric.tolerance, unit))
         },
     );
-    let tolerance = tolerance.unwrap_or_else(|fault| {
-        faults.push(fault);
+    let tolerance = tolerance.unwrap_or_else(|error| {
+        errors.push(error);
         Tolerance::Absolute(0)
     });
-    (Numeric { model: numeric.model.clone(), draw, unit, tolerance }, faults)
+    (Numeric { model: numeric.model.clone(), draw, unit, tolerance }, errors)
 }
 
 /// Returns the mismatches between a card and its formula's signature.
-fn misfits(model: &Signature, numeric: &schema::Numeric, unit: Unit) -> Vec<String> {
+fn signature_errors(model: &Signature, numeric: &schema::Numeric, unit: Unit) -> Vec<String> {
     let missing = model.parameters.iter().filter(|name| !numeric.draw.contains_key(**name));
-    let missing = missing.map(|name| format!("draws no `{name}`, which the model `{}` needs", model.name));
+    let missing =
+        missing.map(|name| format!("has no `draw` values for `{name}`, which the model `{}` needs", model.name));
     let dimension = (unit.dimension() != model.dimension).then(|| {
         let units = Unit::ALL.iter().filter(|(_, unit)| unit.dimension() == model.dimension);
         let units: Vec<&str> = units.map(|(name, _)| *name).collect();
-        format!("has the unit `{}`; what the model `{}` gives is in {}", numeric.unit, model.name, units.join(" or "))
+        format!("has the unit `{}`; the model `{}` needs {}", numeric.unit, model.name, units.join(" or "))
     });
     missing.chain(dimension).collect()
 }
 
 /// Checks a numeric card's placeholders: each must be defined, and the prompt must state every input of the formula.
-pub(crate) fn names_in_texts(card: &schema::Card, numeric: &schema::Numeric) -> Vec<String> {
-    let mut faults = Vec::new();
+pub(crate) fn check_placeholders(card: &schema::Card, numeric: &schema::Numeric) -> Vec<String> {
+    let mut errors = Vec::new();
     let drawn: BTreeSet<&str> = numeric.draw.keys().map(String::as_str).collect();
-    let mut check = |place: &str, text: &str, computed: &[&str]| {
+    let mut check = |field: &str, text: &str, computed: &[&str]| {
         for name in placeholders(text) {
             if !drawn.contains(name) && !computed.contains(&name) {
-                faults.push(format!("uses `{{{name}}}` in its {place}, which is not drawn"));
+                errors.push(format!("uses `{{{name}}}` in its {field}, which is not defined in `draw`"));
             }
         }
     };
@@ -81,14 +82,15 @@ pub(crate) fn names_in_texts(card: &schema::Card, numeric: &schema::Numeric) -> 
     let evidence = card.evidence.iter();
     let evidence = evidence.flat_map(|it| [&it.scenario].into_iter().chain(&it.shows).chain(&it.never_shows));
     let rest = card.answer.iter().map(|text| ("answer", text)).chain(card.why.iter().map(|text| ("why", text)));
-    rest.chain(evidence.map(|text| ("evidence", text))).for_each(|(place, text)| check(place, text, &COMPUTED));
+    rest.chain(evidence.map(|text| ("evidence", text))).for_each(|(field, text)| check(field, text, &COMPUTED));
     let in_prompt: BTreeSet<&str> = placeholders(&card.prompt).into_iter().collect();
-    let parameters = MODELS.iter().find(|model| model.name == numeric.model).map_or(&[][..], |model| model.parameters);
-    let unsaid = parameters.iter().filter(|name| numeric.draw.contains_key(**name) && !in_prompt.contains(**name));
+    let parameters =
+        FORMULAS.iter().find(|model| model.name == numeric.model).map_or(&[][..], |model| model.parameters);
+    let unused = parameters.iter().filter(|name| numeric.draw.contains_key(**name) && !in_prompt.contains(**name));
     // A variable with a single value is a constant, which the prompt may state in words.
-    let unsaid = unsaid.filter(|name| numeric.draw[**name].as_array().is_none_or(|values| values.len() > 1));
-    faults.extend(unsaid.map(|name| format!("does not say `{{{name}}}` in its prompt")));
-    faults
+    let unused = unused.filter(|name| numeric.draw[**name].as_array().is_none_or(|values| values.len() > 1));
+    errors.extend(unused.map(|name| format!("does not use `{{{name}}}` in its prompt")));
+    errors
 }
 
 /// Returns the `{name}` placeholders in a text.
@@ -98,23 +100,23 @@ fn placeholders(text: &str) -> Vec<&str> {
 }
 
 /// Parses a list such as `["99", "99.9"]` or an inclusive range such as `"3..9"`.
-fn values_of(name: &str, values: &Value) -> Result<Vec<String>, String> {
-    let fault = || {
-        let example = "[\"99\", \"99.9\"] or \"3..9\" (both ends count)";
+fn parse_values(name: &str, values: &Value) -> Result<Vec<String>, String> {
+    let error = || {
+        let example = "[\"99\", \"99.9\"] or \"3..9\" (inclusive)";
         Err(format!("draws `{name}` from {values}; write at most {VALUES_MAX} values as {example}"))
     };
     let found: Option<Vec<String>> = match values {
         Value::Array(values) => values.iter().map(|value| value.as_str().map(str::to_owned)).collect(),
-        Value::String(range) => range_of(range),
+        Value::String(range) => parse_range(range),
         _ => None,
     };
     match found {
         Some(found) if (1..=VALUES_MAX).contains(&found.len()) => Ok(found),
-        _ => fault(),
+        _ => error(),
     }
 }
 
-fn range_of(range: &str) -> Option<Vec<String>> {
+fn parse_range(range: &str) -> Option<Vec<String>> {
     let (first, last) = range.split_once("..")?;
     let (first, last): (u32, u32) = (first.parse().ok()?, last.parse().ok()?);
     Some((first..=last).take(VALUES_MAX + 1).map(|value| value.to_string()).collect())
@@ -124,7 +126,7 @@ fn unit(name: &str) -> Result<Unit, String> {
     let found = Unit::ALL.iter().find(|(other, _)| *other == name).map(|(_, unit)| *unit);
     found.ok_or_else(|| {
         let names: Vec<&str> = Unit::ALL.iter().map(|(name, _)| *name).collect();
-        format!("has the unit `{name}`; there are {}", names.join(", "))
+        format!("has the unit `{name}`; expected one of {}", names.join(", "))
     })
 }
 
@@ -132,10 +134,10 @@ fn unit(name: &str) -> Result<Unit, String> {
 fn tolerance(text: &str, unit: Unit) -> Result<Tolerance, String> {
     use crate::formulas::Dimension;
 
-    let fault = || {
+    let error = || {
         let forms = match unit.dimension() {
             Dimension::Time => "`1%` or `30 s`",
-            Dimension::Share => "`1%`, which is of the smaller of the share and what is left of the whole",
+            Dimension::Fraction => "`1%`, which is relative to the smaller of the value and its complement",
             Dimension::Count => "`exact`, `1%` or `2`",
         };
         Err(format!("has the tolerance `{text}`; write {forms}"))
@@ -145,13 +147,13 @@ fn tolerance(text: &str, unit: Unit) -> Result<Tolerance, String> {
         let ppm = millionths(percent.trim_end()).map(|millionths| millionths / 100);
         return ppm
             .filter(|ppm| (1_000..=500_000).contains(ppm))
-            .map_or_else(fault, |ppm| Ok(Tolerance::Relative(ppm)));
+            .map_or_else(error, |ppm| Ok(Tolerance::Relative(ppm)));
     }
     match unit.dimension() {
         Dimension::Count if text == "exact" => Ok(Tolerance::Absolute(0)),
-        Dimension::Count => millionths(text).map_or_else(fault, |amount| Ok(Tolerance::Absolute(amount.into()))),
-        Dimension::Time => time(text).map_or_else(fault, |us| Ok(Tolerance::Absolute(us))),
-        Dimension::Share => fault(),
+        Dimension::Count => millionths(text).map_or_else(error, |amount| Ok(Tolerance::Absolute(amount.into()))),
+        Dimension::Time => time(text).map_or_else(error, |us| Ok(Tolerance::Absolute(us))),
+        Dimension::Fraction => error(),
     }
 }
 
@@ -180,37 +182,37 @@ fn millionths(number: &str) -> Option<u32> {
 }
 
 /// Validates the steps of an ordering card.
-pub(crate) fn order(steps: &[String]) -> Vec<String> {
-    let mut faults = Vec::new();
+pub(crate) fn check_order(steps: &[String]) -> Vec<String> {
+    let mut errors = Vec::new();
     if !STEPS.contains(&steps.len()) {
-        faults.push(format!("puts {} steps in order; three to seven can be kept in mind", steps.len()));
+        errors.push(format!("has {} steps in `order`; expected three to seven", steps.len()));
     }
-    let different: BTreeSet<&String> = steps.iter().collect();
-    if different.len() < steps.len() {
-        faults.push("has the same step twice: say what makes them different".to_owned());
+    let distinct: BTreeSet<&String> = steps.iter().collect();
+    if distinct.len() < steps.len() {
+        errors.push("has the same step twice: say what makes them different".to_owned());
     }
-    faults
+    errors
 }
 
 /// Validates a prediction card, apart from its references.
-pub(crate) fn predict(predict: &schema::Predict) -> Vec<String> {
-    let mut faults = Vec::new();
-    if !CHOICES.contains(&predict.choices.len()) {
-        faults.push("needs two to four choices; the first is what happens, and the page shuffles them".to_owned());
+pub(crate) fn check_prediction(check_prediction: &schema::Predict) -> Vec<String> {
+    let mut errors = Vec::new();
+    if !CHOICES.contains(&check_prediction.choices.len()) {
+        errors.push("needs two to four choices; the first is the correct one, and the page shuffles them".to_owned());
     }
-    for (at, choice) in predict.choices.iter().enumerate() {
+    for (at, choice) in check_prediction.choices.iter().enumerate() {
         if choice.shows.trim().is_empty() {
-            faults.push(format!("does not say by which line of the report “{}” would show: add `shows`", choice.text));
+            errors.push(format!("has no report line for the choice “{}”: add `shows`", choice.text));
         }
-        let is_twin = |other: &schema::Prediction| other.text == choice.text || other.shows == choice.shows;
-        if predict.choices[..at].iter().any(is_twin) {
-            faults.push(format!("offers “{}” twice, or by the same line of the report", choice.text));
+        let is_duplicate = |other: &schema::Prediction| other.text == choice.text || other.shows == choice.shows;
+        if check_prediction.choices[..at].iter().any(is_duplicate) {
+            errors.push(format!("has the choice “{}” twice, or two choices with the same `shows`", choice.text));
         }
     }
-    if predict.choices.first().is_some_and(|choice| choice.misconception.is_some()) {
-        faults.push("names a misconception behind its first choice, which is what happens".to_owned());
+    if check_prediction.choices.first().is_some_and(|choice| choice.misconception.is_some()) {
+        errors.push("has a misconception on its first choice, which is the correct one".to_owned());
     }
-    faults
+    errors
 }
 
 #[cfg(test)]
@@ -218,7 +220,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tolerance_is_read_in_its_unit() {
+    fn tolerances_are_parsed_by_unit() {
         let check = |text, unit, expect| assert_eq!(tolerance(text, unit).ok(), expect, "{text}");
         check("1%", Unit::Percent, Some(Tolerance::Relative(10_000)));
         check("0.5 %", Unit::Duration, Some(Tolerance::Relative(5_000)));
@@ -234,9 +236,9 @@ mod tests {
     }
 
     #[test]
-    fn a_range_counts_both_ends_and_has_an_end() {
-        assert_eq!(range_of("3..5").map(|values| values.join(" ")).as_deref(), Some("3 4 5"));
-        assert_eq!(range_of("0..4000000000").map(|values| values.len()), Some(VALUES_MAX + 1));
-        assert_eq!((range_of("5..3").map(|values| values.len()), range_of("3")), (Some(0), None));
+    fn ranges_are_inclusive_and_bounded() {
+        assert_eq!(parse_range("3..5").map(|values| values.join(" ")).as_deref(), Some("3 4 5"));
+        assert_eq!(parse_range("0..4000000000").map(|values| values.len()), Some(VALUES_MAX + 1));
+        assert_eq!((parse_range("5..3").map(|values| values.len()), parse_range("3")), (Some(0), None));
     }
 }

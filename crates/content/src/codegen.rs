@@ -6,14 +6,14 @@
 
 use std::fmt::Write;
 
-use crate::bundles::parts;
-use crate::exercises::{lessons, stories};
+use crate::bundles::bundles;
+use crate::exercises::{exercises, stories};
 use crate::load::{Content, TopicContent};
 use crate::schema::*;
 use crate::types::Texts;
 
 /// Generates the index. Each table is a separate static, so that a chunk links in only those that it uses.
-pub fn index(content: &Content) -> String {
+pub fn generate_index(content: &Content) -> String {
     let mut out = String::new();
     let mut table = |name: &str, kind: &str, rows: String| {
         writeln!(out, "pub static {name}: &[{kind}] = {rows};").expect("writing to a string");
@@ -23,9 +23,9 @@ pub fn index(content: &Content) -> String {
     table("MAP", "Outline", list(topics, outline));
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
-    table("PACKED", "(&str, &[u8])", list(&parts(&content.words()), packed));
-    table("LESSONS", "(&str, &str)", list(&lessons(content), |(lab, _)| included_words("lessons", lab)));
-    table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| included_words("story", lab)));
+    table("PACKED", "(&str, &[u8])", list(&bundles(&content.catalog()), include_bundle));
+    table("LESSONS", "(&str, &str)", list(&exercises(content), |(lab, _)| include_text("lessons", lab)));
+    table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| include_text("story", lab)));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
     out + &lab_rows(&content.labs)
@@ -49,12 +49,12 @@ fn lab_rows(labs: &[Lab]) -> String {
 }
 
 /// Generates an `include_bytes!` of a bundle that the build script writes.
-fn packed((name, _): &(String, Texts)) -> String {
+fn include_bundle((name, _): &(String, Texts)) -> String {
     format!("({name:?}, include_bytes!(concat!(env!(\"OUT_DIR\"), \"/words/{name}.bin\")))")
 }
 
 /// Generates an `include_str!` of a text file that the build script writes.
-fn included_words(prefix: &str, lab: &str) -> String {
+fn include_text(prefix: &str, lab: &str) -> String {
     format!("({lab:?}, include_str!(concat!(env!(\"OUT_DIR\"), \"/words/{prefix}-{lab}.txt\")))")
 }
 
@@ -66,10 +66,10 @@ fn card_ids(entry: &TopicContent) -> String {
 fn topic(entry: &TopicContent) -> String {
     let topic = &entry.topic;
     format!(
-        "Topic {{ id: {:?}, title: {:?}, is_open: {}, labs: {}, n_cards: {} }}",
+        "Topic {{ id: {:?}, title: {:?}, is_published: {}, labs: {}, n_cards: {} }}",
         topic.id.get_ref(),
         topic.title,
-        topic.state == State::Open,
+        topic.state == TopicState::Open,
         strings(&topic.labs),
         entry.cards.len(),
     )

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 /// An error in a content file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Problem {
+pub struct Diagnostic {
     /// The file, relative to the content folder.
     pub file: PathBuf,
     /// The one-based line, or 0 for the whole file.
@@ -14,7 +14,7 @@ pub struct Problem {
     pub message: String,
 }
 
-impl fmt::Display for Problem {
+impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "content/{}:{}: {}", self.file.display(), self.line, self.message)
     }
@@ -22,12 +22,12 @@ impl fmt::Display for Problem {
 
 /// Collects all errors, so that an author can fix them in one pass.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Problems(Vec<Problem>);
+pub struct Diagnostics(Vec<Diagnostic>);
 
-impl Problems {
+impl Diagnostics {
     /// Records an error.
     pub fn add(&mut self, file: &Path, line: usize, message: impl Into<String>) {
-        self.0.push(Problem { file: file.to_owned(), line, message: message.into() });
+        self.0.push(Diagnostic { file: file.to_owned(), line, message: message.into() });
     }
 
     /// Returns whether there are no errors.
@@ -36,7 +36,7 @@ impl Problems {
     }
 
     /// Returns the errors sorted by file and line, without duplicates.
-    pub fn sorted(mut self) -> Vec<Problem> {
+    pub fn sorted(mut self) -> Vec<Diagnostic> {
         self.0.sort();
         self.0.dedup();
         self.0

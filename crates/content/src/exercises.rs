@@ -18,11 +18,11 @@ use crate::schema::{Challenge, Preset, Story, StoryStep};
 /// ```
 pub fn stories(content: &Content) -> Vec<(String, String)> {
     let all = content.topics.iter().flat_map(|entry| &entry.stories);
-    all.map(|story| (story.lab.get_ref().clone(), lines_of(story))).collect()
+    all.map(|story| (story.lab.get_ref().clone(), story_lines(story))).collect()
 }
 
 /// Serialises a story. A question inherits the previous step's scenario.
-fn lines_of<'a>(story: &'a Story) -> String {
+fn story_lines<'a>(story: &'a Story) -> String {
     let mut scenario = "";
     let line = |step: &'a StoryStep| {
         scenario = step.scenario.as_deref().unwrap_or(scenario);
@@ -43,19 +43,19 @@ fn step_line(step: &StoryStep, scenario: &str) -> String {
 }
 
 /// Serialises every lab's exercises, as the lab id and its lines.
-pub fn lessons(content: &Content) -> Vec<(String, String)> {
+pub fn exercises(content: &Content) -> Vec<(String, String)> {
     let labs = content.topics.iter().flat_map(|entry| &entry.topic.labs);
-    labs.map(|lab| (lab.clone(), of_lab(lab, content))).collect()
+    labs.map(|lab| (lab.clone(), lab_exercises(lab, content))).collect()
 }
 
-fn of_lab(lab: &str, content: &Content) -> String {
-    let is_own = |other: &Option<String>, entry: &TopicContent| lab_or_first(other, entry) == lab;
+fn lab_exercises(lab: &str, content: &Content) -> String {
+    let is_for_lab = |other: &Option<String>, entry: &TopicContent| lab_or_first(other, entry) == lab;
     let mut lines = String::new();
     for entry in &content.topics {
-        for preset in entry.presets.iter().filter(|preset| is_own(&preset.lab, entry)) {
+        for preset in entry.presets.iter().filter(|preset| is_for_lab(&preset.lab, entry)) {
             lines += &line(&preset_fields(preset, content));
         }
-        for challenge in entry.challenges.iter().filter(|challenge| is_own(&challenge.lab, entry)) {
+        for challenge in entry.challenges.iter().filter(|challenge| is_for_lab(&challenge.lab, entry)) {
             lines += &line(&challenge_fields(challenge));
         }
     }
@@ -76,7 +76,7 @@ fn preset_fields(preset: &Preset, content: &Content) -> Vec<String> {
         preset.claim.clone(),
         preset.question.clone(),
         preset.correct.to_string(),
-        preset.belief.as_deref().and_then(|id| belief(id, content)).unwrap_or_default(),
+        preset.belief.as_deref().and_then(|id| refuted_claim(id, content)).unwrap_or_default(),
         preset.scenario.clone(),
     ];
     fields.extend(preset.choices.clone());
@@ -84,11 +84,11 @@ fn preset_fields(preset: &Preset, content: &Content) -> Vec<String> {
 }
 
 /// Returns the text of the myth or misconception that a preset refutes.
-fn belief(id: &str, content: &Content) -> Option<String> {
-    let doubt = content.doubts.iter().find(|doubt| doubt.id.get_ref() == id);
+fn refuted_claim(id: &str, content: &Content) -> Option<String> {
+    let myth = content.myths.iter().find(|myth| myth.id.get_ref() == id);
     let misconception = content.misconceptions.iter().find(|misconception| misconception.id.get_ref() == id);
-    let doubt = doubt.map(|doubt| format!("You may have heard: {}", doubt.says));
-    doubt.or_else(|| misconception.map(|misconception| format!("Common mistake: “{}”", misconception.name)))
+    let myth = myth.map(|myth| format!("You may have heard: {}", myth.says));
+    myth.or_else(|| misconception.map(|misconception| format!("Common mistake: “{}”", misconception.name)))
 }
 
 fn challenge_fields(challenge: &Challenge) -> Vec<String> {

@@ -27,7 +27,7 @@ const EXAMPLE: &str = "such as `![Ben asks only C.](<lab:quorum?r=1> \"shows Sta
 /// Describes the problem and its fix.
 pub(crate) fn parse(target: &str, details: &str, caption: Vec<Inline>) -> Result<Figure, String> {
     let Ok(Target::Lab(lab, query)) = parse_target(target) else {
-        return Err(format!("an image is a run of a lab, {EXAMPLE}"));
+        return Err(format!("an image must link to a lab run, {EXAMPLE}"));
     };
     let (shows, shows_with) = (Vec::new(), Vec::new());
     let mut figure = Figure { lab, query, from_ms: None, control: None, caption, shows, shows_with };
@@ -39,37 +39,39 @@ pub(crate) fn parse(target: &str, details: &str, caption: Vec<Inline>) -> Result
         } else if let Some(from) = detail.strip_prefix("from ") {
             let ms = from.strip_suffix("ms").and_then(|ms| ms.trim().parse().ok());
             figure.from_ms =
-                Some(ms.ok_or_else(|| format!("playing begins at a time such as `from 20ms`, not `{from}`"))?);
+                Some(ms.ok_or_else(|| format!("expected a start time such as `from 20ms`, not `{from}`"))?);
         } else if let Some((key, values)) = detail.split_once(" = ") {
-            figure.control = Some(control_of(key, values)?);
+            figure.control = Some(parse_control(key, values)?);
         } else {
-            return Err(format!("a figure knows `from 20ms`, `r = 1, 2` and `shows …`, not `{detail}`"));
+            return Err(format!(
+                "expected a figure option such as `from 20ms`, `r = 1, 2` or `shows …`, not `{detail}`"
+            ));
         }
     }
     if figure.caption.is_empty() {
         return Err(format!("a figure needs a caption, {EXAMPLE}"));
     }
     if figure.shows.is_empty() {
-        return Err(format!("a figure proves nothing: add what its report `shows`, {EXAMPLE}"));
+        return Err(format!("the figure has no assertions: add a report line with `shows`, {EXAMPLE}"));
     }
     let offered = figure.control.iter().flat_map(|control| &control.values).map(|(value, _)| value);
     if let Some((value, _)) = figure.shows_with.iter().find(|(value, _)| !offered.clone().any(|it| it == value)) {
         return Err(format!("`with {value} shows …` needs a setting that offers `{value}`"));
     }
     if let Some(control) = &figure.control {
-        open_with(control, &mut figure.query)?;
+        set_initial_value(control, &mut figure.query)?;
     }
     if figure.from_ms.is_some() && !figure.query.split('&').any(|pair| pair.starts_with("at=")) {
-        return Err("a figure that plays needs an end: add `at=…` to its link".to_owned());
+        return Err("a figure with `from` needs an end time: add `at=…` to its link".to_owned());
     }
     Ok(figure)
 }
 
 /// Ensures that the query sets the control's initial value. It defaults to the first value.
-fn open_with(control: &FigureControl, query: &mut String) -> Result<(), String> {
+fn set_initial_value(control: &FigureControl, query: &mut String) -> Result<(), String> {
     let FigureControl { key, values, .. } = control;
-    let own = query.split('&').filter_map(|pair| pair.split_once('=')).find(|(name, _)| name == key);
-    match own {
+    let current = query.split('&').filter_map(|pair| pair.split_once('=')).find(|(name, _)| name == key);
+    match current {
         Some((_, value)) if values.iter().any(|(offered, _)| offered == value) => {}
         Some((_, value)) => {
             return Err(format!("the figure opens with `{key}={value}`, which `{key} = …` does not offer"));
@@ -80,10 +82,10 @@ fn open_with(control: &FigureControl, query: &mut String) -> Result<(), String> 
     Ok(())
 }
 
-fn control_of(key: &str, values: &str) -> Result<FigureControl, String> {
+fn parse_control(key: &str, values: &str) -> Result<FigureControl, String> {
     let value = |value: &str| {
-        let (value, shown) = value.split_once('|').unwrap_or((value, value));
-        (value.trim().to_owned(), shown.trim().to_owned())
+        let (value, label) = value.split_once('|').unwrap_or((value, value));
+        (value.trim().to_owned(), label.trim().to_owned())
     };
     let values: Vec<(String, String)> = values.split(',').map(value).collect();
     if !(2..=7).contains(&values.len()) || values.iter().any(|(value, _)| value.is_empty()) {
@@ -98,12 +100,12 @@ mod tests {
     use crate::parse_blocks;
     use crate::types::Block;
 
-    fn fault(source: &str) -> String {
+    fn error(source: &str) -> String {
         parse_blocks(source).expect_err(source).remove(0).1
     }
 
     #[test]
-    fn a_figure_says_where_it_begins_what_can_be_changed_and_what_it_proves() {
+    fn a_figure_has_a_start_time_a_control_and_assertions() {
         let source = "![Ben asks *one*.](<lab:quorum?r=1&at=9ms&do=0 write c0 x=1;5 heal> \"from 5ms; r = 1, 2|two; \
                       shows c1 read x: 1\")";
         let blocks = parse_blocks(source).expect(source);
@@ -112,7 +114,7 @@ mod tests {
         assert_eq!(figure.query, "r=1&at=9ms&do=0 write c0 x=1;5 heal");
         let control = figure.control.as_ref().expect("r can be changed");
         let values: Vec<(&str, &str)> =
-            control.values.iter().map(|(value, shown)| (value.as_str(), shown.as_str())).collect();
+            control.values.iter().map(|(value, label)| (value.as_str(), label.as_str())).collect();
         assert_eq!((control.key.as_str(), values), ("r", vec![("1", "1"), ("2", "two")]));
         assert_eq!(control.label, "", "the lab's own label");
         assert_eq!(figure.shows, ["c1 read x: 1"]);
@@ -120,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn a_setting_can_have_a_name_that_suits_the_text() {
+    fn a_figure_can_relabel_its_setting() {
         let source = "![a](lab:quorum \"Ben asks: r = 1|one server, 2|two servers; shows x; with 2 shows y\")";
         let blocks = parse_blocks(source).expect(source);
         let [Block::Figure(figure)] = blocks.as_slice() else { panic!("{blocks:?}") };
@@ -131,19 +133,19 @@ mod tests {
     }
 
     #[test]
-    fn a_fault_in_a_figure_is_named() {
-        assert!(fault("![a](lab:quorum)").contains("proves nothing"));
-        assert!(fault("![a](https://example.org/a.png \"shows x\")").contains("a run of a lab"));
-        assert!(fault("![a](lab:quorum \"shows x; r = 1\")").contains("two to seven values"));
-        assert!(fault("![a](lab:quorum?r=3 \"shows x; r = 1, 2\")").contains("does not offer"));
+    fn invalid_figures_are_reported() {
+        assert!(error("![a](lab:quorum)").contains("has no assertions"));
+        assert!(error("![a](https://example.org/a.png \"shows x\")").contains("must link to a lab run"));
+        assert!(error("![a](lab:quorum \"shows x; r = 1\")").contains("two to seven values"));
+        assert!(error("![a](lab:quorum?r=3 \"shows x; r = 1, 2\")").contains("does not offer"));
         assert!(parse_blocks("![a](lab:quorum?n=3 \"shows x; r = 1, 2\")").is_ok());
-        assert!(fault("![a](lab:quorum \"shows x; r = 1, 2; with 3 shows y\")").contains("offers `3`"));
-        assert!(fault("![a](lab:quorum \"shows x; from 5\")").contains("`from 20ms`"));
-        assert!(fault("![a](lab:quorum \"shows x; from 5ms\")").contains("needs an end"));
-        assert!(fault("![a](lab:quorum?lat=2ms \"shows x; from 5ms\")").contains("needs an end"));
-        assert!(fault("![a](lab:quorum \"shows x; loud\")").contains("not `loud`"));
-        assert!(fault("![](lab:quorum \"shows x\")").contains("needs a caption"));
-        assert!(fault("![a](lab:quorum \"shows x\") Text").contains("all of its paragraph"));
-        assert!(fault("Text ![a](lab:quorum \"shows x\")").contains("a paragraph of its own"));
+        assert!(error("![a](lab:quorum \"shows x; r = 1, 2; with 3 shows y\")").contains("offers `3`"));
+        assert!(error("![a](lab:quorum \"shows x; from 5\")").contains("`from 20ms`"));
+        assert!(error("![a](lab:quorum \"shows x; from 5ms\")").contains("needs an end"));
+        assert!(error("![a](lab:quorum?lat=2ms \"shows x; from 5ms\")").contains("needs an end"));
+        assert!(error("![a](lab:quorum \"shows x; loud\")").contains("not `loud`"));
+        assert!(error("![](lab:quorum \"shows x\")").contains("needs a caption"));
+        assert!(error("![a](lab:quorum \"shows x\") Text").contains("alone in its paragraph"));
+        assert!(error("Text ![a](lab:quorum \"shows x\")").contains("a paragraph of its own"));
     }
 }

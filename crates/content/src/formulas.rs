@@ -11,7 +11,7 @@ pub enum Dimension {
     /// A duration.
     Time,
     /// A probability or fraction.
-    Share,
+    Fraction,
     /// A count, not necessarily an integer.
     Count,
 }
@@ -27,51 +27,51 @@ pub struct Signature {
     pub dimension: Dimension,
 }
 
-const fn of(name: &'static str, parameters: &'static [&'static str], dimension: Dimension) -> Signature {
+const fn formula(name: &'static str, parameters: &'static [&'static str], dimension: Dimension) -> Signature {
     Signature { name, parameters, dimension }
 }
 
 /// All formulas, grouped by subject.
-pub const MODELS: &[Signature] = {
-    use Dimension::{Count, Share, Time};
+pub const FORMULAS: &[Signature] = {
+    use Dimension::{Count, Fraction, Time};
     &[
         // Availability and repair.
-        of("downtime", &["availability", "period"], Time),
-        of("availability_of_downtime", &["downtime", "period"], Share),
-        of("availability_of_repair", &["mtbf", "mttr"], Share),
-        of("mtbf_needed", &["availability", "mttr"], Time),
-        of("outages", &["availability", "mttr"], Count),
-        of("reliability", &["mtbf", "time"], Share),
-        of("series", &["availability", "n"], Share),
-        of("parallel", &["availability", "n"], Share),
-        of("k_of_n", &["availability", "k", "n"], Share),
-        of("failures_allowed", &["availability", "requests"], Count),
+        formula("downtime", &["availability", "period"], Time),
+        formula("availability_of_downtime", &["downtime", "period"], Fraction),
+        formula("availability_of_repair", &["mtbf", "mttr"], Fraction),
+        formula("mtbf_needed", &["availability", "mttr"], Time),
+        formula("outages", &["availability", "mttr"], Count),
+        formula("reliability", &["mtbf", "time"], Fraction),
+        formula("series", &["availability", "n"], Fraction),
+        formula("parallel", &["availability", "n"], Fraction),
+        formula("k_of_n", &["availability", "k", "n"], Fraction),
+        formula("failures_allowed", &["availability", "requests"], Count),
         // Quorums.
-        of("crashes_survived", &["n", "quorum"], Count),
-        of("overlap", &["n", "r", "w"], Count),
-        of("smallest_quorum", &["n", "other"], Count),
-        of("majority", &["n"], Count),
-        of("byzantine", &["faults"], Count),
-        of("stale", &["n", "r", "w"], Share),
+        formula("crashes_survived", &["n", "quorum"], Count),
+        formula("overlap", &["n", "r", "w"], Count),
+        formula("smallest_quorum", &["n", "other"], Count),
+        formula("majority", &["n"], Count),
+        formula("byzantine", &["faults"], Count),
+        formula("stale", &["n", "r", "w"], Fraction),
         // Placement.
-        of("mod_moved", &["before", "after"], Share),
-        of("ring_moved", &["before", "after"], Share),
-        of("ring_unevenness", &["nodes", "tokens"], Share),
+        formula("mod_moved", &["before", "after"], Fraction),
+        formula("ring_moved", &["before", "after"], Fraction),
+        formula("ring_unevenness", &["nodes", "tokens"], Fraction),
         // Throughput and latency.
-        of("speedup", &["n", "writes"], Count),
-        of("in_flight", &["rate", "time"], Count),
-        of("response_time", &["service", "utilisation"], Time),
-        of("slowest_of", &["chance", "n"], Share),
-        of("cached_time", &["hits", "hit", "miss"], Time),
-        of("drain_time", &["backlog", "arriving", "served"], Time),
+        formula("speedup", &["n", "writes"], Count),
+        formula("in_flight", &["rate", "time"], Count),
+        formula("response_time", &["service", "utilisation"], Time),
+        formula("slowest_of", &["chance", "n"], Fraction),
+        formula("cached_time", &["hits", "hit", "miss"], Time),
+        formula("drain_time", &["backlog", "arriving", "served"], Time),
         // Retries and limits.
-        of("retries_in_layers", &["attempts", "layers"], Count),
-        of("backoff", &["first", "retries"], Time),
-        of("admitted", &["rate", "burst", "time"], Count),
+        formula("retries_in_layers", &["attempts", "layers"], Count),
+        formula("backoff", &["first", "retries"], Time),
+        formula("admitted", &["rate", "burst", "time"], Count),
         // Durability and membership.
-        of("storage_overhead", &["data", "parity"], Count),
-        of("checkpoint_interval", &["cost", "mtbf"], Time),
-        of("gossip_rounds", &["n"], Count),
+        formula("storage_overhead", &["data", "parity"], Count),
+        formula("checkpoint_interval", &["cost", "mtbf"], Time),
+        formula("gossip_rounds", &["n"], Count),
     ]
 };
 
@@ -80,7 +80,7 @@ impl Unit {
     pub fn dimension(self) -> Dimension {
         match self {
             Unit::Duration | Unit::Ms => Dimension::Time,
-            Unit::Percent | Unit::Share => Dimension::Share,
+            Unit::Percent | Unit::Share => Dimension::Fraction,
             Unit::Count => Dimension::Count,
         }
     }

@@ -45,13 +45,13 @@ mod output;
 pub mod schema;
 
 #[cfg(feature = "compile")]
-pub use bundles::parts;
+pub use bundles::bundles;
 #[cfg(feature = "compile")]
-pub use codegen::index;
+pub use codegen::generate_index;
 #[cfg(feature = "compile")]
-pub use diagnostic::{Problem, Problems};
+pub use diagnostic::{Diagnostic, Diagnostics};
 #[cfg(feature = "compile")]
-pub use exercises::{lessons, stories};
+pub use exercises::{exercises, stories};
 #[cfg(feature = "compile")]
 pub use load::{Content, TopicContent, load};
 #[cfg(feature = "compile")]

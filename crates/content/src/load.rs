@@ -7,10 +7,10 @@ use serde::de::DeserializeOwned;
 
 use crate::card_kinds;
 use crate::check;
-use crate::diagnostic::{Problem, Problems, line_at};
+use crate::diagnostic::{Diagnostic, Diagnostics, line_at};
 use crate::markdown::{parse_blocks, parse_inline};
 use crate::schema::*;
-use crate::types::{self, Block, Evidence, Inline, Kind, TopicWords, Words};
+use crate::types::{self, Block, CardKind, Catalog, Evidence, Inline, TopicText};
 
 /// All content, parsed and validated.
 #[derive(Debug, Default)]
@@ -26,13 +26,13 @@ pub struct Content {
     /// The named misconceptions.
     pub misconceptions: Vec<Misconception>,
     /// Statements in the source notes that are not true as written.
-    pub doubts: Vec<Doubt>,
+    pub myths: Vec<Myth>,
     /// Every question and concept in the source notes.
     pub syllabus: Vec<SyllabusEntry>,
     /// Search keywords for labs and cards.
-    pub finds: Vec<FoundBy>,
+    pub keywords: Vec<SearchKeywords>,
     /// The interview questions, in the order asked.
-    pub tonight: Vec<AskedTonight>,
+    pub interview: Vec<InterviewQuestion>,
 }
 
 /// A topic and the contents of its folder.
@@ -64,50 +64,54 @@ impl Content {
 
 impl Content {
     /// Converts the content to the types that the app reads.
-    pub fn words(&self) -> Words {
-        Words {
+    pub fn catalog(&self) -> Catalog {
+        Catalog {
             topics: self
                 .topics
                 .iter()
-                .filter(|topic| topic.topic.state == State::Open)
-                .map(TopicContent::words)
+                .filter(|topic| topic.topic.state == TopicState::Open)
+                .map(TopicContent::catalog)
                 .collect(),
-            terms: self.terms.iter().map(term_words).collect(),
-            misconceptions: self.misconceptions.iter().map(misconception_words).collect(),
-            doubts: self.doubts.iter().map(doubt_words).collect(),
-            finds: self.finds.iter().map(found_words).collect(),
-            tonight: self.tonight.iter().map(|asked| (asked.card.get_ref().clone(), asked_words(asked))).collect(),
+            terms: self.terms.iter().map(convert_term).collect(),
+            misconceptions: self.misconceptions.iter().map(convert_misconception).collect(),
+            myths: self.myths.iter().map(convert_myth).collect(),
+            keywords: self.keywords.iter().map(convert_keywords).collect(),
+            interview: self
+                .interview
+                .iter()
+                .map(|question| (question.card.get_ref().clone(), convert_interview_question(question)))
+                .collect(),
         }
     }
 }
 
-fn term_words(term: &Term) -> types::Term {
+fn convert_term(term: &Term) -> types::Term {
     types::Term {
         id: term.id.get_ref().clone(),
         title: term.title.clone(),
         definition: text(&term.definition),
-        also: term.also.clone(),
-        finds: term.finds.clone(),
+        synonyms: term.also.clone(),
+        keywords: term.finds.clone(),
         topics: term.topics.clone(),
         source: term.source.clone(),
     }
 }
 
-fn found_words(entry: &FoundBy) -> types::Line {
-    types::Line { id: entry.id.get_ref().clone(), text: entry.finds.join(" ") }
+fn convert_keywords(entry: &SearchKeywords) -> types::ListEntry {
+    types::ListEntry { id: entry.id.get_ref().clone(), text: entry.finds.join(" ") }
 }
 
-fn asked_words(asked: &AskedTonight) -> types::Asked {
-    types::Asked {
-        name: asked.name.clone(),
-        asks: asked.asks.clone(),
-        say: text(&asked.say),
-        moments_ms: asked.moments_ms,
-        before: asked.before.clone(),
+fn convert_interview_question(question: &InterviewQuestion) -> types::InterviewQuestion {
+    types::InterviewQuestion {
+        name: question.name.clone(),
+        question: question.asks.clone(),
+        model_answer: text(&question.say),
+        moments_ms: question.moments_ms,
+        before: question.before.clone(),
     }
 }
 
-fn misconception_words(misconception: &Misconception) -> types::Misconception {
+fn convert_misconception(misconception: &Misconception) -> types::Misconception {
     types::Misconception {
         id: misconception.id.get_ref().clone(),
         name: misconception.name.clone(),
@@ -115,28 +119,28 @@ fn misconception_words(misconception: &Misconception) -> types::Misconception {
     }
 }
 
-fn doubt_words(doubt: &Doubt) -> types::Doubt {
-    types::Doubt {
-        id: doubt.id.get_ref().clone(),
-        topic: doubt.topic.clone(),
-        source: doubt.source.clone(),
-        says: doubt.says.clone(),
-        holds: text(&doubt.holds),
-        evidence: doubt.evidence.clone(),
+fn convert_myth(myth: &Myth) -> types::Myth {
+    types::Myth {
+        id: myth.id.get_ref().clone(),
+        topic: myth.topic.clone(),
+        source: myth.source.clone(),
+        claim: myth.says.clone(),
+        correction: text(&myth.holds),
+        evidence: myth.evidence.clone(),
     }
 }
 
-fn card_words(card: &Card) -> types::Card {
+fn convert_card(card: &Card) -> types::Card {
     let distractor = |distractor: &Distractor| types::Distractor {
         text: text(&distractor.text),
         misconception: distractor.misconception.clone().unwrap_or_default(),
         because: distractor.wrong_because.as_deref().map(text).unwrap_or_default(),
         refuted: distractor.refuted.as_ref().map(|run| run.evidence(card.evidence.as_ref())),
     };
-    let mut found = types::Card {
+    let mut converted = types::Card {
         id: card.id.get_ref().clone(),
         syllabus: card.syllabus.clone(),
-        kind: if card.distractors.is_empty() { Kind::Recall } else { Kind::Choice },
+        kind: if card.distractors.is_empty() { CardKind::Recall } else { CardKind::Choice },
         prompt: text(&card.prompt),
         answer: card.answer.as_deref().map(text).unwrap_or_default(),
         why: card.why.as_deref().map(text).unwrap_or_default(),
@@ -144,31 +148,31 @@ fn card_words(card: &Card) -> types::Card {
         evidence: card.evidence.clone(),
     };
     if let Some(numeric) = &card.numeric {
-        found.kind = Kind::Numeric(card_kinds::numeric(numeric).0);
+        converted.kind = CardKind::Numeric(card_kinds::numeric(numeric).0);
     }
     if let Some(steps) = &card.order {
-        found.answer = text(&steps.join("; "));
-        found.kind = Kind::Order(steps.iter().map(|step| text(step)).collect());
+        converted.answer = text(&steps.join("; "));
+        converted.kind = CardKind::Order(steps.iter().map(|step| text(step)).collect());
     }
     if let Some(predict) = &card.predict {
-        predict_words(predict, &mut found);
+        convert_prediction(predict, &mut converted);
     }
-    found
+    converted
 }
 
 /// Fills in a prediction card. The first choice is the answer, and its report line is the evidence.
-fn predict_words(predict: &Predict, card: &mut types::Card) {
+fn convert_prediction(predict: &Predict, card: &mut types::Card) {
     let (lab, scenario) = (predict.lab.clone(), predict.scenario.clone());
     let lines: Vec<String> = predict.choices.iter().map(|choice| choice.shows.clone()).collect();
     let mut choices = predict.choices.iter();
     card.answer = choices.next().map(|choice| text(&choice.text)).unwrap_or_default();
-    let wrong = choices.map(|choice| types::Distractor {
+    let distractors = choices.map(|choice| types::Distractor {
         text: text(&choice.text),
         misconception: choice.misconception.clone().unwrap_or_default(),
         because: choice.wrong_because.as_deref().map(text).unwrap_or_default(),
         refuted: None,
     });
-    card.distractors = wrong.collect();
+    card.distractors = distractors.collect();
     let (shows, never_shows) = lines.split_at(lines.len().min(1));
     card.evidence = Some(Evidence {
         lab: lab.clone(),
@@ -176,7 +180,7 @@ fn predict_words(predict: &Predict, card: &mut types::Card) {
         shows: shows.to_vec(),
         never_shows: never_shows.to_vec(),
     });
-    card.kind = Kind::Predict(types::Predict { lab, scenario, shows: lines });
+    card.kind = CardKind::Predict(types::Predict { lab, scenario, shows: lines });
 }
 
 /// Parses inline Markdown that has already been validated.
@@ -185,11 +189,11 @@ fn text(source: &str) -> Vec<Inline> {
 }
 
 impl TopicContent {
-    fn words(&self) -> TopicWords {
-        TopicWords {
+    fn catalog(&self) -> TopicText {
+        TopicText {
             id: self.topic.id.get_ref().clone(),
             concept: self.concept.clone(),
-            cards: self.cards.iter().map(card_words).collect(),
+            cards: self.cards.iter().map(convert_card).collect(),
         }
     }
 }
@@ -198,40 +202,40 @@ impl TopicContent {
 ///
 /// # Errors
 /// Returns all errors of all files, sorted by file and line.
-pub fn load(root: &Path) -> Result<Content, Vec<Problem>> {
-    let mut reader = Reader { root, problems: Problems::default() };
+pub fn load(root: &Path) -> Result<Content, Vec<Diagnostic>> {
+    let mut loader = Loader { root, diagnostics: Diagnostics::default() };
     let mut content = Content {
-        labs: reader.toml::<Labs>("labs.toml").lab,
-        pillars: reader.toml::<Pillars>("pillars.toml").pillar,
-        terms: reader.toml::<Glossary>("glossary.toml").term,
-        misconceptions: reader.toml::<Misconceptions>("misconceptions.toml").misconception,
-        doubts: reader.toml::<Doubts>("doubts.toml").doubt,
-        syllabus: reader.toml::<Syllabus>("syllabus.toml").entry,
-        finds: reader.toml::<Finds>("finds.toml").entry,
-        tonight: reader.toml::<Tonight>("tonight.toml").question,
+        labs: loader.toml::<Labs>("labs.toml").lab,
+        pillars: loader.toml::<Pillars>("pillars.toml").pillar,
+        terms: loader.toml::<Glossary>("glossary.toml").term,
+        misconceptions: loader.toml::<Misconceptions>("misconceptions.toml").misconception,
+        myths: loader.toml::<Doubts>("doubts.toml").doubt,
+        syllabus: loader.toml::<Syllabus>("syllabus.toml").entry,
+        keywords: loader.toml::<Finds>("finds.toml").entry,
+        interview: loader.toml::<Tonight>("tonight.toml").question,
         topics: Vec::new(),
     };
-    for topic in reader.toml::<Topics>("topics.toml").topic {
+    for topic in loader.toml::<Topics>("topics.toml").topic {
         let labs = content.labs.iter().filter(|lab| lab.topic == *topic.id.get_ref());
         let labs = labs.map(|lab| lab.id.get_ref().clone()).collect();
-        let topic = reader.topic(Topic { labs, ..topic });
+        let topic = loader.topic(Topic { labs, ..topic });
         content.topics.push(topic);
     }
     content.terms.sort_by_key(|term| term.title.to_lowercase());
-    let mut problems = reader.problems;
-    check::check(root, &content, &mut problems);
-    if problems.is_empty() { Ok(content) } else { Err(problems.sorted()) }
+    let mut diagnostics = loader.diagnostics;
+    check::check(root, &content, &mut diagnostics);
+    if diagnostics.is_empty() { Ok(content) } else { Err(diagnostics.sorted()) }
 }
 
-struct Reader<'a> {
+struct Loader<'a> {
     root: &'a Path,
-    problems: Problems,
+    diagnostics: Diagnostics,
 }
 
-impl Reader<'_> {
+impl Loader<'_> {
     fn read(&mut self, file: &Path) -> String {
         fs::read_to_string(self.root.join(file)).unwrap_or_else(|error| {
-            self.problems.add(file, 0, format!("cannot be read: {error}"));
+            self.diagnostics.add(file, 0, format!("cannot be read: {error}"));
             String::new()
         })
     }
@@ -241,13 +245,13 @@ impl Reader<'_> {
         let text = self.read(file);
         toml::from_str(&text).unwrap_or_else(|error| {
             let line = error.span().map_or(0, |span| line_at(&text, span.start));
-            self.problems.add(file, line, error.message().to_owned());
+            self.diagnostics.add(file, line, error.message().to_owned());
             T::default()
         })
     }
 
     fn topic(&mut self, topic: Topic) -> TopicContent {
-        if topic.state == State::Planned {
+        if topic.state == TopicState::Planned {
             let (concept, cards, presets, challenges, stories) = (vec![], vec![], vec![], vec![], vec![]);
             return TopicContent { topic, concept, cards, presets, challenges, stories };
         }
@@ -263,9 +267,9 @@ impl Reader<'_> {
 
     fn concept(&mut self, file: &Path) -> Vec<Block> {
         let text = self.read(file);
-        parse_blocks(&text).unwrap_or_else(|faults| {
-            for (at, message) in faults {
-                self.problems.add(file, line_at(&text, at), message);
+        parse_blocks(&text).unwrap_or_else(|errors| {
+            for (at, message) in errors {
+                self.diagnostics.add(file, line_at(&text, at), message);
             }
             Vec::new()
         })

@@ -7,16 +7,16 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let [from, to] = &arguments[..] else {
-        eprintln!("usage: faultline-content AUTHORS-FOLDER FOLDER");
+        eprintln!("usage: faultline-content CONTENT-DIR OUT-DIR");
         return ExitCode::FAILURE;
     };
-    let problems = match faultline_content::load(Path::new(from)) {
+    let errors = match faultline_content::load(Path::new(from)) {
         Ok(content) => match faultline_content::write(&content, Path::new(to)) {
             Ok(()) => return ExitCode::SUCCESS,
             Err(error) => vec![format!("cannot write into {to}: {error}")],
         },
-        Err(problems) => problems.iter().map(ToString::to_string).collect(),
+        Err(errors) => errors.iter().map(ToString::to_string).collect(),
     };
-    problems.iter().for_each(|problem| eprintln!("error: {problem}"));
+    errors.iter().for_each(|error| eprintln!("error: {error}"));
     ExitCode::FAILURE
 }

@@ -17,19 +17,19 @@ use crate::types::{Block, Inline, Target};
 use pulldown_cmark::{BlockQuoteKind, CowStr, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 /// A byte offset and an error message.
-pub type TextFault = (usize, String);
+pub type MarkdownError = (usize, String);
 
 /// Parses the inline text of a card or definition.
 ///
 /// # Errors
 /// Anything but a single paragraph, such as a list, is an error.
-pub fn parse_inline(text: &str) -> Result<Vec<Inline>, Vec<TextFault>> {
+pub fn parse_inline(text: &str) -> Result<Vec<Inline>, Vec<MarkdownError>> {
     let mut reader = Reader::new(text);
     let mut parts = Vec::new();
     while let Some((event, at)) = reader.next() {
         match event {
             Event::Start(Tag::Paragraph) if parts.is_empty() => parts = reader.inlines(TagEnd::Paragraph),
-            _ => reader.fault(at, "only running text is possible here: one paragraph, no list, table or heading"),
+            _ => reader.error(at, "only inline text is allowed here: one paragraph, no list, table or heading"),
         }
     }
     reader.finish(parts)
@@ -39,7 +39,7 @@ pub fn parse_inline(text: &str) -> Result<Vec<Inline>, Vec<TextFault>> {
 ///
 /// # Errors
 /// Any syntax that [`Block`] cannot represent is an error.
-pub fn parse_blocks(text: &str) -> Result<Vec<Block>, Vec<TextFault>> {
+pub fn parse_blocks(text: &str) -> Result<Vec<Block>, Vec<MarkdownError>> {
     let mut reader = Reader::new(text);
     let mut blocks = Vec::new();
     while let Some((event, at)) = reader.next() {
@@ -54,14 +54,14 @@ struct Reader<'a> {
     events: Vec<(Event<'a>, Range<usize>)>,
     position: usize,
     source: &'a str,
-    faults: Vec<TextFault>,
+    errors: Vec<MarkdownError>,
 }
 
 impl<'a> Reader<'a> {
     fn new(source: &'a str) -> Self {
         let options = Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES | Options::ENABLE_GFM;
         let events = Parser::new_ext(source, options).into_offset_iter().collect();
-        Reader { events, position: 0, source, faults: Vec::new() }
+        Reader { events, position: 0, source, errors: Vec::new() }
     }
 
     fn next(&mut self) -> Option<(Event<'a>, usize)> {
@@ -70,12 +70,12 @@ impl<'a> Reader<'a> {
         Some((event, range.start))
     }
 
-    fn fault(&mut self, at: usize, message: impl Into<String>) {
-        self.faults.push((at, message.into()));
+    fn error(&mut self, at: usize, message: impl Into<String>) {
+        self.errors.push((at, message.into()));
     }
 
-    fn finish<T>(self, value: T) -> Result<T, Vec<TextFault>> {
-        if self.faults.is_empty() { Ok(value) } else { Err(self.faults) }
+    fn finish<T>(self, value: T) -> Result<T, Vec<MarkdownError>> {
+        if self.errors.is_empty() { Ok(value) } else { Err(self.errors) }
     }
 
     fn block(&mut self, event: Event<'a>, at: usize) -> Option<Block> {
@@ -95,15 +95,15 @@ impl<'a> Reader<'a> {
                     match event {
                         Event::Start(Tag::Paragraph) => text.extend(self.inlines(TagEnd::Paragraph)),
                         Event::End(TagEnd::BlockQuote(end)) if end == kind => break,
-                        _ => self.fault(at, "a quotation holds paragraphs only"),
+                        _ => self.error(at, "a block quote may only contain paragraphs"),
                     }
                 }
                 Some(match kind {
                     None => Block::Quote(text),
                     Some(BlockQuoteKind::Note) => Block::Note(text),
-                    Some(BlockQuoteKind::Tip) => Block::Say(text),
+                    Some(BlockQuoteKind::Tip) => Block::ModelAnswer(text),
                     Some(_) => {
-                        self.fault(at, "there are `> [!NOTE]` for the margin and `> [!TIP]` for what to say aloud");
+                        self.error(at, "use `> [!NOTE]` for a margin note or `> [!TIP]` for a model answer");
                         return None;
                     }
                 })
@@ -120,10 +120,10 @@ impl<'a> Reader<'a> {
             }
             other => {
                 let message = format!(
-                    "{} cannot be shown; use paragraphs, ## and ### headings, lists, tables, quotations and code",
-                    name_of(&other)
+                    "{} is not supported; use paragraphs, ## and ### headings, lists, tables, quotations and code",
+                    describe(&other)
                 );
-                self.fault(at, message);
+                self.error(at, message);
                 None
             }
         }
@@ -140,11 +140,11 @@ impl<'a> Reader<'a> {
         match figures::parse(&dest_url, &title, caption) {
             Ok(figure) if self.ends_paragraph() => Some(Block::Figure(figure)),
             Ok(_) => {
-                self.fault(range.start, "a figure is all of its paragraph: put an empty line behind it");
+                self.error(range.start, "a figure must be alone in its paragraph: add a blank line after it");
                 None
             }
             Err(message) => {
-                self.fault(range.start, message);
+                self.error(range.start, message);
                 None
             }
         }
@@ -166,19 +166,19 @@ impl<'a> Reader<'a> {
             HeadingLevel::H2 => 2,
             HeadingLevel::H3 => 3,
             _ => {
-                self.fault(at, "a heading starts with ## or ###: the page's title is the topic's");
+                self.error(at, "a heading must start with ## or ###; the page title comes from the topic");
                 2
             }
         };
         let Some(id) = id else {
-            self.fault(at, "a heading needs an anchor, such as `## The nines {#nines}`");
+            self.error(at, "a heading needs an anchor, such as `## The nines {#nines}`");
             return Block::Heading { level, id: String::new(), covers: Vec::new(), text, line: 0 };
         };
         let mut covers = Vec::new();
         for (key, value) in attrs {
             match (key.as_ref(), value) {
                 ("covers", Some(ids)) => covers.extend(ids.split(',').map(str::to_owned)),
-                _ => self.fault(at, format!("a heading knows `covers=id,id`, not `{key}`")),
+                _ => self.error(at, format!("expected the heading attribute `covers=id,id`, not `{key}`")),
             }
         }
         let line = crate::diagnostic::line_at(self.source, at);
@@ -191,7 +191,7 @@ impl<'a> Reader<'a> {
             match event {
                 Event::Start(Tag::Item) => items.push(self.inlines(TagEnd::Item)),
                 Event::End(TagEnd::List(_)) => break,
-                _ => self.fault(at, "a list holds items only"),
+                _ => self.error(at, "a list may only contain items"),
             }
         }
         Block::List { is_ordered, items }
@@ -206,11 +206,11 @@ impl<'a> Reader<'a> {
                 Event::End(TagEnd::TableHead) => head = std::mem::take(&mut row),
                 Event::End(TagEnd::TableRow) => rows.push(std::mem::take(&mut row)),
                 Event::End(TagEnd::Table) => break,
-                _ => self.fault(at, "a table holds rows only"),
+                _ => self.error(at, "a table may only contain rows"),
             }
         }
         if head.iter().any(Vec::is_empty) {
-            self.fault(at, "each column of a table needs a heading, the first one too");
+            self.error(at, "each column of a table needs a heading, the first one too");
         }
         Block::Table { head, rows }
     }
@@ -230,13 +230,13 @@ impl<'a> Reader<'a> {
                     let text = self.inlines(TagEnd::Link);
                     match parse_target(&dest_url) {
                         Ok(target) => parts.push(Inline::Link(target, text)),
-                        Err(message) => self.fault(at, message),
+                        Err(message) => self.error(at, message),
                     }
                 }
                 Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph) if end == TagEnd::Item => {}
                 other => {
-                    let message = format!("{} cannot stand in running text", name_of(&other));
-                    self.fault(at, message);
+                    let message = format!("{} is not allowed in inline text", describe(&other));
+                    self.error(at, message);
                 }
             }
         }
@@ -251,8 +251,8 @@ fn typeset(text: &str) -> String {
     let mut out = words.next().unwrap_or_default().to_owned();
     for word in words {
         let unit = word.trim_end_matches(|c: char| c.is_ascii_punctuation() && c != '%');
-        let is_bound = out.ends_with(|c: char| c.is_ascii_digit() || c == '}') && UNITS.contains(&unit);
-        out.push(if is_bound { '\u{a0}' } else { ' ' });
+        let is_unit = out.ends_with(|c: char| c.is_ascii_digit() || c == '}') && UNITS.contains(&unit);
+        out.push(if is_unit { '\u{a0}' } else { ' ' });
         out.push_str(word);
     }
     out
@@ -272,19 +272,19 @@ pub(crate) fn parse_target(url: &str) -> Result<Target, String> {
         "term" => Ok(Target::Term(rest)),
         "topic" => Ok(Target::Topic(rest)),
         "cards" => Ok(Target::Cards(rest)),
-        "doubt" => Ok(Target::Doubt(rest)),
+        "doubt" => Ok(Target::Myth(rest)),
         "lab" => {
             let (id, query) = rest.split_once('?').unwrap_or((&rest, ""));
             Ok(Target::Lab(id.to_owned(), query.to_owned()))
         }
         "https" => Ok(Target::Web(url.to_owned())),
         _ => Err(format!(
-            "a link leads to term:, topic:, lab:, cards:, doubt: or https:, such as `term:mtbf`, not to `{url}`"
+            "a link must start with term:, topic:, lab:, cards:, doubt: or https:, such as `term:mtbf`, not `{url}`"
         )),
     }
 }
 
-fn name_of(event: &Event<'_>) -> &'static str {
+fn describe(event: &Event<'_>) -> &'static str {
     match event {
         Event::Html(_) | Event::InlineHtml(_) | Event::Start(Tag::HtmlBlock) => "raw HTML",
         Event::Start(Tag::Image { .. }) => "an image, which needs a paragraph of its own,",
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn a_heading_carries_its_anchor_and_the_entries_it_covers() {
+    fn a_heading_has_an_anchor_and_syllabus_entries() {
         check(
             "## The *nines* {#nines covers=rp-nines,rp-series}",
             expect![[r#"
@@ -338,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_shown_is_a_fault_and_not_dropped() {
+    fn unsupported_syntax_is_an_error() {
         check(
             "<b>x</b>\n\n![x](y)\n\n[x](ftp://y)\n\n- a\n  - b\n",
             expect![[r#"
@@ -346,35 +346,35 @@ mod tests {
                     [
                         (
                             0,
-                            "raw HTML cannot stand in running text",
+                            "raw HTML is not allowed in inline text",
                         ),
                         (
                             4,
-                            "raw HTML cannot stand in running text",
+                            "raw HTML is not allowed in inline text",
                         ),
                         (
                             10,
-                            "an image is a run of a lab, such as `![Ben asks only C.](<lab:quorum?r=1> \"shows Stale reads: 0\")`",
+                            "an image must link to a lab run, such as `![Ben asks only C.](<lab:quorum?r=1> \"shows Stale reads: 0\")`",
                         ),
                         (
                             19,
-                            "a link leads to term:, topic:, lab:, cards:, doubt: or https:, such as `term:mtbf`, not to `ftp://y`",
+                            "a link must start with term:, topic:, lab:, cards:, doubt: or https:, such as `term:mtbf`, not `ftp://y`",
                         ),
                         (
                             39,
-                            "a list inside a list cannot stand in running text",
+                            "a list inside a list is not allowed in inline text",
                         ),
                         (
                             39,
-                            "this cannot stand in running text",
+                            "this is not allowed in inline text",
                         ),
                         (
                             33,
-                            "this cannot be shown; use paragraphs, ## and ### headings, lists, tables, quotations and code",
+                            "this is not supported; use paragraphs, ## and ### headings, lists, tables, quotations and code",
                         ),
                         (
                             33,
-                            "this cannot be shown; use paragraphs, ## and ### headings, lists, tables, quotations and code",
+                            "this is not supported; use paragraphs, ## and ### headings, lists, tables, quotations and code",
                         ),
                     ],
                 )
@@ -383,9 +383,9 @@ mod tests {
     }
 
     #[test]
-    fn a_column_without_a_heading_is_a_fault() {
-        let faults = parse_blocks("| | b |\n|---|---|\n| 1 | 2 |\n").expect_err("a screen reader needs it");
-        assert!(faults[0].1.starts_with("each column of a table needs a heading"), "{faults:?}");
+    fn a_column_without_a_heading_is_an_error() {
+        let errors = parse_blocks("| | b |\n|---|---|\n| 1 | 2 |\n").expect_err("a screen reader needs it");
+        assert!(errors[0].1.starts_with("each column of a table needs a heading"), "{errors:?}");
     }
 
     #[test]
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lab_link_keeps_its_readable_query() {
+    fn a_lab_link_keeps_its_unencoded_query() {
         check(
             "[try](<lab:availability?d=a 99% | b 99%>)",
             expect![[r#"

@@ -33,13 +33,13 @@ entries! {
     /// `misconceptions.toml`
     Misconceptions.misconception: Misconception,
     /// `doubts.toml`
-    Doubts.doubt: Doubt,
+    Doubts.doubt: Myth,
     /// `syllabus.toml`
     Syllabus.entry: SyllabusEntry,
     /// `finds.toml`
-    Finds.entry: FoundBy,
+    Finds.entry: SearchKeywords,
     /// `tonight.toml`
-    Tonight.question: AskedTonight,
+    Tonight.question: InterviewQuestion,
     /// `<topic>/cards.toml`
     Cards.cards: Card,
 }
@@ -167,7 +167,7 @@ pub struct Topic {
     /// One or two sentences for the course map.
     pub summary: String,
     /// Whether the topic is published.
-    pub state: State,
+    pub state: TopicState,
     /// The ids of the topic's labs, filled in from `labs.toml`.
     #[serde(skip)]
     pub labs: Vec<String>,
@@ -179,7 +179,7 @@ pub struct Topic {
 /// A topic's publication state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum State {
+pub enum TopicState {
     /// Published, with a folder that has a lesson and cards.
     Open,
     /// Listed in the course map only.
@@ -224,7 +224,7 @@ pub struct Term {
 /// Search keywords for a lab or card.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct FoundBy {
+pub struct SearchKeywords {
     /// The id of the lab or the card.
     pub id: Spanned<String>,
     /// Words and phrases that are not already in its title or question.
@@ -234,7 +234,7 @@ pub struct FoundBy {
 /// A common interview question.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct AskedTonight {
+pub struct InterviewQuestion {
     /// The id of the card that asks it.
     pub card: Spanned<String>,
     /// The subject, in a word or two.
@@ -267,7 +267,7 @@ pub struct Misconception {
 /// A myth: a statement in the source notes that is not true as written.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Doubt {
+pub struct Myth {
     /// Stable id. Text links to it as `doubt:id`.
     pub id: Spanned<String>,
     /// The topic on whose page it is shown.
@@ -293,11 +293,11 @@ pub struct SyllabusEntry {
     /// The question or concept.
     pub prompt: String,
     /// Whether the note itself answers it.
-    #[serde(default = "yes")]
+    #[serde(default = "default_true")]
     pub answered: bool,
 }
 
-fn yes() -> bool {
+fn default_true() -> bool {
     true
 }
 
@@ -400,9 +400,9 @@ pub struct Refuted {
 
 impl Refuted {
     /// Converts to [`Evidence`], taking the lab from the card's evidence if none is given.
-    pub fn evidence(&self, of_card: Option<&Evidence>) -> Evidence {
+    pub fn evidence(&self, card_evidence: Option<&Evidence>) -> Evidence {
         Evidence {
-            lab: self.lab.clone().or(of_card.map(|evidence| evidence.lab.clone())).unwrap_or_default(),
+            lab: self.lab.clone().or(card_evidence.map(|evidence| evidence.lab.clone())).unwrap_or_default(),
             scenario: self.scenario.clone(),
             shows: self.shows.clone(),
             never_shows: self.never_shows.clone(),

@@ -31,7 +31,7 @@ pub enum Target {
     /// A topic's cards, by the topic's id.
     Cards(String),
     /// A myth, by id.
-    Doubt(String),
+    Myth(String),
     /// An external URL.
     Web(String),
 }
@@ -79,7 +79,7 @@ pub enum Block {
     /// A margin note: `> [!NOTE]`.
     Note(Vec<Inline>),
     /// A spoken model answer for an interview: `> [!TIP]`.
-    Say(Vec<Inline>),
+    ModelAnswer(Vec<Inline>),
 }
 
 /// A lab run embedded in a lesson, with optional playback and one control.
@@ -122,7 +122,7 @@ impl Block {
             | Block::Paragraph(text)
             | Block::Quote(text)
             | Block::Note(text)
-            | Block::Say(text) => vec![text],
+            | Block::ModelAnswer(text) => vec![text],
             Block::List { items, .. } => items.iter().map(Vec::as_slice).collect(),
             Block::Table { head, rows } => head.iter().chain(rows.iter().flatten()).map(Vec::as_slice).collect(),
             Block::Code(_) => Vec::new(),
@@ -133,19 +133,19 @@ impl Block {
 
 /// All course text, before it is split into bundles.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Words {
+pub struct Catalog {
     /// The published topics, in teaching order.
-    pub topics: Vec<TopicWords>,
+    pub topics: Vec<TopicText>,
     /// The glossary, sorted by title.
     pub terms: Vec<Term>,
     /// The named misconceptions.
     pub misconceptions: Vec<Misconception>,
     /// Statements in the source notes that are not true as written.
-    pub doubts: Vec<Doubt>,
+    pub myths: Vec<Myth>,
     /// Search keywords, by lab or card id.
-    pub finds: Vec<Line>,
+    pub keywords: Vec<ListEntry>,
     /// The most common interview questions, each with its card's id.
-    pub tonight: Vec<(String, Asked)>,
+    pub interview: Vec<(String, InterviewQuestion)>,
 }
 
 /// The contents of one text bundle: the text for one kind of page. See the `bundles` module.
@@ -154,7 +154,7 @@ pub struct Texts {
     /// A topic's lesson.
     pub concept: Vec<Block>,
     /// A topic's myths, or all of them.
-    pub doubts: Vec<Doubt>,
+    pub myths: Vec<Myth>,
     /// The cards, in order.
     pub cards: Vec<Card>,
     /// The misconceptions that the cards refer to.
@@ -162,24 +162,24 @@ pub struct Texts {
     /// The terms that the text links to. The glossary bundle has all terms.
     pub terms: Vec<Term>,
     /// Card prompts, for lists.
-    pub prompts: Vec<Line>,
+    pub prompts: Vec<ListEntry>,
     /// Misconception names, for lists.
-    pub beliefs: Vec<Line>,
+    pub misconception_names: Vec<ListEntry>,
     /// Search keywords, by lab or card id.
-    pub finds: Vec<Line>,
+    pub keywords: Vec<ListEntry>,
     /// The interview question for each of `cards`.
-    pub asked: Vec<Asked>,
+    pub interview_questions: Vec<InterviewQuestion>,
 }
 
 /// An interview question, shown with a prediction card.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Asked {
+pub struct InterviewQuestion {
     /// The subject, in a word or two.
     pub name: String,
     /// The interviewer's question.
-    pub asks: String,
+    pub question: String,
     /// A spoken model answer, with the key terms emphasised.
-    pub say: Vec<Inline>,
+    pub model_answer: Vec<Inline>,
     /// Three times in the run, in milliseconds: where playback starts, where it pauses for the prediction, and where
     /// the answer is visible. All zero if the run is not animated.
     pub moments_ms: [u32; 3],
@@ -189,7 +189,7 @@ pub struct Asked {
 
 /// A list entry: an id with plain text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Line {
+pub struct ListEntry {
     /// The id of the card, lab or misconception.
     pub id: String,
     /// The plain text.
@@ -198,7 +198,7 @@ pub struct Line {
 
 /// A topic's lesson and cards.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TopicWords {
+pub struct TopicText {
     /// The topic's id.
     pub id: String,
     /// The lesson.
@@ -217,9 +217,9 @@ pub struct Term {
     /// The definition.
     pub definition: Vec<Inline>,
     /// Synonyms and other spellings, for search.
-    pub also: Vec<String>,
+    pub synonyms: Vec<String>,
     /// Other search keywords.
-    pub finds: Vec<String>,
+    pub keywords: Vec<String>,
     /// The topics it belongs to.
     pub topics: Vec<String>,
     /// The source of the definition.
@@ -238,13 +238,13 @@ pub struct Misconception {
 }
 
 /// Returns a misconception in quotation marks with a trailing space, or an empty string for empty input.
-pub fn quoted(belief: &str) -> String {
-    if belief.is_empty() { String::new() } else { format!("“{belief}” ") }
+pub fn quoted(misconception: &str) -> String {
+    if misconception.is_empty() { String::new() } else { format!("“{misconception}” ") }
 }
 
 /// A myth from the source notes, with its correction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Doubt {
+pub struct Myth {
     /// Stable id.
     pub id: String,
     /// The topic on whose page it is shown.
@@ -252,9 +252,9 @@ pub struct Doubt {
     /// The label of the source note.
     pub source: String,
     /// The note's statement, paraphrased.
-    pub says: String,
+    pub claim: String,
     /// The correction.
-    pub holds: Vec<Inline>,
+    pub correction: Vec<Inline>,
     /// The run that proves the correction.
     pub evidence: Option<Evidence>,
 }
@@ -267,7 +267,7 @@ pub struct Card {
     /// The syllabus entries that it covers.
     pub syllabus: Vec<String>,
     /// The kind of question.
-    pub kind: Kind,
+    pub kind: CardKind,
     /// The question. In a numeric card it has `{placeholders}` for the drawn values.
     pub prompt: Vec<Inline>,
     /// The correct choice, the ordered steps or the run's outcome. In a numeric card it has `{placeholders}`.
@@ -282,7 +282,7 @@ pub struct Card {
 
 /// The kind of question that a card asks.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Kind {
+pub enum CardKind {
     /// Free recall, which the student assesses.
     #[default]
     Recall,
@@ -337,7 +337,7 @@ impl Card {
     /// Returns the prompt as plain text, for lists. Placeholders become ellipses, as in “Up … % of the time”.
     pub fn title(&self) -> String {
         let text = plain(&self.prompt);
-        if !matches!(self.kind, Kind::Numeric(_)) {
+        if !matches!(self.kind, CardKind::Numeric(_)) {
             return text;
         }
         let mut parts = text.split('{');
@@ -392,7 +392,7 @@ pub struct Distractor {
 
 impl Distractor {
     /// Returns the id of the misconception behind the choice, if any.
-    pub fn belief(&self) -> Option<&str> {
+    pub fn misconception_id(&self) -> Option<&str> {
         Some(self.misconception.as_str()).filter(|id| !id.is_empty())
     }
 }
@@ -413,10 +413,10 @@ pub struct Evidence {
     pub never_shows: Vec<String>,
 }
 
-impl Words {
+impl Catalog {
     /// Looks up a myth by id.
-    pub fn doubt(&self, id: &str) -> Option<&Doubt> {
-        self.doubts.iter().find(|doubt| doubt.id == id)
+    pub fn myth(&self, id: &str) -> Option<&Myth> {
+        self.myths.iter().find(|myth| myth.id == id)
     }
 
     /// Returns every card with its topic's id.
@@ -427,12 +427,12 @@ impl Words {
 
 impl Texts {
     /// Serialises the bundle with postcard.
-    pub fn pack(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("strings and lists can be packed")
+    pub fn encode(&self) -> Vec<u8> {
+        postcard::to_allocvec(self).expect("strings and lists always serialise")
     }
 
     /// Deserialises a bundle. Returns `None` if it is truncated or from another version.
-    pub fn unpack(bytes: &[u8]) -> Option<Texts> {
+    pub fn decode(bytes: &[u8]) -> Option<Texts> {
         postcard::from_bytes(bytes).ok()
     }
 }
@@ -452,23 +452,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_title_leaves_open_what_is_drawn() {
-        let title = |kind: Kind, text: &str| {
+    fn titles_replace_placeholders_with_ellipses() {
+        let title = |kind: CardKind, text: &str| {
             let prompt = vec![Inline::Text(text.to_owned())];
             let (answer, why, distractors) = (Vec::new(), Vec::new(), Vec::new());
             let (id, syllabus) = (String::new(), Vec::new());
             Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None }.title()
         };
         let (unit, tolerance) = (Unit::Count, Tolerance::Absolute(0));
-        let numeric = || Kind::Numeric(Numeric { model: String::new(), draw: Vec::new(), unit, tolerance });
+        let numeric = || CardKind::Numeric(Numeric { model: String::new(), draw: Vec::new(), unit, tolerance });
         assert_eq!(title(numeric(), "Up {availability} % of {n} days?"), "Up … % of … days?");
         assert_eq!(title(numeric(), "Plain"), "Plain");
-        assert_eq!(title(Kind::Recall, "What does {} mean?"), "What does {} mean?");
+        assert_eq!(title(CardKind::Recall, "What does {} mean?"), "What does {} mean?");
     }
 
     #[test]
-    fn a_damaged_file_gives_no_texts() {
-        assert_eq!(Texts::unpack(&Texts::default().pack()), Some(Texts::default()));
-        assert_eq!(Texts::unpack(&[9, 9, 9]), None);
+    fn a_corrupt_bundle_fails_to_decode() {
+        assert_eq!(Texts::decode(&Texts::default().encode()), Some(Texts::default()));
+        assert_eq!(Texts::decode(&[9, 9, 9]), None);
     }
 }

@@ -6,13 +6,13 @@
 
 use std::cell::RefCell;
 
-use faultline_jobs::message::{self, GO_ON, Report};
-use faultline_jobs::placement_job::PlacingTask;
+use faultline_jobs::message::{self, RESUME, Report};
+use faultline_jobs::placement_job::PlacementTask;
 use faultline_jobs::tasks::{RaftRuns, SearchTask};
-use faultline_jobs::{Kind, Task};
+use faultline_jobs::{Task, TaskKind};
 use faultline_model::job::Job;
 use faultline_model::placement::rebalance;
-use faultline_model::protocols::caspaxos::Consensus;
+use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
@@ -31,72 +31,72 @@ fn main() {}
 
 /// Handles a request to start a task or resume the current one, and returns a progress report.
 #[wasm_bindgen]
-pub fn ask(question: &str) -> String {
-    SLOT.with_borrow_mut(|slot| slot.ask(question))
+pub fn ask(request: &str) -> String {
+    SLOT.with_borrow_mut(|slot| slot.handle(request))
 }
 
 /// Advances the job by one slice, and returns a report.
 #[wasm_bindgen]
 pub fn go_on() -> String {
-    SLOT.with_borrow_mut(JobSlot::go_on)
+    SLOT.with_borrow_mut(JobSlot::advance)
 }
 
 /// The worker's current job.
 #[derive(Default)]
-struct JobSlot(Option<Begun>);
+struct JobSlot(Option<BoxedJob>);
 
-type Begun = Box<dyn Job<Output = String>>;
+type BoxedJob = Box<dyn Job<Output = String>>;
 
 impl JobSlot {
-    fn ask(&mut self, question: &str) -> String {
-        if question != GO_ON {
+    fn handle(&mut self, request: &str) -> String {
+        if request != RESUME {
             // Free the previous job's memory before the next one allocates.
             self.0 = None;
-            self.0 = begin(question);
+            self.0 = start(request);
         }
         self.report()
     }
 
-    fn go_on(&mut self) -> String {
+    fn advance(&mut self) -> String {
         let Some(result) = self.0.as_mut().and_then(|job| job.advance(UNITS)) else { return self.report() };
         self.0 = None;
         Report::Done(&result).to_text()
     }
 
     fn report(&self) -> String {
-        self.0.as_ref().map_or(Report::Refused, |job| Report::Underway(job.done_permille())).to_text()
+        self.0.as_ref().map_or(Report::Refused, |job| Report::Running(job.done_permille())).to_text()
     }
 }
 
-fn begin(order: &str) -> Option<Begun> {
-    match message::kind(order)? {
-        Kind::ConsensusSearch => begin_as::<SearchTask<Consensus>>(order),
-        Kind::LeaderlessSearch => begin_as::<SearchTask<Leaderless>>(order),
-        Kind::MultiLeaderSearch => begin_as::<SearchTask<MultiLeader>>(order),
-        Kind::RaftSearch => begin_as::<SearchTask<Raft>>(order),
-        Kind::SingleLeaderSearch => begin_as::<SearchTask<SingleLeader>>(order),
-        Kind::RaftRuns => begin_as::<RaftRuns>(order),
-        Kind::Rebalancing => begin_as::<rebalance::Setup>(order),
-        Kind::Placing => begin_as::<PlacingTask>(order),
+fn start(request: &str) -> Option<BoxedJob> {
+    match message::decode_kind(request)? {
+        TaskKind::ConsensusSearch => start_as::<SearchTask<CasPaxos>>(request),
+        TaskKind::LeaderlessSearch => start_as::<SearchTask<Leaderless>>(request),
+        TaskKind::MultiLeaderSearch => start_as::<SearchTask<MultiLeader>>(request),
+        TaskKind::RaftSearch => start_as::<SearchTask<Raft>>(request),
+        TaskKind::SingleLeaderSearch => start_as::<SearchTask<SingleLeader>>(request),
+        TaskKind::RaftRuns => start_as::<RaftRuns>(request),
+        TaskKind::Rebalancing => start_as::<rebalance::Setup>(request),
+        TaskKind::Placement => start_as::<PlacementTask>(request),
     }
 }
 
-fn begin_as<T: Task + 'static>(order: &str) -> Option<Begun> {
-    let job = message::task::<T>(order)?.job()?;
-    Some(Box::new(Written { job, write: |output| message::written(output) }))
+fn start_as<T: Task + 'static>(request: &str) -> Option<BoxedJob> {
+    let job = message::decode_task::<T>(request)?.into_job()?;
+    Some(Box::new(EncodedJob { job, encode: |output| message::encode(output) }))
 }
 
 /// A job whose result is serialised as text.
-struct Written<J: Job> {
+struct EncodedJob<J: Job> {
     job: J,
-    write: fn(&J::Output) -> String,
+    encode: fn(&J::Output) -> String,
 }
 
-impl<J: Job> Job for Written<J> {
+impl<J: Job> Job for EncodedJob<J> {
     type Output = String;
 
     fn advance(&mut self, units: u32) -> Option<String> {
-        self.job.advance(units).as_ref().map(self.write)
+        self.job.advance(units).as_ref().map(self.encode)
     }
 
     fn done_permille(&self) -> u16 {

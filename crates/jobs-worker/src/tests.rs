@@ -4,17 +4,17 @@ use std::fmt::Debug;
 use std::rc::{Rc, Weak};
 
 use faultline_jobs::message::STOP;
-use faultline_jobs::pool::{Errand, Line, Pool, Stand};
-use faultline_jobs::tasks::Searched;
+use faultline_jobs::pool::{Batch, JobStatus, Pool, WorkerPort};
+use faultline_jobs::tasks::Searchable;
 use faultline_model::checks::Property;
-use faultline_model::counterexample::{Long, Question, Scope, Search};
+use faultline_model::counterexample::{DeepSearch, Scope, Search, SearchSpec};
 use faultline_model::job;
 use faultline_model::placement::access::Access;
 use faultline_model::placement::dataset::{DataKind, Dataset};
 use faultline_model::placement::rebalance::{Change, Scheme};
-use faultline_model::placement::salt::{Salting, Side};
+use faultline_model::placement::salt::{SaltPosition, Salting};
 use faultline_model::protocols::raft::trials::Trials;
-use faultline_model::protocols::raft::{Rule, Rules};
+use faultline_model::protocols::raft::{SafetyRule, SafetyRules};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
@@ -22,109 +22,111 @@ use super::*;
 
 /// A fake worker that mimics the worker script.
 #[derive(Default)]
-struct Thread {
+struct FakeWorker {
     is_ready: bool,
     slot: JobSlot,
     /// The id of the running task.
-    going: Option<String>,
+    running: Option<String>,
     /// Messages in flight to the main thread.
     outbox: Vec<String>,
 }
 
-struct Wire(Rc<RefCell<Thread>>);
+struct FakePort(Rc<RefCell<FakeWorker>>);
 
-impl Line for Wire {
+impl WorkerPort for FakePort {
     fn post(&self, text: &str) {
-        let mut thread = self.0.borrow_mut();
-        assert!(thread.is_ready, "a worker hears nothing before it has started");
-        thread.going = None;
+        let mut worker = self.0.borrow_mut();
+        assert!(worker.is_ready, "no message is posted before the worker is ready");
+        worker.running = None;
         if text != STOP {
-            let (number, question) = text.split_once('\n').expect("a number");
-            let report = thread.slot.ask(question);
-            thread.say(number, &report);
+            let (id, request) = text.split_once('\n').expect("a task id");
+            let report = worker.slot.handle(request);
+            worker.reply(id, &report);
         }
     }
 }
 
-impl Thread {
-    fn say(&mut self, number: &str, report: &str) {
-        self.going = matches!(Report::from_text(report), Report::Underway(_)).then(|| number.to_owned());
-        self.outbox.push(format!("{number}\n{report}"));
+impl FakeWorker {
+    fn reply(&mut self, id: &str, report: &str) {
+        self.running = matches!(Report::from_text(report), Report::Running(_)).then(|| id.to_owned());
+        self.outbox.push(format!("{id}\n{report}"));
     }
 }
 
 /// The spawned workers, by id.
-type Threads = Vec<(u32, Weak<RefCell<Thread>>)>;
+type Workers = Vec<(u32, Weak<RefCell<FakeWorker>>)>;
 
 struct Browser {
-    pool: Pool<Wire>,
-    threads: Rc<RefCell<Threads>>,
+    pool: Pool<FakePort>,
+    workers: Rc<RefCell<Workers>>,
 }
 
 impl Browser {
     fn new(n_cores: u32) -> Browser {
-        let threads = Rc::new(RefCell::new(Threads::new()));
-        let known = threads.clone();
-        let start = move |number| {
-            let thread = Rc::default();
-            known.borrow_mut().push((number, Rc::downgrade(&thread)));
-            Some(Wire(thread))
+        let workers = Rc::new(RefCell::new(Workers::new()));
+        let known = workers.clone();
+        let start = move |id| {
+            let worker = Rc::default();
+            known.borrow_mut().push((id, Rc::downgrade(&worker)));
+            Some(FakePort(worker))
         };
-        Browser { pool: Pool::new(n_cores, Box::new(start)), threads }
+        Browser { pool: Pool::new(n_cores, Box::new(start)), workers }
     }
 
-    fn alive(&self) -> Vec<(u32, Rc<RefCell<Thread>>)> {
-        self.threads.borrow().iter().filter_map(|(number, thread)| Some((*number, thread.upgrade()?))).collect()
+    fn alive(&self) -> Vec<(u32, Rc<RefCell<FakeWorker>>)> {
+        self.workers.borrow().iter().filter_map(|(id, worker)| Some((*id, worker.upgrade()?))).collect()
     }
 
-    fn n_going(&self) -> usize {
-        self.alive().iter().filter(|(_, thread)| thread.borrow().going.is_some()).count()
+    fn n_running(&self) -> usize {
+        self.alive().iter().filter(|(_, worker)| worker.borrow().running.is_some()).count()
     }
 
     /// Delivers each worker's messages, last worker first, then advances that worker. Its report arrives in the next
     /// tick.
-    fn turn(&mut self) {
-        for (number, thread) in self.alive().into_iter().rev() {
-            if !std::mem::replace(&mut thread.borrow_mut().is_ready, true) {
-                self.pool.hear_ready(number);
+    fn tick(&mut self) {
+        for (id, worker) in self.alive().into_iter().rev() {
+            if !std::mem::replace(&mut worker.borrow_mut().is_ready, true) {
+                self.pool.on_ready(id);
             }
-            let posted = std::mem::take(&mut thread.borrow_mut().outbox);
-            posted.iter().for_each(|posted| self.pool.hear(posted));
-            let mut thread = thread.borrow_mut();
-            if let Some(task) = thread.going.take() {
-                let report = thread.slot.go_on();
-                thread.say(&task, &report);
+            let posted = std::mem::take(&mut worker.borrow_mut().outbox);
+            posted.iter().for_each(|posted| self.pool.on_message(posted));
+            let mut worker = worker.borrow_mut();
+            if let Some(task) = worker.running.take() {
+                let report = worker.slot.advance();
+                worker.reply(&task, &report);
             }
         }
     }
 
-    fn turns(&mut self, n: u32) {
-        (0..n).for_each(|_| self.turn());
+    fn ticks(&mut self, n: u32) {
+        (0..n).for_each(|_| self.tick());
     }
 
-    fn send<T: Task>(&mut self, tasks: &[T]) -> Errand {
-        self.pool.send(tasks.iter().map(message::order).collect())
+    fn send<T: Task>(&mut self, tasks: &[T]) -> Batch {
+        self.pool.send(tasks.iter().map(message::encode_request).collect())
     }
 
-    fn outputs<T: Task>(&mut self, errand: &Errand) -> Vec<T::Output> {
+    fn outputs<T: Task>(&mut self, batch: &Batch) -> Vec<T::Output> {
         for _ in 0..100_000 {
-            match self.pool.stand(errand) {
-                Stand::Done(all) => return all.iter().map(|it| message::output::<T>(it).expect("a result")).collect(),
-                Stand::Failed => panic!("the errand failed"),
-                _ => self.turn(),
+            match self.pool.status(batch) {
+                JobStatus::Done(all) => {
+                    return all.iter().map(|it| message::decode_output::<T>(it).expect("a result")).collect();
+                }
+                JobStatus::Failed => panic!("the batch failed"),
+                _ => self.tick(),
             }
         }
-        panic!("the errand does not end");
+        panic!("the batch did not finish");
     }
 
     fn run<T: Task>(&mut self, tasks: &[T]) -> Vec<T::Output> {
-        let errand = self.send(tasks);
-        self.outputs::<T>(&errand)
+        let batch = self.send(tasks);
+        self.outputs::<T>(&batch)
     }
 }
 
-fn question<P: Searched>(protocol: P, property: Property) -> Question<P> {
-    Question::new(protocol, Setup::default(), 3, property)
+fn search_spec<P: Searchable>(protocol: P, property: Property) -> SearchSpec<P> {
+    SearchSpec::new(protocol, Setup::default(), 3, property)
 }
 
 /// A rebalancing task that takes about twenty ticks.
@@ -132,43 +134,43 @@ fn plan(seed: u64) -> rebalance::Setup {
     rebalance::Setup { n_keys: 10_000, seed, ..rebalance::Setup::default() }
 }
 
-fn on_the_page<T: Task>(task: T) -> T::Output {
-    job::run(task.job().expect("a job"))
+fn run_locally<T: Task>(task: T) -> T::Output {
+    job::run(task.into_job().expect("a job"))
 }
 
 #[test]
-fn a_search_in_a_worker_answers_as_on_the_page() {
-    fn is_found<P: Searched + Clone + Debug>(question: Question<P>) -> bool {
+fn a_search_in_a_worker_matches_the_main_thread() {
+    fn is_found<P: Searchable + Clone + Debug>(question: SearchSpec<P>) -> bool {
         let answer = Browser::new(2).run(&[SearchTask::from(question.clone())]).remove(0);
         assert_eq!(answer, job::run(Search::new(question.clone())), "{question:?}");
         answer.found.is_some()
     }
-    assert!(is_found(question(Leaderless::new(3, 1, 1), Property::NoStaleRead)));
-    assert!(is_found(question(MultiLeader::new(3), Property::NoAckedWriteLost)));
-    assert!(is_found(question(SingleLeader::new(3), Property::NoStaleRead)));
-    let consensus = Consensus { timeout: Tick(100_000), retry_pause_max: Tick(10_000), n_tries_max: 3 };
+    assert!(is_found(search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)));
+    assert!(is_found(search_spec(MultiLeader::new(3), Property::NoAckedWriteLost)));
+    assert!(is_found(search_spec(SingleLeader::new(3), Property::NoStaleRead)));
+    let consensus = CasPaxos { timeout: Tick(100_000), retry_pause_max: Tick(10_000), n_tries_max: 3 };
     let short = Scope { n_steps: 2, n_late: 0, n_long: 0, special: 1, can_stand: true };
-    assert!(!is_found(Question { scope: short, ..question(consensus, Property::Linearizable) }));
-    let raft = question(Raft::new(3), Property::NoAckedWriteLost);
-    let long = Some(Long::new(raft.protocol.heartbeat));
-    assert!(!is_found(Question { scope: Scope { n_long: 3, ..short }, long, ..raft }));
+    assert!(!is_found(SearchSpec { scope: short, ..search_spec(consensus, Property::Linearizable) }));
+    let raft = search_spec(Raft::new(3), Property::NoAckedWriteLost);
+    let long = Some(DeepSearch::new(raft.protocol.heartbeat));
+    assert!(!is_found(SearchSpec { scope: Scope { n_long: 3, ..short }, long, ..raft }));
 }
 
 #[test]
-fn the_thousand_runs_lose_the_same_on_any_number_of_cores() {
-    let raft = Raft { rules: Rules::without(Rule::NewestLog), ..Raft::new(3) };
+fn raft_trials_give_the_same_result_on_any_number_of_cores() {
+    let raft = Raft { rules: SafetyRules::without(SafetyRule::NewestLog), ..Raft::new(3) };
     let setup = Setup { n_clients: 3, ..Setup::default() };
     let lost = job::run(Trials::new(raft, setup.clone()));
     assert!((1..1_000).contains(&lost.len()), "{} runs lose something", lost.len());
     for (n_cores, n_workers) in [(1, 1), (8, 7)] {
         let mut browser = Browser::new(n_cores);
-        let tasks = RaftRuns::shared(raft, &setup, browser.pool.size());
+        let tasks = RaftRuns::split(raft, &setup, browser.pool.size());
         assert_eq!((browser.run(&tasks).concat(), browser.alive().len()), (lost.clone(), n_workers));
     }
 }
 
 #[test]
-fn keys_are_placed_and_moved_as_on_the_page() {
+fn placement_and_rebalancing_match_the_main_thread() {
     let refused = rebalance::Setup { scheme: Scheme::Jump, changes: vec![Change::Remove(1)], ..plan(1) };
     let plans = [plan(1), refused, rebalance::Setup { scheme: Scheme::Fixed { shards: 64 }, ..plan(2) }];
     let outcomes = plans.clone().map(|setup| rebalance::plan(&setup).map(job::run));
@@ -176,81 +178,84 @@ fn keys_are_placed_and_moved_as_on_the_page() {
     for n_cores in [2, 3, 16] {
         assert_eq!(Browser::new(n_cores).run(&plans), outcomes);
     }
-    let placing = PlacingTask {
+    let placing = PlacementTask {
         dataset: Dataset { kind: DataKind::Posts, n: 5_000, seed: 1 },
         access: Access::Celebrity { percent: 30 },
         n_shards: 60,
-        salting: Some(Salting { n_hot: 1, m: 10, side: Side::InFront }),
-        n_drawn: 200,
+        salting: Some(Salting { n_hot: 1, m: 10, side: SaltPosition::InFront }),
+        n_displayed: 200,
     };
-    assert_eq!(Browser::new(2).run(&[placing]), [on_the_page(placing)]);
+    assert_eq!(Browser::new(2).run(&[placing]), [run_locally(placing)]);
 }
 
 #[test]
-fn the_first_worker_starts_alone_and_one_core_is_left_to_the_page() {
+fn the_first_worker_starts_alone_and_one_core_stays_free() {
     let mut browser = Browser::new(4);
-    let errand = browser.send(&[1, 2, 3, 4, 5].map(plan));
-    assert_eq!((browser.alive().len(), browser.pool.stand(&errand)), (1, Stand::Waiting));
-    browser.turns(3);
-    assert_eq!((browser.alive().len(), browser.n_going()), (3, 3));
-    browser.outputs::<rebalance::Setup>(&errand);
-    browser.pool.rest();
+    let batch = browser.send(&[1, 2, 3, 4, 5].map(plan));
+    assert_eq!((browser.alive().len(), browser.pool.status(&batch)), (1, JobStatus::Waiting));
+    browser.ticks(3);
+    assert_eq!((browser.alive().len(), browser.n_running()), (3, 3));
+    browser.outputs::<rebalance::Setup>(&batch);
+    browser.pool.release_idle();
     assert!(browser.alive().is_empty());
 }
 
 #[test]
-fn a_stopped_job_leaves_its_core_to_another_and_goes_on_where_it_was() {
+fn a_stopped_job_frees_its_core_and_resumes_where_it_was() {
     let mut browser = Browser::new(2);
     let stopped = browser.send(&[plan(1)]);
-    browser.turns(5);
+    browser.ticks(5);
     browser.pool.set_stopped(&stopped, true);
-    assert_eq!(browser.n_going(), 0);
-    assert_eq!(browser.run(&[plan(2)]), [on_the_page(plan(2))]);
-    browser.pool.rest();
-    let Stand::Underway(before @ 1..) = browser.pool.stand(&stopped) else { panic!("it has begun") };
+    assert_eq!(browser.n_running(), 0);
+    assert_eq!(browser.run(&[plan(2)]), [run_locally(plan(2))]);
+    browser.pool.release_idle();
+    let JobStatus::Running(before @ 1..) = browser.pool.status(&stopped) else { panic!("the job has started") };
     browser.pool.set_stopped(&stopped, false);
-    browser.turn();
-    assert_eq!(browser.pool.stand(&stopped), Stand::Underway(before));
-    assert_eq!(browser.outputs::<rebalance::Setup>(&stopped), [on_the_page(plan(1))]);
+    browser.tick();
+    assert_eq!(browser.pool.status(&stopped), JobStatus::Running(before));
+    assert_eq!(browser.outputs::<rebalance::Setup>(&stopped), [run_locally(plan(1))]);
 }
 
 #[test]
-fn a_job_may_be_stopped_or_dropped_while_any_report_is_on_its_way() {
+fn stopping_or_cancelling_is_safe_with_reports_in_flight() {
     let small = |seed| rebalance::Setup { n_keys: 1_000, ..plan(seed) };
     for n_turns in 0..30 {
         let mut browser = Browser::new(2);
         let (dropped, kept) = (browser.send(&[small(1)]), browser.send(&[small(2)]));
-        browser.turns(n_turns);
+        browser.ticks(n_turns);
         browser.pool.cancel(&dropped);
-        browser.turns(n_turns);
+        browser.ticks(n_turns);
         browser.pool.set_stopped(&kept, true);
         browser.pool.set_stopped(&kept, false);
-        assert_eq!(browser.outputs::<rebalance::Setup>(&kept), [on_the_page(small(2))], "after {n_turns} turns");
+        assert_eq!(browser.outputs::<rebalance::Setup>(&kept), [run_locally(small(2))], "after {n_turns} turns");
     }
 }
 
 #[test]
-fn where_a_worker_fails_every_errand_has_failed_until_the_pool_has_rested() {
+fn a_worker_failure_fails_every_batch_until_the_pool_resets() {
     let mut browser = Browser::new(4);
-    let errand = browser.send(&[plan(1), plan(2)]);
-    browser.turns(3);
-    browser.pool.hear("broken");
+    let batch = browser.send(&[plan(1), plan(2)]);
+    browser.ticks(3);
+    browser.pool.on_message("broken");
     let next = browser.send(&[plan(1)]);
-    assert_eq!([&errand, &next].map(|errand| browser.pool.stand(errand)), [Stand::Failed, Stand::Failed]);
+    assert_eq!([&batch, &next].map(|batch| browser.pool.status(batch)), [JobStatus::Failed, JobStatus::Failed]);
     assert!(browser.alive().is_empty());
-    browser.pool.rest();
-    assert_eq!(browser.run(&[plan(1)]), [on_the_page(plan(1))]);
+    browser.pool.release_idle();
+    assert_eq!(browser.run(&[plan(1)]), [run_locally(plan(1))]);
 
-    let mut pool = Pool::<Wire>::new(4, Box::new(|_| None));
-    let errand = pool.send(vec![message::order(&plan(1))]);
-    assert_eq!(pool.stand(&errand), Stand::Failed);
+    let mut pool = Pool::<FakePort>::new(4, Box::new(|_| None));
+    let batch = pool.send(vec![message::encode_request(&plan(1))]);
+    assert_eq!(pool.status(&batch), JobStatus::Failed);
 }
 
 #[test]
-fn a_worker_refuses_what_it_cannot_do_as_the_page_would() {
-    let long = Question { long: Some(Long::new(Tick(1))), ..question(Leaderless::new(3, 1, 1), Property::NoStaleRead) };
-    let order = message::order(&SearchTask::from(long));
-    for question in [order.as_str(), "begin \u{1}", "begin ", "", GO_ON] {
-        assert_eq!(Report::from_text(&JobSlot::default().ask(question)), Report::Refused, "{question:?}");
+fn a_worker_refuses_unsupported_or_malformed_requests() {
+    let long = SearchSpec {
+        long: Some(DeepSearch::new(Tick(1))),
+        ..search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)
+    };
+    let unsupported = message::encode_request(&SearchTask::from(long));
+    for request in [unsupported.as_str(), "begin \u{1}", "begin ", "", RESUME] {
+        assert_eq!(Report::from_text(&JobSlot::default().handle(request)), Report::Refused, "{request:?}");
     }
 }

@@ -16,17 +16,17 @@ use serde::{Deserialize, Serialize};
 /// A serialisable description of a job, from which a worker can start it.
 pub trait Task: Serialize + DeserializeOwned {
     /// The tag that tells a worker which type to deserialise.
-    const KIND: Kind;
+    const KIND: TaskKind;
     /// The job's result.
     type Output: Serialize + DeserializeOwned;
 
     /// Creates the job. Returns `None` if a worker could not reproduce the main thread's result.
-    fn job(self) -> Option<impl Job<Output = Self::Output> + 'static>;
+    fn into_job(self) -> Option<impl Job<Output = Self::Output> + 'static>;
 }
 
 /// The type tag of a [`Task`].
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub enum Kind {
+pub enum TaskKind {
     ConsensusSearch,
     LeaderlessSearch,
     MultiLeaderSearch,
@@ -34,5 +34,5 @@ pub enum Kind {
     SingleLeaderSearch,
     RaftRuns,
     Rebalancing,
-    Placing,
+    Placement,
 }

@@ -7,22 +7,22 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::{Kind, Task};
+use crate::{Task, TaskKind};
 
 /// Pauses a worker's job, which keeps its state. This message has no id and gets no reply.
 pub const STOP: &str = "stop";
 /// Resumes a worker's job.
-pub const GO_ON: &str = "go on";
+pub const RESUME: &str = "go on";
 /// The prefixes of a task, a progress report and a result.
 const BEGIN: &str = "begin ";
-const UNDERWAY: &str = "underway ";
+const RUNNING: &str = "underway ";
 const DONE: &str = "done ";
 
 /// A worker's report on its job.
 #[derive(Debug, PartialEq)]
 pub enum Report<'a> {
     /// Progress in thousandths.
-    Underway(u16),
+    Running(u16),
     /// The encoded result, for [`decode_output`].
     Done(&'a str),
     /// The worker has no job, or cannot run the task.
@@ -33,7 +33,7 @@ impl Report<'_> {
     /// Serialises the report.
     pub fn to_text(&self) -> String {
         match self {
-            Report::Underway(done_permille) => format!("{UNDERWAY}{done_permille}"),
+            Report::Running(done_permille) => format!("{RUNNING}{done_permille}"),
             Report::Done(output) => [DONE, output].concat(),
             Report::Refused => "refused".to_owned(),
         }
@@ -41,37 +41,37 @@ impl Report<'_> {
 
     /// Parses a report. Malformed input counts as a refusal.
     pub fn from_text(text: &str) -> Report<'_> {
-        let underway = text.strip_prefix(UNDERWAY).and_then(|done| done.parse().ok()).map(Report::Underway);
-        underway.or(text.strip_prefix(DONE).map(Report::Done)).unwrap_or(Report::Refused)
+        let running = text.strip_prefix(RUNNING).and_then(|done| done.parse().ok()).map(Report::Running);
+        running.or(text.strip_prefix(DONE).map(Report::Done)).unwrap_or(Report::Refused)
     }
 }
 
 /// Encodes a request to start a task.
-pub fn order<T: Task>(task: &T) -> String {
-    [BEGIN, &written(&(T::KIND, task))].concat()
+pub fn encode_request<T: Task>(task: &T) -> String {
+    [BEGIN, &encode(&(T::KIND, task))].concat()
 }
 
 /// Decodes the type tag of a request.
-pub fn kind(order: &str) -> Option<Kind> {
-    read(order.strip_prefix(BEGIN)?)
+pub fn decode_kind(request: &str) -> Option<TaskKind> {
+    decode(request.strip_prefix(BEGIN)?)
 }
 
 /// Decodes the task of a request.
-pub fn task<T: Task>(order: &str) -> Option<T> {
-    read::<(Kind, T)>(order.strip_prefix(BEGIN)?).map(|(_, task)| task)
+pub fn decode_task<T: Task>(request: &str) -> Option<T> {
+    decode::<(TaskKind, T)>(request.strip_prefix(BEGIN)?).map(|(_, task)| task)
 }
 
 /// Decodes the result in a [`Report::Done`].
-pub fn output<T: Task>(text: &str) -> Option<T::Output> {
-    read(text)
+pub fn decode_output<T: Task>(text: &str) -> Option<T::Output> {
+    decode(text)
 }
 
 /// Encodes a value as text. On failure it returns an empty string, which does not decode.
-pub fn written(value: &impl Serialize) -> String {
+pub fn encode(value: &impl Serialize) -> String {
     postcard::to_allocvec(value).unwrap_or_default().into_iter().map(char::from).collect()
 }
 
-fn read<T: DeserializeOwned>(text: &str) -> Option<T> {
-    let bytes: Vec<u8> = text.chars().map(|letter| letter as u8).collect();
+fn decode<T: DeserializeOwned>(text: &str) -> Option<T> {
+    let bytes: Vec<u8> = text.chars().map(|ch| ch as u8).collect();
     postcard::from_bytes(&bytes).ok()
 }

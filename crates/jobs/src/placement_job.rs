@@ -8,46 +8,46 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_model::job::Job;
-use faultline_model::placement::access::{Access, Sharing, Traffic, first_part, traffic};
-use faultline_model::placement::dataset::{DataKind, Dataset, Generation, generate, poster};
-use faultline_model::placement::fan_out::{Request, Touched, Touching, touch};
+use faultline_model::placement::access::{Access, Traffic, TrafficJob, first_part, traffic};
+use faultline_model::placement::dataset::{DataKind, Dataset, GenerationJob, generate, poster};
+use faultline_model::placement::fan_out::{FanOut, FanOutJob, Request, measure};
 use faultline_model::placement::key_import::ImportedKeys;
 use faultline_model::placement::keys::Keys;
-use faultline_model::placement::load::{Bytes, Data, Placing, ShardLoads, loads};
+use faultline_model::placement::load::{Bytes, Data, LoadJob, ShardLoads, loads};
 use faultline_model::placement::salt::{HotName, SaltJob, Salting, salt};
 use faultline_model::placement::strategy::{Placer, placer};
 use faultline_model::placement::timestamps::DAY_S;
 use serde::{Deserialize, Serialize};
 
-use crate::{Kind, Task};
+use crate::{Task, TaskKind};
 
 /// The size of the sample from which the displayed keys are chosen.
-const PICKED: usize = 2_000;
+const SAMPLE_SIZE: usize = 2_000;
 
 /// The inputs of a placement job.
 #[derive(Clone, Copy, Serialize, Deserialize)]
-pub struct PlacingTask {
+pub struct PlacementTask {
     /// The dataset. Its seed also seeds the traffic and the shards.
     pub dataset: Dataset,
     pub access: Access,
     pub n_shards: u32,
     pub salting: Option<Salting>,
     /// The maximum number of keys displayed.
-    pub n_drawn: usize,
+    pub n_displayed: usize,
 }
 
-impl Task for PlacingTask {
-    const KIND: Kind = Kind::Placing;
-    type Output = Placed;
+impl Task for PlacementTask {
+    const KIND: TaskKind = TaskKind::Placement;
+    type Output = PlacementResult;
 
-    fn job(self) -> Option<impl Job<Output = Placed> + 'static> {
-        Some(Work::new(self, None))
+    fn into_job(self) -> Option<impl Job<Output = PlacementResult> + 'static> {
+        Some(PlacementJob::new(self, None))
     }
 }
 
 /// A kind of query whose fan-out is measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Asked {
+pub enum QueryKind {
     /// A point lookup.
     Point,
     /// A range scan of the next [`N_NEXT`] keys.
@@ -59,14 +59,14 @@ pub enum Asked {
 /// The number of keys that [`QueryKind::Next`] scans.
 pub const N_NEXT: u16 = 100;
 
-impl Asked {
+impl QueryKind {
     /// All kinds, in the order in which they are measured.
-    pub const ALL: [Asked; 3] = [Asked::Point, Asked::Next, Asked::Group];
+    pub const ALL: [QueryKind; 3] = [QueryKind::Point, QueryKind::Next, QueryKind::Group];
 }
 
 /// The result of a placement job. It does not depend on the number of nodes.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
-pub struct Placed {
+pub struct PlacementResult {
     /// `None` for imported keys.
     pub kind: Option<DataKind>,
     pub n_keys: usize,
@@ -78,16 +78,16 @@ pub struct Placed {
     /// The salted names, hottest first.
     pub hot: Vec<HotName>,
     /// The shards that each [`QueryKind`] touches, per strategy.
-    pub touched: Vec<(Asked, Vec<Touched>)>,
+    pub touched: Vec<(QueryKind, Vec<FanOut>)>,
     /// The displayed keys, in key order.
-    pub drawn: Vec<Picked>,
+    pub displayed: Vec<SampledKey>,
     /// The key with the most requests.
-    pub hottest: Picked,
+    pub hottest: SampledKey,
 }
 
 /// A displayed key with its daily reads and writes.
 #[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Picked {
+pub struct SampledKey {
     /// The key's index in the dataset.
     pub at: u32,
     pub key: Vec<u8>,
@@ -96,138 +96,139 @@ pub struct Picked {
 }
 
 /// The placement job's state machine.
-pub struct Work {
-    task: PlacingTask,
+pub struct PlacementJob {
+    task: PlacementTask,
     /// `None` for imported keys.
     kind: Option<DataKind>,
     /// The extra columns of imported keys.
-    read: Option<Rc<ImportedKeys>>,
+    imported: Option<Rc<ImportedKeys>>,
     /// `None` once the job has finished.
-    step: Option<Step>,
+    phase: Option<Phase>,
 }
 
-enum Step {
-    Make(Generation),
-    Share(Rc<Keys>, Sharing),
-    Place(Placing, Data, Rc<Placer>),
-    Salt(SaltJob, Rc<Keys>, Placed),
-    Touch(Touching, Rc<Keys>, Placed),
+enum Phase {
+    Generate(GenerationJob),
+    Traffic(Rc<Keys>, TrafficJob),
+    Place(LoadJob, Data, Rc<Placer>),
+    Salt(SaltJob, Rc<Keys>, PlacementResult),
+    FanOut(FanOutJob, Rc<Keys>, PlacementResult),
 }
 
-impl Job for Work {
-    type Output = Placed;
+impl Job for PlacementJob {
+    type Output = PlacementResult;
 
-    fn advance(&mut self, units: u32) -> Option<Placed> {
-        match self.step.as_mut()? {
-            Step::Make(generation) => {
+    fn advance(&mut self, units: u32) -> Option<PlacementResult> {
+        match self.phase.as_mut()? {
+            Phase::Generate(generation) => {
                 let keys = Rc::new(generation.advance(units)?);
-                MADE.set(Some((self.task.dataset, keys.clone())));
-                self.step = Some(self.share(keys));
+                LAST_KEYS.set(Some((self.task.dataset, keys.clone())));
+                self.phase = Some(self.start_traffic(keys));
             }
-            Step::Share(keys, sharing) => {
+            Phase::Traffic(keys, sharing) => {
                 let (keys, traffic) = (keys.clone(), sharing.advance(units)?);
-                self.step = Some(self.place(keys, traffic));
+                self.phase = Some(self.start_placement(keys, traffic));
             }
-            Step::Place(placing, data, placer) => {
+            Phase::Place(placing, data, placer) => {
                 let loads = placing.advance(units)?;
-                let placed = Placed::new(data, placer.clone(), loads, self.task.n_drawn);
+                let result = PlacementResult::new(data, placer.clone(), loads, self.task.n_displayed);
                 let data = data.clone();
-                self.step = Some(self.salted(data, placed));
+                self.phase = Some(self.start_salting(data, result));
             }
-            Step::Salt(salting, ..) => {
+            Phase::Salt(salting, ..) => {
                 let salted = salting.advance(units)?;
-                let Some(Step::Salt(_, keys, mut placed)) = self.step.take() else { unreachable!("matched above") };
-                placed.unsalted = std::mem::replace(&mut placed.loads, salted.loads);
-                placed.hot = salted.hot;
-                self.step = Some(look(keys, placed));
+                let Some(Phase::Salt(_, keys, mut result)) = self.phase.take() else { unreachable!("matched above") };
+                result.unsalted = std::mem::replace(&mut result.loads, salted.loads);
+                result.hot = salted.hot;
+                self.phase = Some(start_fan_out(keys, result));
             }
-            Step::Touch(touching, ..) => {
+            Phase::FanOut(touching, ..) => {
                 let touched = touching.advance(units)?;
-                let Some(Step::Touch(_, keys, mut placed)) = self.step.take() else { unreachable!("matched above") };
-                placed.touched.push((Asked::ALL[placed.touched.len()], touched));
-                if placed.touched.len() == Asked::ALL.len() {
-                    return Some(placed);
+                let Some(Phase::FanOut(_, keys, mut result)) = self.phase.take() else { unreachable!("matched above") };
+                result.touched.push((QueryKind::ALL[result.touched.len()], touched));
+                if result.touched.len() == QueryKind::ALL.len() {
+                    return Some(result);
                 }
-                self.step = Some(look(keys, placed));
+                self.phase = Some(start_fan_out(keys, result));
             }
         }
         None
     }
 
     fn done_permille(&self) -> u16 {
-        match &self.step {
-            Some(Step::Make(generation)) => generation.done_permille() / 5,
-            Some(Step::Share(_, sharing)) => 200 + sharing.done_permille() / 5,
-            Some(Step::Place(placing, ..)) => 400 + placing.done_permille() / 3,
-            Some(Step::Salt(salting, ..)) => 733 + salting.done_permille() / 10,
-            Some(Step::Touch(touching, _, placed)) => {
-                833 + 50 * placed.touched.len() as u16 + touching.done_permille() / 20
+        match &self.phase {
+            Some(Phase::Generate(generation)) => generation.done_permille() / 5,
+            Some(Phase::Traffic(_, sharing)) => 200 + sharing.done_permille() / 5,
+            Some(Phase::Place(placing, ..)) => 400 + placing.done_permille() / 3,
+            Some(Phase::Salt(salting, ..)) => 733 + salting.done_permille() / 10,
+            Some(Phase::FanOut(touching, _, result)) => {
+                833 + 50 * result.touched.len() as u16 + touching.done_permille() / 20
             }
             None => 1_000,
         }
     }
 }
 
-impl Work {
+impl PlacementJob {
     /// Creates the job for the task's dataset, or for imported keys and their extra columns.
-    pub fn new(task: PlacingTask, own: Option<(Rc<Keys>, Rc<ImportedKeys>)>) -> Work {
-        let (keys, read) = own.unzip();
-        let mut work = Work { task, kind: read.is_none().then_some(task.dataset.kind), read, step: None };
-        work.step = Some(match keys.or_else(|| made(task.dataset)) {
-            Some(keys) => work.share(keys),
-            None => Step::Make(generate(task.dataset)),
+    pub fn new(task: PlacementTask, imported_keys: Option<(Rc<Keys>, Rc<ImportedKeys>)>) -> PlacementJob {
+        let (keys, columns) = imported_keys.unzip();
+        let mut job =
+            PlacementJob { task, kind: columns.is_none().then_some(task.dataset.kind), imported: columns, phase: None };
+        job.phase = Some(match keys.or_else(|| cached_keys(task.dataset)) {
+            Some(keys) => job.start_traffic(keys),
+            None => Phase::Generate(generate(task.dataset)),
         });
-        work
+        job
     }
 
     /// Starts the traffic phase. Imported keys may supply their own reads, writes or both.
-    fn share(&self, keys: Rc<Keys>) -> Step {
-        if let Some(ImportedKeys { reads: Some(reads), writes: Some(writes), .. }) = self.read.as_deref() {
+    fn start_traffic(&self, keys: Rc<Keys>) -> Phase {
+        if let Some(ImportedKeys { reads: Some(reads), writes: Some(writes), .. }) = self.imported.as_deref() {
             let traffic = Traffic { reads: reads.clone(), writes: writes.clone() };
-            return self.place(keys, traffic);
+            return self.start_placement(keys, traffic);
         }
         let sharing = traffic(self.task.access, self.kind, keys.clone(), self.task.dataset.seed);
-        Step::Share(keys, sharing)
+        Phase::Traffic(keys, sharing)
     }
 
     /// Starts the placement phase.
-    fn place(&self, keys: Rc<Keys>, mut traffic: Traffic) -> Step {
-        let read = self.read.as_deref();
-        if let Some(reads) = read.and_then(|read| read.reads.clone()) {
+    fn start_placement(&self, keys: Rc<Keys>, mut traffic: Traffic) -> Phase {
+        let columns = self.imported.as_deref();
+        if let Some(reads) = columns.and_then(|columns| columns.reads.clone()) {
             traffic.reads = reads;
         }
-        if let Some(writes) = read.and_then(|read| read.writes.clone()) {
+        if let Some(writes) = columns.and_then(|columns| columns.writes.clone()) {
             traffic.writes = writes;
         }
-        let bytes = match read.and_then(|read| read.bytes.clone()) {
+        let bytes = match columns.and_then(|columns| columns.bytes.clone()) {
             Some(bytes) => Bytes::Of(Rc::new(bytes)),
             None => Bytes::Each(self.kind.map_or(1, DataKind::record_bytes)),
         };
         let placer = Rc::new(placer(&keys, self.kind, self.task.n_shards, self.task.dataset.seed));
         let data = Data { kind: self.kind, keys, traffic: Rc::new(traffic), bytes };
-        Step::Place(loads(&data, placer.clone()), data, placer)
+        Phase::Place(loads(&data, placer.clone()), data, placer)
     }
 
     /// Starts the salting phase, or skips to measuring fan-out.
-    fn salted(&self, data: Data, placed: Placed) -> Step {
+    fn start_salting(&self, data: Data, result: PlacementResult) -> Phase {
         match self.task.salting {
             Some(salting) => {
-                let salting = salt(&data, placed.placer.clone(), salting, placed.loads.clone());
-                Step::Salt(salting, data.keys, placed)
+                let salting = salt(&data, result.placer.clone(), salting, result.loads.clone());
+                Phase::Salt(salting, data.keys, result)
             }
-            None => look(data.keys, placed),
+            None => start_fan_out(data.keys, result),
         }
     }
 }
 
-impl Placed {
-    fn new(data: &Data, placer: Rc<Placer>, loads: Vec<ShardLoads>, n_drawn: usize) -> Placed {
+impl PlacementResult {
+    fn new(data: &Data, placer: Rc<Placer>, loads: Vec<ShardLoads>, n_displayed: usize) -> PlacementResult {
         let pick = |at: u32| {
             let Traffic { reads, writes } = &*data.traffic;
             let (key, reads, writes) = (data.keys.get(at as usize).to_vec(), reads[at as usize], writes[at as usize]);
-            Picked { at, key, reads, writes }
+            SampledKey { at, key, reads, writes }
         };
-        Placed {
+        PlacementResult {
             kind: data.kind,
             n_keys: data.keys.len(),
             placer,
@@ -235,14 +236,14 @@ impl Placed {
             unsalted: Vec::new(),
             hot: Vec::new(),
             touched: Vec::new(),
-            drawn: drawn(&data.keys, n_drawn).into_iter().map(pick).collect(),
+            displayed: sample_keys(&data.keys, n_displayed).into_iter().map(pick).collect(),
             hottest: hottest(&data.traffic).map(pick).unwrap_or_default(),
         }
     }
 
     /// Returns the key at which queries start. It is a little before the median, where a shard boundary is likely.
     pub fn middle(&self) -> &[u8] {
-        self.drawn.get(self.drawn.len() * 43 / 100).map_or(&[], |picked| &picked.key)
+        self.displayed.get(self.displayed.len() * 43 / 100).map_or(&[], |sample| &sample.key)
     }
 }
 
@@ -255,22 +256,22 @@ fn hottest(traffic: &Traffic) -> Option<u32> {
 }
 
 /// Starts measuring the next query's fan-out.
-fn look(keys: Rc<Keys>, placed: Placed) -> Step {
-    let middle = placed.middle();
-    let request = match Asked::ALL[placed.touched.len()] {
-        Asked::Point => Request::Point(middle.to_vec()),
-        Asked::Next => Request::Next(middle.to_vec(), N_NEXT),
-        Asked::Group => group(&placed),
+fn start_fan_out(keys: Rc<Keys>, result: PlacementResult) -> Phase {
+    let middle = result.middle();
+    let request = match QueryKind::ALL[result.touched.len()] {
+        QueryKind::Point => Request::Point(middle.to_vec()),
+        QueryKind::Next => Request::Next(middle.to_vec(), N_NEXT),
+        QueryKind::Group => group_query(&result),
     };
-    Step::Touch(touch(request, keys.clone(), placed.placer.clone()), keys, placed)
+    Phase::FanOut(measure(request, keys.clone(), result.placer.clone()), keys, result)
 }
 
 /// Builds the query for related keys, which depends on the dataset's kind.
-fn group(placed: &Placed) -> Request {
-    let middle = placed.middle();
-    match placed.kind {
+fn group_query(result: &PlacementResult) -> Request {
+    let middle = result.middle();
+    match result.kind {
         // The busiest user's posts in the week from day 90.
-        Some(DataKind::Posts) => Request::posts_in_week(busiest_poster(placed), 90 * DAY_S),
+        Some(DataKind::Posts) => Request::posts_in_week(busiest_poster(result), 90 * DAY_S),
         Some(DataKind::Sensors) => Request::Range(middle[..13].to_vec(), [&middle[..13], b":9"].concat()),
         Some(DataKind::Users) => Request::Range(middle[..10].to_vec(), [&middle[..10], b":"].concat()),
         Some(DataKind::Names) => Request::Range(middle[..2].to_vec(), [&middle[..2], b"~"].concat()),
@@ -282,9 +283,9 @@ fn group(placed: &Placed) -> Request {
 }
 
 /// Estimates the user with the most posts, as the one with the longest run among the displayed keys.
-fn busiest_poster(placed: &Placed) -> u32 {
+fn busiest_poster(result: &PlacementResult) -> u32 {
     let (mut best, mut best_run, mut run, mut last) = (0, 0, 0, u32::MAX);
-    for user in placed.drawn.iter().map(|picked| poster(&picked.key)) {
+    for user in result.displayed.iter().map(|sample| poster(&sample.key)) {
         run = if user == last { run + 1 } else { 1 };
         if run > best_run {
             (best, best_run) = (user, run);
@@ -296,23 +297,23 @@ fn busiest_poster(placed: &Placed) -> u32 {
 
 thread_local! {
     /// The most recently generated keys.
-    static MADE: RefCell<Option<(Dataset, Rc<Keys>)>> = const { RefCell::new(None) };
+    static LAST_KEYS: RefCell<Option<(Dataset, Rc<Keys>)>> = const { RefCell::new(None) };
 }
 
 /// Returns the cached keys, if they belong to this dataset.
-fn made(dataset: Dataset) -> Option<Rc<Keys>> {
-    MADE.with_borrow(|made| made.as_ref().filter(|(it, _)| *it == dataset).map(|(_, keys)| keys.clone()))
+fn cached_keys(dataset: Dataset) -> Option<Rc<Keys>> {
+    LAST_KEYS.with_borrow(|cached| cached.as_ref().filter(|(it, _)| *it == dataset).map(|(_, keys)| keys.clone()))
 }
 
 /// Picks keys to display, evenly spaced in key order: samples by index, sorts the sample, and takes every nth key.
-fn drawn(keys: &Keys, n_drawn: usize) -> Vec<u32> {
-    let (n, n_picked) = (keys.len(), keys.len().min(PICKED));
-    let mut picked: Vec<u32> = Vec::with_capacity(n_picked);
+fn sample_keys(keys: &Keys, n_displayed: usize) -> Vec<u32> {
+    let (n, n_picked) = (keys.len(), keys.len().min(SAMPLE_SIZE));
+    let mut sample: Vec<u32> = Vec::with_capacity(n_picked);
     for at in (0..n_picked).map(|nth| nth * n / n_picked) {
         let key = keys.get(at);
-        let place = picked.partition_point(|other| keys.get(*other as usize) <= key);
-        picked.insert(place, at as u32);
+        let index = sample.partition_point(|other| keys.get(*other as usize) <= key);
+        sample.insert(index, at as u32);
     }
-    let n_drawn = n_picked.min(n_drawn);
-    (0..n_drawn).map(|nth| picked[nth * n_picked / n_drawn]).collect()
+    let n_displayed = n_picked.min(n_displayed);
+    (0..n_displayed).map(|nth| sample[nth * n_picked / n_displayed]).collect()
 }

@@ -11,27 +11,27 @@
 
 use std::ops::Range;
 
-use crate::message::{GO_ON, Report, STOP};
+use crate::message::{RESUME, Report, STOP};
 
 /// A message channel to a worker. Dropping it terminates the worker.
-pub trait Line {
+pub trait WorkerPort {
     /// Sends a message.
     fn post(&self, text: &str);
 }
 
 /// Spawns the worker with the given id, if possible. The pool then waits for [`Pool::on_ready`].
-pub type Start<L> = Box<dyn FnMut(u32) -> Option<L>>;
+pub type Spawn<L> = Box<dyn FnMut(u32) -> Option<L>>;
 
 /// The task ids of one job.
-pub type Errand = Range<u32>;
+pub type Batch = Range<u32>;
 
 /// The status of a [`Batch`].
 #[derive(Debug, PartialEq)]
-pub enum Stand<'a> {
+pub enum JobStatus<'a> {
     /// No worker has started on it.
     Waiting,
     /// Progress in thousandths.
-    Underway(u16),
+    Running(u16),
     /// The results, in task order.
     Done(Vec<&'a str>),
     /// The batch failed or was cancelled.
@@ -42,40 +42,40 @@ pub enum Stand<'a> {
 pub struct Pool<L> {
     /// The maximum number of busy workers.
     size: u32,
-    start: Start<L>,
+    spawn: Spawn<L>,
     workers: Vec<Worker<L>>,
-    tasks: Vec<Entry>,
+    tasks: Vec<TaskEntry>,
     /// The last id given to a worker or task.
-    n_numbers: u32,
+    last_id: u32,
     has_failed: bool,
 }
 
 struct Worker<L> {
-    number: u32,
-    line: L,
+    id: u32,
+    port: L,
     is_ready: bool,
     task: Option<u32>,
 }
 
-struct Entry {
-    number: u32,
-    state: State,
+struct TaskEntry {
+    id: u32,
+    state: TaskState,
     is_stopped: bool,
 }
 
-enum State {
+enum TaskState {
     /// Queued, with its encoded request.
     Waiting(String),
     Sent,
-    Underway(u16),
+    Running(u16),
     Done(String),
 }
 
-impl<L: Line> Pool<L> {
+impl<L: WorkerPort> Pool<L> {
     /// Creates a pool that leaves one of `n_cores` to the main thread, but has at least one worker.
-    pub fn new(n_cores: u32, start: Start<L>) -> Pool<L> {
+    pub fn new(n_cores: u32, spawn: Spawn<L>) -> Pool<L> {
         let size = n_cores.saturating_sub(1).max(1);
-        Pool { size, start, workers: Vec::new(), tasks: Vec::new(), n_numbers: 0, has_failed: false }
+        Pool { size, spawn, workers: Vec::new(), tasks: Vec::new(), last_id: 0, has_failed: false }
     }
 
     /// Returns the maximum number of busy workers.
@@ -89,86 +89,83 @@ impl<L: Line> Pool<L> {
     }
 
     /// Queues a job's encoded requests.
-    pub fn send(&mut self, orders: Vec<String>) -> Errand {
-        let errand = self.n_numbers + 1..self.n_numbers + 1 + orders.len() as u32;
-        self.n_numbers = errand.end - 1;
+    pub fn send(&mut self, requests: Vec<String>) -> Batch {
+        let batch = self.last_id + 1..self.last_id + 1 + requests.len() as u32;
+        self.last_id = batch.end - 1;
         if !self.has_failed {
-            for (number, order) in errand.clone().zip(orders) {
-                self.tasks.push(Entry { number, state: State::Waiting(order), is_stopped: false });
+            for (id, request) in batch.clone().zip(requests) {
+                self.tasks.push(TaskEntry { id, state: TaskState::Waiting(request), is_stopped: false });
             }
-            self.deal();
+            self.dispatch();
         }
-        errand
+        batch
     }
 
     /// Returns a batch's status.
-    pub fn stand(&self, errand: &Errand) -> Stand<'_> {
-        let (mut n_tasks, mut sum, mut is_begun, mut results) = (0, 0, false, Vec::new());
-        for task in self.tasks.iter().filter(|task| errand.contains(&task.number)) {
+    pub fn status(&self, batch: &Batch) -> JobStatus<'_> {
+        let (mut n_tasks, mut sum, mut has_started, mut results) = (0, 0, false, Vec::new());
+        for task in self.tasks.iter().filter(|task| batch.contains(&task.id)) {
             n_tasks += 1;
             sum += match &task.state {
-                State::Waiting(_) | State::Sent => continue,
-                State::Underway(done_permille) => usize::from(*done_permille),
-                State::Done(result) => {
+                TaskState::Waiting(_) | TaskState::Sent => continue,
+                TaskState::Running(done_permille) => usize::from(*done_permille),
+                TaskState::Done(result) => {
                     results.push(result.as_str());
                     1_000
                 }
             };
-            is_begun = true;
+            has_started = true;
         }
         match n_tasks {
-            0 => Stand::Failed,
-            _ if results.len() == n_tasks => Stand::Done(results),
-            _ if is_begun => Stand::Underway((sum / n_tasks) as u16),
-            _ => Stand::Waiting,
+            0 => JobStatus::Failed,
+            _ if results.len() == n_tasks => JobStatus::Done(results),
+            _ if has_started => JobStatus::Running((sum / n_tasks) as u16),
+            _ => JobStatus::Waiting,
         }
     }
 
     /// Stops or resumes a batch.
-    pub fn set_stopped(&mut self, errand: &Errand, is_stopped: bool) {
-        self.tasks
-            .iter_mut()
-            .filter(|task| errand.contains(&task.number))
-            .for_each(|task| task.is_stopped = is_stopped);
+    pub fn set_stopped(&mut self, batch: &Batch, is_stopped: bool) {
+        self.tasks.iter_mut().filter(|task| batch.contains(&task.id)).for_each(|task| task.is_stopped = is_stopped);
         for worker in &self.workers {
-            match worker.task.filter(|task| errand.contains(task)) {
-                Some(_) if is_stopped => worker.line.post(STOP),
-                Some(task) => worker.line.post(&format!("{task}\n{GO_ON}")),
+            match worker.task.filter(|task| batch.contains(task)) {
+                Some(_) if is_stopped => worker.port.post(STOP),
+                Some(task) => worker.port.post(&format!("{task}\n{RESUME}")),
                 None => {}
             }
         }
-        self.deal();
+        self.dispatch();
     }
 
     /// Cancels a batch and frees its workers.
-    pub fn cancel(&mut self, errand: &Errand) {
-        self.tasks.retain(|task| !errand.contains(&task.number));
+    pub fn cancel(&mut self, batch: &Batch) {
+        self.tasks.retain(|task| !batch.contains(&task.id));
         for worker in &mut self.workers {
-            if worker.task.take_if(|task| errand.contains(task)).is_some() {
-                worker.line.post(STOP);
+            if worker.task.take_if(|task| batch.contains(task)).is_some() {
+                worker.port.post(STOP);
             }
         }
-        self.deal();
+        self.dispatch();
     }
 
     /// Records that a worker has started.
-    pub fn hear_ready(&mut self, worker: u32) {
-        self.workers.iter_mut().filter(|it| it.number == worker).for_each(|worker| worker.is_ready = true);
-        self.deal();
+    pub fn on_ready(&mut self, worker: u32) {
+        self.workers.iter_mut().filter(|it| it.id == worker).for_each(|worker| worker.is_ready = true);
+        self.dispatch();
     }
 
     /// Handles a worker's message: a task id, a newline and a report.
-    pub fn hear(&mut self, posted: &str) {
-        let read = posted.split_once('\n').and_then(|(number, report)| Some((number.parse().ok()?, report)));
-        let Some((number, report)) = read else { return self.fail() };
+    pub fn on_message(&mut self, message: &str) {
+        let parsed = message.split_once('\n').and_then(|(id, report)| Some((id.parse().ok()?, report)));
+        let Some((id, report)) = parsed else { return self.fail() };
         // Ignore reports that were in flight when their task was cancelled or finished.
-        let Some(worker) = self.workers.iter_mut().find(|worker| worker.task == Some(number)) else { return };
-        let Some(task) = self.tasks.iter_mut().find(|task| task.number == number) else { return };
+        let Some(worker) = self.workers.iter_mut().find(|worker| worker.task == Some(id)) else { return };
+        let Some(task) = self.tasks.iter_mut().find(|task| task.id == id) else { return };
         match Report::from_text(report) {
-            Report::Underway(done_permille) => task.state = State::Underway(done_permille),
+            Report::Running(done_permille) => task.state = TaskState::Running(done_permille),
             Report::Done(result) => {
-                (task.state, worker.task) = (State::Done(result.to_owned()), None);
-                self.deal();
+                (task.state, worker.task) = (TaskState::Done(result.to_owned()), None);
+                self.dispatch();
             }
             Report::Refused => self.fail(),
         }
@@ -183,31 +180,33 @@ impl<L: Line> Pool<L> {
 
     /// Terminates idle workers, which is the only way to free WebAssembly memory. Workers that are still loading are
     /// kept. Also clears a failure, so that workers are tried again.
-    pub fn rest(&mut self) {
+    pub fn release_idle(&mut self) {
         self.workers.retain(|worker| worker.task.is_some() || !worker.is_ready);
         self.has_failed = false;
     }
 
     /// Assigns queued tasks to free workers, and spawns workers for the rest.
-    fn deal(&mut self) {
-        let is_going = |task: &&Entry| !task.is_stopped && matches!(task.state, State::Sent | State::Underway(_));
-        let room = (self.size as usize).saturating_sub(self.tasks.iter().filter(is_going).count());
-        let waiting = self.tasks.iter_mut().filter(|task| !task.is_stopped && matches!(task.state, State::Waiting(_)));
+    fn dispatch(&mut self) {
+        let is_running =
+            |task: &&TaskEntry| !task.is_stopped && matches!(task.state, TaskState::Sent | TaskState::Running(_));
+        let capacity = (self.size as usize).saturating_sub(self.tasks.iter().filter(is_running).count());
+        let waiting =
+            self.tasks.iter_mut().filter(|task| !task.is_stopped && matches!(task.state, TaskState::Waiting(_)));
         let mut n_wanted = 0;
-        for task in waiting.take(room) {
+        for task in waiting.take(capacity) {
             match (self.workers.iter_mut().find(|worker| worker.is_ready && worker.task.is_none()), &task.state) {
-                (Some(worker), State::Waiting(order)) => {
-                    worker.line.post(&format!("{}\n{order}", task.number));
-                    (worker.task, task.state) = (Some(task.number), State::Sent);
+                (Some(worker), TaskState::Waiting(request)) => {
+                    worker.port.post(&format!("{}\n{request}", task.id));
+                    (worker.task, task.state) = (Some(task.id), TaskState::Sent);
                 }
                 _ => n_wanted += 1,
             }
         }
         let n_wanted = if self.is_ready() { n_wanted } else { n_wanted.min(1) };
         for _ in self.workers.iter().filter(|worker| !worker.is_ready).count()..n_wanted {
-            self.n_numbers += 1;
-            let Some(line) = (self.start)(self.n_numbers) else { return self.fail() };
-            self.workers.push(Worker { number: self.n_numbers, line, is_ready: false, task: None });
+            self.last_id += 1;
+            let Some(port) = (self.spawn)(self.last_id) else { return self.fail() };
+            self.workers.push(Worker { id: self.last_id, port, is_ready: false, task: None });
         }
     }
 }

@@ -6,11 +6,11 @@ use std::fmt::Debug;
 use std::ops::Range;
 
 use faultline_model::checks::Property;
-use faultline_model::counterexample::{Answer, Long, Question, Scope, Search};
+use faultline_model::counterexample::{DeepSearch, Scope, Search, SearchResult, SearchSpec};
 use faultline_model::job::Job;
-use faultline_model::placement::rebalance::{self, Fault, Plan, RebalanceOutcome};
+use faultline_model::placement::rebalance::{self, Plan, PlanError, RebalanceOutcome};
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::caspaxos::Consensus;
+use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
@@ -21,46 +21,46 @@ use faultline_model::world::Setup;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::{Kind, Task};
+use crate::{Task, TaskKind};
 
 /// The maximum number of tasks for the thousand runs. Smaller tasks would not repay a worker's start-up cost.
 const RAFT_TASKS_MAX: u32 = 40;
 
 /// A protocol for which workers can run a counterexample search.
-pub trait Searched: Protocol<Replica: Debug> + Serialize + DeserializeOwned + 'static {
+pub trait Searchable: Protocol<Replica: Debug> + Serialize + DeserializeOwned + 'static {
     /// The type tag of its search tasks.
-    const KIND: Kind;
+    const KIND: TaskKind;
 
     /// Returns the deep search over long schedules. Implemented only if the protocol's lab uses it, to keep the worker
     /// small.
-    fn long(_beat: Tick) -> Option<Long<Self>> {
+    fn deep_search(_heartbeat: Tick) -> Option<DeepSearch<Self>> {
         None
     }
 }
 
-impl Searched for Consensus {
-    const KIND: Kind = Kind::ConsensusSearch;
+impl Searchable for CasPaxos {
+    const KIND: TaskKind = TaskKind::ConsensusSearch;
 }
 
-impl Searched for Leaderless {
-    const KIND: Kind = Kind::LeaderlessSearch;
+impl Searchable for Leaderless {
+    const KIND: TaskKind = TaskKind::LeaderlessSearch;
 }
 
-impl Searched for MultiLeader {
-    const KIND: Kind = Kind::MultiLeaderSearch;
+impl Searchable for MultiLeader {
+    const KIND: TaskKind = TaskKind::MultiLeaderSearch;
 }
 
-impl Searched for SingleLeader {
-    const KIND: Kind = Kind::SingleLeaderSearch;
+impl Searchable for SingleLeader {
+    const KIND: TaskKind = TaskKind::SingleLeaderSearch;
 }
 
-impl Searched for Raft {
-    const KIND: Kind = Kind::RaftSearch;
+impl Searchable for Raft {
+    const KIND: TaskKind = TaskKind::RaftSearch;
 
     // Inlined, so that the search is compiled in the worker crate, which is optimised for speed.
     #[inline]
-    fn long(beat: Tick) -> Option<Long<Raft>> {
-        Some(Long::new(beat))
+    fn deep_search(heartbeat: Tick) -> Option<DeepSearch<Raft>> {
+        Some(DeepSearch::new(heartbeat))
     }
 }
 
@@ -72,26 +72,26 @@ pub struct SearchTask<P> {
     n_homes: u8,
     property: Property,
     scope: Scope,
-    beat: Option<Tick>,
+    heartbeat: Option<Tick>,
 }
 
-impl<P: Protocol> From<Question<P>> for SearchTask<P> {
-    fn from(Question { protocol, setup, n_homes, property, scope, long }: Question<P>) -> SearchTask<P> {
-        SearchTask { protocol, setup, n_homes, property, scope, beat: long.map(|long| long.beat()) }
+impl<P: Protocol> From<SearchSpec<P>> for SearchTask<P> {
+    fn from(SearchSpec { protocol, setup, n_homes, property, scope, long }: SearchSpec<P>) -> SearchTask<P> {
+        SearchTask { protocol, setup, n_homes, property, scope, heartbeat: long.map(|long| long.heartbeat()) }
     }
 }
 
-impl<P: Searched> Task for SearchTask<P> {
-    const KIND: Kind = P::KIND;
-    type Output = Answer;
+impl<P: Searchable> Task for SearchTask<P> {
+    const KIND: TaskKind = P::KIND;
+    type Output = SearchResult;
 
-    fn job(self) -> Option<impl Job<Output = Answer> + 'static> {
-        let SearchTask { protocol, setup, n_homes, property, scope, beat } = self;
-        let long = match beat {
-            Some(beat) => Some(P::long(beat)?),
+    fn into_job(self) -> Option<impl Job<Output = SearchResult> + 'static> {
+        let SearchTask { protocol, setup, n_homes, property, scope, heartbeat } = self;
+        let long = match heartbeat {
+            Some(heartbeat) => Some(P::deep_search(heartbeat)?),
             None => None,
         };
-        Some(Search::new(Question { protocol, setup, n_homes, property, scope, long }))
+        Some(Search::new(SearchSpec { protocol, setup, n_homes, property, scope, long }))
     }
 }
 
@@ -106,7 +106,7 @@ pub struct RaftRuns {
 impl RaftRuns {
     /// Splits all runs into two tasks per worker, so that a fast core can take work from a slow one. Their results,
     /// concatenated, equal the result of [`Trials`].
-    pub fn shared(protocol: Raft, setup: &Setup, n_workers: u32) -> Vec<RaftRuns> {
+    pub fn split(protocol: Raft, setup: &Setup, n_workers: u32) -> Vec<RaftRuns> {
         let n = n_workers.saturating_mul(2).clamp(1, RAFT_TASKS_MAX);
         let seeds = (0..n).map(|nth| nth * N_RUNS / n..(nth + 1) * N_RUNS / n);
         seeds.map(|seeds| RaftRuns { protocol, setup: setup.clone(), seeds }).collect()
@@ -114,33 +114,33 @@ impl RaftRuns {
 }
 
 impl Task for RaftRuns {
-    const KIND: Kind = Kind::RaftRuns;
+    const KIND: TaskKind = TaskKind::RaftRuns;
     type Output = Vec<u32>;
 
-    fn job(self) -> Option<impl Job<Output = Vec<u32>> + 'static> {
-        Some(Trials::of_seeds(self.protocol, self.setup, self.seeds))
+    fn into_job(self) -> Option<impl Job<Output = Vec<u32>> + 'static> {
+        Some(Trials::with_seeds(self.protocol, self.setup, self.seeds))
     }
 }
 
 impl Task for rebalance::Setup {
-    const KIND: Kind = Kind::Rebalancing;
-    type Output = Result<RebalanceOutcome, Fault>;
+    const KIND: TaskKind = TaskKind::Rebalancing;
+    type Output = Result<RebalanceOutcome, PlanError>;
 
-    fn job(self) -> Option<impl Job<Output = Self::Output> + 'static> {
-        Some(Planning(rebalance::plan(&self)))
+    fn into_job(self) -> Option<impl Job<Output = Self::Output> + 'static> {
+        Some(RebalanceJob(rebalance::plan(&self)))
     }
 }
 
 /// A rebalancing job, or the error with which the scheme rejects it, which is also a valid result.
-struct Planning(Result<Plan, Fault>);
+struct RebalanceJob(Result<Plan, PlanError>);
 
-impl Job for Planning {
-    type Output = Result<RebalanceOutcome, Fault>;
+impl Job for RebalanceJob {
+    type Output = Result<RebalanceOutcome, PlanError>;
 
     fn advance(&mut self, units: u32) -> Option<Self::Output> {
         match &mut self.0 {
             Ok(plan) => plan.advance(units).map(Ok),
-            Err(fault) => Some(Err(*fault)),
+            Err(error) => Some(Err(*error)),
         }
     }
 

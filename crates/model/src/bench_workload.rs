@@ -5,7 +5,7 @@ use std::fmt::Write;
 use crate::maths::latency::Latency;
 use crate::network::NetworkSetup;
 use crate::protocol::Protocol;
-use crate::protocols::caspaxos::Consensus;
+use crate::protocols::caspaxos::CasPaxos;
 use crate::protocols::leaderless::{Leaderless, Repair};
 use crate::protocols::raft::Raft;
 use crate::scenario::parse_steps;
@@ -25,7 +25,7 @@ pub struct Load {
 
 /// Runs the workload on CASPaxos. Each client writes its own key 500 times and reads its neighbour's key as often.
 pub fn consensus(seed: u64) -> Load {
-    let protocol = Consensus { timeout: Tick::SECOND, retry_pause_max: Tick(50_000), n_tries_max: 50 };
+    let protocol = CasPaxos { timeout: Tick::SECOND, retry_pause_max: Tick(50_000), n_tries_max: 50 };
     measure(&protocol, &setup(seed))
 }
 

@@ -25,23 +25,25 @@
 //! assert!(run.trace.operations.len() > 10);
 //! ```
 
+pub use crate::deprecated::in_closed_loop::*;
 use crate::history::{Command, Value};
-use crate::ids::{OpId, Word};
+use crate::ids::{OpId, ShortStr};
 use crate::protocol::Protocol;
-use crate::scenario::Ask;
+use crate::scenario::ClientRequest;
 use crate::tick::Tick;
 use crate::world::{Run, Setup, World};
 
 /// A repeating sequence of client requests. A round ends when every request has completed or timed out.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Round {
-    pub turns: Vec<Turn>,
+    pub turns: Vec<RoundRequest>,
     /// Minimum think time between the last response of a round and the start of the next.
     pub pause: Tick,
     /// Minimum time between the starts of consecutive rounds.
     pub period: Tick,
     /// Service time per message. A replica's sends are delayed by this for each message it has handled in the round. A
     /// replica that missed a write has done less work, so it replies first, as an idle server would.
+    #[doc(alias = "service_time")]
     pub work: Tick,
     /// Number of replicas, counted from `r0`, to which `work` applies.
     pub n_workers: u8,
@@ -49,10 +51,10 @@ pub struct Round {
 
 /// One request of a round.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Turn {
+pub struct RoundRequest {
     pub client: u8,
-    pub whom: Whom,
-    pub key: Word,
+    pub whom: RequestTarget,
+    pub key: ShortStr,
     pub request: Request,
     /// Index of the request whose response this one waits for; `None` for the start of the round.
     pub after: Option<usize>,
@@ -62,9 +64,10 @@ pub struct Turn {
 
 /// The replica to which a client sends a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Whom {
+pub enum RequestTarget {
     Replica(u8),
     /// Round-robin over the first `n` replicas, advancing once per round.
+    #[doc(alias = "RoundRobin")]
     InTurn(u8),
     /// The most recently elected leader, even if it is down.
     Leader,
@@ -89,7 +92,7 @@ pub struct Phase<P> {
 }
 
 /// A replica's state just after it handled an event.
-pub struct Moment<'a, P: Protocol> {
+pub struct ReplicaSnapshot<'a, P: Protocol> {
     pub at: Tick,
     pub replica: u8,
     pub is_up: bool,
@@ -102,29 +105,34 @@ pub struct Moment<'a, P: Protocol> {
 ///
 /// # Panics
 /// If there is no phase.
-pub fn play<P: Protocol>(setup: &Setup, phases: &[Phase<P>], until: Tick, watch: &mut dyn FnMut(&Moment<P>)) -> Run<P> {
-    let [first, later @ ..] = phases else { panic!("a run has rules from its beginning on") };
+pub fn play<P: Protocol>(
+    setup: &Setup,
+    phases: &[Phase<P>],
+    until: Tick,
+    watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
+) -> Run<P> {
+    let [first, later @ ..] = phases else { panic!("a run needs at least one phase") };
     let mut world = World::new(&first.protocol, setup);
-    world.go_on(&first.protocol, &first.round);
+    world.set_closed_loop(&first.protocol, &first.round);
     for phase in later.iter().filter(|phase| phase.from <= until) {
         // Events due at the same instant happen before the change.
         world.advance_watched(phase.from, watch);
-        world.go_on(&phase.protocol, &phase.round);
+        world.set_closed_loop(&phase.protocol, &phase.round);
     }
     world.advance_watched(until, watch);
     world.finish()
 }
 
 /// State of a simulation's closed-loop clients.
-pub(crate) struct Going<'a, P: Protocol> {
+pub(crate) struct ClosedLoop<'a, P: Protocol> {
     round: &'a Round,
     /// The next protocol settings, applied once no request is pending, and the workload of the next round.
     pub next: (&'a P, &'a Round),
-    begun: Tick,
+    started_at: Tick,
     /// Round number, starting at 1.
     number: u32,
     n_counted: i64,
-    turns: Vec<Progress>,
+    requests: Vec<Progress>,
     /// Messages handled by each replica in this round.
     handled: Vec<u32>,
 }
@@ -132,45 +140,45 @@ pub(crate) struct Going<'a, P: Protocol> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Progress {
     Waiting,
-    Open(OpId),
-    Over,
+    InFlight(OpId),
+    Done,
 }
 
-impl<'a, P: Protocol> Going<'a, P> {
-    pub fn new(protocol: &'a P, round: &'a Round, n_replicas: u8) -> Going<'a, P> {
-        Going {
+impl<'a, P: Protocol> ClosedLoop<'a, P> {
+    pub fn new(protocol: &'a P, round: &'a Round, n_replicas: u8) -> ClosedLoop<'a, P> {
+        ClosedLoop {
             round,
             next: (protocol, round),
-            begun: Tick::ZERO,
+            started_at: Tick::ZERO,
             number: 0,
             n_counted: 0,
-            turns: Vec::new(),
+            requests: Vec::new(),
             handled: vec![0; usize::from(n_replicas)],
         }
     }
 
     /// Starts a round. Returns the due time and index of each of its first requests.
-    pub fn begin(&mut self, now: Tick) -> Vec<(Tick, u8)> {
+    pub fn start_round(&mut self, now: Tick) -> Vec<(Tick, u8)> {
         self.round = self.next.1;
-        (self.begun, self.number) = (now, self.number + 1);
-        self.turns = vec![Progress::Waiting; self.round.turns.len()];
+        (self.started_at, self.number) = (now, self.number + 1);
+        self.requests = vec![Progress::Waiting; self.round.turns.len()];
         self.handled.fill(0);
-        self.following(now, None)
+        self.successors(now, None)
     }
 
     /// Returns the due time and index of the requests that wait for request `after` (`None`: the start of the round).
-    fn following(&self, now: Tick, after: Option<usize>) -> Vec<(Tick, u8)> {
-        let turns = (0..).zip(&self.round.turns).filter(|(_, turn)| turn.after == after);
-        turns.map(|(place, turn)| (now + turn.pause, place)).collect()
+    fn successors(&self, now: Tick, after: Option<usize>) -> Vec<(Tick, u8)> {
+        let requests = (0..).zip(&self.round.turns).filter(|(_, request)| request.after == after);
+        requests.map(|(index, request)| (now + request.pause, index)).collect()
     }
 
     /// Builds the request at `index` and records it as in flight under `op`.
-    pub fn ask(&mut self, place: u8, op: OpId, leader: u8) -> Option<Ask> {
-        let Turn { client, whom, key, request, .. } = self.round.turns.get(usize::from(place))?;
+    pub fn issue(&mut self, index: u8, op: OpId, leader: u8) -> Option<ClientRequest> {
+        let RoundRequest { client, whom, key, request, .. } = self.round.turns.get(usize::from(index))?;
         let replica = match *whom {
-            Whom::Replica(replica) => replica,
-            Whom::InTurn(n) => (self.number % u32::from(n.max(1))) as u8,
-            Whom::Leader => leader,
+            RequestTarget::Replica(replica) => replica,
+            RequestTarget::InTurn(n) => (self.number % u32::from(n.max(1))) as u8,
+            RequestTarget::Leader => leader,
         };
         let action = match *request {
             Request::Read => Command::Read,
@@ -180,20 +188,20 @@ impl<'a, P: Protocol> Going<'a, P> {
                 Command::Write(Value::Number(self.n_counted))
             }
         };
-        self.turns[usize::from(place)] = Progress::Open(op);
-        Some(Ask { client: *client, replica: Some(replica), key: *key, action: Some(action) })
+        self.requests[usize::from(index)] = Progress::InFlight(op);
+        Some(ClientRequest { client: *client, replica: Some(replica), key: *key, action: Some(action) })
     }
 
     /// Records that `op` has completed. Returns the requests that follow it and, if the round is over, the start time
     /// of the next round.
     pub fn on_end(&mut self, op: OpId, now: Tick) -> (Vec<(Tick, u8)>, Option<Tick>) {
-        let Some(place) = self.turns.iter().position(|turn| *turn == Progress::Open(op)) else {
+        let Some(index) = self.requests.iter().position(|turn| *turn == Progress::InFlight(op)) else {
             return (Vec::new(), None);
         };
-        self.turns[place] = Progress::Over;
-        let is_over = self.turns.iter().all(|turn| *turn == Progress::Over);
-        let next = (now + self.round.pause).max(self.begun + self.round.period);
-        (self.following(now, Some(place)), is_over.then_some(next.max(now + Tick(1))))
+        self.requests[index] = Progress::Done;
+        let is_over = self.requests.iter().all(|turn| *turn == Progress::Done);
+        let next = (now + self.round.pause).max(self.started_at + self.round.period);
+        (self.successors(now, Some(index)), is_over.then_some(next.max(now + Tick(1))))
     }
 
     /// Counts a message that `replica` has to handle.

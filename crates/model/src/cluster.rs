@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use crate::checks::{Verdict, judge_awaiting};
+use crate::checks::{Verdict, check_with_awaited};
 use crate::history::Operation;
 use crate::protocol::Protocol;
 use crate::protocols::{leaderless::Leaderless, multi_leader::MultiLeader, raft::Raft, single_leader::SingleLeader};
@@ -79,30 +79,30 @@ impl Setup {
     ///
     /// # Errors
     /// Returns the first line that does not parse or that names a replica outside the cluster.
-    pub fn of(cluster: &impl Cluster, steps: &str) -> Result<Setup, SetupError> {
+    pub fn from_steps(cluster: &impl Cluster, steps: &str) -> Result<Setup, SetupError> {
         let n_replicas = cluster.n_replicas();
         let (steps, bad) = parse_steps(steps);
         if let Some(bad) = bad.into_iter().next() {
             return Err(SetupError::Step(bad));
         }
-        let missing = steps.iter().find_map(|step| Some((step.clone(), step.missing(n_replicas)?)));
+        let missing = steps.iter().find_map(|step| Some((step.clone(), step.unknown_replica(n_replicas)?)));
         if let Some((step, replica)) = missing {
             return Err(SetupError::Replica { step, replica, n_replicas });
         }
-        let asking = steps.iter().filter_map(|step| match &step.deed {
-            Action::Ask(ask) => Some(ask.client + 1),
+        let client_counts = steps.iter().filter_map(|step| match &step.deed {
+            Action::Ask(request) => Some(request.client + 1),
             _ => None,
         });
-        let n_clients = asking.max().unwrap_or(1);
+        let n_clients = client_counts.max().unwrap_or(1);
         Ok(Setup { n_replicas, n_clients, steps, ..Setup::default() })
     }
 }
 
 impl<C: Cluster> Run<C> {
     /// Checks the run against every guarantee. `cluster` must be the one that produced the run.
-    pub fn judge(&self, cluster: &C) -> Vec<Verdict> {
+    pub fn check(&self, cluster: &C) -> Vec<Verdict> {
         let (origins, awaited) = (self.origins(cluster), cluster.awaited(&self.replicas));
-        judge_awaiting(&self.trace, &origins, &self.held(cluster), &awaited, cluster.n_homes().into())
+        check_with_awaited(&self.trace, &origins, &self.stored_values(cluster), &awaited, cluster.n_homes().into())
     }
 }
 
@@ -127,17 +127,17 @@ mod tests {
     #[test]
     fn all_replicas_and_clients_take_part() {
         let cluster = Leaderless { spares: 1, ..Leaderless::new(5, 3, 3) };
-        let setup = Setup::of(&cluster, "0 write c0 x=1;5 read c3 r4 x").expect("these are steps");
+        let setup = Setup::from_steps(&cluster, "0 write c0 x=1;5 read c3 r4 x").expect("valid steps");
         assert_eq!((setup.n_replicas, setup.n_clients), (6, 4));
         let run = run(&cluster, &setup);
         assert_eq!(run.trace.operations.len(), 2);
-        assert!(run.judge(&cluster).iter().all(|verdict| verdict.holds()));
+        assert!(run.check(&cluster).iter().all(|verdict| verdict.holds()));
     }
 
     #[test]
-    fn what_a_run_would_leave_out_is_refused() {
+    fn invalid_steps_are_rejected() {
         let check = |steps: &str, expect: &str| {
-            let error = Setup::of(&Raft::new(3), steps).expect_err(steps);
+            let error = Setup::from_steps(&Raft::new(3), steps).expect_err(steps);
             assert_eq!(error.to_string(), expect);
         };
         check("0 crash r3", "`0 crash r3`: there is no r3, only r0 to r2");

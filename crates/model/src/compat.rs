@@ -11,20 +11,20 @@ use crate::job;
 use crate::maths::availability::{CommonCause, evaluate};
 use crate::maths::latency::Latency;
 use crate::maths::outages::{Settings, simulate};
-use crate::maths::placement::Sampling;
+use crate::maths::placement::SamplingJob;
 use crate::network::{NetworkSetup, Sites};
 use crate::placement::access::{Access, traffic};
 use crate::placement::dataset::{DataKind, Dataset, generate};
-use crate::placement::fan_out::{Request, touch};
+use crate::placement::fan_out::{Request, measure};
 use crate::placement::load::{Bytes, Data, loads};
-use crate::placement::overload::{self, Decider, Order, Overload, Trouble};
+use crate::placement::overload::{self, Decider, Incident, OperatorAction, Overload};
 use crate::placement::ring::equal_nodes;
 use crate::placement::routing::{self, OnWrongNode, Route, Routing};
-use crate::placement::salt::{Salting, Side, salt};
+use crate::placement::salt::{SaltPosition, Salting, salt};
 use crate::placement::strategy::placer;
 use crate::placement::{self, rebalance};
-use crate::prng::{Fnv1a, short_name};
-use crate::protocols::caspaxos::Consensus;
+use crate::prng::{Fnv1a, base32_id};
+use crate::protocols::caspaxos::CasPaxos;
 use crate::protocols::leaderless::{Conflicts, Leaderless, Repair};
 use crate::protocols::multi_leader::{MultiLeader, Topology};
 use crate::protocols::single_leader::{Apply, Failover, Reads, SingleLeader};
@@ -146,23 +146,23 @@ pub const INCREMENTS: &str = "4..1984/20 increment c0 likes=1;14..1994/20 increm
 
 /// Simulates a diagram's outages and returns the fingerprint, or an error message.
 pub fn fingerprint(diagram: &str, seed: u64) -> Result<String, String> {
-    let diagram: Diagram = diagram.parse().map_err(text)?;
-    simulate(&diagram, &Settings::new(seed)).map(|run| run.fingerprint_text()).map_err(text)
+    let diagram: Diagram = diagram.parse().map_err(error_text)?;
+    simulate(&diagram, &Settings::new(seed)).map(|run| run.fingerprint_text()).map_err(error_text)
 }
 
 /// Evaluates a diagram and returns the bits of the system's unavailability, or an error message.
 pub fn down_bits(diagram: &str, beta_percent: u32) -> Result<u64, String> {
-    let diagram: Diagram = diagram.parse().map_err(text)?;
-    let common_cause = CommonCause::new(beta_percent.into()).map_err(text)?;
-    evaluate(&diagram, common_cause).map(|result| result.system.down.to_bits()).map_err(text)
+    let diagram: Diagram = diagram.parse().map_err(error_text)?;
+    let common_cause = CommonCause::new(beta_percent.into()).map_err(error_text)?;
+    evaluate(&diagram, common_cause).map(|result| result.system.down.to_bits()).map_err(error_text)
 }
 
 /// Runs [`STEPS`] and returns the trace's fingerprint, or an error message.
 pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> {
-    let latency: Latency = latency.parse().map_err(text)?;
+    let latency: Latency = latency.parse().map_err(error_text)?;
     let (steps, bad) = parse_steps(STEPS);
     if let Some(bad) = bad.first() {
-        return Err(text(&bad.error));
+        return Err(error_text(&bad.error));
     }
     let network = NetworkSetup { latency, loss_ppm: 20_000, duplication_ppm: 20_000, ..NetworkSetup::default() };
     let settle = Tick(200_000);
@@ -180,16 +180,16 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
     let leaderless = Leaderless { spares: 2, has_hints: true, anti_entropy: Some(timeout), ..Leaderless::new(3, 2, 2) };
     Ok(match protocol {
         "consensus" => {
-            run(&Consensus { timeout, retry_pause_max: Tick(9_000), n_tries_max: 9 }, &setup).trace.fingerprint()
+            run(&CasPaxos { timeout, retry_pause_max: Tick(9_000), n_tries_max: 9 }, &setup).trace.fingerprint()
         }
         "last-write-wins" => run(&Leaderless { repair: Repair::Async, ..leaderless }, &setup).trace.fingerprint(),
         "siblings" => {
             let (repair, conflicts) = (Repair::WriteBack, Conflicts::Siblings);
             run(&Leaderless { repair, conflicts, ..leaderless }, &setup).trace.fingerprint()
         }
-        "all-to-all" => several_leaders(Topology::AllToAll, Conflicts::LastWriteWins, setup),
-        "ring" => several_leaders(Topology::Ring, Conflicts::Siblings, setup),
-        "star" => several_leaders(Topology::Star, Conflicts::Merge, setup),
+        "all-to-all" => multi_leader_fingerprint(Topology::AllToAll, Conflicts::LastWriteWins, setup),
+        "ring" => multi_leader_fingerprint(Topology::Ring, Conflicts::Siblings, setup),
+        "star" => multi_leader_fingerprint(Topology::Star, Conflicts::Merge, setup),
         "single-leader" => run(&single_leader(true), &setup).trace.fingerprint(),
         "split-brain" => run(&single_leader(false), &setup).trace.fingerprint(),
         _ => return Err(format!("no protocol `{protocol}`")),
@@ -201,11 +201,11 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
 pub fn plan_fingerprint(scheme: &str, changes: &str) -> Result<String, String> {
     let mut nodes = equal_nodes(10);
     nodes[5].weight = 4;
-    let scheme = scheme.parse().map_err(text)?;
-    let changes = rebalance::parse_changes(changes).map_err(text)?;
+    let scheme = scheme.parse().map_err(error_text)?;
+    let changes = rebalance::parse_changes(changes).map_err(error_text)?;
     let setup = rebalance::Setup { scheme, nodes, changes, n_keys: 20_000, seed: 5, ..rebalance::Setup::default() };
-    let outcome = job::run(rebalance::plan(&setup).map_err(text)?);
-    let sampled = job::run(Sampling::new(&rebalance::Setup { n_keys: 2_000, ..setup }, 3).map_err(text)?);
+    let outcome = job::run(rebalance::plan(&setup).map_err(error_text)?);
+    let sampled = job::run(SamplingJob::new(&rebalance::Setup { n_keys: 2_000, ..setup }, 3).map_err(error_text)?);
     Ok(format!("{} {}", outcome.fingerprint(), sampled.fingerprint()))
 }
 
@@ -218,37 +218,38 @@ pub fn placed_fingerprint(kind: DataKind, access: Access) -> String {
     let bytes = Bytes::Each(kind.record_bytes());
     let data = Data { kind: Some(kind), keys: keys.clone(), traffic: traffic.clone(), bytes };
     let loads = job::run(loads(&data, placer.clone()));
-    let salting = Salting { n_hot: 3, m: 10, side: Side::Behind };
+    let salting = Salting { n_hot: 3, m: 10, side: SaltPosition::Behind };
     let salted = job::run(salt(&data, placer.clone(), salting, loads.clone()));
     let next = Request::Next(keys.get(10_000).to_vec(), 100);
 
     let mut hash = Fnv1a::default();
-    keys.iter().for_each(|key| hash.word(placement::hash::of(key)));
+    keys.iter().for_each(|key| hash.word(placement::hash::hash_key(key)));
     traffic.reads.iter().chain(&traffic.writes).for_each(|&n| hash.word(n.into()));
     for load in loads.iter().chain(&salted.loads).flat_map(|loads| &loads.shards) {
         [load.keys, load.bytes, load.reads, load.writes].into_iter().for_each(|number| hash.word(number));
     }
-    for touched in job::run(touch(next, keys, placer)) {
+    for touched in job::run(measure(next, keys, placer)) {
         touched.read.iter().chain([&touched.asked.start, &touched.asked.end]).for_each(|&n| hash.word(n.into()));
     }
-    short_name(hash.mixed())
+    base32_id(hash.finalize())
 }
 
 /// Runs the named overload or routing simulation and returns its fingerprint, or an error message.
 pub fn over_time_fingerprint(name: &str, seed: u64) -> Result<String, String> {
-    let human = Overload { decider: Decider::Human, after_min: 3, order: Order::AddNode, seed, ..Overload::DEFAULT };
+    let human =
+        Overload { decider: Decider::Human, after_min: 3, order: OperatorAction::AddNode, seed, ..Overload::DEFAULT };
     let cluster = Overload { seed, ..Overload::DEFAULT };
     let overload = |settings: Overload, trouble| Ok(overload::run(&Overload { trouble, ..settings }).fingerprint());
     let route = |route, on_wrong_node| {
         Ok(routing::run(&Routing { route, on_wrong_node, seed, ..Routing::DEFAULT }).fingerprint())
     };
     match name {
-        "cluster hot" => overload(cluster, Trouble::Hot),
-        "cluster surge" => overload(cluster, Trouble::Surge),
-        "cluster crash" => overload(cluster, Trouble::Crash),
-        "human hot" => overload(human, Trouble::Hot),
-        "human surge" => overload(human, Trouble::Surge),
-        "human crash" => overload(human, Trouble::Crash),
+        "cluster hot" => overload(cluster, Incident::Hot),
+        "cluster surge" => overload(cluster, Incident::Surge),
+        "cluster crash" => overload(cluster, Incident::Crash),
+        "human hot" => overload(human, Incident::Hot),
+        "human surge" => overload(human, Incident::Surge),
+        "human crash" => overload(human, Incident::Crash),
         "any node" => route(Route::AnyNode, OnWrongNode::Forward),
         "tier" => route(Route::Tier, OnWrongNode::Redirect),
         "client" => route(Route::Client, OnWrongNode::Error),
@@ -257,7 +258,7 @@ pub fn over_time_fingerprint(name: &str, seed: u64) -> Result<String, String> {
 }
 
 /// Returns the fingerprint of a multi-leader run with one leader and one follower at each of three sites.
-fn several_leaders(topology: Topology, conflicts: Conflicts, mut setup: Setup) -> String {
+fn multi_leader_fingerprint(topology: Topology, conflicts: Conflicts, mut setup: Setup) -> String {
     let protocol = MultiLeader { followers: 1, topology, conflicts, retry: Tick(50_000), ..MultiLeader::new(3) };
     setup.n_replicas = protocol.n_replicas();
     setup.network.sites = Some(Sites { n: 3, size: 2, between: Tick(20_000) });
@@ -285,6 +286,6 @@ fn single_leader(is_safe: bool) -> SingleLeader {
     }
 }
 
-fn text(error: impl std::fmt::Display) -> String {
+fn error_text(error: impl std::fmt::Display) -> String {
     error.to_string()
 }

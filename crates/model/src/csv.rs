@@ -10,11 +10,12 @@
 //! The usual libraries silently treat everything after an unclosed quote as one cell, up to the end of the file. Here
 //! it is an error in that cell alone, so the following lines can still be parsed.
 
+pub use crate::deprecated::in_csv::*;
 use std::fmt;
 
 /// Separator and quoting rules of a CSV file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Form {
+pub struct CsvDialect {
     /// ASCII separator. If it is `|`, a cell can contain an escaped `\|`, as in Markdown.
     pub separator: u8,
     /// Whether spaces are allowed around a quoted cell.
@@ -43,12 +44,13 @@ impl std::error::Error for BadQuote {}
 
 /// State of the CSV tokeniser before the next byte.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum CsvState {
     /// At the start of a cell.
     Start,
     /// In an unquoted cell.
     Plain,
     /// After a backslash, which may escape a `|`.
+    #[doc(alias = "Escaped")]
     Guarded,
     /// Within quotes.
     Quoted,
@@ -58,18 +60,18 @@ pub enum Place {
     Ended,
 }
 
-impl Place {
+impl CsvState {
     /// Returns the state after consuming `byte`.
-    pub fn after(self, byte: u8, form: Form) -> Place {
+    pub fn after(self, byte: u8, dialect: CsvDialect) -> CsvState {
         match (self, byte) {
-            (Place::Quoted, b'"') => Place::Closed,
-            (Place::Quoted, _) | (Place::Start | Place::Closed, b'"') => Place::Quoted,
-            (Place::Guarded, _) => Place::Plain,
-            (_, byte) if byte == form.separator => Place::Start,
-            (Place::Start, b' ') if form.is_spaced => Place::Start,
-            (Place::Closed | Place::Ended, b' ') if form.is_spaced => Place::Ended,
-            (Place::Start | Place::Plain, b'\\') if form.separator == b'|' => Place::Guarded,
-            _ => Place::Plain,
+            (CsvState::Quoted, b'"') => CsvState::Closed,
+            (CsvState::Quoted, _) | (CsvState::Start | CsvState::Closed, b'"') => CsvState::Quoted,
+            (CsvState::Guarded, _) => CsvState::Plain,
+            (_, byte) if byte == dialect.separator => CsvState::Start,
+            (CsvState::Start, b' ') if dialect.is_spaced => CsvState::Start,
+            (CsvState::Closed | CsvState::Ended, b' ') if dialect.is_spaced => CsvState::Ended,
+            (CsvState::Start | CsvState::Plain, b'\\') if dialect.separator == b'|' => CsvState::Guarded,
+            _ => CsvState::Plain,
         }
     }
 }
@@ -78,31 +80,31 @@ impl Place {
 ///
 /// # Errors
 /// Fails if the cell's quotes are malformed.
-pub fn cell_length(text: &[u8], form: Form) -> Result<usize, BadQuote> {
-    let mut place = Place::Start;
+pub fn cell_length(text: &[u8], dialect: CsvDialect) -> Result<usize, BadQuote> {
+    let mut state = CsvState::Start;
     for (at, &byte) in text.iter().enumerate() {
-        let is_open = matches!(place, Place::Quoted | Place::Guarded);
-        if !is_open && (byte == form.separator || matches!(byte, b'\n' | b'\r')) {
+        let is_open = matches!(state, CsvState::Quoted | CsvState::Guarded);
+        if !is_open && (byte == dialect.separator || matches!(byte, b'\n' | b'\r')) {
             return Ok(at);
         }
-        let next = place.after(byte, form);
-        if next == Place::Plain && matches!(place, Place::Closed | Place::Ended) {
+        let next = state.after(byte, dialect);
+        if next == CsvState::Plain && matches!(state, CsvState::Closed | CsvState::Ended) {
             return Err(BadQuote::Followed);
         }
-        place = next;
+        state = next;
     }
-    if place == Place::Quoted { Err(BadQuote::Open) } else { Ok(text.len()) }
+    if state == CsvState::Quoted { Err(BadQuote::Open) } else { Ok(text.len()) }
 }
 
 /// Appends the cell's content to `text`, removing the enclosing quotes and unescaping `""` and `\|`.
-pub fn unquote(cell: &[u8], form: Form, text: &mut Vec<u8>) {
-    let trimmed = if form.is_spaced { cell.trim_ascii() } else { cell };
+pub fn unquote(cell: &[u8], dialect: CsvDialect, text: &mut Vec<u8>) {
+    let trimmed = if dialect.is_spaced { cell.trim_ascii() } else { cell };
     if trimmed.len() < 2 || !trimmed.starts_with(b"\"") {
-        if form.separator != b'|' {
+        if dialect.separator != b'|' {
             return text.extend_from_slice(cell);
         }
-        let is_guard = |at: usize| cell[at] == b'\\' && cell.get(at + 1) == Some(&b'|');
-        return text.extend((0..cell.len()).filter(|at| !is_guard(*at)).map(|at| cell[at]));
+        let is_escape = |at: usize| cell[at] == b'\\' && cell.get(at + 1) == Some(&b'|');
+        return text.extend((0..cell.len()).filter(|at| !is_escape(*at)).map(|at| cell[at]));
     }
     let mut is_second = false;
     for &byte in &trimmed[1..trimmed.len() - 1] {
@@ -117,12 +119,12 @@ pub fn unquote(cell: &[u8], form: Form, text: &mut Vec<u8>) {
 pub struct Cells<'a> {
     /// `None` after the last cell.
     rest: Option<&'a [u8]>,
-    form: Form,
+    dialect: CsvDialect,
 }
 
 impl<'a> Cells<'a> {
-    pub fn new(row: &'a [u8], form: Form) -> Cells<'a> {
-        Cells { rest: Some(row), form }
+    pub fn new(row: &'a [u8], dialect: CsvDialect) -> Cells<'a> {
+        Cells { rest: Some(row), dialect }
     }
 }
 
@@ -131,9 +133,9 @@ impl<'a> Iterator for Cells<'a> {
 
     fn next(&mut self) -> Option<Self::Item> {
         let rest = self.rest.take()?;
-        let length = match cell_length(rest, self.form) {
+        let length = match cell_length(rest, self.dialect) {
             Ok(length) => length,
-            Err(bad) => return Some(Err(bad)),
+            Err(error) => return Some(Err(error)),
         };
         self.rest = rest.get(length + 1..);
         Some(Ok(&rest[..length]))
@@ -146,16 +148,16 @@ mod tests {
 
     /// Asserts a row's parse, written as cells in brackets followed by any error.
     fn check(row: &str, separator: u8, is_spaced: bool, expect: &str) {
-        let form = Form { separator, is_spaced };
-        let shown = Cells::new(row.as_bytes(), form).map(|cell| match cell {
+        let dialect = CsvDialect { separator, is_spaced };
+        let rendered = Cells::new(row.as_bytes(), dialect).map(|cell| match cell {
             Err(bad) => format!("{bad:?}"),
             Ok(cell) => {
                 let mut text = Vec::new();
-                unquote(cell, form, &mut text);
+                unquote(cell, dialect, &mut text);
                 format!("[{}]", String::from_utf8_lossy(&text))
             }
         });
-        assert_eq!(shown.collect::<String>(), expect, "{row}");
+        assert_eq!(rendered.collect::<String>(), expect, "{row}");
     }
 
     #[test]
@@ -175,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bar_behind_a_backslash_belongs_to_the_text() {
+    fn an_escaped_pipe_is_part_of_the_cell() {
         check(r"a \| b|c\d|\", b'|', true, r"[a | b][c\d][\]");
         check(r"a \, b", b',', true, r"[a \][ b]");
     }

@@ -87,12 +87,12 @@ impl PartialOrd for Decimal {
 
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&fixed(self.digits, self.scale.into()))
+        f.write_str(&format_fixed(self.digits, self.scale.into()))
     }
 }
 
 /// Formats `value` · 10^−`places` without trailing fractional zeros. `places` is at most 18.
-pub(crate) fn fixed(value: u64, places: usize) -> String {
+pub(crate) fn format_fixed(value: u64, places: usize) -> String {
     let unit = 10u64.pow(places as u32);
     let text = format!("{}.{:0places$}", value / unit, value % unit);
     text.trim_end_matches('0').trim_end_matches('.').into()
@@ -147,21 +147,21 @@ mod tests {
     }
 
     #[test]
-    fn decimals_read_back_as_written() {
+    fn decimals_round_trip() {
         for text in ["0", "7", "99.95", "0.05", "100", "99.9999999999999999", "0.000000000000000001"] {
             check(text, Ok(text));
         }
     }
 
     #[test]
-    fn zeros_without_meaning_are_dropped() {
+    fn leading_and_trailing_zeros_are_dropped() {
         check("099.90", Ok("99.9"));
         check("5.000", Ok("5"));
         check("0.00", Ok("0"));
     }
 
     #[test]
-    fn what_is_no_number_is_named() {
+    fn parse_errors_quote_the_input() {
         check("", Err("expected a number such as `99.95`, not ``"));
         check("9,5", Err("expected a number such as `99.95`, not `9,5`"));
         check("-1", Err("expected a number such as `99.95`, not `-1`"));
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn order_is_that_of_the_values() {
+    fn decimals_are_ordered_by_value() {
         let d = |text: &str| text.parse::<Decimal>().expect("a decimal");
         assert!(d("99.9") > d("99.89"));
         assert!(d("0.1") < d("1"));

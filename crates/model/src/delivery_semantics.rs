@@ -17,6 +17,7 @@
 //! reject a late acknowledgement (Amazon SQS may). For redelivery rates under random message loss, see
 //! [`maths::delivery`](crate::maths::delivery).
 
+pub use crate::deprecated::in_delivery_semantics::*;
 use crate::tick::Tick;
 
 /// A step in a server's processing of a payment.
@@ -27,6 +28,7 @@ pub enum Step {
     /// Records the idempotency key.
     Note,
     /// Acknowledges the message, which removes it from the queue.
+    #[doc(alias = "ack")]
     Confirm,
 }
 
@@ -42,7 +44,7 @@ pub const ORDERS: [[Step; 3]; 6] = [
 
 /// Scope of the idempotency key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Numbered {
+pub enum KeyScope {
     /// One key per payment, shared by all attempts.
     Payment,
     /// A new key per attempt, so a server never finds the key of an earlier one.
@@ -68,17 +70,21 @@ pub struct Plan {
     /// Order of the steps; each occurs once.
     pub order: [Step; 3],
     /// Two steps that form one atomic transaction, executed at the position of the earlier one.
+    #[doc(alias = "transaction")]
     pub tied: Option<[Step; 2]>,
     /// Scope of the idempotency key.
-    pub numbered: Numbered,
+    #[doc(alias = "idempotency_key")]
+    pub numbered: KeyScope,
     pub first_try: FirstTry,
     /// Visibility timeout: how long the queue waits for an acknowledgement before it redelivers. Must be positive.
+    #[doc(alias = "visibility_timeout")]
     pub hidden: Tick,
     /// Deliveries after which the payment is dead-lettered; at least 1.
     pub tries_max: u8,
     /// Duration of the charge.
     pub work: Tick,
     /// Time to live of a recorded key; `None` means for ever.
+    #[doc(alias = "ttl")]
     pub kept: Option<Tick>,
     /// Number of successive servers that crash at the same crash point.
     pub crashes: u8,
@@ -90,12 +96,12 @@ pub struct Event {
     pub at: Tick,
     /// Index of the server, from 0. For a dead-lettered payment, the last server that received it.
     pub server: u8,
-    pub what: What,
+    pub what: DeliveryEventKind,
 }
 
 /// The kind of an [`Event`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum DeliveryEventKind {
     /// The queue delivered the payment to the server.
     Taken,
     /// Duplicate detected: the key was already recorded, with a success or an error.
@@ -109,6 +115,7 @@ pub enum What {
     /// The server crashed before this unit of [`Plan::units`].
     Crashed { before: usize },
     /// The payment was moved to the dead-letter queue.
+    #[doc(alias = "dead_letter")]
     PutAside,
 }
 
@@ -129,7 +136,7 @@ impl Plan {
         let mut units: Vec<Vec<Step>> = Vec::new();
         let is_tied = |step: &Step| self.tied.is_some_and(|tied| tied.contains(step));
         for step in self.order {
-            if step == Step::Note && self.numbered == Numbered::Nothing {
+            if step == Step::Note && self.numbered == KeyScope::Nothing {
                 continue;
             }
             match units.iter_mut().find(|unit| is_tied(&step) && is_tied(&unit[0])) {
@@ -143,38 +150,38 @@ impl Plan {
 
 /// Runs the plan without a crash, then once for each crash point.
 pub fn table(plan: &Plan) -> Vec<DeliveryRun> {
-    let n_places = if plan.crashes == 0 { 0 } else { plan.units().len() };
-    std::iter::once(None).chain((0..n_places).map(Some)).map(|crash| run(plan, crash)).collect()
+    let n_crash_points = if plan.crashes == 0 { 0 } else { plan.units().len() };
+    std::iter::once(None).chain((0..n_crash_points).map(Some)).map(|crash| run(plan, crash)).collect()
 }
 
 /// Runs the plan with a crash just before the given unit of [`Plan::units`], or without a crash.
 pub fn run(plan: &Plan, crash: Option<usize>) -> DeliveryRun {
-    let mut making = Making {
+    let mut sim = Simulation {
         plan,
         units: plan.units(),
         tasks: Vec::new(),
-        notes: Vec::new(),
-        is_gone: false,
+        keys: Vec::new(),
+        is_dequeued: false,
         has_tried: false,
         run: DeliveryRun { crash, n_paid: 0, events: Vec::new() },
     };
-    let mut n_taken = 0;
+    let mut n_deliveries = 0;
     loop {
-        let offered = Tick(plan.hidden.0 * u64::from(n_taken));
-        let next = (0..making.tasks.len()).min_by_key(|at| (making.tasks[*at].at, making.tasks[*at].server));
-        match next.filter(|at| making.is_gone || making.tasks[*at].at <= offered) {
+        let next_delivery = Tick(plan.hidden.0 * u64::from(n_deliveries));
+        let next = (0..sim.tasks.len()).min_by_key(|at| (sim.tasks[*at].at, sim.tasks[*at].server));
+        match next.filter(|at| sim.is_dequeued || sim.tasks[*at].at <= next_delivery) {
             Some(next) => {
-                let task = making.tasks.remove(next);
-                making.finish(&task);
+                let task = sim.tasks.remove(next);
+                sim.finish(&task);
             }
-            None if making.is_gone => return making.run,
-            None if n_taken == plan.tries_max => {
-                making.tell(offered, n_taken - 1, What::PutAside);
-                making.is_gone = true;
+            None if sim.is_dequeued => return sim.run,
+            None if n_deliveries == plan.tries_max => {
+                sim.record(next_delivery, n_deliveries - 1, DeliveryEventKind::PutAside);
+                sim.is_dequeued = true;
             }
             None => {
-                making.take(offered, n_taken);
-                n_taken += 1;
+                sim.deliver(next_delivery, n_deliveries);
+                n_deliveries += 1;
             }
         }
     }
@@ -187,49 +194,49 @@ struct Task {
     server: u8,
     unit: usize,
     /// Whether the key was already recorded, so that only the acknowledgement remains.
-    is_known: bool,
+    is_duplicate: bool,
 }
 
 /// A recorded idempotency key.
-struct Noted {
+struct KeyRecord {
     at: Tick,
     server: u8,
     is_error: bool,
 }
 
 /// State of a run in progress.
-struct Making<'a> {
+struct Simulation<'a> {
     plan: &'a Plan,
     units: Vec<Vec<Step>>,
     tasks: Vec<Task>,
-    notes: Vec<Noted>,
+    keys: Vec<KeyRecord>,
     /// Whether the message has left the queue (acknowledged or dead-lettered).
-    is_gone: bool,
+    is_dequeued: bool,
     /// Whether any server has attempted the charge.
     has_tried: bool,
     run: DeliveryRun,
 }
 
-impl Making<'_> {
-    fn tell(&mut self, at: Tick, server: u8, kind: What) {
+impl Simulation<'_> {
+    fn record(&mut self, at: Tick, server: u8, kind: DeliveryEventKind) {
         self.run.events.push(Event { at, server, what: kind });
     }
 
     /// Looks up the server's idempotency key. Returns whether the stored result is an error.
-    fn noted(&self, at: Tick, server: u8) -> Option<bool> {
-        let is_same = |note: &&Noted| self.plan.numbered == Numbered::Payment || note.server == server;
-        let is_kept = |note: &&Noted| self.plan.kept.is_none_or(|kept| at < note.at + kept);
-        self.notes.iter().filter(is_same).find(is_kept).map(|note| note.is_error)
+    fn look_up_key(&self, at: Tick, server: u8) -> Option<bool> {
+        let is_same = |note: &&KeyRecord| self.plan.numbered == KeyScope::Payment || note.server == server;
+        let is_unexpired = |note: &&KeyRecord| self.plan.kept.is_none_or(|kept| at < note.at + kept);
+        self.keys.iter().filter(is_same).find(is_unexpired).map(|note| note.is_error)
     }
 
-    fn take(&mut self, at: Tick, server: u8) {
-        self.tell(at, server, What::Taken);
-        match self.noted(at, server) {
+    fn deliver(&mut self, at: Tick, server: u8) {
+        self.record(at, server, DeliveryEventKind::Taken);
+        match self.look_up_key(at, server) {
             None => self.begin(at, server, 0),
             Some(is_error) => {
-                self.tell(at, server, What::Known { is_error });
+                self.record(at, server, DeliveryEventKind::Known { is_error });
                 if !is_error {
-                    self.confirm_only(at, server);
+                    self.ack_duplicate(at, server);
                 }
             }
         }
@@ -239,64 +246,60 @@ impl Making<'_> {
     fn begin(&mut self, at: Tick, server: u8, unit: usize) {
         let Some(steps) = self.units.get(unit) else { return };
         let work = if steps.contains(&Step::Pay) { self.plan.work } else { Tick::ZERO };
-        self.add(Task { at: at + work, server, unit, is_known: false }, at);
+        self.schedule(Task { at: at + work, server, unit, is_duplicate: false }, at);
     }
 
     /// Acknowledges a duplicate without processing it.
-    fn confirm_only(&mut self, at: Tick, server: u8) {
+    fn ack_duplicate(&mut self, at: Tick, server: u8) {
         let unit = self.units.iter().position(|steps| steps.contains(&Step::Confirm)).unwrap_or_default();
-        self.add(Task { at, server, unit, is_known: true }, at);
+        self.schedule(Task { at, server, unit, is_duplicate: true }, at);
     }
 
-    fn add(&mut self, task: Task, now: Tick) {
+    fn schedule(&mut self, task: Task, now: Tick) {
         if task.server < self.plan.crashes && self.run.crash == Some(task.unit) {
-            self.tell(now, task.server, What::Crashed { before: task.unit });
+            self.record(now, task.server, DeliveryEventKind::Crashed { before: task.unit });
         } else {
             self.tasks.push(task);
         }
     }
 
-    fn finish(&mut self, &Task { at, server, unit, is_known }: &Task) {
-        if is_known {
-            self.is_gone = true;
-            return self.tell(at, server, What::Did(Step::Confirm));
+    fn finish(&mut self, &Task { at, server, unit, is_duplicate }: &Task) {
+        if is_duplicate {
+            self.is_dequeued = true;
+            return self.record(at, server, DeliveryEventKind::Did(Step::Confirm));
         }
         let steps = self.units[unit].clone();
         let is_first = steps.contains(&Step::Pay) && !std::mem::replace(&mut self.has_tried, true);
         if is_first && self.plan.first_try != FirstTry::Works {
             return self.fail(at, server);
         }
-        let is_known = steps.contains(&Step::Note) && self.noted(at, server).is_some();
-        if is_known || steps.len() > 1 && steps.contains(&Step::Confirm) && self.is_gone {
-            self.tell(at, server, What::Undone);
-            if !self.is_gone {
-                self.confirm_only(at, server);
+        let is_known = steps.contains(&Step::Note) && self.look_up_key(at, server).is_some();
+        if is_known || steps.len() > 1 && steps.contains(&Step::Confirm) && self.is_dequeued {
+            self.record(at, server, DeliveryEventKind::Undone);
+            if !self.is_dequeued {
+                self.ack_duplicate(at, server);
             }
             return;
         }
         for step in steps {
             match step {
                 Step::Pay => self.run.n_paid += 1,
-                Step::Note => self.notes.push(Noted { at, server, is_error: false }),
-                Step::Confirm => self.is_gone = true,
+                Step::Note => self.keys.push(KeyRecord { at, server, is_error: false }),
+                Step::Confirm => self.is_dequeued = true,
             }
-            self.tell(at, server, What::Did(step));
+            self.record(at, server, DeliveryEventKind::Did(step));
         }
         self.begin(at, server, unit + 1);
     }
 
     /// Abandons the attempt after a failed charge; the queue will redeliver.
     fn fail(&mut self, at: Tick, server: u8) {
-        self.tell(at, server, What::Failed);
-        if self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.numbered != Numbered::Nothing {
-            self.notes.push(Noted { at, server, is_error: true });
+        self.record(at, server, DeliveryEventKind::Failed);
+        if self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.numbered != KeyScope::Nothing {
+            self.keys.push(KeyRecord { at, server, is_error: true });
         }
     }
 }
-
-/// Deprecated alias of [`DeliveryRun`].
-#[deprecated(note = "now `DeliveryRun`")]
-pub type Run = DeliveryRun;
 
 #[cfg(test)]
 mod tests {
@@ -305,7 +308,7 @@ mod tests {
     const PLAN: Plan = Plan {
         order: ORDERS[0],
         tied: None,
-        numbered: Numbered::Payment,
+        numbered: KeyScope::Payment,
         first_try: FirstTry::Works,
         hidden: Tick(30 * Tick::SECOND.0),
         tries_max: 5,
@@ -323,8 +326,8 @@ mod tests {
     /// Oracle for `paid`: the next server repeats everything, unless it finds the key or the message was already
     /// acknowledged.
     fn paid_by_rule(order: [Step; 3]) -> Vec<u8> {
-        let after = |place: usize| {
-            let done = &order[..place];
+        let after = |crash_point: usize| {
+            let done = &order[..crash_point];
             let is_repeated = !done.contains(&Step::Note) && !done.contains(&Step::Confirm);
             u8::from(done.contains(&Step::Pay)) + u8::from(is_repeated)
         };
@@ -340,36 +343,32 @@ mod tests {
     }
 
     #[test]
-    fn a_transaction_with_the_money_is_enough_unless_the_third_step_comes_first() {
+    fn atomic_charge_is_exactly_once_unless_the_third_step_comes_first() {
         let once = |first: Step, second: Step| {
             let is_once = |order: &[Step; 3]| {
                 paid(Plan { order: *order, tied: Some([first, second]), ..PLAN }).iter().all(|n| *n == 1)
             };
             ORDERS.iter().filter(|order| is_once(order)).count()
         };
-        assert_eq!(once(Step::Pay, Step::Note), 4, "unless “done” is said first");
-        assert_eq!(once(Step::Pay, Step::Confirm), 4, "unless the number is noted first");
-        assert_eq!(once(Step::Note, Step::Confirm), 0, "the money stands alone");
+        assert_eq!(once(Step::Pay, Step::Note), 4, "unless the ack comes first");
+        assert_eq!(once(Step::Pay, Step::Confirm), 4, "unless the key is recorded first");
+        assert_eq!(once(Step::Note, Step::Confirm), 0, "the charge is outside the transaction");
     }
 
     #[test]
-    fn what_else_goes_wrong() {
+    fn charge_counts_under_other_faults() {
         let tied = Plan { tied: PAY_AND_NOTE, ..PLAN };
         let slow = Tick(40 * Tick::SECOND.0);
         let table: &[(&str, Plan, &[u8])] = &[
-            ("each try has a number of its own", Plan { numbered: Numbered::Try, ..tied }, &[1, 1, 2]),
-            ("nothing is noted", Plan { numbered: Numbered::Nothing, ..PLAN }, &[1, 1, 2]),
-            ("work outlasts the queue's patience", Plan { work: slow, ..PLAN }, &[2, 2, 3, 2]),
-            ("and the number stops the second payment", Plan { work: slow, ..tied }, &[1, 1, 1]),
-            (
-                "the number is forgotten first",
-                Plan { kept: Some(Tick::MINUTE), hidden: Tick::HOUR, ..tied },
-                &[1, 1, 2],
-            ),
+            ("a new key per attempt", Plan { numbered: KeyScope::Try, ..tied }, &[1, 1, 2]),
+            ("no key", Plan { numbered: KeyScope::Nothing, ..PLAN }, &[1, 1, 2]),
+            ("work outlasts the visibility timeout", Plan { work: slow, ..PLAN }, &[2, 2, 3, 2]),
+            ("and the key stops the second payment", Plan { work: slow, ..tied }, &[1, 1, 1]),
+            ("the key expires first", Plan { kept: Some(Tick::MINUTE), hidden: Tick::HOUR, ..tied }, &[1, 1, 2]),
             ("every server crashes", Plan { crashes: 5, ..PLAN }, &[1, 0, 5, 1]),
             ("an error is kept", Plan { first_try: FirstTry::FailsAndIsNoted, ..tied }, &[0, 0, 0]),
             ("an error is not kept", Plan { first_try: FirstTry::Fails, ..tied }, &[1, 1, 1]),
-            ("nobody crashes", Plan { crashes: 0, ..PLAN }, &[1]),
+            ("no crashes", Plan { crashes: 0, ..PLAN }, &[1]),
         ];
         for (name, plan, expected) in table {
             assert_eq!(paid(*plan), *expected, "{name}");
@@ -377,24 +376,24 @@ mod tests {
     }
 
     #[test]
-    fn the_second_server_takes_over_when_the_queue_has_heard_nothing() {
+    fn unacknowledged_message_is_redelivered() {
         let event_at = |at: u64, server, kind| Event { at: Tick(at * Tick::MILLISECOND.0), server, what: kind };
         let expected = [
-            event_at(0, 0, What::Taken),
-            event_at(100, 0, What::Did(Step::Pay)),
-            event_at(100, 0, What::Crashed { before: 1 }),
-            event_at(30_000, 1, What::Taken),
-            event_at(30_100, 1, What::Did(Step::Pay)),
-            event_at(30_100, 1, What::Did(Step::Note)),
-            event_at(30_100, 1, What::Did(Step::Confirm)),
+            event_at(0, 0, DeliveryEventKind::Taken),
+            event_at(100, 0, DeliveryEventKind::Did(Step::Pay)),
+            event_at(100, 0, DeliveryEventKind::Crashed { before: 1 }),
+            event_at(30_000, 1, DeliveryEventKind::Taken),
+            event_at(30_100, 1, DeliveryEventKind::Did(Step::Pay)),
+            event_at(30_100, 1, DeliveryEventKind::Did(Step::Note)),
+            event_at(30_100, 1, DeliveryEventKind::Did(Step::Confirm)),
         ];
         assert_eq!(run(&PLAN, Some(1)).events, expected);
-        let put_aside = run(&Plan { crashes: 5, ..PLAN }, Some(0)).events.pop();
-        assert_eq!(put_aside, Some(event_at(150_000, 4, What::PutAside)));
+        let dead_lettered = run(&Plan { crashes: 5, ..PLAN }, Some(0)).events.pop();
+        assert_eq!(dead_lettered, Some(event_at(150_000, 4, DeliveryEventKind::PutAside)));
     }
 
     #[test]
-    fn the_safe_plan_is_safe_whatever_the_times() {
+    fn exactly_once_plan_holds_for_any_timing() {
         for (hidden, work) in [(1, 0), (1, 1), (1, 60), (30, 29), (30, 30), (30, 31), (300, 60)] {
             for crashes in 0..5 {
                 let [hidden, work] = [hidden, work].map(|seconds| Tick(seconds * Tick::SECOND.0));

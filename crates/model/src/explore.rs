@@ -18,10 +18,10 @@
 //! use faultline_model::prelude::*;
 //!
 //! let cluster = Leaderless::new(3, 1, 1); // a read and a write wait for one of three copies
-//! let scope = Scope::of(&cluster, "write c0 r0 x=1; read c1 r1 x")?;
-//! let stale = find(&cluster, &scope, |state| state.judge().iter().any(Verdict::is_violated));
+//! let scope = Scope::from_requests(&cluster, "write c0 r0 x=1; read c1 r1 x")?;
+//! let stale = find(&cluster, &scope, |state| state.check().iter().any(Verdict::is_violated));
 //! println!("{}", stale.expect("there is one").path().join("\n"));
-//! # let stale = find(&cluster, &scope, |state| state.judge().iter().any(Verdict::is_violated)).expect("there is one");
+//! # let stale = find(&cluster, &scope, |state| state.check().iter().any(Verdict::is_violated)).expect("there is one");
 //! # assert_eq!(stale.path().first().map(String::as_str), Some("c0 write x=1 (asks r0)"));
 //! # assert_eq!(stale.path().last().map(String::as_str), Some("c1 read x: nothing"));
 //! # Ok::<(), SetupError>(())
@@ -32,13 +32,13 @@ use std::fmt::{self, Debug, Write};
 use std::ops::ControlFlow;
 use std::rc::Rc;
 
-use crate::checks::{Past, Verdict, linearizable, monotonic_reads, read_your_writes, stale_read};
+use crate::checks::{Verdict, WriteOrder, linearizable, monotonic_reads, read_your_writes, stale_read};
 use crate::cluster::{Cluster, SetupError};
 use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::OpId;
 use crate::prng::{Fnv1a, stream};
 use crate::protocol::{Answer, Effect, Outbox, Protocol, Request};
-use crate::scenario::{Action, Ask, BadStep, Step, StepError};
+use crate::scenario::{Action, BadStep, ClientRequest, Step, StepError};
 use crate::tick::Tick;
 use crate::trace::reply_text;
 use crate::version::VersionVector;
@@ -48,7 +48,7 @@ use crate::version::VersionVector;
 pub struct Scope {
     pub n_replicas: u8,
     /// Each client's requests, in order.
-    pub scripts: Vec<Vec<Ask>>,
+    pub scripts: Vec<Vec<ClientRequest>>,
     pub faults: Faults,
     /// Whether a reply is delivered (or lost) in the same transition as its request. This gives far fewer states.
     pub has_instant_replies: bool,
@@ -65,19 +65,19 @@ impl Scope {
     ///
     /// # Errors
     /// Returns the first line that is not a request or that names a replica outside the cluster.
-    pub fn of(cluster: &impl Cluster, asks: &str) -> Result<Scope, SetupError> {
+    pub fn from_requests(cluster: &impl Cluster, requests: &str) -> Result<Scope, SetupError> {
         let n_replicas = cluster.n_replicas();
-        let mut scripts: Vec<Vec<Ask>> = Vec::new();
-        for (at, line) in asks.split(['\n', ';']).enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-            let bad = |error| SetupError::Step(BadStep { line: at + 1, text: line.trim().into(), error });
-            let step: Step = format!("0 {}", line.trim()).parse().map_err(bad)?;
-            if let Some(replica) = step.missing(n_replicas) {
+        let mut scripts: Vec<Vec<ClientRequest>> = Vec::new();
+        for (at, line) in requests.split(['\n', ';']).enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+            let step_error = |error| SetupError::Step(BadStep { line: at + 1, text: line.trim().into(), error });
+            let step: Step = format!("0 {}", line.trim()).parse().map_err(step_error)?;
+            if let Some(replica) = step.unknown_replica(n_replicas) {
                 return Err(SetupError::Replica { step, replica, n_replicas });
             }
-            let Action::Ask(ask) = step.deed else { return Err(bad(StepError::Shape("read c1 r1 x"))) };
-            let client = usize::from(ask.client);
+            let Action::Ask(request) = step.deed else { return Err(step_error(StepError::Shape("read c1 r1 x"))) };
+            let client = usize::from(request.client);
             scripts.resize(scripts.len().max(client + 1), Vec::new());
-            scripts[client].push(ask);
+            scripts[client].push(request);
         }
         let faults = Faults::default();
         Ok(Scope { n_replicas, scripts, faults, has_instant_replies: false, n_states_max: STATES_MAX })
@@ -104,30 +104,30 @@ impl<P: Protocol<Replica: Debug, Message: Debug, Timer: Debug + Clone>> Explorab
 pub struct State<P: Explorable> {
     history: Hashed<Vec<Operation>>,
     replicas: Vec<Hashed<P::Replica>>,
-    letters: Vec<Hashed<Letter<P::Message>>>,
+    in_flight: Vec<Hashed<Envelope<P::Message>>>,
     timers: Vec<Hashed<(u8, P::Timer)>>,
     contexts: Hashed<Vec<VersionVector>>,
     /// Number of requests that each client has sent.
-    asked: Vec<usize>,
+    n_issued: Vec<usize>,
     /// Remaining fault budget.
     faults: Faults,
-    way: Option<Rc<Way<P>>>,
+    path: Option<Rc<PathNode<P>>>,
 }
 
 /// The transitions that led to a state, as a linked list with the latest first. States share common prefixes.
-struct Way<P: Explorable> {
-    before: Option<Rc<Way<P>>>,
-    what: Happened<P>,
+struct PathNode<P: Explorable> {
+    parent: Option<Rc<PathNode<P>>>,
+    transition: Transition<P>,
 }
 
-enum Happened<P: Explorable> {
-    Asked(OpId),
-    Answered(OpId),
-    Arrived(Rc<Letter<P::Message>>),
+enum Transition<P: Explorable> {
+    Invoked(OpId),
+    Returned(OpId),
+    Delivered(Rc<Envelope<P::Message>>),
     /// The message was delivered, but the reply was lost.
-    ArrivedInVain(Rc<Letter<P::Message>>),
-    Lost(Rc<Letter<P::Message>>),
-    RanOut(Rc<(u8, P::Timer)>),
+    ReplyLost(Rc<Envelope<P::Message>>),
+    Lost(Rc<Envelope<P::Message>>),
+    TimerFired(Rc<(u8, P::Timer)>),
     Crashed(u8),
 }
 
@@ -136,7 +136,7 @@ struct Hashed<T>(Rc<T>, u64);
 
 /// An in-flight message.
 #[derive(Debug)]
-struct Letter<M> {
+struct Envelope<M> {
     from: u8,
     to: u8,
     message: M,
@@ -145,12 +145,12 @@ struct Letter<M> {
 /// An enabled transition. The payload is an index into the state's clients, messages, timers or replicas.
 #[derive(Clone, Copy, Debug)]
 enum Choice {
-    Ask(usize),
-    Arrive(usize),
+    Invoke(usize),
+    Deliver(usize),
     Lose(usize),
     /// Delivers the message and drops the reply.
     LoseReply(usize),
-    RunOut(usize),
+    FireTimer(usize),
     Crash(u8),
 }
 
@@ -171,10 +171,14 @@ pub fn explore<P: Explorable>(protocol: &P, scope: &Scope, mut visit: impl FnMut
 }
 
 /// Returns a state that satisfies `predicate` and has a shortest path, or `None` if the scope contains none.
-pub fn find<P: Explorable>(protocol: &P, scope: &Scope, mut is_it: impl FnMut(&State<P>) -> bool) -> Option<State<P>> {
+pub fn find<P: Explorable>(
+    protocol: &P,
+    scope: &Scope,
+    mut predicate: impl FnMut(&State<P>) -> bool,
+) -> Option<State<P>> {
     let mut found = None;
     search(protocol, scope, &mut |state| {
-        if !is_it(state) {
+        if !predicate(state) {
             return ControlFlow::Continue(());
         }
         found = Some(state.clone());
@@ -185,23 +189,23 @@ pub fn find<P: Explorable>(protocol: &P, scope: &Scope, mut is_it: impl FnMut(&S
 
 fn search<P: Explorable>(protocol: &P, scope: &Scope, visit: &mut dyn FnMut(&State<P>) -> ControlFlow<()>) -> Explored {
     let start = State::new(protocol, scope);
-    let mut known = BTreeSet::from([start.hash()]);
-    let mut ahead = VecDeque::from([start]);
-    while let Some(state) = ahead.pop_front() {
+    let mut visited = BTreeSet::from([start.hash()]);
+    let mut frontier = VecDeque::from([start]);
+    while let Some(state) = frontier.pop_front() {
         if visit(&state).is_break() {
-            return Explored { n_states: known.len(), is_complete: false };
+            return Explored { n_states: visited.len(), is_complete: false };
         }
         for choice in state.choices(scope) {
             let mut next = state.clone();
-            if next.take(protocol, scope, choice) && known.insert(next.hash()) {
-                ahead.push_back(next);
+            if next.apply(protocol, scope, choice) && visited.insert(next.hash()) {
+                frontier.push_back(next);
             }
         }
-        if known.len() > scope.n_states_max {
-            return Explored { n_states: known.len(), is_complete: false };
+        if visited.len() > scope.n_states_max {
+            return Explored { n_states: visited.len(), is_complete: false };
         }
     }
-    Explored { n_states: known.len(), is_complete: true }
+    Explored { n_states: visited.len(), is_complete: true }
 }
 
 impl<P: Explorable> State<P> {
@@ -209,12 +213,12 @@ impl<P: Explorable> State<P> {
         let mut state = State {
             history: Hashed::new(Vec::new()),
             replicas: (0..scope.n_replicas).map(|id| Hashed::new(protocol.replica(id))).collect(),
-            letters: Vec::new(),
+            in_flight: Vec::new(),
             timers: Vec::new(),
             contexts: Hashed::new(vec![VersionVector::default(); scope.scripts.len()]),
-            asked: vec![0; scope.scripts.len()],
+            n_issued: vec![0; scope.scripts.len()],
             faults: scope.faults,
-            way: None,
+            path: None,
         };
         (0..scope.n_replicas).for_each(|id| state.handle(id, |replica, out| protocol.on_start(replica, out)));
         state
@@ -237,97 +241,98 @@ impl<P: Explorable> State<P> {
 
     /// Returns the transitions that led to this state, one line each, such as `r0 → r1 Copy x=1`.
     pub fn path(&self) -> Vec<String> {
-        let (mut path, mut way) = (Vec::new(), self.way.as_deref());
-        while let Some(Way { before, what }) = way {
-            path.push(self.sentence(what));
-            way = before.as_deref();
+        let (mut path, mut node) = (Vec::new(), self.path.as_deref());
+        while let Some(PathNode { parent: before, transition: what }) = node {
+            path.push(self.describe(what));
+            node = before.as_deref();
         }
         path.reverse();
         path
     }
 
     /// Checks the history so far against the client-visible guarantees. Times count invocations and responses.
-    pub fn judge(&self) -> Vec<Verdict> {
-        let past = Past::of(self.history());
-        let judges = [stale_read::judge, read_your_writes::judge, monotonic_reads::judge, linearizable::judge];
-        judges.into_iter().map(|judge| judge(&past)).collect()
+    pub fn check(&self) -> Vec<Verdict> {
+        let order = WriteOrder::new(self.history());
+        let checks = [stale_read::check, read_your_writes::check, monotonic_reads::check, linearizable::check];
+        checks.into_iter().map(|check| check(&order)).collect()
     }
 
-    fn sentence(&self, happened: &Happened<P>) -> String {
+    fn describe(&self, transition: &Transition<P>) -> String {
         let operation = |op: &OpId| &self.history()[op.0 as usize];
-        let arrow = |letter: &Letter<P::Message>| format!("r{} → r{} {}", letter.from, letter.to, letter.message);
-        match happened {
-            Happened::Asked(op) => format!("{} (asks r{})", operation(op), operation(op).replica),
-            Happened::Answered(op) => {
+        let arrow =
+            |envelope: &Envelope<P::Message>| format!("r{} → r{} {}", envelope.from, envelope.to, envelope.message);
+        match transition {
+            Transition::Invoked(op) => format!("{} (asks r{})", operation(op), operation(op).replica),
+            Transition::Returned(op) => {
                 format!("{}: {}", operation(op), reply_text(&operation(op).action, &operation(op).outcome))
             }
-            Happened::Arrived(letter) => arrow(letter),
-            Happened::ArrivedInVain(letter) => format!("{}, and the answer is lost", arrow(letter)),
-            Happened::Lost(letter) => format!("{} is lost", arrow(letter)),
-            Happened::RanOut(timer) => format!("r{}: the timer {:?} runs out", timer.0, timer.1),
-            Happened::Crashed(replica) => format!("r{replica} crashes and starts again"),
+            Transition::Delivered(envelope) => arrow(envelope),
+            Transition::ReplyLost(envelope) => format!("{}, and the answer is lost", arrow(envelope)),
+            Transition::Lost(envelope) => format!("{} is lost", arrow(envelope)),
+            Transition::TimerFired(timer) => format!("r{}: the timer {:?} runs out", timer.0, timer.1),
+            Transition::Crashed(replica) => format!("r{replica} crashes and starts again"),
         }
     }
 
-    fn note(&mut self, happened: Happened<P>) {
-        self.way = Some(Rc::new(Way { before: self.way.take(), what: happened }));
+    fn record(&mut self, transition: Transition<P>) {
+        self.path = Some(Rc::new(PathNode { parent: self.path.take(), transition }));
     }
 
     /// Returns whether no message is in flight.
     pub fn is_quiet(&self) -> bool {
-        self.letters.is_empty()
+        self.in_flight.is_empty()
     }
 
     fn choices(&self, scope: &Scope) -> Vec<Choice> {
         let is_open = |op: &Operation| op.returned.is_none();
         let is_idle = |client: &usize| {
-            let has_more = self.asked[*client] < scope.scripts[*client].len();
+            let has_more = self.n_issued[*client] < scope.scripts[*client].len();
             has_more && !self.history().iter().any(|op| usize::from(op.client) == *client && is_open(op))
         };
-        let mut choices: Vec<Choice> = (0..scope.scripts.len()).filter(is_idle).map(Choice::Ask).collect();
-        choices.extend((0..self.letters.len()).map(Choice::Arrive));
+        let mut choices: Vec<Choice> = (0..scope.scripts.len()).filter(is_idle).map(Choice::Invoke).collect();
+        choices.extend((0..self.in_flight.len()).map(Choice::Deliver));
         let Faults { n_losses, n_timers, n_crashes } = self.faults;
         let up_to = |count: usize, n_left: u8| 0..if n_left > 0 { count } else { 0 };
-        choices.extend(up_to(self.letters.len(), n_losses).map(Choice::Lose));
+        choices.extend(up_to(self.in_flight.len(), n_losses).map(Choice::Lose));
         if scope.has_instant_replies {
-            choices.extend(up_to(self.letters.len(), n_losses).map(Choice::LoseReply));
+            choices.extend(up_to(self.in_flight.len(), n_losses).map(Choice::LoseReply));
         }
-        choices.extend(up_to(self.timers.len(), n_timers).map(Choice::RunOut));
+        choices.extend(up_to(self.timers.len(), n_timers).map(Choice::FireTimer));
         choices.extend(up_to(self.replicas.len(), n_crashes).map(|id| Choice::Crash(id as u8)));
         choices
     }
 
     /// Applies a transition. Returns `false` for a timer that has no effect, since it could equally fire later.
-    fn take(&mut self, protocol: &P, scope: &Scope, choice: Choice) -> bool {
+    fn apply(&mut self, protocol: &P, scope: &Scope, choice: Choice) -> bool {
         match choice {
-            Choice::Ask(client) => self.ask(protocol, scope, client),
-            Choice::Arrive(at) => {
-                let letter = self.letters.swap_remove(at);
-                let n_before = self.letters.len();
-                self.note(Happened::Arrived(letter.0.clone()));
-                self.arrive(protocol, &letter);
+            Choice::Invoke(client) => self.invoke(protocol, scope, client),
+            Choice::Deliver(at) => {
+                let envelope = self.in_flight.swap_remove(at);
+                let n_before = self.in_flight.len();
+                self.record(Transition::Delivered(envelope.0.clone()));
+                self.deliver(protocol, &envelope);
                 if scope.has_instant_replies {
-                    let replies = self.take_replies(n_before, &letter);
-                    replies.iter().for_each(|reply| self.arrive(protocol, reply));
+                    let replies = self.take_replies(n_before, &envelope);
+                    replies.iter().for_each(|reply| self.deliver(protocol, reply));
                 }
             }
             Choice::LoseReply(at) => {
-                let letter = self.letters.swap_remove(at);
-                let n_before = self.letters.len();
-                self.note(Happened::ArrivedInVain(letter.0.clone()));
-                self.arrive(protocol, &letter);
-                self.take_replies(n_before, &letter);
+                let envelope = self.in_flight.swap_remove(at);
+                let n_before = self.in_flight.len();
+                self.record(Transition::ReplyLost(envelope.0.clone()));
+                self.deliver(protocol, &envelope);
+                self.take_replies(n_before, &envelope);
                 self.faults.n_losses -= 1;
             }
             Choice::Lose(at) => {
-                let letter = self.letters.swap_remove(at);
-                self.note(Happened::Lost(letter.0));
+                let envelope = self.in_flight.swap_remove(at);
+                self.record(Transition::Lost(envelope.0));
                 self.faults.n_losses -= 1;
             }
-            Choice::RunOut(at) => {
-                let alarm = self.timers.swap_remove(at).0;
-                self.note(Happened::RanOut(alarm.clone()));
-                let (id, timer) = &*alarm;
+            Choice::FireTimer(at) => {
+                let fired = self.timers.swap_remove(at).0;
+                self.record(Transition::TimerFired(fired.clone()));
+                let (id, timer) = &*fired;
                 let before = self.hash();
                 self.handle(*id, |replica, out| protocol.on_timer(replica, timer.clone(), out));
                 if self.hash() == before {
@@ -337,7 +342,7 @@ impl<P: Explorable> State<P> {
             }
             Choice::Crash(id) => {
                 self.faults.n_crashes -= 1;
-                self.note(Happened::Crashed(id));
+                self.record(Transition::Crashed(id));
                 self.timers.retain(|timer| timer.0.0 != id);
                 self.handle(id, |replica, out| {
                     protocol.on_crash(replica);
@@ -348,22 +353,26 @@ impl<P: Explorable> State<P> {
         true
     }
 
-    fn arrive(&mut self, protocol: &P, letter: &Hashed<Letter<P::Message>>) {
-        let Letter { from, to, message } = &*letter.0;
+    fn deliver(&mut self, protocol: &P, envelope: &Hashed<Envelope<P::Message>>) {
+        let Envelope { from, to, message } = &*envelope.0;
         self.handle(*to, |replica, out| protocol.on_message(replica, *from, message, out));
     }
 
     /// Removes and returns the replies to `to` among the in-flight messages from index `n_before` on.
-    fn take_replies(&mut self, n_before: usize, to: &Hashed<Letter<P::Message>>) -> Vec<Hashed<Letter<P::Message>>> {
-        let new = self.letters.split_off(n_before);
-        let (replies, others) = new.into_iter().partition(|letter| letter.0.to == to.0.from);
-        self.letters.extend::<Vec<_>>(others);
+    fn take_replies(
+        &mut self,
+        n_before: usize,
+        to: &Hashed<Envelope<P::Message>>,
+    ) -> Vec<Hashed<Envelope<P::Message>>> {
+        let new = self.in_flight.split_off(n_before);
+        let (replies, others) = new.into_iter().partition(|envelope| envelope.0.to == to.0.from);
+        self.in_flight.extend::<Vec<_>>(others);
         replies
     }
 
-    fn ask(&mut self, protocol: &P, scope: &Scope, number: usize) {
-        let ask = scope.scripts[number][self.asked[number]].clone();
-        self.asked[number] += 1;
+    fn invoke(&mut self, protocol: &P, scope: &Scope, number: usize) {
+        let ask = scope.scripts[number][self.n_issued[number]].clone();
+        self.n_issued[number] += 1;
         let op = OpId(self.history().len() as u32);
         let action = ask.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
         let (client, key, context, now) = (number as u8, ask.key, self.contexts.0[number], self.now());
@@ -385,7 +394,7 @@ impl<P: Explorable> State<P> {
         };
         self.history.change(|history| history.push(operation));
         let request = Request { op, client, key, action, context, has_written };
-        self.note(Happened::Asked(op));
+        self.record(Transition::Invoked(op));
         self.handle(replica, |replica, out| protocol.on_request(replica, &request, out));
     }
 
@@ -397,13 +406,13 @@ impl<P: Explorable> State<P> {
 
     fn handle(&mut self, id: u8, call: impl FnOnce(&mut P::Replica, &mut Outbox<P>)) {
         // A fixed RNG and a logical clock, so that otherwise equal states are deduplicated.
-        let (mut luck, mut effects) = (stream(0, "explore", ""), Vec::new());
+        let (mut rng, mut effects) = (stream(0, "explore", ""), Vec::new());
         let (clock, n_replicas) = (self.now(), self.replicas.len() as u8);
-        let mut out = Outbox { me: id, n_replicas, clock, luck: &mut luck, effects: &mut effects };
+        let mut out = Outbox { me: id, n_replicas, clock, rng: &mut rng, effects: &mut effects };
         self.replicas[usize::from(id)].change(|replica| call(replica, &mut out));
         for effect in effects {
             match effect {
-                Effect::Send(to, message) => self.letters.push(Hashed::new(Letter { from: id, to, message })),
+                Effect::Send(to, message) => self.in_flight.push(Hashed::new(Envelope { from: id, to, message })),
                 Effect::Timer(_, timer) | Effect::Background(_, timer) => self.timers.push(Hashed::new((id, timer))),
                 Effect::Note(_) | Effect::Lead(_) | Effect::Follow => {}
                 Effect::Answer(client, answer) => self.answer(client, answer),
@@ -421,27 +430,27 @@ impl<P: Explorable> State<P> {
             let operation = &mut history[op.0 as usize];
             (operation.returned, operation.outcome) = (Some(now), outcome);
         });
-        self.note(Happened::Answered(op));
+        self.record(Transition::Returned(op));
     }
 
     /// Hashes the state, ignoring the order in which messages were sent.
     fn hash(&self) -> u64 {
         let mut hash = Fnv1a::default();
         self.replicas.iter().for_each(|replica| hash.word(replica.1));
-        hash.word(self.letters.iter().fold(0, |sum, letter| sum.wrapping_add(letter.1)));
+        hash.word(self.in_flight.iter().fold(0, |sum, envelope| sum.wrapping_add(envelope.1)));
         hash.word(self.timers.iter().fold(0, |sum, timer| sum.wrapping_add(timer.1)));
         hash.word(self.history.1);
         hash.word(self.contexts.1);
-        self.asked.iter().for_each(|asked| hash.word(*asked as u64));
+        self.n_issued.iter().for_each(|n| hash.word(*n as u64));
         let Faults { n_losses, n_timers, n_crashes } = self.faults;
         hash.bytes(&[n_losses, n_timers, n_crashes]);
-        hash.mixed()
+        hash.finalize()
     }
 }
 
 impl<T: Debug> Hashed<T> {
     fn new(part: T) -> Hashed<T> {
-        let hash = printed(&part);
+        let hash = debug_hash(&part);
         Hashed(Rc::new(part), hash)
     }
 
@@ -450,24 +459,24 @@ impl<T: Debug> Hashed<T> {
         T: Clone,
     {
         change(Rc::make_mut(&mut self.0));
-        self.1 = printed(&*self.0);
+        self.1 = debug_hash(&*self.0);
     }
 }
 
 /// Hashes a value's `Debug` output.
-fn printed(part: &impl Debug) -> u64 {
-    struct Reader(Fnv1a);
+fn debug_hash(part: &impl Debug) -> u64 {
+    struct HashWriter(Fnv1a);
 
-    impl Write for Reader {
+    impl Write for HashWriter {
         fn write_str(&mut self, text: &str) -> fmt::Result {
             self.0.bytes(text.as_bytes());
             Ok(())
         }
     }
 
-    let mut reader = Reader(Fnv1a::default());
-    let _ = write!(reader, "{part:?}");
-    reader.0.mixed()
+    let mut hasher = HashWriter(Fnv1a::default());
+    let _ = write!(hasher, "{part:?}");
+    hasher.0.finalize()
 }
 
 impl<T> Clone for Hashed<T> {
@@ -481,12 +490,12 @@ impl<P: Explorable> Clone for State<P> {
         State {
             history: self.history.clone(),
             replicas: self.replicas.clone(),
-            letters: self.letters.clone(),
+            in_flight: self.in_flight.clone(),
             timers: self.timers.clone(),
             contexts: self.contexts.clone(),
-            asked: self.asked.clone(),
+            n_issued: self.n_issued.clone(),
             faults: self.faults,
-            way: self.way.clone(),
+            path: self.path.clone(),
         }
     }
 }

@@ -7,7 +7,8 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::ids::{OpId, Word};
+pub use crate::deprecated::in_history::*;
+use crate::ids::{OpId, ShortStr};
 use crate::tick::Tick;
 
 /// The value of a key.
@@ -15,11 +16,11 @@ use crate::tick::Tick;
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Value {
     /// A short string, such as `x=milk`.
-    Word(Word),
+    Word(ShortStr),
     /// An integer, such as a balance.
     Number(i64),
     /// A sorted set of strings, such as a shopping cart.
-    Set(Rc<[Word]>),
+    Set(Rc<[ShortStr]>),
 }
 
 /// An operation on a key.
@@ -31,20 +32,17 @@ pub enum Command {
     /// Overwrites the value.
     Write(Value),
     /// Adds an element to a set. A value that is not a set counts as empty.
-    Add(Word),
+    Add(ShortStr),
     /// Subtracts an amount unless the result would be negative. A value that is not a number counts as 0.
     Withdraw(u32),
     /// Adds an amount. A value that is not a number counts as 0.
     Increment(u32),
 }
 
-#[deprecated(note = "now `Command`; `step::Action` is what a step does to the cluster")]
-pub type Action = Command;
-
 /// A value returned by an operation, with the write that produced it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Seen {
+pub struct ReadValue {
     pub value: Value,
     /// The operation that wrote the value.
     pub write: OpId,
@@ -58,9 +56,9 @@ pub enum Outcome {
     Pending,
     /// Success. A read (or an add, withdrawal or increment, which read first) returns the values it saw: none if the
     /// key is unset, several if there are siblings.
-    Done(Vec<Seen>),
+    Done(Vec<ReadValue>),
     /// The withdrawal was declined for insufficient funds. Holds the values it saw.
-    Declined(Vec<Seen>),
+    Declined(Vec<ReadValue>),
     /// Too few replicas replied, and the operation definitely has no effect.
     Refused { n_answers: u8, n_needed: u8 },
     /// Too few replicas replied. The outcome is indeterminate: the operation may have taken effect, or may do so later.
@@ -78,8 +76,9 @@ pub struct Operation {
     pub client: u8,
     /// The coordinator: the replica to which the client sent the request.
     pub replica: u8,
-    pub key: Word,
+    pub key: ShortStr,
     /// The command. (The field's name is part of the released API.)
+    #[doc(alias = "command")]
     pub action: Command,
     pub invoked: Tick,
     /// Time at which the coordinator received the request, if it did.
@@ -101,7 +100,7 @@ impl Command {
     }
 
     /// Formats the command with its key: `write x=7`.
-    pub fn about(&self, key: Word) -> String {
+    pub fn describe(&self, key: ShortStr) -> String {
         match self {
             Command::Read => format!("read {key}"),
             Command::Write(value) => format!("write {key}={value}"),
@@ -117,7 +116,7 @@ impl Command {
             Command::Read => None,
             Command::Write(value) => Some(value.clone()),
             Command::Add(word) => {
-                let old: &[Word] = if let Some(Value::Set(words)) = before { words } else { &[] };
+                let old: &[ShortStr] = if let Some(Value::Set(words)) = before { words } else { &[] };
                 Some(Value::union(old, &[*word]))
             }
             Command::Withdraw(amount) => {
@@ -136,7 +135,7 @@ impl Value {
     }
 
     /// Returns the sorted union of two sets.
-    pub fn union(left: &[Word], right: &[Word]) -> Value {
+    pub fn union(left: &[ShortStr], right: &[ShortStr]) -> Value {
         let mut all = left.to_vec();
         for word in right {
             if let Err(at) = all.binary_search(word) {
@@ -164,7 +163,7 @@ impl Outcome {
     }
 
     /// Returns the values in the response, if any.
-    pub fn seen(&self) -> &[Seen] {
+    pub fn seen(&self) -> &[ReadValue] {
         match self {
             Outcome::Done(seen) | Outcome::Declined(seen) => seen,
             _ => &[],
@@ -192,7 +191,7 @@ impl fmt::Display for Value {
 /// Formats the request, such as `c0 write x=7` or `c1 read x`.
 impl fmt::Display for Operation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "c{} {}", self.client, self.action.about(self.key))
+        write!(f, "c{} {}", self.client, self.action.describe(self.key))
     }
 }
 
@@ -200,7 +199,7 @@ impl fmt::Display for Operation {
 impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Merged siblings share one value, which is printed once.
-        let list = |f: &mut fmt::Formatter<'_>, seen: &[Seen]| {
+        let list = |f: &mut fmt::Formatter<'_>, seen: &[ReadValue]| {
             for (i, own) in seen.iter().enumerate() {
                 if !seen[..i].iter().any(|earlier| earlier.value == own.value) {
                     write!(f, "{}{}", if i == 0 { "" } else { " and " }, own.value)?;

@@ -3,6 +3,7 @@
 //!
 //! All are a few bytes and `Copy`, because a trace holds hundreds of thousands of them.
 
+pub use crate::deprecated::in_ids::*;
 use std::fmt;
 use std::str::FromStr;
 
@@ -11,7 +12,7 @@ pub const REPLICAS_MAX: u8 = 25;
 /// Maximum number of clients in a run.
 pub const CLIENTS_MAX: u8 = 9;
 /// Maximum length of a [`ShortStr`] in bytes.
-pub const WORD_MAX: usize = 8;
+pub const SHORT_STR_MAX: usize = 8;
 
 /// A sender or receiver of messages: a replica or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -36,7 +37,7 @@ pub struct OpId(pub u32);
 /// An inline string for keys and values: 1 to [`SHORT_STR_MAX`] characters from `a`–`z`, `0`–`9` and `-`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Word([u8; WORD_MAX]);
+pub struct ShortStr([u8; SHORT_STR_MAX]);
 
 /// Error returned when parsing an identifier. Each variant holds the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,30 +92,30 @@ impl FromStr for MessageId {
     }
 }
 
-impl FromStr for Word {
+impl FromStr for ShortStr {
     type Err = IdError;
 
-    fn from_str(text: &str) -> Result<Word, IdError> {
-        let is_sound = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-        if text.is_empty() || text.len() > WORD_MAX || !text.bytes().all(is_sound) {
+    fn from_str(text: &str) -> Result<ShortStr, IdError> {
+        let is_valid = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+        if text.is_empty() || text.len() > SHORT_STR_MAX || !text.bytes().all(is_valid) {
             return Err(IdError::Word(text.into()));
         }
-        let mut bytes = [0; WORD_MAX];
-        for (place, byte) in bytes.iter_mut().zip(text.bytes()) {
-            *place = byte;
+        let mut bytes = [0; SHORT_STR_MAX];
+        for (slot, byte) in bytes.iter_mut().zip(text.bytes()) {
+            *slot = byte;
         }
-        Ok(Word(bytes))
+        Ok(ShortStr(bytes))
     }
 }
 
-impl Word {
+impl ShortStr {
     /// Creates a string of one lower-case ASCII letter.
-    pub(crate) fn letter(letter: u8) -> Word {
-        Word(u64::from(letter).to_le_bytes())
+    pub(crate) fn from_letter(from_letter: u8) -> ShortStr {
+        ShortStr(u64::from(from_letter).to_le_bytes())
     }
 
     pub fn as_str(&self) -> &str {
-        let end = self.0.iter().position(|byte| *byte == 0).unwrap_or(WORD_MAX);
+        let end = self.0.iter().position(|byte| *byte == 0).unwrap_or(SHORT_STR_MAX);
         std::str::from_utf8(&self.0[..end]).unwrap_or_default()
     }
 
@@ -145,13 +146,13 @@ impl fmt::Display for OpId {
     }
 }
 
-impl fmt::Display for Word {
+impl fmt::Display for ShortStr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
 }
 
-impl fmt::Debug for Word {
+impl fmt::Debug for ShortStr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
@@ -167,7 +168,7 @@ impl fmt::Display for IdError {
             IdError::Word(text) => {
                 write!(
                     f,
-                    "expected 1 to {WORD_MAX} small letters, digits or hyphens, such as `x` or `milk`, not `{text}`"
+                    "expected 1 to {SHORT_STR_MAX} small letters, digits or hyphens, such as `x` or `milk`, not `{text}`"
                 )
             }
         }
@@ -180,28 +181,28 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn names_read_as_they_are_written() {
+    fn ids_round_trip() {
         for text in ["r0", "r24", "c0", "c8"] {
             assert_eq!(text.parse::<Endpoint>().unwrap().to_string(), text);
         }
         assert_eq!("m12".parse::<MessageId>().unwrap().to_string(), "m12");
-        assert_eq!("milk".parse::<Word>().unwrap().to_string(), "milk");
+        assert_eq!("milk".parse::<ShortStr>().unwrap().to_string(), "milk");
     }
 
     #[test]
-    fn every_endpoint_has_a_number_of_its_own() {
+    fn endpoint_indices_are_unique_and_dense() {
         let replicas = (0..REPLICAS_MAX).map(Endpoint::Replica);
         let all = replicas.chain((0..CLIENTS_MAX).map(Endpoint::Client));
         assert!(all.map(Endpoint::index).eq(0..Endpoint::COUNT));
     }
 
     #[test]
-    fn what_is_no_name_is_refused_with_the_fix() {
+    fn invalid_ids_are_rejected_with_a_hint() {
         for text in ["", "r", "r25", "c9", "r+1", "r-1", "x0", "ré"] {
             assert!(text.parse::<Endpoint>().is_err(), "{text}");
         }
         for text in ["", "ninechars", "X", "a b", "é"] {
-            assert!(text.parse::<Word>().is_err(), "{text}");
+            assert!(text.parse::<ShortStr>().is_err(), "{text}");
         }
         let error = "q7".parse::<Endpoint>().unwrap_err().to_string();
         assert_eq!(error, "expected a replica such as `r0` or a client such as `c0`, not `q7`");
@@ -209,8 +210,8 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_word_survives_its_notation(text in "[a-z0-9-]{1,8}") {
-            let word: Word = text.parse().unwrap();
+        fn any_short_str_round_trips(text in "[a-z0-9-]{1,8}") {
+            let word: ShortStr = text.parse().unwrap();
             prop_assert_eq!(word.as_str(), text);
         }
     }

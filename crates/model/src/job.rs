@@ -20,8 +20,8 @@ pub trait Job {
 /// Runs a job to completion.
 pub fn run<J: Job>(mut job: J) -> J::Output {
     loop {
-        if let Some(found) = job.advance(u32::MAX) {
-            return found;
+        if let Some(output) = job.advance(u32::MAX) {
+            return output;
         }
     }
 }

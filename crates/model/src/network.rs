@@ -12,9 +12,10 @@
 
 use rand_xoshiro::rand_core::Rng;
 
+pub use crate::deprecated::in_network::*;
 use crate::ids::Endpoint;
 use crate::maths::latency::{Latency, Leg};
-use crate::prng::{Stream, named};
+use crate::prng::{SimRng, stream_prefix};
 use crate::scenario::Links;
 use crate::tick::Tick;
 
@@ -59,8 +60,8 @@ impl Sites {
         client % self.n
     }
 
-    fn of(self, end: Endpoint) -> u8 {
-        match end {
+    fn of_endpoint(self, endpoint: Endpoint) -> u8 {
+        match endpoint {
             Endpoint::Replica(replica) => self.of_replica(replica),
             Endpoint::Client(client) => self.of_client(client),
         }
@@ -70,9 +71,9 @@ impl Sites {
 impl NetworkSetup {
     /// Returns the extra latency between endpoints at different sites.
     #[inline(always)]
-    fn apart(&self, from: Endpoint, to: Endpoint) -> Tick {
+    fn inter_site_delay(&self, from: Endpoint, to: Endpoint) -> Tick {
         match self.sites {
-            Some(sites) if sites.of(from) != sites.of(to) => sites.between,
+            Some(sites) if sites.of_endpoint(from) != sites.of_endpoint(to) => sites.between,
             _ => Tick::ZERO,
         }
     }
@@ -94,21 +95,21 @@ impl Default for NetworkSetup {
 
 /// The sampled latency, loss and duplication of one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Ride {
+pub(crate) struct Transmission {
     pub delay: Tick,
     pub is_lost: bool,
     /// Latency of the duplicate, if there is one.
-    pub copy: Option<Tick>,
+    pub duplicate: Option<Tick>,
 }
 
 /// A directed link's RNG streams and its latest arrival time.
 #[derive(Debug)]
 struct Link {
-    latency: Stream,
+    latency: SimRng,
     /// `None` if the probability is 0. These streams are used for nothing else.
-    loss: Option<Stream>,
-    duplication: Option<Stream>,
-    latest: Tick,
+    loss: Option<SimRng>,
+    duplication: Option<SimRng>,
+    last_arrival: Tick,
 }
 
 /// State of all network links.
@@ -120,10 +121,10 @@ pub(crate) struct Network {
     /// Links between replicas, indexed by sender and receiver, and created on first use.
     links: Box<[Option<Box<Link>>]>,
     /// For each sender, a bitmask of receivers.
-    cut: [u64; Endpoint::COUNT],
+    partitioned: [u64; Endpoint::COUNT],
     held: [u64; Endpoint::COUNT],
     /// Extra latency of messages to each replica.
-    slow: [Tick; Endpoint::COUNT],
+    extra_delay: [Tick; Endpoint::COUNT],
 }
 
 impl Network {
@@ -134,46 +135,46 @@ impl Network {
             seed,
             n_replicas,
             links: std::iter::repeat_with(|| None).take(n_replicas * n_replicas).collect(),
-            cut: [0; Endpoint::COUNT],
+            partitioned: [0; Endpoint::COUNT],
             held: [0; Endpoint::COUNT],
-            slow: [Tick::ZERO; Endpoint::COUNT],
+            extra_delay: [Tick::ZERO; Endpoint::COUNT],
         }
     }
 
     /// Samples the latency, loss and duplication of a message sent at `now`.
-    pub fn ride(&mut self, now: Tick, from: Endpoint, to: Endpoint, leg: Leg) -> Ride {
-        let slow = self.slow[to.index()] + self.setup.apart(from, to);
+    pub fn transmit(&mut self, now: Tick, from: Endpoint, to: Endpoint, leg: Leg) -> Transmission {
+        let slow = self.extra_delay[to.index()] + self.setup.inter_site_delay(from, to);
         let (Endpoint::Replica(sender), Endpoint::Replica(receiver)) = (from, to) else {
-            return Ride { delay: self.setup.client_delay + slow, is_lost: false, copy: None };
+            return Transmission { delay: self.setup.client_delay + slow, is_lost: false, duplicate: None };
         };
         let (setup, seed, is_remote) = (&self.setup, self.seed, sender != receiver);
         let link = &mut self.links[usize::from(sender) * self.n_replicas + usize::from(receiver)];
-        let Link { latency, loss, duplication, latest } = &mut **link.get_or_insert_with(|| {
-            let luck = |purpose| luck(seed, purpose, sender, Some(receiver));
+        let Link { latency, loss, duplication, last_arrival } = &mut **link.get_or_insert_with(|| {
+            let new_rng = |purpose| node_rng(seed, purpose, sender, Some(receiver));
             Box::new(Link {
-                latency: luck("latency"),
-                loss: (setup.loss_ppm > 0).then(|| luck("loss")),
-                duplication: (setup.duplication_ppm > 0).then(|| luck("duplication")),
-                latest: Tick::ZERO,
+                latency: new_rng("latency"),
+                loss: (setup.loss_ppm > 0).then(|| new_rng("loss")),
+                duplication: (setup.duplication_ppm > 0).then(|| new_rng("duplication")),
+                last_arrival: Tick::ZERO,
             })
         });
         let mut in_order = |delay: Tick| {
             if !setup.is_fifo {
                 return delay;
             }
-            *latest = (*latest).max(now + delay);
-            *latest - now
+            *last_arrival = (*last_arrival).max(now + delay);
+            *last_arrival - now
         };
         let delay = in_order(setup.latency.draw(leg, is_remote, latency) + slow);
-        let is_lost = strikes(setup.loss_ppm, loss).is_some();
-        let copy = strikes(setup.duplication_ppm, duplication)
+        let is_lost = bernoulli(setup.loss_ppm, loss).is_some();
+        let duplicate = bernoulli(setup.duplication_ppm, duplication)
             .map(|stream| in_order(setup.latency.draw(leg, is_remote, stream) + slow));
-        Ride { delay, is_lost, copy }
+        Transmission { delay, is_lost, duplicate }
     }
 
     #[inline(always)]
-    pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
-        self.cut[from.index()] >> to.index() & 1 == 1
+    pub fn is_partitioned(&self, from: Endpoint, to: Endpoint) -> bool {
+        self.partitioned[from.index()] >> to.index() & 1 == 1
     }
 
     #[inline(always)]
@@ -182,57 +183,57 @@ impl Network {
     }
 
     pub fn partition(&mut self, links: &Links) {
-        each(links, &mut |from, to| self.cut[from.index()] |= 1 << to.index());
+        for_each_link(links, &mut |from, to| self.partitioned[from.index()] |= 1 << to.index());
     }
 
     pub fn heal(&mut self, links: Option<&Links>) {
         match links {
-            None => self.cut = [0; Endpoint::COUNT],
-            Some(links) => each(links, &mut |from, to| self.cut[from.index()] &= !(1 << to.index())),
+            None => self.partitioned = [0; Endpoint::COUNT],
+            Some(links) => for_each_link(links, &mut |from, to| self.partitioned[from.index()] &= !(1 << to.index())),
         }
     }
 
     pub fn hold(&mut self, links: &Links) {
-        each(links, &mut |from, to| self.held[from.index()] |= 1 << to.index());
+        for_each_link(links, &mut |from, to| self.held[from.index()] |= 1 << to.index());
     }
 
     pub fn release(&mut self, links: Option<&Links>) {
         match links {
             None => self.held = [0; Endpoint::COUNT],
-            Some(links) => each(links, &mut |from, to| self.held[from.index()] &= !(1 << to.index())),
+            Some(links) => for_each_link(links, &mut |from, to| self.held[from.index()] &= !(1 << to.index())),
         }
     }
 
     pub fn slow(&mut self, replica: u8, by: Tick) {
-        self.slow[Endpoint::Replica(replica).index()] = by;
+        self.extra_delay[Endpoint::Replica(replica).index()] = by;
     }
 }
 
 /// Draws a Bernoulli trial with probability `ppm` / 10^6, and returns the stream on success.
 #[inline(always)]
-fn strikes(ppm: u32, stream: &mut Option<Stream>) -> Option<&mut Stream> {
+fn bernoulli(ppm: u32, stream: &mut Option<SimRng>) -> Option<&mut SimRng> {
     let stream = stream.as_mut()?;
     (stream.next_u64() % 1_000_000 < u64::from(ppm)).then_some(stream)
 }
 
 /// Returns the RNG stream of a replica (id `r0`) or of a directed link (id `r0>r1`). The id is hashed without
 /// formatting it, because a search creates a dozen streams for each of its short runs.
-pub(crate) fn luck(seed: u64, purpose: &str, replica: u8, to: Option<u8>) -> Stream {
-    let mut hash = named(seed, purpose);
-    let mut take = |before: &[u8], number: u8| {
+pub(crate) fn node_rng(seed: u64, purpose: &str, replica: u8, to: Option<u8>) -> SimRng {
+    let mut hash = stream_prefix(seed, purpose);
+    let mut hash_id = |before: &[u8], number: u8| {
         hash.bytes(before);
         let digits = [b'0' + number / 100, b'0' + number / 10 % 10, b'0' + number % 10];
         hash.bytes(&digits[usize::from(number < 100) + usize::from(number < 10)..]);
     };
-    take(b"r", replica);
+    hash_id(b"r", replica);
     if let Some(to) = to {
-        take(b">r", to);
+        hash_id(b">r", to);
     }
-    hash.stream()
+    hash.into_rng()
 }
 
 /// Calls `on_link` for every directed link in `links`.
-pub fn each(links: &Links, on_link: &mut dyn FnMut(Endpoint, Endpoint)) {
+pub fn for_each_link(links: &Links, on_link: &mut dyn FnMut(Endpoint, Endpoint)) {
     let mut all = |from: &[Endpoint], to: &[Endpoint]| {
         for sender in from {
             to.iter().for_each(|receiver| on_link(*sender, *receiver));
@@ -257,10 +258,10 @@ mod tests {
     use crate::prng::stream;
 
     #[test]
-    fn replicas_and_links_have_the_streams_of_their_names() {
+    fn node_rng_matches_the_stream_of_its_formatted_id() {
         for id in 0..=u8::MAX {
-            assert_eq!(luck(7, "replica", id, None), stream(7, "replica", &format!("r{id}")));
-            assert_eq!(luck(7, "loss", id, Some(!id)), stream(7, "loss", &format!("r{id}>r{}", !id)));
+            assert_eq!(node_rng(7, "replica", id, None), stream(7, "replica", &format!("r{id}")));
+            assert_eq!(node_rng(7, "loss", id, Some(!id)), stream(7, "loss", &format!("r{id}>r{}", !id)));
         }
     }
 }

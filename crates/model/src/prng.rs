@@ -9,21 +9,22 @@
 //! A stream yields 64-bit words. [`uniform_53`] reduces one to 53 bits and never returns zero, so that its logarithm is
 //! finite. The division by 2^53 happens in `maths`, the only module that uses floating point.
 
+pub use crate::deprecated::in_prng::*;
 use rand_xoshiro::Xoshiro256PlusPlus;
 use rand_xoshiro::rand_core::{Rng, SeedableRng};
 
 /// The simulator's pseudorandom number generator.
-pub type Stream = Xoshiro256PlusPlus;
+pub type SimRng = Xoshiro256PlusPlus;
 
 /// Returns the RNG stream for a seed, purpose and id. Equal arguments give the same stream on every platform.
-pub fn stream(seed: u64, purpose: &str, id: &str) -> Stream {
-    let mut hash = named(seed, purpose);
+pub fn stream(seed: u64, purpose: &str, id: &str) -> SimRng {
+    let mut hash = stream_prefix(seed, purpose);
     hash.bytes(id.as_bytes());
-    hash.stream()
+    hash.into_rng()
 }
 
 /// Hashes the seed and purpose of a stream; the caller appends the id.
-pub(crate) fn named(seed: u64, purpose: &str) -> Fnv1a {
+pub(crate) fn stream_prefix(seed: u64, purpose: &str) -> Fnv1a {
     let mut hash = Fnv1a::default();
     hash.bytes(&seed.to_le_bytes());
     hash.bytes(purpose.as_bytes());
@@ -32,12 +33,12 @@ pub(crate) fn named(seed: u64, purpose: &str) -> Fnv1a {
 }
 
 /// Draws a uniform integer from 1 to 2^53. Divided by 2^53, it lies in (0, 1].
-pub fn uniform_53(stream: &mut Stream) -> u64 {
-    (stream.next_u64() >> 11) + 1
+pub fn uniform_53(rng: &mut SimRng) -> u64 {
+    (rng.next_u64() >> 11) + 1
 }
 
 /// Encodes the top 35 bits of a hash as seven lower-case characters of Crockford's base 32, as a readable fingerprint.
-pub fn short_name(hash: u64) -> String {
+pub fn base32_id(hash: u64) -> String {
     const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
     (0..7).map(|i| char::from(DIGITS[(hash >> (59 - 5 * i) & 31) as usize])).collect()
 }
@@ -66,13 +67,13 @@ impl Fnv1a {
     }
 
     /// Returns an RNG seeded with the hash.
-    pub(crate) fn stream(self) -> Stream {
-        Stream::seed_from_u64(self.0)
+    pub(crate) fn into_rng(self) -> SimRng {
+        SimRng::seed_from_u64(self.0)
     }
 
     /// Returns the hash after SplitMix64's finaliser. Every output bit then depends on every input bit, so the top 35
     /// bits can represent the whole.
-    pub fn mixed(self) -> u64 {
+    pub fn finalize(self) -> u64 {
         let hash = (self.0 ^ self.0 >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let hash = (hash ^ hash >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
         hash ^ hash >> 31

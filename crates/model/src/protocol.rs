@@ -8,10 +8,11 @@ use std::fmt::Display;
 
 use rand_xoshiro::rand_core::Rng;
 
+pub use crate::deprecated::in_protocol::*;
 use crate::history::{Command, Outcome};
-use crate::ids::{OpId, Word};
+use crate::ids::{OpId, ShortStr};
 use crate::maths::latency::{Latency, Leg};
-use crate::prng::Stream;
+use crate::prng::SimRng;
 use crate::tick::Tick;
 use crate::version::VersionVector;
 
@@ -45,6 +46,7 @@ pub trait Protocol: Sized {
 
     /// Election timeout: handles a `stand` step, which fires the replica's election timer immediately. Does nothing in
     /// protocols that have no election timer.
+    #[doc(alias = "on_election_timeout")]
     fn on_stand(&self, _: &mut Self::Replica, _: &mut Outbox<Self>) {}
 
     /// Discards the replica's volatile state. There is deliberately no default: omitting it would silently make all
@@ -63,7 +65,8 @@ pub trait Protocol: Sized {
     }
 
     /// Stored values: returns the replica's keys and values, sorted by key, for the checks and the state table.
-    fn holdings(&self, replica: &Self::Replica) -> Vec<Holding>;
+    #[doc(alias = "stored_values")]
+    fn holdings(&self, replica: &Self::Replica) -> Vec<StoredValue>;
 
     /// Write provenance: returns what each write coordinated by this replica was based on, for the [lost-write
     /// check](crate::checks::acked_write_lost). This record survives crashes. By default it is empty, and the check
@@ -84,7 +87,7 @@ pub trait Protocol: Sized {
     /// the survivors can continue.
     ///
     /// `replicas` lists every replica and whether it is up. By default, one survivor is enough to continue.
-    fn awaited(&self, replicas: &[(Self::Replica, bool)]) -> Vec<Holding> {
+    fn awaited(&self, replicas: &[(Self::Replica, bool)]) -> Vec<StoredValue> {
         match replicas.iter().any(|(_, is_up)| *is_up) {
             true => Vec::new(),
             false => replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect(),
@@ -105,20 +108,21 @@ pub struct Origin {
 
 impl Origin {
     /// Creates the provenance of a write that is based on `found`.
-    pub fn on(write: OpId, found: impl IntoIterator<Item = OpId>) -> Origin {
+    pub fn new(write: OpId, found: impl IntoIterator<Item = OpId>) -> Origin {
         Origin { write, found: found.into_iter().collect(), confirmed_by: 0 }
     }
 }
 
 /// A value that a replica stores under a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Holding {
-    pub key: Word,
+pub struct StoredValue {
+    pub key: ShortStr,
     /// The value as a client would read it.
     pub value: crate::history::Value,
     /// The operation that wrote the value.
     pub write: OpId,
     /// Protocol metadata for display: the value's version, or the replica that a hint is for.
+    #[doc(alias = "metadata")]
     pub about: String,
     /// Whether this is a hint, which is stored for another replica (hinted handoff) and not served.
     pub is_hint: bool,
@@ -129,7 +133,7 @@ pub struct Holding {
 pub struct Request {
     pub op: OpId,
     pub client: u8,
-    pub key: Word,
+    pub key: ShortStr,
     pub action: Command,
     /// Causal context: the versions of this key that the client has read. A write supersedes exactly these.
     pub context: VersionVector,
@@ -138,6 +142,7 @@ pub struct Request {
 }
 
 /// A response to a client.
+#[doc(alias = "Response")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     pub op: OpId,
@@ -160,17 +165,14 @@ pub enum Effect<P: Protocol> {
     Follow,
 }
 
-#[deprecated(note = "now `Effect`")]
-pub type Wish<P> = Effect<P>;
-
 /// A sink that executes each effect immediately. Buffering effects would copy each of them twice.
-pub(crate) trait Effects<P: Protocol> {
-    fn carry_out(&mut self, replica: u8, effect: Effect<P>);
+pub(crate) trait EffectSink<P: Protocol> {
+    fn apply_effect(&mut self, replica: u8, effect: Effect<P>);
 }
 
 /// Buffers the effects, for code that inspects them after the handler returns.
-impl<P: Protocol> Effects<P> for Vec<Effect<P>> {
-    fn carry_out(&mut self, _: u8, effect: Effect<P>) {
+impl<P: Protocol> EffectSink<P> for Vec<Effect<P>> {
+    fn apply_effect(&mut self, _: u8, effect: Effect<P>) {
         self.push(effect);
     }
 }
@@ -183,49 +185,49 @@ pub struct Outbox<'a, P: Protocol> {
     pub n_replicas: u8,
     /// This replica's local clock, which may be skewed.
     pub clock: Tick,
-    pub(crate) luck: &'a mut Stream,
-    pub(crate) effects: &'a mut dyn Effects<P>,
+    pub(crate) rng: &'a mut SimRng,
+    pub(crate) effects: &'a mut dyn EffectSink<P>,
 }
 
 impl<P: Protocol> Outbox<'_, P> {
     /// Sends a message to another replica.
     pub fn send(&mut self, to: u8, message: P::Message) {
-        self.effects.carry_out(self.me, Effect::Send(to, message));
+        self.effects.apply_effect(self.me, Effect::Send(to, message));
     }
 
     /// Sends a response to a client.
     pub fn answer(&mut self, client: u8, answer: Answer) {
-        self.effects.carry_out(self.me, Effect::Answer(client, answer));
+        self.effects.apply_effect(self.me, Effect::Answer(client, answer));
     }
 
     /// Sets a timer that fires after `delay`.
     pub fn timer(&mut self, delay: Tick, timer: P::Timer) {
-        self.effects.carry_out(self.me, Effect::Timer(delay, timer));
+        self.effects.apply_effect(self.me, Effect::Timer(delay, timer));
     }
 
     /// Sets a timer for a periodic background task. It does not keep the run alive.
     pub fn background(&mut self, delay: Tick, timer: P::Timer) {
-        self.effects.carry_out(self.me, Effect::Background(delay, timer));
+        self.effects.apply_effect(self.me, Effect::Background(delay, timer));
     }
 
     /// Logs a decision in the trace.
     pub fn note(&mut self, note: P::Note) {
-        self.effects.carry_out(self.me, Effect::Note(note));
+        self.effects.apply_effect(self.me, Effect::Note(note));
     }
 
     /// Records that this replica is now leader in `term`.
     pub fn lead(&mut self, term: u16) {
-        self.effects.carry_out(self.me, Effect::Lead(term));
+        self.effects.apply_effect(self.me, Effect::Lead(term));
     }
 
     /// Records that this replica has stepped down.
     pub fn follow(&mut self) {
-        self.effects.carry_out(self.me, Effect::Follow);
+        self.effects.apply_effect(self.me, Effect::Follow);
     }
 
     /// Samples a delay from `latency` with this replica's RNG.
     pub fn delay(&mut self, latency: Latency) -> Tick {
-        latency.draw(Leg::Write, true, self.luck)
+        latency.draw(Leg::Write, true, self.rng)
     }
 
     /// Returns the ids of all other replicas.
@@ -237,6 +239,6 @@ impl<P: Protocol> Outbox<'_, P> {
     /// Returns a random number below `bound` from this replica's RNG, or 0 if `bound` is 0. The modulo bias is
     /// negligible for choosing a peer or a backoff.
     pub fn draw(&mut self, bound: u64) -> u64 {
-        self.luck.next_u64().checked_rem(bound).unwrap_or(0)
+        self.rng.next_u64().checked_rem(bound).unwrap_or(0)
     }
 }

@@ -7,16 +7,16 @@
 use rand_xoshiro::rand_core::Rng;
 
 use crate::ids::Endpoint;
-use crate::prng::{Stream, stream};
+use crate::prng::{SimRng, stream};
 use crate::scenario::{Action, Links, Step};
 use crate::tick::Tick;
 
 /// Time at which the last fault ends.
 pub const END: Tick = Tick(4_000_000);
 /// Minimum and maximum time between a replica's faults.
-const SOUND: (Tick, Tick) = (Tick(100_000), Tick(500_000));
+const UPTIME: (Tick, Tick) = (Tick(100_000), Tick(500_000));
 /// Minimum and maximum duration of a fault.
-const FAULTY: (Tick, Tick) = (Tick(100_000), Tick(1_100_000));
+const DOWNTIME: (Tick, Tick) = (Tick(100_000), Tick(1_100_000));
 /// Percentage of faults that are crashes.
 const CRASHES_PERCENT: u64 = 40;
 
@@ -26,21 +26,21 @@ const CRASHES_PERCENT: u64 = 40;
 /// use faultline_model::prelude::*;
 ///
 /// let cluster = Raft::new(3);
-/// let mut setup = Setup::of(&cluster, "0..3900/100 increment c0 likes=1; 5500 read c1 likes")?;
+/// let mut setup = Setup::from_steps(&cluster, "0..3900/100 increment c0 likes=1; 5500 read c1 likes")?;
 /// setup.steps.extend(faults(7, 3));
 /// let run = run(&cluster, &setup);
-/// assert!(run.judge(&cluster)[0].holds()); // no confirmed like is lost
+/// assert!(run.check(&cluster)[0].holds()); // no acknowledged like is lost
 /// # Ok::<(), SetupError>(())
 /// ```
 pub fn faults(seed: u64, n_replicas: u8) -> Vec<Step> {
-    let all = drawn(seed, n_replicas);
+    let all = sample_faults(seed, n_replicas);
     let steps = all.iter().flat_map(|fault| fault.steps(n_replicas, &all));
     steps.chain([Step::once(END, Action::Heal(None))]).collect()
 }
 
-fn drawn(seed: u64, n_replicas: u8) -> Vec<Fault> {
-    let mut luck = stream(seed, "faults", "");
-    (0..n_replicas).flat_map(|replica| of_one(replica, &mut luck)).collect()
+fn sample_faults(seed: u64, n_replicas: u8) -> Vec<Fault> {
+    let mut rng = stream(seed, "faults", "");
+    (0..n_replicas).flat_map(|replica| sample_replica_faults(replica, &mut rng)).collect()
 }
 
 /// An interval during which a replica is down or isolated from all others.
@@ -52,15 +52,15 @@ struct Fault {
 }
 
 /// Samples one replica's faults, which do not overlap.
-fn of_one(replica: u8, luck: &mut Stream) -> Vec<Fault> {
+fn sample_replica_faults(replica: u8, rng: &mut SimRng) -> Vec<Fault> {
     let (mut faults, mut at) = (Vec::new(), Tick::ZERO);
     loop {
-        let from = at + between(SOUND, luck);
+        let from = at + sample_between(UPTIME, rng);
         if from >= END {
             return faults;
         }
-        let to = (from + between(FAULTY, luck)).min(END);
-        faults.push(Fault { replica, is_crash: luck.next_u64() % 100 < CRASHES_PERCENT, from, to });
+        let to = (from + sample_between(DOWNTIME, rng)).min(END);
+        faults.push(Fault { replica, is_crash: rng.next_u64() % 100 < CRASHES_PERCENT, from, to });
         at = to;
     }
 }
@@ -79,22 +79,22 @@ impl Fault {
             Links::Between(vec![vec![Endpoint::Replica(replica)], others])
         };
         let others = || (0..n_replicas).filter(|other| *other != replica);
-        let is_cut_off = |other: &u8| {
+        let is_isolated = |other: &u8| {
             let mut own = all.iter().filter(|fault| fault.replica == *other && !fault.is_crash);
             own.any(|fault| fault.from <= to && to < fault.to)
         };
-        let free: Vec<u8> = others().filter(|other| !is_cut_off(other)).collect();
+        let reachable: Vec<u8> = others().filter(|other| !is_isolated(other)).collect();
         let mut steps = vec![Step::once(from, Action::Partition(links_to(others().collect())))];
-        if !free.is_empty() {
-            steps.push(Step::once(to, Action::Heal(Some(links_to(free)))));
+        if !reachable.is_empty() {
+            steps.push(Step::once(to, Action::Heal(Some(links_to(reachable)))));
         }
         steps
     }
 }
 
 /// Samples a duration in whole milliseconds, which keeps the steps' text short.
-fn between((min, max): (Tick, Tick), luck: &mut Stream) -> Tick {
-    Tick(min.0 + luck.next_u64() % ((max.0 - min.0) / 1_000 + 1) * 1_000)
+fn sample_between((min, max): (Tick, Tick), rng: &mut SimRng) -> Tick {
+    Tick(min.0 + rng.next_u64() % ((max.0 - min.0) / 1_000 + 1) * 1_000)
 }
 
 #[cfg(test)]
@@ -102,12 +102,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_server_fails_by_itself_for_as_long_as_the_page_says() {
+    fn faults_are_independent_and_last_as_documented() {
         for seed in 0..200 {
-            let all = drawn(seed, 3);
+            let all = sample_faults(seed, 3);
             for fault in &all {
-                let (lasts, is_last) = (fault.to - fault.from, fault.to == END);
-                assert!((FAULTY.0 <= lasts || is_last) && lasts <= FAULTY.1, "seed {seed}: {lasts}");
+                let (duration, is_last) = (fault.to - fault.from, fault.to == END);
+                assert!((DOWNTIME.0 <= duration || is_last) && duration <= DOWNTIME.1, "seed {seed}: {duration}");
             }
             let first = |replica| all.iter().find(|fault| fault.replica == replica).map(|fault| fault.from);
             assert!(first(0) != first(1) || first(1) != first(2), "seed {seed}: all fail at once");
@@ -115,39 +115,39 @@ mod tests {
     }
 
     #[test]
-    fn who_is_cut_off_hears_nobody_until_the_end_of_the_cut() {
+    fn a_link_is_partitioned_while_either_end_is_isolated() {
         for seed in 0..200 {
-            let (all, mut cut) = (drawn(seed, 3), [0_u8; 3]);
+            let (all, mut partitioned) = (sample_faults(seed, 3), [0_u8; 3]);
             let mut steps = faults(seed, 3);
             steps.sort_by_key(|step| step.at);
             let mut steps = steps.into_iter().peekable();
             while let Some(step) = steps.next() {
-                let mut mark = |links: &Links, is_cut: bool| {
-                    crate::network::each(links, &mut |from, to| {
+                let mut mark = |links: &Links, is_partitioned: bool| {
+                    crate::network::for_each_link(links, &mut |from, to| {
                         let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) else { return };
-                        let bits = &mut cut[usize::from(from)];
-                        *bits = if is_cut { *bits | 1 << to } else { *bits & !(1 << to) };
+                        let bits = &mut partitioned[usize::from(from)];
+                        *bits = if is_partitioned { *bits | 1 << to } else { *bits & !(1 << to) };
                     });
                 };
                 match &step.deed {
                     Action::Partition(links) => mark(links, true),
                     Action::Heal(Some(links)) => mark(links, false),
-                    Action::Heal(None) => cut = [0; 3],
+                    Action::Heal(None) => partitioned = [0; 3],
                     _ => {}
                 }
                 if steps.peek().is_some_and(|next| next.at == step.at) {
                     continue;
                 }
-                let is_cut_off = |replica: u8| {
+                let is_isolated = |replica: u8| {
                     let mut own = all.iter().filter(|fault| fault.replica == replica && !fault.is_crash);
                     own.any(|fault| fault.from <= step.at && step.at < fault.to)
                 };
                 let pairs = [(0, 1), (0, 2), (1, 2)];
                 for (one, other) in pairs {
-                    let is_cut = cut[usize::from(one)] >> other & 1 == 1;
+                    let is_partitioned = partitioned[usize::from(one)] >> other & 1 == 1;
                     assert_eq!(
-                        is_cut,
-                        is_cut_off(one) || is_cut_off(other),
+                        is_partitioned,
+                        is_isolated(one) || is_isolated(other),
                         "seed {seed}, {}: r{one}, r{other}",
                         step.at
                     );

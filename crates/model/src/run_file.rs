@@ -4,10 +4,10 @@
 //! use faultline_model::prelude::*;
 //!
 //! let cluster = Leaderless::new(3, 1, 1);
-//! let setup = Setup::of(&cluster, "0 partition r0 | r2; 5 write c0 r0 x=1; 20 read c1 r2 x")?;
-//! let text = Recorded::of(&cluster, &setup).to_text();
+//! let setup = Setup::from_steps(&cluster, "0 partition r0 | r2; 5 write c0 r0 x=1; 20 read c1 r2 x")?;
+//! let text = RecordedRun::record(&cluster, &setup).to_text();
 //! // std::fs::write("stale.run", text)?; and then: faultline play stale.run
-//! # let read = Recorded::from_text(&text).expect("it is a run");
+//! # let read = RecordedRun::from_text(&text).expect("a valid run file");
 //! # assert_eq!(read.fingerprint(), run(&cluster, &setup).trace.fingerprint());
 //! # Ok::<(), SetupError>(())
 //! ```
@@ -19,54 +19,56 @@ use std::fmt::{self, Write};
 use std::str::FromStr;
 
 use crate::cluster::Cluster;
-use crate::history::{Operation, Outcome, Seen, Value};
+pub use crate::deprecated::in_run_file::*;
+use crate::history::{Operation, Outcome, ReadValue, Value};
 use crate::ids::{CLIENTS_MAX, Endpoint, MessageId, OpId, REPLICAS_MAX};
-use crate::protocol::{Holding, Protocol};
+use crate::protocol::{Protocol, StoredValue};
 use crate::scenario::{Action, Step};
 use crate::tick::Tick;
-use crate::trace::{Event, EventKind, Fate, Journey, Recording, Trace, fingerprint, sentence};
+use crate::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording, Trace, fingerprint, sentence};
 use crate::world::{Setup, World, run};
 
 /// Magic word at the start of the file; the format version follows it.
 const FORMAT: &str = "faultline-run";
 const VERSION: u32 = 1;
 /// Playback time added after the last event, so that it is visible.
-const AFTER: Tick = Tick(5_000);
+const TAIL: Tick = Tick(5_000);
 /// Maximum length of a message label in characters.
 const LABEL_MAX: usize = 60;
 
 /// A run with its protocol's types erased.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Recorded {
+pub struct RecordedRun {
     events: Vec<Event>,
-    messages: Vec<Message>,
+    messages: Vec<MessageLabel>,
     /// Parallel to `messages`, because [`Recording`] returns these as one slice.
-    journeys: Vec<Journey>,
+    message_records: Vec<MessageRecord>,
     notes: Vec<String>,
     operations: Vec<Operation>,
     steps: Vec<Step>,
     n_replicas: u8,
     n_clients: u8,
     end: Tick,
-    is_cut_short: bool,
+    is_truncated: bool,
     /// Changes of stored values in time order: the time, the replica and its new values.
-    held: Vec<(Tick, u8, Vec<String>)>,
+    stored: Vec<(Tick, u8, Vec<String>)>,
     /// One sentence per guarantee checked.
     pub verdicts: Vec<String>,
     /// Violating operations, each with the time at which the violation became observable.
+    #[doc(alias = "violating_ops")]
     pub wrong: Vec<(OpId, Tick)>,
 }
 
 /// A message's display properties.
 #[derive(Clone, Debug, PartialEq)]
-struct Message {
+struct MessageLabel {
     label: String,
     is_routine: bool,
 }
 
 /// Error returned when parsing a run file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadRecord {
+pub enum RunFileError {
     /// The text does not start with the format's header.
     OtherFormat,
     /// The file has this format version, which is newer than the library supports.
@@ -75,103 +77,105 @@ pub enum BadRecord {
     Line(usize),
 }
 
-impl fmt::Display for BadRecord {
+impl fmt::Display for RunFileError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            BadRecord::OtherFormat => write!(f, "it is no run: the text of `Recorded` begins with `{FORMAT}`"),
-            BadRecord::TooNew(version) => {
+            RunFileError::OtherFormat => write!(f, "it is no run: the text of `Recorded` begins with `{FORMAT}`"),
+            RunFileError::TooNew(version) => {
                 write!(
                     f,
                     "it has version {version} of its format, and version {VERSION} is read; use a newer Faultline"
                 )
             }
-            BadRecord::Line(line) => write!(f, "line {line} is damaged; write the file again"),
+            RunFileError::Line(line) => write!(f, "line {line} is damaged; write the file again"),
         }
     }
 }
 
-impl std::error::Error for BadRecord {}
+impl std::error::Error for RunFileError {}
 
-impl Recorded {
+impl RecordedRun {
     /// Runs a cluster and records its trace, its replicas' stored values over time, and the verdicts.
-    pub fn of<C: Cluster>(cluster: &C, setup: &Setup) -> Recorded {
+    pub fn record<C: Cluster>(cluster: &C, setup: &Setup) -> RecordedRun {
         let run = run(cluster, setup);
-        let mut recorded = Recorded::of_trace(&run.trace);
+        let mut recorded = RecordedRun::from_trace(&run.trace);
         let mut world = World::new(cluster, setup);
         let mut times: Vec<Tick> = run.trace.events.iter().map(|event| event.at).collect();
         times.insert(0, Tick::ZERO);
         times.dedup();
-        let mut last: Vec<Option<Vec<Holding>>> = vec![None; usize::from(run.trace.n_replicas)];
+        let mut last: Vec<Option<Vec<StoredValue>>> = vec![None; usize::from(run.trace.n_replicas)];
         for at in times {
             world.advance(at);
             for ((replica, _), (number, last)) in world.replicas().zip((0..).zip(&mut last)) {
                 let now = cluster.holdings(replica);
                 if last.as_ref() != Some(&now) {
-                    let line =
-                        |held: &Holding| format!("{}={}{}", held.key, held.value, if held.is_hint { " *" } else { "" });
-                    recorded.held.push((at, number, now.iter().map(line).collect()));
+                    let line = |value: &StoredValue| {
+                        format!("{}={}{}", value.key, value.value, if value.is_hint { " *" } else { "" })
+                    };
+                    recorded.stored.push((at, number, now.iter().map(line).collect()));
                     *last = Some(now);
                 }
             }
         }
-        let verdicts = run.judge(cluster);
+        let verdicts = run.check(cluster);
         recorded.verdicts = verdicts.iter().map(|verdict| verdict.sentence(&run.trace.operations)).collect();
-        let broken = verdicts.iter().flat_map(|verdict| &verdict.violations);
-        recorded.wrong = broken.filter_map(|violation| Some((*violation.operations.first()?, violation.at))).collect();
+        let violations = verdicts.iter().flat_map(|verdict| &verdict.violations);
+        recorded.wrong =
+            violations.filter_map(|violation| Some((*violation.operations.first()?, violation.at))).collect();
         recorded
     }
 
     /// Records a trace without stored values or verdicts.
-    pub fn of_trace<P: Protocol>(trace: &Trace<P>) -> Recorded {
-        let message = |message: MessageId| Message {
+    pub fn from_trace<P: Protocol>(trace: &Trace<P>) -> RecordedRun {
+        let message = |message: MessageId| MessageLabel {
             label: one_line(&trace.label(message)).chars().take(LABEL_MAX).collect(),
             is_routine: trace.is_routine(message),
         };
         let operation = |operation: &Operation| Operation { after: Vec::new(), ..operation.clone() };
-        Recorded {
+        RecordedRun {
             events: trace.events.clone(),
             messages: (0..trace.journeys.len() as u32).map(MessageId).map(message).collect(),
-            journeys: trace.journeys.clone(),
+            message_records: trace.journeys.clone(),
             notes: trace.notes.iter().map(|note| one_line(&note.to_string())).collect(),
             operations: trace.operations.iter().map(operation).collect(),
             steps: trace.steps.clone(),
             n_replicas: trace.n_replicas,
             n_clients: trace.n_clients,
             // Trim the idle time at the end, in which only background tasks settle.
-            end: trace.events.last().map_or(Tick::ZERO, |last| last.at + AFTER).min(trace.end),
-            is_cut_short: trace.is_cut_short,
-            ..Recorded::default()
+            end: trace.events.last().map_or(Tick::ZERO, |last| last.at + TAIL).min(trace.end),
+            is_truncated: trace.is_cut_short,
+            ..RecordedRun::default()
         }
     }
 
     /// Returns a run with no events.
-    pub fn empty(n_replicas: u8, n_clients: u8) -> Recorded {
-        Recorded { n_replicas, n_clients, ..Recorded::default() }
+    pub fn empty(n_replicas: u8, n_clients: u8) -> RecordedRun {
+        RecordedRun { n_replicas, n_clients, ..RecordedRun::default() }
     }
 
     /// Returns a replica's stored values at a time, one line per key.
-    pub fn held(&self, replica: u8, at: Tick) -> &[String] {
-        let until = self.held.partition_point(|(from, ..)| *from <= at);
-        self.held[..until].iter().rev().find(|(_, of, _)| *of == replica).map_or(&[], |(.., held)| held)
+    pub fn stored_at(&self, replica: u8, at: Tick) -> &[String] {
+        let until = self.stored.partition_point(|(from, ..)| *from <= at);
+        self.stored[..until].iter().rev().find(|(_, id, _)| *id == replica).map_or(&[], |(.., values)| values)
     }
 
     /// Serialises the run.
     pub fn to_text(&self) -> String {
-        let Recorded { n_replicas, n_clients, end, is_cut_short, .. } = self;
+        let RecordedRun { n_replicas, n_clients, end, is_truncated: is_cut_short, .. } = self;
         let mut text = format!("{FORMAT} {VERSION} {n_replicas} {n_clients} {} {is_cut_short}\n", end.0);
         for step in &self.steps {
             let _ = writeln!(text, "s {step}");
         }
-        for (journey, message) in self.journeys.iter().zip(&self.messages) {
-            let Journey { from, to, sent, due, ended, fate, was_held } = journey;
+        for (record, message) in self.message_records.iter().zip(&self.messages) {
+            let MessageRecord { from, to, sent, due, ended, fate, was_held } = record;
             let (ended, fate) = (ended.map_or("-".into(), |ended| ended.0.to_string()), *fate as u8);
-            let (sent, due, Message { label, is_routine }) = (sent.0, due.0, message);
+            let (sent, due, MessageLabel { label, is_routine }) = (sent.0, due.0, message);
             let _ = writeln!(text, "m {from} {to} {sent} {due} {ended} {fate} {was_held} {is_routine} {label}");
         }
         for operation in &self.operations {
             let Operation { client, replica, key, action, invoked, received, returned, outcome, .. } = operation;
             let [received, returned] = [received, returned].map(|at| at.map_or("-".into(), |at| at.0.to_string()));
-            let (invoked, outcome, about) = (invoked.0, outcome_text(outcome), action.about(*key));
+            let (invoked, outcome, about) = (invoked.0, outcome_text(outcome), action.describe(*key));
             let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {about}");
         }
         for note in &self.notes {
@@ -180,7 +184,7 @@ impl Recorded {
         for event in &self.events {
             let _ = writeln!(text, "e {} {}", event.at.0, event_text(event.what));
         }
-        for (at, replica, held) in &self.held {
+        for (at, replica, held) in &self.stored {
             let _ = writeln!(text, "h {} {replica} {}", at.0, held.join("\t"));
         }
         for verdict in &self.verdicts {
@@ -196,54 +200,61 @@ impl Recorded {
     ///
     /// # Errors
     /// Returns a [`RunFileError`] for any invalid line, because a partial run cannot be displayed.
-    pub fn from_text(text: &str) -> Result<Recorded, BadRecord> {
-        let first = text.lines().next().and_then(|line| line.strip_prefix(FORMAT)).ok_or(BadRecord::OtherFormat)?;
-        let mut words = first.split_whitespace();
-        let version: u32 = read(words.next()).ok_or(BadRecord::OtherFormat)?;
+    pub fn from_text(text: &str) -> Result<RecordedRun, RunFileError> {
+        let first = text.lines().next().and_then(|line| line.strip_prefix(FORMAT)).ok_or(RunFileError::OtherFormat)?;
+        let mut fields = first.split_whitespace();
+        let version: u32 = parse_field(fields.next()).ok_or(RunFileError::OtherFormat)?;
         if version > VERSION {
-            return Err(BadRecord::TooNew(version));
+            return Err(RunFileError::TooNew(version));
         }
-        let mut recorded = Recorded::begun(&mut words).ok_or(BadRecord::Line(1))?;
+        let mut recorded = RecordedRun::parse_header(&mut fields).ok_or(RunFileError::Line(1))?;
         for (at, line) in text.lines().enumerate().skip(1).filter(|(_, line)| !line.is_empty()) {
-            recorded.take(line).ok_or(BadRecord::Line(at + 1))?;
+            recorded.parse_line(line).ok_or(RunFileError::Line(at + 1))?;
         }
         Ok(recorded)
     }
 
-    fn begun<'a>(words: &mut impl Iterator<Item = &'a str>) -> Option<Recorded> {
-        let (n_replicas, n_clients) = (read(words.next())?, read(words.next())?);
-        let (end, is_cut_short) = (Tick(read(words.next())?), read(words.next())?);
-        let is_sound = n_replicas > 0 && n_replicas <= REPLICAS_MAX && n_clients <= CLIENTS_MAX;
-        is_sound.then_some(Recorded { n_replicas, n_clients, end, is_cut_short, ..Recorded::default() })
+    fn parse_header<'a>(fields: &mut impl Iterator<Item = &'a str>) -> Option<RecordedRun> {
+        let (n_replicas, n_clients) = (parse_field(fields.next())?, parse_field(fields.next())?);
+        let (end, is_cut_short) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
+        let is_valid = n_replicas > 0 && n_replicas <= REPLICAS_MAX && n_clients <= CLIENTS_MAX;
+        is_valid.then_some(RecordedRun {
+            n_replicas,
+            n_clients,
+            end,
+            is_truncated: is_cut_short,
+            ..RecordedRun::default()
+        })
     }
 
     /// Parses one line and adds it to the run. Anything it refers to must already be defined.
-    fn take(&mut self, line: &str) -> Option<()> {
+    fn parse_line(&mut self, line: &str) -> Option<()> {
         let (kind, rest) = line.split_once(' ').unwrap_or((line, ""));
         match kind {
             "s" => self.steps.push(rest.parse().ok()?),
             "e" => {
                 let (at, event_text) = rest.split_once(' ')?;
-                let event = Event { at: Tick(at.parse().ok()?), what: event(event_text)? };
+                let event = Event { at: Tick(at.parse().ok()?), what: parse_event(event_text)? };
                 let is_in_order = self.events.last().is_none_or(|last| last.at <= event.at);
-                (is_in_order && self.has(event.what)).then(|| self.events.push(event))?;
+                (is_in_order && self.is_valid_event(event.what)).then(|| self.events.push(event))?;
             }
             "m" => {
-                let mut words = rest.splitn(9, ' ');
-                let (from, to) = (read::<Endpoint>(words.next())?, read::<Endpoint>(words.next())?);
-                let (sent, due) = (Tick(read(words.next())?), Tick(read(words.next())?));
-                let (ended, fate, was_held) = (maybe(words.next())?, fate(words.next()?)?, read(words.next())?);
-                let (is_routine, label) = (read(words.next())?, words.next()?.to_string());
-                (self.has_end(from) && self.has_end(to)).then_some(())?;
-                self.journeys.push(Journey { from, to, sent, due, ended, fate, was_held });
-                self.messages.push(Message { label, is_routine });
+                let mut fields = rest.splitn(9, ' ');
+                let (from, to) = (parse_field::<Endpoint>(fields.next())?, parse_field::<Endpoint>(fields.next())?);
+                let (sent, due) = (Tick(parse_field(fields.next())?), Tick(parse_field(fields.next())?));
+                let (ended, fate, was_held) =
+                    (parse_optional_time(fields.next())?, parse_status(fields.next()?)?, parse_field(fields.next())?);
+                let (is_routine, label) = (parse_field(fields.next())?, fields.next()?.to_string());
+                (self.has_endpoint(from) && self.has_endpoint(to)).then_some(())?;
+                self.message_records.push(MessageRecord { from, to, sent, due, ended, fate, was_held });
+                self.messages.push(MessageLabel { label, is_routine });
             }
             "o" => {
-                let mut words = rest.splitn(7, ' ');
-                let (client, replica) = (read(words.next())?, read(words.next())?);
-                let (invoked, received) = (Tick(read(words.next())?), maybe(words.next())?);
-                let (returned, outcome) = (maybe(words.next())?, outcome(words.next()?)?);
-                let Action::Ask(ask) = words.next()?.parse().ok()? else { return None };
+                let mut fields = rest.splitn(7, ' ');
+                let (client, replica) = (parse_field(fields.next())?, parse_field(fields.next())?);
+                let (invoked, received) = (Tick(parse_field(fields.next())?), parse_optional_time(fields.next())?);
+                let (returned, outcome) = (parse_optional_time(fields.next())?, parse_outcome(fields.next()?)?);
+                let Action::Ask(ask) = fields.next()?.parse().ok()? else { return None };
                 (client < self.n_clients && replica < self.n_replicas).then_some(())?;
                 let id = OpId(self.operations.len() as u32);
                 let (key, action, after) = (ask.key, ask.action?, Vec::new());
@@ -262,10 +273,10 @@ impl Recorded {
             }
             "n" => self.notes.push(rest.into()),
             "h" => {
-                let mut words = rest.splitn(3, ' ');
-                let (at, replica) = (Tick(read(words.next())?), read(words.next())?);
-                let held = words.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
-                self.held.push((at, replica, held));
+                let mut fields = rest.splitn(3, ' ');
+                let (at, replica) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
+                let held = fields.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
+                self.stored.push((at, replica, held));
             }
             "v" => self.verdicts.push(rest.into()),
             "w" => {
@@ -279,7 +290,7 @@ impl Recorded {
         Some(())
     }
 
-    fn has_end(&self, end: Endpoint) -> bool {
+    fn has_endpoint(&self, end: Endpoint) -> bool {
         match end {
             Endpoint::Replica(replica) => replica < self.n_replicas,
             Endpoint::Client(client) => client < self.n_clients,
@@ -287,7 +298,7 @@ impl Recorded {
     }
 
     /// Returns whether everything that the event refers to is defined.
-    fn has(&self, event: EventKind) -> bool {
+    fn is_valid_event(&self, event: EventKind) -> bool {
         match event {
             EventKind::Step(step) => usize::from(step) < self.steps.len(),
             EventKind::Invoked(op) | EventKind::Returned(op) => (op.0 as usize) < self.operations.len(),
@@ -295,7 +306,7 @@ impl Recorded {
             | EventKind::Delivered(message)
             | EventKind::Lost(message)
             | EventKind::Held(message)
-            | EventKind::TooLate(message) => (message.0 as usize) < self.journeys.len(),
+            | EventKind::TooLate(message) => (message.0 as usize) < self.message_records.len(),
             EventKind::Noted { replica, note } => replica < self.n_replicas && (note as usize) < self.notes.len(),
             EventKind::Leads { replica, .. } | EventKind::Follows { replica } => replica < self.n_replicas,
         }
@@ -307,12 +318,12 @@ fn one_line(text: &str) -> String {
     text.replace(['\n', '\r', '\t'], " ")
 }
 
-fn read<T: FromStr>(word: Option<&str>) -> Option<T> {
+fn parse_field<T: FromStr>(word: Option<&str>) -> Option<T> {
     word?.parse().ok()
 }
 
 /// Parses a time, or `-` for none.
-fn maybe(word: Option<&str>) -> Option<Option<Tick>> {
+fn parse_optional_time(word: Option<&str>) -> Option<Option<Tick>> {
     match word? {
         "-" => Some(None),
         time => Some(Some(Tick(time.parse().ok()?))),
@@ -335,7 +346,7 @@ fn event_text(event: EventKind) -> String {
     }
 }
 
-fn event(word: &str) -> Option<EventKind> {
+fn parse_event(word: &str) -> Option<EventKind> {
     let (kind, rest) = word.split_at_checked(1)?;
     let (first, second) = rest.split_once('.').unwrap_or((rest, "0"));
     let number: u32 = first.parse().ok()?;
@@ -356,8 +367,15 @@ fn event(word: &str) -> Option<EventKind> {
     })
 }
 
-fn fate(word: &str) -> Option<Fate> {
-    const ALL: [Fate; 6] = [Fate::Underway, Fate::Delivered, Fate::Cut, Fate::Lost, Fate::Dropped, Fate::Down];
+fn parse_status(word: &str) -> Option<DeliveryStatus> {
+    const ALL: [DeliveryStatus; 6] = [
+        DeliveryStatus::Underway,
+        DeliveryStatus::Delivered,
+        DeliveryStatus::Cut,
+        DeliveryStatus::Lost,
+        DeliveryStatus::Dropped,
+        DeliveryStatus::Down,
+    ];
     ALL.into_iter().find(|fate| (*fate as u8).to_string() == word)
 }
 
@@ -375,9 +393,10 @@ fn outcome_text(outcome: &Outcome) -> String {
     name.to_owned() + &seen.collect::<String>()
 }
 
-fn outcome(word: &str) -> Option<Outcome> {
+fn parse_outcome(word: &str) -> Option<Outcome> {
     let (name, rest) = word.split_once(',').unwrap_or((word, ""));
-    let seen = || rest.split(',').filter(|part| !part.is_empty()).map(seen).collect::<Option<Vec<Seen>>>();
+    let seen =
+        || rest.split(',').filter(|part| !part.is_empty()).map(parse_read_value).collect::<Option<Vec<ReadValue>>>();
     let answers = || rest.split_once(',').and_then(|(n, of)| Some((n.parse().ok()?, of.parse().ok()?)));
     Some(match name {
         "pending" => Outcome::Pending,
@@ -390,27 +409,27 @@ fn outcome(word: &str) -> Option<Outcome> {
     })
 }
 
-fn seen(part: &str) -> Option<Seen> {
+fn parse_read_value(part: &str) -> Option<ReadValue> {
     let (value, write) = part.split_once('@')?;
     let set = value.strip_prefix('{').and_then(|value| value.strip_suffix('}'));
     let value = match (set, value.parse()) {
-        (Some(words), _) => {
-            let words = words.split('+').filter(|word| !word.is_empty()).map(str::parse);
-            Value::Set(words.collect::<Result<Vec<_>, _>>().ok()?.into())
+        (Some(fields), _) => {
+            let fields = fields.split('+').filter(|word| !word.is_empty()).map(str::parse);
+            Value::Set(fields.collect::<Result<Vec<_>, _>>().ok()?.into())
         }
         (None, Ok(number)) => Value::Number(number),
         (None, Err(_)) => Value::Word(value.parse().ok()?),
     };
-    Some(Seen { value, write: OpId(write.parse().ok()?) })
+    Some(ReadValue { value, write: OpId(write.parse().ok()?) })
 }
 
-impl Recording for Recorded {
+impl Recording for RecordedRun {
     fn events(&self) -> &[Event] {
         &self.events
     }
 
-    fn journeys(&self) -> &[Journey] {
-        &self.journeys
+    fn journeys(&self) -> &[MessageRecord] {
+        &self.message_records
     }
 
     fn operations(&self) -> &[Operation] {
@@ -434,7 +453,7 @@ impl Recording for Recorded {
     }
 
     fn is_cut_short(&self) -> bool {
-        self.is_cut_short
+        self.is_truncated
     }
 
     fn label(&self, message: MessageId) -> String {
@@ -463,10 +482,10 @@ mod tests {
     use proptest::prelude::*;
 
     fn check<C: Cluster>(cluster: &C, steps: &str) -> String {
-        let setup = Setup::of(cluster, steps).expect("these are steps");
-        let recorded = Recorded::of(cluster, &setup);
+        let setup = Setup::from_steps(cluster, steps).expect("valid steps");
+        let recorded = RecordedRun::record(cluster, &setup);
         let text = recorded.to_text();
-        let read = Recorded::from_text(&text).expect("it is a run");
+        let read = RecordedRun::from_text(&text).expect("a valid run file");
         assert_eq!(read, recorded, "{steps}");
         let trace = run(cluster, &setup).trace;
         assert_eq!((read.fingerprint(), read.story()), (trace.fingerprint(), trace.story()), "{steps}");
@@ -474,7 +493,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_the_same_after_it_was_text() {
+    fn runs_round_trip_through_text() {
         let steps = "0 write c0 x=1; 3 partition r0 | r1 r2; 9 add c1 cart=milk; 20 crash r0; 30 read c1 x; 40 read c1 cart; \
                      50 heal; 60 restart r0; 70 withdraw c0 balance=8; 2000 read c2 x";
         check(&Leaderless::new(3, 2, 2), steps);
@@ -484,19 +503,19 @@ mod tests {
     }
 
     #[test]
-    fn what_replicas_hold_is_there_at_each_time() {
-        let setup = Setup::of(&Leaderless::new(3, 1, 3), "5 write c0 r0 x=1").expect("a step");
-        let recorded = Recorded::of(&Leaderless::new(3, 1, 3), &setup);
+    fn stored_values_are_recorded_over_time() {
+        let setup = Setup::from_steps(&Leaderless::new(3, 1, 3), "5 write c0 r0 x=1").expect("a step");
+        let recorded = RecordedRun::record(&Leaderless::new(3, 1, 3), &setup);
         assert_eq!(
-            (recorded.held(1, Tick(5_000)), recorded.held(1, recorded.end())),
+            (recorded.stored_at(1, Tick(5_000)), recorded.stored_at(1, recorded.end())),
             (&[][..], &["x=1".to_string()][..])
         );
         assert!(recorded.verdicts.contains(&"converged: kept".to_string()), "{:?}", recorded.verdicts);
     }
 
     #[test]
-    fn what_is_no_run_is_explained() {
-        let error_of = |text: &str| Recorded::from_text(text).expect_err(text).to_string();
+    fn invalid_files_are_rejected_with_a_reason() {
+        let error_of = |text: &str| RecordedRun::from_text(text).expect_err(text).to_string();
         assert!(error_of("").contains("begins with `faultline-run`"));
         assert!(error_of("faultline-run 7 3 1 0 false").contains("use a newer Faultline"));
         assert_eq!(error_of("faultline-run 1 99 1 0 false"), "line 1 is damaged; write the file again");
@@ -505,12 +524,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn nothing_that_is_read_makes_it_panic(line in "[semonhvw] [rc0-9 ]{0,9}[a-z0-9 ,.@{}-]{0,20}", at in 0..60usize) {
+        fn corrupt_lines_never_panic(line in "[semonhvw] [rc0-9 ]{0,9}[a-z0-9 ,.@{}-]{0,20}", at in 0..60usize) {
             let text = check(&Leaderless::new(3, 2, 2), "0 write c0 x=1; 9 read c0 x");
             let mut lines: Vec<&str> = text.lines().collect();
             lines.insert(1 + at % lines.len(), &line);
-            if let Ok(read) = Recorded::from_text(&lines.join("\n")) {
-                let _ = (read.story(), read.fingerprint(), read.held(0, read.end()).len());
+            if let Ok(read) = RecordedRun::from_text(&lines.join("\n")) {
+                let _ = (read.story(), read.fingerprint(), read.stored_at(0, read.end()).len());
             }
         }
     }

@@ -27,9 +27,10 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::decimal::{Decimal, fixed};
+use crate::decimal::{Decimal, format_fixed};
+pub use crate::deprecated::in_scenario::*;
 use crate::history::{Command, Value};
-use crate::ids::{Endpoint, IdError, MessageId, Word};
+use crate::ids::{Endpoint, IdError, MessageId, ShortStr};
 use crate::tick::{Tick, parse_duration, split_at_dots};
 
 /// Maximum number of steps in a scenario.
@@ -48,6 +49,7 @@ pub struct Step {
     /// Repetition, if any.
     pub repeat: Option<Repeat>,
     /// The action. (The field's name is part of the released API.)
+    #[doc(alias = "action")]
     pub deed: Action,
 }
 
@@ -70,6 +72,7 @@ pub enum Action {
     /// Restarts the replica from its durable state.
     Restart(u8),
     /// Election timeout: fires the replica's election timer.
+    #[doc(alias = "ElectionTimeout")]
     Stand(u8),
     /// Adds this latency to every message to the replica.
     Slow(u8, Tick),
@@ -80,19 +83,17 @@ pub enum Action {
     /// Heals these links, or all links if `None`.
     Heal(Option<Links>),
     /// Buffers messages at their destination instead of delivering them.
-    Hold(Wait),
+    Hold(HoldTarget),
     /// Delivers these held messages, or all of them if `None`.
-    Release(Option<Wait>),
+    Release(Option<HoldTarget>),
     /// Drops an in-flight message.
     Drop(MessageId),
     /// Delivers a second copy of an in-flight message later.
     Duplicate(MessageId),
     /// Client request: invokes an operation.
-    Ask(Ask),
+    #[doc(alias = "Request")]
+    Ask(ClientRequest),
 }
-
-#[deprecated(note = "now `Action`")]
-pub type Deed = Action;
 
 /// Directed links between endpoints.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,7 +108,7 @@ pub enum Links {
 /// The messages that a `hold` or `release` step applies to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Wait {
+pub enum HoldTarget {
     Links(Links),
     Message(MessageId),
 }
@@ -115,11 +116,11 @@ pub enum Wait {
 /// A client request in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Ask {
+pub struct ClientRequest {
     pub client: u8,
     /// The coordinator; `None` to use the client's routing.
     pub replica: Option<u8>,
-    pub key: Word,
+    pub key: ShortStr,
     /// `None` for a write without a value, to which the simulator assigns a unique one.
     pub action: Option<Command>,
 }
@@ -132,6 +133,7 @@ pub enum StepError {
     /// Later than [`AT_MAX`], or repeated more often than [`REPEATS_MAX`] times.
     Limit(String),
     /// Unknown action, with its name.
+    #[doc(alias = "UnknownAction")]
     Deed(String),
     /// Wrong arguments for the action. Holds an example of correct usage.
     Shape(&'static str),
@@ -163,8 +165,8 @@ impl Step {
     }
 
     /// Returns a replica named by the step that is outside a cluster of `n_replicas`. The simulator skips such a step.
-    pub fn missing(&self, n_replicas: u8) -> Option<u8> {
-        let of_links = |links: &Links| {
+    pub fn unknown_replica(&self, n_replicas: u8) -> Option<u8> {
+        let replicas_in = |links: &Links| {
             let groups: Vec<&Vec<Endpoint>> = match links {
                 Links::Between(groups) => groups.iter().collect(),
                 Links::From(from, to) => vec![from, to],
@@ -174,9 +176,11 @@ impl Step {
         let named: Vec<u8> = match &self.deed {
             Action::Crash(replica) | Action::Restart(replica) | Action::Stand(replica) => vec![*replica],
             Action::Slow(replica, _) | Action::Skew(replica, _) => vec![*replica],
-            Action::Partition(links) | Action::Heal(Some(links)) => of_links(links),
-            Action::Hold(Wait::Links(links)) | Action::Release(Some(Wait::Links(links))) => of_links(links),
-            Action::Ask(ask) => ask.replica.into_iter().collect(),
+            Action::Partition(links) | Action::Heal(Some(links)) => replicas_in(links),
+            Action::Hold(HoldTarget::Links(links)) | Action::Release(Some(HoldTarget::Links(links))) => {
+                replicas_in(links)
+            }
+            Action::Ask(request) => request.replica.into_iter().collect(),
             Action::Heal(None) | Action::Hold(_) | Action::Release(_) | Action::Drop(_) | Action::Duplicate(_) => {
                 Vec::new()
             }
@@ -193,7 +197,7 @@ impl Step {
 /// Parses steps separated by newlines or semicolons. Returns the valid steps and the invalid lines; blank lines are
 /// ignored.
 pub fn parse_steps(text: &str) -> (Vec<Step>, Vec<BadStep>) {
-    let (mut steps, mut bad) = (Vec::new(), Vec::new());
+    let (mut steps, mut errors) = (Vec::new(), Vec::new());
     for (i, line) in text.split(['\n', ';']).enumerate() {
         let line = line.trim();
         if line.is_empty() {
@@ -202,10 +206,10 @@ pub fn parse_steps(text: &str) -> (Vec<Step>, Vec<BadStep>) {
         let parsed = if steps.len() < STEPS_MAX { line.parse() } else { Err(StepError::TooMany) };
         match parsed {
             Ok(step) => steps.push(step),
-            Err(error) => bad.push(BadStep { line: i + 1, text: line.into(), error }),
+            Err(error) => errors.push(BadStep { line: i + 1, text: line.into(), error }),
         }
     }
-    (steps, bad)
+    (steps, errors)
 }
 
 /// Formats steps on one line, for URLs: `0 crash r2;1 write c0 x=7`.
@@ -287,12 +291,12 @@ impl FromStr for Action {
             "partition" => Action::Partition(parse_links(rest, "partition r0 r1 | r2")?),
             "heal" if rest.is_empty() => Action::Heal(None),
             "heal" => Action::Heal(Some(parse_links(rest, "heal r0 r1 | r2")?)),
-            "hold" => Action::Hold(parse_wait(rest, "hold r0 > r2")?),
+            "hold" => Action::Hold(parse_hold_target(rest, "hold r0 > r2")?),
             "release" if rest.is_empty() => Action::Release(None),
-            "release" => Action::Release(Some(parse_wait(rest, "release r0 > r2")?)),
+            "release" => Action::Release(Some(parse_hold_target(rest, "release r0 > r2")?)),
             "drop" => Action::Drop(rest.parse().map_err(StepError::Id)?),
             "duplicate" => Action::Duplicate(rest.parse().map_err(StepError::Id)?),
-            "read" | "write" | "add" | "withdraw" | "increment" => Action::Ask(parse_ask(name, rest)?),
+            "read" | "write" | "add" | "withdraw" | "increment" => Action::Ask(parse_request(name, rest)?),
             _ => return Err(StepError::Deed(name.into())),
         })
     }
@@ -314,10 +318,10 @@ fn parse_links(text: &str, example: &'static str) -> Result<Links, StepError> {
     let is_one_way = text.contains('>');
     let groups = text.split(['>', '|']).map(group).collect::<Result<Vec<_>, _>>()?;
     let mut all: Vec<_> = groups.iter().flatten().collect();
-    let is_twice = (1..all.len()).any(|i| all[..i].contains(&all[i]));
+    let has_duplicate = (1..all.len()).any(|i| all[..i].contains(&all[i]));
     let is_mixed = is_one_way && (text.contains('|') || groups.len() != 2);
     all.clear();
-    if groups.len() < 2 || is_twice || is_mixed || groups.iter().any(Vec::is_empty) {
+    if groups.len() < 2 || has_duplicate || is_mixed || groups.iter().any(Vec::is_empty) {
         return Err(StepError::Shape(example));
     }
     let mut groups = groups;
@@ -330,15 +334,15 @@ fn parse_links(text: &str, example: &'static str) -> Result<Links, StepError> {
     }
 }
 
-fn parse_wait(text: &str, example: &'static str) -> Result<Wait, StepError> {
+fn parse_hold_target(text: &str, example: &'static str) -> Result<HoldTarget, StepError> {
     if text.starts_with('m') {
-        return Ok(Wait::Message(text.parse().map_err(StepError::Id)?));
+        return Ok(HoldTarget::Message(text.parse().map_err(StepError::Id)?));
     }
-    Ok(Wait::Links(parse_links(text, example)?))
+    Ok(HoldTarget::Links(parse_links(text, example)?))
 }
 
 /// Parses the arguments of a client request: `[c0] [r0] x=7`.
-fn parse_ask(name: &str, text: &str) -> Result<Ask, StepError> {
+fn parse_request(name: &str, text: &str) -> Result<ClientRequest, StepError> {
     let example = match name {
         "read" => "read c0 r1 x",
         "write" => "write c0 r1 x=7",
@@ -357,7 +361,7 @@ fn parse_ask(name: &str, text: &str) -> Result<Ask, StepError> {
         }
     }
     let (key, value) = operand.split_once('=').map_or((operand, None), |(key, value)| (key, Some(value)));
-    let word = |text: &str| text.parse::<Word>().map_err(StepError::Id);
+    let word = |text: &str| text.parse::<ShortStr>().map_err(StepError::Id);
     let amount = |text: &str| text.parse().map_err(|_| StepError::Shape(example));
     let action = match (name, value) {
         ("read", None) => Some(Command::Read),
@@ -368,7 +372,7 @@ fn parse_ask(name: &str, text: &str) -> Result<Ask, StepError> {
         ("increment", Some(value)) => Some(Command::Increment(amount(value)?)),
         _ => return Err(StepError::Shape(example)),
     };
-    Ok(Ask { client: client.unwrap_or(0), replica, key: word(key)?, action })
+    Ok(ClientRequest { client: client.unwrap_or(0), replica, key: word(key)?, action })
 }
 
 /// Parses a number if the text is in canonical form, and a string otherwise, so that values round-trip.
@@ -381,7 +385,7 @@ fn parse_value(text: &str) -> Result<Value, StepError> {
 
 /// Formats a time in milliseconds, as in the notation: `12.5`.
 pub fn ms(tick: Tick) -> String {
-    fixed(tick.0, 3)
+    format_fixed(tick.0, 3)
 }
 
 impl fmt::Display for Step {
@@ -407,17 +411,17 @@ impl fmt::Display for Action {
             Action::Partition(links) => write!(f, "partition {links}"),
             Action::Heal(None) => f.write_str("heal"),
             Action::Heal(Some(links)) => write!(f, "heal {links}"),
-            Action::Hold(wait) => write!(f, "hold {wait}"),
+            Action::Hold(target) => write!(f, "hold {target}"),
             Action::Release(None) => f.write_str("release"),
-            Action::Release(Some(wait)) => write!(f, "release {wait}"),
+            Action::Release(Some(target)) => write!(f, "release {target}"),
             Action::Drop(message) => write!(f, "drop {message}"),
             Action::Duplicate(message) => write!(f, "duplicate {message}"),
-            Action::Ask(ask) => write!(f, "{ask}"),
+            Action::Ask(request) => write!(f, "{request}"),
         }
     }
 }
 
-impl fmt::Display for Ask {
+impl fmt::Display for ClientRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let name = match &self.action {
             Some(Command::Read) => "read",
@@ -462,11 +466,11 @@ impl fmt::Display for Links {
     }
 }
 
-impl fmt::Display for Wait {
+impl fmt::Display for HoldTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Wait::Links(links) => write!(f, "{links}"),
-            Wait::Message(message) => write!(f, "{message}"),
+            HoldTarget::Links(links) => write!(f, "{links}"),
+            HoldTarget::Message(message) => write!(f, "{message}"),
         }
     }
 }
@@ -510,7 +514,7 @@ mod tests {
     }
 
     #[test]
-    fn every_step_of_the_notation_reads_as_it_is_written() {
+    fn every_kind_of_step_round_trips() {
         let all = "12.5 crash r2;20 restart r2;0 slow r1 30;0 skew r1 -50;5 partition r0 r1 c0 | r2 c1;\
                    5 partition r0 > r2;9 heal;9 heal r0 > r2;3 hold r0 > r2;3 hold m12;8 release;8 release m12;\
                    8 release r0 | r1;4 drop m12;4 duplicate m12;1 write c0 r0 x=7;1 write c0 x;2 read c1 x;\
@@ -521,7 +525,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_left_out_is_filled_in() {
+    fn omitted_arguments_get_defaults() {
         check(
             "1 write x=7\n\n  2   read   r1  x ; 3ms read x;1.5s read x",
             expect![[r#"
@@ -533,7 +537,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_step_is_named_and_the_rest_kept() {
+    fn invalid_steps_are_reported_and_valid_ones_kept() {
         check(
             "soon crash r2; 1 explode r2; 1 crash c1; 1 crash r99; 1 partition r0; 1 partition r0 r1 | r1; 2 read x=7; \
              1e9 heal; 99999999 heal; 0..60000/1 heal; 1 write x=Seven; 1 heal; 1 withdraw b=-1; 1 increment b",
@@ -556,14 +560,14 @@ mod tests {
     }
 
     #[test]
-    fn a_repetition_ends_in_time() {
+    fn a_repetition_includes_its_end_time() {
         let step: Step = "10..60/25 read x".parse().unwrap();
         assert_eq!(step.times().map(|at| at.0).collect::<Vec<_>>(), [10_000, 35_000, 60_000]);
     }
 
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic_and_steps_survive(
+        fn step_like_text_never_panics_and_round_trips(
             text in "[0-9.]{1,4}(\\.\\.[0-9]{1,3}/[0-9]{1,2})? [a-z]{4,9}( [rcm>|0-9x=-]{1,4}){0,6}"
         ) {
             let (steps, _) = parse_steps(&text);
@@ -571,7 +575,7 @@ mod tests {
         }
 
         #[test]
-        fn any_characters_are_read_without_a_panic(text in ".*") {
+        fn arbitrary_text_never_panics(text in ".*") {
             parse_steps(&text);
         }
     }

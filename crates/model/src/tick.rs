@@ -8,7 +8,7 @@
 use std::fmt;
 use std::ops::{Add, Sub};
 
-use crate::decimal::{Decimal, fixed};
+use crate::decimal::{Decimal, format_fixed};
 
 /// An instant or a duration in virtual time, in microseconds. The range is 584,542 years.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
@@ -75,12 +75,12 @@ impl Tick {
             return "0s".into();
         }
         if us < Tick::SECOND.0 {
-            return format!("{}ms", fixed(us, 3));
+            return format!("{}ms", format_fixed(us, 3));
         }
         let (hours, rest) = (us / Tick::HOUR.0, us % Tick::HOUR.0);
         let (minutes, rest) = (rest / Tick::MINUTE.0, rest % Tick::MINUTE.0);
         let part = |n: u64, unit: &str| if n == 0 { String::new() } else { format!("{n}{unit}") };
-        let seconds = if rest == 0 { String::new() } else { format!("{}s", fixed(rest, 6)) };
+        let seconds = if rest == 0 { String::new() } else { format!("{}s", format_fixed(rest, 6)) };
         [part(hours, "h"), part(minutes, "m"), seconds].concat()
     }
 }
@@ -124,8 +124,8 @@ pub fn parse_duration(text: &str) -> Result<Tick, DurationError> {
         return Err(malformed());
     }
     while !rest.is_empty() {
-        let (number, after) = split_behind(rest, |c| c.is_ascii_digit() || c == '.');
-        let (unit, after) = split_behind(after.trim_start(), is_letter);
+        let (number, after) = split_prefix(rest, |c| c.is_ascii_digit() || c == '.');
+        let (unit, after) = split_prefix(after.trim_start(), is_unit_char);
         let number: Decimal = number.parse().map_err(|_| malformed())?;
         if unit.is_empty() {
             return Err(malformed());
@@ -146,12 +146,12 @@ pub fn parse_duration(text: &str) -> Result<Tick, DurationError> {
 
 /// Returns whether `c` can be part of a unit. Any non-ASCII character other than whitespace counts, so `µs` is reported
 /// as an unknown unit. `char::is_alphabetic` would add a Unicode table as large as this module.
-fn is_letter(c: char) -> bool {
+fn is_unit_char(c: char) -> bool {
     c.is_ascii_alphabetic() || !(c.is_ascii() || c.is_whitespace())
 }
 
 /// Splits `text` after its longest prefix of accepted characters.
-fn split_behind(text: &str, accepts: fn(char) -> bool) -> (&str, &str) {
+fn split_prefix(text: &str, accepts: fn(char) -> bool) -> (&str, &str) {
     let end = text.find(|c| !accepts(c)).unwrap_or(text.len());
     text.split_at_checked(end).unwrap_or((text, ""))
 }
@@ -196,21 +196,21 @@ impl fmt::Display for Tick {
         } else if us < 1_000 {
             write!(f, "{us} µs")
         } else if ms_rounded < Tick::SECOND.0 {
-            write!(f, "{} ms", tenths(ms_rounded, us, 1_000))
+            write!(f, "{} ms", format_tenths(ms_rounded, us, 1_000))
         } else if s_rounded < Tick::DAY.0 {
             let seconds = s_rounded % Tick::MINUTE.0;
-            let mut parts = units(s_rounded - seconds, &[(Tick::HOUR, "h"), (Tick::MINUTE, "min")]);
+            let mut parts = split_into_units(s_rounded - seconds, &[(Tick::HOUR, "h"), (Tick::MINUTE, "min")]);
             if seconds > 0 || s_rounded != us {
                 if s_rounded >= Tick::HOUR.0 && parts.len() == 1 {
                     parts.push("0 min".into());
                 }
                 let tail = if s_rounded == us { us % Tick::MINUTE.0 } else { us };
-                parts.push(format!("{} s", tenths(seconds, tail, Tick::SECOND.0)));
+                parts.push(format!("{} s", format_tenths(seconds, tail, Tick::SECOND.0)));
             }
             f.write_str(&parts.join(" "))
         } else if us < 2 * Tick::YEAR.0 {
             let list = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min")];
-            f.write_str(&units(round_to(us, Tick::MINUTE.0), &list).join(" "))
+            f.write_str(&split_into_units(round_to(us, Tick::MINUTE.0), &list).join(" "))
         } else {
             // Rounded to a day within the year, so that 11 years less a second reads as 11 years.
             let (mut years, mut days) = (us / Tick::YEAR.0, round_to(us % Tick::YEAR.0, Tick::DAY.0) / Tick::DAY.0);
@@ -226,7 +226,7 @@ impl fmt::Display for Tick {
 }
 
 /// Formats `rounded` in units of `unit` with one decimal, which is omitted if it is zero and `rounded` equals `exact`.
-fn tenths(rounded: u64, exact: u64, unit: u64) -> String {
+fn format_tenths(rounded: u64, exact: u64, unit: u64) -> String {
     match (rounded / unit, rounded % unit / (unit / 10)) {
         (whole, 0) if rounded == exact => format!("{whole}"),
         (whole, tenth) => format!("{whole}.{tenth}"),
@@ -234,10 +234,10 @@ fn tenths(rounded: u64, exact: u64, unit: u64) -> String {
 }
 
 /// Splits `us` into `units` (largest first), omitting leading and trailing zero components.
-fn units(us: u64, units: &[(Tick, &str)]) -> Vec<String> {
+fn split_into_units(us: u64, split_into_units: &[(Tick, &str)]) -> Vec<String> {
     let mut parts = Vec::new();
     let mut rest = us;
-    for (unit, name) in units {
+    for (unit, name) in split_into_units {
         let n = rest / unit.0;
         if (n > 0 || !parts.is_empty()) && rest > 0 {
             parts.push(format!("{n} {name}"));
@@ -282,10 +282,10 @@ impl std::error::Error for DurationError {}
 mod tests {
     use super::*;
 
-    fn check(input: &str, read: &str, typed: &str) {
+    fn check(input: &str, displayed: &str, compact: &str) {
         let tick = parse_duration(input).expect(input);
-        assert_eq!((tick.to_string().as_str(), tick.compact().as_str()), (read, typed), "{input}");
-        assert_eq!(parse_duration(typed), Ok(tick), "{typed} reads back");
+        assert_eq!((tick.to_string().as_str(), tick.compact().as_str()), (displayed, compact), "{input}");
+        assert_eq!(parse_duration(compact), Ok(tick), "{compact} round-trips");
     }
 
     fn check_error(input: &str, expect: &str) {
@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn durations_as_people_write_them() {
+    fn durations_parse_and_format() {
         check("8h45m57s", "8 h 45 min 57 s", "8h45m57s");
         check("8h45m56.952s", "8 h 45 min 57.0 s", "8h45m56.952s");
         check("4h", "4 h", "4h");
@@ -330,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_duration_is_named() {
+    fn invalid_durations_are_rejected_with_a_hint() {
         check_error("", "expected a duration with its unit, such as `8h45m` or `1.5h`, not ``");
         check_error("8", "expected a duration with its unit, such as `8h45m` or `1.5h`, not `8`");
         check_error("h", "expected a duration with its unit, such as `8h45m` or `1.5h`, not `h`");

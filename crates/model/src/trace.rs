@@ -10,9 +10,10 @@
 
 use std::fmt::Write;
 
+pub use crate::deprecated::in_trace::*;
 use crate::history::{Command, Operation, Outcome};
 use crate::ids::{Endpoint, MessageId, OpId};
-use crate::prng::{Fnv1a, short_name};
+use crate::prng::{Fnv1a, base32_id};
 use crate::protocol::{Answer, Protocol, Request};
 use crate::scenario::{Action, Step, ms};
 use crate::tick::Tick;
@@ -51,12 +52,9 @@ pub enum EventKind {
     Follows { replica: u8 },
 }
 
-#[deprecated(note = "now `EventKind`")]
-pub type What = EventKind;
-
 /// A message's endpoints, timing and delivery status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Journey {
+pub struct MessageRecord {
     pub from: Endpoint,
     pub to: Endpoint,
     pub sent: Tick,
@@ -65,18 +63,21 @@ pub struct Journey {
     /// Time of delivery or loss; `None` while in flight.
     pub ended: Option<Tick>,
     /// Delivery status.
-    pub fate: Fate,
+    #[doc(alias = "status")]
+    pub fate: DeliveryStatus,
     /// Whether a `hold` step buffered it.
     pub was_held: bool,
 }
 
 /// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum DeliveryStatus {
     /// In flight.
+    #[doc(alias = "InFlight")]
     Underway,
     Delivered,
     /// Partitioned: lost because the link was down.
+    #[doc(alias = "Partitioned")]
     Cut,
     /// Lost at random.
     Lost,
@@ -96,15 +97,14 @@ pub enum Payload<M> {
     Copy(MessageId),
 }
 
-#[deprecated(note = "now `Payload`")]
-pub type Parcel<M> = Payload<M>;
-
 /// The complete record of a run.
 pub struct Trace<P: Protocol> {
     pub events: Vec<Event>,
     /// Message records, indexed by [`MessageId`].
-    pub journeys: Vec<Journey>,
+    #[doc(alias = "messages")]
+    pub journeys: Vec<MessageRecord>,
     /// Message payloads, indexed by [`MessageId`].
+    #[doc(alias = "payloads")]
     pub parcels: Vec<Payload<P::Message>>,
     pub notes: Vec<P::Note>,
     pub operations: Vec<Operation>,
@@ -114,6 +114,7 @@ pub struct Trace<P: Protocol> {
     /// End time of the run.
     pub end: Tick,
     /// Whether the run was truncated by the time or event limit before it became quiescent.
+    #[doc(alias = "is_truncated")]
     pub is_cut_short: bool,
 }
 
@@ -121,7 +122,8 @@ pub struct Trace<P: Protocol> {
 pub trait Recording {
     fn events(&self) -> &[Event];
     /// Message records: returns them indexed by [`MessageId`].
-    fn journeys(&self) -> &[Journey];
+    #[doc(alias = "messages")]
+    fn journeys(&self) -> &[MessageRecord];
     fn operations(&self) -> &[Operation];
     fn steps(&self) -> &[Step];
     fn n_replicas(&self) -> u8;
@@ -144,13 +146,14 @@ pub trait Recording {
 
     /// Returns whether the event gets its own log line. A delivery is reported on the line of its send, a client's
     /// request on that of the invocation, and a response on that of the return.
+    #[doc(alias = "is_logged")]
     fn is_told(&self, event: &Event) -> bool {
         match event.what {
             EventKind::Step(step) => !matches!(self.steps()[usize::from(step)].deed, Action::Ask(_)),
             EventKind::Sent(message) => {
-                let journey = self.journey(message);
-                let has_client = [journey.from, journey.to].iter().any(|end| matches!(end, Endpoint::Client(_)));
-                !has_client || journey.was_held || journey.fate != Fate::Delivered
+                let record = self.journey(message);
+                let has_client = [record.from, record.to].iter().any(|end| matches!(end, Endpoint::Client(_)));
+                !has_client || record.was_held || record.fate != DeliveryStatus::Delivered
             }
             EventKind::Delivered(message) => self.journey(message).was_held,
             EventKind::Lost(_) => false,
@@ -159,29 +162,27 @@ pub trait Recording {
     }
 
     /// Message record: returns the one for `message`.
-    fn journey(&self, message: MessageId) -> &Journey {
+    fn journey(&self, message: MessageId) -> &MessageRecord {
         &self.journeys()[message.0 as usize]
     }
 
     /// Event log: formats the whole run, one line per event with its time.
+    #[doc(alias = "log")]
     fn story(&self) -> String {
-        let mut story = String::new();
+        let mut log = String::new();
         for event in self.events().iter().filter(|event| self.is_told(event)) {
-            let _ = writeln!(story, "{:<7} {}", ms(event.at), self.sentence(event));
+            let _ = writeln!(log, "{:<7} {}", ms(event.at), self.sentence(event));
         }
-        story
+        log
     }
 }
-
-/// Deprecated name of [`Recording`]. The compiler cannot warn about a re-export.
-pub use self::Recording as Told;
 
 impl<P: Protocol> Recording for Trace<P> {
     fn events(&self) -> &[Event] {
         &self.events
     }
 
-    fn journeys(&self) -> &[Journey] {
+    fn journeys(&self) -> &[MessageRecord] {
         &self.journeys
     }
 
@@ -211,7 +212,7 @@ impl<P: Protocol> Recording for Trace<P> {
 
     fn label(&self, message: MessageId) -> String {
         match &self.parcels[message.0 as usize] {
-            Payload::Request(request) => request.action.about(request.key),
+            Payload::Request(request) => request.action.describe(request.key),
             Payload::Answer(answer) => reply_text(&self.operations[answer.op.0 as usize].action, &answer.outcome),
             Payload::Peer(message) => message.to_string(),
             Payload::Copy(original) => format!("{} (copy)", self.label(*original)),
@@ -239,10 +240,10 @@ impl<P: Protocol> Recording for Trace<P> {
 
 /// Describes an event; `note_text` looks up a replica's note by index. For implementors of [`Recording`] other than
 /// [`Trace`].
-pub fn sentence(trace: &dyn Recording, event: &Event, noted: &dyn Fn(u32) -> String) -> String {
+pub fn sentence(trace: &dyn Recording, event: &Event, note_text: &dyn Fn(u32) -> String) -> String {
     let arrow = |message: MessageId| {
-        let journey = trace.journey(message);
-        format!("{} → {} {}", journey.from, journey.to, trace.label(message))
+        let record = trace.journey(message);
+        format!("{} → {} {}", record.from, record.to, trace.label(message))
     };
     match event.what {
         EventKind::Step(step) => trace.steps()[usize::from(step)].deed.to_string(),
@@ -254,12 +255,12 @@ pub fn sentence(trace: &dyn Recording, event: &Event, noted: &dyn Fn(u32) -> Str
             let operation = &trace.operations()[op.0 as usize];
             format!("{operation}: {}", reply_text(&operation.action, &operation.outcome))
         }
-        EventKind::Sent(message) => format!("{} ({})", arrow(message), ending(trace.journey(message))),
+        EventKind::Sent(message) => format!("{} ({})", arrow(message), status_text(trace.journey(message))),
         EventKind::Delivered(message) => format!("{} arrives", arrow(message)),
         EventKind::Lost(message) => format!("{} is lost", arrow(message)),
         EventKind::Held(message) => format!("{} is held", arrow(message)),
         EventKind::TooLate(message) => format!("{} comes too late", arrow(message)),
-        EventKind::Noted { replica, note } => format!("r{replica} {}", noted(note)),
+        EventKind::Noted { replica, note } => format!("r{replica} {}", note_text(note)),
         EventKind::Leads { replica, term } => format!("r{replica} leads, term {term}"),
         EventKind::Follows { replica } => format!("r{replica} leads no more"),
     }
@@ -273,26 +274,26 @@ pub fn fingerprint(trace: &dyn Recording) -> String {
         hash.word(event.at.0);
         hash.word(u64::from(kind) << 32 | u64::from(number));
     }
-    for journey in trace.journeys() {
-        hash.word(journey.due.0);
-        hash.word((journey.from.index() << 16 | journey.to.index() << 8 | journey.fate as usize) as u64);
+    for record in trace.journeys() {
+        hash.word(record.due.0);
+        hash.word((record.from.index() << 16 | record.to.index() << 8 | record.fate as usize) as u64);
     }
     for operation in trace.operations() {
         hash.bytes(reply_text(&operation.action, &operation.outcome).as_bytes());
     }
-    short_name(hash.mixed())
+    base32_id(hash.finalize())
 }
 
 /// Describes a message's delivery status for the log line of its send.
-fn ending(journey: &Journey) -> String {
-    match journey.fate {
-        Fate::Delivered if journey.was_held => format!("due {}, held", ms(journey.due)),
-        Fate::Delivered => format!("arrives {}", ms(journey.due)),
-        Fate::Underway => format!("due {}", ms(journey.due)),
-        Fate::Cut => "lost: the link is cut".into(),
-        Fate::Lost => "lost".into(),
-        Fate::Dropped => "dropped".into(),
-        Fate::Down => format!("lost: {} is down", journey.to),
+fn status_text(record: &MessageRecord) -> String {
+    match record.fate {
+        DeliveryStatus::Delivered if record.was_held => format!("due {}, held", ms(record.due)),
+        DeliveryStatus::Delivered => format!("arrives {}", ms(record.due)),
+        DeliveryStatus::Underway => format!("due {}", ms(record.due)),
+        DeliveryStatus::Cut => "lost: the link is cut".into(),
+        DeliveryStatus::Lost => "lost".into(),
+        DeliveryStatus::Dropped => "dropped".into(),
+        DeliveryStatus::Down => format!("lost: {} is down", record.to),
     }
 }
 

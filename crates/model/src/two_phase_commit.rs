@@ -20,7 +20,7 @@
 
 /// Storage for the votes and the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Keeper {
+pub enum DecisionStore {
     /// The coordinator's own log.
     Coordinator,
     /// A majority of several servers, one of which may crash.
@@ -29,7 +29,7 @@ pub enum Keeper {
 
 /// Behaviour of an in-doubt participant: one that has voted yes and receives no decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Silence {
+pub enum InDoubtPolicy {
     /// Blocks, holding its locks until the coordinator recovers.
     Wait,
     /// Cooperative termination: asks the other participants, and blocks if none knows the outcome.
@@ -44,9 +44,11 @@ pub enum Silence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// Decision store: where the votes and the decision are persisted.
-    pub keeper: Keeper,
+    #[doc(alias = "decision_store")]
+    pub keeper: DecisionStore,
     /// In-doubt policy of the participants.
-    pub silence: Silence,
+    #[doc(alias = "in_doubt_policy")]
+    pub silence: InDoubtPolicy,
     /// Whether B votes no, for example because its account is closed.
     pub has_refusal: bool,
 }
@@ -58,11 +60,13 @@ pub enum Participant {
     B,
 }
 
+pub use crate::deprecated::in_two_phase_commit::*;
 use Participant::{A, B};
 
 /// A step of the coordinator: send a prepare request, log the decision, or send the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
+    #[doc(alias = "prepare")]
     Ask(Participant),
     Decide,
     Tell(Participant),
@@ -73,10 +77,13 @@ pub const STEPS: [Step; 5] = [Step::Ask(A), Step::Ask(B), Step::Decide, Step::Te
 
 /// Final state of the transaction at one participant: committed, aborted or blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum TxnState {
+    #[doc(alias = "committed")]
     Changed,
+    #[doc(alias = "aborted")]
     Unchanged,
     /// Blocked in doubt, holding its locks until the coordinator recovers.
+    #[doc(alias = "blocked")]
     Waits,
 }
 
@@ -86,18 +93,18 @@ pub struct CommitRun {
     /// The crash point, if any: index of the step of [`STEPS`] before which the coordinator crashed.
     pub crash: Option<usize>,
     /// Transaction states at A and B.
-    pub fates: [Fate; 2],
+    pub fates: [TxnState; 2],
 }
 
 impl CommitRun {
     /// Returns whether atomicity holds. A blocked participant will follow the decision, so it matches either outcome.
-    pub fn is_whole(&self) -> bool {
-        !(self.fates.contains(&Fate::Changed) && self.fates.contains(&Fate::Unchanged))
+    pub fn is_atomic(&self) -> bool {
+        !(self.fates.contains(&TxnState::Changed) && self.fates.contains(&TxnState::Unchanged))
     }
 
     /// Returns whether any participant is blocked.
     pub fn has_waiting(&self) -> bool {
-        self.fates.contains(&Fate::Waits)
+        self.fates.contains(&TxnState::Waits)
     }
 }
 
@@ -109,74 +116,70 @@ pub fn table(plan: &Plan) -> Vec<CommitRun> {
 /// Runs the plan with a coordinator crash just before the given step of [`STEPS`], or without a crash.
 pub fn run(plan: &Plan, crash: Option<usize>) -> CommitRun {
     let done = &STEPS[..crash.unwrap_or(STEPS.len())];
-    let is_told = |who| done.contains(&Step::Tell(who));
+    let knows_decision = |participant| done.contains(&Step::Tell(participant));
     // A participant that has not voted yes can force an abort.
-    let can_refuse = |who| !done.contains(&Step::Ask(who)) || plan.has_refusal && who == B;
-    let decision = if plan.has_refusal { Fate::Unchanged } else { Fate::Changed };
-    let alone = |who, other| match plan.silence {
-        _ if is_told(who) => decision,
-        _ if can_refuse(who) => Fate::Unchanged,
-        Silence::Wait => Fate::Waits,
-        Silence::Abort => Fate::Unchanged,
-        Silence::Commit => Fate::Changed,
-        Silence::Ask if is_told(other) => decision,
-        Silence::Ask if can_refuse(other) => Fate::Unchanged,
-        Silence::Ask => Fate::Waits,
+    let can_abort = |participant| !done.contains(&Step::Ask(participant)) || plan.has_refusal && participant == B;
+    let decision = if plan.has_refusal { TxnState::Unchanged } else { TxnState::Changed };
+    let local_outcome = |participant, other| match plan.silence {
+        _ if knows_decision(participant) => decision,
+        _ if can_abort(participant) => TxnState::Unchanged,
+        InDoubtPolicy::Wait => TxnState::Waits,
+        InDoubtPolicy::Abort => TxnState::Unchanged,
+        InDoubtPolicy::Commit => TxnState::Changed,
+        InDoubtPolicy::Ask if knows_decision(other) => decision,
+        InDoubtPolicy::Ask if can_abort(other) => TxnState::Unchanged,
+        InDoubtPolicy::Ask => TxnState::Waits,
     };
     // The replacement coordinator finds every vote that was cast, and treats a missing vote as no.
-    let together = if can_refuse(A) || can_refuse(B) { Fate::Unchanged } else { Fate::Changed };
-    let fates = match plan.keeper {
-        Keeper::Coordinator => [alone(A, B), alone(B, A)],
-        Keeper::Majority => [together; 2],
+    let replicated_outcome = if can_abort(A) || can_abort(B) { TxnState::Unchanged } else { TxnState::Changed };
+    let states = match plan.keeper {
+        DecisionStore::Coordinator => [local_outcome(A, B), local_outcome(B, A)],
+        DecisionStore::Majority => [replicated_outcome; 2],
     };
-    CommitRun { crash, fates }
+    CommitRun { crash, fates: states }
 }
-
-/// Deprecated alias of [`CommitRun`].
-#[deprecated(note = "now `CommitRun`")]
-pub type Run = CommitRun;
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const PLAN: Plan = Plan { keeper: Keeper::Coordinator, silence: Silence::Wait, has_refusal: false };
+    const PLAN: Plan = Plan { keeper: DecisionStore::Coordinator, silence: InDoubtPolicy::Wait, has_refusal: false };
 
     /// Encodes each row as one letter per participant: changed, unchanged or waits.
-    fn fates(plan: Plan) -> Vec<String> {
-        let letter = |fate: &Fate| match fate {
-            Fate::Changed => 'c',
-            Fate::Unchanged => 'u',
-            Fate::Waits => 'w',
+    fn outcomes(plan: Plan) -> Vec<String> {
+        let letter = |state: &TxnState| match state {
+            TxnState::Changed => 'c',
+            TxnState::Unchanged => 'u',
+            TxnState::Waits => 'w',
         };
         table(&plan).iter().map(|run| run.fates.iter().map(letter).collect()).collect()
     }
 
     #[test]
-    fn each_rule_has_its_fault_and_a_majority_has_none() {
+    fn outcomes_by_in_doubt_policy_and_crash_point() {
         let table = [
             // no crash, before: ask A, ask B, decide, tell A, tell B
             (PLAN, "cc uu wu ww ww cw"),
-            (Plan { silence: Silence::Ask, ..PLAN }, "cc uu uu ww ww cc"),
-            (Plan { silence: Silence::Abort, ..PLAN }, "cc uu uu uu uu cu"),
-            (Plan { silence: Silence::Commit, ..PLAN }, "cc uu cu cc cc cc"),
-            (Plan { keeper: Keeper::Majority, ..PLAN }, "cc uu uu cc cc cc"),
+            (Plan { silence: InDoubtPolicy::Ask, ..PLAN }, "cc uu uu ww ww cc"),
+            (Plan { silence: InDoubtPolicy::Abort, ..PLAN }, "cc uu uu uu uu cu"),
+            (Plan { silence: InDoubtPolicy::Commit, ..PLAN }, "cc uu cu cc cc cc"),
+            (Plan { keeper: DecisionStore::Majority, ..PLAN }, "cc uu uu cc cc cc"),
             (Plan { has_refusal: true, ..PLAN }, "uu uu wu wu wu uu"),
-            (Plan { has_refusal: true, silence: Silence::Commit, ..PLAN }, "uu uu cu cu cu uu"),
-            (Plan { has_refusal: true, keeper: Keeper::Majority, ..PLAN }, "uu uu uu uu uu uu"),
+            (Plan { has_refusal: true, silence: InDoubtPolicy::Commit, ..PLAN }, "uu uu cu cu cu uu"),
+            (Plan { has_refusal: true, keeper: DecisionStore::Majority, ..PLAN }, "uu uu uu uu uu uu"),
         ];
         for (plan, expected) in table {
-            assert_eq!(fates(plan).join(" "), expected, "{plan:?}");
+            assert_eq!(outcomes(plan).join(" "), expected, "{plan:?}");
         }
     }
 
     #[test]
-    fn with_one_keeper_no_rule_keeps_both_together_and_lets_nobody_wait() {
-        let is_good = |run: &CommitRun| run.is_whole() && !run.has_waiting();
-        for silence in [Silence::Wait, Silence::Ask, Silence::Abort, Silence::Commit] {
+    fn only_a_replicated_decision_is_atomic_and_non_blocking() {
+        let is_good = |run: &CommitRun| run.is_atomic() && !run.has_waiting();
+        for silence in [InDoubtPolicy::Wait, InDoubtPolicy::Ask, InDoubtPolicy::Abort, InDoubtPolicy::Commit] {
             let plan = Plan { silence, ..PLAN };
             assert!(!table(&plan).iter().all(is_good), "{plan:?}");
-            assert!(table(&Plan { keeper: Keeper::Majority, ..plan }).iter().all(is_good), "{plan:?}");
+            assert!(table(&Plan { keeper: DecisionStore::Majority, ..plan }).iter().all(is_good), "{plan:?}");
         }
     }
 }

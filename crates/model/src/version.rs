@@ -8,6 +8,7 @@
 use std::cmp::Ordering;
 use std::fmt;
 
+pub use crate::deprecated::in_version::*;
 use crate::tick::Tick;
 
 /// Maximum number of replicas in a version vector.
@@ -33,7 +34,7 @@ pub struct Stamp {
 
 /// The causal order of two versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum CausalOrder {
     Before,
     After,
     Equal,
@@ -66,26 +67,26 @@ impl VersionVector {
     }
 
     /// Returns whether this vector is before, after, equal to or concurrent with `other`.
-    pub fn compare(&self, other: &VersionVector) -> Order {
+    pub fn compare(&self, other: &VersionVector) -> CausalOrder {
         let pairs = || self.0.iter().zip(&other.0).map(|(mine, theirs)| mine.cmp(theirs));
         let (is_less, is_more) = (pairs().any(Ordering::is_lt), pairs().any(Ordering::is_gt));
         match (is_less, is_more) {
-            (false, false) => Order::Equal,
-            (true, false) => Order::Before,
-            (false, true) => Order::After,
-            (true, true) => Order::Concurrent,
+            (false, false) => CausalOrder::Equal,
+            (true, false) => CausalOrder::Before,
+            (false, true) => CausalOrder::After,
+            (true, true) => CausalOrder::Concurrent,
         }
     }
 }
 
 /// `before`, `after`, `equal` or `concurrent`.
-impl fmt::Display for Order {
+impl fmt::Display for CausalOrder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Order::Before => "before",
-            Order::After => "after",
-            Order::Equal => "equal",
-            Order::Concurrent => "concurrent",
+            CausalOrder::Before => "before",
+            CausalOrder::After => "after",
+            CausalOrder::Equal => "equal",
+            CausalOrder::Concurrent => "concurrent",
         })
     }
 }
@@ -132,10 +133,10 @@ mod tests {
     #[test]
     fn two_vectors_are_before_after_equal_or_concurrent() {
         let table = [
-            ([1, 0, 0], [1, 0, 0], Order::Equal),
-            ([1, 0, 0], [1, 1, 0], Order::Before),
-            ([2, 1, 0], [1, 1, 0], Order::After),
-            ([1, 0, 0], [0, 0, 1], Order::Concurrent),
+            ([1, 0, 0], [1, 0, 0], CausalOrder::Equal),
+            ([1, 0, 0], [1, 1, 0], CausalOrder::Before),
+            ([2, 1, 0], [1, 1, 0], CausalOrder::After),
+            ([1, 0, 0], [0, 0, 1], CausalOrder::Concurrent),
         ];
         for (left, right, expect) in table {
             assert_eq!(vector(left).compare(&vector(right)), expect, "{left:?} {right:?}");
@@ -145,7 +146,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_join_is_the_least_vector_that_knows_both(
+        fn join_is_the_least_upper_bound(
             left in [0u16..4, 0u16..4, 0u16..4],
             right in [0u16..4, 0u16..4, 0u16..4],
         ) {
@@ -153,7 +154,7 @@ mod tests {
             let mut both = left;
             both.join(&right);
             for part in [left, right] {
-                prop_assert!(matches!(part.compare(&both), Order::Before | Order::Equal));
+                prop_assert!(matches!(part.compare(&both), CausalOrder::Before | CausalOrder::Equal));
             }
             for replica in 0..3 {
                 prop_assert_eq!(both.count(replica), left.count(replica).max(right.count(replica)));

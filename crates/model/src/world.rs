@@ -21,17 +21,17 @@
 
 use std::collections::VecDeque;
 
-use crate::closed_loop::{Going, Moment, Round};
-use crate::event_queue::{Agenda, Due};
+use crate::closed_loop::{ClosedLoop, ReplicaSnapshot, Round};
+use crate::event_queue::{EventQueue, Scheduled};
 use crate::history::{Command, Operation, Outcome, Value};
-use crate::ids::{Endpoint, MessageId, OpId, Word};
+use crate::ids::{Endpoint, MessageId, OpId, ShortStr};
 use crate::maths::latency::Leg;
-use crate::network::{Network, NetworkSetup, each, luck};
-use crate::prng::Stream;
-use crate::protocol::{Answer, Effect, Effects, Holding, Origin, Outbox, Protocol, Request};
-use crate::scenario::{Action, Ask, Step, Wait};
+use crate::network::{Network, NetworkSetup, for_each_link, node_rng};
+use crate::prng::SimRng;
+use crate::protocol::{Answer, Effect, EffectSink, Origin, Outbox, Protocol, Request, StoredValue};
+use crate::scenario::{Action, ClientRequest, HoldTarget, Step};
 use crate::tick::Tick;
-use crate::trace::{Event, EventKind, Fate, Journey, Payload, Trace};
+use crate::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Payload, Trace};
 use crate::version::VersionVector;
 
 /// Maximum number of events. A longer run is truncated.
@@ -39,7 +39,7 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// Maximum virtual time of a run: ten minutes.
 pub const TIME_MAX: Tick = Tick(600 * Tick::SECOND.0);
 /// Initial message capacity of a trace. A search makes many runs, and most have fewer messages than this.
-const MESSAGES_AT_FIRST: usize = 128;
+const INITIAL_CAPACITY: usize = 128;
 
 /// All inputs of a run other than its protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,6 +52,7 @@ pub struct Setup {
     pub n_clients: u8,
     pub network: NetworkSetup,
     /// Client timeout: how long a client waits for a response.
+    #[doc(alias = "client_timeout")]
     pub patience: Tick,
     /// How a client chooses a replica when a step names none.
     pub routing: Routing,
@@ -93,9 +94,9 @@ impl Default for Setup {
     }
 }
 
-struct Alarm<T> {
+struct PendingTimer<T> {
     /// The replica's incarnation when the timer was set. A crash cancels all its timers.
-    life: u32,
+    incarnation: u32,
     timer: T,
 }
 
@@ -104,7 +105,7 @@ struct Alarm<T> {
 struct Node {
     is_up: bool,
     /// Number of crashes so far.
-    life: u32,
+    incarnation: u32,
     skew_us: i64,
 }
 
@@ -112,20 +113,20 @@ struct Node {
 #[derive(Debug, Default)]
 struct Session {
     /// The operation in flight.
-    open: Option<OpId>,
+    pending: Option<OpId>,
     /// The replica to contact next, unless a step names one.
-    at: u8,
+    replica: u8,
     /// Whether the last request to that replica timed out.
-    has_doubts: bool,
+    suspects_replica: bool,
     /// Requests queued behind the pending one.
-    waiting: VecDeque<Ask>,
-    keys: Vec<Memory>,
+    queued: VecDeque<ClientRequest>,
+    keys: Vec<KeyContext>,
 }
 
 /// A client's causal context for one key.
 #[derive(Debug)]
-struct Memory {
-    key: Word,
+struct KeyContext {
+    key: ShortStr,
     context: VersionVector,
     /// The writes that the client has seen, including its own.
     writes: Vec<OpId>,
@@ -135,6 +136,7 @@ struct Memory {
 }
 
 /// A running simulation of a cluster.
+#[doc(alias = "Simulator")]
 pub struct World<'a, P: Protocol> {
     protocol: &'a P,
     setup: &'a Setup,
@@ -144,24 +146,24 @@ pub struct World<'a, P: Protocol> {
     network: Network,
     nodes: Box<[Node]>,
     /// Each replica's protocol state and RNG, which are passed to its handlers.
-    states: Vec<(P::Replica, Stream)>,
+    states: Vec<(P::Replica, SimRng)>,
     /// Client sessions, created on demand up to the highest client that has sent a request.
     sessions: Vec<Session>,
-    queue: Agenda,
+    queue: EventQueue,
     /// Number of operations in flight. Each also counts in the queue's `n_alive`.
-    n_open: usize,
+    n_pending: usize,
     /// Time of the last event that kept the run alive.
     quiet_since: Tick,
     /// Whether the current event is background activity. If so, the messages it sends are too.
     is_background: bool,
-    timers: Vec<Option<Alarm<P::Timer>>>,
+    timers: Vec<Option<PendingTimer<P::Timer>>>,
     free_timers: Vec<u32>,
     /// Messages buffered by `hold` steps, in arrival order.
-    at_doors: Vec<MessageId>,
+    buffered: Vec<MessageId>,
     /// Messages held individually, by id.
-    held_alone: Vec<MessageId>,
+    held_ids: Vec<MessageId>,
     /// Closed-loop clients, in live mode.
-    going: Option<Going<'a, P>>,
+    closed_loop: Option<ClosedLoop<'a, P>>,
     /// The term and id of the most recently elected leader.
     leader: (u16, u8),
     /// Bitmask of the replicas affected by the current event.
@@ -171,7 +173,7 @@ pub struct World<'a, P: Protocol> {
 
 /// Runs a scenario to completion.
 pub fn run<P: Protocol>(protocol: &P, setup: &Setup) -> Run<P> {
-    World::new(protocol, setup).run_out()
+    World::new(protocol, setup).run_to_end()
 }
 
 /// Runs a scenario up to `until`. The result is an exact prefix of [`run`]'s.
@@ -190,7 +192,7 @@ pub struct Run<P: Protocol> {
 
 impl<P: Protocol> Run<P> {
     /// Returns each replica's final stored values, and whether it is up.
-    pub fn held(&self, protocol: &P) -> Vec<(Vec<Holding>, bool)> {
+    pub fn stored_values(&self, protocol: &P) -> Vec<(Vec<StoredValue>, bool)> {
         self.replicas.iter().map(|(replica, is_up)| (protocol.holdings(replica), *is_up)).collect()
     }
 
@@ -203,31 +205,31 @@ impl<P: Protocol> Run<P> {
 impl<'a, P: Protocol> World<'a, P> {
     /// Creates the simulation and starts the replicas. No step has run yet.
     pub fn new(protocol: &'a P, setup: &'a Setup) -> World<'a, P> {
-        let state = |id: u8| (protocol.replica(id), luck(setup.seed, "replica", id, None));
+        let state = |id: u8| (protocol.replica(id), node_rng(setup.seed, "replica", id, None));
         let mut world = World {
             protocol,
             setup,
             now: Tick::ZERO,
             until: Tick::ZERO,
             network: Network::new(setup.network, setup.seed, setup.n_replicas),
-            nodes: vec![Node { is_up: true, life: 0, skew_us: 0 }; setup.n_replicas.into()].into(),
+            nodes: vec![Node { is_up: true, incarnation: 0, skew_us: 0 }; setup.n_replicas.into()].into(),
             states: (0..setup.n_replicas).map(state).collect(),
             sessions: Vec::new(),
-            queue: Agenda::new(setup.steps.len()),
-            n_open: 0,
+            queue: EventQueue::new(setup.steps.len()),
+            n_pending: 0,
             quiet_since: Tick::ZERO,
             is_background: false,
             timers: Vec::new(),
             free_timers: Vec::new(),
-            at_doors: Vec::new(),
-            held_alone: Vec::new(),
-            going: None,
+            buffered: Vec::new(),
+            held_ids: Vec::new(),
+            closed_loop: None,
             leader: (0, 0),
             touched: 0,
             trace: Trace {
-                events: Vec::with_capacity(2 * MESSAGES_AT_FIRST),
-                journeys: Vec::with_capacity(MESSAGES_AT_FIRST),
-                parcels: Vec::with_capacity(MESSAGES_AT_FIRST),
+                events: Vec::with_capacity(2 * INITIAL_CAPACITY),
+                journeys: Vec::with_capacity(INITIAL_CAPACITY),
+                parcels: Vec::with_capacity(INITIAL_CAPACITY),
                 notes: Vec::new(),
                 operations: Vec::new(),
                 steps: setup.steps.clone(),
@@ -238,7 +240,7 @@ impl<'a, P: Protocol> World<'a, P> {
             },
         };
         for (number, step) in (0..).zip(&setup.steps) {
-            world.queue.add(step.at, Due::Step(number));
+            world.queue.push(step.at, Scheduled::Step(number));
         }
         (0..setup.n_replicas)
             .for_each(|replica| world.handle(replica, |protocol, state, out| protocol.on_start(state, out)));
@@ -248,28 +250,28 @@ impl<'a, P: Protocol> World<'a, P> {
     /// Processes all events up to and including `until`, or to the end of the run if that is earlier.
     pub fn advance(&mut self, until: Tick) {
         self.until = until.min(TIME_MAX);
-        while self.take_next(until) {}
+        while self.process_next(until) {}
     }
 
     /// Like [`Self::advance`], but calls `watch` for each replica that an event affected.
-    pub(crate) fn advance_watched(&mut self, until: Tick, watch: &mut dyn FnMut(&Moment<P>)) {
+    pub(crate) fn advance_watched(&mut self, until: Tick, watch: &mut dyn FnMut(&ReplicaSnapshot<P>)) {
         self.until = until.min(TIME_MAX);
         self.touched = 0;
-        while self.take_next(until) {
+        while self.process_next(until) {
             let mut touched = std::mem::take(&mut self.touched);
             while touched != 0 {
                 let replica = touched.trailing_zeros() as u8;
                 touched &= touched - 1;
                 let (node, (state, _)) = (self.nodes[usize::from(replica)], &self.states[usize::from(replica)]);
-                watch(&Moment { at: self.now, replica, is_up: node.is_up, state });
+                watch(&ReplicaSnapshot { at: self.now, replica, is_up: node.is_up, state });
             }
         }
     }
 
     /// Processes the next event if it is due by `until`. Returns whether there was one.
-    fn take_next(&mut self, until: Tick) -> bool {
-        let Some((at, due)) = self.queue.first().filter(|(at, _)| *at <= until) else { return false };
-        if self.is_over(at) && !matches!(due, Due::Arrival { .. }) {
+    fn process_next(&mut self, until: Tick) -> bool {
+        let Some((at, event)) = self.queue.peek().filter(|(at, _)| *at <= until) else { return false };
+        if self.is_over(at) && !matches!(event, Scheduled::Arrival { .. }) {
             self.queue.remove_first();
             return true;
         }
@@ -279,10 +281,10 @@ impl<'a, P: Protocol> World<'a, P> {
         }
         self.queue.remove_first();
         self.now = at;
-        self.is_background = due.is_background();
-        self.happen(due);
+        self.is_background = event.is_background();
+        self.dispatch(event);
         self.is_background = false;
-        if due.keeps_alive() {
+        if event.keeps_alive() {
             self.queue.n_alive -= 1;
             self.quiet_since = at;
         }
@@ -291,9 +293,9 @@ impl<'a, P: Protocol> World<'a, P> {
 
     /// Advances until only background activity and pending client operations remain: all in-flight messages have
     /// arrived, and no client timeout has fired merely because nothing else was scheduled.
-    pub(crate) fn advance_until_calm(&mut self) {
-        while self.queue.n_alive > self.n_open {
-            match self.queue.first() {
+    pub(crate) fn advance_until_quiescent(&mut self) {
+        while self.queue.n_alive > self.n_pending {
+            match self.queue.peek() {
                 Some((at, _)) if !self.trace.is_cut_short => self.advance(at),
                 _ => break,
             }
@@ -306,8 +308,8 @@ impl<'a, P: Protocol> World<'a, P> {
     }
 
     /// Returns whether any operation is in flight.
-    pub(crate) fn is_awaited(&self) -> bool {
-        self.n_open > 0
+    pub(crate) fn has_pending_ops(&self) -> bool {
+        self.n_pending > 0
     }
 
     /// Returns whether the run, including its settle time, has ended by `at`.
@@ -327,7 +329,7 @@ impl<'a, P: Protocol> World<'a, P> {
         self.now.max(quiet.min(self.until))
     }
 
-    pub(crate) fn run_out(mut self) -> Run<P> {
+    pub(crate) fn run_to_end(mut self) -> Run<P> {
         self.advance(TIME_MAX);
         // Anything still pending at the time limit never completes.
         self.trace.is_cut_short |= self.queue.n_alive > 0;
@@ -343,36 +345,38 @@ impl<'a, P: Protocol> World<'a, P> {
     }
 
     #[inline(always)]
-    fn expect_arrival(&mut self, message: MessageId, delay: Tick) {
+    fn schedule_arrival(&mut self, message: MessageId, delay: Tick) {
         let is_background = self.is_background;
-        self.queue.add(self.now + delay, Due::Arrival { message, is_background });
+        self.queue.push(self.now + delay, Scheduled::Arrival { message, is_background });
     }
 
     #[inline(always)]
-    fn tell(&mut self, kind: EventKind) {
-        record(&mut self.trace.events, self.now, kind);
+    fn record_event(&mut self, kind: EventKind) {
+        push_event(&mut self.trace.events, self.now, kind);
     }
 
     #[inline(always)]
-    fn happen(&mut self, due: Due) {
-        match due {
-            Due::Step(step) => self.on_step(step),
-            Due::Arrival { message, .. } => self.on_arrival(message),
-            Due::Timer { replica, timer, .. } => {
-                let alarm = nth(&mut self.timers, timer).take();
+    fn dispatch(&mut self, event: Scheduled) {
+        match event {
+            Scheduled::Step(step) => self.on_step(step),
+            Scheduled::Arrival { message, .. } => self.on_arrival(message),
+            Scheduled::Timer { replica, timer, .. } => {
+                let pending = nth(&mut self.timers, timer).take();
                 self.free_timers.push(timer);
                 let node = &self.nodes[usize::from(replica)];
-                if let Some(Alarm { timer, .. }) = alarm.filter(|alarm| node.is_up && node.life == alarm.life) {
+                if let Some(PendingTimer { timer, .. }) =
+                    pending.filter(|pending| node.is_up && node.incarnation == pending.incarnation)
+                {
                     self.handle(replica, |protocol, state, out| protocol.on_timer(state, timer, out));
                 }
             }
-            Due::GivesUp(op) => {
+            Scheduled::ClientTimeout(op) => {
                 if self.trace.operations[op.0 as usize].returned.is_none() {
-                    self.conclude(op, Outcome::TimedOut, None);
+                    self.complete(op, Outcome::TimedOut, None);
                 }
             }
-            Due::Round => self.begin_round(),
-            Due::Turn(place) => self.on_turn(place),
+            Scheduled::Round => self.begin_round(),
+            Scheduled::RoundRequest(index) => self.on_round_request(index),
         }
     }
 
@@ -383,14 +387,14 @@ impl<'a, P: Protocol> World<'a, P> {
         let (protocol, n_replicas) = (self.protocol, self.setup.n_replicas);
         // Move the states out while the handler borrows one, because its effects mutate the rest of the world.
         let mut states = std::mem::take(&mut self.states);
-        let (state, luck) = nth(&mut states, replica.into());
-        call(protocol, state, &mut Outbox { me: replica, n_replicas, clock, luck, effects: self });
+        let (state, rng) = nth(&mut states, replica.into());
+        call(protocol, state, &mut Outbox { me: replica, n_replicas, clock, rng, effects: self });
         self.states = states;
     }
 }
 
-impl<P: Protocol> Effects<P> for World<'_, P> {
-    fn carry_out(&mut self, replica: u8, effect: Effect<P>) {
+impl<P: Protocol> EffectSink<P> for World<'_, P> {
+    fn apply_effect(&mut self, replica: u8, effect: Effect<P>) {
         let me = Endpoint::Replica(replica);
         match effect {
             Effect::Send(to, message) => {
@@ -402,14 +406,14 @@ impl<P: Protocol> Effects<P> for World<'_, P> {
             Effect::Timer(delay, timer) => self.set_timer(replica, delay, timer, false),
             Effect::Background(delay, timer) => self.set_timer(replica, delay, timer, true),
             Effect::Note(note) => {
-                self.tell(EventKind::Noted { replica, note: self.trace.notes.len() as u32 });
+                self.record_event(EventKind::Noted { replica, note: self.trace.notes.len() as u32 });
                 self.trace.notes.push(note);
             }
             Effect::Lead(term) => {
                 self.leader = self.leader.max((term, replica));
-                self.tell(EventKind::Leads { replica, term });
+                self.record_event(EventKind::Leads { replica, term });
             }
-            Effect::Follow => self.tell(EventKind::Follows { replica }),
+            Effect::Follow => self.record_event(EventKind::Follows { replica }),
         }
     }
 }
@@ -417,75 +421,79 @@ impl<P: Protocol> Effects<P> for World<'_, P> {
 // Timers and messages.
 impl<P: Protocol> World<'_, P> {
     fn set_timer(&mut self, replica: u8, delay: Tick, timer: P::Timer, is_background: bool) {
-        let life = self.nodes[usize::from(replica)].life;
-        let place = self.free_timers.pop().unwrap_or_else(|| {
+        let incarnation = self.nodes[usize::from(replica)].incarnation;
+        let index = self.free_timers.pop().unwrap_or_else(|| {
             self.timers.push(None);
             (self.timers.len() - 1) as u32
         });
-        *nth(&mut self.timers, place) = Some(Alarm { life, timer });
+        *nth(&mut self.timers, index) = Some(PendingTimer { incarnation, timer });
         // A background timer with zero delay would stop virtual time from advancing.
         let is_background = is_background || self.is_background;
         let delay = if is_background { delay.max(Tick(1)) } else { delay };
-        self.queue.add(self.now + delay, Due::Timer { replica, timer: place, is_background });
+        self.queue.push(self.now + delay, Scheduled::Timer { replica, timer: index, is_background });
     }
 
     fn send(&mut self, from: Endpoint, to: Endpoint, leg: Leg, payload: Payload<P::Message>) {
-        let mut ride = self.network.ride(self.now, from, to, leg);
-        if let (Some(going), Endpoint::Replica(replica)) = (&self.going, from) {
-            ride.delay = ride.delay + going.delay(replica);
+        let mut transmission = self.network.transmit(self.now, from, to, leg);
+        if let (Some(closed_loop), Endpoint::Replica(replica)) = (&self.closed_loop, from) {
+            transmission.delay = transmission.delay + closed_loop.delay(replica);
         }
-        let message = self.depart(from, to, ride.delay, payload);
-        let fate = match (self.network.is_cut(from, to), ride.is_lost) {
-            (true, _) => Fate::Cut,
-            (_, true) => Fate::Lost,
+        let message = self.record_send(from, to, transmission.delay, payload);
+        let status = match (self.network.is_partitioned(from, to), transmission.is_lost) {
+            (true, _) => DeliveryStatus::Cut,
+            (_, true) => DeliveryStatus::Lost,
             _ => {
-                self.expect_arrival(message, ride.delay);
-                if let Some(delay) = ride.copy {
-                    let copy = self.depart(from, to, delay, Payload::Copy(message));
-                    self.expect_arrival(copy, delay);
+                self.schedule_arrival(message, transmission.delay);
+                if let Some(delay) = transmission.duplicate {
+                    let copy = self.record_send(from, to, delay, Payload::Copy(message));
+                    self.schedule_arrival(copy, delay);
                 }
                 return;
             }
         };
-        self.end_journey(message, fate);
+        self.finish_message(message, status);
     }
 
     #[inline(always)]
-    fn depart(&mut self, from: Endpoint, to: Endpoint, delay: Tick, payload: Payload<P::Message>) -> MessageId {
+    fn record_send(&mut self, from: Endpoint, to: Endpoint, delay: Tick, payload: Payload<P::Message>) -> MessageId {
         self.trace.parcels.push(payload);
-        begin_journey(&mut self.trace.journeys, &mut self.trace.events, (from, to), self.now, delay)
+        push_message(&mut self.trace.journeys, &mut self.trace.events, (from, to), self.now, delay)
     }
 
-    fn end_journey(&mut self, message: MessageId, fate: Fate) {
-        let journey = nth(&mut self.trace.journeys, message.0);
-        (journey.ended, journey.fate) = (Some(self.now), fate);
-        self.tell(if fate == Fate::Delivered { EventKind::Delivered(message) } else { EventKind::Lost(message) });
+    fn finish_message(&mut self, message: MessageId, status: DeliveryStatus) {
+        let record = nth(&mut self.trace.journeys, message.0);
+        (record.ended, record.fate) = (Some(self.now), status);
+        self.record_event(if status == DeliveryStatus::Delivered {
+            EventKind::Delivered(message)
+        } else {
+            EventKind::Lost(message)
+        });
     }
 
     fn on_arrival(&mut self, message: MessageId) {
-        let Journey { from, to, fate, .. } = *nth(&mut self.trace.journeys, message.0);
-        if fate != Fate::Underway {
+        let MessageRecord { from, to, fate: status, .. } = *nth(&mut self.trace.journeys, message.0);
+        if status != DeliveryStatus::Underway {
             return;
         }
-        if self.network.is_cut(from, to) {
-            return self.end_journey(message, Fate::Cut);
+        if self.network.is_partitioned(from, to) {
+            return self.finish_message(message, DeliveryStatus::Cut);
         }
-        let is_alone = !self.held_alone.is_empty() && self.held_alone.contains(&message);
-        if is_alone || self.network.is_held(from, to) {
+        let is_held_by_id = !self.held_ids.is_empty() && self.held_ids.contains(&message);
+        if is_held_by_id || self.network.is_held(from, to) {
             self.trace.journeys[message.0 as usize].was_held = true;
-            self.at_doors.push(message);
-            return self.tell(EventKind::Held(message));
+            self.buffered.push(message);
+            return self.record_event(EventKind::Held(message));
         }
         match to {
             Endpoint::Replica(replica) if !self.nodes[usize::from(replica)].is_up => {
-                self.end_journey(message, Fate::Down);
+                self.finish_message(message, DeliveryStatus::Down);
             }
             Endpoint::Replica(replica) => {
-                self.end_journey(message, Fate::Delivered);
+                self.finish_message(message, DeliveryStatus::Delivered);
                 self.deliver(replica, from, message);
             }
             Endpoint::Client(_) => {
-                self.end_journey(message, Fate::Delivered);
+                self.finish_message(message, DeliveryStatus::Delivered);
                 self.on_answer(message);
             }
         }
@@ -493,8 +501,8 @@ impl<P: Protocol> World<'_, P> {
 
     /// Delivers a message to a replica that is up.
     fn deliver(&mut self, replica: u8, from: Endpoint, message: MessageId) {
-        if let Some(going) = &mut self.going {
-            going.on_work(replica);
+        if let Some(closed_loop) = &mut self.closed_loop {
+            closed_loop.on_work(replica);
         }
         let original = self.original(message);
         // Move the payload out while the handler reads it, because its effects append new payloads.
@@ -514,8 +522,8 @@ impl<P: Protocol> World<'_, P> {
     /// Returns the message of which this one is a duplicate, or the message itself.
     #[inline(always)]
     fn original(&self, mut message: MessageId) -> MessageId {
-        while let Some(Payload::Copy(of)) = self.trace.parcels.get(message.0 as usize) {
-            message = *of;
+        while let Some(Payload::Copy(original)) = self.trace.parcels.get(message.0 as usize) {
+            message = *original;
         }
         message
     }
@@ -523,54 +531,69 @@ impl<P: Protocol> World<'_, P> {
 
 /// Indexes through a slice. When optimising for size, indexing a `Vec` is a call but indexing a slice is inlined.
 #[inline(always)]
-fn nth<T>(list: &mut [T], place: u32) -> &mut T {
-    &mut list[place as usize]
+fn nth<T>(list: &mut [T], index: u32) -> &mut T {
+    &mut list[index as usize]
 }
 
 // These two functions are not generic, so each is the only code that pushes to its vector and the compiler builds the
 // item in place. In WebAssembly, a copy of more than 32 bytes is a call out to the runtime.
 
-fn record(events: &mut Vec<Event>, at: Tick, kind: EventKind) {
+fn push_event(events: &mut Vec<Event>, at: Tick, kind: EventKind) {
     events.push(Event { at, what: kind });
 }
 
-fn begin_journey(
-    journeys: &mut Vec<Journey>,
+fn push_message(
+    records: &mut Vec<MessageRecord>,
     events: &mut Vec<Event>,
     (from, to): (Endpoint, Endpoint),
     sent: Tick,
     delay: Tick,
 ) -> MessageId {
-    let message = MessageId(journeys.len() as u32);
-    journeys.push(Journey { from, to, sent, due: sent + delay, ended: None, fate: Fate::Underway, was_held: false });
-    record(events, sent, EventKind::Sent(message));
+    let message = MessageId(records.len() as u32);
+    records.push(MessageRecord {
+        from,
+        to,
+        sent,
+        due: sent + delay,
+        ended: None,
+        fate: DeliveryStatus::Underway,
+        was_held: false,
+    });
+    push_event(events, sent, EventKind::Sent(message));
     message
 }
 
 // Clients.
 impl<P: Protocol> World<'_, P> {
-    fn invoke(&mut self, ask: Ask) {
-        for client in self.sessions.len() as u8..ask.client + 1 {
-            self.sessions.push(Session::at(self.setup.own_replica(client)));
+    fn invoke(&mut self, client_request: ClientRequest) {
+        for client in self.sessions.len() as u8..client_request.client + 1 {
+            self.sessions.push(Session::new(self.setup.own_replica(client)));
         }
-        let session = &mut self.sessions[usize::from(ask.client)];
-        if session.open.is_some() {
-            return session.waiting.push_back(ask);
+        let session = &mut self.sessions[usize::from(client_request.client)];
+        if session.pending.is_some() {
+            return session.queued.push_back(client_request);
         }
         let op = OpId(self.trace.operations.len() as u32);
-        session.open = Some(op);
-        let memory = session.memory(ask.key);
-        let action = ask.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
-        let (context, has_written) = (memory.context, memory.has_written);
-        let after = if action.is_write() { memory.writes.clone() } else { Vec::new() };
-        memory.has_written |= action.is_write();
-        let replica = ask.replica.unwrap_or_else(|| self.route(ask.client));
-        let request = Request { op, client: ask.client, key: ask.key, action: action.clone(), context, has_written };
+        session.pending = Some(op);
+        let key_context = session.key_context(client_request.key);
+        let action = client_request.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
+        let (context, has_written) = (key_context.context, key_context.has_written);
+        let after = if action.is_write() { key_context.writes.clone() } else { Vec::new() };
+        key_context.has_written |= action.is_write();
+        let replica = client_request.replica.unwrap_or_else(|| self.route(client_request.client));
+        let request = Request {
+            op,
+            client: client_request.client,
+            key: client_request.key,
+            action: action.clone(),
+            context,
+            has_written,
+        };
         self.trace.operations.push(Operation {
             id: op,
-            client: ask.client,
+            client: client_request.client,
             replica,
-            key: ask.key,
+            key: client_request.key,
             action,
             invoked: self.now,
             received: None,
@@ -579,11 +602,11 @@ impl<P: Protocol> World<'_, P> {
             after,
         });
         self.queue.n_alive += 1;
-        self.n_open += 1;
-        self.tell(EventKind::Invoked(op));
-        let (from, to) = (Endpoint::Client(ask.client), Endpoint::Replica(replica));
+        self.n_pending += 1;
+        self.record_event(EventKind::Invoked(op));
+        let (from, to) = (Endpoint::Client(client_request.client), Endpoint::Replica(replica));
         self.send(from, to, Leg::Read, Payload::Request(request.into()));
-        self.queue.add(self.now + self.setup.patience, Due::GivesUp(op));
+        self.queue.push(self.now + self.setup.patience, Scheduled::ClientTimeout(op));
     }
 
     fn on_answer(&mut self, message: MessageId) {
@@ -591,43 +614,43 @@ impl<P: Protocol> World<'_, P> {
         let Payload::Answer(answer) = &self.trace.parcels[original.0 as usize] else { return };
         let Answer { op, outcome, context } = Answer::clone(answer);
         match self.trace.operations[op.0 as usize].returned {
-            Some(_) => self.tell(EventKind::TooLate(message)),
-            None => self.conclude(op, outcome, Some(context)),
+            Some(_) => self.record_event(EventKind::TooLate(message)),
+            None => self.complete(op, outcome, Some(context)),
         }
     }
 
-    fn conclude(&mut self, op: OpId, outcome: Outcome, context: Option<VersionVector>) {
+    fn complete(&mut self, op: OpId, outcome: Outcome, context: Option<VersionVector>) {
         let operation = &mut self.trace.operations[op.0 as usize];
         (operation.returned, operation.outcome) = (Some(self.now), outcome);
         let session = &mut self.sessions[usize::from(operation.client)];
-        let memory = session.memory(operation.key);
+        let key_context = session.key_context(operation.key);
         if let Some(context) = context {
-            memory.context.join(&context);
+            key_context.context.join(&context);
         }
         let own = (operation.action.is_write() && operation.outcome.is_done()).then_some(op);
         for write in operation.outcome.seen().iter().map(|seen| seen.write).chain(own) {
             // The list is long, so search it only for writes that are not newer than everything in it. Most are.
-            if memory.newest < Some(write) || !memory.writes.iter().rev().any(|known| *known == write) {
-                memory.writes.push(write);
-                memory.newest = memory.newest.max(Some(write));
+            if key_context.newest < Some(write) || !key_context.writes.iter().rev().any(|known| *known == write) {
+                key_context.writes.push(write);
+                key_context.newest = key_context.newest.max(Some(write));
             }
         }
-        session.open = None;
+        session.pending = None;
         // A replica that times out is suspected to be down.
-        session.has_doubts = operation.outcome == Outcome::TimedOut && operation.replica == session.at;
+        session.suspects_replica = operation.outcome == Outcome::TimedOut && operation.replica == session.replica;
         self.queue.n_alive -= 1;
-        self.n_open -= 1;
+        self.n_pending -= 1;
         self.quiet_since = self.now;
-        let next = session.waiting.pop_front();
-        self.tell(EventKind::Returned(op));
-        if let Some(ask) = next {
-            self.invoke(ask);
+        let next = session.queued.pop_front();
+        self.record_event(EventKind::Returned(op));
+        if let Some(client_request) = next {
+            self.invoke(client_request);
         }
-        if let Some(going) = &mut self.going {
-            let (turns, round) = going.on_end(op, self.now);
-            self.expect_turns(turns);
+        if let Some(closed_loop) = &mut self.closed_loop {
+            let (requests, round) = closed_loop.on_end(op, self.now);
+            self.schedule_requests(requests);
             if let Some(at) = round {
-                self.queue.add(at, Due::Round);
+                self.queue.push(at, Scheduled::Round);
             }
         }
     }
@@ -637,46 +660,46 @@ impl<P: Protocol> World<'_, P> {
 impl<'a, P: Protocol> World<'a, P> {
     /// Starts closed-loop clients. If they are already running, switches to these settings once no operation is
     /// pending.
-    pub(crate) fn go_on(&mut self, protocol: &'a P, round: &'a Round) {
-        match &mut self.going {
-            Some(going) => {
-                going.next = (protocol, round);
-                self.take_rules();
+    pub(crate) fn set_closed_loop(&mut self, protocol: &'a P, round: &'a Round) {
+        match &mut self.closed_loop {
+            Some(closed_loop) => {
+                closed_loop.next = (protocol, round);
+                self.apply_next_settings();
             }
             None => {
-                self.going = Some(Going::new(protocol, round, self.setup.n_replicas));
-                self.queue.add(self.now, Due::Round);
+                self.closed_loop = Some(ClosedLoop::new(protocol, round, self.setup.n_replicas));
+                self.queue.push(self.now, Scheduled::Round);
             }
         }
     }
 
     fn begin_round(&mut self) {
-        self.take_rules();
-        if let Some(going) = &mut self.going {
-            let turns = going.begin(self.now);
-            self.expect_turns(turns);
+        self.apply_next_settings();
+        if let Some(closed_loop) = &mut self.closed_loop {
+            let requests = closed_loop.start_round(self.now);
+            self.schedule_requests(requests);
         }
     }
 
     /// Switches to the next protocol settings if no operation is pending, so that every request is served under the
     /// settings it started with.
-    fn take_rules(&mut self) {
-        if let Some(going) = self.going.as_ref().filter(|_| !self.is_awaited()) {
-            self.protocol = going.next.0;
+    fn apply_next_settings(&mut self) {
+        if let Some(closed_loop) = self.closed_loop.as_ref().filter(|_| !self.has_pending_ops()) {
+            self.protocol = closed_loop.next.0;
         }
     }
 
-    fn expect_turns(&mut self, turns: Vec<(Tick, u8)>) {
-        turns.into_iter().for_each(|(at, place)| self.queue.add(at, Due::Turn(place)));
+    fn schedule_requests(&mut self, requests: Vec<(Tick, u8)>) {
+        requests.into_iter().for_each(|(at, index)| self.queue.push(at, Scheduled::RoundRequest(index)));
     }
 
-    fn on_turn(&mut self, place: u8) {
-        self.take_rules();
+    fn on_round_request(&mut self, index: u8) {
+        self.apply_next_settings();
         let op = OpId(self.trace.operations.len() as u32);
         let leader = self.leader.1;
-        let ask = self.going.as_mut().and_then(|going| going.ask(place, op, leader));
-        if let Some(ask) = ask {
-            self.invoke(ask);
+        let client_request = self.closed_loop.as_mut().and_then(|closed_loop| closed_loop.issue(index, op, leader));
+        if let Some(client_request) = client_request {
+            self.invoke(client_request);
         }
     }
 }
@@ -687,30 +710,31 @@ impl<P: Protocol> World<'_, P> {
     /// connection.
     fn route(&mut self, client: u8) -> u8 {
         let session = &mut self.sessions[usize::from(client)];
-        let has_doubts = std::mem::take(&mut session.has_doubts);
-        let (at, n) = (session.at, self.setup.n_replicas);
-        let in_turn = |first: u8| (first..n).chain(0..first);
+        let suspects_replica = std::mem::take(&mut session.suspects_replica);
+        let (at, n) = (session.replica, self.setup.n_replicas);
+        let round_robin = |first: u8| (first..n).chain(0..first);
         let is_up = |replica: &u8| self.nodes[usize::from(*replica)].is_up;
-        let next_up = |first: u8| in_turn(first).find(is_up).unwrap_or(at);
+        let next_up = |first: u8| round_robin(first).find(is_up).unwrap_or(at);
         // A client that fails over takes the first reachable replica, which may be the same one again.
-        let is_reached = |replica: &u8| {
+        let is_reachable = |replica: &u8| {
             let (client, replica) = (Endpoint::Client(client), Endpoint::Replica(*replica));
-            !self.network.is_cut(client, replica) && !self.network.is_cut(replica, client)
+            !self.network.is_partitioned(client, replica) && !self.network.is_partitioned(replica, client)
         };
-        let next_reached = |first: u8| in_turn(first).find(|it| is_up(it) && is_reached(it)).unwrap_or(next_up(first));
-        let (asked, next) = match self.setup.routing {
+        let next_reachable =
+            |first: u8| round_robin(first).find(|it| is_up(it) && is_reachable(it)).unwrap_or(next_up(first));
+        let (target, next) = match self.setup.routing {
             Routing::Own => (at, at),
             Routing::Sticky => {
-                let asked = if has_doubts { next_reached((at + 1) % n) } else { next_up(at) };
-                (asked, asked)
+                let target = if suspects_replica { next_reachable((at + 1) % n) } else { next_up(at) };
+                (target, target)
             }
             Routing::Rotate => {
-                let asked = next_up(at);
-                (asked, (asked + 1) % n)
+                let target = next_up(at);
+                (target, (target + 1) % n)
             }
         };
-        session.at = next;
-        asked
+        session.replica = next;
+        target
     }
 }
 
@@ -725,14 +749,14 @@ impl Setup {
 }
 
 impl Session {
-    fn at(replica: u8) -> Session {
-        Session { at: replica, ..Session::default() }
+    fn new(replica: u8) -> Session {
+        Session { replica, ..Session::default() }
     }
 
-    fn memory(&mut self, key: Word) -> &mut Memory {
-        let at = self.keys.iter().position(|memory| memory.key == key).unwrap_or_else(|| {
+    fn key_context(&mut self, key: ShortStr) -> &mut KeyContext {
+        let at = self.keys.iter().position(|key_context| key_context.key == key).unwrap_or_else(|| {
             let context = VersionVector::default();
-            self.keys.push(Memory { key, context, writes: Vec::new(), newest: None, has_written: false });
+            self.keys.push(KeyContext { key, context, writes: Vec::new(), newest: None, has_written: false });
             self.keys.len() - 1
         });
         &mut self.keys[at]
@@ -744,9 +768,9 @@ impl<P: Protocol> World<'_, P> {
     fn on_step(&mut self, number: u16) {
         let step = &self.setup.steps[usize::from(number)];
         if let Some(next) = step.next(self.now) {
-            self.queue.add(next, Due::Step(number));
+            self.queue.push(next, Scheduled::Step(number));
         }
-        self.tell(EventKind::Step(number));
+        self.record_event(EventKind::Step(number));
         match step.deed {
             Action::Crash(replica) => self.crash(replica),
             Action::Restart(replica) => self.restart(replica),
@@ -763,19 +787,19 @@ impl<P: Protocol> World<'_, P> {
             }
             Action::Partition(ref links) => self.network.partition(links),
             Action::Heal(ref links) => self.network.heal(links.as_ref()),
-            Action::Hold(Wait::Links(ref links)) => self.network.hold(links),
-            Action::Hold(Wait::Message(message)) => self.held_alone.push(message),
-            Action::Release(ref wait) => self.release(wait.as_ref()),
+            Action::Hold(HoldTarget::Links(ref links)) => self.network.hold(links),
+            Action::Hold(HoldTarget::Message(message)) => self.held_ids.push(message),
+            Action::Release(ref target) => self.release(target.as_ref()),
             Action::Drop(message) => {
-                if self.is_underway(message) {
-                    self.end_journey(message, Fate::Dropped);
+                if self.is_in_flight(message) {
+                    self.finish_message(message, DeliveryStatus::Dropped);
                 }
             }
             Action::Duplicate(message) => self.duplicate(message),
-            Action::Ask(ref ask) => {
-                let is_there = ask.replica.is_none_or(|replica| replica < self.setup.n_replicas);
-                if is_there && ask.client < self.setup.n_clients {
-                    self.invoke(ask.clone());
+            Action::Ask(ref client_request) => {
+                let is_known_replica = client_request.replica.is_none_or(|replica| replica < self.setup.n_replicas);
+                if is_known_replica && client_request.client < self.setup.n_clients {
+                    self.invoke(client_request.clone());
                 }
             }
         }
@@ -784,7 +808,7 @@ impl<P: Protocol> World<'_, P> {
     fn crash(&mut self, replica: u8) {
         let Some(node) = self.nodes.get_mut(usize::from(replica)).filter(|node| node.is_up) else { return };
         node.is_up = false;
-        node.life += 1;
+        node.incarnation += 1;
         self.touched |= 1 << replica;
         self.protocol.on_crash(&mut self.states[usize::from(replica)].0);
     }
@@ -795,42 +819,42 @@ impl<P: Protocol> World<'_, P> {
         self.handle(replica, |protocol, state, out| protocol.on_start(state, out));
     }
 
-    fn release(&mut self, wait: Option<&Wait>) {
-        match wait {
+    fn release(&mut self, target: Option<&HoldTarget>) {
+        match target {
             None => {
-                self.held_alone.clear();
+                self.held_ids.clear();
                 self.network.release(None);
             }
-            Some(Wait::Message(message)) => self.held_alone.retain(|held| held != message),
-            Some(Wait::Links(links)) => {
+            Some(HoldTarget::Message(message)) => self.held_ids.retain(|held| held != message),
+            Some(HoldTarget::Links(links)) => {
                 // Releasing a link also releases its individually held messages.
-                let journeys = &self.trace.journeys;
-                each(links, &mut |from, to| {
-                    self.held_alone.retain(|held| {
-                        journeys.get(held.0 as usize).is_none_or(|journey| (journey.from, journey.to) != (from, to))
+                let records = &self.trace.journeys;
+                for_each_link(links, &mut |from, to| {
+                    self.held_ids.retain(|held| {
+                        records.get(held.0 as usize).is_none_or(|record| (record.from, record.to) != (from, to))
                     });
                 });
                 self.network.release(Some(links));
             }
         }
         // Deliver immediately, ahead of messages that are due now but were sent later.
-        for message in std::mem::take(&mut self.at_doors) {
+        for message in std::mem::take(&mut self.buffered) {
             self.on_arrival(message);
         }
     }
 
-    fn is_underway(&self, message: MessageId) -> bool {
-        self.trace.journeys.get(message.0 as usize).is_some_and(|journey| journey.fate == Fate::Underway)
+    fn is_in_flight(&self, message: MessageId) -> bool {
+        self.trace.journeys.get(message.0 as usize).is_some_and(|record| record.fate == DeliveryStatus::Underway)
     }
 
     /// Sends a copy of an in-flight message, with the same latency counted from now.
     fn duplicate(&mut self, message: MessageId) {
-        if !self.is_underway(message) {
+        if !self.is_in_flight(message) {
             return;
         }
-        let Journey { from, to, sent, due, .. } = self.trace.journeys[message.0 as usize];
+        let MessageRecord { from, to, sent, due, .. } = self.trace.journeys[message.0 as usize];
         let delay = Tick(due.0 - sent.0);
-        let copy = self.depart(from, to, delay, Payload::Copy(message));
-        self.expect_arrival(copy, delay);
+        let copy = self.record_send(from, to, delay, Payload::Copy(message));
+        self.schedule_arrival(copy, delay);
     }
 }

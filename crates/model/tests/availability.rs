@@ -8,7 +8,7 @@ use faultline_model::block_diagram::{Block, Diagram, Spec};
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::availability::{CommonCause, ReplicasNeeded, evaluate, replicas_for_target};
 use faultline_model::maths::mtbf::{at_repair_time, outages_per_year, reliability, same_availability};
-use faultline_model::maths::probability::{Chance, format_percent};
+use faultline_model::maths::probability::{Probability, format_percent};
 use faultline_model::tick::{Period, Tick};
 use proptest::prelude::*;
 
@@ -22,7 +22,7 @@ fn beta(percent: &str) -> CommonCause {
     CommonCause::new(percent.parse().expect("a number")).expect("a share")
 }
 
-fn system(text: &str) -> Chance {
+fn system(text: &str) -> Probability {
     evaluate(&diagram(text), CommonCause::NONE).expect(text).system
 }
 
@@ -39,7 +39,7 @@ fn check(text: &str, percent: &str, down: f64) {
 }
 
 #[test]
-fn published_figures_come_out() {
+fn results_match_published_figures() {
     check("a 99.9% > b 99.9%", "99.8001", 0.001_999);
     check("a 99.9% | b 99.9%", "99.9999", 1e-6);
     check("2 of 3 a 99%", "99.9702", 0.000_298);
@@ -57,7 +57,7 @@ fn numbers_near_one_stay_exact() {
 }
 
 #[test]
-fn a_component_named_twice_is_one() {
+fn a_repeated_name_is_one_shared_component() {
     check("a 99% > a", "99", 0.01);
     check("a 99% | a", "99", 0.01);
     check("a 90% > b 80% | a > c 80%", "86.4", 0.136);
@@ -67,52 +67,52 @@ fn a_component_named_twice_is_one() {
 #[test]
 fn percent_shows_four_digits_of_the_unavailability() {
     let cases = [
-        (Chance::UP, "100"),
-        (Chance::DOWN, "0"),
-        (Chance::from_down(0.001_999), "99.8001"),
-        (Chance::from_down(1e-6), "99.9999"),
-        (Chance::from_down(1e-18), "99.9999999999999999"),
-        (Chance::from_down(0.000_123_456), "99.98765"),
-        (Chance::from_down(0.5), "50"),
-        (Chance::from_up(1.0 / 3.0), "33.33"),
-        (Chance::from_up(1e-6), "0.0001"),
-        (Chance::from_down(0.000_999_96), "99.9"),
-        (Chance::from_down(2.5e-40), "100 − 2.5×10⁻³⁸"),
-        (Chance::from_up(1e-40), "1×10⁻³⁸"),
+        (Probability::UP, "100"),
+        (Probability::DOWN, "0"),
+        (Probability::from_down(0.001_999), "99.8001"),
+        (Probability::from_down(1e-6), "99.9999"),
+        (Probability::from_down(1e-18), "99.9999999999999999"),
+        (Probability::from_down(0.000_123_456), "99.98765"),
+        (Probability::from_down(0.5), "50"),
+        (Probability::from_up(1.0 / 3.0), "33.33"),
+        (Probability::from_up(1e-6), "0.0001"),
+        (Probability::from_down(0.000_999_96), "99.9"),
+        (Probability::from_down(2.5e-40), "100 − 2.5×10⁻³⁸"),
+        (Probability::from_up(1e-40), "1×10⁻³⁸"),
     ];
-    for (chance, text) in cases {
-        assert_eq!(format_percent(chance), text, "{chance:?}");
+    for (probability, text) in cases {
+        assert_eq!(format_percent(probability), text, "{probability:?}");
     }
 }
 
 #[test]
-fn the_table_of_nines() {
+fn downtime_matches_the_table_of_nines() {
     let table = [
         ("3 nines", ["8 h 45 min 57.0 s", "43 min 49.7 s", "10 min 4.8 s", "1 min 26.4 s"]),
         ("4 nines", ["52 min 35.7 s", "4 min 23.0 s", "1 min 0.5 s", "8.6 s"]),
     ];
     for (nines, cells) in table {
-        let chance = Chance::of(&nines.parse().expect(nines));
-        let got = Period::ALL.map(|period| chance.downtime(period).to_string());
+        let probability = Probability::from_spec(&nines.parse().expect(nines));
+        let got = Period::ALL.map(|period| probability.downtime(period).to_string());
         assert_eq!(got, cells, "{nines}");
     }
-    assert_eq!(Chance::of(&"99.99%".parse().expect("a value")).downtime(Period::Week), Tick(60_480_000));
+    assert_eq!(Probability::from_spec(&"99.99%".parse().expect("a value")).downtime(Period::Week), Tick(60_480_000));
 }
 
 #[test]
-fn nines_and_back() {
+fn availability_converts_to_nines_and_back() {
     for (spec, nines) in [("99.9%", 3.0), ("90%", 1.0), ("0%", 0.0), ("3.5 nines", 3.5), ("99.9999999999%", 12.0)] {
-        let got = Chance::of(&spec.parse().expect(spec)).nines();
+        let got = Probability::from_spec(&spec.parse().expect(spec)).nines();
         assert!((got - nines).abs() < 1e-12, "{spec}: {got}");
     }
-    assert_eq!(Chance::UP.nines(), f64::INFINITY);
-    let half_more = Chance::of(&"0.3 nines".parse().expect("a value"));
+    assert_eq!(Probability::UP.nines(), f64::INFINITY);
+    let half_more = Probability::from_spec(&"0.3 nines".parse().expect("a value"));
     assert_close(half_more.up, 0.498_812_766_372_727_7, 1e-14);
     assert_close(half_more.down, 0.501_187_233_627_272_3, 1e-14);
 }
 
 #[test]
-fn importance_names_the_weakest_link() {
+fn importance_identifies_the_weakest_link() {
     let result = evaluate(&diagram("lb 99% > (a 90% | b 80%)"), CommonCause::NONE).expect("small");
     let row = |i: usize| {
         let one = &result.components[i];
@@ -129,14 +129,14 @@ fn importance_names_the_weakest_link() {
 }
 
 #[test]
-fn small_importances_keep_their_digits() {
+fn small_importances_keep_their_precision() {
     // Next to a weak link, the gain from three nearly perfect replicas would vanish in a difference of two
     // availabilities.
     let result = evaluate(&diagram("1 of 3 a 9 nines > b 85%"), CommonCause::NONE).expect("small");
     assert_close(result.components[0].importance, 0.85e-18, 1e-14);
     assert_close(result.components[0].gain, 0.85e-27, 1e-14);
-    let struck = evaluate(&diagram("(a 9 nines | c 9 nines) > b 85%"), beta("10")).expect("small");
-    assert_close(struck.components[0].gain, 0.85 * (1e-10 + 0.81e-18), 1e-13);
+    let with_common_cause = evaluate(&diagram("(a 9 nines | c 9 nines) > b 85%"), beta("10")).expect("small");
+    assert_close(with_common_cause.components[0].gain, 0.85 * (1e-10 + 0.81e-18), 1e-13);
 }
 
 #[test]
@@ -146,10 +146,10 @@ fn a_common_cause_breaks_redundancy() {
     assert_close(both.system.down, 0.001 + 0.999 * 0.009 * 0.009, 1e-14);
     assert_eq!((both.groups.len(), both.n_groups_struck()), (1, 1));
     assert_close(both.components[0].gain, both.system.down, 1e-14);
-    let unlike = evaluate(&diagram("a 99% | b 96%"), beta("10")).expect("small");
-    assert_close(unlike.system.down, 0.002 + 0.998 * 0.009 * 0.036, 1e-13);
+    let unequal = evaluate(&diagram("a 99% | b 96%"), beta("10")).expect("small");
+    assert_close(unequal.system.down, 0.002 + 0.998 * 0.009 * 0.036, 1e-13);
     // If `a` were perfect, there would be no common-cause failure.
-    assert_close(unlike.components[0].gain, unlike.system.down, 1e-14);
+    assert_close(unequal.components[0].gain, unequal.system.down, 1e-14);
     let alone = evaluate(&diagram("a 99% > b 96%"), beta("10")).expect("small");
     assert_eq!((alone.groups.len(), alone.n_groups_struck()), (0, 0));
     assert_eq!(alone.system, system("a 99% > b 96%"));
@@ -176,48 +176,48 @@ fn groups_are_replicas_and_direct_members() {
 
 #[test]
 fn replicas_for_a_target() {
-    let own = Chance::from_down(0.01);
-    let needed = |k, cause, target: f64| replicas_for_target(own, k, cause, Chance::from_down(target)).needed;
+    let own = Probability::from_down(0.01);
+    let needed = |k, cause, target: f64| replicas_for_target(own, k, cause, Probability::from_down(target)).needed;
     assert_eq!(needed(1, CommonCause::NONE, 1e-6), ReplicasNeeded::Enough(3));
     assert_eq!(needed(1, CommonCause::NONE, 0.01), ReplicasNeeded::Enough(1));
     assert_eq!(needed(2, CommonCause::NONE, 0.000_3), ReplicasNeeded::Enough(3));
     assert_eq!(needed(60, CommonCause::NONE, 1e-15), ReplicasNeeded::TooMany);
     let ReplicasNeeded::Never { ceiling } = needed(1, beta("10"), 1e-6) else { panic!("β·q is above the target") };
     assert_close(ceiling.down, 0.001, 1e-14);
-    let dead = replicas_for_target(Chance::DOWN, 1, CommonCause::NONE, Chance::from_down(0.5));
-    assert_eq!(dead.needed, ReplicasNeeded::Never { ceiling: Chance::DOWN });
+    let dead = replicas_for_target(Probability::DOWN, 1, CommonCause::NONE, Probability::from_down(0.5));
+    assert_eq!(dead.needed, ReplicasNeeded::Never { ceiling: Probability::DOWN });
 }
 
 #[test]
 fn the_table_of_replicas_agrees_with_the_diagram() {
     for percent in ["0", "5"] {
-        let own = Chance::of(&"98%".parse().expect("a value"));
-        let answer = replicas_for_target(own, 2, beta(percent), Chance::from_down(1e-9));
+        let own = Probability::from_spec(&"98%".parse().expect("a value"));
+        let answer = replicas_for_target(own, 2, beta(percent), Probability::from_down(1e-9));
         assert_eq!(answer.table.iter().map(|row| row.0).collect::<Vec<_>>(), [2, 3, 4, 5, 6, 7, 8]);
-        for (n, chance) in answer.table {
+        for (n, probability) in answer.table {
             let same = evaluate(&diagram(&format!("2 of {n} a 98%")), beta(percent)).expect("small").system;
-            assert_close(chance.down, same.down, 1e-13);
+            assert_close(probability.down, same.down, 1e-13);
         }
     }
 }
 
 #[test]
-fn reliable_and_available_are_two_things() {
+fn reliability_and_availability_differ() {
     let day = reliability(Tick(1_000 * Tick::HOUR.0), Tick::DAY);
     assert_close(day.down, 0.023_714_290_242_090_686, 1e-13);
-    let chance = Chance::from_down(0.001);
-    let often = same_availability(chance, 12.0).expect("some outages");
-    let seldom = same_availability(chance, 1.0).expect("some outages");
+    let probability = Probability::from_down(0.001);
+    let often = same_availability(probability, 12.0).expect("some outages");
+    let seldom = same_availability(probability, 1.0).expect("some outages");
     assert_eq!(seldom.mttr.to_string(), "8 h 45 min 57.0 s");
     assert_eq!(often.mttr.to_string(), "43 min 49.7 s");
     assert_close(outages_per_year(often), 12.0, 1e-12);
-    assert_eq!(same_availability(chance, 0.0), None);
-    assert_eq!(at_repair_time(chance, Tick::HOUR).expect("it fails").mtbf, Tick(999 * Tick::HOUR.0));
-    assert_eq!(at_repair_time(Chance::UP, Tick::HOUR), None);
+    assert_eq!(same_availability(probability, 0.0), None);
+    assert_eq!(at_repair_time(probability, Tick::HOUR).expect("it fails").mtbf, Tick(999 * Tick::HOUR.0));
+    assert_eq!(at_repair_time(Probability::UP, Tick::HOUR), None);
 }
 
 #[test]
-fn outages_a_year_add_up_over_a_series() {
+fn outages_per_year_add_up_in_series() {
     let result = evaluate(&diagram("a mtbf 999h mttr 1h > b 100%"), CommonCause::NONE).expect("small");
     assert_close(result.outages_per_year(Tick::HOUR), 8.765_82, 1e-12);
     // In parallel, an outage begins when one fails while the other is down, at rate 2·U·ω.
@@ -226,7 +226,7 @@ fn outages_a_year_add_up_over_a_series() {
 }
 
 #[test]
-fn too_much_sharing_is_refused_in_words() {
+fn too_many_shared_components_give_an_error() {
     let members: Vec<String> = ('a'..='n').map(|c| format!("{c} 99%")).collect();
     let error = evaluate(&diagram(&format!("2 of 4 ({})", members.join(" | "))), beta("5")).expect_err("2^14 cases");
     assert!(error.to_string().starts_with("too many components are shared for an exact result: use fewer"));
@@ -243,7 +243,7 @@ fn thousandths(diagram: &Diagram) -> Vec<(String, u128)> {
 }
 
 /// Computes the system's availability by summing over all states of up to ten instances, in exact integers.
-fn by_enumeration(diagram: &Diagram) -> Chance {
+fn by_enumeration(diagram: &Diagram) -> Probability {
     let instances = thousandths(diagram);
     let (mut up, mut down) = (0u128, 0u128);
     for states in 0u32..1 << instances.len() {
@@ -261,7 +261,7 @@ fn by_enumeration(diagram: &Diagram) -> Chance {
         }
     }
     let all = 1_000u128.pow(instances.len() as u32) as f64;
-    Chance { up: up as f64 / all, down: down as f64 / all }
+    Probability { up: up as f64 / all, down: down as f64 / all }
 }
 
 /// An independent evaluator built on `biodivine-lib-bdd`.
@@ -306,24 +306,24 @@ impl Oracle {
         }
     }
 
-    fn chance(&self, diagram: &Diagram) -> Chance {
+    fn availability(&self, diagram: &Diagram) -> Probability {
         let function = self.function(diagram.root(), "");
-        let own: BTreeMap<BddVariable, Chance> = diagram
+        let own: BTreeMap<BddVariable, Probability> = diagram
             .instances()
             .iter()
-            .map(|one| (self.by_id[&one.id], Chance::of(diagram.spec(&one.name).expect("a value"))))
+            .map(|one| (self.by_id[&one.id], Probability::from_spec(diagram.spec(&one.name).expect("a value"))))
             .collect();
-        let mut chances = vec![Chance::DOWN, Chance::UP];
+        let mut probabilities = vec![Probability::DOWN, Probability::UP];
         for pointer in function.pointers().skip(2) {
-            let of = |at: BddPointer| chances[at.to_index()];
+            let of = |at: BddPointer| probabilities[at.to_index()];
             let (own, low, high) =
                 (own[&function.var_of(pointer)], of(function.low_link_of(pointer)), of(function.high_link_of(pointer)));
-            chances.push(Chance {
+            probabilities.push(Probability {
                 up: own.up * high.up + own.down * low.up,
                 down: own.up * high.down + own.down * low.down,
             });
         }
-        chances[function.root_pointer().to_index()]
+        probabilities[function.root_pointer().to_index()]
     }
 }
 
@@ -336,7 +336,7 @@ fn with_spec(diagram: &Diagram, component: &str, spec: Spec) -> Diagram {
 
 proptest! {
     #[test]
-    fn exact_agrees_with_counting_every_state(
+    fn evaluation_matches_state_enumeration(
         diagram in common::diagrams(common::tenths()).prop_filter("small", |d| d.instances().len() <= 9),
     ) {
         let (got, expect) = (evaluate(&diagram, CommonCause::NONE).expect("small").system, by_enumeration(&diagram));
@@ -345,15 +345,15 @@ proptest! {
     }
 
     #[test]
-    fn exact_agrees_with_another_decision_diagram(diagram in common::diagrams(common::specs())) {
+    fn evaluation_matches_an_independent_bdd(diagram in common::diagrams(common::specs())) {
         let got = evaluate(&diagram, CommonCause::NONE).expect("small").system;
-        let expect = Oracle::new(&diagram).chance(&diagram);
+        let expect = Oracle::new(&diagram).availability(&diagram);
         prop_assert!((got.up - expect.up).abs() <= 1e-13 * expect.up, "{diagram}: {got:?} {expect:?}");
         prop_assert!((got.down - expect.down).abs() <= 1e-13 * expect.down, "{diagram}: {got:?} {expect:?}");
     }
 
     #[test]
-    fn importance_and_gain_are_what_a_change_brings(diagram in common::diagrams(common::tenths())) {
+    fn importance_and_gain_match_finite_differences(diagram in common::diagrams(common::tenths())) {
         let result = evaluate(&diagram, CommonCause::NONE).expect("small");
         for one in &result.components {
             let at = |percent: u32| {
@@ -389,7 +389,7 @@ proptest! {
     }
 
     #[test]
-    fn both_chances_add_up_to_one(diagram in common::diagrams(common::specs()), beta in 0..=100u32) {
+    fn availability_and_unavailability_sum_to_one(diagram in common::diagrams(common::specs()), beta in 0..=100u32) {
         let cause = CommonCause::new(Decimal::from(beta)).expect("a share");
         let result = evaluate(&diagram, cause).expect("small");
         prop_assert!((result.system.up + result.system.down - 1.0).abs() < 1e-13);

@@ -8,13 +8,13 @@
 use std::cell::Cell;
 
 use faultline_model::checks::linearizable::{Search, search};
-use faultline_model::checks::{Explanation, Finding, Kind, Past, Property, Reason, Verdict};
+use faultline_model::checks::{Explanation, Finding, Property, Reason, Verdict, ViolationKind, WriteOrder};
 use faultline_model::checks::{
     acked_write_lost, converged, linearizable, monotonic_reads, read_your_writes, stale_read,
 };
-use faultline_model::history::{Command, Operation, Outcome, Seen, Value};
-use faultline_model::ids::{OpId, Word};
-use faultline_model::protocol::Holding;
+use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
+use faultline_model::ids::{OpId, ShortStr};
+use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
@@ -24,43 +24,43 @@ use todc_utils::{Action as Call, History, WGLChecker};
 
 /// Options of the history generator.
 #[derive(Clone, Copy)]
-struct Habits {
+struct GenOptions {
     /// Whether clients also add, increment and withdraw.
-    builds: bool,
+    has_updates: bool,
     /// Whether writes record their causal dependencies, and whether overwrites return the previous value.
-    remembers: bool,
-    tells: bool,
+    has_dependencies: bool,
+    returns_previous: bool,
     /// Whether each write has a unique value.
     is_unique: bool,
     /// Whether operations may fail. `n_wrong` is the number of responses in 16 that are corrupted.
-    fails: bool,
+    has_failures: bool,
     n_wrong: u8,
     n_clients: u8,
 }
 
 /// The sequential specification of a register.
 #[derive(Clone, Debug, PartialEq)]
-struct Copy(Option<Value>);
+struct Register(Option<Value>);
 
 /// The register's response.
 #[derive(Clone, Debug, PartialEq)]
-enum Told {
+enum Reply {
     Nothing,
     Saw(Option<Value>),
     Declined(Option<Value>),
 }
 
-impl SequentialSpec for Copy {
+impl SequentialSpec for Register {
     type Op = Command;
-    type Ret = Told;
+    type Ret = Reply;
 
-    fn invoke(&mut self, action: &Command) -> Told {
+    fn invoke(&mut self, action: &Command) -> Reply {
         let before = self.0.clone();
         match action {
             Command::Read => {}
             Command::Write(value) => {
                 self.0 = Some(value.clone());
-                return Told::Nothing;
+                return Reply::Nothing;
             }
             Command::Add(word) => {
                 let mut words = match &before {
@@ -75,7 +75,7 @@ impl SequentialSpec for Copy {
             Command::Withdraw(amount) => {
                 let balance = if let Some(Value::Number(balance)) = before { balance } else { 0 };
                 if balance < i64::from(*amount) {
-                    return Told::Declined(before);
+                    return Reply::Declined(before);
                 }
                 self.0 = Some(Value::Number(balance - i64::from(*amount)));
             }
@@ -84,80 +84,86 @@ impl SequentialSpec for Copy {
                 self.0 = Some(Value::Number(count + i64::from(*amount)));
             }
         }
-        Told::Saw(before)
+        Reply::Saw(before)
     }
 }
 
 /// A read/write register specification for `todc-utils`. A read carries the value that it returned.
-struct Plain;
+struct ReadWriteSpec;
 
 #[derive(Clone, Debug)]
-enum PlainOp {
+enum ReadWriteOp {
     Read(Option<Value>),
     Write(Value),
 }
 
-impl Specification for Plain {
+impl Specification for ReadWriteSpec {
     type State = Option<i64>;
-    type Operation = PlainOp;
+    type Operation = ReadWriteOp;
 
     fn init() -> Option<i64> {
         None
     }
 
-    fn apply(operation: &PlainOp, state: &Option<i64>) -> (bool, Option<i64>) {
+    fn apply(operation: &ReadWriteOp, state: &Option<i64>) -> (bool, Option<i64>) {
         let number = |value: &Value| if let Value::Number(number) = value { *number } else { panic!("no number") };
         match operation {
-            PlainOp::Read(value) => (value.as_ref().map(number) == *state, *state),
-            PlainOp::Write(value) => (true, Some(number(value))),
+            ReadWriteOp::Read(value) => (value.as_ref().map(number) == *state, *state),
+            ReadWriteOp::Write(value) => (true, Some(number(value))),
         }
     }
 }
 
 /// Generates a history from a tape of random bytes.
-struct Play<'a> {
+struct Generator<'a> {
     tape: std::slice::Iter<'a, u8>,
-    habits: Habits,
-    copy: Copy,
+    options: GenOptions,
+    register: Register,
     last_write: Option<OpId>,
     history: Vec<Operation>,
     /// Each client's pending operation, with its outcome if it has already taken effect.
-    open: Vec<Option<(usize, Option<Outcome>)>>,
+    pending: Vec<Option<(usize, Option<Outcome>)>>,
 }
 
-impl<'a> Play<'a> {
+impl<'a> Generator<'a> {
     /// Generates a history in which some operations may still be pending.
-    fn history(tape: &'a [u8], habits: Habits) -> Vec<Operation> {
-        Play::of(tape, habits).0.history
+    fn history(tape: &'a [u8], options: GenOptions) -> Vec<Operation> {
+        Generator::from_tape(tape, options).0.history
     }
 
     /// Generates a history in which all operations complete, and returns the register's final value.
-    fn whole(tape: &'a [u8], habits: Habits) -> (Vec<Operation>, Option<Seen>) {
-        let (mut play, now) = Play::of(tape, habits);
-        for client in 0..play.open.len() {
-            if let Some((place, settled)) = play.open[client].take() {
-                play.answer(place, settled, now + Tick::MILLISECOND);
+    fn complete_history(tape: &'a [u8], options: GenOptions) -> (Vec<Operation>, Option<ReadValue>) {
+        let (mut generator, now) = Generator::from_tape(tape, options);
+        for client in 0..generator.pending.len() {
+            if let Some((index, settled)) = generator.pending[client].take() {
+                generator.answer(index, settled, now + Tick::MILLISECOND);
             }
         }
-        let held = play.seen().pop();
-        (play.history, held)
+        let stored = generator.seen().pop();
+        (generator.history, stored)
     }
 
     /// Consumes the whole tape. Each event takes 1 ms.
-    fn of(tape: &'a [u8], habits: Habits) -> (Play<'a>, Tick) {
-        let open = vec![None; usize::from(habits.n_clients)];
-        let mut play =
-            Play { tape: tape.iter(), habits, copy: Copy(None), last_write: None, history: Vec::new(), open };
+    fn from_tape(tape: &'a [u8], options: GenOptions) -> (Generator<'a>, Tick) {
+        let pending = vec![None; usize::from(options.n_clients)];
+        let mut generator = Generator {
+            tape: tape.iter(),
+            options,
+            register: Register(None),
+            last_write: None,
+            history: Vec::new(),
+            pending,
+        };
         let mut now = Tick::ZERO;
-        while let Some(turn) = play.tape.next() {
-            let client = usize::from(turn % habits.n_clients);
+        while let Some(turn) = generator.tape.next() {
+            let client = usize::from(turn % options.n_clients);
             now = now + Tick::MILLISECOND;
-            match play.open[client].take() {
-                None => play.invoke(client, now),
-                Some((place, settled)) => play.answer(place, settled, now),
+            match generator.pending[client].take() {
+                None => generator.invoke(client, now),
+                Some((index, settled)) => generator.answer(index, settled, now),
             }
         }
-        (play, now)
+        (generator, now)
     }
 
     fn draw(&mut self) -> u8 {
@@ -169,11 +175,11 @@ impl<'a> Play<'a> {
         let action = self.action(id);
         let mine = |other: &&Operation| usize::from(other.client) == client;
         let mut after = Vec::new();
-        for other in self.history.iter().filter(mine).filter(|_| action.is_write() && self.habits.remembers) {
+        for other in self.history.iter().filter(mine).filter(|_| action.is_write() && self.options.has_dependencies) {
             let own = (other.action.is_write() && other.outcome.is_done()).then_some(other.id);
             after.extend(other.outcome.seen().iter().map(|seen| seen.write).chain(own));
         }
-        let place = self.history.len();
+        let index = self.history.len();
         self.history.push(Operation {
             id,
             client: client as u8,
@@ -186,68 +192,68 @@ impl<'a> Play<'a> {
             outcome: Outcome::Pending,
             after,
         });
-        let settled = self.draw().is_multiple_of(2).then(|| self.settle(place));
-        self.open[client] = Some((place, settled));
+        let settled = self.draw().is_multiple_of(2).then(|| self.apply(index));
+        self.pending[client] = Some((index, settled));
     }
 
     fn action(&mut self, id: OpId) -> Command {
         let (kind, value) = (self.draw() % 8, self.draw());
-        let number = if self.habits.is_unique { i64::from(id.0) } else { i64::from(value % 3) };
+        let number = if self.options.is_unique { i64::from(id.0) } else { i64::from(value % 3) };
         match kind {
             0..4 => Command::Read,
-            6 if self.habits.builds => Command::Add(word(["a", "b", "c"][usize::from(value % 3)])),
-            7 if self.habits.builds && value.is_multiple_of(5) => Command::Increment(u32::from(value % 3)),
-            7 if self.habits.builds => Command::Withdraw(u32::from(value % 2) + 1),
+            6 if self.options.has_updates => Command::Add(word(["a", "b", "c"][usize::from(value % 3)])),
+            7 if self.options.has_updates && value.is_multiple_of(5) => Command::Increment(u32::from(value % 3)),
+            7 if self.options.has_updates => Command::Withdraw(u32::from(value % 2) + 1),
             _ => Command::Write(Value::Number(number)),
         }
     }
 
     /// Applies an operation to the register and returns its outcome.
-    fn settle(&mut self, place: usize) -> Outcome {
-        let operation = &self.history[place];
+    fn apply(&mut self, index: usize) -> Outcome {
+        let operation = &self.history[index];
         let (id, action) = (operation.id, operation.action.clone());
-        let is_silent = matches!(action, Command::Write(_)) && !self.habits.tells;
+        let is_silent = matches!(action, Command::Write(_)) && !self.options.returns_previous;
         let seen = if is_silent { Vec::new() } else { self.seen() };
-        let reply = self.copy.invoke(&action);
-        if action.is_write() && !matches!(reply, Told::Declined(_)) {
+        let reply = self.register.invoke(&action);
+        if action.is_write() && !matches!(reply, Reply::Declined(_)) {
             self.last_write = Some(id);
         }
-        if matches!(reply, Told::Declined(_)) { Outcome::Declined(seen) } else { Outcome::Done(seen) }
+        if matches!(reply, Reply::Declined(_)) { Outcome::Declined(seen) } else { Outcome::Done(seen) }
     }
 
     /// Returns the register's value.
-    fn seen(&self) -> Vec<Seen> {
-        match (self.copy.0.clone(), self.last_write) {
-            (Some(value), Some(write)) => vec![Seen { value, write }],
+    fn seen(&self) -> Vec<ReadValue> {
+        match (self.register.0.clone(), self.last_write) {
+            (Some(value), Some(write)) => vec![ReadValue { value, write }],
             _ => Vec::new(),
         }
     }
 
-    fn answer(&mut self, place: usize, settled: Option<Outcome>, now: Tick) {
-        let luck = self.draw();
+    fn answer(&mut self, index: usize, settled: Option<Outcome>, now: Tick) {
+        let roll = self.draw();
         let outcome = match settled {
-            Some(_) | None if self.habits.fails && luck >= 240 => Outcome::TimedOut,
-            None if self.habits.fails && luck >= 224 => Outcome::Refused { n_answers: 1, n_needed: 2 },
-            None => self.settle(place),
+            Some(_) | None if self.options.has_failures && roll >= 240 => Outcome::TimedOut,
+            None if self.options.has_failures && roll >= 224 => Outcome::Refused { n_answers: 1, n_needed: 2 },
+            None => self.apply(index),
             Some(outcome) => outcome,
         };
-        let is_read = !matches!(self.history[place].action, Command::Write(_));
-        let is_wrong = is_read && luck % 16 < self.habits.n_wrong;
+        let is_read = !matches!(self.history[index].action, Command::Write(_));
+        let is_wrong = is_read && roll % 16 < self.options.n_wrong;
         let outcome = match outcome {
-            Outcome::Done(seen) if is_wrong => Outcome::Done(self.wrong(seen)),
+            Outcome::Done(seen) if is_wrong => Outcome::Done(self.corrupt(seen)),
             other => other,
         };
-        (self.history[place].returned, self.history[place].outcome) = (Some(now), outcome);
+        (self.history[index].returned, self.history[index].outcome) = (Some(now), outcome);
     }
 
     /// Returns a random value that was written, or nothing.
-    fn wrong(&mut self, seen: Vec<Seen>) -> Vec<Seen> {
+    fn corrupt(&mut self, seen: Vec<ReadValue>) -> Vec<ReadValue> {
         let choice = usize::from(self.draw());
         let numbers = |write: &Operation| match &write.action {
-            Command::Write(value) => Some(Seen { value: value.clone(), write: write.id }),
+            Command::Write(value) => Some(ReadValue { value: value.clone(), write: write.id }),
             _ => None,
         };
-        let all: Vec<Seen> = self.history.iter().filter_map(numbers).collect();
+        let all: Vec<ReadValue> = self.history.iter().filter_map(numbers).collect();
         match all.len() {
             0 => seen,
             n if choice % (n + 1) == n => Vec::new(),
@@ -256,46 +262,46 @@ impl<'a> Play<'a> {
     }
 }
 
-fn word(text: &str) -> Word {
+fn word(text: &str) -> ShortStr {
     text.parse().expect(text)
 }
 
-fn value(seen: &[Seen]) -> Option<Value> {
+fn value(seen: &[ReadValue]) -> Option<Value> {
     seen.first().map(|seen| seen.value.clone())
 }
 
 /// Returns the operation's response, if it had a definite one.
-fn reply_of(operation: &Operation) -> Option<Told> {
+fn reply_of(operation: &Operation) -> Option<Reply> {
     match &operation.outcome {
-        Outcome::Done(_) if matches!(operation.action, Command::Write(_)) => Some(Told::Nothing),
-        Outcome::Done(seen) => Some(Told::Saw(value(seen))),
-        Outcome::Declined(seen) => Some(Told::Declined(value(seen))),
+        Outcome::Done(_) if matches!(operation.action, Command::Write(_)) => Some(Reply::Nothing),
+        Outcome::Done(seen) => Some(Reply::Saw(value(seen))),
+        Outcome::Declined(seen) => Some(Reply::Declined(value(seen))),
         _ => None,
     }
 }
 
 /// Returns `stateright`'s verdict. After an indeterminate operation, the client continues as a new thread.
 fn by_stateright(history: &[Operation]) -> bool {
-    let mut tester = LinearizabilityTester::new(Copy(None));
+    let mut tester = LinearizabilityTester::new(Register(None));
     let mut ends: Vec<(Tick, bool, usize)> = Vec::new();
-    for (place, operation) in history.iter().enumerate() {
+    for (index, operation) in history.iter().enumerate() {
         if matches!(operation.outcome, Outcome::Refused { .. }) {
             continue;
         }
-        ends.push((operation.invoked, true, place));
-        ends.extend(operation.returned.filter(|_| reply_of(operation).is_some()).map(|end| (end, false, place)));
+        ends.push((operation.invoked, true, index));
+        ends.extend(operation.returned.filter(|_| reply_of(operation).is_some()).map(|end| (end, false, index)));
     }
     ends.sort();
-    let mut n_given_up = [0; 8];
-    for (_, is_begin, place) in ends {
-        let operation = &history[place];
+    let mut n_abandoned = [0; 8];
+    for (_, is_begin, index) in ends {
+        let operation = &history[index];
         let client = usize::from(operation.client);
-        let thread = (client, n_given_up[client]);
+        let thread = (client, n_abandoned[client]);
         match reply_of(operation) {
             Some(reply) if !is_begin => drop(tester.on_return(thread, reply).expect("it was invoked")),
             reply => {
                 tester.on_invoke(thread, operation.action.clone()).expect("the thread is free");
-                n_given_up[client] += usize::from(reply.is_none());
+                n_abandoned[client] += usize::from(reply.is_none());
             }
         }
     }
@@ -304,39 +310,41 @@ fn by_stateright(history: &[Operation]) -> bool {
 
 /// Returns `todc-utils`' verdict on a history of reads and writes.
 fn by_todc(history: &[Operation]) -> bool {
-    let is_loose = |operation: &Operation| {
+    let is_indeterminate = |operation: &Operation| {
         reply_of(operation).is_none() && operation.action.is_write() && operation.outcome.may_have_effect()
     };
-    let loose: Vec<OpId> = history.iter().filter(|operation| is_loose(operation)).map(|write| write.id).collect();
-    (0..1u32 << loose.len()).any(|choice| {
-        let is_chosen = |id: OpId| loose.iter().position(|other| *other == id).is_some_and(|at| choice >> at & 1 == 1);
+    let indeterminate: Vec<OpId> =
+        history.iter().filter(|operation| is_indeterminate(operation)).map(|write| write.id).collect();
+    (0..1u32 << indeterminate.len()).any(|choice| {
+        let is_chosen =
+            |id: OpId| indeterminate.iter().position(|other| *other == id).is_some_and(|at| choice >> at & 1 == 1);
         let mut ends = Vec::new();
-        for (place, operation) in history.iter().enumerate() {
+        for (index, operation) in history.iter().enumerate() {
             let end = match reply_of(operation) {
                 Some(_) => operation.returned.expect("it was answered"),
                 None if is_chosen(operation.id) => Tick(u64::MAX),
                 None => continue,
             };
             let call = match &operation.action {
-                Command::Write(value) => PlainOp::Write(value.clone()),
-                _ => PlainOp::Read(value(operation.outcome.seen())),
+                Command::Write(value) => ReadWriteOp::Write(value.clone()),
+                _ => ReadWriteOp::Read(value(operation.outcome.seen())),
             };
-            ends.push((operation.invoked, place, Call::Call(call.clone())));
-            ends.push((end, place, Call::Response(call)));
+            ends.push((operation.invoked, index, Call::Call(call.clone())));
+            ends.push((end, index, Call::Response(call)));
         }
-        ends.sort_by_key(|(at, place, _)| (*at, *place));
-        let calls: Vec<_> = ends.into_iter().map(|(_, place, call)| (place, call)).collect();
-        calls.is_empty() || WGLChecker::<Plain>::is_linearizable(History::from_actions(calls))
+        ends.sort_by_key(|(at, index, _)| (*at, *index));
+        let calls: Vec<_> = ends.into_iter().map(|(_, index, call)| (index, call)).collect();
+        calls.is_empty() || WGLChecker::<ReadWriteSpec>::is_linearizable(History::from_actions(calls))
     })
 }
 
 /// Returns whether `order` satisfies the sequential specification and respects real-time order.
 fn is_legal(history: &[Operation], order: &[OpId]) -> bool {
-    let mut copy = Copy(None);
+    let mut register = Register(None);
     let all: Vec<&Operation> = order.iter().map(|id| &history[id.0 as usize]).collect();
     all.iter().enumerate().all(|(at, operation)| {
-        let told_now = copy.invoke(&operation.action);
-        let is_right = reply_of(operation).is_none_or(|reply| reply == told_now);
+        let actual = register.invoke(&operation.action);
+        let is_right = reply_of(operation).is_none_or(|reply| reply == actual);
         let was_over = |later: &&Operation| {
             reply_of(later).is_some() && later.returned.is_some_and(|end| end <= operation.invoked)
         };
@@ -345,13 +353,13 @@ fn is_legal(history: &[Operation], order: &[OpId]) -> bool {
 }
 
 /// Asserts that all checkers agree and that our linearization or explanation is valid. Returns the verdict.
-fn compare(history: &[Operation], habits: Habits) -> Result<bool, TestCaseError> {
-    let past = Past::of(history);
+fn compare(history: &[Operation], options: GenOptions) -> Result<bool, TestCaseError> {
+    let write_order = WriteOrder::new(history);
     let expect = by_stateright(history);
-    if !habits.builds {
+    if !options.has_updates {
         prop_assert_eq!(by_todc(history), expect, "the oracles disagree");
     }
-    match search(&past, word("x")) {
+    match search(&write_order, word("x")) {
         Search::Order(order) => {
             prop_assert!(expect, "ours finds an order");
             let answered = history.iter().filter(|operation| reply_of(operation).is_some());
@@ -360,8 +368,8 @@ fn compare(history: &[Operation], habits: Habits) -> Result<bool, TestCaseError>
         }
         Search::NoOrder(violation) => {
             prop_assert!(!expect, "ours finds no order");
-            let Kind::NotLinearizable(why) = violation.kind else { panic!("of another kind") };
-            explained(history, &why, &violation.operations, habits)?;
+            let ViolationKind::NotLinearizable(explanation) = violation.kind else { panic!("of another kind") };
+            assert_explanation(history, &explanation, &violation.operations, options)?;
         }
         Search::GaveUp => prop_assert!(false, "ours gives up"),
     }
@@ -370,19 +378,19 @@ fn compare(history: &[Operation], habits: Habits) -> Result<bool, TestCaseError>
 
 /// Asserts that an explanation is correct: its prefix is legal, the stuck operation does not fit, and the witnesses
 /// alone violate linearizability.
-fn explained(
+fn assert_explanation(
     history: &[Operation],
-    why: &Explanation,
+    explanation: &Explanation,
     witnesses: &[OpId],
-    habits: Habits,
+    options: GenOptions,
 ) -> Result<(), TestCaseError> {
-    prop_assert!(is_legal(history, &why.order), "{:?}", why.order);
-    prop_assert!(!why.order.contains(&why.stuck));
-    let stuck = &history[why.stuck.0 as usize];
+    prop_assert!(is_legal(history, &explanation.order), "{:?}", explanation.order);
+    prop_assert!(!explanation.order.contains(&explanation.stuck));
+    let stuck = &history[explanation.stuck.0 as usize];
     if stuck.action == Command::Read {
-        prop_assert!(!why.could_hold.contains(&value(stuck.outcome.seen())), "{:?}", why);
+        prop_assert!(!explanation.could_hold.contains(&value(stuck.outcome.seen())), "{:?}", explanation);
     }
-    if why.reason != Reason::NoPlace && !habits.builds && !habits.remembers {
+    if explanation.reason != Reason::NoPlace && !options.has_updates && !options.has_dependencies {
         let is_kept = |operation: &&Operation| operation.action.is_write() || witnesses.contains(&operation.id);
         let part: Vec<Operation> = history.iter().filter(is_kept).cloned().collect();
         prop_assert!(!by_stateright(&part), "{:?}", witnesses);
@@ -391,12 +399,12 @@ fn explained(
 }
 
 /// Runs `check` on random histories, and asserts that at least a tenth return each verdict.
-fn run(n_cases: u32, n_turns: usize, habits: Habits, check: impl Fn(&[Operation]) -> Result<bool, TestCaseError>) {
+fn run(n_cases: u32, n_turns: usize, options: GenOptions, check: impl Fn(&[Operation]) -> Result<bool, TestCaseError>) {
     let counts = [Cell::new(0), Cell::new(0)];
     let mut runner = TestRunner::new(Config { cases: n_cases, failure_persistence: None, ..Config::default() });
     let tapes = prop::collection::vec(any::<u8>(), n_turns / 2..n_turns);
     let result = runner.run(&tapes, |tape| {
-        let history = Play::history(&tape, habits);
+        let history = Generator::history(&tape, options);
         let count = &counts[usize::from(check(&history)?)];
         count.set(count.get() + 1);
         Ok(())
@@ -405,42 +413,56 @@ fn run(n_cases: u32, n_turns: usize, habits: Habits, check: impl Fn(&[Operation]
     assert!(counts.iter().all(|count| count.get() * 10 >= n_cases), "{counts:?}");
 }
 
-const PLAIN: Habits =
-    Habits { builds: false, remembers: false, tells: false, is_unique: false, fails: false, n_wrong: 5, n_clients: 3 };
+const PLAIN: GenOptions = GenOptions {
+    has_updates: false,
+    has_dependencies: false,
+    returns_previous: false,
+    is_unique: false,
+    has_failures: false,
+    n_wrong: 5,
+    n_clients: 3,
+};
 
 #[test]
-fn reads_and_writes_are_judged_as_two_other_checkers_judge_them() {
+fn linearizability_of_reads_and_writes_matches_two_oracles() {
     run(4_000, 50, PLAIN, |history| compare(history, PLAIN));
-    let four = Habits { n_clients: 4, ..PLAIN };
+    let four = GenOptions { n_clients: 4, ..PLAIN };
     run(4_000, 70, four, |history| compare(history, four));
 }
 
 #[test]
-fn operations_without_an_answer_are_judged_as_two_other_checkers_judge_them() {
-    let fails = Habits { fails: true, ..PLAIN };
+fn linearizability_with_indeterminate_ops_matches_two_oracles() {
+    let fails = GenOptions { has_failures: true, ..PLAIN };
     run(4_000, 50, fails, |history| compare(history, fails));
-    let unique = Habits { is_unique: true, remembers: true, tells: true, ..fails };
+    let unique = GenOptions { is_unique: true, has_dependencies: true, returns_previous: true, ..fails };
     run(4_000, 70, unique, |history| compare(history, unique));
 }
 
 #[test]
-fn additions_and_withdrawals_are_judged_as_another_checker_judges_them() {
-    let builds = Habits { builds: true, remembers: true, tells: true, fails: true, n_wrong: 5, ..PLAIN };
+fn linearizability_of_adds_and_withdrawals_matches_stateright() {
+    let builds = GenOptions {
+        has_updates: true,
+        has_dependencies: true,
+        returns_previous: true,
+        has_failures: true,
+        n_wrong: 5,
+        ..PLAIN
+    };
     run(4_000, 50, builds, |history| compare(history, builds));
 }
 
 /// Returns the verdicts of the stale-read and session checks.
-fn session_verdicts(past: &Past<'_>) -> [Verdict; 3] {
-    [stale_read::judge(past), read_your_writes::judge(past), monotonic_reads::judge(past)]
+fn session_verdicts(write_order: &WriteOrder<'_>) -> [Verdict; 3] {
+    [stale_read::check(write_order), read_your_writes::check(write_order), monotonic_reads::check(write_order)]
 }
 
 #[test]
-fn a_linearizable_history_keeps_the_weaker_promises_too() {
-    let habits = Habits { remembers: true, is_unique: true, fails: true, n_wrong: 5, ..PLAIN };
-    run(8_000, 70, habits, |history| {
-        let past = Past::of(history);
-        let is_linearizable = linearizable::judge(&past).holds();
-        for verdict in session_verdicts(&past) {
+fn linearizability_implies_the_weaker_guarantees() {
+    let options = GenOptions { has_dependencies: true, is_unique: true, has_failures: true, n_wrong: 5, ..PLAIN };
+    run(8_000, 70, options, |history| {
+        let write_order = WriteOrder::new(history);
+        let is_linearizable = linearizable::check(&write_order).holds();
+        for verdict in session_verdicts(&write_order) {
             let holds = verdict.holds() || !is_linearizable;
             prop_assert!(holds, "{:?} {:?}", verdict, history);
         }
@@ -449,35 +471,41 @@ fn a_linearizable_history_keeps_the_weaker_promises_too() {
 }
 
 /// Returns three live replicas that all store this value.
-fn holdings(held: Option<Seen>) -> Vec<(Vec<Holding>, bool)> {
+fn replicas_storing(stored: Option<ReadValue>) -> Vec<(Vec<StoredValue>, bool)> {
     let key = word("x");
-    let holding = held.map(|Seen { value, write }| Holding { key, value, write, about: String::new(), is_hint: false });
-    vec![(holding.into_iter().collect(), true); 3]
+    let stored_value = stored.map(|ReadValue { value, write }| StoredValue {
+        key,
+        value,
+        write,
+        about: String::new(),
+        is_hint: false,
+    });
+    vec![(stored_value.into_iter().collect(), true); 3]
 }
 
 /// Returns the verdicts of the checks that concern values, which excludes availability.
-fn verdicts(history: &[Operation], replicas: &[(Vec<Holding>, bool)]) -> Vec<Verdict> {
-    let past = Past::of(history);
+fn verdicts(history: &[Operation], replicas: &[(Vec<StoredValue>, bool)]) -> Vec<Verdict> {
+    let write_order = WriteOrder::new(history);
     let others = [
-        acked_write_lost::judge(&past, replicas, Tick::ZERO),
-        converged::judge(replicas, Tick::ZERO),
-        linearizable::judge(&past),
+        acked_write_lost::check(&write_order, replicas, Tick::ZERO),
+        converged::check(replicas, Tick::ZERO),
+        linearizable::check(&write_order),
     ];
-    others.into_iter().chain(session_verdicts(&past)).collect()
+    others.into_iter().chain(session_verdicts(&write_order)).collect()
 }
 
 /// Generates a sequential history on a register that ignores the write at index `forgotten`. Also returns the final
 /// value.
-fn sequential(turns: &[(u8, bool)], forgotten: usize) -> (Vec<Operation>, Option<Seen>) {
-    let mut held: Option<Seen> = None;
+fn sequential(turns: &[(u8, bool)], forgotten: usize) -> (Vec<Operation>, Option<ReadValue>) {
+    let mut stored: Option<ReadValue> = None;
     let mut history: Vec<Operation> = Vec::new();
-    for (place, (client, is_write)) in turns.iter().enumerate() {
-        let (id, value) = (OpId(place as u32), Value::Number(place as i64));
-        let seen = if *is_write { Vec::new() } else { held.iter().cloned().collect() };
-        if *is_write && place != forgotten {
-            held = Some(Seen { value: value.clone(), write: id });
+    for (index, (client, is_write)) in turns.iter().enumerate() {
+        let (id, value) = (OpId(index as u32), Value::Number(index as i64));
+        let seen = if *is_write { Vec::new() } else { stored.iter().cloned().collect() };
+        if *is_write && index != forgotten {
+            stored = Some(ReadValue { value: value.clone(), write: id });
         }
-        let begin = Tick(2_000 * place as u64);
+        let begin = Tick(2_000 * index as u64);
         history.push(Operation {
             id,
             client: *client,
@@ -491,40 +519,40 @@ fn sequential(turns: &[(u8, bool)], forgotten: usize) -> (Vec<Operation>, Option
             after: Vec::new(),
         });
     }
-    (history, held)
+    (history, stored)
 }
 
 proptest! {
     #[test]
-    fn one_copy_keeps_every_promise(tape in prop::collection::vec(any::<u8>(), 10..120)) {
-        let habits = Habits { builds: true, remembers: true, tells: true, n_wrong: 0, ..PLAIN };
-        let (history, held) = Play::whole(&tape, habits);
-        for verdict in verdicts(&history, &holdings(held)) {
+    fn a_single_register_satisfies_every_property(tape in prop::collection::vec(any::<u8>(), 10..120)) {
+        let options = GenOptions { has_updates: true, has_dependencies: true, returns_previous: true, n_wrong: 0, ..PLAIN };
+        let (history, stored) = Generator::complete_history(&tape, options);
+        for verdict in verdicts(&history, &replicas_storing(stored)) {
             prop_assert_eq!(verdict.finding, Finding::Holds, "{:?} {:?}", verdict, history);
         }
     }
 
     #[test]
-    fn a_write_without_effect_is_found_by_whoever_can_see_it(
+    fn a_dropped_write_violates_exactly_the_expected_properties(
         turns in prop::collection::vec((0u8..3, any::<bool>()), 1..30),
         pick in any::<prop::sample::Index>(),
     ) {
-        let writes: Vec<usize> = (0..turns.len()).filter(|place| turns[*place].1).collect();
+        let writes: Vec<usize> = (0..turns.len()).filter(|index| turns[*index].1).collect();
         prop_assume!(!writes.is_empty());
         let forgotten = *pick.get(&writes);
-        let (history, held) = sequential(&turns, forgotten);
+        let (history, stored) = sequential(&turns, forgotten);
         let later = &turns[forgotten + 1..];
         let n_readers = later.iter().take_while(|(_, is_write)| !is_write).count();
         let is_last = later.len() == n_readers;
         let has_own_reader = later[..n_readers].iter().any(|(client, _)| *client == turns[forgotten].0);
-        for verdict in verdicts(&history, &holdings(held)) {
-            let is_broken = match verdict.property {
+        for verdict in verdicts(&history, &replicas_storing(stored)) {
+            let is_violated = match verdict.property {
                 Property::NoAckedWriteLost => is_last,
                 Property::NoStaleRead | Property::Linearizable => n_readers > 0,
                 Property::ReadYourWrites => has_own_reader,
                 _ => false,
             };
-            prop_assert_eq!(verdict.is_violated(), is_broken, "{:?} {:?}", verdict, history);
+            prop_assert_eq!(verdict.is_violated(), is_violated, "{:?} {:?}", verdict, history);
             let lost = OpId(forgotten as u32);
             prop_assert!(verdict.violations.iter().all(|found| found.operations.contains(&lost)));
         }

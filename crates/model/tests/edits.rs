@@ -1,7 +1,7 @@
 //! Tests of block diagram edits: their result, the selection afterwards, their error messages, and that the tree stays
 //! in normal form.
 
-use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram, Edit, Part, Toward};
+use faultline_model::block_diagram::{Block, BlockKind, BlockPath, ComponentRef, Diagram, Edit, Toward};
 use proptest::prelude::*;
 
 use crate::common::{self, name};
@@ -23,16 +23,16 @@ fn path(steps: &[u8]) -> BlockPath {
     BlockPath(steps.to_vec())
 }
 
-fn new(text: &str) -> Part {
-    Part::New(name(text), "50%".parse().expect("a value"))
+fn new(text: &str) -> ComponentRef {
+    ComponentRef::New(name(text), "50%".parse().expect("a value"))
 }
 
-fn known(text: &str) -> Part {
-    Part::Existing(name(text))
+fn existing(text: &str) -> ComponentRef {
+    ComponentRef::Existing(name(text))
 }
 
 #[test]
-fn a_value_changes_wherever_the_component_stands() {
+fn setting_a_spec_changes_every_occurrence() {
     let set = |component, spec: &str| Edit::SetSpec { name: name(component), spec: spec.parse().expect(spec) };
     check("a 99% > (b 98% | a)", set("a", "3 nines"), "a 3 nines > (b 98% | a) @ a");
     check("a 99%", set("b", "1%"), "there is no component `b`: add it as a new one");
@@ -51,7 +51,7 @@ fn renaming_renames_everywhere_and_never_merges() {
 #[test]
 fn replacing_puts_another_component_in_place() {
     let replace = |steps: &[u8], with| Edit::Replace { path: path(steps), with };
-    check("a 99% > b 98%", replace(&[1], known("a")), "a 99% > a @ a");
+    check("a 99% > b 98%", replace(&[1], existing("a")), "a 99% > a @ a");
     check("a 99% > (b 98% | c 97%)", replace(&[1], new("x")), "a 99% > x 50% @ x");
     check("a 99%", replace(&[], new("x")), "x 50% @ x");
     check("a 99%", replace(&[0], new("x")), "there is no such part any more: select another");
@@ -70,16 +70,16 @@ fn inserting_in_series() {
     check("2 of 3 a 99%", after(&[], new("x")), "2 of 3 a 99% > x 50% @ x");
     let shared =
         "`a` stands here and in replicas: call one of them `a2`, say; or move it out of the replicas if all share it";
-    check("2 of 3 a 99%", after(&[], known("a")), shared);
+    check("2 of 3 a 99%", after(&[], existing("a")), shared);
 }
 
 #[test]
-fn adding_beside() {
+fn adding_in_parallel() {
     let beside = |steps: &[u8], part| Edit::AddBeside { path: path(steps), part };
     check("a 99%", beside(&[], new("x")), "a 99% | x 50% @ x");
     check("a 99% > b 98%", beside(&[1], new("x")), "a 99% > (b 98% | x 50%) @ x");
     check("a 99% | b 98%", beside(&[0], new("x")), "a 99% | x 50% | b 98% @ x");
-    check("a 99% | b 98%", beside(&[], known("a")), "a 99% | b 98% | a @ a");
+    check("a 99% | b 98%", beside(&[], existing("a")), "a 99% | b 98% | a @ a");
     check("2 of (a 99% | b 98%)", beside(&[], new("x")), "2 of (a 99% | b 98% | x 50%) @ x");
     check("2 of (a 99% | b 98%)", beside(&[0], new("x")), "2 of (a 99% | x 50% | b 98%) @ x");
     check("2 of 3 a 99%", beside(&[], new("x")), "2 of 3 a 99% | x 50% @ x");
@@ -100,7 +100,7 @@ fn replicating() {
 }
 
 #[test]
-fn setting_the_count() {
+fn setting_k() {
     let set = |steps: &[u8], k| Edit::SetK { path: path(steps), k };
     check("a 99% | b 98% | c 97%", set(&[], 2), "2 of (a 99% | b 98% | c 97%) @ 2 of (a | b | c)");
     check("2 of (a 99% | b 98%)", set(&[], 1), "a 99% | b 98% @ a | b");
@@ -167,7 +167,7 @@ fn fresh_names_count_up() {
 }
 
 #[test]
-fn blocks_stand_in_reading_order() {
+fn blocks_are_listed_in_reading_order() {
     let diagram: Diagram = "a 99% > 2 of 3 (b 98% | c 97%)".parse().expect("a diagram");
     let blocks: Vec<String> = diagram.blocks().iter().map(|at| format!("{:?} {}", at.path.0, at.block)).collect();
     assert_eq!(
@@ -182,8 +182,8 @@ fn edits() -> impl Strategy<Value = Edit> {
     let names = || proptest::sample::select(&["a", "b", "c", "d", "a-1", "new"][..]).prop_map(name);
     let part = || {
         prop_oneof![
-            names().prop_map(Part::Existing),
-            (names(), common::specs()).prop_map(|(name, spec)| Part::New(name, spec)),
+            names().prop_map(ComponentRef::Existing),
+            (names(), common::specs()).prop_map(|(name, spec)| ComponentRef::New(name, spec)),
         ]
     };
     prop_oneof![
@@ -220,7 +220,7 @@ fn is_normal(block: &Block) -> bool {
 
 proptest! {
     #[test]
-    fn edits_keep_the_normal_form_and_the_notation(
+    fn edits_preserve_normal_form_and_round_trip(
         diagram in common::diagrams(common::specs()),
         edits in proptest::collection::vec(edits(), 1..12),
     ) {

@@ -14,6 +14,7 @@ mod placement;
 mod properties;
 mod raft;
 mod rebalance;
+mod released_paths;
 mod simulation;
 mod single_leader;
 mod small_scope;

@@ -12,7 +12,7 @@ fn check(input: &str, expect: Expect) {
     let text = match input.parse::<Diagram>() {
         Ok(diagram) => {
             let text = diagram.to_string();
-            assert_eq!(text.parse::<Diagram>().as_ref(), Ok(&diagram), "{text} reads back");
+            assert_eq!(text.parse::<Diagram>().as_ref(), Ok(&diagram), "{text} round-trips");
             text
         }
         Err(error) => {
@@ -30,7 +30,7 @@ fn check_long(input: &str, expect: Expect) {
 }
 
 #[test]
-fn a_diagram_reads_back_as_written() {
+fn canonical_text_round_trips() {
     for text in [
         "app 99.9%",
         "lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)",
@@ -47,7 +47,7 @@ fn a_diagram_reads_back_as_written() {
 }
 
 #[test]
-fn writing_is_canonical() {
+fn formatting_is_canonical() {
     check("  lb   99.990 %>app 2.50nines  ", expect!["lb 99.99% > app 2.5 nines"]);
     check("((a 99%) > ((b 98%) > c 97%))", expect!["a 99% > b 98% > c 97%"]);
     check("(a 99% > b 98%) | (c 97% | d 96%)", expect!["a 99% > b 98% | c 97% | d 96%"]);
@@ -62,7 +62,7 @@ fn writing_is_canonical() {
 }
 
 #[test]
-fn what_is_missing_is_named_at_the_end() {
+fn incomplete_input_is_reported_at_its_end() {
     check(
         "",
         expect![[r#"
@@ -136,7 +136,7 @@ fn what_is_missing_is_named_at_the_end() {
 }
 
 #[test]
-fn what_does_not_belong_is_pointed_at() {
+fn unexpected_tokens_are_reported_with_their_span() {
     check(
         "lb 99% app 98%",
         expect![[r#"
@@ -266,7 +266,7 @@ fn what_does_not_belong_is_pointed_at() {
 }
 
 #[test]
-fn values_out_of_range_are_refused() {
+fn out_of_range_values_are_rejected() {
     check(
         "a 100.1%",
         expect![[r#"
@@ -414,7 +414,7 @@ fn one_name_is_one_component() {
 }
 
 #[test]
-fn limits_are_clear() {
+fn size_limits_give_clear_errors() {
     check(
         "33 of 64 a 99% > b 98%",
         expect![[r#"
@@ -449,7 +449,7 @@ fn limits_are_clear() {
 }
 
 #[test]
-fn a_value_alone_reads_back() {
+fn a_spec_alone_round_trips() {
     for text in ["99.9%", "3.5 nines mttr 30m", "down 8h45m/year", "down 0s/month mttr 1d", "mtbf 10y mttr 4h"] {
         assert_eq!(text.parse::<Spec>().map(|spec| spec.to_string()), Ok(text.to_owned()));
     }
@@ -459,13 +459,13 @@ fn a_value_alone_reads_back() {
 
 proptest! {
     #[test]
-    fn any_diagram_reads_back_as_it_is(diagram in common::diagrams(common::specs())) {
+    fn any_diagram_round_trips(diagram in common::diagrams(common::specs())) {
         let text = diagram.to_string();
         prop_assert_eq!(text.parse::<Diagram>(), Ok(diagram), "{}", text);
     }
 
     #[test]
-    fn any_text_is_read_or_refused_at_a_place_within(text in "\\PC{0,80}") {
+    fn any_text_parses_or_has_an_error_span_within_it(text in "\\PC{0,80}") {
         if let Err(error) = text.parse::<Diagram>() {
             prop_assert!(error.at.start <= error.at.end && error.at.end <= text.chars().count());
             prop_assert!(!error.to_string().is_empty());
@@ -473,7 +473,7 @@ proptest! {
     }
 
     #[test]
-    fn any_words_of_the_notation_are_read_or_refused(
+    fn any_token_sequence_round_trips_or_is_rejected(
         words in proptest::collection::vec(proptest::sample::select(&[
             "a", "b1", "of", "mtbf", "mttr", "down", "nines", "2", "3", "99.9", "%", ">", "|", "(", ")", "/", "year",
             "4h", "30m", "0", "64", "999999999999999999999", "é", "\u{0}", "\n",

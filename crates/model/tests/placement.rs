@@ -6,21 +6,21 @@ use faultline_model::job::{Job, run};
 use faultline_model::maths::load_skew::{cv_ppm, hashed_cv_ppm};
 use faultline_model::placement::access::{Access, READS_A_DAY, Traffic, WRITES_A_DAY, first_part, traffic};
 use faultline_model::placement::dataset::{DataKind, Dataset, generate};
-use faultline_model::placement::fan_out::{Request, touch};
+use faultline_model::placement::fan_out::{Request, measure};
 use faultline_model::placement::key_import::{ImportedKeys, Reader};
 use faultline_model::placement::keys::Keys;
 use faultline_model::placement::load::{Bytes, Data, Load, loads, skew};
-use faultline_model::placement::salt::{Salting, Side, salt};
+use faultline_model::placement::salt::{SaltPosition, Salting, salt};
 use faultline_model::placement::strategy::{Nodes, Strategy as How, placer};
 use proptest::prelude::*;
 
 /// Imports a text fed in chunks whose sizes cycle through `sizes`.
-fn read(text: &[u8], sizes: &[usize]) -> ImportedKeys {
+fn import(text: &[u8], sizes: &[usize]) -> ImportedKeys {
     let mut reader = Reader::new(text.len());
     let mut rest = text;
     for &size in sizes.iter().cycle() {
-        let (piece, after) = rest.split_at(size.clamp(1, rest.len().max(1)).min(rest.len()));
-        reader.take(piece);
+        let (chunk, after) = rest.split_at(size.clamp(1, rest.len().max(1)).min(rest.len()));
+        reader.feed(chunk);
         rest = after;
         if rest.is_empty() {
             break;
@@ -43,7 +43,7 @@ fn text() -> impl Strategy<Value = Vec<u8>> {
 }
 
 /// Generates distinct, unsorted keys over a small alphabet, so that many share prefixes and first components.
-fn own_keys() -> impl Strategy<Value = Keys> {
+fn imported_keys() -> impl Strategy<Value = Keys> {
     prop::collection::btree_set("[ab/é ]{0,12}", 0..60).prop_map(|keys| {
         // Sort by length first, which differs from key order.
         let mut keys: Vec<String> = keys.into_iter().collect();
@@ -65,7 +65,7 @@ fn access() -> impl Strategy<Value = Access> {
 }
 
 /// Runs a job in slices whose sizes cycle through `sizes`.
-fn in_pieces<J: Job>(mut job: J, sizes: &[u32]) -> J::Output {
+fn run_in_slices<J: Job>(mut job: J, sizes: &[u32]) -> J::Output {
     let mut sizes = sizes.iter().cycle();
     loop {
         if let Some(found) = job.advance(*sizes.next().expect("endless")) {
@@ -76,16 +76,16 @@ fn in_pieces<J: Job>(mut job: J, sizes: &[u32]) -> J::Output {
 
 proptest! {
     #[test]
-    fn loads_are_those_of_counting_key_by_key(
-        keys in own_keys(), n_shards in 1u32..70, seed: u64, access in access(),
-        pieces in prop::collection::vec(0u32..99, 1..4),
+    fn loads_match_a_key_by_key_count(
+        keys in imported_keys(), n_shards in 1u32..70, seed: u64, access in access(),
+        slices in prop::collection::vec(0u32..99, 1..4),
     ) {
         let keys = Rc::new(keys);
         let traffic = Rc::new(run(traffic(access, None, keys.clone(), seed)));
         let bytes: Rc<Vec<u32>> = Rc::new((0..keys.len() as u32).map(|at| at * 7).collect());
         let data = Data { kind: None, keys: keys.clone(), traffic: traffic.clone(), bytes: Bytes::Of(bytes.clone()) };
         let placer = Rc::new(placer(&keys, None, n_shards, seed));
-        for loads in in_pieces(loads(&data, placer.clone()), &pieces) {
+        for loads in run_in_slices(loads(&data, placer.clone()), &slices) {
             let mut expect = vec![Load::default(); n_shards as usize];
             for (at, key) in keys.iter().enumerate() {
                 let shard = placer.shard_of(loads.strategy, at as u32, key);
@@ -101,8 +101,8 @@ proptest! {
     }
 
     #[test]
-    fn ranges_are_in_order_and_a_compound_key_keeps_first_parts_together(
-        keys in own_keys(), n_shards in 1u32..70, seed: u64,
+    fn ranges_are_ordered_and_compound_keys_stay_together(
+        keys in imported_keys(), n_shards in 1u32..70, seed: u64,
     ) {
         let placer = placer(&keys, None, n_shards, seed);
         let mut sorted: Vec<&[u8]> = keys.iter().collect();
@@ -127,9 +127,9 @@ proptest! {
     }
 
     #[test]
-    fn what_is_touched_is_what_a_look_at_all_keys_finds(
-        keys in own_keys(), n_shards in 1u32..70, seed: u64,
-        from in "[ab/é ]{0,6}", to in "[ab/é ]{0,6}", n in 1u16..9, pieces in prop::collection::vec(0u32..99, 1..4),
+    fn fan_out_matches_a_full_scan(
+        keys in imported_keys(), n_shards in 1u32..70, seed: u64,
+        from in "[ab/é ]{0,6}", to in "[ab/é ]{0,6}", n in 1u16..9, slices in prop::collection::vec(0u32..99, 1..4),
     ) {
         let keys = Rc::new(keys);
         let placer = Rc::new(placer(&keys, None, n_shards, seed));
@@ -143,21 +143,21 @@ proptest! {
             (Request::Next(from.clone(), n), from_on().take(n.into()).collect()),
         ];
         for (request, found) in cases {
-            for touched in in_pieces(touch(request.clone(), keys.clone(), placer.clone()), &pieces) {
-                let who = format!("{request:?} {:?}", touched.strategy);
-                prop_assert_eq!(touched.n_returned as usize, found.len(), "{}", who);
-                prop_assert!(!touched.asked.is_empty() && touched.asked.end <= n_shards, "{}", who);
+            for touched in run_in_slices(measure(request.clone(), keys.clone(), placer.clone()), &slices) {
+                let context = format!("{request:?} {:?}", touched.strategy);
+                prop_assert_eq!(touched.n_returned as usize, found.len(), "{}", context);
+                prop_assert!(!touched.asked.is_empty() && touched.asked.end <= n_shards, "{}", context);
                 // Every shard with a matching key was queried, and reads at least what it returns.
                 let reads = (0..n_shards).filter(|&shard| touched.read[shard as usize] > 0);
-                prop_assert!(reads.into_iter().all(|shard| touched.asked.contains(&shard)), "{}", who);
+                prop_assert!(reads.into_iter().all(|shard| touched.asked.contains(&shard)), "{}", context);
                 for key in &found {
                     let at = keys.iter().position(|other| other == *key).expect("a key") as u32;
                     let shard = placer.shard_of(touched.strategy, at, key) as usize;
-                    prop_assert!(touched.read[shard] > 0, "{}", who);
+                    prop_assert!(touched.read[shard] > 0, "{}", context);
                 }
                 let is_exact = !matches!(request, Request::Next(..));
                 let n_least = if is_exact { touched.n_read() } else { touched.n_read().min(found.len() as u64) };
-                prop_assert_eq!(n_least, found.len() as u64, "{}", who);
+                prop_assert_eq!(n_least, found.len() as u64, "{}", context);
                 prop_assert_eq!(touched.n_nodes(&Nodes::equal(1)), 1);
                 if touched.strategy == How::Random {
                     prop_assert_eq!(touched.asked, 0..n_shards);
@@ -167,7 +167,7 @@ proptest! {
     }
 
     #[test]
-    fn requests_are_shared_out_to_the_last(kind in kind(), n in 1u32..3000, seed: u64, access in access()) {
+    fn traffic_adds_up_to_the_daily_totals(kind in kind(), n in 1u32..3000, seed: u64, access in access()) {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed })));
         let Traffic { reads, writes } = run(traffic(access, Some(kind), keys, seed));
         let sum = |requests: Vec<u32>| requests.into_iter().map(u64::from).sum::<u64>();
@@ -175,7 +175,7 @@ proptest! {
     }
 
     #[test]
-    fn salting_loses_nothing(
+    fn salting_preserves_bytes_and_writes_and_multiplies_hot_reads(
         kind in kind(), n in 1u32..2000, seed: u64, access in access(), n_hot: u8, m in 2u16..=100,
     ) {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed })));
@@ -183,7 +183,7 @@ proptest! {
         let data = Data { kind: Some(kind), keys: keys.clone(), traffic, bytes: Bytes::Each(kind.record_bytes()) };
         let placer = Rc::new(placer(&keys, Some(kind), 32, seed));
         let before = run(loads(&data, placer.clone()));
-        let salting = Salting { n_hot, m, side: Side::InFront };
+        let salting = Salting { n_hot, m, side: SaltPosition::InFront };
         let salted = run(salt(&data, placer, salting, before.clone()));
         let hot = salted.hot.iter().map(|hot| hot.load.reads).sum::<u64>();
         for (before, after) in before.iter().zip(&salted.loads) {
@@ -210,9 +210,9 @@ proptest! {
     }
 
     #[test]
-    fn any_text_is_read_the_same_however_it_is_cut(text in text(), sizes in prop::collection::vec(1usize..50, 1..5)) {
-        let whole = read(&text, &[usize::MAX]);
-        prop_assert_eq!(&read(&text, &sizes), &whole);
+    fn import_is_independent_of_chunk_boundaries(text in text(), sizes in prop::collection::vec(1usize..50, 1..5)) {
+        let whole = import(&text, &[usize::MAX]);
+        prop_assert_eq!(&import(&text, &sizes), &whole);
         let n_kept = whole.keys.len() as u32 + whole.n_bad + whole.n_duplicates;
         prop_assert_eq!(n_kept, whole.n_rows);
         for column in [&whole.reads, &whole.writes, &whole.bytes].into_iter().flatten() {
@@ -221,7 +221,7 @@ proptest! {
     }
 
     #[test]
-    fn tables_are_read_as_another_library_reads_them(
+    fn import_matches_the_csv_crate(
         rows in prop::collection::vec(("[a-c\",;\r\n é]{0,6}[a-c]", 0u32..1000, "[a-c\",\r\n]{0,4}", any::<u32>()), 0..30),
         is_crlf in any::<bool>(),
     ) {
@@ -232,7 +232,7 @@ proptest! {
             writer.write_record([key, &reads.to_string(), note, &bytes.to_string()]).expect("memory");
         }
         let text = writer.into_inner().expect("memory");
-        let own = read(&text, &[7]);
+        let imported = import(&text, &[7]);
 
         // The oracle, with duplicate keys merged as the importer documents.
         let mut expect: Vec<(Vec<u8>, u32, u32)> = Vec::new();
@@ -244,18 +244,18 @@ proptest! {
                 None => expect.push((row[0].to_vec(), number(1), number(3))),
             }
         }
-        let (reads, bytes) = (own.reads.expect("a column"), own.bytes.expect("a column"));
-        let got: Vec<_> = own.keys.iter().zip(reads).zip(bytes).map(|((key, r), b)| (key.to_vec(), r, b)).collect();
+        let (reads, bytes) = (imported.reads.expect("a column"), imported.bytes.expect("a column"));
+        let got: Vec<_> = imported.keys.iter().zip(reads).zip(bytes).map(|((key, r), b)| (key.to_vec(), r, b)).collect();
         prop_assert_eq!(got, expect);
-        prop_assert_eq!((own.n_bad, own.n_rows as usize), (0, rows.len()));
-        prop_assert!(own.writes.is_none());
+        prop_assert_eq!((imported.n_bad, imported.n_rows as usize), (0, rows.len()));
+        prop_assert!(imported.writes.is_none());
     }
 }
 
 /// Compares the mean squared coefficient of variation over many placements with (N − 1)/n, for hashed and random
 /// placement.
 #[test]
-fn hashed_and_thrown_keys_vary_as_the_closed_form_says() {
+fn hashed_and_random_skew_match_the_closed_form() {
     let (n_keys, n_nodes, n_seeds) = (10_000, 10, 200);
     let nodes = Nodes::equal(n_nodes);
     for strategy in [How::Hash, How::Random] {
@@ -277,7 +277,7 @@ fn hashed_and_thrown_keys_vary_as_the_closed_form_says() {
 }
 
 #[test]
-fn skew_of_heterogeneous_nodes_is_that_of_their_weights() {
+fn skew_accounts_for_node_weights() {
     let keys = run(generate(Dataset { kind: DataKind::Users, n: 100_000, seed: 1 }));
     let placer = placer(&keys, Some(DataKind::Users), 400, 1);
     let nodes = Nodes::new(&[1, 1, 2]);

@@ -2,41 +2,41 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::checks::{Past, acked_write_lost, linearizable};
+use faultline_model::checks::{WriteOrder, acked_write_lost, linearizable};
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::leadership::reigns;
+use faultline_model::leadership::leadership_intervals;
 use faultline_model::protocols::raft::trials::has_lost;
 use faultline_model::protocols::raft::{Raft, Replica};
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
+use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
 use faultline_model::world;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::support::chance::{self, Chance, Kind, chances};
-use crate::support::linear::is_linearizable;
-use crate::support::{Cluster, Left, Part, Ran, Rest, parse};
+use crate::support::linearizability_oracle::is_linearizable;
+use crate::support::strategies::{self, StepKinds, TestScenario, scenarios};
+use crate::support::{AnyProtocol, ErasedRun, FinalState, FinalStateRunner, RunMode, parse};
 
-fn run(scenario: &Chance) -> Ran {
-    part(scenario, Part::Whole)
+fn run(scenario: &TestScenario) -> ErasedRun {
+    run_with(scenario, RunMode::Whole)
 }
 
-fn part(scenario: &Chance, part: Part) -> Ran {
+fn run_with(scenario: &TestScenario, run_with: RunMode) -> ErasedRun {
     let (cluster, setup) = parse(&scenario.text());
-    cluster.ask(&setup, &part)
+    cluster.run_with(&setup, &run_with)
 }
 
 /// Returns the scenario with steps appended. Generated steps all fall within the first 80 ms.
-fn then(scenario: &Chance, steps: &[&str]) -> Chance {
+fn with_steps(scenario: &TestScenario, steps: &[&str]) -> TestScenario {
     let mut longer = scenario.clone();
     longer.steps.extend(steps.iter().map(|step| (*step).to_owned()));
     longer
 }
 
 /// Steps that heal every fault of the first 80 ms.
-const MENDED: &[&str] = &[
+const HEAL_ALL: &[&str] = &[
     "81 heal",
     "81 release",
     "81 restart r0",
@@ -49,22 +49,22 @@ const MENDED: &[&str] = &[
 ];
 
 /// Returns the scenario with all faults healed and enough settle time for background repair to finish.
-fn mended(scenario: &Chance) -> Chance {
-    let mut mended = then(scenario, MENDED);
+fn with_healing(scenario: &TestScenario) -> TestScenario {
+    let mut healed = with_steps(scenario, HEAL_ALL);
     for settle in ["settle=0", "settle=60"] {
-        mended.network = mended.network.replace(&format!("{settle} "), "settle=6000 events=200000 ");
+        healed.network = healed.network.replace(&format!("{settle} "), "settle=6000 events=200000 ");
     }
-    mended
+    healed
 }
 
-fn rest(scenario: &Chance) -> Left {
+fn final_state(scenario: &TestScenario) -> FinalState {
     let (cluster, setup) = parse(&scenario.text());
-    cluster.ask(&setup, &Rest)
+    cluster.run_with(&setup, &FinalStateRunner)
 }
 
 /// The events of one message.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Path {
+struct MessageEvents {
     n_sent: usize,
     delivered: Vec<Tick>,
     lost: Vec<Tick>,
@@ -72,35 +72,37 @@ struct Path {
 }
 
 /// Returns each message's events, indexed by message id.
-fn paths(recording: &dyn Recording) -> Vec<Path> {
-    let mut paths: Vec<Path> = recording.journeys().iter().map(|_| Path::default()).collect();
+fn message_events(recording: &dyn Recording) -> Vec<MessageEvents> {
+    let mut all: Vec<MessageEvents> = recording.journeys().iter().map(|_| MessageEvents::default()).collect();
     for event in recording.events() {
         match event.what {
-            EventKind::Sent(message) => paths[message.0 as usize].n_sent += 1,
-            EventKind::Delivered(message) => paths[message.0 as usize].delivered.push(event.at),
-            EventKind::Lost(message) => paths[message.0 as usize].lost.push(event.at),
-            EventKind::Held(message) => paths[message.0 as usize].n_held += 1,
+            EventKind::Sent(message) => all[message.0 as usize].n_sent += 1,
+            EventKind::Delivered(message) => all[message.0 as usize].delivered.push(event.at),
+            EventKind::Lost(message) => all[message.0 as usize].lost.push(event.at),
+            EventKind::Held(message) => all[message.0 as usize].n_held += 1,
             _ => {}
         }
     }
-    paths
+    all
 }
 
 /// Asserts that each message is sent once and ends at most once, and that its record agrees with its events.
 fn assert_conserved(recording: &dyn Recording) {
-    for (id, (path, journey)) in paths(recording).iter().zip(recording.journeys()).enumerate() {
-        assert_eq!(path.n_sent, 1, "m{id}");
-        let ends = match journey.fate {
-            Fate::Underway => (vec![], vec![]),
-            Fate::Delivered => (journey.ended.into_iter().collect(), vec![]),
-            Fate::Cut | Fate::Lost | Fate::Dropped | Fate::Down => (vec![], journey.ended.into_iter().collect()),
+    for (id, (events, record)) in message_events(recording).iter().zip(recording.journeys()).enumerate() {
+        assert_eq!(events.n_sent, 1, "m{id}");
+        let ends = match record.fate {
+            DeliveryStatus::Underway => (vec![], vec![]),
+            DeliveryStatus::Delivered => (record.ended.into_iter().collect(), vec![]),
+            DeliveryStatus::Cut | DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Down => {
+                (vec![], record.ended.into_iter().collect())
+            }
         };
-        assert_eq!((&path.delivered, &path.lost), (&ends.0, &ends.1), "m{id} {journey:?}");
-        assert_eq!(path.n_held > 0, journey.was_held, "m{id}");
-        assert_eq!(journey.ended.is_none(), journey.fate == Fate::Underway, "m{id}");
-        if journey.fate == Fate::Delivered {
-            let ended = journey.ended.expect("an end");
-            assert!(ended == journey.due || journey.was_held && ended > journey.due, "m{id} {journey:?}");
+        assert_eq!((&events.delivered, &events.lost), (&ends.0, &ends.1), "m{id} {record:?}");
+        assert_eq!(events.n_held > 0, record.was_held, "m{id}");
+        assert_eq!(record.ended.is_none(), record.fate == DeliveryStatus::Underway, "m{id}");
+        if record.fate == DeliveryStatus::Delivered {
+            let ended = record.ended.expect("an end");
+            assert!(ended == record.due || record.was_held && ended > record.due, "m{id} {record:?}");
         }
     }
 }
@@ -120,7 +122,7 @@ fn assert_sessions(recording: &dyn Recording) {
 }
 
 /// Asserts that a crashed replica neither acts nor receives messages.
-fn assert_the_dead_rest(recording: &dyn Recording) {
+fn assert_crashed_replicas_are_idle(recording: &dyn Recording) {
     let mut is_up = vec![true; usize::from(recording.n_replicas())];
     for event in recording.events() {
         let actor = match event.what {
@@ -153,8 +155,8 @@ fn arrivals(recording: &dyn Recording) -> BTreeMap<(usize, usize), Vec<MessageId
     let mut arrivals: BTreeMap<_, Vec<MessageId>> = BTreeMap::new();
     for event in recording.events() {
         if let EventKind::Delivered(message) = event.what {
-            let journey = recording.journey(message);
-            arrivals.entry((journey.from.index(), journey.to.index())).or_default().push(message);
+            let record = recording.journey(message);
+            arrivals.entry((record.from.index(), record.to.index())).or_default().push(message);
         }
     }
     arrivals
@@ -165,8 +167,8 @@ fn events_until(recording: &dyn Recording, until: Tick) -> Vec<Event> {
 }
 
 /// Runs a scenario whose protocol is Raft.
-fn raft_run(scenario: &Chance) -> world::Run<Raft> {
-    let (Cluster::Raft(protocol), setup) = parse(&scenario.text()) else { panic!("not Raft: {}", scenario.text()) };
+fn raft_run(scenario: &TestScenario) -> world::Run<Raft> {
+    let (AnyProtocol::Raft(protocol), setup) = parse(&scenario.text()) else { panic!("not Raft: {}", scenario.text()) };
     world::run(&protocol, &setup)
 }
 
@@ -174,18 +176,18 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn messages_are_conserved_clients_wait_and_the_dead_rest(scenario in chance::any()) {
-        let ran = run(&scenario);
-        assert_conserved(&*ran.recording);
-        assert_sessions(&*ran.recording);
-        assert_the_dead_rest(&*ran.recording);
-        let events = ran.recording.events();
+    fn every_trace_satisfies_the_simulators_invariants(scenario in strategies::any()) {
+        let result = run(&scenario);
+        assert_conserved(&*result.recording);
+        assert_sessions(&*result.recording);
+        assert_crashed_replicas_are_idle(&*result.recording);
+        let events = result.recording.events();
         assert!(events.is_sorted_by_key(|event| event.at));
-        assert!(events.last().is_none_or(|last| last.at <= ran.recording.end()));
+        assert!(events.last().is_none_or(|last| last.at <= result.recording.end()));
     }
 
     #[test]
-    fn a_replay_is_the_same_run(scenario in chance::any()) {
+    fn a_replay_is_the_same_run(scenario in strategies::any()) {
         let (one, other) = (run(&scenario), run(&scenario));
         assert_eq!(one.recording.fingerprint(), other.recording.fingerprint());
         assert_eq!(one.recording.story(), other.recording.story());
@@ -193,24 +195,24 @@ proptest! {
     }
 
     #[test]
-    fn a_run_that_stops_at_a_time_is_the_beginning_of_the_whole(scenario in chance::any(), until in 0u64..150_000) {
+    fn a_run_stopped_early_is_a_prefix_of_the_full_run(scenario in strategies::any(), until in 0u64..150_000) {
         let until = Tick(until);
-        let (whole, beginning) = (run(&scenario), part(&scenario, Part::Until(until)));
+        let (whole, beginning) = (run(&scenario), run_with(&scenario, RunMode::Until(until)));
         assert_eq!(beginning.recording.events(), events_until(&*whole.recording, until));
         assert!(beginning.recording.end() <= until);
         assert_conserved(&*beginning.recording);
         assert_sessions(&*beginning.recording);
-        let resting = part(&scenario, Part::Resting(until));
-        assert_eq!(resting.recording.story(), whole.recording.story());
-        assert_eq!(resting.recording.end(), whole.recording.end());
-        assert_eq!(resting.replicas, whole.replicas);
+        let paused = run_with(&scenario, RunMode::PausedAt(until));
+        assert_eq!(paused.recording.story(), whole.recording.story());
+        assert_eq!(paused.recording.end(), whole.recording.end());
+        assert_eq!(paused.replicas, whole.replicas);
     }
 
     #[test]
-    fn a_later_step_changes_nothing_before_it(scenario in chance::any(), step in chance::step(Kind::Any)) {
+    fn a_later_step_changes_nothing_before_it(scenario in strategies::any(), step in strategies::step(StepKinds::Any)) {
         // Make both runs last equally long.
-        let scenario = then(&scenario, &["90 heal"]);
-        let longer = then(&scenario, &[&step]);
+        let scenario = with_steps(&scenario, &["90 heal"]);
+        let longer = with_steps(&scenario, &[&step]);
         let at = parse(&longer.text()).1.steps.last().map_or(Tick::ZERO, |step| step.at);
         let before = |recording: &dyn Recording| {
             recording.events().iter().filter(|event| event.at < at).copied().collect::<Vec<Event>>()
@@ -219,32 +221,32 @@ proptest! {
     }
 
     #[test]
-    fn when_all_is_mended_everything_ends(scenario in chance::any()) {
-        let recording = run(&then(&scenario, MENDED)).recording;
+    fn every_run_terminates_once_faults_are_healed(scenario in strategies::any()) {
+        let recording = run(&with_steps(&scenario, HEAL_ALL)).recording;
         assert!(!recording.is_cut_short());
-        assert!(recording.journeys().iter().all(|journey| journey.fate != Fate::Underway));
+        assert!(recording.journeys().iter().all(|record| record.fate != DeliveryStatus::Underway));
         assert!(recording.operations().iter().all(|operation| operation.outcome != Outcome::Pending));
     }
 
     #[test]
-    fn what_is_held_is_kept(scenario in chances(
+    fn held_messages_are_never_lost(scenario in scenarios(
         prop_oneof![
-            chance::consensus(), chance::leaderless(), chance::multi_leader(), chance::raft(), chance::single_leader(),
+            strategies::consensus(), strategies::leaderless(), strategies::multi_leader(), strategies::raft(), strategies::single_leader(),
         ]
         .boxed(),
-        chance::calm(),
-        Kind::Harmless,
+        strategies::reliable_network(),
+        StepKinds::Lossless,
     )) {
-        let recording = run(&then(&scenario, &["81 release"])).recording;
+        let recording = run(&with_steps(&scenario, &["81 release"])).recording;
         // A ping may still be in flight when everything else has ended.
-        let is_kept = |journey: &Journey| journey.fate == Fate::Delivered || journey.due > recording.end();
+        let is_kept = |record: &MessageRecord| record.fate == DeliveryStatus::Delivered || record.due > recording.end();
         assert!(recording.journeys().iter().all(is_kept));
     }
 
     #[test]
-    fn links_that_keep_order_keep_it(mut scenario in chance::any()) {
+    fn fifo_links_deliver_in_order(mut scenario in strategies::any()) {
         scenario.network = scenario.network.replace("fifo=off", "fifo=on");
-        let has_own_order = |step: &String| ["duplicate", "hold m", "release m"].iter().any(|deed| step.contains(deed));
+        let has_own_order = |step: &String| ["duplicate", "hold m", "release m"].iter().any(|action| step.contains(action));
         scenario.steps.retain(|step| !has_own_order(step));
         let recording = run(&scenario).recording;
         let n_replicas = usize::from(recording.n_replicas());
@@ -255,66 +257,66 @@ proptest! {
     }
 
     #[test]
-    fn all_leaders_and_followers_hold_the_same_when_all_is_mended(
-        scenario in chances(chance::multi_leader(), chance::network(), Kind::Any),
+    fn multi_leader_converges_once_faults_are_healed(
+        scenario in scenarios(strategies::multi_leader(), strategies::network(), StepKinds::Any),
     ) {
-        let scenario = mended(&scenario);
-        let left = rest(&scenario);
-        let (first, _) = &left.replicas[0];
-        for (held, is_up) in &left.replicas {
+        let scenario = with_healing(&scenario);
+        let state = final_state(&scenario);
+        let (first, _) = &state.replicas[0];
+        for (stored, is_up) in &state.replicas {
             assert!(is_up);
-            assert_eq!(held, first, "{}\n{}", scenario.text(), left.recording.story());
+            assert_eq!(stored, first, "{}\n{}", scenario.text(), state.recording.story());
         }
-        let operations = left.recording.operations();
+        let operations = state.recording.operations();
         let is_known = |operation: &Operation| !operation.action.is_write() || operation.outcome.is_answer();
         if operations.iter().all(is_known) && !scenario.protocol.contains("conflicts=lww") {
-            let verdict = acked_write_lost::judge(&Past::of(operations), &left.replicas, left.recording.end());
-            assert!(verdict.holds(), "{}\n{:?}\n{}", scenario.text(), verdict, left.recording.story());
+            let verdict = acked_write_lost::check(&WriteOrder::new(operations), &state.replicas, state.recording.end());
+            assert!(verdict.holds(), "{}\n{:?}\n{}", scenario.text(), verdict, state.recording.story());
         }
     }
 
     #[test]
-    fn merged_counts_have_every_increment_once(
-        protocol in chance::multi_leader(), network in chance::network(), increments in vec(chance::increment(), 1..12),
-        faults in vec(chance::fault_step(), 0..12),
+    fn merged_counters_count_every_increment_once(
+        protocol in strategies::multi_leader(), network in strategies::network(), increments in vec(strategies::increment(), 1..12),
+        faults in vec(strategies::fault_step(), 0..12),
     ) {
         let conflicts = ["lww", "siblings"].map(|conflicts| format!("conflicts={conflicts}"));
         let protocol = conflicts.iter().fold(protocol, |line, other| line.replace(other, "conflicts=merge"));
-        let scenario = mended(&Chance { protocol, network, steps: [increments, faults].concat() });
-        let left = rest(&scenario);
+        let scenario = with_healing(&TestScenario { protocol, network, steps: [increments, faults].concat() });
+        let state = final_state(&scenario);
         let sum = |is_counted: &dyn Fn(&Outcome) -> bool| -> i64 {
             let amount = |operation: &Operation| match operation.action {
                 Command::Increment(amount) if is_counted(&operation.outcome) => i64::from(amount),
                 _ => 0,
             };
-            left.recording.operations().iter().map(amount).sum()
+            state.recording.operations().iter().map(amount).sum()
         };
         let (least, most) = (sum(&Outcome::is_done), sum(&Outcome::may_have_effect));
-        let count = Value::number(left.replicas[0].0.first().map(|holding| &holding.value));
-        assert!((least..=most).contains(&count), "{least}..{most}: {}\n{}", scenario.text(), left.recording.story());
+        let count = Value::number(state.replicas[0].0.first().map(|entry| &entry.value));
+        assert!((least..=most).contains(&count), "{least}..{most}: {}\n{}", scenario.text(), state.recording.story());
     }
 
     #[test]
-    fn consensus_is_linearizable(scenario in chances(chance::consensus(), chance::network(), Kind::Any)) {
+    fn consensus_is_linearizable(scenario in scenarios(strategies::consensus(), strategies::network(), StepKinds::Any)) {
         let recording = run(&scenario).recording;
         assert!(is_linearizable(recording.operations()), "{}\n{}", scenario.text(), recording.story());
-        let verdict = linearizable::judge(&Past::of(recording.operations()));
+        let verdict = linearizable::check(&WriteOrder::new(recording.operations()));
         assert!(verdict.holds(), "{}\n{:?}", scenario.text(), verdict);
     }
 
     #[test]
     fn raft_is_linearizable_and_no_term_has_two_leaders(
-        scenario in chances(chance::raft(), chance::network(), Kind::Any),
+        scenario in scenarios(strategies::raft(), strategies::network(), StepKinds::Any),
     ) {
         let recording = run(&scenario).recording;
         assert!(is_linearizable(recording.operations()), "{}\n{}", scenario.text(), recording.story());
-        let mut terms: Vec<u16> = reigns(&*recording).iter().map(|reign| reign.term).collect();
+        let mut terms: Vec<u16> = leadership_intervals(&*recording).iter().map(|interval| interval.term).collect();
         terms.sort();
         assert!(terms.is_sorted_by(|one, next| one < next), "{}\n{}", scenario.text(), recording.story());
     }
 
     #[test]
-    fn what_raft_commits_is_the_same_everywhere(scenario in chances(chance::raft(), chance::network(), Kind::Any)) {
+    fn raft_committed_prefixes_agree(scenario in scenarios(strategies::raft(), strategies::network(), StepKinds::Any)) {
         let run = raft_run(&scenario);
         let committed = run.replicas.iter().map(|(replica, _)| &replica.entries()[..replica.n_committed() as usize]);
         let longest = committed.clone().max_by_key(|entries| entries.len()).unwrap_or_default();
@@ -324,13 +326,13 @@ proptest! {
     }
 
     #[test]
-    fn raft_logs_are_one_after_the_first_write_when_all_is_mended(
-        scenario in chances(chance::raft(), chance::calm(), Kind::Any),
+    fn raft_logs_converge_after_healing_and_one_more_write(
+        scenario in scenarios(strategies::raft(), strategies::reliable_network(), StepKinds::Any),
     ) {
         // Elections may never finish on a slower network or without randomised timeouts.
         let network = scenario.network.replace("latency=wan", "latency=2ms..8ms");
         let protocol = scenario.protocol.replace("timeout=60", "timeout=150").replace("spread=0", "spread=150");
-        let scenario = then(&mended(&Chance { protocol, network, ..scenario }), &["6000 write c0 x"]);
+        let scenario = with_steps(&with_healing(&TestScenario { protocol, network, ..scenario }), &["6000 write c0 x"]);
         let run = raft_run(&scenario);
         let (first, _) = &run.replicas[0];
         let is_same = |(replica, _): &(Replica, bool)| replica.entries() == first.entries();
@@ -340,26 +342,30 @@ proptest! {
 }
 
 #[test]
-fn a_link_cut_one_way_loses_that_way_only() {
-    let scenario = Chance {
+fn a_one_way_partition_drops_only_that_direction() {
+    let scenario = TestScenario {
         protocol: "leaderless n=3 r=2 w=2 timeout=20".into(),
         network: "clients=2".into(),
         steps: vec!["0 partition r0 > r1 r2".into(), "1 write c0 r0 x".into(), "1 write c1 r1 x".into()],
     };
     let recording = run(&scenario).recording;
     let (r0, others) = (Endpoint::Replica(0), [Endpoint::Replica(1), Endpoint::Replica(2)]);
-    let fates = |from: &[Endpoint], to: &[Endpoint]| -> Vec<Fate> {
+    let statuses = |from: &[Endpoint], to: &[Endpoint]| -> Vec<DeliveryStatus> {
         let is_on =
-            |journey: &&faultline_model::trace::Journey| from.contains(&journey.from) && to.contains(&journey.to);
-        recording.journeys().iter().filter(is_on).map(|journey| journey.fate).collect()
+            |record: &&faultline_model::trace::MessageRecord| from.contains(&record.from) && to.contains(&record.to);
+        recording.journeys().iter().filter(is_on).map(|record| record.fate).collect()
     };
-    assert_eq!(fates(&[r0], &others), [Fate::Cut, Fate::Cut, Fate::Cut], "two Stores, and one Stored back to r1");
-    assert_eq!(fates(&others, &[r0]), [Fate::Delivered], "the Store of r1");
+    assert_eq!(
+        statuses(&[r0], &others),
+        [DeliveryStatus::Cut, DeliveryStatus::Cut, DeliveryStatus::Cut],
+        "two Stores, and one Stored back to r1"
+    );
+    assert_eq!(statuses(&others, &[r0]), [DeliveryStatus::Delivered], "the Store of r1");
 }
 
 #[test]
-fn a_link_that_copies_everything_delivers_everything_twice() {
-    let scenario = Chance {
+fn full_duplication_delivers_every_message_twice() {
+    let scenario = TestScenario {
         protocol: "leaderless n=3 r=2 w=2".into(),
         network: "clients=1 dup=100%".into(),
         steps: vec!["1 write c0 r0 x".into()],
@@ -374,8 +380,8 @@ fn a_link_that_copies_everything_delivers_everything_twice() {
 }
 
 #[test]
-fn a_crash_forgets_what_was_coordinated_and_every_timer() {
-    let scenario = Chance {
+fn a_crash_discards_pending_proposals_and_timers() {
+    let scenario = TestScenario {
         protocol: "consensus n=3 timeout=20".into(),
         network: "clients=1 patience=50".into(),
         steps: vec![
@@ -388,15 +394,15 @@ fn a_crash_forgets_what_was_coordinated_and_every_timer() {
     };
     let recording = run(&scenario).recording;
     assert!(recording.story().contains("prepares ballot"));
-    assert!(!recording.story().contains("gives up on"), "the timer went with the crash");
-    assert!(!recording.story().contains("proposes"), "promises that come back find nobody who counts them");
+    assert!(!recording.story().contains("gives up on"), "the crash cancelled the timer");
+    assert!(!recording.story().contains("proposes"), "late promises find no proposal");
     assert_eq!(recording.operations()[0].outcome, Outcome::TimedOut);
 }
 
 #[test]
-fn a_timer_that_goes_on_for_ever_goes_on_once_after_a_restart() {
+fn a_periodic_timer_is_not_doubled_by_a_restart() {
     let n_digests = |steps: &[&str]| {
-        let scenario = Chance {
+        let scenario = TestScenario {
             protocol: "leaderless n=2 r=1 w=1 sync=10".into(),
             network: "clients=1 settle=300".into(),
             steps: steps.iter().map(|step| (*step).to_owned()).collect(),
@@ -413,8 +419,8 @@ fn a_timer_that_goes_on_for_ever_goes_on_once_after_a_restart() {
 }
 
 #[test]
-fn a_release_lets_through_what_waits_before_what_arrives_at_that_moment() {
-    let scenario = Chance {
+fn released_messages_arrive_before_those_due_at_the_same_time() {
+    let scenario = TestScenario {
         protocol: "leaderless n=2 r=1 w=2".into(),
         network: "clients=2 fifo=on latency=1ms".into(),
         steps: ["0 hold r0 > r1", "0 write c0 r0 x", "2 write c1 r0 x", "4 release"].map(str::to_owned).into(),
@@ -426,8 +432,8 @@ fn a_release_lets_through_what_waits_before_what_arrives_at_that_moment() {
 }
 
 #[test]
-fn a_run_that_outlasts_its_limit_says_so() {
+fn a_run_that_exceeds_the_time_limit_is_marked_truncated() {
     let queue_of_500 = "consensus n=3 timeout=10\nnetwork patience=10000\n0 crash r0\n0..499/1 read c0 r0 x";
     let (cluster, setup) = parse(queue_of_500);
-    assert!(cluster.ask(&setup, &Part::Whole).recording.is_cut_short());
+    assert!(cluster.run_with(&setup, &RunMode::Whole).recording.is_cut_short());
 }

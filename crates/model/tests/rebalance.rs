@@ -29,7 +29,7 @@ fn check(scheme: &str, changes: &str, expect: Expect) {
     let mut text = String::new();
     for (at, state) in outcome.states.iter().enumerate() {
         if let Some(stage) = at.checked_sub(1).map(|at| &outcome.stages[at]) {
-            text += &format!("{}\n", story(stage));
+            text += &format!("{}\n", describe_stage(stage));
         }
         let loads: Vec<String> = state.nodes.iter().map(|(node, n)| format!("n{} {n}", node.id)).collect();
         text += &format!("{} in {} shards\n", loads.join(", "), state.n_shards);
@@ -37,7 +37,7 @@ fn check(scheme: &str, changes: &str, expect: Expect) {
     expect.assert_eq(&text);
 }
 
-fn story(stage: &Stage) -> String {
+fn describe_stage(stage: &Stage) -> String {
     let flow = |flow: &Flow| {
         let from = flow.from.map_or("back-up".into(), |from| format!("n{from}"));
         format!("{from} → n{} {}", flow.to, flow.n_keys)
@@ -63,7 +63,7 @@ fn hash_mod_n_moves_nearly_everything() {
 }
 
 #[test]
-fn a_ring_moves_keys_to_the_new_node_alone_and_from_the_lost_one_alone() {
+fn a_ring_moves_only_the_keys_of_the_added_or_failed_node() {
     check(
         "ring 100",
         "add; fail n0",
@@ -126,7 +126,7 @@ fn a_small_database_of_dynamic_shards_is_on_one_node() {
 }
 
 #[test]
-fn a_node_that_joins_by_a_fixed_number_of_shards_gets_half_a_share_until_all_are_halved() {
+fn with_per_node_shards_a_new_node_first_gets_half_a_share() {
     check(
         "per-node 8",
         "add; add 3",
@@ -143,7 +143,7 @@ fn a_node_that_joins_by_a_fixed_number_of_shards_gets_half_a_share_until_all_are
 }
 
 #[test]
-fn jump_hashing_lets_only_the_last_node_go() {
+fn jump_hashing_can_remove_only_the_last_node() {
     check(
         "jump",
         "add; remove n4",
@@ -157,12 +157,12 @@ fn jump_hashing_lets_only_the_last_node_go() {
         n0 995, n1 1028, n2 976, n3 1001 in 0 shards
     "#]],
     );
-    let fault = plan(&setup("jump", "add; remove n2")).expect_err("not the last");
-    assert_eq!(fault.to_string(), "change 2: jump hashing can only remove the last server: E, not C");
+    let error = plan(&setup("jump", "add; remove n2")).expect_err("not the last");
+    assert_eq!(error.to_string(), "change 2: jump hashing can only remove the last server: E, not C");
 }
 
 #[test]
-fn impossible_plans_are_refused_with_what_to_do() {
+fn impossible_plans_are_rejected_with_a_hint() {
     let table = [
         ("mod", "remove n7", "change 1: there is no server H then"),
         ("mod", "fail n0; fail n1; fail n2; fail n3", "change 4: no server would be left; add one first"),
@@ -180,7 +180,7 @@ fn impossible_plans_are_refused_with_what_to_do() {
 }
 
 #[test]
-fn the_last_copy_comes_from_a_back_up() {
+fn the_last_copy_is_restored_from_a_backup() {
     let setup = Setup { nodes: equal_nodes(2), ..setup("ring 10", "fail n0; remove n1") };
     assert!(plan(&setup).is_err());
     let outcome = outcome(&Setup { changes: vec![Change::Fail(0)], ..setup });
@@ -198,27 +198,27 @@ fn a_move_takes_as_long_as_the_busiest_link() {
 }
 
 #[test]
-fn schemes_are_compared_on_the_same_changes_and_who_cannot_do_them_says_why() {
+fn compare_matches_each_schemes_own_plan_or_error() {
     let setup = setup("mod", "remove n1");
     let found = job::run(compare(&setup, &SCHEMES));
     assert_eq!(found.iter().map(|(scheme, _)| *scheme).collect::<Vec<_>>(), SCHEMES);
     for (scheme, result) in found {
         match plan(&Setup { scheme, ..setup.clone() }) {
             Ok(plan) => assert_eq!(result, Ok(job::run(plan))),
-            Err(fault) => assert_eq!((scheme, result), (Scheme::Jump, Err(fault))),
+            Err(error) => assert_eq!((scheme, result), (Scheme::Jump, Err(error))),
         }
     }
 }
 
 // Invariants.
 
-const SEVERAL: [&str; 9] =
+const TEST_SCHEMES: [&str; 9] =
     ["mod", "fixed 7", "fixed 256", "dynamic 1", "per-node 3", "ring 1", "ring 40", "rendezvous", "jump"];
 
 fn any_setup() -> impl Strategy<Value = Setup> {
     let nodes = prop::collection::vec(1u16..4, 1..8);
     let change = (0u8..7, 0u16..9, 1u16..4);
-    (0..SEVERAL.len(), nodes, prop::collection::vec(change, 0..5), 1u32..3_000, any::<u64>()).prop_map(
+    (0..TEST_SCHEMES.len(), nodes, prop::collection::vec(change, 0..5), 1u32..3_000, any::<u64>()).prop_map(
         |(scheme, weights, changes, n_keys, seed)| {
             let nodes = (0..).zip(weights).map(|(id, weight)| Node { id, weight }).collect();
             let changes = changes.into_iter().map(|(kind, node, n)| match kind {
@@ -228,8 +228,8 @@ fn any_setup() -> impl Strategy<Value = Setup> {
                 5 => Change::Grow { factor_tenths: 10 + u32::from(node) * 3 + 1 },
                 _ => Change::Shrink { factor_tenths: 10 + u32::from(node) * 3 + 1 },
             });
-            let scheme = SEVERAL[scheme].parse().expect("a scheme");
-            possible(Setup {
+            let scheme = TEST_SCHEMES[scheme].parse().expect("a scheme");
+            without_impossible_changes(Setup {
                 scheme,
                 nodes,
                 changes: changes.collect(),
@@ -243,16 +243,16 @@ fn any_setup() -> impl Strategy<Value = Setup> {
 }
 
 /// Removes the changes that make the plan impossible.
-fn possible(mut setup: Setup) -> Setup {
-    while let Err(fault) = plan(&setup) {
-        setup.changes.remove(fault.at.expect("the start is possible"));
+fn without_impossible_changes(mut setup: Setup) -> Setup {
+    while let Err(error) = plan(&setup) {
+        setup.changes.remove(error.at.expect("the start is possible"));
     }
     setup
 }
 
 proptest! {
     #[test]
-    fn every_key_has_one_owner_that_is_there(setup in any_setup()) {
+    fn every_key_has_one_existing_owner(setup in any_setup()) {
         let outcome = outcome(&setup);
         prop_assert_eq!(outcome.states.len(), setup.changes.len() + 1);
         for state in &outcome.states {
@@ -270,7 +270,7 @@ proptest! {
     }
 
     #[test]
-    fn what_is_sent_is_received(setup in any_setup()) {
+    fn keys_sent_and_received_balance(setup in any_setup()) {
         let outcome = outcome(&setup);
         for (at, stage) in outcome.stages.iter().enumerate() {
             prop_assert_eq!(stage.loads.iter().map(|load| load.n_received).sum::<u32>(), stage.n_moved);
@@ -289,21 +289,21 @@ proptest! {
     }
 
     #[test]
-    fn pieces_change_nothing(setup in any_setup(), units in 1u32..500) {
+    fn slicing_the_job_does_not_change_its_result(setup in any_setup(), units in 1u32..500) {
         let mut plan = plan(&setup).expect("possible");
         let mut permille = 0;
-        let in_pieces = loop {
+        let sliced = loop {
             if let Some(outcome) = plan.advance(units) {
                 break outcome;
             }
             prop_assert!(plan.done_permille() >= permille);
             permille = plan.done_permille();
         };
-        prop_assert_eq!(in_pieces, outcome(&setup));
+        prop_assert_eq!(sliced, outcome(&setup));
     }
 
     #[test]
-    fn consistent_schemes_move_only_to_who_comes_and_from_who_goes(setup in any_setup()) {
+    fn consistent_schemes_move_no_keys_between_remaining_nodes(setup in any_setup()) {
         prop_assume!(!matches!(setup.scheme, Scheme::Dynamic { .. } | Scheme::ModN));
         for stage in outcome(&setup).stages {
             // Quotas are rounded, so with weights a remaining node may lose its odd shard to another.
@@ -318,7 +318,7 @@ proptest! {
     }
 
     #[test]
-    fn a_link_of_changes_is_read_as_it_was_written(setup in any_setup()) {
+    fn changes_round_trip(setup in any_setup()) {
         let text = faultline_model::placement::rebalance::write_changes(&setup.changes);
         prop_assert_eq!(parse_changes(&text), Ok(setup.changes));
     }

@@ -5,8 +5,8 @@ use expect_test::{Expect, expect};
 use faultline_model::block_diagram::Diagram;
 use faultline_model::maths::availability::{CommonCause, evaluate};
 use faultline_model::maths::confidence::Interval;
-use faultline_model::maths::outages::{BARS_MAX, Bars, Settings, Simulation, YEARS_MAX, simulate};
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::outages::{BARS_MAX, OutageTimeline, Settings, Simulation, YEARS_MAX, simulate};
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 use proptest::prelude::*;
 
@@ -25,8 +25,8 @@ fn beta(percent: u32) -> CommonCause {
 }
 
 /// Describes the first simulated year: each outage's start (day and hour) and duration.
-fn story(simulation: &Simulation) -> String {
-    let line = |bars: &Bars| {
+fn describe_first_year(simulation: &Simulation) -> String {
+    let line = |bars: &OutageTimeline| {
         let id = if bars.id.is_empty() { "system" } else { &bars.id };
         let each = bars.down.iter().map(|(from, to)| {
             let (day, hour) = (from.0 / Tick::DAY.0 + 1, from.0 % Tick::DAY.0 / Tick::HOUR.0);
@@ -39,7 +39,7 @@ fn story(simulation: &Simulation) -> String {
 }
 
 fn check(text: &str, settings: Settings, expect: Expect) {
-    expect.assert_eq(&story(&run(text, settings)));
+    expect.assert_eq(&describe_first_year(&run(text, settings)));
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_year_of_two_databases_behind_a_load_balancer() {
 }
 
 #[test]
-fn a_common_cause_takes_all_replicas_at_once() {
+fn a_common_cause_fails_all_replicas_at_once() {
     let settings = Settings { years_max: 1, default_mttr: Tick::DAY, common_cause: beta(50), ..Settings::new(7) };
     check(
         "1 of 2 app 97%",
@@ -114,17 +114,17 @@ fn a_replay_is_the_same_simulation() {
 }
 
 #[test]
-fn one_more_component_changes_no_others_outages() {
+fn adding_a_component_leaves_the_others_outages_unchanged() {
     let before = run("lb 99% > (db1 98% | db2 98%)", Settings::new(1));
     let after = run("new 97% > lb 99% > (db1 98% | db2 98% | db3 90%) > 2 of 3 app 95%", Settings::new(1));
     for bars in &before.instances {
-        let same = after.instances.iter().find(|other| other.id == bars.id).expect("it still stands there");
+        let same = after.instances.iter().find(|other| other.id == bars.id).expect("the instance still exists");
         assert_eq!(bars, same);
     }
 }
 
 #[test]
-fn another_value_changes_no_others_outages() {
+fn changing_a_component_leaves_the_others_outages_unchanged() {
     let before = run("a 99% > b 98%", Settings::new(3));
     let after = run("a 90% > b 98%", Settings::new(3));
     assert_eq!(before.instances[1], after.instances[1]);
@@ -132,7 +132,7 @@ fn another_value_changes_no_others_outages() {
 }
 
 #[test]
-fn fewer_years_are_the_first_of_more_years() {
+fn a_shorter_simulation_is_a_prefix_of_a_longer_one() {
     let few = run("a 99% | b 98%", Settings { years_max: 10, ..Settings::new(5) });
     let more = run("a 99% | b 98%", Settings { years_max: 50, ..Settings::new(5) });
     assert_eq!((few.n_years(), more.n_years()), (10, 50));
@@ -141,7 +141,7 @@ fn fewer_years_are_the_first_of_more_years() {
 }
 
 #[test]
-fn the_interval_covers_the_closed_form_about_as_often_as_it_says() {
+fn the_confidence_interval_has_its_nominal_coverage() {
     let cases = [
         ("a 95% mttr 20h > b 97% mttr 20h", 0),
         ("a 80% mttr 10h | b 85% mttr 10h", 0),
@@ -169,11 +169,11 @@ fn years_start_in_the_steady_state() {
     let simulation = run("a 50% mttr 100d", Settings::new(11));
     let down = simulation.mean().down;
     assert!((down - 0.5).abs() < 0.05, "{down}");
-    assert_eq!(simulation.interval.contains(Chance::from_down(0.5)), Some(true));
+    assert_eq!(simulation.interval.contains(Probability::from_down(0.5)), Some(true));
 }
 
 #[test]
-fn outages_come_as_often_as_the_closed_form_says() {
+fn outage_frequency_matches_the_closed_form() {
     let cases =
         [("a 99% > b 98%", 0), ("a 95% | b 90%", 0), ("2 of 3 app 97% > (a 90% | b 95% | a)", 0), ("1 of 2 a 98%", 20)];
     for (text, percent) in cases {
@@ -189,7 +189,7 @@ fn outages_come_as_often_as_the_closed_form_says() {
 }
 
 #[test]
-fn nothing_seen_gives_a_bound_and_not_a_certainty() {
+fn no_observed_outage_gives_an_upper_bound_on_the_rate() {
     let simulation = run("a 99.99% | b 99.99%", Settings { years_max: 5, ..Settings::new(1) });
     assert_eq!((simulation.n_outages, simulation.is_rough()), (0, true));
     let Interval::NoOutageSeen { rate_max_per_year } = simulation.interval else { panic!("nothing was seen") };
@@ -197,13 +197,13 @@ fn nothing_seen_gives_a_bound_and_not_a_certainty() {
 }
 
 #[test]
-fn always_up_and_always_down_are_no_special_cases() {
+fn always_up_and_always_down_are_handled() {
     let up = run("a 100%", Settings::new(1));
-    assert_eq!((up.mean(), up.n_outages, up.n_years()), (Chance::UP, 0, YEARS_MAX));
+    assert_eq!((up.mean(), up.n_outages, up.n_years()), (Probability::UP, 0, YEARS_MAX));
     let down = run("a 0%", Settings::new(1));
-    assert_eq!((down.mean(), down.n_outages_begun), (Chance::DOWN, 0));
+    assert_eq!((down.mean(), down.n_outages_begun), (Probability::DOWN, 0));
     assert_eq!(down.system.down, [(Tick::ZERO, Tick::YEAR)]);
-    assert_eq!(down.interval, Interval::Student { low: Chance::DOWN, high: Chance::DOWN });
+    assert_eq!(down.interval, Interval::Student { low: Probability::DOWN, high: Probability::DOWN });
 }
 
 #[test]
@@ -222,7 +222,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn any_diagram_is_simulated_or_refused(
+    fn any_diagram_is_simulated_or_rejected(
         diagram in common::diagrams(common::specs()),
         seed: u64,
         percent in 0..=100u32,
@@ -240,16 +240,16 @@ proptest! {
     }
 
     #[test]
-    fn the_system_is_down_when_its_structure_says(diagram in common::diagrams(common::specs()), seed: u64) {
+    fn system_outages_follow_from_the_structure_function(diagram in common::diagrams(common::specs()), seed: u64) {
         let settings = Settings { years_max: 1, ..Settings::new(seed) };
         let Ok(simulation) = simulate(&diagram, &settings) else { return Ok(()) };
         let rows = simulation.instances.iter().chain([&simulation.system]);
         if rows.clone().any(|bars| bars.n_not_kept() > 0) {
             return Ok(());
         }
-        let is_down = |bars: &Bars, tick: Tick| bars.down.iter().any(|(from, to)| *from <= tick && tick < *to);
-        let turns = rows.flat_map(|bars| bars.down.iter().flat_map(|(from, to)| [*from, *to]));
-        for tick in turns.filter(|tick| *tick < Tick::YEAR).take(200) {
+        let is_down = |bars: &OutageTimeline, tick: Tick| bars.down.iter().any(|(from, to)| *from <= tick && tick < *to);
+        let transitions = rows.flat_map(|bars| bars.down.iter().flat_map(|(from, to)| [*from, *to]));
+        for tick in transitions.filter(|tick| *tick < Tick::YEAR).take(200) {
             let mut is_instance_up = |id: &str| {
                 let bars = simulation.instances.iter().find(|bars| bars.id == id).expect("a known instance");
                 !is_down(bars, tick)

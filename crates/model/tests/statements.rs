@@ -15,10 +15,10 @@ const CALLS_AND_IDS: LogKind = LogKind::Statement(Substitutes::CallsAndIds);
 
 /// Asserts the log, the leader's table and the differences on a single follower.
 fn check(script: &str, kind: LogKind, expect: Expect) {
-    expect.assert_eq(&replay_text(&go(script, Setting { n_followers: 1, ..Setting::new(kind, 7) })));
+    expect.assert_eq(&replay_text(&run_script(script, Setting { n_followers: 1, ..Setting::new(kind, 7) })));
 }
 
-fn go(script: &str, setting: Setting) -> ReplayOutcome {
+fn run_script(script: &str, setting: Setting) -> ReplayOutcome {
     let script: Script = script.parse().expect("a script");
     run(&script, &setting)
 }
@@ -53,7 +53,7 @@ fn replay_text(outcome: &ReplayOutcome) -> String {
 }
 
 #[test]
-fn a_statement_without_calls_has_the_same_effect_everywhere() {
+fn deterministic_statements_replicate_exactly() {
     check(
         "insert author=ann\ninsert author=bob\nupdate likes=likes+1 where likes<10",
         STATEMENT,
@@ -68,7 +68,7 @@ fn a_statement_without_calls_has_the_same_effect_everywhere() {
 }
 
 #[test]
-fn every_replica_asks_its_own_clock_and_draws_its_own_number() {
+fn now_and_random_differ_on_every_replica() {
     check(
         "insert author=ann likes=RANDOM() at=NOW()",
         STATEMENT,
@@ -82,7 +82,7 @@ fn every_replica_asks_its_own_clock_and_draws_its_own_number() {
 }
 
 #[test]
-fn a_value_put_in_by_the_leader_cures_calls() {
+fn substituting_calls_on_the_leader_prevents_divergence() {
     check(
         "insert author=ann likes=RANDOM() at=NOW()",
         CALLS,
@@ -94,7 +94,7 @@ fn a_value_put_in_by_the_leader_cures_calls() {
 }
 
 #[test]
-fn ids_follow_the_order_of_the_commits() {
+fn auto_increment_ids_follow_commit_order_on_followers() {
     let script = "T1: insert author=ann\nT2: insert author=bob\ncommit T2\ncommit T1";
     check(
         script,
@@ -121,7 +121,7 @@ fn ids_follow_the_order_of_the_commits() {
 }
 
 #[test]
-fn a_rollback_leaves_a_hole_that_followers_do_not_have() {
+fn a_rollback_leaves_an_id_gap_only_on_the_leader() {
     check(
         "T1: insert author=ann\nrollback T1\ninsert author=bob",
         CALLS,
@@ -135,7 +135,7 @@ fn a_rollback_leaves_a_hole_that_followers_do_not_have() {
 }
 
 #[test]
-fn a_condition_finds_other_rows_if_commits_come_in_another_order() {
+fn a_condition_matches_other_rows_if_commits_are_reordered() {
     let script = "insert author=ann\nT1: update likes=likes+1 where author=ann\nT2: insert author=ann\n\
                   commit T2\ncommit T1";
     check(
@@ -164,7 +164,7 @@ fn a_condition_finds_other_rows_if_commits_come_in_another_order() {
 }
 
 #[test]
-fn a_count_depends_on_what_is_there() {
+fn count_depends_on_commit_order() {
     check(
         "T1: insert author=ann likes=COUNT()\nT2: insert author=bob\ncommit T2\ncommit T1",
         CALLS_AND_IDS,
@@ -179,7 +179,7 @@ fn a_count_depends_on_what_is_there() {
 }
 
 #[test]
-fn a_deletion_takes_what_it_finds() {
+fn a_delete_depends_on_commit_order() {
     check(
         "insert author=ann likes=9;T1: delete where likes>5;T2: insert author=bob likes=7;commit T2;commit T1",
         CALLS_AND_IDS,
@@ -194,7 +194,7 @@ fn a_deletion_takes_what_it_finds() {
 }
 
 #[test]
-fn two_causes_are_both_named() {
+fn a_difference_with_two_causes_reports_both() {
     check(
         "T1: insert author=ann at=NOW()\nT2: insert author=bob at=NOW()\ncommit T2\ncommit T1",
         STATEMENT,
@@ -212,7 +212,7 @@ fn two_causes_are_both_named() {
 }
 
 #[test]
-fn a_row_log_says_what_came_out() {
+fn a_row_log_records_results() {
     check(
         "insert author=ann likes=RANDOM() at=NOW()\ninsert author=bob\nupdate likes=likes*2\ndelete where author=bob",
         LogKind::Row,
@@ -228,7 +228,7 @@ fn a_row_log_says_what_came_out() {
 }
 
 #[test]
-fn a_write_ahead_log_says_which_bytes_went_where() {
+fn a_write_ahead_log_records_page_bytes() {
     check(
         "insert author=ann likes=300\ninsert author=bob\ndelete where id=1\ninsert author=cy at=NOW()",
         LogKind::WriteAhead,
@@ -244,10 +244,10 @@ fn a_write_ahead_log_says_which_bytes_went_where() {
 }
 
 #[test]
-fn only_the_write_ahead_log_needs_the_same_storage() {
+fn only_the_write_ahead_log_needs_the_same_storage_version() {
     let other = |kind| {
         let setting = Setting { follower_version: STORAGE_VERSION + 1, n_followers: 1, ..Setting::new(kind, 7) };
-        go("insert author=ann;update likes=5", setting)
+        run_script("insert author=ann;update likes=5", setting)
     };
     let refused = other(LogKind::WriteAhead);
     assert!(refused.is_unreadable);
@@ -284,7 +284,7 @@ fn a_changed_row_is_locked_until_its_transaction_ends() {
 }
 
 #[test]
-fn a_transaction_sees_its_own_changes_and_no_open_ones() {
+fn a_transaction_sees_its_own_changes_but_no_uncommitted_ones() {
     check(
         "T1: insert author=ann;T1: update likes=likes+1;T2: insert author=bob likes=COUNT();commit T1;commit T2;\
          T2: update likes=likes-5;commit T2",
@@ -302,7 +302,7 @@ fn a_transaction_sees_its_own_changes_and_no_open_ones() {
 }
 
 #[test]
-fn numbers_stop_at_the_limit() {
+fn numbers_saturate_at_the_limit() {
     check(
         "insert author=ann likes=999999;update likes=likes*999999;update at=at-1",
         LogKind::Row,
@@ -316,17 +316,18 @@ fn numbers_stop_at_the_limit() {
 }
 
 #[test]
-fn another_seed_is_another_luck_and_the_same_seed_the_same() {
-    let at = |seed| go("insert author=ann likes=RANDOM() at=NOW()", Setting::new(STATEMENT, seed));
+fn the_seed_determines_the_result() {
+    let at = |seed| run_script("insert author=ann likes=RANDOM() at=NOW()", Setting::new(STATEMENT, seed));
     assert_eq!(at(7), at(7));
     assert_ne!(at(7).followers, at(8).followers);
-    assert_ne!(at(7).followers[0], at(7).followers[1], "followers are not alike either");
+    assert_ne!(at(7).followers[0], at(7).followers[1], "followers also differ from each other");
 }
 
 #[test]
-fn followers_are_between_one_and_five() {
-    let n =
-        |n_followers| go("insert author=ann", Setting { n_followers, ..Setting::new(STATEMENT, 7) }).followers.len();
+fn the_follower_count_is_clamped_to_one_to_five() {
+    let n = |n_followers| {
+        run_script("insert author=ann", Setting { n_followers, ..Setting::new(STATEMENT, 7) }).followers.len()
+    };
     assert_eq!([n(0), n(1), n(5), n(9)], [1, 1, 5, 5]);
 }
 
@@ -335,11 +336,11 @@ fn check_notation(text: &str, expect: Expect) {
     let (script, bad) = parse_script(text);
     let bad = bad.iter().map(|bad| format!("\n{bad}"));
     expect.assert_eq(&format!("{script}{}", bad.collect::<String>()));
-    assert_eq!(script.to_string().parse::<Script>(), Ok(script), "what is written reads back");
+    assert_eq!(script.to_string().parse::<Script>(), Ok(script), "the script round-trips");
 }
 
 #[test]
-fn every_line_of_the_notation_reads_as_it_is_written() {
+fn every_kind_of_line_round_trips() {
     let all = "insert author=ann likes=3 at=NOW();update likes=likes+1 where likes<10;update author=bob where id=1;\
                delete where likes>5;delete;T1: update likes=likes-2 at=RANDOM() where at>=5;T9: insert author=x likes=COUNT();\
                update likes=likes*2 where author!=ann;update likes=-3 where likes<=-1;commit T9;rollback T1;T1: delete;commit T1";
@@ -349,7 +350,7 @@ fn every_line_of_the_notation_reads_as_it_is_written() {
 }
 
 #[test]
-fn spaces_commas_and_order_are_forgiven() {
+fn spaces_commas_and_column_order_are_flexible() {
     check_notation(
         "  insert likes = 3 , author = ann\n\n T1 : update likes = likes + 1 where likes < 10\n commit  t1 ;\n \
          update at=now() where likes != 2",
@@ -360,7 +361,7 @@ fn spaces_commas_and_order_are_forgiven() {
 }
 
 #[test]
-fn what_is_no_line_is_named_with_its_fix_and_the_rest_kept() {
+fn invalid_lines_are_reported_with_a_hint_and_valid_ones_kept() {
     check_notation(
         "select everything\ninsert likes=3\ninsert author=Ann\ninsert id=3 author=ann\ninsert author=ann author=bob\n\
          insert author=ann where id=1\ninsert author=ann likes=likes+1\nupdate\nupdate likes\nupdate size=3\n\
@@ -440,7 +441,7 @@ fn serial(script: &Script) -> Script {
 
 proptest! {
     #[test]
-    fn rows_and_pages_leave_no_difference(script in script(), seed: u64) {
+    fn row_and_write_ahead_logs_never_diverge(script in script(), seed: u64) {
         for kind in [LogKind::Row, LogKind::WriteAhead] {
             let outcome = run(&script, &Setting { n_followers: 3, ..Setting::new(kind, seed) });
             prop_assert_eq!(&outcome.differences, &[]);
@@ -449,14 +450,14 @@ proptest! {
     }
 
     #[test]
-    fn statements_leave_none_if_they_are_deterministic_and_one_after_the_other(script in script(), seed: u64) {
+    fn serial_deterministic_statements_never_diverge(script in script(), seed: u64) {
         let outcome = run(&serial(&script), &Setting { n_followers: 3, ..Setting::new(STATEMENT, seed) });
         prop_assert_eq!(&outcome.differences, &[]);
         prop_assert!(outcome.followers.iter().all(|table| *table == outcome.leader));
     }
 
     #[test]
-    fn differences_are_what_differs(script in script(), seed: u64) {
+    fn differences_are_reported_exactly_when_tables_differ(script in script(), seed: u64) {
         for kind in [STATEMENT, CALLS, CALLS_AND_IDS] {
             let outcome = run(&script, &Setting { n_followers: 1, ..Setting::new(kind, seed) });
             prop_assert_eq!(outcome.differences.is_empty(), outcome.followers[0] == outcome.leader);
@@ -465,7 +466,7 @@ proptest! {
     }
 
     #[test]
-    fn the_kind_of_the_log_makes_no_difference_to_the_leader(script in script(), seed: u64) {
+    fn the_log_format_does_not_affect_the_leader(script in script(), seed: u64) {
         let leader = |kind| run(&script, &Setting::new(kind, seed)).leader;
         for kind in [CALLS, CALLS_AND_IDS, LogKind::Row, LogKind::WriteAhead] {
             prop_assert_eq!(leader(kind), leader(STATEMENT));
@@ -473,14 +474,14 @@ proptest! {
     }
 
     #[test]
-    fn a_replay_is_equal_and_a_script_survives_its_notation(script in script(), seed: u64) {
+    fn a_reparsed_script_gives_the_same_result(script in script(), seed: u64) {
         let setting = Setting::new(STATEMENT, seed);
         let again: Script = script.to_string().parse().expect("a script");
         prop_assert_eq!(run(&again, &setting), run(&script, &setting));
     }
 
     #[test]
-    fn any_text_is_read_without_a_panic(text in "([a-zT1-3:=<>!+*()-]{1,8}[ ,;\n]){0,12}", any in ".*") {
+    fn any_text_parses_and_runs_without_a_panic(text in "([a-zT1-3:=<>!+*()-]{1,8}[ ,;\n]){0,12}", any in ".*") {
         for text in [text, any] {
             let (script, _) = parse_script(&text);
             run(&script, &Setting::new(STATEMENT, 1));

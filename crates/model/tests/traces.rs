@@ -6,10 +6,10 @@ use std::path::PathBuf;
 
 use expect_test::expect_file;
 
-use crate::support::{Story, parse};
+use crate::support::{LogRunner, parse};
 
 /// Separates a scenario from its expected output.
-const RULE: &str = "---\n";
+const SEPARATOR: &str = "---\n";
 
 macro_rules! traces {
     ($($protocol:ident: $($behaviour:ident)+;)+) => {
@@ -113,15 +113,15 @@ fn folder() -> PathBuf {
 fn check(protocol: &str, behaviour: &str) {
     let path = folder().join(protocol).join(format!("{behaviour}.trace"));
     let text = std::fs::read_to_string(&path).unwrap_or_else(|_| panic!("{} holds the scenario", path.display()));
-    let scenario = text.split(RULE).next().unwrap_or_default();
+    let scenario = text.split(SEPARATOR).next().unwrap_or_default();
     let (cluster, setup) = parse(scenario);
-    let story = cluster.ask(&setup, &Story);
+    let log = cluster.run_with(&setup, &LogRunner);
     let gap = if scenario.ends_with('\n') { "" } else { "\n" };
-    expect_file![path].assert_eq(&format!("{scenario}{gap}{RULE}{story}"));
+    expect_file![path].assert_eq(&format!("{scenario}{gap}{SEPARATOR}{log}"));
 }
 
 #[test]
-fn every_file_is_named_here() {
+fn every_trace_file_is_listed() {
     let mut files = Vec::new();
     for protocol in std::fs::read_dir(folder()).expect("the folder of traces").flatten() {
         for file in std::fs::read_dir(protocol.path()).expect("a protocol's folder").flatten() {
@@ -130,7 +130,7 @@ fn every_file_is_named_here() {
         }
     }
     files.sort();
-    let mut named = NAMED.to_vec();
-    named.sort();
-    assert_eq!(files, named);
+    let mut listed = NAMED.to_vec();
+    listed.sort();
+    assert_eq!(files, listed);
 }

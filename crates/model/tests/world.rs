@@ -1,20 +1,20 @@
 //! Tests of client routing, sites and leadership intervals.
 
 use expect_test::{Expect, expect};
-use faultline_model::leadership::{Reign, reigns, without_able_leader, without_leader};
+use faultline_model::leadership::{LeadershipInterval, leadership_intervals, without_able_leader, without_leader};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
-use crate::support::{Part, parse};
+use crate::support::{RunMode, parse};
 
 fn recording_of(text: &str) -> Box<dyn Recording> {
     let (cluster, setup) = parse(text);
-    cluster.ask(&setup, &Part::Whole).recording
+    cluster.run_with(&setup, &RunMode::Whole).recording
 }
 
 /// Asserts each operation's invocation and response times and its coordinator.
-fn check_asked(text: &str, expect: Expect) {
+fn assert_routing(text: &str, expect: Expect) {
     let recording = recording_of(text);
     let line = |operation: &faultline_model::history::Operation| {
         let returned = operation.returned.map(ms).unwrap_or_default();
@@ -24,18 +24,18 @@ fn check_asked(text: &str, expect: Expect) {
 }
 
 /// Asserts a run's leadership intervals and its leaderless time.
-fn check_led(text: &str, expect: Expect) {
+fn assert_leadership(text: &str, expect: Expect) {
     let recording = recording_of(text);
-    let line = |Reign { replica, term, from, to }: &Reign| {
+    let line = |LeadershipInterval { replica, term, from, to }: &LeadershipInterval| {
         format!("r{replica} in term {term}: {}–{}\n", ms(*from), to.map(ms).unwrap_or_default())
     };
-    let lines: String = reigns(&*recording).iter().map(line).collect();
+    let lines: String = leadership_intervals(&*recording).iter().map(line).collect();
     expect.assert_eq(&format!("{lines}{} of {} ms without", ms(without_leader(&*recording)), ms(recording.end())));
 }
 
 #[test]
 fn a_client_asks_its_own_replica_even_if_that_is_down() {
-    check_asked(
+    assert_routing(
         "single-leader n=3
          network clients=5 patience=10 routing=own
          0 crash r1
@@ -53,8 +53,8 @@ fn a_client_asks_its_own_replica_even_if_that_is_down() {
 }
 
 #[test]
-fn a_sticky_client_stays_until_its_replica_is_down_and_then_for_good() {
-    check_asked(
+fn a_sticky_client_switches_for_good_when_its_replica_is_down() {
+    assert_routing(
         "single-leader n=3
          network clients=2 patience=10 routing=sticky
          0 read c1 x
@@ -76,8 +76,8 @@ fn a_sticky_client_stays_until_its_replica_is_down_and_then_for_good() {
 }
 
 #[test]
-fn a_sticky_client_leaves_a_replica_that_does_not_answer_in_time() {
-    check_asked(
+fn a_sticky_client_switches_after_a_timeout() {
+    assert_routing(
         "single-leader n=3
          network clients=2 patience=10 routing=sticky
          0 partition c1 | r1
@@ -94,8 +94,8 @@ fn a_sticky_client_leaves_a_replica_that_does_not_answer_in_time() {
 }
 
 #[test]
-fn a_client_that_rotates_skips_those_that_are_down() {
-    check_asked(
+fn round_robin_skips_crashed_replicas() {
+    assert_routing(
         "single-leader n=3
          network clients=2 patience=10 routing=rotate
          0 read c1 x
@@ -116,8 +116,8 @@ fn a_client_that_rotates_skips_those_that_are_down() {
 }
 
 #[test]
-fn if_all_are_down_a_client_asks_where_it_is() {
-    check_asked(
+fn a_client_keeps_its_replica_if_all_are_down() {
+    assert_routing(
         "single-leader n=2
          network clients=2 patience=10 routing=sticky
          0 crash r0
@@ -130,8 +130,8 @@ fn if_all_are_down_a_client_asks_where_it_is() {
 }
 
 #[test]
-fn clients_stand_at_sites_in_turn_and_ask_the_first_replica_there() {
-    check_asked(
+fn clients_are_spread_over_sites_and_use_the_local_replica() {
+    assert_routing(
         "single-leader n=4
          network clients=3 sites=2 between=50
          0 read c0 x
@@ -149,7 +149,7 @@ fn clients_stand_at_sites_in_turn_and_ask_the_first_replica_there() {
 
 #[test]
 fn a_message_between_sites_takes_longer_each_way() {
-    check_asked(
+    assert_routing(
         "single-leader n=4 reads=leader acks=1
          network clients=2 sites=2 between=50 latency=2ms
          0 write c0 x=1
@@ -164,8 +164,8 @@ fn a_message_between_sites_takes_longer_each_way() {
 }
 
 #[test]
-fn a_reign_ends_with_a_crash_with_a_newer_term_or_not_at_all() {
-    check_led(
+fn leadership_ends_with_a_crash_a_newer_term_or_never() {
+    assert_leadership(
         "single-leader n=3 failover=on ping=20 timeout=30 retry=40
          network clients=1 seed=1 settle=10
          10 crash r0
@@ -182,8 +182,8 @@ fn a_reign_ends_with_a_crash_with_a_newer_term_or_not_at_all() {
 }
 
 #[test]
-fn while_two_lead_nobody_is_missed() {
-    check_led(
+fn overlapping_leaders_leave_no_leaderless_time() {
+    assert_leadership(
         "single-leader n=3 failover=on ping=20 timeout=30 retry=40
          network clients=1 seed=1 settle=10
          5 partition r0 | r1 r2
@@ -198,25 +198,25 @@ fn while_two_lead_nobody_is_missed() {
 
 /// Asserts the milliseconds, out of 100, in which no leader could reach a quorum of 1, 2 and 3 replicas.
 #[track_caller]
-fn check_able(steps: &str, expect: [u64; 3]) {
+fn assert_time_without_quorum(steps: &str, expect: [u64; 3]) {
     let recording = recording_of(&format!("single-leader n=3\nnetwork patience=10\n{steps}\n90 read c0 x"));
     let without = [1, 2, 3].map(|n_needed| without_able_leader(&*recording, n_needed, Tick(100_000)));
     assert_eq!(without, expect.map(|ms| Tick(ms * 1_000)), "{steps}");
 }
 
 #[test]
-fn a_leader_is_able_while_it_reaches_as_many_as_it_needs() {
-    check_able("10 crash r1", [0, 0, 90]);
-    check_able("10 crash r1\n30 restart r1\n40 crash r0\n45 restart r0", [5, 5, 25]);
-    check_able("10 partition r0 | r1 r2\n20 heal r0 | r1\n40 heal", [0, 10, 30]);
+fn time_without_a_quorum_depends_on_the_quorum_size() {
+    assert_time_without_quorum("10 crash r1", [0, 0, 90]);
+    assert_time_without_quorum("10 crash r1\n30 restart r1\n40 crash r0\n45 restart r0", [5, 5, 25]);
+    assert_time_without_quorum("10 partition r0 | r1 r2\n20 heal r0 | r1\n40 heal", [0, 10, 30]);
     // A one-way partition is enough, and partitions from clients do not count.
-    check_able("10 partition r1 > r0\n20 partition r0 | c0", [0, 0, 90]);
-    check_able("10 crash r7\n20 partition r0 | r7", [0, 0, 0]);
+    assert_time_without_quorum("10 partition r1 > r0\n20 partition r0 | c0", [0, 0, 90]);
+    assert_time_without_quorum("10 crash r7\n20 partition r0 | r7", [0, 0, 0]);
 }
 
 #[test]
 fn a_cold_standby_leads_when_it_has_started_up() {
-    check_led(
+    assert_leadership(
         "single-leader n=2 failover=on ping=20 timeout=30 majority=off startup=70
          network clients=1 seed=1 settle=10
          10 crash r0

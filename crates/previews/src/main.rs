@@ -15,7 +15,7 @@ use og_image::{Page, Painter};
 fn main() -> std::process::ExitCode {
     match run(&env::args().skip(1).collect::<Vec<_>>()) {
         Ok(n) => {
-            println!("{n} pictures for links drawn");
+            println!("Rendered {n} preview images");
             std::process::ExitCode::SUCCESS
         }
         Err(message) => {
@@ -33,16 +33,17 @@ fn run(arguments: &[String]) -> Result<usize, String> {
     };
     let (styles, pages, out) = (folder("--styles")?, folder("--pages")?, folder("--out")?);
     // The global style sheet goes first, so that a lab's own rules override it.
-    let mut paths = listed(&styles, "css")?;
+    let mut paths = list_files(&styles, "css")?;
     paths.sort_by_key(|path| (path.file_name() != Some("app.css".as_ref()), path.clone()));
-    paths.extend(listed(&styles.join("labs"), "css")?);
+    paths.extend(list_files(&styles.join("labs"), "css")?);
     let sheets = paths.iter().map(|path| read(path)).collect::<Result<Vec<_>, _>>()?;
     let painter = Painter::new(&sheets);
     fs::create_dir_all(&out).map_err(|error| format!("{}: {error}", out.display()))?;
-    let paths = listed(&pages, "txt")?;
+    let paths = list_files(&pages, "txt")?;
     for path in &paths {
         let text = read(path)?;
-        let page = page(&text).ok_or(format!("{} does not say what stands on the sheet", path.display()))?;
+        let page =
+            parse_page(&text).ok_or(format!("{} needs a title, a description and a class line", path.display()))?;
         let png = painter.png(&page).map_err(|error| format!("{}: {error}", path.display()))?;
         let target = out.join(path.file_stem().unwrap_or_default()).with_extension("png");
         fs::write(&target, png).map_err(|error| format!("{}: {error}", target.display()))?;
@@ -51,11 +52,11 @@ fn run(arguments: &[String]) -> Result<usize, String> {
 }
 
 /// Lists a folder's files with an extension, sorted by name.
-fn listed(folder: &Path, ending: &str) -> Result<Vec<PathBuf>, String> {
+fn list_files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, String> {
     let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let paths = entries.map(|entry| entry.map(|entry| entry.path())).collect::<Result<Vec<_>, _>>();
     let mut paths = paths.map_err(|error| format!("{}: {error}", folder.display()))?;
-    paths.retain(|path| path.extension() == Some(ending.as_ref()));
+    paths.retain(|path| path.extension() == Some(extension.as_ref()));
     paths.sort();
     Ok(paths)
 }
@@ -65,7 +66,7 @@ fn read(path: &Path) -> Result<String, String> {
 }
 
 /// Parses a file written by the prerenderer.
-fn page(text: &str) -> Option<Page<'_>> {
+fn parse_page(text: &str) -> Option<Page<'_>> {
     let mut parts = text.splitn(4, '\n');
     let (title, description, class) = (parts.next()?, parts.next()?, parts.next()?);
     let svg = parts.next().unwrap_or_default();

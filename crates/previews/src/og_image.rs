@@ -7,7 +7,7 @@
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{self, Options, Tree, fontdb::Database};
 
-use crate::styles::{Styles, TEXT_FONT, escaped};
+use crate::styles::{Styles, TEXT_FONT, escape_xml};
 
 /// The image size in pixels.
 pub const SIZE: (u32, u32) = (1_200, 630);
@@ -40,7 +40,7 @@ impl Layout {
     }
 
     /// Returns the layout in which an SVG of this size is largest.
-    fn of(size: [f32; 2]) -> &'static Layout {
+    fn best_for(size: [f32; 2]) -> &'static Layout {
         let [beside, below] = &LAYOUTS;
         if below.scale(size) > beside.scale(size) { below } else { beside }
     }
@@ -82,7 +82,7 @@ impl<'a> Painter<'a> {
     /// Fails if the lab's SVG is invalid.
     pub fn png(&self, page: &Page) -> Result<Vec<u8>, String> {
         let tree = Tree::from_str(&self.svg(page)?, &self.options).map_err(|error| error.to_string())?;
-        let mut pixels = Pixmap::new(SIZE.0, SIZE.1).ok_or("a sheet has a size")?;
+        let mut pixels = Pixmap::new(SIZE.0, SIZE.1).ok_or("the image size is zero")?;
         resvg::render(&tree, Transform::identity(), &mut pixels.as_mut());
         pixels.encode_png().map_err(|error| error.to_string())
     }
@@ -92,10 +92,10 @@ impl<'a> Painter<'a> {
         let paper = self.styles.root("--paper");
         let (layout, picture) = match page.picture {
             Some(picture) => self.card(picture)?,
-            None => (&PLAIN, self.mark(780.0, 110.0, 17.0, 0.1)),
+            None => (&PLAIN, self.logo(780.0, 110.0, 17.0, 0.1)),
         };
         let text = self.text(page, layout);
-        let brand = self.mark(MARGIN, MARGIN - 8.0, 1.3, 1.0);
+        let brand = self.logo(MARGIN, MARGIN - 8.0, 1.3, 1.0);
         Ok(format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\">\
              <rect width=\"{width}\" height=\"{height}\" fill=\"{paper}\"/>{picture}{brand}{text}</svg>"
@@ -103,7 +103,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Draws the logo: rock strata with a fault line.
-    fn mark(&self, x: f32, y: f32, scale: f32, opacity: f32) -> String {
+    fn logo(&self, x: f32, y: f32, scale: f32, opacity: f32) -> String {
         let (layers, fault) = (self.styles.root("--ink"), self.styles.root("--bad"));
         format!(
             "<g transform=\"translate({x} {y}) scale({scale})\" opacity=\"{opacity}\" stroke-width=\"2.6\" stroke-linecap=\"round\">\
@@ -118,12 +118,12 @@ impl<'a> Painter<'a> {
         let [x, mut y, width] = layout.text;
         let (title_px, body_px) = (layout.title_px, layout.body_px);
         let mut text = self.line("Faultline", MARGIN + 50.0, MARGIN + 22.0, 26.0, "700", &ink);
-        for line in self.lines(page.title, width, title_px, "700") {
+        for line in self.wrap(page.title, width, title_px, "700") {
             text.push_str(&self.line(&line, x, y, title_px, "700", &ink));
             y += title_px * 1.16;
         }
         y += body_px * 1.95 - title_px * 1.16;
-        for line in self.lines(page.description, width, body_px, "400") {
+        for line in self.wrap(page.description, width, body_px, "400") {
             text.push_str(&self.line(&line, x, y, body_px, "400", &soft));
             y += body_px * 1.42;
         }
@@ -133,17 +133,17 @@ impl<'a> Painter<'a> {
     fn line(&self, text: &str, x: f32, y: f32, px: f32, weight: &str, colour: &str) -> String {
         format!(
             "<text x=\"{x}\" y=\"{y}\" font-size=\"{px}\" font-weight=\"{weight}\" fill=\"{colour}\">{}</text>",
-            escaped(text)
+            escape_xml(text)
         )
     }
 
     /// Wraps text to a maximum width. A longer word gets a line of its own.
-    fn lines(&self, text: &str, width: f32, px: f32, weight: &str) -> Vec<String> {
+    fn wrap(&self, text: &str, width: f32, px: f32, weight: &str) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         for word in text.split_whitespace() {
             let longer = lines.last().map(|line| format!("{line} {word}"));
             match longer.filter(|longer| self.width(longer, px, weight) <= width) {
-                Some(longer) => *lines.last_mut().expect("there is one to be longer") = longer,
+                Some(longer) => *lines.last_mut().expect("`longer` extends the last line") = longer,
                 None => lines.push(word.to_owned()),
             }
         }
@@ -160,9 +160,9 @@ impl<'a> Painter<'a> {
     /// Draws a lab's SVG on its card, as large as possible, and returns it with the chosen layout.
     fn card(&self, (class, svg): (&str, &str)) -> Result<(&'static Layout, String), String> {
         let picture = self.styles.resolve(&format!("<svg class=\"{class}\">{svg}</svg>"))?;
-        let inner = inner(&picture).ok_or("the picture is empty")?;
-        let [left, top, view_width, view_height] = view_box(svg).ok_or("the picture has no viewBox")?;
-        let layout = Layout::of([view_width, view_height]);
+        let inner = inner(&picture).ok_or("the SVG is empty")?;
+        let [left, top, view_width, view_height] = view_box(svg).ok_or("the SVG has no viewBox")?;
+        let layout = Layout::best_for([view_width, view_height]);
         let scale = layout.scale([view_width, view_height]);
         let [x, y, width, height] = layout.card;
         let (drawn_width, drawn_height) = (view_width * scale, view_height * scale);
@@ -201,41 +201,41 @@ mod tests {
 
     fn painted(page: &Page) -> Vec<u8> {
         let sheets = [CSS.to_owned()];
-        Painter::new(&sheets).png(page).expect("a sheet")
+        Painter::new(&sheets).png(page).expect("a valid image")
     }
 
     #[test]
-    fn a_sheet_is_a_png_of_its_size_and_the_same_each_time() {
+    fn images_are_reproducible_pngs_of_the_right_size() {
         let svg = "<svg viewBox=\"0 0 40 20\"><rect width=\"40\" height=\"20\"></rect></svg>";
         let page = Page { title: "Quorums", description: "How many?", picture: Some(("a", svg)) };
         let png = painted(&page);
         let number = |at: usize| u32::from_be_bytes(png[at..at + 4].try_into().expect("four bytes"));
         assert_eq!((&png[1..4], number(16), number(20)), (&b"PNG"[..], SIZE.0, SIZE.1));
         assert!(png == painted(&page), "reproducible");
-        assert!(png != painted(&Page { picture: None, ..page }), "the picture is on it");
+        assert!(png != painted(&Page { picture: None, ..page }), "the lab's SVG is drawn");
     }
 
     #[test]
-    fn lines_are_as_wide_as_their_words() {
+    fn wrapped_lines_fit_the_width() {
         let sheets = [CSS.to_owned()];
         let painter = Painter::new(&sheets);
-        let lines = painter.lines("How many replicas must answer before a read can be trusted?", 300.0, 30.0, "400");
+        let lines = painter.wrap("How many replicas must answer before a read can be trusted?", 300.0, 30.0, "400");
         assert!(lines.len() > 2, "{lines:?}");
         for line in &lines {
             let width = painter.width(line, 30.0, "400");
             assert!(width > 40.0 && width <= 300.0, "{line}: {width}");
         }
-        assert_eq!(painter.lines("Unbreakable", 10.0, 30.0, "400"), ["Unbreakable"]);
+        assert_eq!(painter.wrap("Unbreakable", 10.0, 30.0, "400"), ["Unbreakable"]);
     }
 
     #[test]
-    fn a_wide_picture_stands_below_the_text_and_a_high_one_beside_it() {
-        assert_eq!(Layout::of([400.0, 400.0]).card, LAYOUTS[0].card);
-        assert_eq!(Layout::of([830.0, 200.0]).card, LAYOUTS[1].card);
+    fn a_wide_svg_goes_below_the_text_and_a_tall_one_beside_it() {
+        assert_eq!(Layout::best_for([400.0, 400.0]).card, LAYOUTS[0].card);
+        assert_eq!(Layout::best_for([830.0, 200.0]).card, LAYOUTS[1].card);
     }
 
     #[test]
-    fn a_picture_that_is_none_is_refused() {
+    fn an_invalid_svg_is_an_error() {
         let sheets = [CSS.to_owned()];
         for svg in ["<svg", "<svg></svg>"] {
             let page = Page { title: "", description: "", picture: Some(("a", svg)) };

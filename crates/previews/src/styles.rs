@@ -76,7 +76,7 @@ impl<'a> Styles<'a> {
 
     /// Returns the resolved value of a `:root` custom property, such as a colour.
     pub fn root(&self, name: &str) -> String {
-        filled(&format!("var({name})"), &self.root, 0).unwrap_or_default()
+        resolve_value(&format!("var({name})"), &self.root, 0).unwrap_or_default()
     }
 
     /// Inlines the styles of an SVG document, and removes accessibility markup and hidden elements.
@@ -92,7 +92,7 @@ impl<'a> Styles<'a> {
 
     fn write(&self, node: Node, outer: &Scope, out: &mut String) {
         if let Some(text) = node.text().filter(|_| node.is_text()) {
-            return out.push_str(&escaped(text));
+            return out.push_str(&escape_xml(text));
         }
         if !node.is_element() || node.has_tag_name("title") {
             return;
@@ -103,16 +103,16 @@ impl<'a> Styles<'a> {
         }
         let tag = node.tag_name().name();
         out.push_str(&format!("<{tag}"));
-        let is_own = |name: &str| {
-            let is_for_pages =
+        let is_kept = |name: &str| {
+            let is_dom_only =
                 name == "class" || name == "role" || name.starts_with("aria-") || name.starts_with("data-");
-            !is_for_pages && !style.contains_key(name)
+            !is_dom_only && !style.contains_key(name)
         };
-        let own = node.attributes().filter(|attribute| is_own(attribute.name()));
-        let own = own.map(|attribute| (attribute.name(), attribute.value()));
+        let attributes = node.attributes().filter(|attribute| is_kept(attribute.name()));
+        let attributes = attributes.map(|attribute| (attribute.name(), attribute.value()));
         let styled = style.iter().map(|(name, value)| (name.as_str(), value.as_str()));
-        for (name, value) in own.chain(styled) {
-            out.push_str(&format!(" {name}=\"{}\"", escaped(value)));
+        for (name, value) in attributes.chain(styled) {
+            out.push_str(&format!(" {name}=\"{}\"", escape_xml(value)));
         }
         if node.parent_element().is_none() {
             out.push_str(" xmlns=\"http://www.w3.org/2000/svg\"");
@@ -131,9 +131,9 @@ impl<'a> Styles<'a> {
             scope.insert(name.clone(), value.clone());
         }
         for (name, value) in declarations {
-            let Some(value) = filled(value, &scope, 0) else { continue };
+            let Some(value) = resolve_value(value, &scope, 0) else { continue };
             if name == "font" {
-                style.extend(font(&value));
+                style.extend(expand_font(&value));
             } else if PROPERTIES.contains(&name.as_str()) {
                 style.insert(name.clone(), value);
             }
@@ -181,12 +181,12 @@ fn declarations(body: &str) -> Vec<Declaration> {
 
 /// Parses a selector, or returns `None` if any part of it is unsupported.
 fn parse_selector(text: &str) -> Option<Selector<'_>> {
-    let is_known = !text.contains("::") && !text.contains(":not(") && !text.contains(":is(");
-    Selector::parse(text).filter(|_| is_known && !text.is_empty())
+    let is_supported = !text.contains("::") && !text.contains(":not(") && !text.contains(":is(");
+    Selector::parse(text).filter(|_| is_supported && !text.is_empty())
 }
 
 /// Resolves `var()` and `light-dark()` in a value. Returns `None` if a variable is undefined.
-fn filled(value: &str, scope: &Scope, depth: u8) -> Option<String> {
+fn resolve_value(value: &str, scope: &Scope, depth: u8) -> Option<String> {
     let Some((start, name)) = ["var(", "light-dark("].iter().filter_map(|name| Some((value.find(name)?, *name))).min()
     else {
         return Some(value.to_owned());
@@ -195,20 +195,20 @@ fn filled(value: &str, scope: &Scope, depth: u8) -> Option<String> {
         return None;
     }
     let inside = start + name.len();
-    let end = inside + closing(&value[inside..])?;
-    let (first, rest) = parted(&value[inside..end]);
+    let end = inside + closing_paren(&value[inside..])?;
+    let (first, rest) = split_first_argument(&value[inside..end]);
     let new = match name {
         "var(" => match scope.get(first) {
-            Some(value) => filled(value, scope, depth + 1)?,
-            None => filled(rest?, scope, depth + 1)?,
+            Some(value) => resolve_value(value, scope, depth + 1)?,
+            None => resolve_value(rest?, scope, depth + 1)?,
         },
-        _ => filled(first, scope, depth + 1)?,
+        _ => resolve_value(first, scope, depth + 1)?,
     };
-    filled(&format!("{}{new}{}", &value[..start], &value[end + 1..]), scope, depth)
+    resolve_value(&format!("{}{new}{}", &value[..start], &value[end + 1..]), scope, depth)
 }
 
 /// Finds the parenthesis that closes one opened just before `text`.
-fn closing(text: &str) -> Option<usize> {
+fn closing_paren(text: &str) -> Option<usize> {
     let mut depth = 1;
     text.char_indices().find_map(|(at, c)| {
         depth += match c {
@@ -221,7 +221,7 @@ fn closing(text: &str) -> Option<usize> {
 }
 
 /// Splits a function's arguments into the first and the rest.
-fn parted(arguments: &str) -> (&str, Option<&str>) {
+fn split_first_argument(arguments: &str) -> (&str, Option<&str>) {
     let mut depth = 0;
     let comma = arguments.char_indices().find_map(|(at, c)| {
         depth += match c {
@@ -238,7 +238,7 @@ fn parted(arguments: &str) -> (&str, Option<&str>) {
 }
 
 /// Expands the `font` shorthand, such as `600 12px/1 Noto Sans`.
-fn font(value: &str) -> Vec<Declaration> {
+fn expand_font(value: &str) -> Vec<Declaration> {
     let mut parts = Vec::new();
     let mut words = value.split_whitespace();
     for word in words.by_ref() {
@@ -255,7 +255,7 @@ fn font(value: &str) -> Vec<Declaration> {
 }
 
 /// Escapes text for XML.
-pub fn escaped(text: &str) -> String {
+pub fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn the_more_special_rule_wins_over_the_later_one_and_over_the_attribute() {
+    fn specificity_beats_source_order_and_attributes() {
         check(
             ".a .b { fill: red } .b { fill: blue; width: 3px }",
             "<svg class=\"a\"><g class=\"b\" fill=\"green\" x=\"1\"/></svg>",
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn a_variable_is_that_of_the_element_or_of_what_it_stands_in() {
+    fn custom_properties_are_inherited() {
         check(
             ":root { --ink: light-dark(#111, rgb(1 2 3)) } .c { --kind: var(--ink) } .d { --kind: teal } \
              text { fill: var(--kind); stroke: var(--nowhere); opacity: var(--nowhere, 0.5) }",
@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_hidden_or_for_screen_readers_is_left_out() {
+    fn hidden_elements_and_accessibility_markup_are_removed() {
         check(
             "/* x { } */ .off { display: none } @media print { svg { fill: red } } a:hover { fill: red }",
             "<svg role=\"img\" aria-label=\"x\"><title>T</title><g class=\"off\"><text>A</text></g><a>1 &lt; 2</a></svg>",
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_font_is_taken_apart() {
+    fn the_font_shorthand_is_expanded() {
         check(
             "text { font: 600 11.5px/1.2 var(--mono) }",
             "<svg><text>A</text></svg>",
@@ -332,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn variables_in_a_circle_end() {
+    fn cyclic_variables_terminate() {
         check("svg { --a: var(--b); --b: var(--a); fill: var(--a) }", "<svg/>", "<svg></svg>");
     }
 }

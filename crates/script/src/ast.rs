@@ -16,9 +16,9 @@ pub struct Function {
     pub line: u16,
     /// The parameters occupy the first slots.
     pub n_params: u16,
-    pub n_places: u16,
+    pub n_slots: u16,
     /// The captured variables, as the slot in the enclosing function and the slot in this one.
-    pub remembers: Vec<(u16, u16)>,
+    pub captures: Vec<(u16, u16)>,
     pub body: Vec<Statement>,
 }
 
@@ -26,10 +26,10 @@ pub struct Function {
 pub enum Statement {
     /// A variable declaration.
     Let(u16, Expression),
-    Do(Expression),
+    Expression(Expression),
     If(Expression, Vec<Statement>, Vec<Statement>),
     /// A loop over a list's items or a record's keys.
-    Each(u16, Expression, Vec<Statement>),
+    ForEach(u16, Expression, Vec<Statement>),
     /// A condition, a body, and an optional expression evaluated after each iteration.
     While(Expression, Vec<Statement>, Option<Expression>),
     Return(Option<Expression>),
@@ -40,54 +40,54 @@ pub enum Statement {
 #[derive(Debug)]
 pub struct Expression {
     pub line: u16,
-    pub kind: Kind,
+    pub kind: ExprKind,
 }
 
 #[derive(Debug)]
-pub enum Kind {
+pub enum ExprKind {
     Nothing,
-    Truth(bool),
+    Bool(bool),
     Number(i64),
     Text(Rc<str>),
     Variable(u16),
-    Word(Word),
+    Global(Global),
     Function(u16),
     List(Vec<Expression>),
     Record(Vec<Field>),
     /// An index or member access.
-    Part(Box<[Expression; 2]>),
+    Index(Box<[Expression; 2]>),
     Not(Box<Expression>),
-    Minus(Box<Expression>),
-    Both(Operator, Box<[Expression; 2]>),
+    Negate(Box<Expression>),
+    Binary(Operator, Box<[Expression; 2]>),
     /// The ternary operator: condition, then, else.
-    Choice(Box<[Expression; 3]>),
-    Call(Called, Vec<Expression>),
+    Conditional(Box<[Expression; 3]>),
+    Call(Callee, Vec<Expression>),
     /// A method call: method, receiver and arguments.
     Method(Method, Box<Expression>, Vec<Expression>),
     /// An assignment. With an operator it is a compound assignment, such as `+=`.
-    Put(Box<Place>, Option<Operator>, Box<Expression>),
+    Assign(Box<AssignTarget>, Option<Operator>, Box<Expression>),
 }
 
 #[derive(Debug)]
 pub enum Field {
     Named(Rc<str>, Expression),
     /// A spread: `...copy`.
-    AllOf(Expression),
+    Spread(Expression),
 }
 
 /// The target of a call.
 #[derive(Debug)]
-pub enum Called {
+pub enum Callee {
     /// A named function, by index.
-    Known(u16),
-    Verb(Verb),
+    Named(u16),
+    Builtin(Builtin),
     /// An expression that evaluates to a function.
     Value(Box<Expression>),
 }
 
 /// The left-hand side of an assignment: a root and a path of indices.
 #[derive(Debug)]
-pub struct Place {
+pub struct AssignTarget {
     pub root: Root,
     pub path: Vec<Expression>,
 }
@@ -105,22 +105,22 @@ pub enum Operator {
     Subtract,
     Multiply,
     Divide,
-    Rest,
+    Remainder,
     Equal,
-    Unequal,
+    NotEqual,
     Less,
-    AtMost,
-    More,
-    AtLeast,
+    LessOrEqual,
+    Greater,
+    GreaterOrEqual,
     And,
     Or,
     /// Nullish coalescing (`??`).
-    Else,
+    Coalesce,
 }
 
 /// A built-in variable, which cannot be reassigned.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Word {
+pub enum Global {
     Disk,
     Memory,
     Me,
@@ -131,22 +131,22 @@ pub enum Word {
     Request,
 }
 
-impl Word {
-    pub const ALL: [(&str, Word); 8] = [
-        ("disk", Word::Disk),
-        ("memory", Word::Memory),
-        ("me", Word::Me),
-        ("others", Word::Others),
-        ("all", Word::All),
-        ("majority", Word::Majority),
-        ("now", Word::Now),
-        ("request", Word::Request),
+impl Global {
+    pub const ALL: [(&str, Global); 8] = [
+        ("disk", Global::Disk),
+        ("memory", Global::Memory),
+        ("me", Global::Me),
+        ("others", Global::Others),
+        ("all", Global::All),
+        ("majority", Global::Majority),
+        ("now", Global::Now),
+        ("request", Global::Request),
     ];
 }
 
 /// A built-in function.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Verb {
+pub enum Builtin {
     Reply,
     Send,
     Ask,
@@ -159,24 +159,24 @@ pub enum Verb {
     Keys,
 }
 
-impl Verb {
+impl Builtin {
     /// All built-ins, each with its name, arity and usage message.
-    pub const ALL: [(&str, Verb, usize, &str); 10] = [
-        ("reply", Verb::Reply, 1, "reply takes one value: reply(\"saved\")."),
-        ("send", Verb::Send, 2, "send takes whom and what: send(others, { key, value })."),
+    pub const ALL: [(&str, Builtin, usize, &str); 10] = [
+        ("reply", Builtin::Reply, 1, "reply takes one value: reply(\"saved\")."),
+        ("send", Builtin::Send, 2, "send takes whom and what: send(others, { key, value })."),
         (
             "ask",
-            Verb::Ask,
+            Builtin::Ask,
             4,
             "ask takes whom, what, how many replies, and what to do then: ask(all, { key }, 2, () => …).",
         ),
-        ("after", Verb::After, 2, "after takes milliseconds and what to do then: after(50, () => …)."),
-        ("lead", Verb::Lead, 1, "lead takes the number of the election: lead(term)."),
-        ("follow", Verb::Follow, 0, "follow takes nothing: follow()."),
-        ("say", Verb::Say, 1, "say takes one text: say(\"I have it\")."),
-        ("max", Verb::Max, 2, "max takes two numbers: max(a, b)."),
-        ("min", Verb::Min, 2, "min takes two numbers: min(a, b)."),
-        ("keys", Verb::Keys, 1, "keys takes one record: keys(disk)."),
+        ("after", Builtin::After, 2, "after takes milliseconds and what to do then: after(50, () => …)."),
+        ("lead", Builtin::Lead, 1, "lead takes the number of the election: lead(term)."),
+        ("follow", Builtin::Follow, 0, "follow takes nothing: follow()."),
+        ("say", Builtin::Say, 1, "say takes one text: say(\"I have it\")."),
+        ("max", Builtin::Max, 2, "max takes two numbers: max(a, b)."),
+        ("min", Builtin::Min, 2, "min takes two numbers: min(a, b)."),
+        ("keys", Builtin::Keys, 1, "keys takes one record: keys(disk)."),
     ];
 }
 

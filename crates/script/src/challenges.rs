@@ -16,25 +16,25 @@ use faultline_model::scenario::{Step, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Run, Setup, run};
 
-use crate::error::Fault;
-use crate::runtime::{Scripted, Writers};
-use crate::search::Chance::{self, *};
-use crate::search::{Find, Hunt, Hunted};
+use crate::error::ScriptError;
+use crate::runtime::{ScriptedCluster, Writers};
+use crate::search::RandomAction::{self, *};
+use crate::search::{Counterexample, CounterexampleSearch, SearchResult};
 
 /// The number of servers that run the script.
 pub const N_SERVERS: u8 = 3;
 /// The number of clients.
-pub const N_PEOPLE: u8 = 3;
+pub const N_CLIENTS: u8 = 3;
 /// The maximum number of events in a run. More counts as a message storm.
 const EVENTS_MAX: usize = 5_000;
 /// The client timeout, and the time that the servers get to converge afterwards.
-const PATIENCE: Tick = Tick(50_000);
+const CLIENT_TIMEOUT: Tick = Tick(50_000);
 const SETTLE: Tick = Tick(100_000);
 /// The message loss rate in runs with a random network, in parts per million.
 const LOSS_PPM: u32 = 200_000;
 
 /// The guarantees that can be checked, each with its URL name and a plain description.
-pub const PROMISES: [(&str, Property, &str); 5] = [
+pub const GUARANTEES: [(&str, Property, &str); 5] = [
     ("converged", Property::Converged, "In the end, all servers hold the same value."),
     ("nothing-lost", Property::NoAckedWriteLost, "A value is not lost once its writer has heard \"saved\"."),
     ("no-old-reads", Property::NoStaleRead, "Nobody reads an old value after the new one was saved."),
@@ -53,6 +53,7 @@ pub struct Challenge {
     /// The guarantee, in plain words.
     pub goal: &'static str,
     /// Language features that the solution needs and the starter lacks, as the page lists them.
+    #[doc(alias = "features")]
     pub words: &'static [&'static str],
     /// A hint, shown once the student has seen a counterexample.
     pub hint: &'static str,
@@ -61,16 +62,17 @@ pub struct Challenge {
     pub starter: &'static str,
     pub solution: &'static str,
     /// The guarantee that a solution must provide.
+    #[doc(alias = "guarantee")]
     pub promise: Property,
     pub writers: Writers,
     /// A fault-free run, in step notation.
-    opens: &'static str,
+    happy_path: &'static str,
     /// A counterexample for the starter, in step notation.
-    breaks: &'static str,
+    breaking_steps: &'static str,
     /// The actions from which random runs are drawn.
-    pub(crate) chances: &'static [Chance],
+    pub(crate) random_actions: &'static [RandomAction],
     /// The actions appended to every random run.
-    pub(crate) ends: &'static [Chance],
+    pub(crate) final_actions: &'static [RandomAction],
     /// Whether runs with a random network lose messages.
     pub(crate) has_losses: bool,
     /// Whether every message is delivered before the next action.
@@ -82,47 +84,53 @@ pub struct Challenge {
 
 /// The reason that a run failed.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Trouble {
+pub enum Failure {
     /// A script error stopped a server.
-    Program(Fault),
+    Program(ScriptError),
     /// A message storm: the run exceeded the event limit.
     Storm,
     /// The guarantee is violated, as the sentence explains.
+    #[doc(alias = "violated")]
     Broken(String),
 }
 
 /// A cluster that a challenge can check: a script, or a Rust protocol, for which the default methods suffice.
-pub trait Judged: Cluster<Replica: Debug> + Clone {
+pub trait Checkable: Cluster<Replica: Debug> + Clone {
     /// Returns the script error that stopped a server, if any.
-    fn fault(_: &Self::Replica) -> Option<&Fault> {
+    #[doc(alias = "error")]
+    fn fault(_: &Self::Replica) -> Option<&ScriptError> {
         None
     }
 
     /// Returns whether the cluster enforces the challenge's [`Writers`] by ignoring other writes. If not, challenges
     /// that restrict writers skip the exhaustive search, which lets any client write to any server.
+    #[doc(alias = "enforces_writers")]
     fn keeps_writers(&self) -> bool {
         false
     }
 
     /// Returns a bit mask of the servers that are not interchangeable from the start, for the search's symmetry
     /// reduction.
+    #[doc(alias = "asymmetric")]
     fn special(&self) -> u32 {
         0
     }
 }
 
 /// A run and the result of checking it.
-pub struct Played<P: Judged = Scripted> {
+pub struct CheckedRun<P: Checkable = ScriptedCluster> {
     pub run: Run<P>,
     /// The failure, if any.
-    pub trouble: Option<Trouble>,
+    #[doc(alias = "failure")]
+    pub trouble: Option<Failure>,
     /// The violating operations, each with the time at which the violation became visible.
+    #[doc(alias = "violations")]
     pub wrong: Vec<(OpId, Tick)>,
 }
 
 /// The error of [`Challenge::check`]: a counterexample and its explanation.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Broken(String);
+pub struct CheckError(String);
 
 /// A reproducible run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -133,14 +141,14 @@ pub struct Scenario {
     pub seed: u64,
 }
 
-impl fmt::Display for Trouble {
+impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Trouble::Program(fault) => write!(f, "A server stops. {fault}"),
-            Trouble::Storm => {
+            Failure::Program(error) => write!(f, "A server stops. {error}"),
+            Failure::Storm => {
                 f.write_str("The servers have sent thousands of messages. Do they answer each other for ever?")
             }
-            Trouble::Broken(sentence) => f.write_str(sentence),
+            Failure::Broken(sentence) => f.write_str(sentence),
         }
     }
 }
@@ -150,20 +158,20 @@ impl Challenge {
     ///
     /// # Errors
     /// Returns the first error in the script.
-    pub fn servers(&self, source: &str) -> Result<Scripted, Fault> {
-        let mut servers = Scripted::new(source, N_SERVERS)?;
+    pub fn servers(&self, source: &str) -> Result<ScriptedCluster, ScriptError> {
+        let mut servers = ScriptedCluster::new(source, N_SERVERS)?;
         servers.writers = self.writers;
         Ok(servers)
     }
 
     /// Returns the fault-free run that is shown first.
-    pub fn opens(&self) -> Scenario {
-        Scenario { steps: parse_steps(self.opens).0, seed: 0 }
+    pub fn happy_path(&self) -> Scenario {
+        Scenario { steps: parse_steps(self.happy_path).0, seed: 0 }
     }
 
     /// Returns the counterexample for the starter, in step notation.
-    pub fn breaks(&self) -> &'static str {
-        self.breaks
+    pub fn breaking_steps(&self) -> &'static str {
+        self.breaking_steps
     }
 
     /// Returns the simulator setup for a scenario.
@@ -171,8 +179,8 @@ impl Challenge {
         let mut setup = Setup {
             seed: scenario.seed,
             n_replicas: N_SERVERS,
-            n_clients: N_PEOPLE,
-            patience: PATIENCE,
+            n_clients: N_CLIENTS,
+            patience: CLIENT_TIMEOUT,
             settle: SETTLE,
             n_events_max: EVENTS_MAX,
             steps: scenario.steps.clone(),
@@ -187,39 +195,39 @@ impl Challenge {
 
     /// Returns whether this challenge's runs can test `guarantee`. Likes need a different guarantee from plain values,
     /// and `OneLeader` needs elections.
-    pub fn can_promise(&self, promise: Property) -> bool {
+    pub fn supports_guarantee(&self, guarantee: Property) -> bool {
         match self.promise {
-            Property::OneLeader => promise == Property::OneLeader,
-            own if self.has_likes() => promise == own,
-            _ => promise != Property::OneLeader,
+            Property::OneLeader => guarantee == Property::OneLeader,
+            own if self.has_likes() => guarantee == own,
+            _ => guarantee != Property::OneLeader,
         }
     }
 
     /// Returns the same challenge with another guarantee.
-    pub fn promising(self, promise: Property) -> Challenge {
-        match PROMISES.iter().find(|(_, known, _)| *known == promise && promise != self.promise) {
-            Some((.., goal)) => Challenge { promise, goal, ..self },
+    pub fn with_guarantee(self, guarantee: Property) -> Challenge {
+        match GUARANTEES.iter().find(|(_, known, _)| *known == guarantee && guarantee != self.promise) {
+            Some((.., goal)) => Challenge { promise: guarantee, goal, ..self },
             None => self,
         }
     }
 
     /// Returns the anomalies that clients saw (stale reads and lost acknowledged writes), each with the time at which
     /// it became visible.
-    pub fn wronged<P: Judged>(&self, servers: &P, played: &Played<P>) -> Vec<(OpId, Tick)> {
+    pub fn anomalies<P: Checkable>(&self, servers: &P, checked: &CheckedRun<P>) -> Vec<(OpId, Tick)> {
         // A stopped server answers no one, so the rest of the run says nothing about the protocol.
-        if matches!(played.trouble, Some(Trouble::Program(_) | Trouble::Storm)) {
+        if matches!(checked.trouble, Some(Failure::Program(_) | Failure::Storm)) {
             return Vec::new();
         }
-        let operation = |op: OpId| played.run.trace.operations.get(op.0 as usize);
+        let operation = |op: OpId| checked.run.trace.operations.get(op.0 as usize);
         let is_read = |op: OpId| operation(op).is_some_and(|operation| !operation.action.is_write());
-        let judged = played.run.judge(servers);
-        let found = judged.iter().filter(|verdict| {
+        let verdicts = checked.run.check(servers);
+        let found = verdicts.iter().filter(|verdict| {
             matches!(verdict.property, Property::NoStaleRead | Property::NoAckedWriteLost) && !self.has_likes()
         });
         let found = found.flat_map(|verdict| &verdict.violations);
         let found = found.filter_map(|violation| Some((*violation.operations.first()?, violation.at)));
         let mut all: Vec<(OpId, Tick)> = found.collect();
-        for (op, at) in played.wrong.iter().filter(|(op, _)| is_read(*op)) {
+        for (op, at) in checked.wrong.iter().filter(|(op, _)| is_read(*op)) {
             if all.iter().all(|(known, _)| known != op) {
                 all.push((*op, *at));
             }
@@ -229,42 +237,42 @@ impl Challenge {
 
     /// Returns whether clients increment a counter of likes instead of writing values.
     pub fn has_likes(&self) -> bool {
-        self.chances.contains(&Like)
+        self.random_actions.contains(&Like)
     }
 
     /// Runs and checks steps given in step notation.
     ///
     /// # Errors
     /// Returns the first line that is not a valid step for this cluster.
-    pub fn play<P: Judged>(&self, servers: &P, steps: &str) -> Result<Played<P>, SetupError> {
-        let steps = Setup::of(servers, steps)?.steps;
-        Ok(self.try_out(servers, &Scenario { steps, seed: 0 }))
+    pub fn play<P: Checkable>(&self, servers: &P, steps: &str) -> Result<CheckedRun<P>, SetupError> {
+        let steps = Setup::from_steps(servers, steps)?.steps;
+        Ok(self.run_scenario(servers, &Scenario { steps, seed: 0 }))
     }
 
     /// Runs and checks a scenario.
-    pub fn try_out<P: Judged>(&self, servers: &P, scenario: &Scenario) -> Played<P> {
+    pub fn run_scenario<P: Checkable>(&self, servers: &P, scenario: &Scenario) -> CheckedRun<P> {
         let run = run(servers, &self.setup(scenario));
-        let fault = run.replicas.iter().find_map(|(server, _)| P::fault(server));
-        let trouble = match fault {
-            Some(fault) => Some(Trouble::Program(fault.clone())),
-            None => run.trace.is_cut_short.then_some(Trouble::Storm),
+        let error = run.replicas.iter().find_map(|(server, _)| P::fault(server));
+        let failure = match error {
+            Some(error) => Some(Failure::Program(error.clone())),
+            None => run.trace.is_cut_short.then_some(Failure::Storm),
         };
-        if trouble.is_some() {
-            return Played { run, trouble, wrong: Vec::new() };
+        if failure.is_some() {
+            return CheckedRun { run, trouble: failure, wrong: Vec::new() };
         }
-        let broken = self.broken(servers, &run);
-        let mut violations = broken.iter().flat_map(|verdict| &verdict.violations).peekable();
+        let violated = self.violation(servers, &run);
+        let mut violations = violated.iter().flat_map(|verdict| &verdict.violations).peekable();
         let sentence = violations.peek().map(|first| first.sentence(&run.trace.operations));
-        let trouble = sentence.map(Trouble::Broken);
-        let wrong = violations.filter_map(|found| Some((*found.operations.first()?, found.at))).collect();
-        Played { run, trouble, wrong }
+        let failure = sentence.map(Failure::Broken);
+        let violating = violations.filter_map(|found| Some((*found.operations.first()?, found.at))).collect();
+        CheckedRun { run, trouble: failure, wrong: violating }
     }
 
     /// Returns the verdict if the guarantee is violated.
-    fn broken<P: Judged>(&self, servers: &P, run: &Run<P>) -> Option<Verdict> {
+    fn violation<P: Checkable>(&self, servers: &P, run: &Run<P>) -> Option<Verdict> {
         let verdict: Option<Verdict> = match self.promise {
-            Property::OneLeader => Some(one_leader::judge(&run.trace)),
-            promise => run.judge(servers).into_iter().find(|verdict| verdict.property == promise),
+            Property::OneLeader => Some(one_leader::check(&run.trace)),
+            guarantee => run.check(servers).into_iter().find(|verdict| verdict.property == guarantee),
         };
         verdict.filter(Verdict::is_violated)
     }
@@ -273,13 +281,13 @@ impl Challenge {
     ///
     /// # Errors
     /// Names the unanswered request, or any other failure.
-    pub fn answers<P: Judged>(&self, servers: &P) -> Result<(), Trouble> {
-        let played = self.try_out(servers, &self.opens());
-        if let Some(trouble) = played.trouble {
-            return Err(trouble);
+    pub fn check_happy_path<P: Checkable>(&self, servers: &P) -> Result<(), Failure> {
+        let checked = self.run_scenario(servers, &self.happy_path());
+        if let Some(failure) = checked.trouble {
+            return Err(failure);
         }
-        match played.run.trace.operations.iter().find(|operation| !operation.outcome.is_answer()) {
-            Some(operation) => Err(Trouble::Broken(format!("{operation} got no answer from r{}", operation.replica))),
+        match checked.run.trace.operations.iter().find(|operation| !operation.outcome.is_answer()) {
+            Some(operation) => Err(Failure::Broken(format!("{operation} got no answer from r{}", operation.replica))),
             None => Ok(()),
         }
     }
@@ -291,17 +299,19 @@ impl Challenge {
     ///
     /// # Errors
     /// Returns the counterexample, which [`Challenge::play`] can replay.
-    pub fn judge<P: Judged>(&self, servers: &P) -> Result<u32, Broken> {
-        self.answers(servers).map_err(|trouble| Broken(format!("{}\n{trouble}", self.opens)))?;
-        let Hunted { found, n_runs, .. } = job::run(Hunt::new(self, servers.clone()));
-        let Some(Find { scenario: Scenario { steps, seed }, trouble, .. }) = found else { return Ok(n_runs) };
-        let luck = if seed > 0 { format!(" (with the luck of seed {seed})") } else { String::new() };
-        Err(Broken(format!("{}{luck}\n{trouble}", write_steps(&steps))))
+    pub fn check<P: Checkable>(&self, servers: &P) -> Result<u32, CheckError> {
+        self.check_happy_path(servers).map_err(|failure| CheckError(format!("{}\n{failure}", self.happy_path)))?;
+        let SearchResult { found, n_runs, .. } = job::run(CounterexampleSearch::new(self, servers.clone()));
+        let Some(Counterexample { scenario: Scenario { steps, seed }, trouble: failure, .. }) = found else {
+            return Ok(n_runs);
+        };
+        let seed_note = if seed > 0 { format!(" (with the luck of seed {seed})") } else { String::new() };
+        Err(CheckError(format!("{}{seed_note}\n{failure}", write_steps(&steps))))
     }
 }
 
 /// Prints the counterexample unescaped, for failing tests.
-impl Debug for Broken {
+impl Debug for CheckError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "this run breaks it:\n{}", self.0)
     }
@@ -327,7 +337,7 @@ macro_rules! program {
 }
 
 /// All challenges, in teaching order.
-pub static LADDER: [Challenge; 8] = [
+pub static CHALLENGES: [Challenge; 8] = [
     Challenge {
         name: "tell-the-others",
         title: "Tell the others",
@@ -340,10 +350,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("1", "solution"),
         promise: Property::Converged,
         writers: Writers::OnceAtA,
-        opens: "0 write c0 r0 x=1;20 read c1 r1 x;30 read c2 r2 x",
-        breaks: "1 partition r0 | r1 r2;2 write c0 r0 x=1;5 heal",
-        chances: &[WriteAtA, Restart, Cut, Slow],
-        ends: &[],
+        happy_path: "0 write c0 r0 x=1;20 read c1 r1 x;30 read c2 r2 x",
+        breaking_steps: "1 partition r0 | r1 r2;2 write c0 r0 x=1;5 heal",
+        random_actions: &[WriteAtA, Restart, Cut, Slow],
+        final_actions: &[],
         has_losses: false,
         is_on_time: false,
         scope: (2, 2),
@@ -361,10 +371,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("2", "solution"),
         promise: Property::Converged,
         writers: Writers::All,
-        opens: "0 write c0 r0 x=1;40 read c1 r1 x;50 read c2 r2 x",
-        breaks: "2 write c0 r0 x=1;5 write c1 r1 x=2",
-        chances: &[Write, Write, Restart, Cut, Slow],
-        ends: &[],
+        happy_path: "0 write c0 r0 x=1;40 read c1 r1 x;50 read c2 r2 x",
+        breaking_steps: "2 write c0 r0 x=1;5 write c1 r1 x=2",
+        random_actions: &[Write, Write, Restart, Cut, Slow],
+        final_actions: &[],
         has_losses: false,
         is_on_time: false,
         scope: (2, 1),
@@ -381,10 +391,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("3", "solution"),
         promise: Property::NoAckedWriteLost,
         writers: Writers::OnlyAtA,
-        opens: "0 write c0 r0 x=1;10 write c0 r0 x=2;20 read c1 r0 x",
-        breaks: "1 partition r0 | r1 r2;2 write c0 r0 x=1;5 crash r0;6 heal",
-        chances: &[WriteAtA, WriteAtA, Restart, Burn, Cut, Slow],
-        ends: &[],
+        happy_path: "0 write c0 r0 x=1;10 write c0 r0 x=2;20 read c1 r0 x",
+        breaking_steps: "1 partition r0 | r1 r2;2 write c0 r0 x=1;5 crash r0;6 heal",
+        random_actions: &[WriteAtA, WriteAtA, Restart, Burn, Cut, Slow],
+        final_actions: &[],
         has_losses: true,
         is_on_time: false,
         scope: (3, 1),
@@ -401,10 +411,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("4", "solution"),
         promise: Property::NoStaleRead,
         writers: Writers::OnlyAtA,
-        opens: "0 write c0 r0 x=1;10 read c1 r1 x;20 write c0 r0 x=2;30 read c2 r2 x",
-        breaks: "1 write c0 r0 x=1;1 hold m1;6 read c1 r1 x;9 release",
-        chances: &[WriteAtA, WriteAtA, Read, Read, Read, Restart, Cut, Slow],
-        ends: &[],
+        happy_path: "0 write c0 r0 x=1;10 read c1 r1 x;20 write c0 r0 x=2;30 read c2 r2 x",
+        breaking_steps: "1 write c0 r0 x=1;1 hold m1;6 read c1 r1 x;9 release",
+        random_actions: &[WriteAtA, WriteAtA, Read, Read, Read, Restart, Cut, Slow],
+        final_actions: &[],
         has_losses: true,
         is_on_time: false,
         scope: (3, 1),
@@ -422,10 +432,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("5", "solution"),
         promise: Property::Linearizable,
         writers: Writers::All,
-        opens: "0 write c0 r0 x=1;10 read c1 r1 x;20 write c2 r2 x=2;30 read c1 r1 x",
-        breaks: "0 write c0 r0 x=1;3.5 partition r0 | r1 r2;4.5 heal;5 read c1 r1 x;10 partition r0 | r1 r2;11 read c2 r2 x",
-        chances: &[Write, Write, Read, Read, Read, Read, Restart, Cut, Slow],
-        ends: &[],
+        happy_path: "0 write c0 r0 x=1;10 read c1 r1 x;20 write c2 r2 x=2;30 read c1 r1 x",
+        breaking_steps: "0 write c0 r0 x=1;3.5 partition r0 | r1 r2;4.5 heal;5 read c1 r1 x;10 partition r0 | r1 r2;11 read c2 r2 x",
+        random_actions: &[Write, Write, Read, Read, Read, Read, Restart, Cut, Slow],
+        final_actions: &[],
         has_losses: true,
         is_on_time: false,
         scope: (0, 0),
@@ -442,10 +452,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("6", "solution"),
         promise: Property::Linearizable,
         writers: Writers::All,
-        opens: "0 increment c0 r0 likes=1;10 increment c1 r0 likes=1;20 read c2 r0 likes",
-        breaks: "0 increment c0 r0 likes=1;0.5 duplicate m0;5 read c1 r0 likes",
-        chances: &[Like, Like, ReadLikes, Copy, Copy, RestartA],
-        ends: &[ReadLikes],
+        happy_path: "0 increment c0 r0 likes=1;10 increment c1 r0 likes=1;20 read c2 r0 likes",
+        breaking_steps: "0 increment c0 r0 likes=1;0.5 duplicate m0;5 read c1 r0 likes",
+        random_actions: &[Like, Like, ReadLikes, Copy, Copy, RestartA],
+        final_actions: &[ReadLikes],
         has_losses: false,
         is_on_time: false,
         scope: (0, 0),
@@ -462,10 +472,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("7", "solution"),
         promise: Property::OneLeader,
         writers: Writers::All,
-        opens: "0 stand r0;10 write c0 r0 x=1;20 write c0 r0 x=2",
-        breaks: "1 stand r0;4 stand r1;7 write c0 r0 x=1;7 write c1 r1 x=2",
-        chances: &[Stand, Stand, Write, Cut],
-        ends: &[WriteEverywhere],
+        happy_path: "0 stand r0;10 write c0 r0 x=1;20 write c0 r0 x=2",
+        breaking_steps: "1 stand r0;4 stand r1;7 write c0 r0 x=1;7 write c1 r1 x=2",
+        random_actions: &[Stand, Stand, Write, Cut],
+        final_actions: &[WriteEverywhere],
         has_losses: false,
         is_on_time: true,
         scope: (4, 0),
@@ -482,10 +492,10 @@ pub static LADDER: [Challenge; 8] = [
         solution: program!("8", "solution"),
         promise: Property::OneLeader,
         writers: Writers::All,
-        opens: "0 stand r0;10 write c0 r0 x=1;20 write c0 r0 x=2",
-        breaks: "1 stand r0;1 hold m1;4 crash r1;5 restart r1;6 stand r2;10 write c0 r0 x=1;20 write c1 r2 x=2",
-        chances: &[Stand, Stand, Restart, Restart, Cut],
-        ends: &[WriteEverywhere],
+        happy_path: "0 stand r0;10 write c0 r0 x=1;20 write c0 r0 x=2",
+        breaking_steps: "1 stand r0;1 hold m1;4 crash r1;5 restart r1;6 stand r2;10 write c0 r0 x=1;20 write c1 r2 x=2",
+        random_actions: &[Stand, Stand, Restart, Restart, Cut],
+        final_actions: &[WriteEverywhere],
         has_losses: false,
         is_on_time: true,
         scope: (0, 0),
@@ -493,6 +503,6 @@ pub static LADDER: [Challenge; 8] = [
 ];
 
 /// Looks up a challenge by its id.
-pub fn named(name: &str) -> Option<&'static Challenge> {
-    LADDER.iter().find(|challenge| challenge.name == name)
+pub fn by_name(name: &str) -> Option<&'static Challenge> {
+    CHALLENGES.iter().find(|challenge| challenge.name == name)
 }

@@ -4,27 +4,27 @@ use std::fmt;
 
 /// A syntax or runtime error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fault {
+pub struct ScriptError {
     /// The one-based line, or 0 for the whole script.
     pub line: u16,
     pub text: String,
 }
 
 /// A result with a script error. The error is boxed because it is rare, which keeps the result small.
-pub type Sound<T> = Result<T, Box<Fault>>;
+pub type ScriptResult<T> = Result<T, Box<ScriptError>>;
 
-impl Fault {
-    pub fn new(line: u16, text: impl Into<String>) -> Fault {
-        Fault { line, text: text.into() }
+impl ScriptError {
+    pub fn new(line: u16, text: impl Into<String>) -> ScriptError {
+        ScriptError { line, text: text.into() }
     }
 }
 
 /// Returns an `Err` with a [`ScriptError`].
-pub fn fault<T>(line: u16, text: impl Into<String>) -> Sound<T> {
-    Err(Box::new(Fault::new(line, text)))
+pub fn fail<T>(line: u16, text: impl Into<String>) -> ScriptResult<T> {
+    Err(Box::new(ScriptError::new(line, text)))
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
             0 => f.write_str(&self.text),
@@ -33,30 +33,30 @@ impl fmt::Display for Fault {
     }
 }
 
-impl std::error::Error for Fault {}
+impl std::error::Error for ScriptError {}
 
 /// Returns the closest known name within an edit distance of 1, or 2 for a long name.
 pub fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let letters: Vec<char> = name.chars().collect();
-    let near = known.map(|word| (distance(&letters, word), word)).min()?;
-    let allowed = if letters.len() > 5 { 2 } else { 1 };
-    Some(near).filter(|(far, word)| *far <= allowed && *far < word.len()).map(|(_, word)| word)
+    let chars: Vec<char> = name.chars().collect();
+    let near = known.map(|word| (edit_distance(&chars, word), word)).min()?;
+    let allowed = if chars.len() > 5 { 2 } else { 1 };
+    Some(near).filter(|(n_edits, word)| *n_edits <= allowed && *n_edits < word.len()).map(|(_, word)| word)
 }
 
 /// Returns the edit distance, counting a transposition of adjacent characters as one edit (Damerau 1964).
-fn distance(from: &[char], to: &str) -> usize {
+fn edit_distance(from: &[char], to: &str) -> usize {
     let to: Vec<char> = to.chars().collect();
     let mut rows: [Vec<usize>; 3] = [Vec::new(), Vec::new(), (0..=to.len()).collect()];
     for i in 1..=from.len() {
         rows.rotate_left(1);
         let mut row = vec![i];
         for j in 1..=to.len() {
-            let changed = rows[1][j - 1] + usize::from(from[i - 1] != to[j - 1]);
-            let mut least = changed.min(rows[1][j] + 1).min(row[j - 1] + 1);
+            let substitution = rows[1][j - 1] + usize::from(from[i - 1] != to[j - 1]);
+            let mut best = substitution.min(rows[1][j] + 1).min(row[j - 1] + 1);
             if i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1] {
-                least = least.min(rows[0][j - 2] + 1);
+                best = best.min(rows[0][j - 2] + 1);
             }
-            row.push(least);
+            row.push(best);
         }
         rows[2] = row;
     }
@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slip_is_recognised_and_another_word_is_not() {
+    fn typos_get_a_suggestion_and_other_words_do_not() {
         let check = |name: &str, expect: Option<&str>| {
             let known = ["disk", "memory", "reply", "ask"].into_iter();
             assert_eq!(nearest(name, known), expect, "{name}");

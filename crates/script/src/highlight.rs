@@ -3,11 +3,11 @@
 //! Strings and comments end at the end of a line, so each line is highlighted on its own. Any input is accepted,
 //! including incomplete code.
 
-use crate::ast::{Verb, Word};
+use crate::ast::{Builtin, Global};
 
 /// The highlighting class of a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum SpanKind {
     /// User-defined names, punctuation and whitespace.
     Plain,
     /// A keyword, such as `function`.
@@ -51,59 +51,59 @@ const KEYWORDS: [&str; 28] = [
 ];
 
 /// Splits a line into spans, which concatenate to the line.
-pub fn parts(line: &str) -> Vec<(Kind, &str)> {
-    let mut parts: Vec<(Kind, &str)> = Vec::new();
+pub fn spans(line: &str) -> Vec<(SpanKind, &str)> {
+    let mut result: Vec<(SpanKind, &str)> = Vec::new();
     let (mut rest, mut plain) = (line, 0);
     while let Some(first) = rest[plain..].chars().next() {
-        let (kind, length) = part(first, &rest[plain..]);
-        if kind == Kind::Plain {
+        let (kind, length) = next_span(first, &rest[plain..]);
+        if kind == SpanKind::Plain {
             plain += length;
             continue;
         }
         if plain > 0 {
-            parts.push((Kind::Plain, &rest[..plain]));
+            result.push((SpanKind::Plain, &rest[..plain]));
         }
-        parts.push((kind, &rest[plain..plain + length]));
+        result.push((kind, &rest[plain..plain + length]));
         (rest, plain) = (&rest[plain + length..], 0);
     }
     if plain > 0 {
-        parts.push((Kind::Plain, rest));
+        result.push((SpanKind::Plain, rest));
     }
-    parts
+    result
 }
 
 /// Returns the kind and byte length of the span at the start of `rest`.
-fn part(first: char, rest: &str) -> (Kind, usize) {
+fn next_span(first: char, rest: &str) -> (SpanKind, usize) {
     let until = |is_end: &dyn Fn(char) -> bool| rest.find(is_end).unwrap_or(rest.len());
-    let is_letter = |c: char| c.is_alphanumeric() || c == '_' || c == '$';
+    let is_ident_char = |c: char| c.is_alphanumeric() || c == '_' || c == '$';
     match first {
-        '#' => (Kind::Comment, rest.len()),
-        '/' if rest.starts_with("//") => (Kind::Comment, rest.len()),
-        '"' | '\'' | '`' => (Kind::Text, text(first, rest)),
-        _ if first.is_ascii_digit() => (Kind::Number, until(&|c| !is_letter(c))),
-        _ if is_letter(first) => {
-            let length = until(&|c| !is_letter(c));
+        '#' => (SpanKind::Comment, rest.len()),
+        '/' if rest.starts_with("//") => (SpanKind::Comment, rest.len()),
+        '"' | '\'' | '`' => (SpanKind::Text, string_length(first, rest)),
+        _ if first.is_ascii_digit() => (SpanKind::Number, until(&|c| !is_ident_char(c))),
+        _ if is_ident_char(first) => {
+            let length = until(&|c| !is_ident_char(c));
             let name = &rest[..length];
-            let is_server = Word::ALL.iter().any(|(word, _)| *word == name);
+            let is_global = Global::ALL.iter().any(|(word, _)| *word == name);
             let kind = match name {
-                _ if KEYWORDS.contains(&name) => Kind::Keyword,
-                _ if is_server || Verb::ALL.iter().any(|(verb, ..)| *verb == name) => Kind::Server,
-                _ => Kind::Plain,
+                _ if KEYWORDS.contains(&name) => SpanKind::Keyword,
+                _ if is_global || Builtin::ALL.iter().any(|(builtin, ..)| *builtin == name) => SpanKind::Server,
+                _ => SpanKind::Plain,
             };
             (kind, length)
         }
-        _ => (Kind::Plain, first.len_utf8()),
+        _ => (SpanKind::Plain, first.len_utf8()),
     }
 }
 
 /// Returns the byte length of a string literal with its quotes. An unterminated one runs to the end of the line.
-fn text(quote: char, rest: &str) -> usize {
+fn string_length(quote: char, rest: &str) -> usize {
     let mut is_escaped = false;
-    for (at, letter) in rest.char_indices().skip(1) {
-        if letter == quote && !is_escaped {
+    for (at, ch) in rest.char_indices().skip(1) {
+        if ch == quote && !is_escaped {
             return at + 1;
         }
-        is_escaped = letter == '\\' && !is_escaped;
+        is_escaped = ch == '\\' && !is_escaped;
     }
     rest.len()
 }
@@ -111,29 +111,29 @@ fn text(quote: char, rest: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::challenges::LADDER;
+    use crate::challenges::CHALLENGES;
 
-    fn shown(line: &str) -> String {
-        parts(line).iter().map(|(kind, text)| format!("{kind:?}:{text}|")).collect()
+    fn format_spans(line: &str) -> String {
+        spans(line).iter().map(|(kind, text)| format!("{kind:?}:{text}|")).collect()
     }
 
     #[test]
-    fn words_texts_numbers_and_comments_are_told_apart() {
+    fn keywords_strings_numbers_and_comments_are_classified() {
         assert_eq!(
-            shown("  if (disk[key] == 'it\\'s') reply(12) // all"),
+            format_spans("  if (disk[key] == 'it\\'s') reply(12) // all"),
             "Plain:  |Keyword:if|Plain: (|Server:disk|Plain:[key] == |Text:'it\\'s'|Plain:) |Server:reply|Plain:(|\
              Number:12|Plain:) |Comment:// all|"
         );
-        assert_eq!(shown("say(\"no end"), "Server:say|Plain:(|Text:\"no end|");
-        assert_eq!(shown("größe_1 §"), "Plain:größe_1 §|");
-        assert_eq!(shown(""), "");
+        assert_eq!(format_spans("say(\"no end"), "Server:say|Plain:(|Text:\"no end|");
+        assert_eq!(format_spans("größe_1 §"), "Plain:größe_1 §|");
+        assert_eq!(format_spans(""), "");
     }
 
     #[test]
-    fn the_parts_are_the_line() {
-        for challenge in &LADDER {
+    fn spans_concatenate_to_the_line() {
+        for challenge in &CHALLENGES {
             for line in challenge.solution.lines().chain(["\\", "'\\", "\"ä\\\"ö", "// '", "a/b"]) {
-                assert_eq!(parts(line).iter().map(|(_, text)| *text).collect::<String>(), line);
+                assert_eq!(spans(line).iter().map(|(_, text)| *text).collect::<String>(), line);
             }
         }
     }

@@ -6,9 +6,11 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::ast::{Called, Expression, Field, Kind, Method, Operator, Place, Program, Root, Statement, Verb, Word};
-use crate::error::{Fault, Sound, fault};
-use crate::value::{Refusal, SIZE_MAX, TEXT_MAX, Then, Value, Whole};
+use crate::ast::{
+    AssignTarget, Builtin, Callee, ExprKind, Expression, Field, Global, Method, Operator, Program, Root, Statement,
+};
+use crate::error::{ScriptError, ScriptResult, fail};
+use crate::value::{Closure, Compound, SIZE_MAX, TEXT_MAX, Value, ValueError};
 
 /// The maximum number of steps in one handler call.
 const STEPS_MAX: u32 = 20_000;
@@ -23,13 +25,13 @@ pub enum Effect {
     Reply(Value, u16),
     Send(Vec<u8>, Value),
     Ask {
-        whom: Vec<u8>,
-        what: Value,
+        targets: Vec<u8>,
+        payload: Value,
         n_needed: usize,
-        then: Rc<Whole<Then>>,
+        callback: Rc<Compound<Closure>>,
     },
     /// A timer, with its delay in milliseconds.
-    After(u64, Rc<Whole<Then>>),
+    After(u64, Rc<Compound<Closure>>),
     Lead(u16),
     Follow,
     Say(String),
@@ -37,7 +39,7 @@ pub enum Effect {
 
 /// The values of the built-in variables during a call.
 #[derive(Clone, Debug, Default)]
-pub struct Scene {
+pub struct CallContext {
     pub me: u8,
     pub n_servers: u8,
     /// The server's clock, in milliseconds.
@@ -47,9 +49,9 @@ pub struct Scene {
 }
 
 /// The interpreter's state during one handler call.
-pub struct Turn<'a> {
+pub struct Interpreter<'a> {
     pub program: &'a Program,
-    pub scene: &'a Scene,
+    pub context: &'a CallContext,
     pub disk: Value,
     pub memory: Value,
     pub effects: Vec<Effect>,
@@ -67,19 +69,21 @@ enum Flow {
 
 type Variables<'a> = &'a mut [Value];
 
-impl Refusal {
-    fn text(self) -> String {
+impl ValueError {
+    fn message(self) -> String {
         match self {
-            Refusal::TooLarge => {
+            ValueError::TooLarge => {
                 format!("This list or record has grown to more than {SIZE_MAX} things. What can be forgotten?")
             }
-            Refusal::TooDeep => {
+            ValueError::TooDeep => {
                 "Lists and records lie too deep in each other here. Does one of them contain itself?".into()
             }
-            Refusal::Function => "A function cannot be kept or sent. Keep what it needs, and call it here.".into(),
-            Refusal::Place => "The list has no such place. To put something at its end, write list.push(value).".into(),
-            Refusal::NoParts => "This is a number or a text, and nothing can be put into it.".into(),
-            Refusal::Shared => {
+            ValueError::Function => "A function cannot be kept or sent. Keep what it needs, and call it here.".into(),
+            ValueError::BadIndex => {
+                "The list has no such place. To put something at its end, write list.push(value).".into()
+            }
+            ValueError::NotIndexable => "This is a number or a text, and nothing can be put into it.".into(),
+            ValueError::Shared => {
                 "This also stands elsewhere, and would not change there. Change it there: disk[key].value = 1.".into()
             }
         }
@@ -87,61 +91,61 @@ impl Refusal {
 }
 
 /// Attaches a line number to a value error.
-fn at<T>(line: u16, made: Result<T, Refusal>) -> Sound<T> {
-    made.map_err(|refusal| Box::new(Fault::new(line, refusal.text())))
+fn at_line<T>(line: u16, result: Result<T, ValueError>) -> ScriptResult<T> {
+    result.map_err(|error| Box::new(ScriptError::new(line, error.message())))
 }
 
 /// Returns a server's name: A, B, C and so on, as in the visualisation.
-pub fn letter(server: u8) -> Value {
+pub fn server_name(server: u8) -> Value {
     Value::text(char::from(b'A' + server).to_string())
 }
 
-impl Turn<'_> {
+impl Interpreter<'_> {
     /// Calls a function. Extra arguments are dropped, and missing ones are `nothing`.
-    pub fn call(&mut self, function: u16, given: Vec<Value>, remembers: &[Value]) -> Sound<Value> {
+    pub fn call(&mut self, function: u16, args: Vec<Value>, captures: &[Value]) -> ScriptResult<Value> {
         let program = self.program;
         let Some(function) = program.functions.get(usize::from(function)) else { return Ok(Value::Nothing) };
-        let mut variables = given;
+        let mut variables = args;
         variables.resize(usize::from(function.n_params), Value::Nothing);
-        variables.resize(usize::from(function.n_places), Value::Nothing);
-        for ((_, own), value) in function.remembers.iter().zip(remembers) {
-            variables[usize::from(*own)] = value.clone();
+        variables.resize(usize::from(function.n_slots), Value::Nothing);
+        for ((_, slot), value) in function.captures.iter().zip(captures) {
+            variables[usize::from(*slot)] = value.clone();
         }
-        self.deeper(function.line)?;
-        let flow = self.run(&function.body, &mut variables)?;
+        self.enter(function.line)?;
+        let flow = self.exec_block(&function.body, &mut variables)?;
         self.depth -= 1;
         Ok(if let Flow::Return(value) = flow { value } else { Value::Nothing })
     }
 
-    fn call_value(&mut self, function: &Value, given: Vec<Value>, line: u16) -> Sound<Value> {
+    fn call_value(&mut self, function: &Value, args: Vec<Value>, line: u16) -> ScriptResult<Value> {
         match function {
-            Value::Function(then) => self.call(then.parts.function, given, &then.parts.remembers),
-            other => fault(line, format!("This is {}, and not a function.", other.kind())),
+            Value::Function(then) => self.call(then.inner.function, args, &then.inner.captures),
+            other => fail(line, format!("This is {}, and not a function.", other.type_name())),
         }
     }
 
-    fn deeper(&mut self, line: u16) -> Sound<()> {
+    fn enter(&mut self, line: u16) -> ScriptResult<()> {
         self.depth += 1;
         match self.depth > DEPTH_MAX {
-            true => fault(line, "This function calls itself without an end."),
+            true => fail(line, "This function calls itself without an end."),
             false => Ok(()),
         }
     }
 
     /// Charges steps against the call's budget. Operations on large values cost more.
-    fn spend(&mut self, n_steps: u32, line: u16) -> Sound<()> {
+    fn spend(&mut self, n_steps: u32, line: u16) -> ScriptResult<()> {
         self.n_steps += n_steps;
         match self.n_steps > STEPS_MAX {
-            true => fault(line, "This goes on for too long. Does the loop ever end?"),
+            true => fail(line, "This goes on for too long. Does the loop ever end?"),
             false => Ok(()),
         }
     }
 
     // --- Statements
 
-    fn run(&mut self, statements: &[Statement], variables: Variables) -> Sound<Flow> {
+    fn exec_block(&mut self, statements: &[Statement], variables: Variables) -> ScriptResult<Flow> {
         for statement in statements {
-            match self.step(statement, variables)? {
+            match self.exec(statement, variables)? {
                 Flow::Next => {}
                 other => return Ok(other),
             }
@@ -149,51 +153,60 @@ impl Turn<'_> {
         Ok(Flow::Next)
     }
 
-    fn step(&mut self, statement: &Statement, variables: Variables) -> Sound<Flow> {
+    fn exec(&mut self, statement: &Statement, variables: Variables) -> ScriptResult<Flow> {
         match statement {
-            Statement::Let(place, value) => {
-                variables[usize::from(*place)] = self.value(value, variables)?;
+            Statement::Let(slot, value) => {
+                variables[usize::from(*slot)] = self.eval(value, variables)?;
             }
-            Statement::Do(expression) => drop(self.value(expression, variables)?),
+            Statement::Expression(expression) => drop(self.eval(expression, variables)?),
             Statement::If(test, then, other) => {
-                let branch = if self.value(test, variables)?.holds() { then } else { other };
-                return self.run(branch, variables);
+                let branch = if self.eval(test, variables)?.is_truthy() { then } else { other };
+                return self.exec_block(branch, variables);
             }
-            Statement::Each(place, among, body) => return self.each(*place, among, body, variables),
+            Statement::ForEach(slot, iterable, body) => return self.exec_for_each(*slot, iterable, body, variables),
             Statement::While(test, body, after) => {
-                while self.value(test, variables)?.holds() {
-                    match self.run(body, variables)? {
+                while self.eval(test, variables)?.is_truthy() {
+                    match self.exec_block(body, variables)? {
                         Flow::Break => break,
                         Flow::Return(value) => return Ok(Flow::Return(value)),
                         Flow::Next | Flow::Continue => {}
                     }
                     if let Some(after) = after {
-                        self.value(after, variables)?;
+                        self.eval(after, variables)?;
                     }
                 }
             }
             Statement::Return(None) => return Ok(Flow::Return(Value::Nothing)),
-            Statement::Return(Some(value)) => return Ok(Flow::Return(self.value(value, variables)?)),
+            Statement::Return(Some(value)) => return Ok(Flow::Return(self.eval(value, variables)?)),
             Statement::Break => return Ok(Flow::Break),
             Statement::Continue => return Ok(Flow::Continue),
         }
         Ok(Flow::Next)
     }
 
-    fn each(&mut self, place: u16, among: &Expression, body: &[Statement], variables: Variables) -> Sound<Flow> {
-        let all = match self.value(among, variables)? {
+    fn exec_for_each(
+        &mut self,
+        slot: u16,
+        iterable: &Expression,
+        body: &[Statement],
+        variables: Variables,
+    ) -> ScriptResult<Flow> {
+        let items = match self.eval(iterable, variables)? {
             Value::Nothing => Vec::new(),
-            Value::List(list) => list.parts.clone(),
-            Value::Record(record) => record.parts.keys().map(|name| Value::text(name.clone())).collect(),
+            Value::List(list) => list.inner.clone(),
+            Value::Record(record) => record.inner.keys().map(|name| Value::text(name.clone())).collect(),
             other => {
-                return fault(among.line, format!("A loop takes a list or a record, and this is {}.", other.kind()));
+                return fail(
+                    iterable.line,
+                    format!("A loop takes a list or a record, and this is {}.", other.type_name()),
+                );
             }
         };
-        self.spend(all.len() as u32 / 4, among.line)?;
-        for one in all {
-            variables[usize::from(place)] = one;
-            self.spend(1, among.line)?;
-            match self.run(body, variables)? {
+        self.spend(items.len() as u32 / 4, iterable.line)?;
+        for item in items {
+            variables[usize::from(slot)] = item;
+            self.spend(1, iterable.line)?;
+            match self.exec_block(body, variables)? {
                 Flow::Break => break,
                 Flow::Return(value) => return Ok(Flow::Return(value)),
                 Flow::Next | Flow::Continue => {}
@@ -204,19 +217,19 @@ impl Turn<'_> {
 
     // --- Expressions
 
-    fn value(&mut self, expression: &Expression, variables: Variables) -> Sound<Value> {
+    fn eval(&mut self, expression: &Expression, variables: Variables) -> ScriptResult<Value> {
         let line = expression.line;
         self.spend(1, line)?;
         match &expression.kind {
-            Kind::Nothing => Ok(Value::Nothing),
-            Kind::Truth(truth) => Ok(Value::Truth(*truth)),
-            Kind::Number(number) => Ok(Value::number(*number)),
-            Kind::Text(text) => Ok(Value::Text(text.clone(), None)),
-            Kind::Variable(place) => Ok(variables[usize::from(*place)].clone()),
-            Kind::Word(word) => self.word(*word, line),
+            ExprKind::Nothing => Ok(Value::Nothing),
+            ExprKind::Bool(truth) => Ok(Value::Bool(*truth)),
+            ExprKind::Number(number) => Ok(Value::number(*number)),
+            ExprKind::Text(text) => Ok(Value::Text(text.clone(), None)),
+            ExprKind::Variable(slot) => Ok(variables[usize::from(*slot)].clone()),
+            ExprKind::Global(global) => self.eval_global(*global, line),
             _ => {
-                self.deeper(line)?;
-                let value = self.made(expression, variables)?;
+                self.enter(line)?;
+                let value = self.eval_compound(expression, variables)?;
                 self.depth -= 1;
                 Ok(value)
             }
@@ -224,138 +237,146 @@ impl Turn<'_> {
     }
 
     /// Evaluates an expression that has sub-expressions.
-    fn made(&mut self, expression: &Expression, variables: Variables) -> Sound<Value> {
+    fn eval_compound(&mut self, expression: &Expression, variables: Variables) -> ScriptResult<Value> {
         let line = expression.line;
         match &expression.kind {
-            Kind::List(parts) => {
-                let parts = self.values(parts, variables)?;
-                at(line, Value::list(parts))
+            ExprKind::List(parts) => {
+                let parts = self.eval_all(parts, variables)?;
+                at_line(line, Value::list(parts))
             }
-            Kind::Record(fields) => self.record(fields, variables, line),
-            Kind::Function(function) => {
-                let remembers = &self.program.functions[usize::from(*function)].remembers;
-                let remembers = remembers.iter().map(|(from, _)| variables[usize::from(*from)].clone()).collect();
-                at(line, Value::function(*function, remembers))
+            ExprKind::Record(fields) => self.eval_record(fields, variables, line),
+            ExprKind::Function(function) => {
+                let captures = &self.program.functions[usize::from(*function)].captures;
+                let captures = captures.iter().map(|(from, _)| variables[usize::from(*from)].clone()).collect();
+                at_line(line, Value::function(*function, captures))
             }
-            Kind::Part(parts) => {
-                let [of, part] = &**parts;
-                let part = self.value(part, variables)?;
-                self.part(of, &part, variables)
+            ExprKind::Index(parts) => {
+                let [operand, index] = &**parts;
+                let index = self.eval(index, variables)?;
+                self.eval_index(operand, &index, variables)
             }
-            Kind::Not(of) => Ok(Value::Truth(!self.value(of, variables)?.holds())),
-            Kind::Minus(of) => {
-                let of = self.value(of, variables)?;
-                calculate(Operator::Subtract, &Value::number(0), &of, line)
+            ExprKind::Not(operand) => Ok(Value::Bool(!self.eval(operand, variables)?.is_truthy())),
+            ExprKind::Negate(operand) => {
+                let operand = self.eval(operand, variables)?;
+                apply_operator(Operator::Subtract, &Value::number(0), &operand, line)
             }
-            Kind::Both(operator, parts) => self.both(*operator, parts, variables, line),
-            Kind::Choice(parts) => {
+            ExprKind::Binary(operator, parts) => self.eval_binary(*operator, parts, variables, line),
+            ExprKind::Conditional(parts) => {
                 let [test, then, other] = &**parts;
-                let chosen = if self.value(test, variables)?.holds() { then } else { other };
-                self.value(chosen, variables)
+                let chosen = if self.eval(test, variables)?.is_truthy() { then } else { other };
+                self.eval(chosen, variables)
             }
-            Kind::Call(called, given) => self.called(called, given, variables, line),
-            Kind::Method(method, of, given) => self.method(*method, of, given, variables, line),
-            Kind::Put(place, operator, value) => self.put(place, *operator, value, variables, line),
+            ExprKind::Call(callee, args) => self.eval_call(callee, args, variables, line),
+            ExprKind::Method(method, operand, args) => self.call_method(*method, operand, args, variables, line),
+            ExprKind::Assign(target, operator, value) => self.eval_assign(target, *operator, value, variables, line),
             _ => Ok(Value::Nothing),
         }
     }
 
-    fn values(&mut self, expressions: &[Expression], variables: Variables) -> Sound<Vec<Value>> {
-        expressions.iter().map(|expression| self.value(expression, variables)).collect()
+    fn eval_all(&mut self, expressions: &[Expression], variables: Variables) -> ScriptResult<Vec<Value>> {
+        expressions.iter().map(|expression| self.eval(expression, variables)).collect()
     }
 
-    fn word(&mut self, word: Word, line: u16) -> Sound<Value> {
-        let Scene { me, n_servers, now, ref request } = *self.scene;
-        let servers = |is_in: &dyn Fn(u8) -> bool| {
-            at(line, Value::list((0..n_servers).filter(|server| is_in(*server)).map(letter).collect()))
+    fn eval_global(&mut self, eval_global: Global, line: u16) -> ScriptResult<Value> {
+        let CallContext { me, n_servers, now, ref request } = *self.context;
+        let servers = |include: &dyn Fn(u8) -> bool| {
+            at_line(line, Value::list((0..n_servers).filter(|server| include(*server)).map(server_name).collect()))
         };
-        Ok(match word {
-            Word::Disk => self.disk.clone(),
-            Word::Memory => self.memory.clone(),
-            Word::Me => letter(me),
-            Word::Others => servers(&|server| server != me)?,
-            Word::All => servers(&|_| true)?,
-            Word::Majority => Value::number((n_servers / 2 + 1).into()),
-            Word::Now => Value::number(now),
-            Word::Request => request.clone(),
+        Ok(match eval_global {
+            Global::Disk => self.disk.clone(),
+            Global::Memory => self.memory.clone(),
+            Global::Me => server_name(me),
+            Global::Others => servers(&|server| server != me)?,
+            Global::All => servers(&|_| true)?,
+            Global::Majority => Value::number((n_servers / 2 + 1).into()),
+            Global::Now => Value::number(now),
+            Global::Request => request.clone(),
         })
     }
 
     /// Evaluates an index access without cloning the container.
-    fn part(&mut self, of: &Expression, part: &Value, variables: Variables) -> Sound<Value> {
-        match &of.kind {
-            Kind::Word(Word::Disk) => Ok(self.disk.part(part)),
-            Kind::Word(Word::Memory) => Ok(self.memory.part(part)),
-            Kind::Variable(place) => Ok(variables[usize::from(*place)].part(part)),
-            _ => Ok(self.value(of, variables)?.part(part)),
+    fn eval_index(&mut self, operand: &Expression, eval_index: &Value, variables: Variables) -> ScriptResult<Value> {
+        match &operand.kind {
+            ExprKind::Global(Global::Disk) => Ok(self.disk.get(eval_index)),
+            ExprKind::Global(Global::Memory) => Ok(self.memory.get(eval_index)),
+            ExprKind::Variable(slot) => Ok(variables[usize::from(*slot)].get(eval_index)),
+            _ => Ok(self.eval(operand, variables)?.get(eval_index)),
         }
     }
 
-    fn record(&mut self, fields: &[Field], variables: Variables, line: u16) -> Sound<Value> {
+    fn eval_record(&mut self, fields: &[Field], variables: Variables, line: u16) -> ScriptResult<Value> {
         let mut parts = BTreeMap::new();
         for field in fields {
             match field {
                 Field::Named(name, value) => {
-                    parts.insert(name.clone(), self.value(value, variables)?);
+                    parts.insert(name.clone(), self.eval(value, variables)?);
                 }
-                Field::AllOf(other) => match self.value(other, variables)? {
+                Field::Spread(other) => match self.eval(other, variables)? {
                     Value::Record(other) => {
-                        self.spend(other.parts.len() as u32, line)?;
-                        parts.extend(other.parts.iter().map(|(name, value)| (name.clone(), value.clone())));
+                        self.spend(other.inner.len() as u32, line)?;
+                        parts.extend(other.inner.iter().map(|(name, value)| (name.clone(), value.clone())));
                     }
                     Value::Nothing => {}
-                    other => return fault(line, format!("After ... stands a record, and this is {}.", other.kind())),
+                    other => {
+                        return fail(line, format!("After ... stands a record, and this is {}.", other.type_name()));
+                    }
                 },
             }
         }
         parts.retain(|_, value| !value.is_nothing());
-        at(line, Value::record(parts))
+        at_line(line, Value::record(parts))
     }
 
-    fn both(&mut self, operator: Operator, parts: &[Expression; 2], variables: Variables, line: u16) -> Sound<Value> {
+    fn eval_binary(
+        &mut self,
+        operator: Operator,
+        parts: &[Expression; 2],
+        variables: Variables,
+        line: u16,
+    ) -> ScriptResult<Value> {
         let [left, right] = parts;
-        let left = self.value(left, variables)?;
-        let is_enough = match operator {
-            Operator::And => !left.holds(),
-            Operator::Or => left.holds(),
-            Operator::Else => !left.is_nothing(),
+        let left = self.eval(left, variables)?;
+        let short_circuits = match operator {
+            Operator::And => !left.is_truthy(),
+            Operator::Or => left.is_truthy(),
+            Operator::Coalesce => !left.is_nothing(),
             _ => false,
         };
-        if is_enough {
+        if short_circuits {
             return Ok(left);
         }
-        let right = self.value(right, variables)?;
+        let right = self.eval(right, variables)?;
         match operator {
-            Operator::And | Operator::Or | Operator::Else => Ok(right),
-            Operator::Equal | Operator::Unequal => {
+            Operator::And | Operator::Or | Operator::Coalesce => Ok(right),
+            Operator::Equal | Operator::NotEqual => {
                 self.spend(left.size().min(right.size()) / 4, line)?;
-                Ok(Value::Truth((left == right) == (operator == Operator::Equal)))
+                Ok(Value::Bool((left == right) == (operator == Operator::Equal)))
             }
             _ => {
                 if let Value::Text(text, _) = &left {
                     self.spend(text.len() as u32 / 16, line)?;
                 }
-                calculate(operator, &left, &right, line)
+                apply_operator(operator, &left, &right, line)
             }
         }
     }
 
-    fn put(
+    fn eval_assign(
         &mut self,
-        place: &Place,
+        target: &AssignTarget,
         operator: Option<Operator>,
         value: &Expression,
         variables: Variables,
         line: u16,
-    ) -> Sound<Value> {
-        let path = self.values(&place.path, variables)?;
-        let mut value = self.value(value, variables)?;
+    ) -> ScriptResult<Value> {
+        let path = self.eval_all(&target.path, variables)?;
+        let mut value = self.eval(value, variables)?;
         if let Some(operator) = operator {
-            let whole = self.root(place.root, variables).clone();
-            let old = path.iter().fold(whole, |whole, part| whole.part(part));
-            value = calculate(operator, &old, &value, line)?;
+            let container = self.root(target.root, variables).clone();
+            let old = path.iter().fold(container, |container, part| container.get(part));
+            value = apply_operator(operator, &old, &value, line)?;
         }
-        self.change(place.root, &path, value.clone(), variables, line)?;
+        self.store(target.root, &path, value.clone(), variables, line)?;
         Ok(value)
     }
 
@@ -363,240 +384,253 @@ impl Turn<'_> {
         match root {
             Root::Disk => &mut self.disk,
             Root::Memory => &mut self.memory,
-            Root::Variable(place) => &mut variables[usize::from(place)],
+            Root::Variable(slot) => &mut variables[usize::from(slot)],
         }
     }
 
-    fn change(&mut self, root: Root, path: &[Value], value: Value, variables: Variables, line: u16) -> Sound<()> {
-        let whole = self.root(root, variables);
-        let size = if path.is_empty() { 0 } else { whole.size() };
-        at(line, whole.put(path, value, matches!(root, Root::Variable(_))))?;
+    fn store(&mut self, root: Root, path: &[Value], value: Value, variables: Variables, line: u16) -> ScriptResult<()> {
+        let container = self.root(root, variables);
+        let size = if path.is_empty() { 0 } else { container.size() };
+        at_line(line, container.set(path, value, matches!(root, Root::Variable(_))))?;
         // Copy-on-write: a value that was just sent is cloned first, so charge for its size.
         self.spend(size / 8, line)
     }
 
     // --- Calls
 
-    fn called(&mut self, called: &Called, given: &[Expression], variables: Variables, line: u16) -> Sound<Value> {
-        let given = self.values(given, variables)?;
-        match called {
-            Called::Known(function) => self.call(*function, given, &[]),
-            Called::Value(function) => {
-                let function = self.value(function, variables)?;
-                self.call_value(&function, given, line)
+    fn eval_call(
+        &mut self,
+        eval_call: &Callee,
+        args: &[Expression],
+        variables: Variables,
+        line: u16,
+    ) -> ScriptResult<Value> {
+        let args = self.eval_all(args, variables)?;
+        match eval_call {
+            Callee::Named(function) => self.call(*function, args, &[]),
+            Callee::Value(function) => {
+                let function = self.eval(function, variables)?;
+                self.call_value(&function, args, line)
             }
-            Called::Verb(verb) => self.act(*verb, given, line),
+            Callee::Builtin(builtin) => self.call_builtin(*builtin, args, line),
         }
     }
 
     /// Calls a built-in function.
-    fn act(&mut self, verb: Verb, given: Vec<Value>, line: u16) -> Sound<Value> {
-        let mut given = given.into_iter();
-        let mut next = || given.next().unwrap_or_default();
-        let effect = match verb {
-            Verb::Reply => Effect::Reply(sendable(next(), line)?, line),
-            Verb::Send => Effect::Send(self.servers(&next(), line)?, sendable(next(), line)?),
-            Verb::Ask => {
-                let (whom, payload) = (self.servers(&next(), line)?, sendable(next(), line)?);
-                let n_needed = number(&next(), "how many replies you wait for", line)?;
+    fn call_builtin(&mut self, builtin: Builtin, args: Vec<Value>, line: u16) -> ScriptResult<Value> {
+        let mut args = args.into_iter();
+        let mut next = || args.next().unwrap_or_default();
+        let effect = match builtin {
+            Builtin::Reply => Effect::Reply(expect_sendable(next(), line)?, line),
+            Builtin::Send => Effect::Send(self.resolve_servers(&next(), line)?, expect_sendable(next(), line)?),
+            Builtin::Ask => {
+                let (targets, payload) = (self.resolve_servers(&next(), line)?, expect_sendable(next(), line)?);
+                let n_needed = expect_number(&next(), "how many replies you wait for", line)?;
                 let n_needed = usize::try_from(n_needed).unwrap_or(0);
-                if n_needed == 0 || n_needed > whom.len() {
-                    let text = format!("You ask {} servers, so wait for 1 to {} replies.", whom.len(), whom.len());
-                    return fault(line, text);
+                if n_needed == 0 || n_needed > targets.len() {
+                    let text =
+                        format!("You ask {} servers, so wait for 1 to {} replies.", targets.len(), targets.len());
+                    return fail(line, text);
                 }
-                Effect::Ask { whom, what: payload, n_needed, then: function(next(), line)? }
+                Effect::Ask { targets, payload, n_needed, callback: expect_function(next(), line)? }
             }
-            Verb::After => {
-                let pause = number(&next(), "how many milliseconds", line)?;
-                Effect::After(pause.clamp(1, 60_000) as u64, function(next(), line)?)
+            Builtin::After => {
+                let delay_ms = expect_number(&next(), "how many milliseconds", line)?;
+                Effect::After(delay_ms.clamp(1, 60_000) as u64, expect_function(next(), line)?)
             }
-            Verb::Lead => Effect::Lead(number(&next(), "the number of the election", line)?.clamp(0, 60_000) as u16),
-            Verb::Follow => Effect::Follow,
-            Verb::Say => Effect::Say(next().to_string().chars().take(80).collect()),
-            Verb::Max | Verb::Min => {
-                let (one, two) = (next(), next());
-                let is_one = one.order(&two).is_none_or(|order| order.is_ge()) == (verb == Verb::Max);
-                return Ok(if is_one { one } else { two });
+            Builtin::Lead => {
+                Effect::Lead(expect_number(&next(), "the number of the election", line)?.clamp(0, 60_000) as u16)
             }
-            Verb::Keys => {
-                let Value::Record(record) = next() else { return at(line, Value::list(Vec::new())) };
-                self.spend(record.parts.len() as u32, line)?;
-                return at(line, Value::list(record.parts.keys().map(|name| Value::text(name.clone())).collect()));
+            Builtin::Follow => Effect::Follow,
+            Builtin::Say => Effect::Say(next().to_string().chars().take(80).collect()),
+            Builtin::Max | Builtin::Min => {
+                let (a, b) = (next(), next());
+                let is_first = a.compare(&b).is_none_or(|order| order.is_ge()) == (builtin == Builtin::Max);
+                return Ok(if is_first { a } else { b });
+            }
+            Builtin::Keys => {
+                let Value::Record(record) = next() else { return at_line(line, Value::list(Vec::new())) };
+                self.spend(record.inner.len() as u32, line)?;
+                return at_line(line, Value::list(record.inner.keys().map(|name| Value::text(name.clone())).collect()));
             }
         };
         if self.effects.len() >= EFFECTS_MAX {
-            return fault(line, format!("One call may do {EFFECTS_MAX} such things. Does a loop send too much?"));
+            return fail(line, format!("One call may do {EFFECTS_MAX} such things. Does a loop send too much?"));
         }
         self.effects.push(effect);
         Ok(Value::Nothing)
     }
 
     /// Resolves a server name, or a list of names, to server ids.
-    fn servers(&self, whom: &Value, line: u16) -> Sound<Vec<u8>> {
-        let n = self.scene.n_servers;
-        let find = |whom: &Value| match (0..n).find(|server| letter(*server) == *whom) {
+    fn resolve_servers(&self, targets: &Value, line: u16) -> ScriptResult<Vec<u8>> {
+        let n = self.context.n_servers;
+        let find = |targets: &Value| match (0..n).find(|server| server_name(*server) == *targets) {
             Some(server) => Ok(server),
-            None => fault(line, format!("There is no server {whom}. The servers are A to {}.", letter(n.max(1) - 1))),
+            None => {
+                fail(line, format!("There is no server {targets}. The servers are A to {}.", server_name(n.max(1) - 1)))
+            }
         };
-        match whom {
-            Value::List(list) => list.parts.iter().map(find).collect(),
+        match targets {
+            Value::List(list) => list.inner.iter().map(find).collect(),
             one => Ok(vec![find(one)?]),
         }
     }
 
-    fn method(
+    fn call_method(
         &mut self,
         method: Method,
-        of: &Expression,
-        given: &[Expression],
+        operand: &Expression,
+        args: &[Expression],
         variables: Variables,
         line: u16,
-    ) -> Sound<Value> {
-        let given = self.values(given, variables)?;
-        let Some(first) = given.into_iter().next() else {
-            return fault(line, "Between these brackets something is missing.");
+    ) -> ScriptResult<Value> {
+        let args = self.eval_all(args, variables)?;
+        let Some(first) = args.into_iter().next() else {
+            return fail(line, "Between these brackets something is missing.");
         };
         if method == Method::Push {
-            return self.push(of, first, variables, line);
+            return self.push(operand, first, variables, line);
         }
-        let whole = self.value(of, variables)?;
-        let list = match &whole {
-            Value::List(list) => list.parts.as_slice(),
+        let container = self.eval(operand, variables)?;
+        let list = match &container {
+            Value::List(list) => list.inner.as_slice(),
             Value::Nothing => &[],
-            other => return fault(line, format!("This works with a list, and here stands {}.", other.kind())),
+            other => return fail(line, format!("This works with a list, and here stands {}.", other.type_name())),
         };
         let mut found = Vec::new();
         match method {
             Method::Push => {}
             Method::Includes => {
-                self.spend(whole.size() / 4, line)?;
-                return Ok(Value::Truth(list.contains(&first)));
+                self.spend(container.size() / 4, line)?;
+                return Ok(Value::Bool(list.contains(&first)));
             }
             Method::Map => {
-                for one in list {
-                    found.push(self.call_value(&first, vec![one.clone()], line)?);
+                for item in list {
+                    found.push(self.call_value(&first, vec![item.clone()], line)?);
                 }
             }
             Method::Filter | Method::Find | Method::Some | Method::Every => {
-                for one in list {
-                    let is_so = self.call_value(&first, vec![one.clone()], line)?.holds();
+                for item in list {
+                    let predicate = self.call_value(&first, vec![item.clone()], line)?.is_truthy();
                     match method {
-                        Method::Find if is_so => return Ok(one.clone()),
-                        Method::Some if is_so => return Ok(Value::Truth(true)),
-                        Method::Every if !is_so => return Ok(Value::Truth(false)),
-                        Method::Filter if is_so => found.push(one.clone()),
+                        Method::Find if predicate => return Ok(item.clone()),
+                        Method::Some if predicate => return Ok(Value::Bool(true)),
+                        Method::Every if !predicate => return Ok(Value::Bool(false)),
+                        Method::Filter if predicate => found.push(item.clone()),
                         _ => {}
                     }
                 }
             }
         }
         match method {
-            Method::Some => Ok(Value::Truth(false)),
-            Method::Every => Ok(Value::Truth(true)),
+            Method::Some => Ok(Value::Bool(false)),
+            Method::Every => Ok(Value::Bool(true)),
             Method::Find => Ok(Value::Nothing),
-            _ => at(line, Value::list(found)),
+            _ => at_line(line, Value::list(found)),
         }
     }
 
     /// Appends to a list in a variable, on disk or in memory. The list is created if it does not exist.
-    fn push(&mut self, of: &Expression, value: Value, variables: Variables, line: u16) -> Sound<Value> {
-        let length = match self.value(of, variables)? {
+    fn push(&mut self, operand: &Expression, value: Value, variables: Variables, line: u16) -> ScriptResult<Value> {
+        let length = match self.eval(operand, variables)? {
             Value::Nothing => None,
-            Value::List(list) => Some(list.parts.len() as i64),
-            other => return fault(line, format!("push works with a list, and here stands {}.", other.kind())),
+            Value::List(list) => Some(list.inner.len() as i64),
+            other => return fail(line, format!("push works with a list, and here stands {}.", other.type_name())),
         };
-        let (mut path, mut whole) = (Vec::new(), of);
+        let (mut path, mut container) = (Vec::new(), operand);
         let root = loop {
-            match &whole.kind {
-                Kind::Part(parts) => {
-                    path.push(self.value(&parts[1], variables)?);
-                    whole = &parts[0];
+            match &container.kind {
+                ExprKind::Index(parts) => {
+                    path.push(self.eval(&parts[1], variables)?);
+                    container = &parts[0];
                 }
-                Kind::Variable(place) => break Root::Variable(*place),
-                Kind::Word(Word::Disk) => break Root::Disk,
-                Kind::Word(Word::Memory) => break Root::Memory,
-                _ => return fault(line, "Put the list into a variable first. Otherwise nobody sees what is added."),
+                ExprKind::Variable(slot) => break Root::Variable(*slot),
+                ExprKind::Global(Global::Disk) => break Root::Disk,
+                ExprKind::Global(Global::Memory) => break Root::Memory,
+                _ => return fail(line, "Put the list into a variable first. Otherwise nobody sees what is added."),
             }
         };
         path.reverse();
         if length.is_none() {
-            self.change(root, &path, at(line, Value::list(Vec::new()))?, variables, line)?;
+            self.store(root, &path, at_line(line, Value::list(Vec::new()))?, variables, line)?;
         }
         let length = length.unwrap_or(0);
         path.push(Value::number(length));
-        self.change(root, &path, value, variables, line)?;
+        self.store(root, &path, value, variables, line)?;
         Ok(Value::number(length + 1))
     }
 }
 
-fn sendable(value: Value, line: u16) -> Sound<Value> {
+fn expect_sendable(value: Value, line: u16) -> ScriptResult<Value> {
     match value {
-        Value::Function(_) => fault(line, Refusal::Function.text()),
+        Value::Function(_) => fail(line, ValueError::Function.message()),
         value => Ok(value),
     }
 }
 
-fn function(value: Value, line: u16) -> Sound<Rc<Whole<Then>>> {
+fn expect_function(value: Value, line: u16) -> ScriptResult<Rc<Compound<Closure>>> {
     match value {
         Value::Function(then) => Ok(then),
-        _ => fault(line, "Last comes what to do then, as a function: () => reply(\"saved\")."),
+        _ => fail(line, "Last comes what to do then, as a function: () => reply(\"saved\")."),
     }
 }
 
-fn number(value: &Value, purpose: &str, line: u16) -> Sound<i64> {
+fn expect_number(value: &Value, purpose: &str, line: u16) -> ScriptResult<i64> {
     match value {
         Value::Number(number, _) => Ok(*number),
         Value::Nothing => Ok(0),
-        other => fault(line, format!("Here belongs a number, {purpose}, and not {}.", other.kind())),
+        other => fail(line, format!("Here belongs a number, {purpose}, and not {}.", other.type_name())),
     }
 }
 
 /// Applies an arithmetic or comparison operator. Overflow saturates.
-fn calculate(operator: Operator, left: &Value, right: &Value, line: u16) -> Sound<Value> {
-    let compared = |is_so: fn(std::cmp::Ordering) -> bool| match left.order(right) {
-        Some(order) => Ok(Value::Truth(is_so(order))),
-        None => fault(line, format!("Nobody knows whether {} is more than {}.", left.kind(), right.kind())),
+fn apply_operator(operator: Operator, left: &Value, right: &Value, line: u16) -> ScriptResult<Value> {
+    let compared = |predicate: fn(std::cmp::Ordering) -> bool| match left.compare(right) {
+        Some(order) => Ok(Value::Bool(predicate(order))),
+        None => fail(line, format!("Nobody knows whether {} is more than {}.", left.type_name(), right.type_name())),
     };
     match operator {
         Operator::Less => return compared(|order| order.is_lt()),
-        Operator::AtMost => return compared(|order| order.is_le()),
-        Operator::More => return compared(|order| order.is_gt()),
-        Operator::AtLeast => return compared(|order| order.is_ge()),
+        Operator::LessOrEqual => return compared(|order| order.is_le()),
+        Operator::Greater => return compared(|order| order.is_gt()),
+        Operator::GreaterOrEqual => return compared(|order| order.is_ge()),
         _ => {}
     }
     // `nothing` counts as 0.
-    let (one, two) = match (left, right) {
-        (Value::Text(..), _) | (_, Value::Text(..)) if operator == Operator::Add => return joined(left, right, line),
-        (Value::Number(one, _), Value::Number(two, _)) => (*one, *two),
-        (Value::Number(one, _), Value::Nothing) => (*one, 0),
-        (Value::Nothing, Value::Number(two, _)) => (0, *two),
+    let (a, b) = match (left, right) {
+        (Value::Text(..), _) | (_, Value::Text(..)) if operator == Operator::Add => {
+            return concatenate(left, right, line);
+        }
+        (Value::Number(a, _), Value::Number(b, _)) => (*a, *b),
+        (Value::Number(a, _), Value::Nothing) => (*a, 0),
+        (Value::Nothing, Value::Number(b, _)) => (0, *b),
         (Value::Nothing, Value::Nothing) => (0, 0),
-        _ => return fault(line, format!("Nobody can calculate with {} and {}.", left.kind(), right.kind())),
+        _ => return fail(line, format!("Nobody can calculate with {} and {}.", left.type_name(), right.type_name())),
     };
     Ok(Value::number(match operator {
-        Operator::Add => one.saturating_add(two),
-        Operator::Subtract => one.saturating_sub(two),
-        Operator::Multiply => one.saturating_mul(two),
-        _ if two == 0 => return fault(line, "Nothing can be divided by 0."),
-        Operator::Divide => one.saturating_div(two),
-        _ => one.wrapping_rem(two),
+        Operator::Add => a.saturating_add(b),
+        Operator::Subtract => a.saturating_sub(b),
+        Operator::Multiply => a.saturating_mul(b),
+        _ if b == 0 => return fail(line, "Nothing can be divided by 0."),
+        Operator::Divide => a.saturating_div(b),
+        _ => a.wrapping_rem(b),
     }))
 }
 
-fn joined(left: &Value, right: &Value, line: u16) -> Sound<Value> {
+fn concatenate(left: &Value, right: &Value, line: u16) -> ScriptResult<Value> {
     if let (Value::List(_) | Value::Record(_) | Value::Function(_), _)
     | (_, Value::List(_) | Value::Record(_) | Value::Function(_)) = (left, right)
     {
-        return fault(line, format!("{} and {} cannot be joined.", capital(left.kind()), right.kind()));
+        return fail(line, format!("{} and {} cannot be joined.", capitalise(left.type_name()), right.type_name()));
     }
     let text = format!("{left}{right}");
     match text.len() > TEXT_MAX {
-        true => fault(line, format!("This text has grown to more than {TEXT_MAX} letters. What makes it grow?")),
+        true => fail(line, format!("This text has grown to more than {TEXT_MAX} letters. What makes it grow?")),
         false => Ok(Value::text(text)),
     }
 }
 
-fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()
+fn capitalise(text: &str) -> String {
+    let mut chars = text.chars();
+    chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }

@@ -1,34 +1,34 @@
 //! The lexer: splits a script into tokens, each with its line.
 
-use crate::error::{Sound, fault};
+use crate::error::{ScriptResult, fail};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Token<'a> {
-    Name(&'a str),
+    Ident(&'a str),
     Number(i64),
     Text(String),
-    Sign(&'static str),
+    Punct(&'static str),
     End,
 }
 
 /// A token with its position.
 #[derive(Clone, Debug)]
-pub struct Found<'a> {
+pub struct SpannedToken<'a> {
     pub token: Token<'a>,
     pub line: u16,
     /// Whether the token starts its line, in which case a statement may end before it.
-    pub is_first: bool,
+    pub starts_line: bool,
 }
 
 /// Punctuation tokens, longest first.
-const SIGNS: [&str; 39] = [
+const PUNCTUATION: [&str; 39] = [
     "...", "===", "!==", "=>", "==", "!=", "<=", ">=", "&&", "||", "??", "?.", "+=", "-=", "*=", "++", "--", "+", "-",
     "*", "/", "%", "<", ">", "=", "!", "(", ")", "[", "]", "{", "}", ",", ";", ":", ".", "?", "|", "&",
 ];
 
 /// Tokenises a script. The last token is [`Token::End`].
-pub fn tokens(source: &str) -> Sound<Vec<Found<'_>>> {
-    let mut found: Vec<Found> = Vec::new();
+pub fn tokenise(source: &str) -> ScriptResult<Vec<SpannedToken<'_>>> {
+    let mut tokens: Vec<SpannedToken> = Vec::new();
     let (mut rest, mut line) = (source, 1);
     loop {
         let blank = rest.len() - rest.trim_start().len();
@@ -41,62 +41,62 @@ pub fn tokens(source: &str) -> Sound<Vec<Found<'_>>> {
         if comment > 0 {
             continue;
         }
-        let is_first = found.last().is_none_or(|last| last.line < line);
+        let starts_line = tokens.last().is_none_or(|last| last.line < line);
         let Some(first) = rest.chars().next() else {
-            found.push(Found { token: Token::End, line, is_first: true });
-            return Ok(found);
+            tokens.push(SpannedToken { token: Token::End, line, starts_line: true });
+            return Ok(tokens);
         };
         let (token, length) = match first {
-            '"' | '\'' => text(rest, first, line)?,
-            '`' => return fault(line, "Put texts between \" and \", and join them with +: \"key \" + number."),
-            _ if first.is_ascii_digit() => number(rest, line)?,
-            _ if is_letter(first) => {
-                let length = rest.find(|c: char| !is_letter(c) && !c.is_ascii_digit()).unwrap_or(rest.len());
-                (Token::Name(&rest[..length]), length)
+            '"' | '\'' => lex_string(rest, first, line)?,
+            '`' => return fail(line, "Put texts between \" and \", and join them with +: \"key \" + number."),
+            _ if first.is_ascii_digit() => lex_number(rest, line)?,
+            _ if is_ident_start(first) => {
+                let length = rest.find(|c: char| !is_ident_start(c) && !c.is_ascii_digit()).unwrap_or(rest.len());
+                (Token::Ident(&rest[..length]), length)
             }
-            _ => match SIGNS.iter().find(|sign| rest.starts_with(**sign)) {
-                Some(sign) => (Token::Sign(sign), sign.len()),
-                None => return fault(line, format!("{first} means nothing here. Take it out.")),
+            _ => match PUNCTUATION.iter().find(|punct| rest.starts_with(**punct)) {
+                Some(punct) => (Token::Punct(punct), punct.len()),
+                None => return fail(line, format!("{first} means nothing here. Take it out.")),
             },
         };
-        found.push(Found { token, line, is_first });
+        tokens.push(SpannedToken { token, line, starts_line });
         rest = &rest[length..];
     }
 }
 
-fn is_letter(c: char) -> bool {
+fn is_ident_start(c: char) -> bool {
     c.is_alphabetic() || c == '_' || c == '$'
 }
 
-fn number(rest: &str, line: u16) -> Sound<(Token<'_>, usize)> {
+fn lex_number(rest: &str, line: u16) -> ScriptResult<(Token<'_>, usize)> {
     let length = rest.find(|c: char| !c.is_ascii_digit() && c != '_').unwrap_or(rest.len());
     let mut after = rest[length..].chars();
     if after.next() == Some('.') && after.next().is_some_and(|c| c.is_ascii_digit()) {
-        return fault(line, "Numbers are whole here. Write milliseconds, not parts of a second.");
+        return fail(line, "Numbers are whole here. Write milliseconds, not parts of a second.");
     }
     match rest[..length].replace('_', "").parse() {
         Ok(number) => Ok((Token::Number(number), length)),
-        Err(_) => fault(line, "This number is too large."),
+        Err(_) => fail(line, "This number is too large."),
     }
 }
 
 /// Lexes a string literal, which must end on its line.
-fn text(rest: &str, quote: char, line: u16) -> Sound<(Token<'static>, usize)> {
+fn lex_string(rest: &str, quote: char, line: u16) -> ScriptResult<(Token<'static>, usize)> {
     let mut text = String::new();
-    let mut letters = rest.char_indices().skip(1);
-    while let Some((at, letter)) = letters.next() {
-        match letter {
+    let mut chars = rest.char_indices().skip(1);
+    while let Some((at, ch)) = chars.next() {
+        match ch {
             '\n' => break,
-            '\\' => match letters.next() {
+            '\\' => match chars.next() {
                 Some((_, 'n')) => text.push('\n'),
                 Some((_, other)) if other != '\n' => text.push(other),
                 _ => break,
             },
-            _ if letter == quote => return Ok((Token::Text(text), at + 1)),
-            _ => text.push(letter),
+            _ if ch == quote => return Ok((Token::Text(text), at + 1)),
+            _ => text.push(ch),
         }
     }
-    fault(line, format!("This text has no end. Put a {quote} behind it."))
+    fail(line, format!("This text has no end. Put a {quote} behind it."))
 }
 
 #[cfg(test)]
@@ -104,29 +104,29 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_token_knows_its_line_and_whether_it_opens_it() {
-        let found = tokens("let a = 'it\\'s' // said\n# and\n  a >= 10").expect("a program");
-        let shown: Vec<String> = found
+    fn tokens_record_their_line_and_whether_they_start_it() {
+        let tokens = tokenise("let a = 'it\\'s' // said\n# and\n  a >= 10").expect("a program");
+        let actual: Vec<String> = tokens
             .iter()
-            .map(|it| format!("{}{} {:?}", it.line, if it.is_first { "*" } else { "" }, it.token))
+            .map(|it| format!("{}{} {:?}", it.line, if it.starts_line { "*" } else { "" }, it.token))
             .collect();
         let expect = [
-            "1* Name(\"let\")",
-            "1 Name(\"a\")",
-            "1 Sign(\"=\")",
+            "1* Ident(\"let\")",
+            "1 Ident(\"a\")",
+            "1 Punct(\"=\")",
             "1 Text(\"it's\")",
-            "3* Name(\"a\")",
-            "3 Sign(\">=\")",
+            "3* Ident(\"a\")",
+            "3 Punct(\">=\")",
             "3 Number(10)",
             "3* End",
         ];
-        assert_eq!(shown, expect);
+        assert_eq!(actual, expect);
     }
 
     #[test]
-    fn what_is_no_token_is_refused_with_its_line() {
+    fn lexical_errors_report_their_line() {
         let check = |source: &str, expect: &str| {
-            assert_eq!(tokens(source).expect_err(source).to_string(), expect);
+            assert_eq!(tokenise(source).expect_err(source).to_string(), expect);
         };
         check("\n'it", "Line 2: This text has no end. Put a ' behind it.");
         check("0.5", "Line 1: Numbers are whole here. Write milliseconds, not parts of a second.");

@@ -44,5 +44,5 @@ pub mod transcript;
 pub mod value;
 
 pub use deprecated::*;
-pub use error::Fault;
-pub use runtime::{Scripted, Writers};
+pub use error::ScriptError;
+pub use runtime::{ScriptedCluster, Writers};

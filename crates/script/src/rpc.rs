@@ -8,121 +8,124 @@ use std::fmt::Write;
 use faultline_model::job::Job;
 use faultline_model::scenario::{Step, parse_steps, write_steps};
 
-use crate::challenges::{Challenge, PROMISES, Scenario, Trouble, named};
-use crate::error::Fault;
-use crate::search::{Find, How, Hunt, Hunted};
+use crate::challenges::{Challenge, Failure, GUARANTEES, Scenario, by_name};
+use crate::error::ScriptError;
+use crate::search::{Counterexample, CounterexampleSearch, SearchMethod, SearchResult};
 use crate::transcript::Transcript;
 
 /// A request about a script.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Question {
+pub enum Request {
     /// Runs a scenario.
     Play(Scenario),
     /// Searches for a counterexample, trying these steps first if there are any.
-    Hunt(Vec<Step>),
+    Search(Vec<Step>),
 }
 
 /// A response to a [`Request`].
 #[derive(Clone, Debug, PartialEq)]
-pub enum Answer {
+pub enum Response {
     /// The script does not compile.
-    Fault(Fault),
+    Error(ScriptError),
     Run(Box<Transcript>),
     /// The search is still running. Progress is in thousandths.
-    Underway(u16),
-    Hunted(Hunted),
+    Running(u16),
+    SearchDone(SearchResult),
 }
 
 /// Serves requests and holds the running search. Requests to run a scenario do not interrupt it.
 #[derive(Default)]
-pub struct Workshop {
-    hunt: Option<Hunt>,
+pub struct ScriptService {
+    search: Option<CounterexampleSearch>,
 }
 
 /// The amount of search between two responses, in [`Job`] units.
 const UNITS: u32 = 600;
 
-impl Workshop {
+impl ScriptService {
     /// Handles a request about a script under a challenge's rules.
-    pub fn ask(&mut self, challenge: &Challenge, program: &str, question: &Question) -> Answer {
+    pub fn handle(&mut self, challenge: &Challenge, program: &str, request: &Request) -> Response {
         let servers = match challenge.servers(program) {
             Ok(servers) => servers,
-            Err(fault) => return Answer::Fault(fault),
+            Err(error) => return Response::Error(error),
         };
-        match question {
-            Question::Play(scenario) => Answer::Run(Transcript::of(challenge, &servers, scenario).into()),
-            Question::Hunt(first) => {
-                self.hunt = Some(Hunt::new(challenge, servers).beginning_with(first.clone()));
-                Answer::Underway(0)
+        match request {
+            Request::Play(scenario) => Response::Run(Transcript::record(challenge, &servers, scenario).into()),
+            Request::Search(first) => {
+                self.search = Some(CounterexampleSearch::new(challenge, servers).with_initial_steps(first.clone()));
+                Response::Running(0)
             }
         }
     }
 
     /// Advances the running search.
-    pub fn go_on(&mut self) -> Answer {
-        let Some(hunt) = &mut self.hunt else { return Answer::Underway(0) };
-        match hunt.advance(UNITS) {
-            Some(hunted) => {
-                self.hunt = None;
-                Answer::Hunted(hunted)
+    pub fn poll(&mut self) -> Response {
+        let Some(search) = &mut self.search else { return Response::Running(0) };
+        match search.advance(UNITS) {
+            Some(result) => {
+                self.search = None;
+                Response::SearchDone(result)
             }
-            None => Answer::Underway(hunt.done_permille()),
+            None => Response::Running(search.done_permille()),
         }
     }
 
     /// Like [`handle`](Self::handle), with the request and response as text.
-    pub fn ask_text(&mut self, text: &str) -> String {
-        match read(text) {
-            Some((challenge, program, question)) => self.ask(&challenge, program, &question).to_text(),
-            None => Answer::Fault(Fault::new(0, "This question was not understood.")).to_text(),
+    pub fn handle_text(&mut self, text: &str) -> String {
+        match decode_request(text) {
+            Some((challenge, program, request)) => self.handle(&challenge, program, &request).to_text(),
+            None => Response::Error(ScriptError::new(0, "This question was not understood.")).to_text(),
         }
     }
 }
 
 /// Encodes a request as three parts on separate lines: the challenge and guarantee names, the command, and the script.
-pub fn write(challenge: &Challenge, program: &str, question: &Question) -> String {
-    let question = match question {
-        Question::Play(Scenario { steps, seed }) => format!("play {seed} {}", write_steps(steps)),
-        Question::Hunt(first) => format!("hunt {}", write_steps(first)),
+pub fn encode_request(challenge: &Challenge, program: &str, request: &Request) -> String {
+    let request = match request {
+        Request::Play(Scenario { steps, seed }) => format!("play {seed} {}", write_steps(steps)),
+        Request::Search(first) => format!("hunt {}", write_steps(first)),
     };
-    let promise = PROMISES.iter().find(|(_, promise, _)| *promise == challenge.promise).map_or("", |(word, ..)| word);
-    format!("{} {promise}\n{question}\n{program}", challenge.name)
+    let guarantee =
+        GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == challenge.promise).map_or("", |(word, ..)| word);
+    format!("{} {guarantee}\n{request}\n{program}", challenge.name)
 }
 
-fn read(text: &str) -> Option<(Challenge, &str, Question)> {
+fn decode_request(text: &str) -> Option<(Challenge, &str, Request)> {
     let mut parts = text.splitn(3, '\n');
-    let (name, promise) = parts.next()?.split_once(' ')?;
-    let (_, promise, _) = PROMISES.iter().find(|(word, ..)| *word == promise)?;
-    let (challenge, question, program) = (named(name)?.promising(*promise), parts.next()?, parts.next()?);
-    let question = match question.strip_prefix("play ") {
+    let (name, guarantee) = parts.next()?.split_once(' ')?;
+    let (_, guarantee, _) = GUARANTEES.iter().find(|(word, ..)| *word == guarantee)?;
+    let (challenge, request, program) = (by_name(name)?.with_guarantee(*guarantee), parts.next()?, parts.next()?);
+    let request = match request.strip_prefix("play ") {
         Some(scenario) => {
             let (seed, steps) = scenario.split_once(' ')?;
-            Question::Play(Scenario { steps: parse_steps(steps).0, seed: seed.parse().ok()? })
+            Request::Play(Scenario { steps: parse_steps(steps).0, seed: seed.parse().ok()? })
         }
-        None => Question::Hunt(parse_steps(question.strip_prefix("hunt ")?).0),
+        None => Request::Search(parse_steps(request.strip_prefix("hunt ")?).0),
     };
-    Some((challenge, program, question))
+    Some((challenge, program, request))
 }
 
 /// The prefix of a progress response.
-pub const UNDERWAY: &str = "underway ";
+pub const RUNNING_PREFIX: &str = "underway ";
 
-impl Answer {
+impl Response {
     /// Encodes the response.
     pub fn to_text(&self) -> String {
         match self {
-            Answer::Fault(Fault { line, text }) => format!("fault {line} {text}"),
-            Answer::Run(transcript) => transcript.to_text(),
-            Answer::Underway(permille) => format!("{UNDERWAY}{permille}"),
-            Answer::Hunted(Hunted { found, n_runs, n_steps }) => {
+            Response::Error(ScriptError { line, text }) => format!("fault {line} {text}"),
+            Response::Run(transcript) => transcript.to_text(),
+            Response::Running(permille) => format!("{RUNNING_PREFIX}{permille}"),
+            Response::SearchDone(SearchResult { found, n_runs, n_steps }) => {
                 let mut text = format!("hunted {n_runs} {n_steps}");
-                if let Some(Find { scenario: Scenario { steps, seed }, trouble, how }) = found {
-                    let (line, trouble) = match trouble {
-                        Trouble::Program(fault) => (fault.line, fault.text.clone()),
-                        Trouble::Storm => (0, String::new()),
-                        Trouble::Broken(sentence) => (0, sentence.clone()),
+                if let Some(Counterexample { scenario: Scenario { steps, seed }, trouble: failure, how: method }) =
+                    found
+                {
+                    let (line, failure) = match failure {
+                        Failure::Program(error) => (error.line, error.text.clone()),
+                        Failure::Storm => (0, String::new()),
+                        Failure::Broken(sentence) => (0, sentence.clone()),
                     };
-                    let _ = write!(text, " {} {seed}\n{}\n{line} {trouble}", *how as u8, write_steps(steps));
+                    let _ = write!(text, " {} {seed}\n{}\n{line} {failure}", *method as u8, write_steps(steps));
                 }
                 text
             }
@@ -130,63 +133,68 @@ impl Answer {
     }
 
     /// Decodes a response. Returns `None` if it is malformed.
-    pub fn from_text(text: &str) -> Option<Answer> {
-        if let Some(permille) = text.strip_prefix(UNDERWAY) {
-            return Some(Answer::Underway(permille.parse().ok()?));
+    pub fn from_text(text: &str) -> Option<Response> {
+        if let Some(permille) = text.strip_prefix(RUNNING_PREFIX) {
+            return Some(Response::Running(permille.parse().ok()?));
         }
-        if let Some(fault) = text.strip_prefix("fault ") {
-            let (line, text) = fault.split_once(' ')?;
-            return Some(Answer::Fault(Fault::new(line.parse().ok()?, text)));
+        if let Some(error) = text.strip_prefix("fault ") {
+            let (line, text) = error.split_once(' ')?;
+            return Some(Response::Error(ScriptError::new(line.parse().ok()?, text)));
         }
-        let Some(hunted) = text.strip_prefix("hunted ") else {
-            return Some(Answer::Run(Transcript::from_text(text)?.into()));
+        let Some(result) = text.strip_prefix("hunted ") else {
+            return Some(Response::Run(Transcript::from_text(text)?.into()));
         };
-        let mut lines = hunted.lines();
-        let mut words = lines.next()?.split(' ');
-        let (n_runs, n_steps) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
-        let Some(how) = words.next() else { return Some(Answer::Hunted(Hunted { found: None, n_runs, n_steps })) };
-        let how = [How::Shortest, How::ByLuck, How::Prepared].into_iter().find(|it| (*it as u8).to_string() == how)?;
-        let seed = words.next()?.parse().ok()?;
+        let mut lines = result.lines();
+        let mut fields = lines.next()?.split(' ');
+        let (n_runs, n_steps) = (fields.next()?.parse().ok()?, fields.next()?.parse().ok()?);
+        let Some(method) = fields.next() else {
+            return Some(Response::SearchDone(SearchResult { found: None, n_runs, n_steps }));
+        };
+        let method = [SearchMethod::Shortest, SearchMethod::ByLuck, SearchMethod::Prepared]
+            .into_iter()
+            .find(|it| (*it as u8).to_string() == method)?;
+        let seed = fields.next()?.parse().ok()?;
         let steps = parse_steps(lines.next()?).0;
-        let (line, trouble) = lines.next()?.split_once(' ')?;
-        let trouble = match (line.parse().ok()?, trouble) {
-            (0, "") => Trouble::Storm,
-            (0, sentence) => Trouble::Broken(sentence.into()),
-            (line, text) => Trouble::Program(Fault::new(line, text)),
+        let (line, failure) = lines.next()?.split_once(' ')?;
+        let failure = match (line.parse().ok()?, failure) {
+            (0, "") => Failure::Storm,
+            (0, sentence) => Failure::Broken(sentence.into()),
+            (line, text) => Failure::Program(ScriptError::new(line, text)),
         };
-        let found = Some(Find { scenario: Scenario { steps, seed }, trouble, how });
-        Some(Answer::Hunted(Hunted { found, n_runs, n_steps }))
+        let found = Some(Counterexample { scenario: Scenario { steps, seed }, trouble: failure, how: method });
+        Some(Response::SearchDone(SearchResult { found, n_runs, n_steps }))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::challenges::LADDER;
+    use crate::challenges::CHALLENGES;
 
     #[test]
-    fn questions_and_answers_are_the_same_after_they_were_text() {
-        let mut workshop = Workshop::default();
-        let first = &LADDER[0];
-        let play = Question::Play(Scenario { steps: parse_steps(first.breaks()).0, seed: 3 });
-        let prepared = Question::Hunt(parse_steps(first.breaks()).0);
-        for question in [play, Question::Hunt(Vec::new()), prepared] {
-            let text = write(first, first.starter, &question);
-            let (challenge, program, read) = read(&text).expect("a question");
-            assert_eq!((challenge.name, program, &read), (first.name, first.starter, &question));
-            let mut answer = workshop.ask(&challenge, program, &question);
+    fn requests_and_responses_round_trip() {
+        let mut service = ScriptService::default();
+        let first = &CHALLENGES[0];
+        let play = Request::Play(Scenario { steps: parse_steps(first.breaking_steps()).0, seed: 3 });
+        let prepared = Request::Search(parse_steps(first.breaking_steps()).0);
+        for request in [play, Request::Search(Vec::new()), prepared] {
+            let text = encode_request(first, first.starter, &request);
+            let (challenge, program, decoded) = decode_request(&text).expect("a valid request");
+            assert_eq!((challenge.name, program, &decoded), (first.name, first.starter, &request));
+            let mut response = service.handle(&challenge, program, &request);
             loop {
-                assert_eq!(Answer::from_text(&answer.to_text()).as_ref(), Some(&answer));
-                if !matches!(answer, Answer::Underway(_)) {
+                assert_eq!(Response::from_text(&response.to_text()).as_ref(), Some(&response));
+                if !matches!(response, Response::Running(_)) {
                     break;
                 }
-                answer = workshop.go_on();
+                response = service.poll();
             }
             assert!(
-                matches!(answer, Answer::Run(_)) || matches!(answer, Answer::Hunted(Hunted { found: Some(_), .. }))
+                matches!(response, Response::Run(_))
+                    || matches!(response, Response::SearchDone(SearchResult { found: Some(_), .. }))
             );
         }
-        let fault = workshop.ask(first, "function read(", &Question::Hunt(Vec::new()));
-        assert_eq!(Answer::from_text(&fault.to_text()), Some(fault));
+        let error = service.handle(first, "function read(", &Request::Search(Vec::new()));
+        assert_eq!(Response::from_text(&error.to_text()), Some(error));
     }
 }

@@ -18,24 +18,24 @@ use std::fmt;
 use std::rc::Rc;
 
 use faultline_model::cluster::Cluster;
-use faultline_model::history::{self, Command, Outcome, Seen};
-use faultline_model::ids::{OpId, Word};
+use faultline_model::history::{self, Command, Outcome, ReadValue};
+use faultline_model::ids::{OpId, ShortStr};
 use faultline_model::maths::latency::Leg;
-use faultline_model::protocol::{Answer, Holding, Origin, Outbox, Protocol, Request};
+use faultline_model::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
 use faultline_model::tick::Tick;
 use faultline_model::version::VersionVector;
 
 use crate::ast::Program;
-use crate::challenges::Judged;
-use crate::error::{Fault, Sound, fault};
-use crate::interpreter::{EFFECTS_MAX, Effect, Scene, Turn, letter};
+use crate::challenges::Checkable;
+use crate::error::{ScriptError, ScriptResult, fail};
+use crate::interpreter::{CallContext, EFFECTS_MAX, Effect, Interpreter, server_name};
 use crate::parse::parse;
-use crate::value::{SIZE_MAX, Then, Value, Whole};
+use crate::value::{Closure, Compound, SIZE_MAX, Value};
 
 /// The maximum number of interpreter steps per server in a run.
 const STEPS_MAX: u32 = 400_000;
 /// The maximum number of pending timers, and of pending `ask` calls, per server.
-const OPEN_MAX: usize = 50;
+const PENDING_MAX: usize = 50;
 
 /// The handlers that the simulator calls.
 const HANDLERS: [&str; 8] = ["write", "read", "increment", "add", "withdraw", "message", "start", "stand"];
@@ -53,7 +53,7 @@ pub enum Writers {
 
 /// A cluster whose servers all run the same script.
 #[derive(Clone, Debug)]
-pub struct Scripted {
+pub struct ScriptedCluster {
     program: Rc<Program>,
     n_servers: u8,
     pub writers: Writers,
@@ -65,47 +65,47 @@ pub struct Server {
     id: u8,
     disk: Value,
     memory: Value,
-    questions: Vec<Question>,
+    pending_asks: Vec<PendingAsk>,
     n_asked: u32,
     n_timers: usize,
     n_steps: u32,
     /// For each write that this server accepted, the writes that it was based on.
     origins: Vec<(OpId, Vec<OpId>)>,
     /// The error that stopped the script, if any.
-    fault: Option<Fault>,
+    error: Option<ScriptError>,
 }
 
 /// An `ask` call that is waiting for replies.
 #[derive(Clone, Debug)]
-struct Question {
+struct PendingAsk {
     id: u32,
     n_needed: usize,
     replies: Vec<Value>,
     /// A bit mask of the servers that have replied.
-    heard: u32,
-    then: Rc<Whole<Then>>,
+    replied: u32,
+    callback: Rc<Compound<Closure>>,
     cause: Cause,
 }
 
 /// The request on whose behalf a handler runs, and where its reply goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Cause {
-    asker: Asker,
+    reply_to: ReplyTo,
     request: Option<OpId>,
 }
 
 /// The recipient of `reply`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-enum Asker {
+enum ReplyTo {
     #[default]
     Nobody,
     /// A client, and how to interpret the reply.
-    Person(u8, Reading),
+    Client(u8, ReplyKind),
     Server(u8, u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Reading {
+enum ReplyKind {
     /// An acknowledgement.
     Done,
     Value,
@@ -116,7 +116,7 @@ enum Reading {
 #[derive(Clone, Debug)]
 pub struct Message {
     kind: MessageKind,
-    what: Value,
+    payload: Value,
     request: Option<OpId>,
 }
 
@@ -129,133 +129,143 @@ enum MessageKind {
 
 #[derive(Clone, Debug)]
 pub struct Timer {
-    then: Rc<Whole<Then>>,
+    callback: Rc<Compound<Closure>>,
     cause: Cause,
 }
 
 /// Messages that a server has sent to itself and not yet handled.
-type Own = VecDeque<Message>;
+type Loopback = VecDeque<Message>;
 
-impl Scripted {
+impl ScriptedCluster {
     /// Compiles a script into a cluster of `n_servers`.
     ///
     /// # Errors
     /// Returns the first error in the script, with its line and fix.
-    pub fn new(source: &str, n_servers: u8) -> Result<Scripted, Fault> {
-        let program = parse(source).map_err(|fault| *fault)?;
-        let program = checked(program).map_err(|fault| *fault)?;
-        Ok(Scripted { program: program.into(), n_servers, writers: Writers::All })
+    pub fn new(source: &str, n_servers: u8) -> Result<ScriptedCluster, ScriptError> {
+        let program = parse(source).map_err(|error| *error)?;
+        let program = require_handler(program).map_err(|error| *error)?;
+        Ok(ScriptedCluster { program: program.into(), n_servers, writers: Writers::All })
     }
 
     /// Returns the index of a named function.
     fn function(&self, name: &str) -> Option<u16> {
-        self.program.functions.iter().position(|function| &*function.name == name).map(|place| place as u16)
+        self.program.functions.iter().position(|function| &*function.name == name).map(|index| index as u16)
     }
 
     /// Calls a function, applies its effects, and then handles the messages that the server sent to itself.
     fn call(
         &self,
         server: &mut Server,
-        called: (u16, &[Value]),
-        given: Vec<Value>,
+        callee: (u16, &[Value]),
+        args: Vec<Value>,
         cause: Cause,
         out: &mut Outbox<Self>,
     ) {
-        let mut own = Own::new();
-        self.call_once(server, called, given, cause, out, &mut own);
-        self.take_own(server, own, out);
+        let mut loopback = Loopback::new();
+        self.call_once(server, callee, args, cause, out, &mut loopback);
+        self.drain_loopback(server, loopback, out);
     }
 
-    fn handle(&self, server: &mut Server, name: &str, given: Vec<Value>, cause: Cause, out: &mut Outbox<Self>) {
+    fn handle(&self, server: &mut Server, name: &str, args: Vec<Value>, cause: Cause, out: &mut Outbox<Self>) {
         if let Some(function) = self.function(name) {
-            self.call(server, (function, &[]), given, cause, out);
+            self.call(server, (function, &[]), args, cause, out);
         }
     }
 
-    fn take_own(&self, server: &mut Server, mut own: Own, out: &mut Outbox<Self>) {
+    fn drain_loopback(&self, server: &mut Server, mut loopback: Loopback, out: &mut Outbox<Self>) {
         for _ in 0..EFFECTS_MAX {
-            let Some(message) = own.pop_front() else { return };
-            self.take(server, server.id, message, out, &mut own);
+            let Some(message) = loopback.pop_front() else { return };
+            self.receive(server, server.id, message, out, &mut loopback);
         }
-        server.stop(Fault::new(0, "A server sends messages to itself without an end."), out);
+        server.stop(ScriptError::new(0, "A server sends messages to itself without an end."), out);
     }
 
     fn call_once(
         &self,
         server: &mut Server,
-        (function, remembers): (u16, &[Value]),
-        given: Vec<Value>,
+        (function, captures): (u16, &[Value]),
+        args: Vec<Value>,
         cause: Cause,
         out: &mut Outbox<Self>,
-        own: &mut Own,
+        loopback: &mut Loopback,
     ) {
-        if server.fault.is_some() {
+        if server.error.is_some() {
             return;
         }
-        let scene = Scene {
+        let context = CallContext {
             me: server.id,
             n_servers: self.n_servers,
             now: (out.clock.0 / 1_000) as i64,
             request: cause.request.map_or(Value::Nothing, |request| Value::text(request.to_string())),
         };
-        let mut turn = Turn {
+        let mut interpreter = Interpreter {
             program: &self.program,
-            scene: &scene,
+            context: &context,
             disk: std::mem::take(&mut server.disk),
             memory: std::mem::take(&mut server.memory),
             effects: Vec::new(),
             n_steps: 0,
             depth: 0,
         };
-        let ended = turn.call(function, given, remembers);
-        let Turn { disk, memory, effects, n_steps, .. } = turn;
+        let result = interpreter.call(function, args, captures);
+        let Interpreter { disk, memory, effects, n_steps, .. } = interpreter;
         (server.disk, server.memory) = (disk, memory);
         server.n_steps += n_steps;
         let line = self.program.functions.get(usize::from(function)).map_or(0, |function| function.line);
-        let done = ended.and_then(|_| server.check(&effects, line));
-        if let Err(fault) = done {
-            return server.stop(*fault, out);
+        let done = result.and_then(|_| server.check_limits(&effects, line));
+        if let Err(error) = done {
+            return server.stop(*error, out);
         }
         for effect in effects {
-            self.carry_out(server, effect, cause, out, own);
+            self.apply_effect(server, effect, cause, out, loopback);
         }
         // Drop the oldest `ask` calls, which are unlikely to get further replies.
-        let n_old = server.questions.len().saturating_sub(OPEN_MAX);
-        server.questions.drain(..n_old);
+        let n_old = server.pending_asks.len().saturating_sub(PENDING_MAX);
+        server.pending_asks.drain(..n_old);
     }
 
-    fn carry_out(&self, server: &mut Server, effect: Effect, cause: Cause, out: &mut Outbox<Self>, own: &mut Own) {
+    fn apply_effect(
+        &self,
+        server: &mut Server,
+        effect: Effect,
+        cause: Cause,
+        out: &mut Outbox<Self>,
+        loopback: &mut Loopback,
+    ) {
         let request = cause.request;
         let mut post = |to: u8, message: Message| match to == server.id {
-            true => own.push_back(message),
+            true => loopback.push_back(message),
             false => out.send(to, message),
         };
         match effect {
-            Effect::Reply(payload, line) => match cause.asker {
-                Asker::Nobody => {}
-                Asker::Server(to, question) => {
-                    post(to, Message { kind: MessageKind::Replied(question), what: payload, request })
+            Effect::Reply(payload, line) => match cause.reply_to {
+                ReplyTo::Nobody => {}
+                ReplyTo::Server(to, ask_id) => {
+                    post(to, Message { kind: MessageKind::Replied(ask_id), payload, request })
                 }
-                Asker::Person(person, reading) => match answer(request.unwrap_or(OpId(0)), reading, &payload) {
-                    Ok(answer) => out.answer(person, answer),
-                    Err(text) => server.stop(Fault::new(line, text), out),
-                },
+                ReplyTo::Client(client, reply_kind) => {
+                    match client_response(request.unwrap_or(OpId(0)), reply_kind, &payload) {
+                        Ok(answer) => out.answer(client, answer),
+                        Err(text) => server.stop(ScriptError::new(line, text), out),
+                    }
+                }
             },
-            Effect::Send(whom, payload) => {
-                whom.into_iter()
-                    .for_each(|to| post(to, Message { kind: MessageKind::Told, what: payload.clone(), request }));
+            Effect::Send(targets, payload) => {
+                targets
+                    .into_iter()
+                    .for_each(|to| post(to, Message { kind: MessageKind::Told, payload: payload.clone(), request }));
             }
-            Effect::Ask { whom, what, n_needed, then } => {
+            Effect::Ask { targets, payload: what, n_needed, callback } => {
                 server.n_asked += 1;
                 let id = server.n_asked;
-                server.questions.push(Question { id, n_needed, replies: Vec::new(), heard: 0, then, cause });
+                server.pending_asks.push(PendingAsk { id, n_needed, replies: Vec::new(), replied: 0, callback, cause });
                 let kind = MessageKind::Asked(id);
-                whom.into_iter().for_each(|to| post(to, Message { kind, what: what.clone(), request }));
+                targets.into_iter().for_each(|to| post(to, Message { kind, payload: what.clone(), request }));
             }
             // A background timer, so that periodic gossip does not keep the run alive for ever.
-            Effect::After(pause, then) => {
+            Effect::After(delay_ms, callback) => {
                 server.n_timers += 1;
-                out.background(Tick(pause * 1_000), Timer { then, cause });
+                out.background(Tick(delay_ms * 1_000), Timer { callback, cause });
             }
             Effect::Lead(term) => out.lead(term),
             Effect::Follow => out.follow(),
@@ -264,48 +274,63 @@ impl Scripted {
     }
 
     /// Handles a message, possibly from the server itself.
-    fn take(&self, server: &mut Server, from: u8, message: Message, out: &mut Outbox<Self>, own: &mut Own) {
-        let Message { kind, what, request } = message;
-        let asker = match kind {
-            MessageKind::Replied(question) => return self.take_reply(server, from, question, what, out, own),
-            MessageKind::Asked(question) => Asker::Server(from, question),
-            MessageKind::Told => Asker::Nobody,
+    fn receive(
+        &self,
+        server: &mut Server,
+        from: u8,
+        message: Message,
+        out: &mut Outbox<Self>,
+        loopback: &mut Loopback,
+    ) {
+        let Message { kind, payload: what, request } = message;
+        let reply_to = match kind {
+            MessageKind::Replied(ask_id) => return self.receive_reply(server, from, ask_id, what, out, loopback),
+            MessageKind::Asked(ask_id) => ReplyTo::Server(from, ask_id),
+            MessageKind::Told => ReplyTo::Nobody,
         };
         if let Some(function) = self.function("message") {
-            let given = vec![what.fresh(), letter(from)];
-            self.call_once(server, (function, &[]), given, Cause { asker, request }, out, own);
+            let args = vec![what.unshared(), server_name(from)];
+            self.call_once(server, (function, &[]), args, Cause { reply_to, request }, out, loopback);
         }
     }
 
-    fn take_reply(&self, server: &mut Server, from: u8, id: u32, reply: Value, out: &mut Outbox<Self>, own: &mut Own) {
-        let Some(place) = server.questions.iter().position(|question| question.id == id) else { return };
-        let question = &mut server.questions[place];
+    fn receive_reply(
+        &self,
+        server: &mut Server,
+        from: u8,
+        id: u32,
+        reply: Value,
+        out: &mut Outbox<Self>,
+        loopback: &mut Loopback,
+    ) {
+        let Some(index) = server.pending_asks.iter().position(|pending| pending.id == id) else { return };
+        let pending = &mut server.pending_asks[index];
         // Ignore duplicate replies.
-        if question.heard >> from & 1 == 1 {
+        if pending.replied >> from & 1 == 1 {
             return;
         }
-        question.heard |= 1 << from;
-        let write = question.cause.request;
+        pending.replied |= 1 << from;
+        let write = pending.cause.request;
         if let (Some(found), Some(origin)) = (source(&reply), server.origins.iter_mut().find(|it| Some(it.0) == write))
             && origin.0 != found
         {
             origin.1.push(found);
         }
-        question.replies.push(reply);
-        if question.replies.len() >= question.n_needed {
-            let Question { replies, then, cause, .. } = server.questions.remove(place);
+        pending.replies.push(reply);
+        if pending.replies.len() >= pending.n_needed {
+            let PendingAsk { replies, callback, cause, .. } = server.pending_asks.remove(index);
             match Value::list(replies) {
                 Ok(replies) => {
-                    let called = (then.parts.function, &then.parts.remembers[..]);
-                    self.call_once(server, called, vec![replies], cause, out, own);
+                    let callee = (callback.inner.function, &callback.inner.captures[..]);
+                    self.call_once(server, callee, vec![replies], cause, out, loopback);
                 }
-                Err(_) => server.stop(Fault::new(0, "The replies are too large together. Send less."), out),
+                Err(_) => server.stop(ScriptError::new(0, "The replies are too large together. Send less."), out),
             }
         }
     }
 
     /// Returns whether [`Writers`] allows a write at this server.
-    fn is_let_in(&self, server: &Server) -> bool {
+    fn accepts_write(&self, server: &Server) -> bool {
         match self.writers {
             Writers::All => true,
             Writers::OnlyAtA => server.id == 0,
@@ -315,100 +340,102 @@ impl Scripted {
 }
 
 /// Rejects a script that defines no handler.
-fn checked(program: Program) -> Sound<Program> {
+fn require_handler(program: Program) -> ScriptResult<Program> {
     let names = || program.functions.iter().map(|function| &*function.name);
     if !names().any(|name| HANDLERS.contains(&name)) {
-        return fault(0, "The servers do nothing yet. Begin with: function read(key) { reply(disk[key]) }");
+        return fail(0, "The servers do nothing yet. Begin with: function read(key) { reply(disk[key]) }");
     }
     Ok(program)
 }
 
 impl Server {
     /// Returns the error that stopped the script, if any.
-    pub fn fault(&self) -> Option<&Fault> {
-        self.fault.as_ref()
+    pub fn error(&self) -> Option<&ScriptError> {
+        self.error.as_ref()
     }
 
     /// Returns the server's disk and memory.
-    pub fn keeps(&self) -> [&Value; 2] {
+    pub fn disk_and_memory(&self) -> [&Value; 2] {
         [&self.disk, &self.memory]
     }
 
     /// Checks the server's resource limits after a call to the function on `line`.
-    fn check(&self, effects: &[Effect], line: u16) -> Sound<()> {
+    fn check_limits(&self, effects: &[Effect], line: u16) -> ScriptResult<()> {
         let n_timers = self.n_timers + effects.iter().filter(|effect| matches!(effect, Effect::After(..))).count();
         if self.disk.size() + self.memory.size() > SIZE_MAX {
-            return fault(line, format!("The server keeps more than {SIZE_MAX} things. What can it forget?"));
+            return fail(line, format!("The server keeps more than {SIZE_MAX} things. What can it forget?"));
         }
-        if n_timers > OPEN_MAX {
-            let text = format!("More than {OPEN_MAX} timers run at once. Does each of them start several new ones?");
-            return fault(line, text);
+        if n_timers > PENDING_MAX {
+            let text = format!("More than {PENDING_MAX} timers run at once. Does each of them start several new ones?");
+            return fail(line, text);
         }
         match self.n_steps > STEPS_MAX {
-            true => fault(line, "The server has worked too much in this run. What does it do again and again?"),
+            true => fail(line, "The server has worked too much in this run. What does it do again and again?"),
             false => Ok(()),
         }
     }
 
-    fn stop(&mut self, fault: Fault, out: &mut Outbox<Scripted>) {
-        out.note(format!("stops. {fault}"));
-        self.fault = Some(fault);
+    fn stop(&mut self, error: ScriptError, out: &mut Outbox<ScriptedCluster>) {
+        out.note(format!("stops. {error}"));
+        self.error = Some(error);
     }
 }
 
 /// Prints the state that determines future behaviour. The search hashes this output.
 impl fmt::Debug for Server {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Server { disk, memory, questions, origins, fault, .. } = self;
-        write!(f, "{disk:?}{memory:?}{questions:?}{origins:?}{}", fault.is_some())
+        let Server { disk, memory, pending_asks, origins, error, .. } = self;
+        write!(f, "{disk:?}{memory:?}{pending_asks:?}{origins:?}{}", error.is_some())
     }
 }
 
 /// Returns the request that wrote a value: a number or string, or a record's `value` field.
 fn source(value: &Value) -> Option<OpId> {
-    value.source().or_else(|| value.part(&Value::text("value")).source())
+    value.source().or_else(|| value.get(&Value::text("value")).source())
 }
 
 /// Converts a script value to one that clients and checks understand. `nothing` becomes `None`.
-fn known(value: &Value) -> Result<Option<history::Value>, String> {
+fn to_history_value(value: &Value) -> Result<Option<history::Value>, String> {
     match value {
         Value::Nothing => Ok(None),
         Value::Number(number, _) => Ok(Some(history::Value::Number(*number))),
-        Value::Text(text, _) => match text.parse::<Word>() {
+        Value::Text(text, _) => match text.parse::<ShortStr>() {
             Ok(word) => Ok(Some(history::Value::Word(word))),
             Err(_) => Err(format!("A reader wants the value that was written, and got \"{text}\".")),
         },
-        Value::Record(record) if record.parts.contains_key("value") => {
+        Value::Record(record) if record.inner.contains_key("value") => {
             Err("A reader got a whole record. Reply with its value: reply(copy.value).".into())
         }
-        other => Err(format!("A reader wants the value that was written, and got {}.", other.kind())),
+        other => Err(format!("A reader wants the value that was written, and got {}.", other.type_name())),
     }
 }
 
-fn answer(op: OpId, reading: Reading, reply: &Value) -> Result<Answer, String> {
-    let seen = |value: history::Value, write: Option<OpId>| vec![Seen { value, write: write.unwrap_or(op) }];
-    let seen = match (reading, reply) {
-        (Reading::Done, _) => Vec::new(),
-        (Reading::Value, reply) => known(reply)?.map_or_else(Vec::new, |value| seen(value, reply.source())),
+fn client_response(op: OpId, reply_kind: ReplyKind, reply: &Value) -> Result<Answer, String> {
+    let seen = |value: history::Value, write: Option<OpId>| vec![ReadValue { value, write: write.unwrap_or(op) }];
+    let seen = match (reply_kind, reply) {
+        (ReplyKind::Done, _) => Vec::new(),
+        (ReplyKind::Value, reply) => {
+            to_history_value(reply)?.map_or_else(Vec::new, |value| seen(value, reply.source()))
+        }
         // The checks need the value before the increment.
-        (Reading::Sum(by, before), Value::Number(sum, _)) => match sum - i64::from(by) {
+        (ReplyKind::Sum(by, before), Value::Number(sum, _)) => match sum - i64::from(by) {
             0 => Vec::new(),
             old => seen(history::Value::Number(old), before),
         },
-        (Reading::Sum(..), _) => return Err("Reply with the new number: reply(disk[key]).".into()),
+        (ReplyKind::Sum(..), _) => return Err("Reply with the new number: reply(disk[key]).".into()),
     };
     Ok(Answer { op, outcome: Outcome::Done(seen), context: VersionVector::default() })
 }
 
 /// Converts a written value to a script value, tagged with its request.
-fn given(value: &history::Value, op: OpId) -> Value {
+fn to_script_value(value: &history::Value, op: OpId) -> Value {
     match value {
         history::Value::Number(number) => Value::Number(*number, Some(op)),
         other => Value::Text(other.to_string().into(), Some(op)),
     }
 }
 
-impl Protocol for Scripted {
+impl Protocol for ScriptedCluster {
     type Message = Message;
     type Note = String;
     type Timer = Timer;
@@ -420,12 +447,12 @@ impl Protocol for Scripted {
             id,
             disk: empty(),
             memory: empty(),
-            questions: Vec::new(),
+            pending_asks: Vec::new(),
             n_asked: 0,
             n_timers: 0,
             n_steps: 0,
             origins: Vec::new(),
-            fault: None,
+            error: None,
         }
     }
 
@@ -436,42 +463,42 @@ impl Protocol for Scripted {
     fn on_request(&self, server: &mut Server, request: &Request, out: &mut Outbox<Self>) {
         let op = request.op;
         let key = Value::text(request.key.as_str());
-        let before = server.disk.part(&key);
+        let before = server.disk.get(&key);
         if request.action.is_write() {
-            if !self.is_let_in(server) {
+            if !self.accepts_write(server) {
                 return;
             }
             server.origins.push((op, source(&before).filter(|found| *found != op).into_iter().collect()));
         }
         let amount = |amount: &u32| Value::number((*amount).into());
-        let (name, more, reading) = match &request.action {
-            Command::Read => ("read", None, Reading::Value),
-            Command::Write(value) => ("write", Some(given(value, op)), Reading::Done),
-            Command::Increment(by) => ("increment", Some(amount(by)), Reading::Sum(*by, before.source())),
-            Command::Add(word) => ("add", Some(Value::text(word.as_str())), Reading::Done),
-            Command::Withdraw(by) => ("withdraw", Some(amount(by)), Reading::Done),
+        let (name, argument, reply_kind) = match &request.action {
+            Command::Read => ("read", None, ReplyKind::Value),
+            Command::Write(value) => ("write", Some(to_script_value(value, op)), ReplyKind::Done),
+            Command::Increment(by) => ("increment", Some(amount(by)), ReplyKind::Sum(*by, before.source())),
+            Command::Add(word) => ("add", Some(Value::text(word.as_str())), ReplyKind::Done),
+            Command::Withdraw(by) => ("withdraw", Some(amount(by)), ReplyKind::Done),
         };
-        let cause = Cause { asker: Asker::Person(request.client, reading), request: Some(op) };
-        let given = [key.clone()].into_iter().chain(more).collect();
+        let cause = Cause { reply_to: ReplyTo::Client(request.client, reply_kind), request: Some(op) };
+        let args = [key.clone()].into_iter().chain(argument).collect();
         match self.function(name) {
-            Some(function) => self.call(server, (function, &[]), given, cause, out),
+            Some(function) => self.call(server, (function, &[]), args, cause, out),
             None => out.note(format!("has no function {name}")),
         }
         // Attribute a number that the script computed to the request that it was computed for.
-        if let Value::Number(number, None) = server.disk.part(&key) {
-            let _ = server.disk.put(&[key], Value::Number(number, Some(op)), false);
+        if let Value::Number(number, None) = server.disk.get(&key) {
+            let _ = server.disk.set(&[key], Value::Number(number, Some(op)), false);
         }
     }
 
     fn on_message(&self, server: &mut Server, from: u8, message: &Message, out: &mut Outbox<Self>) {
-        let mut own = Own::new();
-        self.take(server, from, message.clone(), out, &mut own);
-        self.take_own(server, own, out);
+        let mut loopback = Loopback::new();
+        self.receive(server, from, message.clone(), out, &mut loopback);
+        self.drain_loopback(server, loopback, out);
     }
 
-    fn on_timer(&self, server: &mut Server, Timer { then, cause }: Timer, out: &mut Outbox<Self>) {
+    fn on_timer(&self, server: &mut Server, Timer { callback, cause }: Timer, out: &mut Outbox<Self>) {
         server.n_timers = server.n_timers.saturating_sub(1);
-        self.call(server, (then.parts.function, &then.parts.remembers), Vec::new(), cause, out);
+        self.call(server, (callback.inner.function, &callback.inner.captures), Vec::new(), cause, out);
     }
 
     fn on_stand(&self, server: &mut Server, out: &mut Outbox<Self>) {
@@ -480,7 +507,7 @@ impl Protocol for Scripted {
 
     fn on_crash(&self, server: &mut Server) {
         server.memory = Value::record(BTreeMap::new()).unwrap_or_default();
-        server.questions.clear();
+        server.pending_asks.clear();
         server.n_timers = 0;
     }
 
@@ -488,27 +515,27 @@ impl Protocol for Scripted {
         if matches!(message.kind, MessageKind::Replied(_)) { Leg::Ack } else { Leg::Write }
     }
 
-    fn holdings(&self, server: &Server) -> Vec<Holding> {
+    fn holdings(&self, server: &Server) -> Vec<StoredValue> {
         let Value::Record(disk) = &server.disk else { return Vec::new() };
-        let held = disk.parts.iter().filter_map(|(key, held)| {
-            let held = match held {
-                Value::Record(record) => record.parts.get("value")?,
-                held => held,
+        let stored = disk.inner.iter().filter_map(|(key, stored)| {
+            let stored = match stored {
+                Value::Record(record) => record.inner.get("value")?,
+                stored => stored,
             };
-            let (value, write) = (known(held).ok().flatten()?, held.source()?);
-            Some(Holding { key: key.parse().ok()?, value, write, about: String::new(), is_hint: false })
+            let (value, write) = (to_history_value(stored).ok().flatten()?, stored.source()?);
+            Some(StoredValue { key: key.parse().ok()?, value, write, about: String::new(), is_hint: false })
         });
-        held.collect()
+        stored.collect()
     }
 
     fn origins(&self, server: &Server) -> Vec<Origin> {
-        server.origins.iter().map(|(write, found)| Origin::on(*write, found.iter().copied())).collect()
+        server.origins.iter().map(|(write, found)| Origin::new(*write, found.iter().copied())).collect()
     }
 }
 
-impl Judged for Scripted {
-    fn fault(server: &Server) -> Option<&Fault> {
-        server.fault()
+impl Checkable for ScriptedCluster {
+    fn fault(server: &Server) -> Option<&ScriptError> {
+        server.error()
     }
 
     fn keeps_writers(&self) -> bool {
@@ -520,7 +547,7 @@ impl Judged for Scripted {
     }
 }
 
-impl Cluster for Scripted {
+impl Cluster for ScriptedCluster {
     fn n_replicas(&self) -> u8 {
         self.n_servers
     }
@@ -534,6 +561,6 @@ impl fmt::Display for Message {
             MessageKind::Asked(_) => "Ask",
             MessageKind::Replied(_) => "Reply",
         };
-        write!(f, "{word} {}", self.what)
+        write!(f, "{word} {}", self.payload)
     }
 }

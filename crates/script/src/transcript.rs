@@ -1,6 +1,6 @@
 //! A serialisable transcript of a scripted run, which the worker sends to the page.
 //!
-//! The page's chunk does not contain the interpreter. The transcript has the run ([`Recorded`]), each change of a
+//! The page's chunk does not contain the interpreter. The transcript has the run ([`RecordedRun`]), each change of a
 //! server's state, and any failure. It implements `Recording`, so every lab's visualisation can show it. Times are in
 //! microseconds.
 
@@ -9,14 +9,14 @@ use std::str::FromStr;
 
 use faultline_model::history::Operation;
 use faultline_model::ids::{MessageId, OpId};
-use faultline_model::run_file::Recorded;
+use faultline_model::run_file::RecordedRun;
 use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, Journey, Recording};
+use faultline_model::trace::{Event, MessageRecord, Recording};
 use faultline_model::world::World;
 
-use crate::challenges::{Challenge, N_PEOPLE, N_SERVERS, Scenario, Trouble};
-use crate::runtime::{Scripted, Server};
+use crate::challenges::{Challenge, Failure, N_CLIENTS, N_SERVERS, Scenario};
+use crate::runtime::{ScriptedCluster, Server};
 use crate::value::Value;
 
 /// The maximum number of lines on a server's card.
@@ -25,22 +25,22 @@ const CARD_MAX: usize = 3;
 /// A scripted run, ready for display.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Transcript {
-    run: Recorded,
+    run: RecordedRun,
     /// Each change of a server's state, in time order.
-    kept: Vec<(Tick, u8, Kept)>,
+    states: Vec<(Tick, u8, ServerState)>,
     /// The failure message, with the script line or 0.
-    pub trouble: Option<(u16, String)>,
+    pub failure: Option<(u16, String)>,
     /// The violating operations, each with the time at which the violation became visible.
-    pub wrong: Vec<(OpId, Tick)>,
+    pub violations: Vec<(OpId, Tick)>,
     /// Stale reads and lost acknowledged writes, each with the time at which it became visible.
-    pub wronged: Vec<(OpId, Tick)>,
+    pub anomalies: Vec<(OpId, Tick)>,
     /// The script's failure in the fault-free run, if any.
-    pub silence: Option<String>,
+    pub happy_path_failure: Option<String>,
 }
 
 /// A snapshot of a server's disk and memory, formatted for display.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Kept {
+pub struct ServerState {
     /// The lines of the server's card in the visualisation, such as `x=1`.
     pub card: Vec<String>,
     pub disk: String,
@@ -49,11 +49,11 @@ pub struct Kept {
 
 impl Transcript {
     /// Runs a scenario and records it.
-    pub fn of(challenge: &Challenge, servers: &Scripted, scenario: &Scenario) -> Transcript {
-        let played = challenge.try_out(servers, scenario);
-        let wronged = challenge.wronged(servers, &played);
-        let trace = &played.run.trace;
-        let mut kept = Vec::new();
+    pub fn record(challenge: &Challenge, servers: &ScriptedCluster, scenario: &Scenario) -> Transcript {
+        let checked = challenge.run_scenario(servers, scenario);
+        let anomalies = challenge.anomalies(servers, &checked);
+        let trace = &checked.run.trace;
+        let mut states = Vec::new();
         let setup = challenge.setup(scenario);
         let mut world = World::new(servers, &setup);
         let mut times: Vec<Tick> = trace.events.iter().map(|event| event.at).collect();
@@ -63,24 +63,31 @@ impl Transcript {
         for at in times {
             world.advance(at);
             for ((server, _), (number, last)) in world.replicas().zip((0..).zip(&mut last)) {
-                let now = Kept::of(server);
+                let now = ServerState::from_server(server);
                 if last.as_ref() != Some(&now) {
-                    kept.push((at, number, now.clone()));
+                    states.push((at, number, now.clone()));
                     *last = Some(now);
                 }
             }
         }
-        let trouble = played.trouble.map(|trouble| match trouble {
-            Trouble::Program(fault) => (fault.line, fault.text),
+        let failure = checked.trouble.map(|failure| match failure {
+            Failure::Program(error) => (error.line, error.text),
             other => (0, other.to_string()),
         });
-        let silence = challenge.answers(servers).err().map(|trouble| trouble.to_string());
-        Transcript { run: Recorded::of_trace(trace), kept, trouble, wrong: played.wrong, wronged, silence }
+        let happy_path_failure = challenge.check_happy_path(servers).err().map(|failure| failure.to_string());
+        Transcript {
+            run: RecordedRun::from_trace(trace),
+            states,
+            failure,
+            violations: checked.wrong,
+            anomalies,
+            happy_path_failure,
+        }
     }
 
     /// Returns an empty run with three servers and three clients.
     pub fn empty() -> Transcript {
-        Transcript { run: Recorded::empty(N_SERVERS, N_PEOPLE), ..Transcript::default() }
+        Transcript { run: RecordedRun::empty(N_SERVERS, N_CLIENTS), ..Transcript::default() }
     }
 
     /// Returns the time at which the last client got a response or timed out.
@@ -90,27 +97,34 @@ impl Transcript {
     }
 
     /// Returns a server's state at a time.
-    pub fn kept(&self, server: u8, at: Tick) -> Option<&Kept> {
-        let until = self.kept.partition_point(|(from, ..)| *from <= at);
-        self.kept[..until].iter().rev().find(|(_, of, _)| *of == server).map(|(.., kept)| kept)
+    pub fn state_at(&self, server: u8, at: Tick) -> Option<&ServerState> {
+        let until = self.states.partition_point(|(from, ..)| *from <= at);
+        self.states[..until].iter().rev().find(|(_, id, _)| *id == server).map(|(.., state)| state)
     }
 
     /// Serialises the transcript: its own fields, a blank line, and then the run.
     pub fn to_text(&self) -> String {
         let mut text = String::new();
-        for (at, server, Kept { card, disk, memory }) in &self.kept {
-            let _ = writeln!(text, "k {} {server} {}\t{}\t{}", at.0, line(&card.join("\r")), line(disk), line(memory));
+        for (at, server, ServerState { card, disk, memory }) in &self.states {
+            let _ = writeln!(
+                text,
+                "k {} {server} {}\t{}\t{}",
+                at.0,
+                single_line(&card.join("\r")),
+                single_line(disk),
+                single_line(memory)
+            );
         }
-        if let Some((line_number, trouble)) = &self.trouble {
-            let _ = writeln!(text, "! {line_number} {}", line(trouble));
+        if let Some((line_number, failure)) = &self.failure {
+            let _ = writeln!(text, "! {line_number} {}", single_line(failure));
         }
-        if let Some(silence) = &self.silence {
-            let _ = writeln!(text, "? {}", line(silence));
+        if let Some(happy_path_failure) = &self.happy_path_failure {
+            let _ = writeln!(text, "? {}", single_line(happy_path_failure));
         }
-        for (op, at) in &self.wrong {
+        for (op, at) in &self.violations {
             let _ = writeln!(text, "w {} {}", op.0, at.0);
         }
-        for (op, at) in &self.wronged {
+        for (op, at) in &self.anomalies {
             let _ = writeln!(text, "g {} {}", op.0, at.0);
         }
         text + "\n" + &self.run.to_text()
@@ -118,71 +132,71 @@ impl Transcript {
 
     /// Parses a transcript. Returns `None` if it is malformed.
     pub fn from_text(text: &str) -> Option<Transcript> {
-        let (own, run) = match text.strip_prefix('\n') {
+        let (header, run) = match text.strip_prefix('\n') {
             Some(run) => ("", run),
             None => text.split_once("\n\n")?,
         };
-        let mut transcript = Transcript { run: Recorded::from_text(run).ok()?, ..Transcript::default() };
-        for line in own.lines() {
-            transcript.take(line)?;
+        let mut transcript = Transcript { run: RecordedRun::from_text(run).ok()?, ..Transcript::default() };
+        for line in header.lines() {
+            transcript.parse_line(line)?;
         }
         Some(transcript)
     }
 
-    fn take(&mut self, line: &str) -> Option<()> {
+    fn parse_line(&mut self, line: &str) -> Option<()> {
         let (kind, rest) = line.split_once(' ')?;
         match kind {
-            "?" => self.silence = Some(rest.into()),
+            "?" => self.happy_path_failure = Some(rest.into()),
             "k" => {
-                let mut words = rest.splitn(3, ' ');
-                let (at, server) = (Tick(read(words.next())?), read(words.next())?);
-                let mut parts = words.next()?.split('\t');
+                let mut fields = rest.splitn(3, ' ');
+                let (at, server) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
+                let mut parts = fields.next()?.split('\t');
                 let card = parts.next()?.split('\r').filter(|line| !line.is_empty()).map(String::from).collect();
                 let (disk, memory) = (parts.next()?.into(), parts.next()?.into());
-                self.kept.push((at, server, Kept { card, disk, memory }));
+                self.states.push((at, server, ServerState { card, disk, memory }));
             }
             "!" => {
-                let (line, trouble) = rest.split_once(' ')?;
-                self.trouble = Some((line.parse().ok()?, trouble.into()));
+                let (line, failure) = rest.split_once(' ')?;
+                self.failure = Some((line.parse().ok()?, failure.into()));
             }
-            "w" => self.wrong.push(request(rest)?),
-            "g" => self.wronged.push(request(rest)?),
+            "w" => self.violations.push(parse_op_and_time(rest)?),
+            "g" => self.anomalies.push(parse_op_and_time(rest)?),
             _ => return None,
         }
         Some(())
     }
 }
 
-impl Kept {
-    fn of(server: &Server) -> Kept {
-        let [disk, memory] = server.keeps();
+impl ServerState {
+    fn from_server(server: &Server) -> ServerState {
+        let [disk, memory] = server.disk_and_memory();
         let mut card = Vec::new();
         if let Value::Record(disk) = disk {
-            for (name, held) in &disk.parts {
-                match held {
-                    Value::Record(copy) => card.extend(copy.parts.get("value").map(|value| format!("{name}={value}"))),
+            for (name, stored) in &disk.inner {
+                match stored {
+                    Value::Record(copy) => card.extend(copy.inner.get("value").map(|value| format!("{name}={value}"))),
                     Value::List(_) => {}
-                    held => card.push(format!("{name}={held}")),
+                    stored => card.push(format!("{name}={stored}")),
                 }
             }
         }
         card.truncate(CARD_MAX);
-        Kept { card, disk: disk.to_string(), memory: memory.to_string() }
+        ServerState { card, disk: disk.to_string(), memory: memory.to_string() }
     }
 }
 
 /// Replaces newlines and tabs with spaces.
-fn line(text: &str) -> String {
+fn single_line(text: &str) -> String {
     text.replace(['\n', '\t'], " ")
 }
 
 /// Parses an operation id and a time.
-fn request(text: &str) -> Option<(OpId, Tick)> {
+fn parse_op_and_time(text: &str) -> Option<(OpId, Tick)> {
     let (op, at) = text.split_once(' ')?;
     Some((OpId(op.parse().ok()?), Tick(at.parse().ok()?)))
 }
 
-fn read<T: FromStr>(word: Option<&str>) -> Option<T> {
+fn parse_field<T: FromStr>(word: Option<&str>) -> Option<T> {
     word?.parse().ok()
 }
 
@@ -191,7 +205,7 @@ impl Recording for Transcript {
         self.run.events()
     }
 
-    fn journeys(&self) -> &[Journey] {
+    fn journeys(&self) -> &[MessageRecord] {
         self.run.journeys()
     }
 
@@ -235,18 +249,18 @@ impl Recording for Transcript {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::challenges::LADDER;
+    use crate::challenges::CHALLENGES;
     use faultline_model::scenario::parse_steps;
 
     #[test]
-    fn a_run_is_the_same_after_it_was_text() {
-        for challenge in &LADDER {
+    fn transcripts_round_trip_through_text() {
+        for challenge in &CHALLENGES {
             let servers = challenge.servers(challenge.starter).expect("a program");
-            let scenario = Scenario { steps: parse_steps(challenge.breaks()).0, seed: 0 };
-            let transcript = Transcript::of(challenge, &servers, &scenario);
-            let read = Transcript::from_text(&transcript.to_text()).expect("it is a run");
+            let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 0 };
+            let transcript = Transcript::record(challenge, &servers, &scenario);
+            let read = Transcript::from_text(&transcript.to_text()).expect("a valid transcript");
             assert_eq!(read, transcript, "{}", challenge.name);
-            let trace = challenge.try_out(&servers, &scenario).run.trace;
+            let trace = challenge.run_scenario(&servers, &scenario).run.trace;
             assert_eq!((read.fingerprint(), read.story()), (trace.fingerprint(), trace.story()));
         }
     }

@@ -25,41 +25,41 @@ pub const TEXT_MAX: usize = 1_000;
 pub enum Value {
     #[default]
     Nothing,
-    Truth(bool),
+    Bool(bool),
     Number(i64, Option<OpId>),
     Text(Rc<str>, Option<OpId>),
-    List(Rc<Whole<Vec<Value>>>),
-    Record(Rc<Whole<BTreeMap<Rc<str>, Value>>>),
+    List(Rc<Compound<Vec<Value>>>),
+    Record(Rc<Compound<BTreeMap<Rc<str>, Value>>>),
     /// A closure.
-    Function(Rc<Whole<Then>>),
+    Function(Rc<Compound<Closure>>),
 }
 
 /// A compound value with its cached size and depth.
 #[derive(Clone, Debug, Default)]
-pub struct Whole<T> {
-    pub parts: T,
+pub struct Compound<T> {
+    pub inner: T,
     size: u32,
     depth: u8,
 }
 
 /// A function with its captured values.
 #[derive(Clone, Debug, Default)]
-pub struct Then {
+pub struct Closure {
     pub function: u16,
-    pub remembers: Vec<Value>,
+    pub captures: Vec<Value>,
 }
 
 /// The reason that a value cannot be created or modified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum ValueError {
     TooLarge,
     TooDeep,
     /// Functions cannot be stored or sent.
     Function,
     /// The list index is invalid.
-    Place,
+    BadIndex,
     /// The value is not a list or record.
-    NoParts,
+    NotIndexable,
     /// The value is aliased, and the change would not be visible through the other reference.
     Shared,
 }
@@ -69,23 +69,23 @@ fn measure<'a>(parts: impl Iterator<Item = &'a Value>) -> (u32, u8) {
     parts.fold((1, 1), |(size, depth), part| (size + part.size(), depth.max(part.depth() + 1)))
 }
 
-impl<T> Whole<T> {
-    fn new(parts: T, (size, depth): (u32, u8)) -> Result<Rc<Whole<T>>, Refusal> {
-        let whole = Whole { parts, size, depth };
-        whole.check()?;
-        Ok(Rc::new(whole))
+impl<T> Compound<T> {
+    fn new(parts: T, (size, depth): (u32, u8)) -> Result<Rc<Compound<T>>, ValueError> {
+        let compound = Compound { inner: parts, size, depth };
+        compound.check()?;
+        Ok(Rc::new(compound))
     }
 
-    fn check(&self) -> Result<(), Refusal> {
+    fn check(&self) -> Result<(), ValueError> {
         match self {
-            Whole { size, .. } if *size > SIZE_MAX => Err(Refusal::TooLarge),
-            Whole { depth, .. } if *depth > DEPTH_MAX => Err(Refusal::TooDeep),
+            Compound { size, .. } if *size > SIZE_MAX => Err(ValueError::TooLarge),
+            Compound { depth, .. } if *depth > DEPTH_MAX => Err(ValueError::TooDeep),
             _ => Ok(()),
         }
     }
 
     /// Updates the size and depth after a child has changed.
-    fn regrow(&mut self, before: u32, part: (u32, u8)) -> Result<(), Refusal> {
+    fn resize(&mut self, before: u32, part: (u32, u8)) -> Result<(), ValueError> {
         self.size = self.size + part.0 - before;
         self.depth = self.depth.max(part.1 + 1);
         self.check()
@@ -101,21 +101,21 @@ impl Value {
         Value::Text(text.into(), None)
     }
 
-    pub fn list(parts: Vec<Value>) -> Result<Value, Refusal> {
+    pub fn list(parts: Vec<Value>) -> Result<Value, ValueError> {
         let size = measure(parts.iter());
-        refuse_functions(parts.iter())?;
-        Ok(Value::List(Whole::new(parts, size)?))
+        reject_functions(parts.iter())?;
+        Ok(Value::List(Compound::new(parts, size)?))
     }
 
-    pub fn record(parts: BTreeMap<Rc<str>, Value>) -> Result<Value, Refusal> {
+    pub fn record(parts: BTreeMap<Rc<str>, Value>) -> Result<Value, ValueError> {
         let size = measure(parts.values());
-        refuse_functions(parts.values())?;
-        Ok(Value::Record(Whole::new(parts, size)?))
+        reject_functions(parts.values())?;
+        Ok(Value::Record(Compound::new(parts, size)?))
     }
 
-    pub fn function(function: u16, remembers: Vec<Value>) -> Result<Value, Refusal> {
-        let size = measure(remembers.iter());
-        Ok(Value::Function(Whole::new(Then { function, remembers }, size)?))
+    pub fn function(function: u16, captures: Vec<Value>) -> Result<Value, ValueError> {
+        let size = measure(captures.iter());
+        Ok(Value::Function(Compound::new(Closure { function, captures }, size)?))
     }
 
     /// Returns the number of values that this one consists of, including itself.
@@ -123,7 +123,7 @@ impl Value {
         match self {
             Value::List(list) => list.size,
             Value::Record(record) => record.size,
-            Value::Function(then) => then.size,
+            Value::Function(closure) => closure.size,
             _ => 1,
         }
     }
@@ -132,7 +132,7 @@ impl Value {
         match self {
             Value::List(list) => list.depth,
             Value::Record(record) => record.depth,
-            Value::Function(then) => then.depth,
+            Value::Function(closure) => closure.depth,
             _ => 0,
         }
     }
@@ -142,10 +142,10 @@ impl Value {
     }
 
     /// Returns whether the value is truthy. As in JavaScript, only `nothing`, `false`, 0 and the empty string are not.
-    pub fn holds(&self) -> bool {
+    pub fn is_truthy(&self) -> bool {
         match self {
             Value::Nothing => false,
-            Value::Truth(truth) => *truth,
+            Value::Bool(flag) => *flag,
             Value::Number(number, _) => *number != 0,
             Value::Text(text, _) => !text.is_empty(),
             Value::List(_) | Value::Record(_) | Value::Function(_) => true,
@@ -161,14 +161,14 @@ impl Value {
     }
 
     /// Indexes a list or record. A missing element is `nothing`.
-    pub fn part(&self, part: &Value) -> Value {
-        let found = match (self, part) {
-            (Value::Record(record), part) => record.parts.get(&*part.name()).cloned(),
-            (Value::List(list), Value::Number(place, _)) => {
-                usize::try_from(*place).ok().and_then(|place| list.parts.get(place).cloned())
+    pub fn get(&self, get: &Value) -> Value {
+        let found = match (self, get) {
+            (Value::Record(record), part) => record.inner.get(&*part.to_key()).cloned(),
+            (Value::List(list), Value::Number(index, _)) => {
+                usize::try_from(*index).ok().and_then(|index| list.inner.get(index).cloned())
             }
             (Value::List(list), Value::Text(name, _)) if &**name == "length" => {
-                Some(Value::number(list.parts.len() as i64))
+                Some(Value::number(list.inner.len() as i64))
             }
             (Value::Text(text, _), Value::Text(name, _)) if &**name == "length" => {
                 Some(Value::number(text.chars().count() as i64))
@@ -179,7 +179,7 @@ impl Value {
     }
 
     /// Converts the value to a record key.
-    fn name(&self) -> Rc<str> {
+    fn to_key(&self) -> Rc<str> {
         if let Value::Text(text, _) = self { text.clone() } else { self.to_string().into() }
     }
 
@@ -188,13 +188,13 @@ impl Value {
     ///
     /// With `reject_shared`, modifying an aliased value is an error, because the other reference would not see the
     /// change.
-    pub fn put(&mut self, path: &[Value], value: Value, is_own: bool) -> Result<(), Refusal> {
+    pub fn set(&mut self, path: &[Value], value: Value, reject_shared: bool) -> Result<(), ValueError> {
         let Some((part, rest)) = path.split_first() else {
             *self = value;
             return Ok(());
         };
         if rest.is_empty() && matches!(value, Value::Function(_)) {
-            return Err(Refusal::Function);
+            return Err(ValueError::Function);
         }
         if self.is_nothing() {
             *self = Value::record(BTreeMap::new())?;
@@ -202,43 +202,43 @@ impl Value {
         let is_shared = match self {
             Value::Record(record) => Rc::strong_count(record) > 1,
             Value::List(list) => Rc::strong_count(list) > 1,
-            _ => return Err(Refusal::NoParts),
+            _ => return Err(ValueError::NotIndexable),
         };
-        if is_own && is_shared {
-            return Err(Refusal::Shared);
+        if reject_shared && is_shared {
+            return Err(ValueError::Shared);
         }
         match self {
             Value::Record(record) => {
-                let (record, name) = (Rc::make_mut(record), part.name());
+                let (record, name) = (Rc::make_mut(record), part.to_key());
                 // A missing field has size zero.
-                let before = record.parts.get(&name).map_or(0, Value::size);
-                let inner = record.parts.entry(name.clone()).or_default();
-                inner.put(rest, value, is_own)?;
+                let before = record.inner.get(&name).map_or(0, Value::size);
+                let inner = record.inner.entry(name.clone()).or_default();
+                inner.set(rest, value, reject_shared)?;
                 let after = (inner.size(), inner.depth());
                 if inner.is_nothing() {
-                    record.parts.remove(&name);
-                    return record.regrow(before, (0, 0));
+                    record.inner.remove(&name);
+                    return record.resize(before, (0, 0));
                 }
-                record.regrow(before, after)
+                record.resize(before, after)
             }
             Value::List(list) => {
-                let Value::Number(place, _) = part else { return Err(Refusal::Place) };
-                let (list, place) = (Rc::make_mut(list), usize::try_from(*place).unwrap_or(usize::MAX));
-                let before = list.parts.get(place).map_or(0, Value::size);
-                if place == list.parts.len() {
-                    list.parts.push(Value::Nothing);
+                let Value::Number(index, _) = part else { return Err(ValueError::BadIndex) };
+                let (list, index) = (Rc::make_mut(list), usize::try_from(*index).unwrap_or(usize::MAX));
+                let before = list.inner.get(index).map_or(0, Value::size);
+                if index == list.inner.len() {
+                    list.inner.push(Value::Nothing);
                 }
-                let inner = list.parts.get_mut(place).ok_or(Refusal::Place)?;
-                inner.put(rest, value, is_own)?;
+                let inner = list.inner.get_mut(index).ok_or(ValueError::BadIndex)?;
+                inner.set(rest, value, reject_shared)?;
                 let after = (inner.size(), inner.depth());
-                list.regrow(before, after)
+                list.resize(before, after)
             }
-            _ => Err(Refusal::NoParts),
+            _ => Err(ValueError::NotIndexable),
         }
     }
 
     /// Returns an unshared shallow copy, so that the receiver of a message can modify it.
-    pub fn fresh(self) -> Value {
+    pub fn unshared(self) -> Value {
         match self {
             Value::Record(record) => Value::Record(Rc::new((*record).clone())),
             Value::List(list) => Value::List(Rc::new((*list).clone())),
@@ -247,22 +247,22 @@ impl Value {
     }
 
     /// Compares two values. `nothing` is less than everything else, so a missing version is older than any version.
-    pub fn order(&self, other: &Value) -> Option<Ordering> {
+    pub fn compare(&self, other: &Value) -> Option<Ordering> {
         match (self, other) {
             (Value::Nothing, Value::Nothing) => Some(Ordering::Equal),
             (Value::Nothing, _) => Some(Ordering::Less),
             (_, Value::Nothing) => Some(Ordering::Greater),
-            (Value::Number(one, _), Value::Number(two, _)) => Some(one.cmp(two)),
-            (Value::Text(one, _), Value::Text(two, _)) => Some(one.cmp(two)),
+            (Value::Number(a, _), Value::Number(b, _)) => Some(a.cmp(b)),
+            (Value::Text(a, _), Value::Text(b, _)) => Some(a.cmp(b)),
             _ => None,
         }
     }
 
     /// Returns the type's name for error messages.
-    pub fn kind(&self) -> &'static str {
+    pub fn type_name(&self) -> &'static str {
         match self {
             Value::Nothing => "nothing",
-            Value::Truth(_) => "true or false",
+            Value::Bool(_) => "true or false",
             Value::Number(..) => "a number",
             Value::Text(..) => "a text",
             Value::List(_) => "a list",
@@ -272,8 +272,8 @@ impl Value {
     }
 }
 
-fn refuse_functions<'a>(mut parts: impl Iterator<Item = &'a Value>) -> Result<(), Refusal> {
-    if parts.any(|part| matches!(part, Value::Function(_))) { Err(Refusal::Function) } else { Ok(()) }
+fn reject_functions<'a>(mut parts: impl Iterator<Item = &'a Value>) -> Result<(), ValueError> {
+    if parts.any(|part| matches!(part, Value::Function(_))) { Err(ValueError::Function) } else { Ok(()) }
 }
 
 /// Structural equality, ignoring which request wrote the values.
@@ -281,11 +281,11 @@ impl PartialEq for Value {
     fn eq(&self, other: &Value) -> bool {
         match (self, other) {
             (Value::Nothing, Value::Nothing) => true,
-            (Value::Truth(one), Value::Truth(two)) => one == two,
-            (Value::Number(one, _), Value::Number(two, _)) => one == two,
-            (Value::Text(one, _), Value::Text(two, _)) => one == two,
-            (Value::List(one), Value::List(two)) => Rc::ptr_eq(one, two) || one.parts == two.parts,
-            (Value::Record(one), Value::Record(two)) => Rc::ptr_eq(one, two) || one.parts == two.parts,
+            (Value::Bool(a), Value::Bool(b)) => a == b,
+            (Value::Number(a, _), Value::Number(b, _)) => a == b,
+            (Value::Text(a, _), Value::Text(b, _)) => a == b,
+            (Value::List(a), Value::List(b)) => Rc::ptr_eq(a, b) || a.inner == b.inner,
+            (Value::Record(a), Value::Record(b)) => Rc::ptr_eq(a, b) || a.inner == b.inner,
             _ => false,
         }
     }
@@ -296,20 +296,20 @@ impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Value::Nothing => f.write_str("nothing"),
-            Value::Truth(truth) => write!(f, "{truth}"),
+            Value::Bool(flag) => write!(f, "{flag}"),
             Value::Number(number, _) => write!(f, "{number}"),
             Value::Text(text, _) => f.write_str(text),
             Value::List(list) => {
-                for (at, part) in list.parts.iter().enumerate() {
+                for (at, part) in list.inner.iter().enumerate() {
                     write!(f, "{}{part}", if at == 0 { "[" } else { ", " })?;
                 }
-                f.write_str(if list.parts.is_empty() { "[]" } else { "]" })
+                f.write_str(if list.inner.is_empty() { "[]" } else { "]" })
             }
             Value::Record(record) => {
-                for (at, (name, part)) in record.parts.iter().enumerate() {
+                for (at, (name, part)) in record.inner.iter().enumerate() {
                     write!(f, "{}{name}: {part}", if at == 0 { "{" } else { ", " })?;
                 }
-                f.write_str(if record.parts.is_empty() { "{}" } else { "}" })
+                f.write_str(if record.inner.is_empty() { "{}" } else { "}" })
             }
             Value::Function(_) => f.write_str("a function"),
         }
@@ -323,18 +323,18 @@ impl fmt::Debug for Value {
         match self {
             Value::Number(number, source) => write!(f, "{number}{source:?}"),
             Value::Text(text, source) => {
-                text.chars().try_for_each(|letter| f.write_char(letter))?;
+                text.chars().try_for_each(|ch| f.write_char(ch))?;
                 write!(f, "{source:?}")
             }
-            Value::List(list) => f.debug_list().entries(&list.parts).finish(),
+            Value::List(list) => f.debug_list().entries(&list.inner).finish(),
             Value::Record(record) => {
-                for (name, part) in &record.parts {
-                    name.chars().try_for_each(|letter| f.write_char(letter))?;
+                for (name, part) in &record.inner {
+                    name.chars().try_for_each(|ch| f.write_char(ch))?;
                     write!(f, ":{part:?},")?;
                 }
                 f.write_str("}")
             }
-            Value::Function(then) => write!(f, "f{}{:?}", then.parts.function, then.parts.remembers),
+            Value::Function(closure) => write!(f, "f{}{:?}", closure.inner.function, closure.inner.captures),
             other => write!(f, "{other}"),
         }
     }
@@ -345,31 +345,32 @@ mod tests {
     use super::*;
 
     fn record(parts: &[(&str, Value)]) -> Value {
-        Value::record(parts.iter().map(|(name, value)| ((*name).into(), value.clone())).collect()).expect("it is small")
+        Value::record(parts.iter().map(|(name, value)| ((*name).into(), value.clone())).collect())
+            .expect("within the limits")
     }
 
     #[test]
-    fn a_part_is_changed_where_it_is_and_not_in_copies() {
+    fn modifying_a_value_leaves_its_copies_unchanged() {
         let mut disk = record(&[("x", record(&[("value", Value::number(1))]))]);
         let sent = disk.clone();
         let path = ["x", "value"].map(Value::text);
-        disk.put(&path, Value::number(2), false).expect("it has room");
+        disk.set(&path, Value::number(2), false).expect("within the limits");
         assert_eq!((disk.to_string(), sent.to_string()), ("{x: {value: 2}}".into(), "{x: {value: 1}}".into()));
-        assert_eq!(disk.clone().put(&path, Value::number(3), true), Err(Refusal::Shared));
-        disk.put(&path[..1], Value::Nothing, false).expect("it has room");
-        assert_eq!((disk.to_string(), disk.size()), ("{}".into(), 1), "what is nothing goes");
+        assert_eq!(disk.clone().set(&path, Value::number(3), true), Err(ValueError::Shared));
+        disk.set(&path[..1], Value::Nothing, false).expect("within the limits");
+        assert_eq!((disk.to_string(), disk.size()), ("{}".into(), 1), "assigning `nothing` removes the field");
     }
 
     #[test]
-    fn nothing_grows_without_a_limit() {
-        let mut list = Value::list(Vec::new()).expect("it is small");
-        let n = (0..).find(|place| list.put(&[Value::number(*place)], Value::number(0), true).is_err());
+    fn size_and_depth_are_bounded() {
+        let mut list = Value::list(Vec::new()).expect("within the limits");
+        let n = (0..).find(|index| list.set(&[Value::number(*index)], Value::number(0), true).is_err());
         assert_eq!(n, Some(i64::from(SIZE_MAX) - 1));
         let mut nested = Value::Nothing;
-        let refused = (0..).find_map(|_| {
+        let error = (0..).find_map(|_| {
             let inner = nested.clone();
-            nested.put(&[Value::text("a")], inner, false).err()
+            nested.set(&[Value::text("a")], inner, false).err()
         });
-        assert_eq!(refused, Some(Refusal::TooDeep));
+        assert_eq!(error, Some(ValueError::TooDeep));
     }
 }

@@ -5,20 +5,20 @@
 mod kit;
 
 /// Declares the starter modules and a function that checks them all.
-macro_rules! firsts {
+macro_rules! starters {
     ($($module:ident $path:tt)*) => {
         $(
             #[path = $path]
             mod $module;
         )*
 
-        fn judged() -> Vec<(&'static str, Result<u32, Broken>)> {
-            vec![$((stringify!($module), judge(stringify!($module), &$module::Mine)),)*]
+        fn check_starters() -> Vec<(&'static str, Result<u32, CheckError>)> {
+            vec![$((stringify!($module), check(stringify!($module), &$module::Mine)),)*]
         }
     };
 }
 
-firsts! {
+starters! {
     tell_the_others "../examples/challenges/tell_the_others.rs"
     the_newest_wins "../examples/challenges/the_newest_wins.rs"
     wait_for_two "../examples/challenges/wait_for_two.rs"
@@ -29,26 +29,26 @@ firsts! {
     vote_only_once "../examples/challenges/vote_only_once.rs"
 }
 
-use faultline_script::challenges::{Broken, Judged, LADDER, named};
+use faultline_script::challenges::{CHALLENGES, CheckError, Checkable, by_name};
 
-fn judge(module: &str, servers: &impl Judged) -> Result<u32, Broken> {
-    named(&module.replace('_', "-")).expect("a challenge").judge(servers)
+fn check(module: &str, servers: &impl Checkable) -> Result<u32, CheckError> {
+    by_name(&module.replace('_', "-")).expect("a challenge").check(servers)
 }
 
 #[test]
-fn all_first_programs_answer_everybody_and_break() {
-    let judged = judged();
-    assert_eq!(judged.len(), LADDER.len());
-    for (module, judged) in judged {
-        let broken = format!("{:?}", judged.expect_err(module));
-        assert!(broken.starts_with("this run breaks it:\n") && !broken.contains("no answer"), "{module}: {broken}");
+fn starters_pass_the_fault_free_run_and_have_a_counterexample() {
+    let results = check_starters();
+    assert_eq!(results.len(), CHALLENGES.len());
+    for (module, results) in results {
+        let message = format!("{:?}", results.expect_err(module));
+        assert!(message.starts_with("this run breaks it:\n") && !message.contains("no answer"), "{module}: {message}");
     }
 }
 
 /// A challenge's starter solves an easier challenge.
 #[test]
-fn programs_that_keep_their_promise_hold() {
-    assert!(judge("wait_for_two", &read_from_two::Mine).is_ok(), "it waits for two");
-    assert!(judge("read_from_two", &back_in_time::Mine).is_ok(), "it reads from two");
-    assert!(judge("one_leader", &vote_only_once::Mine).is_ok(), "it numbers the elections");
+fn later_starters_solve_earlier_challenges() {
+    assert!(check("wait_for_two", &read_from_two::Mine).is_ok(), "it waits for two");
+    assert!(check("read_from_two", &back_in_time::Mine).is_ok(), "it reads from two");
+    assert!(check("one_leader", &vote_only_once::Mine).is_ok(), "it numbers the elections");
 }

@@ -7,11 +7,11 @@
 
 use std::cell::RefCell;
 
-use faultline_script::rpc::Workshop;
+use faultline_script::rpc::ScriptService;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 thread_local! {
-    static WORKSHOP: RefCell<Workshop> = RefCell::default();
+    static SERVICE: RefCell<ScriptService> = RefCell::default();
 }
 
 /// The module only responds to calls from its script.
@@ -19,12 +19,12 @@ fn main() {}
 
 /// Handles a request about a script (see `faultline_script::rpc`).
 #[wasm_bindgen]
-pub fn ask(question: &str) -> String {
-    WORKSHOP.with_borrow_mut(|workshop| workshop.ask_text(question))
+pub fn ask(request: &str) -> String {
+    SERVICE.with_borrow_mut(|service| service.handle_text(request))
 }
 
 /// Advances the running search by one slice, and returns its progress or result.
 #[wasm_bindgen]
 pub fn go_on() -> String {
-    WORKSHOP.with_borrow_mut(|workshop| workshop.go_on().to_text())
+    SERVICE.with_borrow_mut(|service| service.poll().to_text())
 }

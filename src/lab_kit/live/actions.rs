@@ -1,88 +1,90 @@
 //! User actions in a live run (injected faults and setting changes), and the fault state that results from them.
 
 use faultline_model::ids::Endpoint;
-use faultline_model::network::each;
+use faultline_model::network::for_each_link;
 use faultline_model::scenario::{Action, Links};
 use faultline_model::tick::Tick;
 
-use super::draw::name;
-use super::messages::end;
-use super::view_model::End;
-use crate::lab_kit::sim::scenario::Scripted;
+use super::draw::participant_name;
+use super::messages::to_participant;
+use super::view_model::Participant;
+use crate::lab_kit::sim::scenario::SimConfig;
 
 /// A timed user action.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Deed {
+pub struct UserAction {
     pub at: Tick,
-    pub what: What,
+    pub kind: UserActionKind,
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub enum What {
+pub enum UserActionKind {
     Step(Action),
     /// A setting change: its key and new value.
     Set(&'static str, String),
 }
 
 /// Returns the user actions in a configuration, sorted by time.
-pub fn deeds_of<C: Scripted>(config: &C) -> Vec<Deed> {
-    let script = config.script();
-    let steps = script.steps.iter().map(|step| Deed { at: step.at, what: What::Step(step.deed.clone()) });
+pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
+    let script = config.scenario();
+    let steps =
+        script.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.deed.clone()) });
     let changes = script.live.changes.iter();
-    let changes = changes.map(|change| Deed { at: change.at, what: What::Set(change.key, change.value.clone()) });
-    let mut deeds: Vec<Deed> = steps.chain(changes).collect();
-    deeds.sort_by_key(|deed| deed.at);
-    deeds
+    let changes =
+        changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });
+    let mut actions: Vec<UserAction> = steps.chain(changes).collect();
+    actions.sort_by_key(|action| action.at);
+    actions
 }
 
 /// Converts a participant to the simulator's endpoint.
-pub fn endpoint(end: End) -> Endpoint {
-    match end {
-        End::Person(person) => Endpoint::Client(person),
-        End::Server(server) => Endpoint::Replica(server),
+pub fn to_endpoint(participant: Participant) -> Endpoint {
+    match participant {
+        Participant::Client(client) => Endpoint::Client(client),
+        Participant::Server(server) => Endpoint::Replica(server),
     }
 }
 
 /// Returns the simulator actions up to and including `until`.
-fn actions(deeds: &[Deed], until: Tick) -> impl DoubleEndedIterator<Item = &Action> {
-    deeds.iter().filter(move |deed| deed.at <= until).filter_map(|deed| match &deed.what {
-        What::Step(action) => Some(action),
-        What::Set(..) => None,
+fn steps_until(history: &[UserAction], until: Tick) -> impl DoubleEndedIterator<Item = &Action> {
+    history.iter().filter(move |entry| entry.at <= until).filter_map(|entry| match &entry.kind {
+        UserActionKind::Step(action) => Some(action),
+        UserActionKind::Set(..) => None,
     })
 }
 
 /// Returns whether the link between `a` and `b` is partitioned at `at`.
-pub fn is_cut(deeds: &[Deed], at: Tick, a: End, b: End) -> bool {
-    let pair = (endpoint(a), endpoint(b));
-    let is_meant = |links: &Links| {
-        let mut is_meant = false;
-        each(links, &mut |from, to| is_meant |= (from, to) == pair || (to, from) == pair);
-        is_meant
+pub fn is_link_down(history: &[UserAction], at: Tick, a: Participant, b: Participant) -> bool {
+    let pair = (to_endpoint(a), to_endpoint(b));
+    let matches_pair = |links: &Links| {
+        let mut matches_pair = false;
+        for_each_link(links, &mut |from, to| matches_pair |= (from, to) == pair || (to, from) == pair);
+        matches_pair
     };
-    let last = actions(deeds, at).rev().find_map(|action| match action {
-        Action::Partition(links) if is_meant(links) => Some(true),
+    let last = steps_until(history, at).rev().find_map(|action| match action {
+        Action::Partition(links) if matches_pair(links) => Some(true),
         Action::Heal(None) => Some(false),
-        Action::Heal(Some(links)) if is_meant(links) => Some(false),
+        Action::Heal(Some(links)) if matches_pair(links) => Some(false),
         _ => None,
     });
     last.unwrap_or(false)
 }
 
 /// Returns whether the first of `links` is partitioned at `at`.
-pub fn is_divided(deeds: &[Deed], at: Tick, links: &Links) -> bool {
+pub fn is_partitioned(history: &[UserAction], at: Tick, links: &Links) -> bool {
     let mut first = None;
-    each(links, &mut |from, to| first = first.or(Some((from, to))));
-    first.is_some_and(|(a, b)| is_cut(deeds, at, end(a), end(b)))
+    for_each_link(links, &mut |from, to| first = first.or(Some((from, to))));
+    first.is_some_and(|(a, b)| is_link_down(history, at, to_participant(a), to_participant(b)))
 }
 
 /// Describes a user action in a sentence.
-pub fn deed_sentence(action: &Action) -> String {
-    let server = |server: &u8| name(End::Server(*server));
-    let cable = |links| {
+pub fn describe_action(action: &Action) -> String {
+    let server = |server: &u8| participant_name(Participant::Server(*server));
+    let single_link = |links| {
         let mut ends = None;
         let mut n_links = 0;
-        each(links, &mut |from, to| {
-            ends = ends.or(Some((name(end(from)), name(end(to)))));
+        for_each_link(links, &mut |from, to| {
+            ends = ends.or(Some((participant_name(to_participant(from)), participant_name(to_participant(to)))));
             n_links += 1;
         });
         ends.filter(|_| n_links <= 2)
@@ -99,11 +101,11 @@ pub fn deed_sentence(action: &Action) -> String {
             by.unsigned_abs() / 1_000_000,
             if *by > 0 { "ahead" } else { "behind" }
         ),
-        Action::Partition(links) => match cable(links) {
+        Action::Partition(links) => match single_link(links) {
             Some((a, b)) => format!("You cut the cable between {a} and {b}."),
             None => "You cut the network.".to_owned(),
         },
-        Action::Heal(Some(links)) => match cable(links) {
+        Action::Heal(Some(links)) => match single_link(links) {
             Some((a, b)) => format!("The cable between {a} and {b} works again."),
             None => "The network is whole again.".to_owned(),
         },
@@ -113,8 +115,8 @@ pub fn deed_sentence(action: &Action) -> String {
 }
 
 /// Formats a list of servers: `A, B and C`.
-pub fn list(servers: &[u8]) -> String {
-    let names: Vec<&str> = servers.iter().map(|server| name(End::Server(*server))).collect();
+pub fn server_list(servers: &[u8]) -> String {
+    let names: Vec<&str> = servers.iter().map(|server| participant_name(Participant::Server(*server))).collect();
     match names.split_last() {
         None => String::new(),
         Some((last, [])) => (*last).to_owned(),
@@ -123,12 +125,12 @@ pub fn list(servers: &[u8]) -> String {
 }
 
 /// Returns short labels for a server's other faults at `at`: slowness and clock skew.
-pub fn troubles(deeds: &[Deed], at: Tick, server: u8) -> Vec<String> {
-    let slow = actions(deeds, at).rev().find_map(|action| match action {
+pub fn fault_labels(history: &[UserAction], at: Tick, server: u8) -> Vec<String> {
+    let slow = steps_until(history, at).rev().find_map(|action| match action {
         Action::Slow(slow, by) if *slow == server => Some(*by > Tick::ZERO),
         _ => None,
     });
-    let skew = actions(deeds, at).rev().find_map(|action| match action {
+    let skew = steps_until(history, at).rev().find_map(|action| match action {
         Action::Skew(skewed, by) if *skewed == server => Some(*by),
         _ => None,
     });
@@ -138,7 +140,7 @@ pub fn troubles(deeds: &[Deed], at: Tick, server: u8) -> Vec<String> {
 }
 
 /// Returns whether the action injects a fault, as opposed to repairing one.
-pub fn hurts(action: &Action) -> bool {
+pub fn is_fault(action: &Action) -> bool {
     match action {
         Action::Crash(_) | Action::Partition(_) => true,
         Action::Slow(_, by) => *by > Tick::ZERO,

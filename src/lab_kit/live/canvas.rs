@@ -5,86 +5,88 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::actions::is_divided;
+use super::actions::is_partitioned;
 use super::draw;
-use super::hit_targets::{self, Target, Thing, things};
-use super::layout::Board;
-use super::main_panel::Sheet;
-use super::snapshot::Standing;
-use super::ui_state::turn;
+use super::hit_targets::{self, HitTarget, TargetId, hit_targets};
+use super::layout::ClusterLayout;
+use super::main_panel::MainPanel;
+use super::snapshot::ClusterSnapshot;
+use super::ui_state::update_ui;
 use super::view_model::Panel;
-use crate::ui::memo::same;
-use crate::ui::widgets::changing;
+use crate::ui::memo::memo;
+use crate::ui::widgets::dynamic_text;
 
-impl Sheet {
+impl MainPanel {
     /// Renders one cluster view per system, side by side.
-    pub fn pictures(&self) -> Html {
-        let panels = self.played.record.panels.iter().zip(&self.boards).enumerate();
+    pub fn cluster_views(&self) -> Html {
+        let panels = self.run.model.panels.iter().zip(&self.layouts).enumerate();
         html! {
-            <div class={format!("pictures n{}", self.boards.len())}>
-                { for panels.map(|(place, (panel, board))| self.picture(place, panel, board)) }
+            <div class={format!("pictures n{}", self.layouts.len())}>
+                { for panels.map(|(index, (panel, layout))| self.cluster_view(index, panel, layout)) }
             </div>
         }
     }
 
-    fn picture(&self, place: usize, panel: &Panel, board: &Rc<Board>) -> Html {
-        let (at, deeds) = (self.clock.at, &self.played.deeds);
-        let (width, height) = board.size;
-        let standing = Rc::new(Standing::at(panel, board, deeds, at, self.played.known));
-        let divide = (*self.divide).as_ref().map(|links| (links, is_divided(deeds, at, links)));
-        let things = things(board, &standing, divide);
+    fn cluster_view(&self, index: usize, panel: &Panel, layout: &Rc<ClusterLayout>) -> Html {
+        let (at, actions) = (self.clock.at, &self.run.actions);
+        let (width, height) = layout.size;
+        let snapshot = Rc::new(ClusterSnapshot::at(panel, layout, actions, at, self.run.stale_from));
+        let partition = (*self.partition_links).as_ref().map(|links| (links, is_partitioned(actions, at, links)));
+        let targets = hit_targets(layout, &snapshot, partition);
         let tally = panel.tally.at(at).map(|(number, rest, is_bad)| {
             html! {
                 <p class={if *is_bad { "tally bad" } else { "tally" }}>
-                    <b>{ changing(number.clone()) }</b>{ " " }{ changing(rest.clone()) }
+                    <b>{ dynamic_text(number.clone()) }</b>{ " " }{ dynamic_text(rest.clone()) }
                 </p>
             }
         });
-        let label = format!("{}. The arrow keys choose a thing, Enter breaks or mends it.", self.words.picture);
-        let class = classes!("people-picture", divide.is_some_and(|(_, is_cut)| is_cut).then_some("divided"));
+        let label = format!("{}. The arrow keys choose a thing, Enter breaks or mends it.", self.strings.label);
+        let class = classes!("people-picture", partition.is_some_and(|(_, is_cut)| is_cut).then_some("divided"));
         html! {
-            <div key={place} class="scene">
+            <div key={index} class="scene">
                 if !panel.title.is_empty() { <h2>{ panel.title }</h2> }
                 { for tally }
                 <svg {class} role="group" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
-                    { same((board.clone(), standing), move |(board, standing)| {
-                        draw::things(board, standing, &format!("panel-{place}"))
+                    { memo((layout.clone(), snapshot), move |(layout, snapshot)| {
+                        draw::topology(layout, snapshot, &format!("panel-{index}"))
                     }) }
-                    { draw::messages(panel, board, at) }
-                    { same((board.clone(), draw::speeches(panel, at)), |(board, speeches)| {
-                        draw::people(board, speeches)
+                    { draw::messages(panel, layout, at) }
+                    { memo((layout.clone(), draw::speeches(panel, at)), |(layout, speeches)| {
+                        draw::clients(layout, speeches)
                     }) }
-                    { self.hands(place, things, board) }
+                    { self.hit_layer(index, targets, layout) }
                 </svg>
             </div>
         }
     }
 
     /// Renders the hit targets over the drawing. They are memoised, so animation does not touch them.
-    fn hands(&self, place: usize, things: Vec<Thing>, board: &Rc<Board>) -> Html {
-        let (on_deed, turner) = (self.on_deed.clone(), self.turner.clone());
-        let invitation = self.words.invite;
-        let is_invited = self.played.deeds.is_empty() && place == 0;
-        same((things, board.clone(), is_invited), move |(things, board, is_invited)| {
+    fn hit_layer(&self, index: usize, targets: Vec<HitTarget>, layout: &Rc<ClusterLayout>) -> Html {
+        let (on_action, dispatcher) = (self.on_action.clone(), self.dispatcher.clone());
+        let invitation = self.strings.first_prompt;
+        let is_invited = self.run.actions.is_empty() && index == 0;
+        memo((targets, layout.clone(), is_invited), move |(targets, layout, is_invited)| {
             let on_press = {
-                let (things, on_deed, turner) = (things.clone(), on_deed.clone(), turner.clone());
-                Callback::from(move |pressed: usize| match things.get(pressed) {
-                    Some(Thing { action: Some(action), .. }) => on_deed.emit(action.clone()),
-                    Some(Thing { target: Target::More(server), .. }) => {
+                let (targets, on_action, dispatcher) = (targets.clone(), on_action.clone(), dispatcher.clone());
+                Callback::from(move |pressed: usize| match targets.get(pressed) {
+                    Some(HitTarget { action: Some(action), .. }) => on_action.emit(action.clone()),
+                    Some(HitTarget { id: TargetId::Menu(server), .. }) => {
                         let server = *server;
-                        turn(&turner, move |glance| glance.more = Some(server).filter(|it| glance.more != Some(*it)));
+                        update_ui(&dispatcher, move |ui| {
+                            ui.menu_server = Some(server).filter(|it| ui.menu_server != Some(*it))
+                        });
                     }
                     _ => {}
                 })
             };
-            let is_first = |thing: &Thing| matches!(thing.target, Target::Server(_) | Target::Divide);
-            let first = things.iter().position(is_first).unwrap_or(0);
-            let asked = is_invited.then_some(invitation.0);
+            let is_first = |hit: &HitTarget| matches!(hit.id, TargetId::Server(_) | TargetId::Partition);
+            let first = targets.iter().position(is_first).unwrap_or(0);
+            let suggested = is_invited.then_some(invitation.0);
             // The prompt has its own group, so that removing it does not recreate the focused button.
             html! {
                 <g>
-                    { hit_targets::buttons(things, board, first, asked, &on_press) }
-                    <g>{ for is_invited.then(|| invite(things, board, invitation)) }</g>
+                    { hit_targets::buttons(targets, layout, first, suggested, &on_press) }
+                    <g>{ for is_invited.then(|| first_prompt(targets, layout, invitation)) }</g>
                 </g>
             }
         })
@@ -92,19 +94,19 @@ impl Sheet {
 }
 
 /// Renders the prompt next to the target that the user should try first.
-fn invite(things: &[Thing], board: &Board, (target, words): (Target, &'static str)) -> Html {
-    let Some(Thing { at: (x, y), .. }) = things.iter().find(|thing| thing.target == target) else {
+fn first_prompt(targets: &[HitTarget], layout: &ClusterLayout, (target, text): (TargetId, &'static str)) -> Html {
+    let Some(HitTarget { at: (x, y), .. }) = targets.iter().find(|hit| hit.id == target) else {
         return Html::default();
     };
     let below = match target {
-        Target::Server(place) => board.servers[usize::from(place)].size.1 / 2.0 + 20.0,
+        TargetId::Server(server) => layout.servers[usize::from(server)].size.1 / 2.0 + 20.0,
         _ => 40.0,
     };
-    let letters = match board.is_tall {
+    let font_size = match layout.is_narrow {
         true => "14",
-        false if board.size.0 < 500.0 => "19",
+        false if layout.size.0 < 500.0 => "19",
         false => "16",
     };
-    let y = (y + below).min(board.size.1 - 3.0);
-    html! { <text class="invite" x={draw::n(*x)} y={draw::n(y)} font-size={letters}>{ words }</text> }
+    let y = (y + below).min(layout.size.1 - 3.0);
+    html! { <text class="invite" x={draw::coord(*x)} y={draw::coord(y)} font-size={font_size}>{ text }</text> }
 }

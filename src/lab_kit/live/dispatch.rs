@@ -3,21 +3,21 @@
 use faultline_model::scenario::STEPS_MAX;
 use faultline_model::tick::Tick;
 
-use super::clock::Clock;
-use super::lab::Living;
+use super::clock::LiveClock;
+use super::lab::LiveLab;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::Value;
-use crate::lab_kit::sim::live_params::{Change, settled};
-use crate::ui::text_field::Given;
+use crate::lab_kit::setting::SettingValue;
+use crate::lab_kit::sim::live_params::{SettingChange, config_at};
+use crate::ui::text_field::InputValue;
 
 /// Applies `change` at the playhead. If the clock is rewound, later actions are discarded and the run forks there.
-pub fn act<C: Living>(session: &Session<C>, clock: &Clock, change: impl FnOnce(&mut C, Tick) + 'static) {
-    let Clock { now, at, is_past, .. } = clock.latest();
+pub fn apply_action<C: LiveLab>(session: &Session<C>, clock: &LiveClock, change: impl FnOnce(&mut C, Tick) + 'static) {
+    let LiveClock { now, at, is_past, .. } = clock.latest();
     let at = next_tenth(at);
     // Record the current time first, so that undo returns to it.
-    session.note(move |config| config.script_mut().live.until = Some(now));
+    session.update_view_state(move |config| config.scenario_mut().live.until = Some(now));
     session.change(false, move |config| {
-        let script = config.script_mut();
+        let script = config.scenario_mut();
         if script.steps.len() >= STEPS_MAX {
             return;
         }
@@ -28,12 +28,12 @@ pub fn act<C: Living>(session: &Session<C>, clock: &Clock, change: impl FnOnce(&
         (script.live.until, script.at) = (Some(at), None);
         change(config, at);
         // A goal's solution may have actions that still lie in the future.
-        let script = config.script_mut();
+        let script = config.scenario_mut();
         script.steps.sort_by_key(|step| step.at);
         script.live.changes.sort_by_key(|change| change.at);
     });
     clock.set(at);
-    clock.go_on();
+    clock.resume();
 }
 
 /// Rounds up to the next tenth of a millisecond, the resolution of user actions.
@@ -42,26 +42,26 @@ fn next_tenth(at: Tick) -> Tick {
 }
 
 /// Changes a setting at the playhead. A drag is coalesced into one change.
-pub fn set<C: Living>(
+pub fn apply_setting<C: LiveLab>(
     session: &Session<C>,
-    clock: &Clock,
+    clock: &LiveClock,
     key: &'static str,
-    value: &'static dyn Value<C>,
-    given: Given,
+    value: &'static dyn SettingValue<C>,
+    input: InputValue,
 ) {
-    let Given { text, is_gesture } = given;
+    let InputValue { text, is_gesture } = input;
     let write = move |config: &mut C, at: Tick| {
-        let mut next = settled(config, at);
+        let mut next = config_at(config, at);
         if value.read(&mut next, &text).is_ok() {
-            config.script_mut().live.changes.push(Change { at, key, value: value.write(&next) });
+            config.scenario_mut().live.changes.push(SettingChange { at, key, value: value.write(&next) });
         }
     };
     if !is_gesture {
-        return act(session, clock, write);
+        return apply_action(session, clock, write);
     }
     let at = next_tenth(clock.latest().at);
     session.change(true, move |config| {
-        let script = config.script_mut();
+        let script = config.scenario_mut();
         if script.live.changes.last().is_some_and(|last| last.key == key) {
             script.live.changes.pop();
         }

@@ -3,8 +3,8 @@
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
-use super::actions::{Deed, What, is_cut};
-use super::view_model::{End, Felt, Record};
+use super::actions::{UserAction, UserActionKind, is_link_down};
+use super::view_model::{ClientResult, LiveViewModel, Participant};
 
 /// A task for the user, checked against the live run.
 pub struct Goal {
@@ -15,63 +15,66 @@ pub struct Goal {
     /// How many times the condition must be met.
     pub n_needed: u32,
     /// Counts how many times the condition has been met.
-    pub n_reached: fn(&Tried) -> u32,
+    pub n_reached: fn(&GoalContext) -> u32,
     /// Query string of actions that reach the goal. "Show me" plays it, and the tests verify it.
     pub solution: &'static str,
 }
 
 /// The state that a goal is checked against.
-pub struct Tried<'a> {
-    pub record: &'a Record,
-    pub deeds: &'a [Deed],
+pub struct GoalContext<'a> {
+    pub model: &'a LiveViewModel,
+    pub actions: &'a [UserAction],
     /// When the previous goal was reached.
     pub since: Tick,
     pub now: Tick,
 }
 
-impl Tried<'_> {
+impl GoalContext<'_> {
     /// Returns the client results since the previous goal.
-    pub fn felt(&self) -> impl Iterator<Item = &Felt> {
-        self.record.felt.iter().filter(|felt| felt.heard <= self.now && felt.asked >= self.since)
+    pub fn results(&self) -> impl Iterator<Item = &ClientResult> {
+        self.model.results.iter().filter(|result| result.returned <= self.now && result.invoked >= self.since)
     }
 
     /// Returns whether an acknowledged write was found to be lost after `since`.
-    pub fn has_lost(&self, since: Tick) -> bool {
-        self.record.felt.iter().any(|felt| felt.gone.is_some_and(|gone| gone > since && gone <= self.now))
+    pub fn has_lost_write(&self, since: Tick) -> bool {
+        self.model
+            .results
+            .iter()
+            .any(|result| result.lost_at.is_some_and(|lost_at| lost_at > since && lost_at <= self.now))
     }
 
     /// Returns the time and server of each crash since the previous goal.
     pub fn crashes(&self) -> impl Iterator<Item = (Tick, u8)> {
-        self.deeds.iter().filter(|deed| deed.at >= self.since && deed.at <= self.now).filter_map(|deed| {
-            match deed.what {
-                What::Step(Action::Crash(server)) => Some((deed.at, server)),
+        self.actions.iter().filter(|action| action.at >= self.since && action.at <= self.now).filter_map(|action| {
+            match action.kind {
+                UserActionKind::Step(Action::Crash(server)) => Some((action.at, server)),
                 _ => None,
             }
         })
     }
 
     /// Returns whether the link between `a` and `b` was partitioned at `at`.
-    pub fn is_cut(&self, at: Tick, a: End, b: End) -> bool {
-        is_cut(self.deeds, at, a, b)
+    pub fn is_link_down(&self, at: Tick, a: Participant, b: Participant) -> bool {
+        is_link_down(self.actions, at, a, b)
     }
 
     /// Returns the last value that the user gave a setting up to `at`.
     pub fn value_at(&self, at: Tick, key: &str) -> Option<&str> {
-        self.deeds.iter().rev().filter(|deed| deed.at <= at).find_map(|deed| match &deed.what {
-            What::Set(moved, value) if *moved == key => Some(value.as_str()),
+        self.actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match &action.kind {
+            UserActionKind::Set(changed, value) if *changed == key => Some(value.as_str()),
             _ => None,
         })
     }
 
     /// Returns how many servers are down at `at`.
     pub fn n_down(&self, at: Tick) -> usize {
-        let servers = self.record.panels.first().map_or(&[][..], |panel| &panel.servers);
+        let servers = self.model.panels.first().map_or(&[][..], |panel| &panel.servers);
         servers.iter().filter(|server| server.at(at).is_some_and(|server| server.is_down)).count()
     }
 }
 
 /// Returns the length of the trailing run of `true` values.
-pub fn in_a_row(all: impl Iterator<Item = bool>) -> u32 {
+pub fn streak(all: impl Iterator<Item = bool>) -> u32 {
     all.fold(0, |n, holds| if holds { n + 1 } else { 0 })
 }
 
@@ -79,24 +82,24 @@ pub fn in_a_row(all: impl Iterator<Item = bool>) -> u32 {
 #[cfg(test)]
 pub mod testing {
     use super::*;
-    use crate::lab_kit::live::actions::deeds_of;
-    use crate::lab_kit::live::lab::{Living, begin_so};
-    use crate::lab_kit::sim::live_params::begin;
+    use crate::lab_kit::live::actions::user_actions;
+    use crate::lab_kit::live::lab::{LiveLab, config_from_solution};
+    use crate::lab_kit::sim::live_params::initial_config;
     use crate::lab_kit::sim::live_params::phases;
 
     /// Simulates two seconds with the actions in `query` and returns the goal's count.
-    fn reached<C: Living>(goal: &Goal, query: &str) -> u32 {
-        let (config, notes) = begin_so::<C>(query);
-        assert!(notes.is_empty(), "{query}: {notes:?}");
+    fn reached<C: LiveLab>(goal: &Goal, query: &str) -> u32 {
+        let (config, warnings) = config_from_solution::<C>(query);
+        assert!(warnings.is_empty(), "{query}: {warnings:?}");
         let now = Tick(2_000_000);
-        let record = C::play(&phases(&config), now);
-        let deeds = deeds_of(&config);
-        (goal.n_reached)(&Tried { record: &record, deeds: &deeds, since: Tick(150_000), now })
+        let model = C::simulate(&phases(&config), now);
+        let actions = user_actions(&config);
+        (goal.n_reached)(&GoalContext { model: &model, actions: &actions, since: Tick(150_000), now })
     }
 
     /// Asserts that each goal is reached by its solution and not by waiting.
-    pub fn check_goals<C: Living>() {
-        assert_eq!(begin::<C>().script().steps, []);
+    pub fn check_goals<C: LiveLab>() {
+        assert_eq!(initial_config::<C>().scenario().steps, []);
         for goal in C::GOALS {
             assert!(reached::<C>(goal, goal.solution) >= goal.n_needed, "{}: {}", goal.text, goal.solution);
             assert!(reached::<C>(goal, "do=") < goal.n_needed, "{}: by waiting", goal.text);

@@ -10,30 +10,30 @@ use faultline_model::scenario::{Action, Links};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::actions::endpoint;
-use super::draw::{curve, n, name};
-use super::layout::{Board, Cable, Frame, Point, along};
-use super::snapshot::Standing;
-use super::view_model::End;
+use super::actions::to_endpoint;
+use super::draw::{bezier_path, coord, participant_name};
+use super::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
+use super::snapshot::ClusterSnapshot;
+use super::view_model::Participant;
 use crate::platform::browser;
-use crate::ui::memo::same;
+use crate::ui::memo::memo;
 
 /// Identifies a clickable element of the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Target {
+pub enum TargetId {
     Server(u8),
     /// A network link, by its index in the layout.
-    Cable(usize),
+    Link(usize),
     /// The line that partitions the whole network.
-    Divide,
+    Partition,
     /// A server's menu of further actions.
-    More(u8),
+    Menu(u8),
 }
 
 /// A clickable element with its position, state and action.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Thing {
-    pub target: Target,
+pub struct HitTarget {
+    pub id: TargetId,
     pub at: Point,
     pub label: String,
     pub is_broken: bool,
@@ -43,66 +43,71 @@ pub struct Thing {
 
 /// Lists the hit targets. For a lab with a single partition line, `partition` holds its links and whether they are
 /// down.
-pub fn things(board: &Board, standing: &Standing, divide: Option<(&Links, bool)>) -> Vec<Thing> {
-    let server = |(place, frame): (u8, &Frame)| {
-        let is_down = standing.is_down(place);
-        let name = name(End::Server(place));
+pub fn hit_targets(
+    layout: &ClusterLayout,
+    snapshot: &ClusterSnapshot,
+    partition: Option<(&Links, bool)>,
+) -> Vec<HitTarget> {
+    let server = |(index, rect): (u8, &Rect)| {
+        let is_down = snapshot.is_down(index);
+        let name = participant_name(Participant::Server(index));
         let (label, action) = match is_down {
-            true => (format!("Start {name}"), Action::Restart(place)),
-            false => (format!("Crash {name}"), Action::Crash(place)),
+            true => (format!("Start {name}"), Action::Restart(index)),
+            false => (format!("Crash {name}"), Action::Crash(index)),
         };
-        Thing { target: Target::Server(place), at: frame.at, label, is_broken: is_down, action: Some(action) }
+        HitTarget { id: TargetId::Server(index), at: rect.centre, label, is_broken: is_down, action: Some(action) }
     };
-    let cable = |(place, cable): (usize, &Cable)| {
+    let cable = |(index, cable): (usize, &LinkCurve)| {
         let (a, b) = cable.ends;
-        let links = Links::Between(vec![vec![endpoint(a)], vec![endpoint(b)]]);
-        let is_broken = standing.cut[place];
+        let links = Links::Between(vec![vec![to_endpoint(a)], vec![to_endpoint(b)]]);
+        let is_broken = snapshot.is_link_down[index];
         let (verb, action) = match is_broken {
             true => ("Mend", Action::Heal(Some(links))),
             false => ("Cut", Action::Partition(links)),
         };
-        let label = format!("{verb} the cable between {} and {}", name(a), name(b));
-        let at = along(cable.curve, 0.5);
-        Thing { target: Target::Cable(place), at, label, is_broken, action: Some(action) }
+        let label = format!("{verb} the cable between {} and {}", participant_name(a), participant_name(b));
+        let at = bezier_point(cable.curve, 0.5);
+        HitTarget { id: TargetId::Link(index), at, label, is_broken, action: Some(action) }
     };
-    let more = |(place, frame): (u8, &Frame)| {
-        let inset = if board.is_tall { (12.0, 11.0) } else { (16.0, 14.0) };
-        let at = (frame.right() - inset.0, frame.top() + inset.1);
-        let label = format!("More for {}", name(End::Server(place)));
-        Thing { target: Target::More(place), at, label, is_broken: false, action: None }
+    let more = |(index, rect): (u8, &Rect)| {
+        let inset = if layout.is_narrow { (12.0, 11.0) } else { (16.0, 14.0) };
+        let at = (rect.right() - inset.0, rect.top() + inset.1);
+        let label = format!("More for {}", participant_name(Participant::Server(index)));
+        HitTarget { id: TargetId::Menu(index), at, label, is_broken: false, action: None }
     };
-    let mut all: Vec<Thing> = divide.map(|(links, is_cut)| across(links, is_cut, board)).into_iter().collect();
-    all.extend(board.cables.iter().enumerate().filter(|(_, cable)| cable.is_cuttable).map(cable));
-    all.extend((0..).zip(&board.servers).map(server));
-    if divide.is_none() {
-        all.extend((0..).zip(&board.servers).map(more));
+    let mut all: Vec<HitTarget> =
+        partition.map(|(links, is_cut)| partition_target(links, is_cut, layout)).into_iter().collect();
+    all.extend(layout.links.iter().enumerate().filter(|(_, cable)| cable.can_partition).map(cable));
+    all.extend((0..).zip(&layout.servers).map(server));
+    if partition.is_none() {
+        all.extend((0..).zip(&layout.servers).map(more));
     }
     all
 }
 
 /// Returns the target for the partition line.
-fn across(links: &Links, is_broken: bool, board: &Board) -> Thing {
+fn partition_target(links: &Links, is_broken: bool, layout: &ClusterLayout) -> HitTarget {
     let (label, action) = match is_broken {
         true => ("Mend the network", Action::Heal(Some(links.clone()))),
         false => ("Cut the network", Action::Partition(links.clone())),
     };
-    let place = (board.size.0 / 2.0, board.divide.unwrap_or_default());
-    Thing { target: Target::Divide, at: place, label: label.to_owned(), is_broken, action: Some(action) }
+    let place = (layout.size.0 / 2.0, layout.partition_y.unwrap_or_default());
+    HitTarget { id: TargetId::Partition, at: place, label: label.to_owned(), is_broken, action: Some(action) }
 }
 
 /// Renders the targets as buttons with arrow-key navigation. `on_press` receives the index of the pressed target.
 pub fn buttons(
-    all: &[Thing],
-    board: &Rc<Board>,
+    all: &[HitTarget],
+    layout: &Rc<ClusterLayout>,
     first: usize,
-    is_asked: Option<Target>,
+    suggested: Option<TargetId>,
     on_press: &Callback<usize>,
 ) -> Html {
-    let places: Vec<Point> = all.iter().map(|thing| thing.at).collect();
+    let positions: Vec<Point> = all.iter().map(|hit| hit.at).collect();
     let onkeydown = {
         let on_press = on_press.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let Some(pressed) = pressed(&event) else { return };
+            let Some(pressed) = event_target_index(&event) else { return };
             let direction = match event.key().as_str() {
                 "Enter" | " " => {
                     event.prevent_default();
@@ -115,103 +120,106 @@ pub fn buttons(
                 _ => return,
             };
             event.prevent_default();
-            if let Some(next) = next(&places, pressed, direction) {
-                browser::reach(&format!(".living [data-hand='{next}']"));
+            if let Some(next) = nearest_in_direction(&positions, pressed, direction) {
+                browser::focus_and_reveal(&format!(".living [data-hand='{next}']"));
             }
         })
     };
-    let button = |(place, thing): (usize, &Thing)| {
-        let (is_asked, on_press) = (is_asked == Some(thing.target), on_press.clone());
+    let button = |(index, hit): (usize, &HitTarget)| {
+        let (is_suggested, on_press) = (suggested == Some(hit.id), on_press.clone());
         // Memoised, because an action changes few of the buttons.
-        same((thing.clone(), board.clone(), place == first, is_asked), move |(thing, board, is_first, is_asked)| {
-            button(thing, board, (*is_first, *is_asked), place, on_press.reform(move |_| place))
-        })
+        memo(
+            (hit.clone(), layout.clone(), index == first, is_suggested),
+            move |(hit, layout, is_first, is_suggested)| {
+                button(hit, layout, (*is_first, *is_suggested), index, on_press.reform(move |_| index))
+            },
+        )
     };
     html! { <g class="hands" {onkeydown}>{ for all.iter().enumerate().map(button) }</g> }
 }
 
 /// Renders one target. `is_first` puts it in the tab order, and `is_suggested` highlights it.
 fn button(
-    thing: &Thing,
-    board: &Board,
-    (is_first, is_asked): (bool, bool),
-    place: usize,
+    hit: &HitTarget,
+    layout: &ClusterLayout,
+    (is_first, is_suggested): (bool, bool),
+    index: usize,
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    let kind = match thing.target {
-        Target::Server(_) => "box",
-        Target::Cable(_) => "wire",
-        Target::Divide => "divide",
-        Target::More(_) => "more",
+    let kind = match hit.id {
+        TargetId::Server(_) => "box",
+        TargetId::Link(_) => "wire",
+        TargetId::Partition => "divide",
+        TargetId::Menu(_) => "more",
     };
-    let class = classes!("hand", kind, thing.is_broken.then_some("broken"), is_asked.then_some("asked"));
+    let class = classes!("hand", kind, hit.is_broken.then_some("broken"), is_suggested.then_some("asked"));
     html! {
-        <g {class} role="button" data-hand={place.to_string()} {onclick} tabindex={if is_first { "0" } else { "-1" }}
-            aria-label={thing.label.clone()}>
-            { shape(thing, board) }
-            <title>{ thing.label.clone() }</title>
+        <g {class} role="button" data-hand={index.to_string()} {onclick} tabindex={if is_first { "0" } else { "-1" }}
+            aria-label={hit.label.clone()}>
+            { shape(hit, layout) }
+            <title>{ hit.label.clone() }</title>
         </g>
     }
 }
 
 /// Returns the index of the button that received a key event.
-fn pressed(event: &KeyboardEvent) -> Option<usize> {
-    let hand = event.target_dyn_into::<Element>()?.closest("[data-hand]").ok()??;
-    hand.get_attribute("data-hand")?.parse().ok()
+fn event_target_index(event: &KeyboardEvent) -> Option<usize> {
+    let element = event.target_dyn_into::<Element>()?.closest("[data-hand]").ok()??;
+    element.get_attribute("data-hand")?.parse().ok()
 }
 
 /// Returns the nearest target in a direction, penalising sideways distance.
-fn next(places: &[Point], from: usize, (dx, dy): Point) -> Option<usize> {
-    let (x, y) = *places.get(from)?;
+fn nearest_in_direction(positions: &[Point], from: usize, (dx, dy): Point) -> Option<usize> {
+    let (x, y) = *positions.get(from)?;
     let cost = |place: &Point| {
         let (u, v) = (place.0 - x, place.1 - y);
         let (ahead, aside) = (u * dx + v * dy, (u * dy).abs() + (v * dx).abs());
         (ahead > 4.0).then_some(ahead + 2.2 * aside)
     };
-    let ahead = places.iter().enumerate().filter_map(|(place, at)| Some((place, cost(at)?)));
+    let ahead = positions.iter().enumerate().filter_map(|(place, at)| Some((place, cost(at)?)));
     ahead.min_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(place, _)| place)
 }
 
 const SCISSORS: &str =
     "M-5-8 4 4M5-8-4 4M-8.1 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0M2.9 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0";
 
-fn shape(thing: &Thing, board: &Board) -> Html {
-    let (x, y) = thing.at;
-    match thing.target {
-        Target::Server(place) => {
-            let frame = board.servers[usize::from(place)];
+fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
+    let (x, y) = hit.at;
+    match hit.id {
+        TargetId::Server(place) => {
+            let rect = layout.servers[usize::from(place)];
             html! {
-                <rect x={n(frame.left() - 5.0)} y={n(frame.top() - 5.0)} width={n(frame.size.0 + 10.0)}
-                    height={n(frame.size.1 + 10.0)} rx="5" />
+                <rect x={coord(rect.left() - 5.0)} y={coord(rect.top() - 5.0)} width={coord(rect.size.0 + 10.0)}
+                    height={coord(rect.size.1 + 10.0)} rx="5" />
             }
         }
-        Target::Cable(place) => html! {
+        TargetId::Link(place) => html! {
             <>
-                <path class="reach" d={curve(board.cables[place].curve)} />
-                <circle cx={n(x)} cy={n(y)} r={if board.is_tall { "15" } else { "17" }} />
-                <path class="icon" transform={format!("translate({} {})", n(x), n(y))} d={SCISSORS} />
+                <path class="reach" d={bezier_path(layout.links[place].curve)} />
+                <circle cx={coord(x)} cy={coord(y)} r={if layout.is_narrow { "15" } else { "17" }} />
+                <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))} d={SCISSORS} />
             </>
         },
-        Target::Divide => {
-            let width = board.size.0;
+        TargetId::Partition => {
+            let width = layout.size.0;
             let torn = (0..=24).map(|at| {
                 let x = width * f64::from(at) / 24.0;
                 let y = y + if at % 2 == 0 { -7.0 } else { 7.0 };
-                format!("{}{} {}", if at == 0 { "M" } else { "L" }, n(x), n(y))
+                format!("{}{} {}", if at == 0 { "M" } else { "L" }, coord(x), coord(y))
             });
             html! {
                 <>
-                    <rect x="0" y={n(y - 20.0)} width={n(width)} height="40" />
-                    <path class="dots" d={format!("M34 {}H{}", n(y), n(width))} />
+                    <rect x="0" y={coord(y - 20.0)} width={coord(width)} height="40" />
+                    <path class="dots" d={format!("M34 {}H{}", coord(y), coord(width))} />
                     <path class="torn" d={torn.collect::<String>()} />
-                    <path class="icon" transform={format!("translate(18 {}) rotate(90)", n(y))} d={SCISSORS} />
+                    <path class="icon" transform={format!("translate(18 {}) rotate(90)", coord(y))} d={SCISSORS} />
                 </>
             }
         }
-        Target::More(_) => html! {
+        TargetId::Menu(_) => html! {
             <>
-                <rect x={n(x - 20.0)} y={n(y - 16.0)} width="38" height="32" rx="4" />
-                <path class="dots" d={format!("M{0} {3}h.01M{1} {3}h.01M{2} {3}h.01", n(x - 6.0), n(x), n(x + 6.0), n(y))} />
+                <rect x={coord(x - 20.0)} y={coord(y - 16.0)} width="38" height="32" rx="4" />
+                <path class="dots" d={format!("M{0} {3}h.01M{1} {3}h.01M{2} {3}h.01", coord(x - 6.0), coord(x), coord(x + 6.0), coord(y))} />
             </>
         },
     }
@@ -222,11 +230,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn arrow_keys_lead_to_the_nearest_thing_ahead() {
-        let places = [(0.0, 0.0), (100.0, 0.0), (50.0, 40.0), (0.0, 100.0)];
-        assert_eq!(next(&places, 0, (1.0, 0.0)), Some(1));
-        assert_eq!(next(&places, 0, (0.0, 1.0)), Some(3));
-        assert_eq!(next(&places, 2, (0.0, -1.0)), Some(0));
-        assert_eq!(next(&places, 0, (-1.0, 0.0)), None);
+    fn arrow_keys_move_to_the_nearest_target() {
+        let positions = [(0.0, 0.0), (100.0, 0.0), (50.0, 40.0), (0.0, 100.0)];
+        assert_eq!(nearest_in_direction(&positions, 0, (1.0, 0.0)), Some(1));
+        assert_eq!(nearest_in_direction(&positions, 0, (0.0, 1.0)), Some(3));
+        assert_eq!(nearest_in_direction(&positions, 2, (0.0, -1.0)), Some(0));
+        assert_eq!(nearest_in_direction(&positions, 0, (-1.0, 0.0)), None);
     }
 }

@@ -2,53 +2,59 @@
 
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::network::each;
+use faultline_model::network::for_each_link;
 use faultline_model::protocol::Protocol;
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Fate, Journey, Payload, Recording, Trace};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Recording, Trace};
 
-use super::view_model::{Card, End, Hop, Look, Sign};
+use super::view_model::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle};
 
 /// Converts a trace's messages. For a message between servers, `glyph_of` returns its glyph and whether it belongs to a
 /// write, or `None` to hide it.
-pub fn hops<P: Protocol>(trace: &Trace<P>, shown: impl Fn(&P::Message) -> Option<(Sign, bool)>) -> Vec<Hop> {
-    hops_by(trace, |_, message| shown(message))
+pub fn message_hops<P: Protocol>(
+    trace: &Trace<P>,
+    glyph_of: impl Fn(&P::Message) -> Option<(MessageGlyph, bool)>,
+) -> Vec<MessageHop> {
+    hops_by(trace, |_, message| glyph_of(message))
 }
 
 /// Like [`message_hops`], but derives glyphs from message labels, which the protocols name consistently.
-pub fn labelled_hops<P: Protocol>(trace: &Trace<P>) -> Vec<Hop> {
-    hops_by(trace, |message, _| Some((labelled(&trace.label(message))?, true)))
+pub fn labelled_hops<P: Protocol>(trace: &Trace<P>) -> Vec<MessageHop> {
+    hops_by(trace, |message, _| Some((glyph_for_label(&trace.label(message))?, true)))
 }
 
-fn hops_by<P: Protocol>(trace: &Trace<P>, shown: impl Fn(MessageId, &P::Message) -> Option<(Sign, bool)>) -> Vec<Hop> {
-    let hop = |(number, (journey, payload)): (u32, (&Journey, &Payload<P::Message>))| {
-        let (sign, is_write) = match payload {
-            Payload::Peer(message) => shown(MessageId(number), message)?,
-            other => sign_of(other, &trace.operations)?,
+fn hops_by<P: Protocol>(
+    trace: &Trace<P>,
+    glyph_of: impl Fn(MessageId, &P::Message) -> Option<(MessageGlyph, bool)>,
+) -> Vec<MessageHop> {
+    let hop = |(number, (record, payload)): (u32, (&MessageRecord, &Payload<P::Message>))| {
+        let (glyph, is_write) = match payload {
+            Payload::Peer(message) => glyph_of(MessageId(number), message)?,
+            other => client_glyph(other, &trace.operations)?,
         };
-        let (from, to, lost) = (end(journey.from), end(journey.to), lost_at(journey, &trace.steps));
-        Some(Hop { from, to, sent: journey.sent, due: journey.due, lost, sign, is_write, counts: false })
+        let (from, to, lost) = (to_participant(record.from), to_participant(record.to), lost_at(record, &trace.steps));
+        Some(MessageHop { from, to, sent: record.sent, due: record.due, lost, glyph, is_write, is_used: false })
     };
     (0..).zip(trace.journeys.iter().zip(&trace.parcels)).filter_map(hop).collect()
 }
 
 /// Returns the glyph of a client request or response, and whether it belongs to a write. Returns `None` for other
 /// messages.
-fn sign_of<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Sign, bool)> {
-    let card = |value| Sign::Card(Card { value, look: Look::New });
+fn client_glyph<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(MessageGlyph, bool)> {
+    let card = |value| MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest });
     match payload {
         Payload::Request(request) => Some(match &request.action {
             Command::Write(value) => (card(Value::number(Some(value))), true),
-            Command::Withdraw(_) => (Sign::Ask, true),
-            _ => (Sign::Ask, false),
+            Command::Withdraw(_) => (MessageGlyph::Request, true),
+            _ => (MessageGlyph::Request, false),
         }),
         Payload::Answer(answer) => {
             let is_write = operations.get(answer.op.0 as usize).is_some_and(|operation| operation.action.is_write());
             Some(match (&answer.outcome, is_write) {
-                (Outcome::Done(_), true) => (Sign::Yes, true),
+                (Outcome::Done(_), true) => (MessageGlyph::Ack, true),
                 (Outcome::Done(seen), false) => (card(Value::number(seen.last().map(|seen| &seen.value))), false),
-                _ => (Sign::No, is_write),
+                _ => (MessageGlyph::Nack, is_write),
             })
         }
         _ => None,
@@ -56,23 +62,23 @@ fn sign_of<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Sign, b
 }
 
 /// Converts a simulator endpoint, for views that draw no coordinators.
-pub fn end(endpoint: Endpoint) -> End {
+pub fn to_participant(endpoint: Endpoint) -> Participant {
     match endpoint {
-        Endpoint::Client(client) => End::Person(client),
-        Endpoint::Replica(replica) => End::Server(replica),
+        Endpoint::Client(client) => Participant::Client(client),
+        Endpoint::Replica(replica) => Participant::Server(replica),
     }
 }
 
 /// Returns the glyph for a server-to-server message with this label.
-fn labelled(label: &str) -> Option<Sign> {
+fn glyph_for_label(label: &str) -> Option<MessageGlyph> {
     let value = label.rsplit('=').next().and_then(|value| value.parse().ok());
     match label.split(' ').next()? {
         "Store" | "Accept" | "Keep" | "HandOff" | "Append" | "AppendEntries" | "Update" => {
-            value.map(|value| Sign::Card(Card { value, look: Look::New }))
+            value.map(|value| MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest }))
         }
-        "Fetch" | "Prepare" => Some(Sign::Ask),
-        "Nack" => Some(Sign::No),
-        "Stored" | "Accepted" | "Promise" | "Fetched" | "Appended" | "Updated" => Some(Sign::Yes),
+        "Fetch" | "Prepare" => Some(MessageGlyph::Request),
+        "Nack" => Some(MessageGlyph::Nack),
+        "Stored" | "Accepted" | "Promise" | "Fetched" | "Appended" | "Updated" => Some(MessageGlyph::Ack),
         _ => None,
     }
 }
@@ -81,24 +87,25 @@ fn labelled(label: &str) -> Option<Sign> {
 ///
 /// A partition drops it at the midpoint, or later if the message had passed the midpoint when the partition began. A
 /// crashed server drops it on arrival.
-pub fn lost_at(journey: &Journey, steps: &[Step]) -> Option<Tick> {
-    let middle = Tick(journey.sent.0.midpoint(journey.due.0));
-    match journey.fate {
-        Fate::Underway | Fate::Delivered => None,
-        Fate::Down | Fate::Dropped => journey.ended,
-        Fate::Lost => Some(middle),
-        Fate::Cut => {
-            let is_it = |step: &&Step| step.at <= journey.due && cuts(&step.deed, (journey.from, journey.to));
-            let cut = steps.iter().filter(is_it).map(|step| step.at).max();
-            Some(cut.unwrap_or_default().max(middle).min(journey.due))
+pub fn lost_at(record: &MessageRecord, steps: &[Step]) -> Option<Tick> {
+    let middle = Tick(record.sent.0.midpoint(record.due.0));
+    match record.fate {
+        DeliveryStatus::Underway | DeliveryStatus::Delivered => None,
+        DeliveryStatus::Down | DeliveryStatus::Dropped => record.ended,
+        DeliveryStatus::Lost => Some(middle),
+        DeliveryStatus::Cut => {
+            let is_cause =
+                |step: &&Step| step.at <= record.due && partitions_link(&step.deed, (record.from, record.to));
+            let cut = steps.iter().filter(is_cause).map(|step| step.at).max();
+            Some(cut.unwrap_or_default().max(middle).min(record.due))
         }
     }
 }
 
 /// Returns whether the action partitions this directed link.
-fn cuts(action: &Action, way: (Endpoint, Endpoint)) -> bool {
+fn partitions_link(action: &Action, link: (Endpoint, Endpoint)) -> bool {
     let Action::Partition(links) = action else { return false };
     let mut is_cut = false;
-    each(links, &mut |from, to| is_cut |= (from, to) == way);
+    for_each_link(links, &mut |from, to| is_cut |= (from, to) == link);
     is_cut
 }

@@ -43,25 +43,26 @@ mod snapshot;
 mod ui_state;
 mod view_model;
 
-pub use actions::{What, list};
-pub use clients::{Heard, People, listen, with_people};
-pub use draw::name;
-pub use goals::{Goal, Tried, in_a_row};
-pub use hit_targets::Target;
-pub use lab::{Living, Words};
-pub use layout::{Board, Bubble, Frame, Seat};
-pub use messages::{hops, labelled_hops, lost_at};
+pub use actions::{UserActionKind, server_list};
+pub use clients::{ClientHistory, CompletedOp, client_history, with_clients};
+pub use draw::participant_name;
+pub use goals::{Goal, GoalContext, streak};
+pub use hit_targets::TargetId;
+pub use lab::{LiveLab, LiveStrings};
+pub use layout::{Bubble, ClientSlot, ClusterLayout, Rect};
+pub use messages::{labelled_hops, lost_at, message_hops};
 pub use page::page;
-pub use replica_logs::{Asked, Log, Logs, ask_leader};
-pub use report::{report_on, still};
-pub use side_by_side::{holds, named_together};
+pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
+pub use report::{live_report, render_static};
+pub use side_by_side::{combined_fingerprint, single_value_server};
 pub use view_model::{
-    Band, Card, Draft, End, Feeling, Felt, Hop, Look, Mood, Panel, Record, Server, Sign, Speech, Track,
+    Band, ClientResult, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, ServerView,
+    Speech, SpeechBuilder, TimeSeries, ValueCard, ValueStyle,
 };
 
 /// Checks shared by the tests of every live lab.
 #[cfg(test)]
 pub mod testing {
     pub use super::goals::testing::check_goals;
-    pub use super::run_cache::testing::check_what_is_kept;
+    pub use super::run_cache::testing::check_run_cache;
 }

@@ -7,118 +7,121 @@ use faultline_model::tick::Tick;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::clock::{Clock, use_clock};
-use super::dispatch::{act, set};
-use super::goal_panel::Task;
-use super::goals::Tried;
-use super::lab::{Living, begin_so};
-use super::main_panel::Sheet;
-use super::report::report;
-use super::run_cache::{Played, use_played};
-use super::ui_state::{Glance, Turner, turn};
-use crate::lab_kit::controls::{field_of, undo_keys};
+use super::clock::{LiveClock, use_live_clock};
+use super::dispatch::{apply_action, apply_setting};
+use super::goal_panel::GoalPanel;
+use super::goals::GoalContext;
+use super::lab::{LiveLab, config_from_solution};
+use super::main_panel::MainPanel;
+use super::report::report_text;
+use super::run_cache::{LiveRun, use_live_run};
+use super::ui_state::{LiveUiState, UiDispatcher, update_ui};
+use crate::lab_kit::controls::{field_for_config, undo_keys};
 use crate::lab_kit::session::Session;
-use crate::lab_kit::setting::{Control, Value};
-use crate::lab_kit::share::{Copied, TAKE, take, trace_note};
-use crate::lab_kit::sim::live_params::{begin, phases, settled};
+use crate::lab_kit::setting::{Control, SettingValue};
+use crate::lab_kit::share::{CopyStatus, SHARE, fingerprint_notice, share_panel};
+use crate::lab_kit::sim::live_params::{config_at, initial_config, phases};
 use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::loader;
 use crate::platform::navigation::{Site, use_site};
-use crate::ui::memo::same;
-use crate::ui::notice::link_notes;
-use crate::ui::text_field::Given;
-use crate::ui::viewport::use_whole_room;
-use crate::ui::widgets::{changing, select, tool};
+use crate::ui::memo::memo;
+use crate::ui::notice::query_warnings;
+use crate::ui::text_field::InputValue;
+use crate::ui::viewport::use_full_viewport;
+use crate::ui::widgets::{dynamic_text, select, tool_button};
 
-const BENCH_ID: &str = "living";
+const LIVE_ID: &str = "living";
 const UNDO: &str = "Undo";
 const AGAIN: &str = "Start again";
 const STORY: &str = "Back to the story";
 
 /// Interval between goal checks, in simulated time.
-const LOOK: Tick = Tick(5_000);
+const GOAL_CHECK_INTERVAL: Tick = Tick(5_000);
 
 #[derive(Properties)]
-struct Props<C: Living> {
+struct Props<C: LiveLab> {
     session: Rc<Session<C>>,
 }
 
-impl<C: Living> PartialEq for Props<C> {
+impl<C: LiveLab> PartialEq for Props<C> {
     fn eq(&self, other: &Self) -> bool {
         self.session == other.session
     }
 }
 
 /// Renders a lab's live mode.
-pub fn page<C: Living>(session: &Session<C>) -> Html {
-    html! { <LivingLab<C> session={Rc::new(session.clone())} /> }
+pub fn page<C: LiveLab>(session: &Session<C>) -> Html {
+    html! { <LivePage<C> session={Rc::new(session.clone())} /> }
 }
 
 #[component]
-fn LivingLab<C: Living>(props: &Props<C>) -> Html {
+fn LivePage<C: LiveLab>(props: &Props<C>) -> Html {
     let session = &props.session;
     let config = &session.config;
-    let script = config.script();
-    let clock = use_clock(script.live.until.unwrap_or_default(), script.at, C::WORDS.haste);
-    let glance = use_reducer_eq(Glance::default);
-    let turner = glance.dispatcher();
-    let copied = use_state(Copied::default);
-    let (site, room) = (use_site(), use_whole_room());
-    use_followed(script.live.until, &clock, &turner);
-    use_arrival(session.can_undo);
-    let played = use_played(config, &clock);
-    let divide = use_memo((), |()| C::divide());
-    let present = settled(config, clock.at);
-    let task = use_task::<C>(&played, &clock, *glance, &turner);
+    let scenario = config.scenario();
+    let clock = use_live_clock(scenario.live.until.unwrap_or_default(), scenario.at, C::STRINGS.time_scale);
+    let ui = use_reducer_eq(LiveUiState::default);
+    let dispatcher = ui.dispatcher();
+    let copied = use_state(CopyStatus::default);
+    let (site, viewport) = (use_site(), use_full_viewport());
+    use_clock_sync(scenario.live.until, &clock, &dispatcher);
+    use_initial_focus(session.can_undo);
+    let run = use_live_run(config, &clock);
+    let partition_links = use_memo((), |()| C::partition_links());
+    let current = config_at(config, clock.at);
+    let goal_panel = use_goal_progress::<C>(&run, &clock, *ui, &dispatcher);
 
-    let on_deed = {
-        let (session, clock, turner) = (session.clone(), clock.clone(), turner.clone());
+    let on_action = {
+        let (session, clock, dispatcher) = (session.clone(), clock.clone(), dispatcher.clone());
         Callback::from(move |action: Action| {
-            act(&session, &clock, move |config: &mut C, at| config.script_mut().steps.push(Step::once(at, action)));
-            turn(&turner, |glance| (glance.picked, glance.more) = (None, None));
+            apply_action(&session, &clock, move |config: &mut C, at| {
+                config.scenario_mut().steps.push(Step::once(at, action))
+            });
+            update_ui(&dispatcher, |ui| (ui.selected, ui.menu_server) = (None, None));
         })
     };
-    let board = |panel| Rc::new(present.board(&played.record, panel, clock.at, room.is_narrow));
-    let sheet = Sheet {
-        words: C::WORDS,
-        boards: (0..played.record.panels.len()).map(board).collect(),
-        divide,
-        changed: C::changed,
-        rare: glance.more.map(|server| (server, present.rare(server, &script.steps))),
-        summary: C::summary,
-        is_tall: room.is_narrow,
+    let layout = |panel| Rc::new(current.layout(&run.model, panel, clock.at, viewport.is_narrow));
+    let main_panel = MainPanel {
+        strings: C::STRINGS,
+        layouts: (0..run.model.panels.len()).map(layout).collect(),
+        partition_links,
+        describe_change: C::describe_change,
+        menu: ui.menu_server.map(|server| (server, current.menu_actions(server, &scenario.steps))),
+        summarise: C::summarise_results,
+        is_narrow: viewport.is_narrow,
         clock: clock.clone(),
-        played: played.clone(),
-        glance: *glance,
-        turner: turner.clone(),
-        on_deed,
+        run: run.clone(),
+        ui: *ui,
+        dispatcher: dispatcher.clone(),
+        on_action,
     };
-    let cue = C::GOALS.get(glance.n_solved).filter(|_| glance.is_hinted).map_or("", |goal| goal.key);
+    let hinted_key = C::GOALS.get(ui.n_solved).filter(|_| ui.is_hinted).map_or("", |goal| goal.key);
     let show = {
-        let (session, solution) = (session.clone(), C::GOALS.get(glance.n_solved).map_or("", |goal| goal.solution));
-        Callback::from(move |_: MouseEvent| session.edit(begin_so(solution).0))
+        let (session, solution) = (session.clone(), C::GOALS.get(ui.n_solved).map_or("", |goal| goal.solution));
+        Callback::from(move |_: MouseEvent| session.edit(config_from_solution(solution).0))
     };
     let story = {
         let session = session.clone();
-        Callback::from(move |_: MouseEvent| session.start_over())
+        Callback::from(move |_: MouseEvent| session.reset())
     };
-    let promised = use_memo(script.trace.as_ref().map(|_| config.clone()), |config| config.as_ref().map(fingerprint));
+    let expected_fingerprint =
+        use_memo(scenario.trace.as_ref().map(|_| config.clone()), |config| config.as_ref().map(fingerprint));
     let class = classes!("living-lab", C::LAB.replace('_', "-"), clock.is_past.then_some("past"));
     html! {
         <div {class} onkeydown={undo_keys(session)}>
-            { link_notes(&session.notes) }
-            { trace_note(script.trace.as_deref(), || (*promised).clone().unwrap_or_default()) }
-            <div id={BENCH_ID} class="bench">
-                { sheet.view(tools(session, &turner)) }
+            { query_warnings(&session.warnings) }
+            { fingerprint_notice(scenario.trace.as_deref(), || (*expected_fingerprint).clone().unwrap_or_default()) }
+            <div id={LIVE_ID} class="bench">
+                { main_panel.view(tools(session, &dispatcher)) }
                 <aside class="side">
-                    { same(task, move |task| task.view(&turner, &show)) }
-                    { rules(session, present, &clock, cue) }
+                    { memo(goal_panel, move |goal_panel| goal_panel.view(&dispatcher, &show)) }
+                    { settings_panel(session, current, &clock, hinted_key) }
                     <p><button type="button" class="plain" onclick={story}>{ STORY }</button></p>
                 </aside>
             </div>
             <details class="share">
-                <summary>{ TAKE }</summary>{ share(session, &clock, &played, &site, &copied) }
+                <summary>{ SHARE }</summary>{ share(session, &clock, &run, &site, &copied) }
             </details>
         </div>
     }
@@ -126,16 +129,16 @@ fn LivingLab<C: Living>(props: &Props<C>) -> Html {
 
 /// Scrolls and sets focus when the page mounts.
 #[hook]
-fn use_arrival(comes_from_story: bool) {
+fn use_initial_focus(comes_from_story: bool) {
     use_effect_with((), move |()| {
-        let looks = loader::looks(loader::LIVING_LOOKS);
+        let stylesheet = loader::load_stylesheet(loader::LIVE_STYLES);
         // A phone fits the goal, cluster view, chart and controls only once the site header is scrolled away.
-        if browser::is_narrow() && !embed::is_on() {
+        if browser::is_narrow() && !embed::is_embedded() {
             spawn_local(async {
-                if let Some(looks) = looks {
-                    let _ = looks.await;
+                if let Some(stylesheet) = stylesheet {
+                    let _ = stylesheet.await;
                 }
-                browser::scroll_to(BENCH_ID);
+                browser::scroll_to(LIVE_ID);
             });
         }
         // The button that opened live mode no longer exists, so give keyboard focus to the first hit target.
@@ -147,137 +150,153 @@ fn use_arrival(comes_from_story: bool) {
 
 /// Moves the clock when `until` is changed from outside, for example by undo or navigation.
 #[hook]
-fn use_followed(until: Option<Tick>, clock: &Clock, turner: &Turner) {
-    let (clock, turner) = (clock.clone(), turner.clone());
+fn use_clock_sync(until: Option<Tick>, clock: &LiveClock, dispatcher: &UiDispatcher) {
+    let (clock, dispatcher) = (clock.clone(), dispatcher.clone());
     use_effect_with(until, move |until| {
         let until = until.unwrap_or_default();
         // After a user action the clock is already there.
         if clock.now.0.abs_diff(until.0) > Tick::MILLISECOND.0 {
             clock.set(until);
-            turn(&turner, move |glance| (glance.since, glance.picked) = (glance.since.min(until), None));
+            update_ui(&dispatcher, move |ui| (ui.since, ui.selected) = (ui.since.min(until), None));
         }
     });
 }
 
 /// Checks the current goal, and advances to the next one when it is reached.
 #[hook]
-fn use_task<C: Living>(played: &Played, clock: &Clock, glance: Glance, turner: &Turner) -> Task {
-    let Glance { n_solved, since, is_hinted, .. } = glance;
-    let Played { record, deeds, .. } = played;
+fn use_goal_progress<C: LiveLab>(
+    run: &LiveRun,
+    clock: &LiveClock,
+    ui: LiveUiState,
+    dispatcher: &UiDispatcher,
+) -> GoalPanel {
+    let LiveUiState { n_solved, since, is_hinted, .. } = ui;
+    let LiveRun { model, actions, .. } = run;
     let (goal, now) = (C::GOALS.get(n_solved), clock.now);
     // Some goals scan the whole run, so check only on a new client result, or twice a second.
-    let looked_at = (Rc::as_ptr(record).addr(), record.n_felt(now), now.0 / (LOOK.0 * C::WORDS.haste), n_solved, since);
-    let n_reached = use_memo(looked_at, |_| {
-        goal.map_or(0, |goal| (goal.n_reached)(&Tried { record, deeds, since, now }).min(goal.n_needed))
+    let memo_key = (
+        Rc::as_ptr(model).addr(),
+        model.n_results(now),
+        now.0 / (GOAL_CHECK_INTERVAL.0 * C::STRINGS.time_scale),
+        n_solved,
+        since,
+    );
+    let n_reached = use_memo(memo_key, |_| {
+        goal.map_or(0, |goal| (goal.n_reached)(&GoalContext { model, actions, since, now }).min(goal.n_needed))
     });
     let is_reached = !clock.is_past && goal.is_some_and(|goal| *n_reached >= goal.n_needed);
-    let turner = turner.clone();
+    let dispatcher = dispatcher.clone();
     use_effect_with((is_reached, n_solved), move |(is_reached, n_solved)| {
         if *is_reached {
             let n_solved = n_solved + 1;
-            turn(&turner, move |glance| {
-                (glance.n_solved, glance.since, glance.is_hinted) = (n_solved, now, false);
+            update_ui(&dispatcher, move |ui| {
+                (ui.n_solved, ui.since, ui.is_hinted) = (n_solved, now, false);
             });
         }
     });
-    Task { goals: C::GOALS, end: C::WORDS.end, n_solved, n_reached: *n_reached, is_hinted }
+    GoalPanel { goals: C::GOALS, done_text: C::STRINGS.done_text, n_solved, n_reached: *n_reached, is_hinted }
 }
 
 /// Renders the undo and restart buttons.
-fn tools<C: Living>(session: &Rc<Session<C>>, turner: &Turner) -> Html {
+fn tools<C: LiveLab>(session: &Rc<Session<C>>, dispatcher: &UiDispatcher) -> Html {
     let undo = {
         let session = session.clone();
         Callback::from(move |_: MouseEvent| session.undo())
     };
-    let again = {
-        let (session, turner) = (session.clone(), turner.clone());
+    let restart = {
+        let (session, dispatcher) = (session.clone(), dispatcher.clone());
         Callback::from(move |_: MouseEvent| {
-            session.edit(begin());
-            turn(&turner, |glance| *glance = Glance::default());
+            session.edit(initial_config());
+            update_ui(&dispatcher, |ui| *ui = LiveUiState::default());
         })
     };
-    html! { <>{ tool(UNDO, session.can_undo, undo) }{ tool(AGAIN, true, again) }</> }
+    html! { <>{ tool_button(UNDO, session.can_undo, undo) }{ tool_button(AGAIN, true, restart) }</> }
 }
 
 /// Renders the settings and what they imply. The setting `hinted_key` is highlighted.
-fn rules<C: Living>(session: &Rc<Session<C>>, present: C, clock: &Clock, cue: &'static str) -> Html {
-    let rule = |key: &&'static str| {
+fn settings_panel<C: LiveLab>(
+    session: &Rc<Session<C>>,
+    current: C,
+    clock: &LiveClock,
+    hinted_key: &'static str,
+) -> Html {
+    let setting_row = |key: &&'static str| {
         let setting = C::SETTINGS.iter().find(|setting| setting.key == *key)?;
-        Some((setting.value.write(&present), setting.value.control(&present)))
+        Some((setting.value.write(&current), setting.value.control(&current)))
     };
-    let shown: Vec<Option<(String, Control)>> = C::RULES.iter().map(rule).collect();
+    let values: Vec<Option<(String, Control)>> = C::SETTING_KEYS.iter().map(setting_row).collect();
     let on_set = {
         let (session, clock) = (session.clone(), clock.clone());
-        Callback::from(move |(key, (value, given)): (&'static str, (&'static dyn Value<C>, Given))| {
-            set(&session, &clock, key, value, given);
+        Callback::from(move |(key, (value, input)): (&'static str, (&'static dyn SettingValue<C>, InputValue))| {
+            apply_setting(&session, &clock, key, value, input);
         })
     };
     let drag = session.drag.clone();
-    same((shown, cue), move |(_, cue)| {
-        let rule = |key: &&'static str| {
-            let (key, class) = (*key, if key == cue { "rule cue" } else { "rule" });
-            let on_give = on_set.reform(move |given| (key, given));
+    memo((values, hinted_key), move |(_, hinted_key)| {
+        let setting_row = |key: &&'static str| {
+            let (key, class) = (*key, if key == hinted_key { "rule cue" } else { "rule" });
+            let on_input = on_set.reform(move |input| (key, input));
             let control = match C::choices(key) {
-                [] => field_of(&present, key, &drag, on_give),
-                choices => choice_of(&present, key, choices, on_give),
+                [] => field_for_config(&current, key, &drag, on_input),
+                choices => setting_select(&current, key, choices, on_input),
             };
             html! { <div {key} {class}>{ control }</div> }
         };
         html! {
             <section class="rules" aria-label="Rules">
-                { for C::RULES.iter().map(rule) }
-                <p class="hint">{ changing(present.sum()) }</p>
+                { for C::SETTING_KEYS.iter().map(setting_row) }
+                <p class="hint">{ dynamic_text(current.explain_settings()) }</p>
             </section>
         }
     })
 }
 
 /// Renders a setting as a drop-down.
-fn choice_of<C: Living>(
+fn setting_select<C: LiveLab>(
     config: &C,
     key: &str,
     choices: &[(&'static str, &'static str)],
-    on_give: Callback<(&'static dyn Value<C>, Given)>,
+    on_input: Callback<(&'static dyn SettingValue<C>, InputValue)>,
 ) -> Html {
     let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) else { return Html::default() };
     let options = choices.iter().map(|(value, name)| ((*value).to_owned(), (*name).to_owned())).collect();
-    let on_select = on_give.reform(move |text| (setting.value, Given { text, is_gesture: false }));
+    let on_select = on_input.reform(move |text| (setting.value, InputValue { text, is_gesture: false }));
     select(setting.label, options, &setting.value.write(config), on_select)
 }
 
 /// Renders the share panel. The URL and the report use the clock's time at the moment of the click.
-fn share<C: Living>(
+fn share<C: LiveLab>(
     session: &Rc<Session<C>>,
-    clock: &Clock,
-    played: &Played,
+    clock: &LiveClock,
+    run: &LiveRun,
     site: &Site,
-    copied: &UseStateHandle<Copied>,
+    copied: &UseStateHandle<CopyStatus>,
 ) -> Html {
-    let (session, clock, played) = (session.clone(), clock.clone(), played.clone());
-    let depends_on = (Rc::as_ptr(&played.record).addr(), site.clone(), copied.clone());
-    same(depends_on, move |(_, site, copied)| {
+    let (session, clock, run) = (session.clone(), clock.clone(), run.clone());
+    let deps = (Rc::as_ptr(&run.model).addr(), site.clone(), copied.clone());
+    memo(deps, move |(_, site, copied)| {
         let query = {
             let (session, clock) = (session.clone(), clock.clone());
             move || {
-                let Clock { now, at, is_past, .. } = clock.latest();
-                let mut shown = session.config.clone();
-                shown.script_mut().live.until = Some(now);
-                shown.script_mut().at = is_past.then_some(at);
-                shown.to_signed_query(&fingerprint(&shown))
+                let LiveClock { now, at, is_past, .. } = clock.latest();
+                let mut shared = session.config.clone();
+                shared.scenario_mut().live.until = Some(now);
+                shared.scenario_mut().at = is_past.then_some(at);
+                shared.to_permalink_query(&fingerprint(&shared))
             }
         };
         let report = {
-            let (clock, played) = (clock.clone(), played.clone());
-            move || report::<C>(&played.record, &played.deeds, clock.latest().now)
+            let (clock, run) = (clock.clone(), run.clone());
+            move || report_text::<C>(&run.model, &run.actions, clock.latest().now)
         };
-        take(C::LAB, query, report, site, copied)
+        share_panel(C::LAB, query, report, site, copied)
     })
 }
 
 /// Returns the fingerprint for a live run's permalink. It covers the run up to a fixed time after `until`, which must
 /// not change because old permalinks depend on it.
-fn fingerprint<C: Living>(config: &C) -> String {
-    let until = config.script().live.until.unwrap_or_default();
-    let step = 1_000_000 * C::WORDS.haste;
-    (C::play(&phases(config), Tick((until.0 / step + 1) * step + step / 2)).fingerprint)()
+fn fingerprint<C: LiveLab>(config: &C) -> String {
+    let until = config.scenario().live.until.unwrap_or_default();
+    let step = 1_000_000 * C::STRINGS.time_scale;
+    (C::simulate(&phases(config), Tick((until.0 / step + 1) * step + step / 2)).fingerprint)()
 }

@@ -5,62 +5,62 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::actions::{Deed, What, deed_sentence, deeds_of};
+use super::actions::{UserAction, UserActionKind, describe_action, user_actions};
 use super::draw;
-use super::lab::Living;
+use super::lab::LiveLab;
 use super::run_cache::NEVER;
-use super::snapshot::Standing;
-use super::view_model::{Panel, Record};
-use crate::lab_kit::descriptor::{PictureQuery, Report};
-use crate::lab_kit::sim::live_params::{phases, settled};
+use super::snapshot::ClusterSnapshot;
+use super::view_model::{LiveViewModel, Panel};
+use crate::lab_kit::descriptor::{Report, StaticViewProps};
+use crate::lab_kit::sim::live_params::{config_at, phases};
 
 /// Returns the report of the live run in `query`, or `None` if the query is not in live mode.
-pub fn report_on<C: Living>(query: &str) -> Option<Report> {
-    let (config, notes) = C::from_query(query);
-    let until = config.script().live.until?;
-    let record = C::play(&phases(&config), until);
-    let text = report::<C>(&record, &deeds_of(&config), until);
-    Some(Report { text, fingerprint: (record.fingerprint)(), notes })
+pub fn live_report<C: LiveLab>(query: &str) -> Option<Report> {
+    let (config, warnings) = C::from_query(query);
+    let until = config.scenario().live.until?;
+    let model = C::simulate(&phases(&config), until);
+    let text = report_text::<C>(&model, &user_actions(&config), until);
+    Some(Report { text, fingerprint: (model.fingerprint)(), warnings })
 }
 
 /// Renders one instant of a live run, or returns `None` if the query is not in live mode.
-pub fn still<C: Living>(shown: &PictureQuery) -> Option<Html> {
-    let config = C::from_query(&shown.query).0;
-    let script = config.script();
-    let (until, is_tall) = (script.live.until?, shown.room.is_narrow);
-    let at = script.at.unwrap_or(until).min(until);
-    let record = C::play(&phases(&config), until);
-    let (present, deeds) = (settled(&config, at), deeds_of(&config));
-    let picture = |(place, panel): (usize, &Panel)| {
-        let board = Rc::new(present.board(&record, place, at, is_tall));
-        let standing = Standing::at(panel, &board, &deeds, at, NEVER);
-        let (width, height) = board.size;
-        let id = format!("still-{place}");
+pub fn render_static<C: LiveLab>(request: &StaticViewProps) -> Option<Html> {
+    let config = C::from_query(&request.query).0;
+    let scenario = config.scenario();
+    let (until, is_narrow) = (scenario.live.until?, request.viewport.is_narrow);
+    let at = scenario.at.unwrap_or(until).min(until);
+    let model = C::simulate(&phases(&config), until);
+    let (current, actions) = (config_at(&config, at), user_actions(&config));
+    let picture = |(index, panel): (usize, &Panel)| {
+        let layout = Rc::new(current.layout(&model, index, at, is_narrow));
+        let snapshot = ClusterSnapshot::at(panel, &layout, &actions, at, NEVER);
+        let (width, height) = layout.size;
+        let id = format!("still-{index}");
         html! {
-            <svg key={place} class="people-picture" role="img" aria-label={C::WORDS.picture} viewBox={format!("0 0 {width} {height}")}>
-                { draw::everything(panel, &board, &standing, at, &id) }
+            <svg key={index} class="people-picture" role="img" aria-label={C::STRINGS.label} viewBox={format!("0 0 {width} {height}")}>
+                { draw::cluster(panel, &layout, &snapshot, at, &id) }
             </svg>
         }
     };
-    Some(html! { <>{ for record.panels.iter().enumerate().map(picture) }</> })
+    Some(html! { <>{ for model.panels.iter().enumerate().map(picture) }</> })
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.
-pub fn report<C: Living>(record: &Record, deeds: &[Deed], now: Tick) -> String {
+pub fn report_text<C: LiveLab>(model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
     let mut text = format!("A run that goes on, up to {}\n", now.compact());
-    for (row, name) in (0_u8..).zip(C::WORDS.rows) {
-        let felt = record.felt[..record.n_felt(now)].iter().filter(|felt| felt.row == row);
-        let sentences: Vec<&str> = felt.map(|felt| felt.caption.as_str()).collect();
+    for (row, name) in (0_u8..).zip(C::STRINGS.rows) {
+        let results = model.results[..model.n_results(now)].iter().filter(|results| results.row == row);
+        let sentences: Vec<&str> = results.map(|results| results.caption.as_str()).collect();
         if !sentences.is_empty() {
             text.push_str(&format!("{name}:\n  {}\n", sentences.join("\n  ")));
         }
     }
-    for deed in deeds.iter().filter(|deed| deed.at <= now) {
-        let sentence = match &deed.what {
-            What::Step(action) => deed_sentence(action),
-            What::Set(key, value) => C::changed(key, value).0,
+    for entry in actions.iter().filter(|entry| entry.at <= now) {
+        let sentence = match &entry.kind {
+            UserActionKind::Step(action) => describe_action(action),
+            UserActionKind::Set(key, value) => C::describe_change(key, value).0,
         };
-        text.push_str(&format!("{}: {sentence}\n", deed.at.compact()));
+        text.push_str(&format!("{}: {sentence}\n", entry.at.compact()));
     }
     text
 }

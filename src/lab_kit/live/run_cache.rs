@@ -11,63 +11,63 @@ use faultline_model::tick::Tick;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::actions::{Deed, deeds_of};
-use super::clock::Clock;
-use super::lab::Living;
-use super::view_model::Record;
+use super::actions::{UserAction, user_actions};
+use super::clock::LiveClock;
+use super::lab::LiveLab;
+use super::view_model::LiveViewModel;
 use crate::lab_kit::sim::live_params::phases;
-use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::scenario::SimConfig;
 
 /// Delay before recomputing, in milliseconds: one frame, so that the browser can paint the action.
 const PAINT_MS: u32 = 20;
 /// Minimum time to simulate beyond the playhead. A long run is simulated further ahead, and so recomputed less often.
-const AHEAD: Tick = Tick(300_000);
+const LOOKAHEAD: Tick = Tick(300_000);
 /// The run is recomputed when less than this remains ahead of the playhead.
-const KNOWN: Tick = Tick(60_000);
+const LOOKAHEAD_MIN: Tick = Tick(60_000);
 /// Later than any run.
 pub const NEVER: Tick = Tick(u64::MAX);
 
 /// The run to display, which may not reflect the latest user actions yet.
 #[derive(Clone)]
-pub struct Played {
-    pub record: Rc<Record>,
-    pub deeds: Rc<Vec<Deed>>,
+pub struct LiveRun {
+    pub model: Rc<LiveViewModel>,
+    pub actions: Rc<Vec<UserAction>>,
     /// The time from which `model` lacks user actions; [`NEVER`] if it is up to date.
-    pub known: Tick,
+    pub stale_from: Tick,
 }
 
 /// The current configuration and the most recently simulated run.
-struct LivingRun<C> {
+struct RunCache<C> {
     config: C,
-    deeds: Rc<Vec<Deed>>,
+    actions: Rc<Vec<UserAction>>,
     computed: C,
     until: Tick,
-    record: Rc<Record>,
+    model: Rc<LiveViewModel>,
 }
 
-impl<C: Living> LivingRun<C> {
-    fn new(config: &C, now: Tick) -> LivingRun<C> {
-        let config = lasting(config);
-        let until = now + Tick(AHEAD.0 * C::WORDS.haste + now.0 / 8);
-        let record = Rc::new(C::play(&phases(&config), until));
-        LivingRun { deeds: Rc::new(deeds_of(&config)), computed: config.clone(), config, until, record }
+impl<C: LiveLab> RunCache<C> {
+    fn new(config: &C, now: Tick) -> RunCache<C> {
+        let config = cache_key(config);
+        let until = now + Tick(LOOKAHEAD.0 * C::STRINGS.time_scale + now.0 / 8);
+        let model = Rc::new(C::simulate(&phases(&config), until));
+        RunCache { actions: Rc::new(user_actions(&config)), computed: config.clone(), config, until, model }
     }
 
     /// Returns the run for `config`. With `allow_stale`, reuses the cached run if only the user actions differ.
-    fn follow(&mut self, config: &C, now: Tick, can_wait: bool) -> Played {
-        let config = lasting(config);
+    fn update(&mut self, config: &C, now: Tick, allow_stale: bool) -> LiveRun {
+        let config = cache_key(config);
         if config != self.config {
-            (self.deeds, self.config) = (Rc::new(deeds_of(&config)), config);
+            (self.actions, self.config) = (Rc::new(user_actions(&config)), config);
         }
-        let known = same_until(&self.computed, &self.config);
-        let is_there = self.until >= now + Tick(KNOWN.0 * C::WORDS.haste);
-        match known {
-            Some(known) if is_there && (can_wait || known == NEVER) => {
-                Played { record: self.record.clone(), deeds: self.deeds.clone(), known }
+        let stale_from = diverges_at(&self.computed, &self.config);
+        let is_far_enough = self.until >= now + Tick(LOOKAHEAD_MIN.0 * C::STRINGS.time_scale);
+        match stale_from {
+            Some(stale_from) if is_far_enough && (allow_stale || stale_from == NEVER) => {
+                LiveRun { model: self.model.clone(), actions: self.actions.clone(), stale_from }
             }
             _ => {
-                *self = LivingRun::new(&self.config, now);
-                Played { record: self.record.clone(), deeds: self.deeds.clone(), known: NEVER }
+                *self = RunCache::new(&self.config, now);
+                LiveRun { model: self.model.clone(), actions: self.actions.clone(), stale_from: NEVER }
             }
         }
     }
@@ -75,17 +75,17 @@ impl<C: Living> LivingRun<C> {
 
 /// Returns the run for `config`, simulated to a little beyond the clock's time.
 #[hook]
-pub fn use_played<C: Living>(config: &C, clock: &Clock) -> Played {
-    let run = use_mut_ref(|| None::<LivingRun<C>>);
+pub fn use_live_run<C: LiveLab>(config: &C, clock: &LiveClock) -> LiveRun {
+    let run = use_mut_ref(|| None::<RunCache<C>>);
     let has_painted = use_memo((), |()| Cell::new(false));
     let timer = use_mut_ref(|| None::<Timeout>);
-    let played = run.borrow_mut().get_or_insert_with(|| LivingRun::new(config, clock.now)).follow(
+    let live_run = run.borrow_mut().get_or_insert_with(|| RunCache::new(config, clock.now)).update(
         config,
         clock.now,
         !has_painted.replace(false),
     );
     let mut timer = timer.borrow_mut();
-    if played.known == NEVER {
+    if live_run.stale_from == NEVER {
         *timer = None;
     } else if timer.is_none() {
         let (clock, has_painted) = (clock.clone(), has_painted.clone());
@@ -94,30 +94,30 @@ pub fn use_played<C: Living>(config: &C, clock: &Clock) -> Played {
             clock.redraw();
         }));
     }
-    played
+    live_run
 }
 
 /// Strips the playhead and the current time, leaving only what determines the run.
-fn lasting<C: Scripted>(config: &C) -> C {
-    let mut run = config.timeless();
-    run.script_mut().live.until = None;
+fn cache_key<C: SimConfig>(config: &C) -> C {
+    let mut run = config.without_playhead();
+    run.scenario_mut().live.until = None;
     run
 }
 
 /// Returns the time of the first user action that only one configuration has, or `None` if they differ in anything
 /// else.
-fn same_until<C: Scripted>(one: &C, other: &C) -> Option<Tick> {
+fn diverges_at<C: SimConfig>(one: &C, other: &C) -> Option<Tick> {
     if one == other {
         return Some(NEVER);
     }
     let rest = |config: &C| {
         let mut rest = config.clone();
-        rest.script_mut().steps.clear();
-        rest.script_mut().live.changes.clear();
+        rest.scenario_mut().steps.clear();
+        rest.scenario_mut().live.changes.clear();
         rest
     };
     let is_rest_same = rest(one) == rest(other);
-    let (one, other) = (one.script(), other.script());
+    let (one, other) = (one.scenario(), other.scenario());
     let steps = first_difference(&one.steps, &other.steps, |step| step.at);
     let changes = first_difference(&one.live.changes, &other.live.changes, |change| change.at);
     is_rest_same.then_some(steps.min(changes))
@@ -133,47 +133,56 @@ fn first_difference<T: PartialEq>(one: &[T], other: &[T], at: fn(&T) -> Tick) ->
 #[cfg(test)]
 pub mod testing {
     use super::*;
-    use crate::lab_kit::live::lab::begin_so;
-    use crate::lab_kit::live::view_model::Felt;
-    use crate::lab_kit::sim::live_params::begin;
+    use crate::lab_kit::live::lab::config_from_solution;
+    use crate::lab_kit::live::view_model::ClientResult;
+    use crate::lab_kit::sim::live_params::initial_config;
 
     /// Serialises what is visible before a time: client results, delivered messages and stored values.
-    fn seen(record: &Record, before: Tick) -> String {
-        let felt = record.felt.iter().filter(|felt| felt.heard < before);
-        let felt = felt.map(|Felt { row, asked, heard, feeling, values, .. }| (row, asked, heard, feeling, values));
-        let mut seen = format!("{:?}\n", felt.collect::<Vec<_>>());
-        for panel in &record.panels {
+    fn visible_state(model: &LiveViewModel, before: Tick) -> String {
+        let results = model.results.iter().filter(|results| results.returned < before);
+        let results =
+            results.map(|ClientResult { row, invoked: asked, returned: heard, status: feeling, values, .. }| {
+                (row, asked, heard, feeling, values)
+            });
+        let mut state = format!("{:?}\n", results.collect::<Vec<_>>());
+        for panel in &model.panels {
             let hops = panel.hops.iter().filter(|hop| hop.lost.unwrap_or(hop.due) < before);
-            seen +=
+            state +=
                 &format!("{:?}\n", hops.map(|hop| (hop.from, hop.to, hop.sent, hop.due, hop.lost)).collect::<Vec<_>>());
             for at in (0..before.0).step_by(1_000) {
-                let held = panel.servers.iter().filter_map(|server| server.at(Tick(at)));
-                let held = held.map(|server| (server.is_down, server.cards.iter().flatten().map(|card| card.value)));
-                seen += &format!(
+                let stored = panel.servers.iter().filter_map(|server| server.at(Tick(at)));
+                let stored =
+                    stored.map(|server| (server.is_down, server.cards.iter().flatten().map(|card| card.value)));
+                state += &format!(
                     "{:?}\n",
-                    held.map(|(is_down, cards)| (is_down, cards.collect::<Vec<_>>())).collect::<Vec<_>>()
+                    stored.map(|(is_down, cards)| (is_down, cards.collect::<Vec<_>>())).collect::<Vec<_>>()
                 );
             }
         }
-        seen
+        state
     }
 
     /// Asserts that the optimistic run matches the real one up to the action, and that the recomputed run matches a
     /// replay of its URL.
-    pub fn check_what_is_kept<C: Living>() {
+    pub fn check_run_cache<C: LiveLab>() {
         for goal in C::GOALS {
-            let (config, _) = begin_so::<C>(goal.solution);
-            let deeds = deeds_of(&config);
-            let now = deeds[0].at;
-            let mut run = LivingRun::new(&begin::<C>(), now);
-            let shown = run.follow(&config, now, true);
-            assert_eq!((shown.known, &*shown.deeds), (now, &deeds), "{}", goal.solution);
-            let later = run.follow(&config, now, false);
-            assert_eq!(later.known, NEVER);
-            assert_eq!(seen(&shown.record, now), seen(&later.record, now), "{}", goal.solution);
-            let linked = C::from_query(&config.to_query()).0;
-            let linked = C::play(&phases(&linked), run.until);
-            assert_eq!((later.record.fingerprint)(), (linked.fingerprint)(), "{}", goal.solution);
+            let (config, _) = config_from_solution::<C>(goal.solution);
+            let actions = user_actions(&config);
+            let now = actions[0].at;
+            let mut run = RunCache::new(&initial_config::<C>(), now);
+            let optimistic = run.update(&config, now, true);
+            assert_eq!((optimistic.stale_from, &*optimistic.actions), (now, &actions), "{}", goal.solution);
+            let recomputed = run.update(&config, now, false);
+            assert_eq!(recomputed.stale_from, NEVER);
+            assert_eq!(
+                visible_state(&optimistic.model, now),
+                visible_state(&recomputed.model, now),
+                "{}",
+                goal.solution
+            );
+            let replayed = C::from_query(&config.to_query()).0;
+            let replayed = C::simulate(&phases(&replayed), run.until);
+            assert_eq!((recomputed.model.fingerprint)(), (replayed.fingerprint)(), "{}", goal.solution);
         }
     }
 }

@@ -3,44 +3,50 @@
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
-use super::actions::{Deed, What, is_cut, troubles};
-use super::layout::Board;
-use super::view_model::{Look, Panel, Server};
+use super::actions::{UserAction, UserActionKind, fault_labels, is_link_down};
+use super::layout::ClusterLayout;
+use super::view_model::{Panel, ServerView, ValueStyle};
 
 /// The part of the cluster view that changes only on events.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Standing {
-    pub servers: Vec<Server>,
+pub struct ClusterSnapshot {
+    pub servers: Vec<ServerView>,
     /// Whether each link is partitioned, by its index in the layout.
-    pub cut: Vec<bool>,
+    pub is_link_down: Vec<bool>,
 }
 
-impl Standing {
+impl ClusterSnapshot {
     /// Returns a panel's state at `at`. Actions from `stale_from` on are not in `panel` yet, and are overlaid.
-    pub fn at(panel: &Panel, board: &Board, deeds: &[Deed], at: Tick, known: Tick) -> Standing {
+    pub fn at(
+        panel: &Panel,
+        layout: &ClusterLayout,
+        actions: &[UserAction],
+        at: Tick,
+        stale_from: Tick,
+    ) -> ClusterSnapshot {
         let newest = panel.newest.at(at).copied().unwrap_or_default();
-        let shown = panel.servers.iter().take(board.servers.len());
-        let mut servers: Vec<Server> = shown.map(|server| server.at(at).cloned().unwrap_or_default()).collect();
+        let visible = panel.servers.iter().take(layout.servers.len());
+        let mut servers: Vec<ServerView> = visible.map(|server| server.at(at).cloned().unwrap_or_default()).collect();
         for card in servers.iter_mut().flat_map(|server| server.cards.iter_mut().flatten()) {
-            if card.look == Look::New && card.value < newest {
-                card.look = Look::Old;
+            if card.style == ValueStyle::Latest && card.value < newest {
+                card.style = ValueStyle::Stale;
             }
         }
-        for (place, server) in (0..).zip(&mut servers) {
-            server.notes.extend(troubles(deeds, at, place));
+        for (index, server) in (0..).zip(&mut servers) {
+            server.notes.extend(fault_labels(actions, at, index));
         }
-        for deed in deeds.iter().filter(|deed| deed.at >= known && deed.at <= at) {
-            let (place, is_down) = match deed.what {
-                What::Step(Action::Crash(server)) => (server, true),
-                What::Step(Action::Restart(server)) => (server, false),
+        for action in actions.iter().filter(|action| action.at >= stale_from && action.at <= at) {
+            let (index, is_down) = match action.kind {
+                UserActionKind::Step(Action::Crash(server)) => (server, true),
+                UserActionKind::Step(Action::Restart(server)) => (server, false),
                 _ => continue,
             };
-            if let Some(server) = servers.get_mut(usize::from(place)) {
+            if let Some(server) = servers.get_mut(usize::from(index)) {
                 server.is_down = is_down;
             }
         }
-        let cut = board.cables.iter().map(|cable| is_cut(deeds, at, cable.ends.0, cable.ends.1)).collect();
-        Standing { servers, cut }
+        let links_down = layout.links.iter().map(|link| is_link_down(actions, at, link.ends.0, link.ends.1)).collect();
+        ClusterSnapshot { servers, is_link_down: links_down }
     }
 
     pub fn is_down(&self, server: u8) -> bool {

@@ -7,25 +7,25 @@ use yew::prelude::*;
 
 /// Goal progress, selection and open menu.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub struct Glance {
+pub struct LiveUiState {
     /// Number of goals solved.
     pub n_solved: usize,
     /// When the last goal was solved.
     pub since: Tick,
     pub is_hinted: bool,
     /// Index of the selected result in the history chart.
-    pub picked: Option<usize>,
+    pub selected: Option<usize>,
     /// The server whose menu is open.
-    pub more: Option<u8>,
+    pub menu_server: Option<u8>,
 }
 
 /// An update to the latest state. It is a closure because memoised callbacks may have captured an older state.
-pub struct Turn(Box<dyn FnOnce(&mut Glance)>);
+pub struct UiUpdate(Box<dyn FnOnce(&mut LiveUiState)>);
 
-impl Reducible for Glance {
-    type Action = Turn;
+impl Reducible for LiveUiState {
+    type Action = UiUpdate;
 
-    fn reduce(self: Rc<Self>, Turn(change): Turn) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, UiUpdate(change): UiUpdate) -> Rc<Self> {
         let mut next = *self;
         change(&mut next);
         Rc::new(next)
@@ -33,8 +33,8 @@ impl Reducible for Glance {
 }
 
 /// Dispatcher for updates to [`LiveUiState`].
-pub type Turner = UseReducerDispatcher<Glance>;
+pub type UiDispatcher = UseReducerDispatcher<LiveUiState>;
 
-pub fn turn(to: &Turner, change: impl FnOnce(&mut Glance) + 'static) {
-    to.dispatch(Turn(Box::new(change)));
+pub fn update_ui(dispatcher: &UiDispatcher, change: impl FnOnce(&mut LiveUiState) + 'static) {
+    dispatcher.dispatch(UiUpdate(Box::new(change)));
 }

@@ -17,28 +17,28 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-pub use self::slides::Telling;
+pub use self::slides::Presentation;
 pub use self::votes::Votes;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
-use crate::ui::lazy::{later, use_wanted};
+use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::presenter_link;
-use crate::ui::widgets::{changing, nothing};
+use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// Attribute set on the root element in presenter mode. Used by the style sheet.
-const PRESENTED: &str = "data-presented";
+const PRESENTING_ATTR: &str = "data-presented";
 /// Attribute set on the root element when the page must fit its window.
-const FITS: &str = "data-fit";
+const FIT_ATTR: &str = "data-fit";
 
-later! { static TELLING: Telling = hall::hall_telling(slides::screen); }
+lazy_view! { static LAZY_SLIDE: Presentation = hall::hall_telling(slides::render); }
 
 #[derive(Properties)]
-pub struct TellingProps {
-    pub telling: Telling,
+pub struct SlideProps {
+    pub presentation: Presentation,
 }
 
 /// Never equal: the props hold callbacks that are recreated on every render.
-impl PartialEq for TellingProps {
+impl PartialEq for SlideProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
@@ -46,48 +46,48 @@ impl PartialEq for TellingProps {
 
 /// The lazily loaded slide for a story step or the lecturer's own run.
 #[component]
-pub fn Screen(props: &TellingProps) -> Html {
-    let telling = use_wanted(&TELLING);
+pub fn Slide(props: &SlideProps) -> Html {
+    let slide = use_lazy(&LAZY_SLIDE);
     // Focus "next", for keyboard users and for remotes that send Space.
     use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
-    telling.of(&props.telling)
+    slide.render(&props.presentation)
 }
 
 /// The lab-independent part of presenter mode: key handling and the toolbar.
 #[component]
-pub fn Hall() -> Html {
+pub fn PresenterMode() -> Html {
     let site = use_site();
-    let is_on = presenter_link::shown(&site).is_some();
+    let is_on = presenter_link::current_slide(&site).is_some();
     let copy_status = use_state(|| "");
-    let newest = use_mut_ref(|| site.clone());
-    newest.replace(site.clone());
+    let latest_site = use_mut_ref(|| site.clone());
+    latest_site.replace(site.clone());
     use_effect_with(is_on, move |is_on| {
         let keys = is_on.then(|| {
-            let newest = newest.clone();
+            let latest_site = latest_site.clone();
             remote::listen(Callback::from(move |()| {
-                let site = newest.borrow().clone();
-                end(&site);
+                let site = latest_site.borrow().clone();
+                exit(&site);
             }))
         });
         set_attributes(*is_on);
         move || {
             if keys.is_some() {
                 set_attributes(false);
-                remote::end();
+                remote::unblank_screen();
             }
         }
     });
     if !is_on {
-        return nothing();
+        return placeholder();
     }
-    let on_fill = Callback::from(|_: MouseEvent| browser::fill_screen(!browser::fills_screen()));
+    let on_fullscreen = Callback::from(|_: MouseEvent| browser::set_fullscreen(!browser::is_fullscreen()));
     let on_copy = {
         let (site, copy_status) = (site.clone(), copy_status.setter());
         Callback::from(move |_: MouseEvent| {
-            let link = browser::absolute(&site.href(&site.location.route, &site.location.query));
+            let url = browser::absolute_url(&site.href(&site.location.route, &site.location.query));
             let copy_status = copy_status.clone();
             spawn_local(async move {
-                copy_status.set(if browser::copy(&link).await.is_ok() {
+                copy_status.set(if browser::copy(&url).await.is_ok() {
                     "Link copied"
                 } else {
                     "Copy the address instead"
@@ -97,43 +97,43 @@ pub fn Hall() -> Html {
     };
     let on_end = {
         let site = site.clone();
-        Callback::from(move |_: MouseEvent| end(&site))
+        Callback::from(move |_: MouseEvent| exit(&site))
     };
     html! {
         <p class="hall-tools">
             { tool("end", "End (Escape)", "M6 6 18 18M18 6 6 18", on_end) }
-            { tool("fill", "Full screen (F)", "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15", on_fill) }
-            { tool("dark", "Black screen (.)", "M4 5H20V16H4ZM9 20H15", Callback::from(|_: MouseEvent| remote::darken())) }
-            { tool("link", "Copy the link to this screen (L)", LINK, on_copy) }
-            <span role="status">{ changing(*copy_status) }</span>
+            { tool("fill", "Full screen (F)", "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15", on_fullscreen) }
+            { tool("dark", "Black screen (.)", "M4 5H20V16H4ZM9 20H15", Callback::from(|_: MouseEvent| remote::blank_screen())) }
+            { tool("link", "Copy the link to this screen (L)", LINK_ICON, on_copy) }
+            <span role="status">{ dynamic_text(*copy_status) }</span>
         </p>
     }
 }
 
-const LINK: &str =
+const LINK_ICON: &str =
     "M10 14 14 10M11 7.5 13.5 5A3.9 3.9 0 0 1 19 10.5L16.5 13M13 16.5 10.5 19A3.9 3.9 0 0 1 5 13.5L7.5 11";
 
 fn set_attributes(is_on: bool) {
-    for name in [PRESENTED, FITS] {
+    for name in [PRESENTING_ATTR, FIT_ATTR] {
         browser::set_root_attribute(name, is_on.then_some(""));
     }
-    browser::tell_resized();
+    browser::dispatch_resize();
 }
 
-fn end(site: &Site) {
-    browser::fill_screen(false);
-    presenter_link::show(site, None);
+fn exit(site: &Site) {
+    browser::set_fullscreen(false);
+    presenter_link::set_slide(site, None);
 }
 
-fn tool(act: &'static str, name: &'static str, sign: &'static str, onclick: Callback<MouseEvent>) -> Html {
+fn tool(action: &'static str, name: &'static str, icon_path: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! {
-        <button type="button" data-hall={act} aria-label={name} title={name} {onclick}>
-            <svg viewBox="0 0 24 24" aria-hidden="true"><path d={sign} /></svg>
+        <button type="button" data-hall={action} aria-label={name} title={name} {onclick}>
+            <svg viewBox="0 0 24 24" aria-hidden="true"><path d={icon_path} /></svg>
         </button>
     }
 }
 
 /// Returns the zero-based story step that a `present=` value selects.
-pub fn nth_step(shown: Option<&Rc<str>>) -> Option<usize> {
-    shown?.parse::<usize>().ok()?.checked_sub(1)
+pub fn step_index(slide: Option<&Rc<str>>) -> Option<usize> {
+    slide?.parse::<usize>().ok()?.checked_sub(1)
 }

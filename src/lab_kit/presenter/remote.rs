@@ -11,15 +11,15 @@ use crate::platform::browser;
 const NEXT: &str = "[data-hall=next], .living .transport button";
 const BACK: &str = "[data-hall=back], .living .transport .plain";
 const PAUSE: &str = "[data-hall=pause]:not([hidden]), .player button, .living .transport button";
-const FILL: &str = "[data-hall=fill]";
-const LINK: &str = "[data-hall=link]";
+const FULLSCREEN: &str = "[data-hall=fill]";
+const COPY_LINK: &str = "[data-hall=link]";
 /// Selectors of the elements that consume typed text, and of those that Space or Enter activates.
-const TYPING: &str = "input[type=text], textarea, select";
-const PRESSED: &str = "button, a, input, summary, [role=button]";
+const TEXT_INPUTS: &str = "input[type=text], textarea, select";
+const ACTIVATABLE: &str = "button, a, input, summary, [role=button]";
 /// Selector of the vote count inputs.
 const VOTE: &str = "[data-vote]";
 /// Attribute set on the root element while the screen is blanked.
-const DARK: &str = "data-dark";
+const BLANK_ATTR: &str = "data-dark";
 
 /// Handles the remote's keys until the returned listeners are dropped. `on_end` is called on Escape.
 pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
@@ -27,7 +27,7 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
     // After a mouse click, move the focus back to "next" so that the remote keeps working.
     let clicks = EventListener::new(&window, "click", |event| {
         let is_by_mouse = event.dyn_ref::<MouseEvent>().is_some_and(|event| event.detail() > 0);
-        if is_by_mouse && !is_on(event, TYPING) {
+        if is_by_mouse && !is_within(event, TEXT_INPUTS) {
             browser::focus(NEXT);
         }
     });
@@ -38,10 +38,10 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
             return;
         }
         let key = event.key();
-        let is_heard = match key.as_str() {
+        let is_handled = match key.as_str() {
             // Any key unblanks the screen and does nothing else.
-            _ if browser::has_root_attribute(DARK) => {
-                end();
+            _ if browser::has_root_attribute(BLANK_ATTR) => {
+                unblank_screen();
                 true
             }
             "Escape" => {
@@ -49,49 +49,49 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
                 true
             }
             // A remote may have no other keys, so these work wherever the focus is.
-            "PageDown" => press(NEXT),
-            "PageUp" => press(BACK),
-            key if is_typing(event) => key == "Enter" && is_on(event, VOTE) && press(NEXT),
-            key => begin_to_count(key) || act(key, event),
+            "PageDown" => click(NEXT),
+            "PageUp" => click(BACK),
+            key if is_typing(event) => key == "Enter" && is_within(event, VOTE) && click(NEXT),
+            key => focus_vote_input(key) || handle_shortcut(key, event),
         };
-        if is_heard {
+        if is_handled {
             event.prevent_default();
         }
     });
     Some([clicks, keys])
 }
 
-pub fn end() {
-    browser::set_root_attribute(DARK, None);
+pub fn unblank_screen() {
+    browser::set_root_attribute(BLANK_ATTR, None);
 }
 
 /// Blanks the screen, to turn the audience's attention to the speaker.
-pub fn darken() {
-    browser::set_root_attribute(DARK, Some(""));
+pub fn blank_screen() {
+    browser::set_root_attribute(BLANK_ATTR, Some(""));
 }
 
 /// Runs a key's shortcut. Returns whether the key was handled.
-fn act(key: &str, event: &KeyboardEvent) -> bool {
+fn handle_shortcut(key: &str, event: &KeyboardEvent) -> bool {
     match key {
-        "ArrowRight" | "ArrowDown" if !browser::is_in_field(event) => press(NEXT),
-        "ArrowLeft" | "ArrowUp" if !browser::is_in_field(event) => press(BACK),
-        " " | "Enter" if !is_on(event, PRESSED) => press(NEXT),
+        "ArrowRight" | "ArrowDown" if !browser::is_in_field(event) => click(NEXT),
+        "ArrowLeft" | "ArrowUp" if !browser::is_in_field(event) => click(BACK),
+        " " | "Enter" if !is_within(event, ACTIVATABLE) => click(NEXT),
         "." | "b" | "B" => {
-            darken();
+            blank_screen();
             true
         }
-        "p" | "P" => press(PAUSE),
-        "f" | "F" | "F5" => press(FILL),
-        "l" | "L" => press(LINK),
+        "p" | "P" => click(PAUSE),
+        "f" | "F" | "F5" => click(FULLSCREEN),
+        "l" | "L" => click(COPY_LINK),
         _ => false,
     }
 }
 
 /// During a vote, a letter focuses that choice's count input. Returns whether it did.
-fn begin_to_count(key: &str) -> bool {
+fn focus_vote_input(key: &str) -> bool {
     let letter = key.to_ascii_lowercase();
     let is_letter = letter.len() == 1 && letter.as_bytes()[0].is_ascii_lowercase();
-    let field = is_letter.then(|| found(&format!("[data-vote={letter}]"))).flatten();
+    let field = is_letter.then(|| query_selector(&format!("[data-vote={letter}]"))).flatten();
     match field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
         Some(field) => {
             let _ = field.focus();
@@ -105,22 +105,22 @@ fn begin_to_count(key: &str) -> bool {
 /// Returns whether the key is text input. A letter in a vote count input is a shortcut to another choice instead.
 fn is_typing(event: &KeyboardEvent) -> bool {
     let is_letter = event.key().len() == 1 && event.key().as_bytes()[0].is_ascii_alphabetic();
-    is_on(event, TYPING) && !(is_on(event, VOTE) && is_letter)
+    is_within(event, TEXT_INPUTS) && !(is_within(event, VOTE) && is_letter)
 }
 
 /// Returns whether the event's target is inside an element that matches `selector`.
-fn is_on(event: &Event, selector: &str) -> bool {
+fn is_within(event: &Event, selector: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     target.is_some_and(|element| element.closest(selector).is_ok_and(|found| found.is_some()))
 }
 
-fn found(selector: &str) -> Option<web_sys::Element> {
+fn query_selector(selector: &str) -> Option<web_sys::Element> {
     browser::document().and_then(|document| document.query_selector(selector).ok()?)
 }
 
 /// Clicks a button. Returns whether it exists.
-fn press(selector: &str) -> bool {
-    let button = found(selector).and_then(|button| button.dyn_into::<HtmlElement>().ok());
+fn click(selector: &str) -> bool {
+    let button = query_selector(selector).and_then(|button| button.dyn_into::<HtmlElement>().ok());
     if let Some(button) = &button {
         button.click();
     }

@@ -3,21 +3,21 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
-use faultline_model::checks::availability::{Shares, shares};
+use faultline_model::checks::availability::{RequestCounts, request_counts};
 use faultline_model::history::{Operation, Outcome};
 use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
 use faultline_model::world::{Run, Setup, run};
 
 use super::Experiment;
-use super::conflicts::{Carries, Conflict, Knowledge};
+use super::conflicts::{CausalProtocol, Causality, Conflict};
 
 /// A run with the statistics by which systems are compared.
 #[derive(Clone, PartialEq)]
-pub struct Account {
+pub struct ClientStats {
     pub experiment: Experiment,
     pub conflicts: Rc<[Conflict]>,
-    pub shares: Shares,
+    pub shares: RequestCounts,
     pub latency: Option<Latencies>,
 }
 
@@ -29,43 +29,54 @@ pub struct Latencies {
     pub slowest: Tick,
 }
 
-impl Account {
+impl ClientStats {
     /// Runs a scenario. The first `n_homes` replicas store every key. `merges` says whether a read of several sets
     /// returns their union.
-    pub fn of<P: Carries + 'static>(protocol: &P, setup: &Setup, n_homes: u8, is_united: bool) -> Account {
-        Account::judged(protocol, run(protocol, setup), n_homes, is_united)
+    pub fn simulate<P: CausalProtocol + 'static>(
+        protocol: &P,
+        setup: &Setup,
+        n_homes: u8,
+        merges: bool,
+    ) -> ClientStats {
+        ClientStats::from_run(protocol, run(protocol, setup), n_homes, merges)
     }
 
     /// Computes the statistics of a finished run.
-    pub fn judged<P: Carries + 'static>(protocol: &P, done: Run<P>, n_homes: u8, is_united: bool) -> Account {
-        let knowledge = Knowledge::of(&done.trace);
-        let mut account = Account::without_conflicts(Experiment::after(protocol, done, n_homes).united(is_united));
-        let Account { experiment, .. } = &account;
+    pub fn from_run<P: CausalProtocol + 'static>(
+        protocol: &P,
+        finished: Run<P>,
+        n_homes: u8,
+        merges: bool,
+    ) -> ClientStats {
+        let causality = Causality::from_trace(&finished.trace);
+        let mut stats =
+            ClientStats::without_conflicts(Experiment::from_run(protocol, finished, n_homes).with_merging(merges));
+        let ClientStats { experiment, .. } = &stats;
         let recording = &*experiment.recording;
-        let lost = lost(experiment);
+        let lost = lost_writes(experiment);
         let conflict = |(first, second): (OpId, OpId)| {
             let key = recording.operations()[first.0 as usize].key;
-            let ending = knowledge.ending((first, second), key, &experiment.replicas, &lost, is_united);
-            Conflict { first, second, ending }
+            let resolution = causality.resolution((first, second), key, &experiment.replicas, &lost, merges);
+            Conflict { first, second, resolution }
         };
         let took_effect = |write: &Operation| {
             // Without a response, a write's causal past is known only if the protocol fixes it at request time. In
             // other protocols the write must show through its effects.
             let is_lost = |other: &OpId| recording.operations()[other.0 as usize].key == write.key;
-            let is_told = P::IS_MADE_WHEN_ASKED || lost.iter().any(is_lost);
-            write.outcome.is_done() || is_told && is_served(experiment, write)
+            let is_observable = P::IS_ORDERED_ON_REQUEST || lost.iter().any(is_lost);
+            write.outcome.is_done() || is_observable && is_served(experiment, write)
         };
-        let conflicts = knowledge.conflicts(recording.operations(), &took_effect).into_iter().map(conflict).collect();
-        account.conflicts = conflicts;
-        account
+        let conflicts = causality.conflicts(recording.operations(), &took_effect).into_iter().map(conflict).collect();
+        stats.conflicts = conflicts;
+        stats
     }
 
     /// Computes the statistics without conflict detection, which the first render does not need and which is in a
     /// lazily loaded chunk.
-    pub fn without_conflicts(experiment: Experiment) -> Account {
+    pub fn without_conflicts(experiment: Experiment) -> ClientStats {
         let recording = &*experiment.recording;
-        let (shares, latency) = (shares(recording), Latencies::of(recording.operations()));
-        Account { conflicts: Rc::from([]), shares, latency, experiment }
+        let (shares, latency) = (request_counts(recording), Latencies::from_operations(recording.operations()));
+        ClientStats { conflicts: Rc::from([]), shares, latency, experiment }
     }
 
     /// Returns the operations in order of invocation.
@@ -88,11 +99,11 @@ impl Account {
 
     /// Returns whether a write was acknowledged and then lost.
     pub fn is_lost(&self, write: OpId) -> bool {
-        lost(&self.experiment).contains(&write)
+        lost_writes(&self.experiment).contains(&write)
     }
 
     /// Returns whether the operation is the offending one in a violation of `property`.
-    pub fn is_wrong(&self, operation: &Operation, property: Property) -> bool {
+    pub fn is_violating(&self, operation: &Operation, property: Property) -> bool {
         let violations = self.experiment.verdict(property).map_or(&[][..], |verdict| verdict.violations.as_slice());
         violations.iter().any(|violation| violation.operations.first() == Some(&operation.id))
     }
@@ -100,9 +111,9 @@ impl Account {
     /// Finds the operation in this run that corresponds to `request` in another system's run: the same client's nth.
     ///
     /// Requests queue at their client, so their start times may differ between runs, but their order cannot.
-    pub fn counterpart(&self, of: &Operation, operations: &[Operation]) -> Option<&Operation> {
-        let is_same_client = |operation: &&Operation| operation.client == of.client;
-        let number = operations.iter().filter(is_same_client).position(|operation| operation.id == of.id)?;
+    pub fn counterpart(&self, request: &Operation, operations: &[Operation]) -> Option<&Operation> {
+        let is_same_client = |operation: &&Operation| operation.client == request.client;
+        let number = operations.iter().filter(is_same_client).position(|operation| operation.id == request.id)?;
         self.operations().iter().filter(is_same_client).nth(number)
     }
 }
@@ -110,11 +121,11 @@ impl Account {
 /// Returns whether a running replica serves the write's value.
 fn is_served(experiment: &Experiment, write: &Operation) -> bool {
     let up = experiment.replicas.iter().filter(|(_, is_up)| *is_up);
-    up.flat_map(|(holdings, _)| holdings).any(|holding| holding.write == write.id && !holding.is_hint)
+    up.flat_map(|(stored, _)| stored).any(|entry| entry.write == write.id && !entry.is_hint)
 }
 
 /// Returns the acknowledged writes that no replica has.
-fn lost(experiment: &Experiment) -> Vec<OpId> {
+fn lost_writes(experiment: &Experiment) -> Vec<OpId> {
     let verdict = experiment.verdict(Property::NoAckedWriteLost);
     let violations = verdict.map_or(&[][..], |verdict| verdict.violations.as_slice());
     violations.iter().filter_map(|violation| violation.operations.first().copied()).collect()
@@ -122,14 +133,14 @@ fn lost(experiment: &Experiment) -> Vec<OpId> {
 
 impl Latencies {
     /// Computes the latencies, or returns `None` if no operation was answered.
-    pub fn of(operations: &[Operation]) -> Option<Latencies> {
-        let mut took: Vec<Tick> = Vec::new();
+    pub fn from_operations(operations: &[Operation]) -> Option<Latencies> {
+        let mut latencies: Vec<Tick> = Vec::new();
         for operation in operations.iter().filter(|operation| operation.outcome.is_answer()) {
             if let Some(end) = operation.returned {
                 let span = end - operation.invoked;
-                took.insert(took.partition_point(|shorter| *shorter <= span), span);
+                latencies.insert(latencies.partition_point(|shorter| *shorter <= span), span);
             }
         }
-        Some(Latencies { median: *took.get(took.len() / 2)?, slowest: *took.last()? })
+        Some(Latencies { median: *latencies.get(latencies.len() / 2)?, slowest: *latencies.last()? })
     }
 }

@@ -13,8 +13,8 @@
 //! Writes after the first [`WRITES_MAX`] of a run are ignored.
 
 use faultline_model::history::{Command, Operation, Value};
-use faultline_model::ids::{Endpoint, OpId, Word};
-use faultline_model::protocol::{Holding, Protocol};
+use faultline_model::ids::{Endpoint, OpId, ShortStr};
+use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::{caspaxos, leaderless, multi_leader, single_leader};
 use faultline_model::trace::{EventKind, Payload, Trace};
 
@@ -26,14 +26,14 @@ pub const WRITES_MAX: usize = 64;
 pub struct Conflict {
     pub first: OpId,
     pub second: OpId,
-    pub ending: Ending,
+    pub resolution: Resolution,
 }
 
 /// The state of a conflict at the end of the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ending {
+pub enum Resolution {
     /// The replicas still differ.
-    Apart,
+    Diverged,
     /// This write is lost, although neither write preceded the other.
     Lost(OpId),
     /// This write completed before the other began, and was overwritten by it. The other's coordinator did not know of
@@ -42,86 +42,86 @@ pub enum Ending {
     /// Both are kept as siblings.
     Siblings,
     /// Both were merged into one value.
-    United,
+    Merged,
     /// A later write that depends on both replaced them.
     Replaced,
 }
 
 /// A protocol whose messages can be traced for causality.
-pub trait Carries: Protocol {
+pub trait CausalProtocol: Protocol {
     /// Whether a write's causal past is fixed when its coordinator receives the request, rather than when it responds.
-    const IS_MADE_WHEN_ASKED: bool = false;
+    const IS_ORDERED_ON_REQUEST: bool = false;
 
     /// Calls `visit` for each key whose value, or a request to change it, the message carries.
-    fn carries(message: &Self::Message, tells: &mut dyn FnMut(Word));
+    fn carried_keys(message: &Self::Message, visit: &mut dyn FnMut(ShortStr));
 }
 
-impl Carries for caspaxos::Consensus {
-    fn carries(message: &caspaxos::Message, tells: &mut dyn FnMut(Word)) {
+impl CausalProtocol for caspaxos::CasPaxos {
+    fn carried_keys(message: &caspaxos::Message, visit: &mut dyn FnMut(ShortStr)) {
         use caspaxos::Message::{Accept, Promise};
         if let Promise { key, .. } | Accept { key, .. } = message {
-            tells(*key);
+            visit(*key);
         }
     }
 }
 
-impl Carries for leaderless::Leaderless {
-    const IS_MADE_WHEN_ASKED: bool = true;
+impl CausalProtocol for leaderless::Leaderless {
+    const IS_ORDERED_ON_REQUEST: bool = true;
 
-    fn carries(message: &leaderless::Message, tells: &mut dyn FnMut(Word)) {
+    fn carried_keys(message: &leaderless::Message, visit: &mut dyn FnMut(ShortStr)) {
         use leaderless::Message::{Fetched, HandOff, Repair, Store, Sync};
         if let Store { key, .. } | Fetched { key, .. } | HandOff { key, .. } | Repair { key, .. } | Sync { key, .. } =
             message
         {
-            tells(*key);
+            visit(*key);
         }
     }
 }
 
-impl Carries for single_leader::SingleLeader {
-    fn carries(message: &single_leader::Message, tells: &mut dyn FnMut(Word)) {
+impl CausalProtocol for single_leader::SingleLeader {
+    fn carried_keys(message: &single_leader::Message, visit: &mut dyn FnMut(ShortStr)) {
         match message {
-            single_leader::Message::Append { entries, .. } => entries.iter().for_each(|entry| tells(entry.key)),
-            single_leader::Message::Forward { request, .. } => tells(request.key),
+            single_leader::Message::Append { entries, .. } => entries.iter().for_each(|entry| visit(entry.key)),
+            single_leader::Message::Forward { request, .. } => visit(request.key),
             _ => {}
         }
     }
 }
 
-impl Carries for multi_leader::MultiLeader {
-    fn carries(message: &multi_leader::Message, tells: &mut dyn FnMut(Word)) {
+impl CausalProtocol for multi_leader::MultiLeader {
+    fn carried_keys(message: &multi_leader::Message, visit: &mut dyn FnMut(ShortStr)) {
         match message {
-            multi_leader::Message::Update { entry, .. } => tells(entry.key),
-            multi_leader::Message::Forward(request) => tells(request.key),
+            multi_leader::Message::Update { entry, .. } => visit(entry.key),
+            multi_leader::Message::Forward(request) => visit(request.key),
             _ => {}
         }
     }
 }
 
 /// A bit set of a run's writes.
-type Writes = u64;
+type WriteSet = u64;
 
 /// The happened-before relation between the writes of a run.
 #[derive(Debug)]
-pub struct Knowledge {
+pub struct Causality {
     writes: Vec<OpId>,
     /// The causal past of each write.
-    known: Vec<Writes>,
+    pasts: Vec<WriteSet>,
 }
 
-impl Knowledge {
+impl Causality {
     /// Computes the relation from the trace's messages.
-    pub fn of<P: Carries>(trace: &Trace<P>) -> Knowledge {
+    pub fn from_trace<P: CausalProtocol>(trace: &Trace<P>) -> Causality {
         let is_write = |operation: &&Operation| operation.action.is_write();
         let writes: Vec<&Operation> = trace.operations.iter().filter(is_write).take(WRITES_MAX).collect();
-        Knowledge { writes: writes.iter().map(|write| write.id).collect(), known: known(trace, &writes) }
+        Causality { writes: writes.iter().map(|write| write.id).collect(), pasts: causal_pasts(trace, &writes) }
     }
 
     /// Returns whether `other` is in the causal past of `write`.
-    fn knows(&self, write: OpId, other: OpId) -> bool {
-        let place = |op: OpId| self.writes.iter().position(|write| *write == op);
-        match (place(write), place(other)) {
-            (Some(write), Some(other)) => self.known[write] >> other & 1 == 1,
+    fn depends_on(&self, write: OpId, other: OpId) -> bool {
+        let index_of = |op: OpId| self.writes.iter().position(|write| *write == op);
+        match (index_of(write), index_of(other)) {
+            (Some(write), Some(other)) => self.pasts[write] >> other & 1 == 1,
             _ => false,
         }
     }
@@ -131,17 +131,17 @@ impl Knowledge {
     pub fn conflicts(&self, operations: &[Operation], took_effect: &dyn Fn(&Operation) -> bool) -> Vec<(OpId, OpId)> {
         let done = self.writes.iter().filter_map(|write| operations.get(write.0 as usize));
         let done: Vec<&Operation> = done.filter(|write| took_effect(write)).collect();
-        let is_pair = |first: &Operation, second: &Operation| {
-            first.key == second.key && !self.knows(first.id, second.id) && !self.knows(second.id, first.id)
+        let are_concurrent = |first: &Operation, second: &Operation| {
+            first.key == second.key && !self.depends_on(first.id, second.id) && !self.depends_on(second.id, first.id)
         };
-        let is_followed = |write: &Operation, other: &Operation| {
-            let followers = done.iter().filter(|later| later.id != write.id && self.knows(later.id, write.id));
-            followers.into_iter().any(|later| is_pair(later, other))
+        let is_superseded = |write: &Operation, other: &Operation| {
+            let followers = done.iter().filter(|later| later.id != write.id && self.depends_on(later.id, write.id));
+            followers.into_iter().any(|later| are_concurrent(later, other))
         };
         let mut pairs = Vec::new();
         for (at, first) in done.iter().enumerate() {
             for second in &done[at + 1..] {
-                if is_pair(first, second) && !is_followed(first, second) && !is_followed(second, first) {
+                if are_concurrent(first, second) && !is_superseded(first, second) && !is_superseded(second, first) {
                     pairs.push((first.id, second.id));
                 }
             }
@@ -153,93 +153,93 @@ impl Knowledge {
     ///
     /// `replicas` holds each replica's final values and whether it is up, `lost` the lost acknowledged writes, and
     /// `merges` whether reads merge siblings where possible.
-    pub fn ending(
+    pub fn resolution(
         &self,
         (first, second): (OpId, OpId),
-        key: Word,
-        replicas: &[(Vec<Holding>, bool)],
+        key: ShortStr,
+        replicas: &[(Vec<StoredValue>, bool)],
         lost: &[OpId],
-        is_united: bool,
-    ) -> Ending {
-        let mut up = replicas.iter().filter(|(_, is_up)| *is_up).map(|(holdings, _)| served(holdings, key));
+        merges: bool,
+    ) -> Resolution {
+        let mut up = replicas.iter().filter(|(_, is_up)| *is_up).map(|(stored, _)| served(stored, key));
         let all = up.next().unwrap_or_default();
         if all.is_empty() || up.any(|other| other != all) {
-            return Ending::Apart;
+            return Resolution::Diverged;
         }
-        if let Some(gone) = [first, second].into_iter().find(|write| lost.contains(write)) {
-            return Ending::Lost(gone);
+        if let Some(lost_write) = [first, second].into_iter().find(|write| lost.contains(write)) {
+            return Resolution::Lost(lost_write);
         }
         let is_set = all.iter().all(|(_, value)| matches!(value, Value::Set(_)));
         let is_one = all.iter().all(|(_, value)| *value == all[0].1);
-        let has = |write: OpId| all.iter().any(|(held, _)| *held == write || self.knows(*held, write));
+        let has = |write: OpId| all.iter().any(|(held, _)| *held == write || self.depends_on(*held, write));
         match (all.len() > 1, is_set) {
-            (true, _) if is_united && (is_set || is_one) => Ending::United,
-            (true, _) => Ending::Siblings,
-            (false, true) => Ending::United,
-            (false, false) if has(first) && has(second) => Ending::Replaced,
-            (false, false) => Ending::Overwritten(if has(second) { first } else { second }),
+            (true, _) if merges && (is_set || is_one) => Resolution::Merged,
+            (true, _) => Resolution::Siblings,
+            (false, true) => Resolution::Merged,
+            (false, false) if has(first) && has(second) => Resolution::Replaced,
+            (false, false) => Resolution::Overwritten(if has(second) { first } else { second }),
         }
     }
 }
 
 /// Returns the values served for a key, with the writes that produced them.
-fn served(holdings: &[Holding], key: Word) -> Vec<(OpId, &Value)> {
-    let served = holdings.iter().filter(|holding| holding.key == key && !holding.is_hint);
-    served.map(|holding| (holding.write, &holding.value)).collect()
+fn served(stored: &[StoredValue], key: ShortStr) -> Vec<(OpId, &Value)> {
+    let served = stored.iter().filter(|entry| entry.key == key && !entry.is_hint);
+    served.map(|entry| (entry.write, &entry.value)).collect()
 }
 
 /// Computes the causal past of each write.
-fn known<P: Carries>(trace: &Trace<P>, writes: &[&Operation]) -> Vec<Writes> {
-    let place = |op: OpId| writes.iter().position(|write| write.id == op);
-    let of_key = |key: Word| {
-        let of_key = writes.iter().enumerate().filter(|(_, write)| write.key == key);
-        of_key.fold(0, |bits: Writes, (at, _)| bits | 1 << at)
+fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> Vec<WriteSet> {
+    let index_of = |op: OpId| writes.iter().position(|write| write.id == op);
+    let key_mask = |key: ShortStr| {
+        let key_mask = writes.iter().enumerate().filter(|(_, write)| write.key == key);
+        key_mask.fold(0, |bits: WriteSet, (at, _)| bits | 1 << at)
     };
-    let mut at_replica: Vec<Writes> = vec![0; trace.n_replicas.into()];
-    let mut in_message: Vec<Writes> = vec![0; trace.journeys.len()];
-    let mut when_made: Vec<Writes> = vec![0; writes.len()];
+    let mut at_replica: Vec<WriteSet> = vec![0; trace.n_replicas.into()];
+    let mut in_message: Vec<WriteSet> = vec![0; trace.journeys.len()];
+    let mut pasts: Vec<WriteSet> = vec![0; writes.len()];
     for event in &trace.events {
         let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
         let is_sent = matches!(event.what, EventKind::Sent(_));
-        let (at, journey) = (message.0 as usize, &trace.journeys[message.0 as usize]);
-        let Endpoint::Replica(replica) = (if is_sent { journey.from } else { journey.to }) else { continue };
-        let mine = &mut at_replica[usize::from(replica)];
+        let (at, record) = (message.0 as usize, &trace.journeys[message.0 as usize]);
+        let Endpoint::Replica(replica) = (if is_sent { record.from } else { record.to }) else { continue };
+        let replica_past = &mut at_replica[usize::from(replica)];
         let original = original(trace, at);
         match (&trace.parcels[original], is_sent) {
             (Payload::Request(request), false) => {
-                if let Some(place) = place(request.op) {
-                    *mine |= 1 << place | brought(place, writes, &when_made);
-                    when_made[place] = *mine;
+                if let Some(index_of) = index_of(request.op) {
+                    *replica_past |= 1 << index_of | client_past(index_of, writes, &pasts);
+                    pasts[index_of] = *replica_past;
                 }
             }
-            (Payload::Answer(answer), true) if !P::IS_MADE_WHEN_ASKED => {
-                if let Some(place) = place(answer.op) {
-                    when_made[place] = *mine;
+            (Payload::Answer(answer), true) if !P::IS_ORDERED_ON_REQUEST => {
+                if let Some(index_of) = index_of(answer.op) {
+                    pasts[index_of] = *replica_past;
                 }
             }
             (Payload::Peer(content), true) if at == original => {
                 let carried = &mut in_message[at];
-                P::carries(content, &mut |key| *carried |= *mine & of_key(key));
+                P::carried_keys(content, &mut |key| *carried |= *replica_past & key_mask(key));
             }
-            (Payload::Peer(_), false) => *mine |= in_message[original],
+            (Payload::Peer(_), false) => *replica_past |= in_message[original],
             _ => {}
         }
     }
-    when_made
+    pasts
 }
 
 /// Returns the writes that a write's client had already seen, together with their causal pasts.
-fn brought(write: usize, writes: &[&Operation], when_made: &[Writes]) -> Writes {
+fn client_past(write: usize, writes: &[&Operation], pasts: &[WriteSet]) -> WriteSet {
     let (after, is_whole) = (&writes[write].after, matches!(writes[write].action, Command::Write(_)));
     let is_seen = |(_, other): &(usize, &&Operation)| is_whole && after.contains(&other.id);
     let seen = writes.iter().enumerate().filter(is_seen);
-    seen.fold(0, |bits, (at, _)| bits | 1 << at | when_made[at])
+    seen.fold(0, |bits, (at, _)| bits | 1 << at | pasts[at])
 }
 
 /// Returns the index of the original message, following duplicates.
 fn original<P: Protocol>(trace: &Trace<P>, mut at: usize) -> usize {
-    while let Payload::Copy(of) = &trace.parcels[at] {
-        at = of.0 as usize;
+    while let Payload::Copy(source) = &trace.parcels[at] {
+        at = source.0 as usize;
     }
     at
 }

@@ -9,10 +9,10 @@
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
-use super::scenario::Scripted;
-use crate::lab_kit::setting::{Control, Setting, Value, row};
-use crate::platform::query::shortened;
-use crate::platform::query_values::parse_span;
+use super::scenario::SimConfig;
+use crate::lab_kit::setting::{Control, Setting, SettingValue, row};
+use crate::platform::query::truncate;
+use crate::platform::query_values::parse_duration_in;
 
 /// The end of a live run: the latest time that a step may have.
 const END: Tick = faultline_model::scenario::AT_MAX;
@@ -21,16 +21,16 @@ const CHANGES_MAX: usize = faultline_model::scenario::STEPS_MAX;
 
 /// The live-mode part of a scenario.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Live {
+pub struct LiveParams {
     /// How far the run has advanced; `None` in replay mode.
     pub until: Option<Tick>,
     /// Sorted by time.
-    pub changes: Vec<Change>,
+    pub changes: Vec<SettingChange>,
 }
 
 /// A timed setting change in a live run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Change {
+pub struct SettingChange {
     pub at: Tick,
     pub key: &'static str,
     /// The value in its URL form.
@@ -38,93 +38,93 @@ pub struct Change {
 }
 
 /// Returns the `live` setting, which must be the first of the lab's settings.
-pub const fn until<C: Scripted>() -> Setting<C> {
+pub const fn live_setting<C: SimConfig>() -> Setting<C> {
     row("live", "", &Until)
 }
 
 /// Returns the `set` setting, which holds the timed changes.
-pub const fn changes<C: Scripted>() -> Setting<C> {
+pub const fn changes_setting<C: SimConfig>() -> Setting<C> {
     row("set", "", &Changes)
 }
 
 struct Until;
 
-impl<C: Scripted> Value<C> for Until {
+impl<C: SimConfig> SettingValue<C> for Until {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
         match text {
-            "off" => config.script_mut().live.until = None,
+            "off" => config.scenario_mut().live.until = None,
             // Reset to the initial live run. The URL's other parameters are applied afterwards.
-            "on" | "" => *config = begin(),
-            text => config.script_mut().live.until = Some(parse_span(text, Tick::ZERO, END)?),
+            "on" | "" => *config = initial_config(),
+            text => config.scenario_mut().live.until = Some(parse_duration_in(text, Tick::ZERO, END)?),
         }
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        config.script().live.until.map_or_else(|| "off".to_owned(), Tick::compact)
+        config.scenario().live.until.map_or_else(|| "off".to_owned(), Tick::compact)
     }
 
     fn control(&self, _: &C) -> Control {
-        Control::Elsewhere
+        Control::Hidden
     }
 }
 
 struct Changes;
 
-impl<C: Scripted> Value<C> for Changes {
+impl<C: SimConfig> SettingValue<C> for Changes {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
         let changes = text.split(';').filter(|change| !change.trim().is_empty());
-        let mut changes = changes.map(parse::<C>).collect::<Result<Vec<Change>, String>>()?;
+        let mut changes = changes.map(parse::<C>).collect::<Result<Vec<SettingChange>, String>>()?;
         if changes.len() > CHANGES_MAX {
             return Err(format!("expected at most {CHANGES_MAX} changes"));
         }
         changes.sort_by_key(|change| change.at);
-        config.script_mut().live.changes = changes;
+        config.scenario_mut().live.changes = changes;
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        let write = |Change { at, key, value }: &Change| format!("{} {key}={value}", at.compact());
-        config.script().live.changes.iter().map(write).collect::<Vec<_>>().join(";")
+        let write = |SettingChange { at, key, value }: &SettingChange| format!("{} {key}={value}", at.compact());
+        config.scenario().live.changes.iter().map(write).collect::<Vec<_>>().join(";")
     }
 
     fn control(&self, _: &C) -> Control {
-        Control::Elsewhere
+        Control::Hidden
     }
 }
 
-fn parse<C: Scripted>(text: &str) -> Result<Change, String> {
+fn parse<C: SimConfig>(text: &str) -> Result<SettingChange, String> {
     let change = || {
         let (at, change) = text.trim().split_once([' ', '+'])?;
         let (key, value) = change.split_once('=')?;
-        Some((parse_span(at, Tick::ZERO, END).ok()?, key, value))
+        Some((parse_duration_in(at, Tick::ZERO, END).ok()?, key, value))
     };
     let (at, key, value) = change()
-        .ok_or_else(|| format!("expected a time and a setting such as `450ms r=2`, not `{}`", shortened(text)))?;
+        .ok_or_else(|| format!("expected a time and a setting such as `450ms r=2`, not `{}`", truncate(text)))?;
     let setting = C::SETTINGS.iter().find(|setting| setting.key == key && !setting.label.is_empty());
-    let setting = setting.ok_or_else(|| format!("there is no setting `{}` that can move", shortened(key)))?;
+    let setting = setting.ok_or_else(|| format!("there is no setting `{}` that can move", truncate(key)))?;
     let mut config = C::default();
     // Limits may depend on other settings, so they are enforced when the change is applied.
     let value = match setting.value.read(&mut config, value) {
         Ok(()) => setting.value.write(&config),
         Err(_) => value.to_owned(),
     };
-    Ok(Change { at, key: setting.key, value })
+    Ok(SettingChange { at, key: setting.key, value })
 }
 
 /// Returns the configuration in effect at `at`.
-pub fn settled<C: Scripted>(config: &C, at: Tick) -> C {
-    let mut settled = config.clone();
-    for change in config.script().live.changes.iter().filter(|change| change.at <= at) {
-        apply(&mut settled, change);
+pub fn config_at<C: SimConfig>(config: &C, at: Tick) -> C {
+    let mut current = config.clone();
+    for change in config.scenario().live.changes.iter().filter(|change| change.at <= at) {
+        apply(&mut current, change);
     }
-    settled
+    current
 }
 
 /// Returns each successive configuration with the time from which it applies, starting with the initial one.
-pub fn phases<C: Scripted>(config: &C) -> Vec<(Tick, C)> {
+pub fn phases<C: SimConfig>(config: &C) -> Vec<(Tick, C)> {
     let mut all = vec![(Tick::ZERO, config.clone())];
-    for change in &config.script().live.changes {
+    for change in &config.scenario().live.changes {
         let mut next = all[all.len() - 1].1.clone();
         apply(&mut next, change);
         all.push((change.at, next));
@@ -132,7 +132,7 @@ pub fn phases<C: Scripted>(config: &C) -> Vec<(Tick, C)> {
     all
 }
 
-fn apply<C: Scripted>(config: &mut C, change: &Change) {
+fn apply<C: SimConfig>(config: &mut C, change: &SettingChange) {
     let setting = C::SETTINGS.iter().find(|setting| setting.key == change.key);
     if let Some(setting) = setting {
         // A value that the other settings do not allow is ignored.
@@ -141,16 +141,16 @@ fn apply<C: Scripted>(config: &mut C, change: &Change) {
 }
 
 /// Returns the lab's initial live configuration.
-pub fn begin<C: Scripted>() -> C {
-    C::from_query(&crate::platform::query::from_readable(C::LIVING)).0
+pub fn initial_config<C: SimConfig>() -> C {
+    C::from_query(&crate::platform::query::encode_query(C::LIVE_QUERY)).0
 }
 
 /// Returns the initial live configuration with a first user action applied.
-pub fn begin_with<C: Scripted>(action: Action) -> C {
-    let mut config: C = begin();
-    let script = config.script_mut();
-    let at = script.live.until.unwrap_or_default() + Tick(100);
-    script.steps.push(Step::once(at, action));
-    script.live.until = Some(at);
+pub fn initial_config_with<C: SimConfig>(action: Action) -> C {
+    let mut config: C = initial_config();
+    let scenario = config.scenario_mut();
+    let at = scenario.live.until.unwrap_or_default() + Tick(100);
+    scenario.steps.push(Step::once(at, action));
+    scenario.live.until = Some(at);
     config
 }

@@ -1,83 +1,83 @@
 //! The shape in which each protocol's message types are drawn.
 
-use crate::viz::cluster::{Kind, Shape};
+use crate::viz::cluster::{MessageStyle, Shape};
 
 /// Returns the style of a request or one-way message.
-const fn ask(word: &'static str, shape: Shape) -> Kind {
-    Kind { word, shape, is_answer: false }
+const fn request(label: &'static str, shape: Shape) -> MessageStyle {
+    MessageStyle { label, shape, is_reply: false }
 }
 
 /// Returns the style of a reply.
-const fn answer(word: &'static str, shape: Shape) -> Kind {
-    Kind { word, shape, is_answer: true }
+const fn reply(label: &'static str, shape: Shape) -> MessageStyle {
+    MessageStyle { label, shape, is_reply: true }
 }
 
 /// Leaderless replication.
-pub const LEADERLESS: &[Kind] = &[
-    ask("Store", Shape::Circle),
-    answer("Stored", Shape::Circle),
-    ask("Fetch", Shape::Diamond),
-    answer("Fetched", Shape::Diamond),
-    ask("Repair", Shape::Triangle),
-    ask("Keep", Shape::Hexagon),
-    answer("Kept", Shape::Hexagon),
-    ask("HandOff", Shape::Triangle),
-    answer("HandedOff", Shape::Triangle),
+pub const LEADERLESS: &[MessageStyle] = &[
+    request("Store", Shape::Circle),
+    reply("Stored", Shape::Circle),
+    request("Fetch", Shape::Diamond),
+    reply("Fetched", Shape::Diamond),
+    request("Repair", Shape::Triangle),
+    request("Keep", Shape::Hexagon),
+    reply("Kept", Shape::Hexagon),
+    request("HandOff", Shape::Triangle),
+    reply("HandedOff", Shape::Triangle),
 ];
 
 /// Majority consensus (CASPaxos).
-pub const CONSENSUS: &[Kind] = &[
-    ask("Prepare", Shape::Diamond),
-    answer("Promise", Shape::Diamond),
-    ask("Accept", Shape::Circle),
-    answer("Accepted", Shape::Circle),
-    answer("Nack", Shape::Hexagon),
+pub const CONSENSUS: &[MessageStyle] = &[
+    request("Prepare", Shape::Diamond),
+    reply("Promise", Shape::Diamond),
+    request("Accept", Shape::Circle),
+    reply("Accepted", Shape::Circle),
+    reply("Nack", Shape::Hexagon),
 ];
 
 /// Single-leader replication.
-pub const SINGLE_LEADER: &[Kind] = &[
-    ask("Forward", Shape::Diamond),
-    ask("Append", Shape::Circle),
-    answer("Appended", Shape::Circle),
-    ask("Ping", Shape::Triangle),
-    answer("Pong", Shape::Triangle),
-    ask("Canvass", Shape::Hexagon),
-    answer("Position", Shape::Hexagon),
-    ask("Promote", Shape::Star),
-    ask("NewLeader", Shape::Star),
-    answer("Stale", Shape::Star),
+pub const SINGLE_LEADER: &[MessageStyle] = &[
+    request("Forward", Shape::Diamond),
+    request("Append", Shape::Circle),
+    reply("Appended", Shape::Circle),
+    request("Ping", Shape::Triangle),
+    reply("Pong", Shape::Triangle),
+    request("Canvass", Shape::Hexagon),
+    reply("Position", Shape::Hexagon),
+    request("Promote", Shape::Star),
+    request("NewLeader", Shape::Star),
+    reply("Stale", Shape::Star),
 ];
 
 /// Multi-leader replication.
-pub const MULTI_LEADER: &[Kind] = &[
-    ask("Forward", Shape::Diamond),
-    ask("Append", Shape::Circle),
-    answer("Appended", Shape::Circle),
-    ask("Update", Shape::Triangle),
-    answer("Updated", Shape::Triangle),
+pub const MULTI_LEADER: &[MessageStyle] = &[
+    request("Forward", Shape::Diamond),
+    request("Append", Shape::Circle),
+    reply("Appended", Shape::Circle),
+    request("Update", Shape::Triangle),
+    reply("Updated", Shape::Triangle),
 ];
 
 /// Raft.
-pub const RAFT: &[Kind] = &[
-    ask("Forward", Shape::Diamond),
-    ask("AppendEntries", Shape::Circle),
-    answer("Appended", Shape::Circle),
-    answer("Refused", Shape::Circle),
-    ask("Heartbeat", Shape::Triangle),
-    answer("Heard", Shape::Triangle),
-    ask("RequestVote", Shape::Hexagon),
-    answer("Vote", Shape::Hexagon),
-    ask("PreVote", Shape::Star),
-    answer("PreVoted", Shape::Star),
+pub const RAFT: &[MessageStyle] = &[
+    request("Forward", Shape::Diamond),
+    request("AppendEntries", Shape::Circle),
+    reply("Appended", Shape::Circle),
+    reply("Refused", Shape::Circle),
+    request("Heartbeat", Shape::Triangle),
+    reply("Heard", Shape::Triangle),
+    request("RequestVote", Shape::Hexagon),
+    reply("Vote", Shape::Hexagon),
+    request("PreVote", Shape::Star),
+    reply("PreVoted", Shape::Star),
 ];
 
 /// Membership and failure detection.
-pub const MEMBERSHIP: &[Kind] = &[
-    ask("Ping", Shape::Triangle),
-    answer("Ack", Shape::Triangle),
-    ask("Try", Shape::Diamond),
-    ask("News", Shape::Circle),
-    ask("Heartbeat", Shape::Hexagon),
+pub const MEMBERSHIP: &[MessageStyle] = &[
+    request("Ping", Shape::Triangle),
+    reply("Ack", Shape::Triangle),
+    request("Try", Shape::Diamond),
+    request("News", Shape::Circle),
+    request("Heartbeat", Shape::Hexagon),
 ];
 
 #[cfg(test)]
@@ -86,9 +86,9 @@ mod tests {
     use crate::viz::captions::has_phrase;
 
     #[test]
-    fn what_messages_say_is_told_in_plain_words() {
+    fn every_message_type_has_a_caption() {
         let all = [LEADERLESS, CONSENSUS, SINGLE_LEADER, MULTI_LEADER, RAFT, MEMBERSHIP];
-        let untold = all.into_iter().flatten().filter(|kind| !has_phrase(kind.word));
-        assert_eq!(untold.map(|kind| kind.word).collect::<Vec<_>>(), [""; 0]);
+        let missing = all.into_iter().flatten().filter(|style| !has_phrase(style.label));
+        assert_eq!(missing.map(|style| style.label).collect::<Vec<_>>(), [""; 0]);
     }
 }

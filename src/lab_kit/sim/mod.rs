@@ -15,11 +15,13 @@ pub mod strings;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use faultline_model::checks::{Finding, Past, Property, Verdict, Violation, acked_write_lost, judge_awaiting};
+use faultline_model::checks::{
+    Finding, Property, Verdict, Violation, WriteOrder, acked_write_lost, check_with_awaited,
+};
 use faultline_model::history::Command;
 use faultline_model::ids::OpId;
-use faultline_model::prng::{Fnv1a, short_name};
-use faultline_model::protocol::{Holding, Origin, Protocol};
+use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_model::protocol::{Origin, Protocol, StoredValue};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::{Run, Setup, run, run_until};
@@ -29,21 +31,21 @@ use faultline_model::world::{Run, Setup, run, run_until};
 pub struct Experiment {
     pub recording: Rc<dyn Recording>,
     /// Each replica's final stored values, and whether it is up.
-    pub replicas: Rc<[(Vec<Holding>, bool)]>,
-    basis: Rc<Basis>,
+    pub replicas: Rc<[(Vec<StoredValue>, bool)]>,
+    check_inputs: Rc<CheckInputs>,
     /// Computed on demand, because the visualisation renders before the chunk with the checkers has loaded.
     verdicts: Rc<OnceCell<Vec<Verdict>>>,
     /// Whether concurrent writes to a key merge into one value where possible. Otherwise they are siblings, even if
     /// their values are equal.
-    pub is_united: bool,
+    pub merges: bool,
 }
 
 /// Protocol-specific facts about the final state, which the checkers need.
-struct Basis {
+struct CheckInputs {
     /// The state that each write was based on.
     origins: Vec<Origin>,
     /// Values that become available again when crashed replicas restart, if the others wait for them.
-    awaited: Vec<Holding>,
+    awaited: Vec<StoredValue>,
     /// Number of replicas that store every key.
     n_homes: usize,
 }
@@ -51,14 +53,14 @@ struct Basis {
 impl Experiment {
     /// Returns the verdicts on all standard properties.
     pub fn verdicts(&self) -> &[Verdict] {
-        self.judged_also(Vec::new)
+        self.verdicts_with(Vec::new)
     }
 
     /// Like [`Self::verdicts`], with lab-specific verdicts appended. The first call of either decides what is cached.
-    pub fn judged_also(&self, more: impl FnOnce() -> Vec<Verdict>) -> &[Verdict] {
+    pub fn verdicts_with(&self, more: impl FnOnce() -> Vec<Verdict>) -> &[Verdict] {
         self.verdicts.get_or_init(|| {
-            let Basis { origins, awaited, n_homes } = &*self.basis;
-            let mut verdicts = judge_awaiting(&*self.recording, origins, &self.replicas, awaited, *n_homes);
+            let CheckInputs { origins, awaited, n_homes } = &*self.check_inputs;
+            let mut verdicts = check_with_awaited(&*self.recording, origins, &self.replicas, awaited, *n_homes);
             verdicts.extend(more());
             verdicts
         })
@@ -68,44 +70,44 @@ impl Experiment {
     /// until the verdicts have been computed.
     ///
     /// A lost write that no server has counts from its acknowledgement.
-    pub fn wrong(&self) -> Vec<(OpId, Tick)> {
-        let wrongs = |verdict: &&Verdict| {
+    pub fn violating_ops(&self) -> Vec<(OpId, Tick)> {
+        let is_client_visible = |verdict: &&Verdict| {
             // These violations are properties of the whole history or cluster, not of one client's operation.
             !matches!(verdict.property, Property::Linearizable | Property::Converged | Property::OneLeader)
         };
-        let verdicts = self.verdicts.get().into_iter().flatten().filter(wrongs);
+        let verdicts = self.verdicts.get().into_iter().flatten().filter(is_client_visible);
         let wrong =
             verdicts.flat_map(|verdict| verdict.violations.iter().map(|violation| (verdict.property, violation)));
-        let seen = |(property, violation): (Property, &Violation)| {
+        let visible_at = |(property, violation): (Property, &Violation)| {
             let op = *violation.operations.first()?;
             let operation = self.recording.operations().get(op.0 as usize)?;
             let is_lost = property == Property::NoAckedWriteLost && matches!(operation.action, Command::Write(_));
             Some((op, operation.returned.filter(|_| is_lost).unwrap_or(violation.at)))
         };
-        wrong.filter_map(seen).collect()
+        wrong.filter_map(visible_at).collect()
     }
 
     /// Runs a scenario. The first `n_homes` replicas store every key; the others store only hints.
-    pub fn of<P: Protocol + 'static>(protocol: &P, setup: &Setup, n_homes: u8) -> Experiment {
-        Experiment::after(protocol, run(protocol, setup), n_homes)
+    pub fn simulate<P: Protocol + 'static>(protocol: &P, setup: &Setup, n_homes: u8) -> Experiment {
+        Experiment::from_run(protocol, run(protocol, setup), n_homes)
     }
 
     /// Wraps a finished run.
-    pub fn after<P: Protocol + 'static>(protocol: &P, done: Run<P>, n_homes: u8) -> Experiment {
-        let replicas = done.held(protocol);
-        let (origins, awaited) = (done.origins(protocol), protocol.awaited(&done.replicas));
-        let basis = Rc::new(Basis { origins, awaited, n_homes: n_homes.into() });
-        let recording: Rc<dyn Recording> = Rc::new(done.trace);
-        Experiment { recording, replicas: replicas.into(), basis, verdicts: Rc::default(), is_united: false }
+    pub fn from_run<P: Protocol + 'static>(protocol: &P, finished: Run<P>, n_homes: u8) -> Experiment {
+        let replicas = finished.stored_values(protocol);
+        let (origins, awaited) = (finished.origins(protocol), protocol.awaited(&finished.replicas));
+        let check_inputs = Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() });
+        let recording: Rc<dyn Recording> = Rc::new(finished.trace);
+        Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
     }
 
     /// Sets whether the protocol merges concurrent writes.
-    pub fn united(self, is_united: bool) -> Experiment {
-        Experiment { is_united, ..self }
+    pub fn with_merging(self, merges: bool) -> Experiment {
+        Experiment { merges, ..self }
     }
 
     /// Returns the verdict on a property only if the verdicts have already been computed.
-    pub fn judged(&self, property: Property) -> Option<&Verdict> {
+    pub fn cached_verdict(&self, property: Property) -> Option<&Verdict> {
         self.verdicts.get()?.iter().find(|verdict| verdict.property == property)
     }
 
@@ -115,36 +117,41 @@ impl Experiment {
     }
 
     /// Returns the acknowledged writes that are not lost but cannot be read until crashed servers restart.
-    pub fn out_of_reach(&self) -> Vec<OpId> {
-        let Basis { origins, awaited, .. } = &*self.basis;
-        acked_write_lost::out_of_reach(&Past::of(self.recording.operations()), origins, &self.replicas, awaited)
+    pub fn unreachable_writes(&self) -> Vec<OpId> {
+        let CheckInputs { origins, awaited, .. } = &*self.check_inputs;
+        acked_write_lost::unavailable_writes(
+            &WriteOrder::new(self.recording.operations()),
+            origins,
+            &self.replicas,
+            awaited,
+        )
     }
 
     /// Returns whether an acknowledged write is lost if the crashed servers never restart.
-    pub fn loses_for_good(&self) -> bool {
-        self.breaks(Property::NoAckedWriteLost) || !self.out_of_reach().is_empty()
+    pub fn loses_write_without_restart(&self) -> bool {
+        self.violates(Property::NoAckedWriteLost) || !self.unreachable_writes().is_empty()
     }
 
     /// Returns whether the run violates a property.
-    pub fn breaks(&self, property: Property) -> bool {
+    pub fn violates(&self, property: Property) -> bool {
         self.verdict(property).is_some_and(|verdict| verdict.finding == Finding::Violated)
     }
 }
 
 /// Combines the fingerprints of several runs. A single run keeps its own.
 pub fn fingerprint<'a>(experiments: impl Iterator<Item = &'a Experiment>) -> String {
-    let mut names: Vec<String> = experiments.map(|experiment| experiment.recording.fingerprint()).collect();
-    if names.len() == 1 {
-        return names.remove(0);
+    let mut fingerprints: Vec<String> = experiments.map(|experiment| experiment.recording.fingerprint()).collect();
+    if fingerprints.len() == 1 {
+        return fingerprints.remove(0);
     }
     let mut hash = Fnv1a::default();
-    names.iter().for_each(|name| hash.bytes(name.as_bytes()));
-    short_name(hash.mixed())
+    fingerprints.iter().for_each(|fingerprint| hash.bytes(fingerprint.as_bytes()));
+    base32_id(hash.finalize())
 }
 
 /// Returns each replica's stored values at `at`, and whether it is up.
-pub fn held_at<P: Protocol>(protocol: &P, setup: &Setup, at: Tick) -> Vec<(Vec<Holding>, bool)> {
-    run_until(protocol, setup, at).held(protocol)
+pub fn stored_at<P: Protocol>(protocol: &P, setup: &Setup, at: Tick) -> Vec<(Vec<StoredValue>, bool)> {
+    run_until(protocol, setup, at).stored_values(protocol)
 }
 
 /// Compares by identity, because comparing whole traces would cost more than rendering them.

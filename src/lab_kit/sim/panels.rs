@@ -1,22 +1,22 @@
 //! Helpers shared by the replay pages of simulator labs: verdict lines, stored values and forking at the playhead.
 
-use faultline_model::checks::availability::{Shares, shares};
+use faultline_model::checks::availability::{RequestCounts, request_counts};
 use faultline_model::checks::{Finding, Property, Verdict};
-use faultline_model::protocol::Holding;
+use faultline_model::protocol::StoredValue;
 use faultline_model::scenario::{Action, Step};
 
 use super::{Experiment, strings};
 use crate::lab_kit::sim::step_editor::fork;
-use crate::viz::captions::named;
+use crate::viz::captions::with_display_names;
 use crate::viz::playback::Playhead;
-use crate::viz::verdicts::{Standing, VerdictLine};
+use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 /// Returns the verdicts in display order: violated first, untested last.
-pub fn ranked(experiment: &Experiment) -> Vec<&Verdict> {
-    let rank = |verdict: &Verdict| match standing(experiment, verdict) {
-        Standing::Broken => 0,
-        Standing::Kept | Standing::Undecided => 1,
-        Standing::NotTested => 2,
+pub fn sorted_verdicts(experiment: &Experiment) -> Vec<&Verdict> {
+    let rank = |verdict: &Verdict| match verdict_status(experiment, verdict) {
+        VerdictStatus::Violated => 0,
+        VerdictStatus::Holds | VerdictStatus::Undecided => 1,
+        VerdictStatus::NotTested => 2,
     };
     let mut ranked: Vec<&Verdict> = Vec::new();
     for verdict in experiment.verdicts() {
@@ -27,59 +27,59 @@ pub fn ranked(experiment: &Experiment) -> Vec<&Verdict> {
 
 /// Returns the verdicts in display order as lines, each with the time of its first violation.
 pub fn verdict_lines(experiment: &Experiment) -> Vec<VerdictLine> {
-    let remarks = strings::remarks(experiment);
-    ranked(experiment).into_iter().map(|verdict| verdict_line(experiment, verdict, &remarks)).collect()
+    let remarks = strings::caveats(experiment);
+    sorted_verdicts(experiment).into_iter().map(|verdict| verdict_line(experiment, verdict, &remarks)).collect()
 }
 
-fn standing(experiment: &Experiment, verdict: &Verdict) -> Standing {
+fn verdict_status(experiment: &Experiment, verdict: &Verdict) -> VerdictStatus {
     match verdict.finding {
-        Finding::Violated => Standing::Broken,
-        _ if !verdict.is_tested(experiment.recording.operations()) => Standing::NotTested,
-        Finding::Holds => Standing::Kept,
-        Finding::Undecided => Standing::Undecided,
+        Finding::Violated => VerdictStatus::Violated,
+        _ if !verdict.is_tested(experiment.recording.operations()) => VerdictStatus::NotTested,
+        Finding::Holds => VerdictStatus::Holds,
+        Finding::Undecided => VerdictStatus::Undecided,
     }
 }
 
 fn verdict_line(experiment: &Experiment, verdict: &Verdict, remarks: &[(Property, String)]) -> VerdictLine {
-    let (first, standing) = (verdict.violations.first(), standing(experiment, verdict));
+    let (first, status) = (verdict.violations.first(), verdict_status(experiment, verdict));
     let sentence = match first {
         Some(first) => {
             let others = strings::and_others(verdict.violations.len() - 1);
             format!("{}{others}.", first.sentence(experiment.recording.operations()))
         }
-        None if standing == Standing::NotTested => strings::untested(verdict.property).to_owned(),
-        None => strings::promise(verdict.property).to_owned(),
+        None if status == VerdictStatus::NotTested => strings::untested(verdict.property).to_owned(),
+        None => strings::guarantee(verdict.property).to_owned(),
     };
     let remarks = remarks.iter().filter(|(property, _)| *property == verdict.property);
     let sentence = remarks.fold(sentence, |so_far, (_, remark)| format!("{so_far} {remark}"));
     let mut name = strings::property(verdict.property).to_owned();
-    if verdict.property == Property::Available && standing == Standing::Kept && !answers_all(experiment) {
+    if verdict.property == Property::Available && status == VerdictStatus::Holds && !answers_all(experiment) {
         name.push_str(strings::BUT_CRASHED);
     }
-    VerdictLine { name, standing, sentence, show_at: first.map(|first| first.at) }
+    VerdictLine { name, status, sentence, show_at: first.map(|first| first.at) }
 }
 
 fn answers_all(experiment: &Experiment) -> bool {
-    let Shares { n_asked, n_answered, .. } = shares(&*experiment.recording);
+    let RequestCounts { n_asked, n_answered, .. } = request_counts(&*experiment.recording);
     n_asked == n_answered
 }
 
 /// Formats each replica's values as short lines: `x=2`, or `x=2 for B` for a hint.
-pub fn held_lines(replicas: &[(Vec<Holding>, bool)]) -> Vec<Vec<String>> {
-    let line = |holding: &Holding| match holding.is_hint {
-        true => format!("{}={} {}", holding.key, holding.value, named(&holding.about)),
-        false => strings::holding(holding),
+pub fn stored_lines(replicas: &[(Vec<StoredValue>, bool)]) -> Vec<Vec<String>> {
+    let line = |entry: &StoredValue| match entry.is_hint {
+        true => format!("{}={} {}", entry.key, entry.value, with_display_names(&entry.about)),
+        false => strings::stored_value(entry),
     };
-    replicas.iter().map(|(holdings, _)| holdings.iter().map(line).collect()).collect()
+    replicas.iter().map(|(stored, _)| stored.iter().map(line).collect()).collect()
 }
 
 /// Formats each replica's values with their protocol metadata, for the replica table.
-pub fn held_details(replicas: &[(Vec<Holding>, bool)]) -> Vec<Vec<String>> {
-    let detail = |holding: &Holding| format!("{}={} ({})", holding.key, holding.value, holding.about);
-    replicas.iter().map(|(holdings, _)| holdings.iter().map(detail).collect()).collect()
+pub fn stored_details(replicas: &[(Vec<StoredValue>, bool)]) -> Vec<Vec<String>> {
+    let detail = |entry: &StoredValue| format!("{}={} ({})", entry.key, entry.value, entry.about);
+    replicas.iter().map(|(stored, _)| stored.iter().map(detail).collect()).collect()
 }
 
 /// Forks the steps with an action at the playhead. Returns them unchanged if that would exceed a limit.
-pub fn forked(steps: &[Step], playhead: &Playhead, deed: Action) -> Vec<Step> {
-    fork(steps, playhead.at, deed).unwrap_or_else(|_| steps.to_vec())
+pub fn forked(steps: &[Step], playhead: &Playhead, action: Action) -> Vec<Step> {
+    fork(steps, playhead.at, action).unwrap_or_else(|_| steps.to_vec())
 }

@@ -3,84 +3,84 @@
 use faultline_model::scenario::{Action, Step, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 
-use super::live_params::Live;
+use super::live_params::LiveParams;
 use super::strings;
-use crate::lab_kit::setting::{Config, Control, Setting, Value, row};
-use crate::platform::query_values::{parse_seed, parse_span, said_of};
+use crate::lab_kit::setting::{Config, Control, Setting, SettingValue, row};
+use crate::platform::query_values::{parse_duration_in, parse_seed, step_error_message};
 
 /// The part of the configuration that all simulator labs share.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Script {
+pub struct Scenario {
     pub seed: u64,
     pub steps: Vec<Step>,
     /// Initial playhead position; `None` for the lab's default.
     pub at: Option<Tick>,
     /// The run's fingerprint at the time the permalink was created.
     pub trace: Option<String>,
-    pub live: Live,
+    pub live: LiveParams,
 }
 
 /// The configuration of a simulator lab.
-pub trait Scripted: Config + Default {
+pub trait SimConfig: Config + Default {
     /// The unencoded query string of the initial live run ([`crate::lab_kit::live`]).
-    const LIVING: &'static str;
+    const LIVE_QUERY: &'static str;
 
-    fn script(&self) -> &Script;
-    fn script_mut(&mut self) -> &mut Script;
+    fn scenario(&self) -> &Scenario;
+    fn scenario_mut(&mut self) -> &mut Scenario;
 
     /// Returns the number of replicas.
     fn n_replicas(&self) -> u8;
 
     /// Returns the default playhead position in a run that ends at `end`.
-    fn opening(&self, end: Tick) -> Tick;
+    fn default_playhead(&self, end: Tick) -> Tick;
 
     /// Returns the initial playhead position: the URL's, or else the default.
-    fn shown_at(&self, end: Tick) -> Tick {
-        self.script().at.unwrap_or_else(|| self.opening(end)).min(end)
+    fn initial_playhead(&self, end: Tick) -> Tick {
+        self.scenario().at.unwrap_or_else(|| self.default_playhead(end)).min(end)
     }
 
     /// Returns a copy without the playhead and fingerprint, which do not affect the run.
-    fn timeless(&self) -> Self {
+    fn without_playhead(&self) -> Self {
         let mut config = self.clone();
-        (config.script_mut().at, config.script_mut().trace) = (None, None);
+        (config.scenario_mut().at, config.scenario_mut().trace) = (None, None);
         config
     }
 }
 
-impl Script {
+impl Scenario {
     /// Creates a lab's default scenario from its default steps.
-    pub fn of(steps: &str) -> Script {
-        Script { seed: 1, steps: parse_steps(steps).0, at: None, trace: None, live: Live::default() }
+    pub fn from_steps(steps: &str) -> Scenario {
+        Scenario { seed: 1, steps: parse_steps(steps).0, at: None, trace: None, live: LiveParams::default() }
     }
 }
 
 // --- Settings that end every simulator lab's list
 
 /// Returns the `seed` setting.
-pub const fn seed<C: Scripted>() -> Setting<C> {
-    row("seed", strings::SEED, &ScriptSeed)
+pub const fn seed<C: SimConfig>() -> Setting<C> {
+    row("seed", strings::SEED, &SeedValue)
 }
 
 /// Returns the `do` setting, which holds the steps.
-pub const fn steps<C: Scripted>() -> Setting<C> {
-    row("do", strings::STEPS, &ScriptSteps)
+pub const fn steps<C: SimConfig>() -> Setting<C> {
+    row("do", strings::STEPS, &StepsValue)
 }
 
 /// Returns the `at` setting, the playhead position. It only affects the view, so it cannot be locked.
-pub const fn at<C: Scripted>() -> Setting<C> {
-    row("at", "", &ScriptAt)
+pub const fn at<C: SimConfig>() -> Setting<C> {
+    row("at", "", &PlayheadValue)
 }
 
-struct ScriptSeed;
+struct SeedValue;
 
-impl<C: Scripted> Value<C> for ScriptSeed {
+impl<C: SimConfig> SettingValue<C> for SeedValue {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        config.script_mut().seed = parse_seed(text)?;
+        config.scenario_mut().seed = parse_seed(text)?;
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        config.script().seed.to_string()
+        config.scenario().seed.to_string()
     }
 
     fn control(&self, _: &C) -> Control {
@@ -88,68 +88,69 @@ impl<C: Scripted> Value<C> for ScriptSeed {
     }
 }
 
-struct ScriptSteps;
+struct StepsValue;
 
-impl<C: Scripted> Value<C> for ScriptSteps {
+impl<C: SimConfig> SettingValue<C> for StepsValue {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        let (steps, bad) = parse_steps(text);
-        if let Some(bad) = bad.first() {
-            return Err(said_of(bad));
+        let (steps, errors) = parse_steps(text);
+        if let Some(errors) = errors.first() {
+            return Err(step_error_message(errors));
         }
-        config.script_mut().steps = steps;
+        config.scenario_mut().steps = steps;
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        write_steps(&config.script().steps)
+        write_steps(&config.scenario().steps)
     }
 
     fn control(&self, _: &C) -> Control {
-        Control::Elsewhere
+        Control::Hidden
     }
 
     /// Warns about each invalid step and keeps the rest. Steps that name a nonexistent replica are kept too, so that
     /// they apply again when the cluster grows.
-    fn take(&self, config: &mut C, text: &str, note: &mut dyn FnMut(String)) {
-        let (steps, bad) = parse_steps(text);
-        config.script_mut().steps = steps;
-        bad.iter().map(said_of).for_each(note);
+    fn read_lenient(&self, config: &mut C, text: &str, warn: &mut dyn FnMut(String)) {
+        let (steps, errors) = parse_steps(text);
+        config.scenario_mut().steps = steps;
+        errors.iter().map(step_error_message).for_each(warn);
     }
 }
 
 /// Returns a warning for each step that names a nonexistent replica.
-pub fn missing(steps: &[Step], n_replicas: u8) -> Vec<String> {
-    let warning = |step: &Step| Some(strings::missing(step, step.missing(n_replicas)?, n_replicas));
+pub fn missing_replica_warnings(steps: &[Step], n_replicas: u8) -> Vec<String> {
+    let warning = |step: &Step| Some(strings::missing_replica(step, step.unknown_replica(n_replicas)?, n_replicas));
     steps.iter().filter_map(warning).collect()
 }
 
-struct ScriptAt;
+struct PlayheadValue;
 
 /// The latest playhead position that a URL may give.
 const AT_MAX: Tick = Tick(600_000_000);
 
-impl<C: Scripted> Value<C> for ScriptAt {
+impl<C: SimConfig> SettingValue<C> for PlayheadValue {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        config.script_mut().at = match text {
+        config.scenario_mut().at = match text {
             "off" => None,
-            text => {
-                Some(parse_span(text, Tick::ZERO, AT_MAX).map_err(|why| format!("{why}; used the opening instead"))?)
-            }
+            text => Some(
+                parse_duration_in(text, Tick::ZERO, AT_MAX)
+                    .map_err(|error| format!("{error}; used the opening instead"))?,
+            ),
         };
         Ok(())
     }
 
     fn write(&self, config: &C) -> String {
-        config.script().at.map(Tick::compact).unwrap_or_default()
+        config.scenario().at.map(Tick::compact).unwrap_or_default()
     }
 
     fn control(&self, _: &C) -> Control {
-        Control::Elsewhere
+        Control::Hidden
     }
 
-    fn take(&self, config: &mut C, text: &str, note: &mut dyn FnMut(String)) {
-        if let Err(why) = self.read(config, text) {
-            note(why);
+    fn read_lenient(&self, config: &mut C, text: &str, warn: &mut dyn FnMut(String)) {
+        if let Err(error) = self.read(config, text) {
+            warn(error);
         }
     }
 }

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::{AT_MAX, Action, STEPS_MAX, Step, StepError, Wait, ms, parse_steps};
+use faultline_model::scenario::{AT_MAX, Action, HoldTarget, STEPS_MAX, Step, StepError, ms, parse_steps};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::ui::text_field::{Given, Read, TextField};
+use crate::ui::text_field::{InputValue, TextField, Validator};
 use crate::ui::widgets::message;
 use crate::viz::playback::Playhead;
 use crate::viz::strings;
 
 /// Maximum number of errors listed at once.
-const FAULTS_MAX: usize = 4;
+const ERRORS_MAX: usize = 4;
 
 /// Receives the edited steps, and whether the edit continues a burst of typing.
 pub type OnSteps = Callback<(Vec<Step>, bool)>;
@@ -24,83 +24,83 @@ pub type OnSteps = Callback<(Vec<Step>, bool)>;
 ///
 /// # Errors
 /// Fails if there would be too many steps, or if `at` exceeds the latest allowed time.
-pub fn fork(steps: &[Step], at: Tick, deed: Action) -> Result<Vec<Step>, StepError> {
-    let is_request = |deed: &Action| matches!(deed, Action::Ask(_));
-    let adds_fault = !is_request(&deed);
+pub fn fork(steps: &[Step], at: Tick, action: Action) -> Result<Vec<Step>, StepError> {
+    let is_request = |action: &Action| matches!(action, Action::Ask(_));
+    let adds_fault = !is_request(&action);
     let stays = |step: &&Step| is_request(&step.deed) || !adds_fault && !names_message(&step.deed);
     if at > AT_MAX {
         return Err(StepError::Limit(ms(at)));
     }
     let mut forked: Vec<Step> = steps.iter().filter(|step| step.at <= at).cloned().collect();
-    forked.push(Step::once(at, deed));
+    forked.push(Step::once(at, action));
     forked.extend(steps.iter().filter(|step| step.at > at).filter(stays).cloned());
     if forked.len() > STEPS_MAX { Err(StepError::TooMany) } else { Ok(forked) }
 }
 
 /// Returns whether the action refers to a message by id.
-fn names_message(deed: &Action) -> bool {
-    match deed {
+fn names_message(action: &Action) -> bool {
+    match action {
         Action::Drop(_) | Action::Duplicate(_) => true,
-        Action::Hold(wait) | Action::Release(Some(wait)) => matches!(wait, Wait::Message(_)),
+        Action::Hold(wait) | Action::Release(Some(wait)) => matches!(wait, HoldTarget::Message(_)),
         _ => false,
     }
 }
 
 /// Validates parsed steps, and returns one message per problem.
-pub type Objects = Rc<dyn Fn(&[Step]) -> Vec<String>>;
+pub type StepValidator = Rc<dyn Fn(&[Step]) -> Vec<String>>;
 
 /// Renders the steps as a list with seek and remove buttons, and as editable text.
-pub fn steps_editor(steps: &[Step], playhead: &Playhead, objects: Objects, on_steps: &OnSteps) -> Html {
-    let item = |(place, step): (usize, &Step)| step_line(place, step, steps, playhead, on_steps);
+pub fn steps_editor(steps: &[Step], playhead: &Playhead, validate: StepValidator, on_steps: &OnSteps) -> Html {
+    let item = |(index, step): (usize, &Step)| step_line(index, step, steps, playhead, on_steps);
     html! {
         <div class="steps">
             <p class="hint" hidden={!steps.is_empty()}>{ strings::NO_STEPS }</p>
             <ol>{ for steps.iter().enumerate().map(item) }</ol>
-            { faults(&objects(steps)) }
-            { text_twin(steps, objects, on_steps) }
+            { error_list(&validate(steps)) }
+            { text_editor(steps, validate, on_steps) }
         </div>
     }
 }
 
-fn step_line(place: usize, step: &Step, steps: &[Step], playhead: &Playhead, on_steps: &OnSteps) -> Html {
+fn step_line(index: usize, step: &Step, steps: &[Step], playhead: &Playhead, on_steps: &OnSteps) -> Html {
     let go = {
         let (playhead, at) = (playhead.clone(), step.at);
-        Callback::from(move |_| playhead.go(at))
+        Callback::from(move |_| playhead.seek(at))
     };
     let remove = {
         let (on_steps, steps) = (on_steps.clone(), steps.to_vec());
         Callback::from(move |_| {
             let mut left = steps.clone();
-            left.remove(place);
+            left.remove(index);
             on_steps.emit((left, false));
         })
     };
     let text = step.to_string();
-    let (time, deed) = text.split_once(' ').unwrap_or((&text, ""));
+    let (time, action) = text.split_once(' ').unwrap_or((&text, ""));
     let is_past = step.at <= playhead.at;
     html! {
-        <li key={place} class={if is_past { "" } else { "later" }}>
+        <li key={index} class={if is_past { "" } else { "later" }}>
             <span class="time">{ time.to_owned() }</span>
-            <span class="deed">{ deed.to_owned() }</span>
+            <span class="deed">{ action.to_owned() }</span>
             <button type="button" onclick={go} aria-label={strings::go_to_step(&text)}>{ strings::GO_THERE }</button>
             <button type="button" onclick={remove} aria-label={strings::remove_step(&text)}>{ "×" }</button>
         </li>
     }
 }
 
-fn text_twin(steps: &[Step], objects: Objects, on_steps: &OnSteps) -> Html {
-    let read: Read = Rc::new(move |text: &str| {
+fn text_editor(steps: &[Step], validate: StepValidator, on_steps: &OnSteps) -> Html {
+    let read: Validator = Rc::new(move |text: &str| {
         let (steps, bad) = parse_steps(text);
-        let wrong: Vec<String> = bad.iter().map(strings::bad_step).chain(objects(&steps)).collect();
-        if wrong.is_empty() { Ok(lines(&steps)) } else { Err(faults(&wrong)) }
+        let errors: Vec<String> = bad.iter().map(strings::bad_step).chain(validate(&steps)).collect();
+        if errors.is_empty() { Ok(lines(&steps)) } else { Err(error_list(&errors)) }
     });
-    let on_give = {
+    let on_input = {
         let on_steps = on_steps.clone();
-        Callback::from(move |given: Given| on_steps.emit((parse_steps(&given.text).0, given.is_gesture)))
+        Callback::from(move |input: InputValue| on_steps.emit((parse_steps(&input.text).0, input.is_gesture)))
     };
     html! {
-        <TextField id="steps" label={strings::STEPS_TEXT} hint={strings::STEPS_HINT} value={lines(steps)} {read} {on_give}
-            is_long=true />
+        <TextField id="steps" label={strings::STEPS_TEXT} hint={strings::STEPS_HINT} value={lines(steps)} validate={read} {on_input}
+            is_multiline=true />
     }
 }
 
@@ -117,16 +117,16 @@ pub fn lines(steps: &[Step]) -> String {
 }
 
 /// Renders the first few error messages.
-fn faults(wrong: &[String]) -> Html {
-    if wrong.is_empty() {
+fn error_list(errors: &[String]) -> Html {
+    if errors.is_empty() {
         return Html::default();
     }
-    let fault = |(place, wrong): (usize, &String)| html! { <li key={place}>{ message(wrong) }</li> };
-    let n_more = wrong.len().saturating_sub(FAULTS_MAX);
+    let error_item = |(index, errors): (usize, &String)| html! { <li key={index}>{ message(errors) }</li> };
+    let n_more = errors.len().saturating_sub(ERRORS_MAX);
     html! {
         <ul class="faults">
-            { for wrong.iter().take(FAULTS_MAX).enumerate().map(fault) }
-            <li key="more" hidden={n_more == 0}>{ strings::more_faults(n_more) }</li>
+            { for errors.iter().take(ERRORS_MAX).enumerate().map(error_item) }
+            <li key="more" hidden={n_more == 0}>{ strings::more_errors(n_more) }</li>
         </ul>
     }
 }
@@ -136,9 +136,9 @@ mod tests {
     use super::*;
     use faultline_model::scenario::write_steps;
 
-    fn check(steps: &str, at_us: u64, deed: &str, expected: &str) {
-        let deed = deed.parse().expect("a deed");
-        let forked = fork(&parse_steps(steps).0, Tick(at_us), deed);
+    fn check(steps: &str, at_us: u64, action: &str, expected: &str) {
+        let action = action.parse().expect("an action");
+        let forked = fork(&parse_steps(steps).0, Tick(at_us), action);
         assert_eq!(forked.map(|steps| write_steps(&steps)).map_err(|error| error.to_string()), Ok(expected.to_owned()));
     }
 
@@ -150,30 +150,30 @@ mod tests {
     }
 
     #[test]
-    fn a_request_leaves_all_but_what_names_a_message() {
+    fn a_request_drops_only_steps_that_name_a_message() {
         let steps = "5 crash r2;9 restart r2;9 read c1 x;12 drop m7;13 hold m8;14 hold r0 > r1;15 release";
         check(steps, 1_000, "read c0 x", "1 read c0 x;5 crash r2;9 restart r2;9 read c1 x;14 hold r0 > r1;15 release");
     }
 
     #[test]
-    fn a_step_at_the_same_time_comes_first_and_stays() {
+    fn an_existing_step_at_the_same_time_stays_first() {
         check("5 crash r2", 5_000, "restart r2", "5 crash r2;5 restart r2");
     }
 
     #[test]
-    fn a_repetition_that_has_begun_goes_on() {
+    fn a_started_repetition_is_kept() {
         check("0..100/10 read c0 x;50 heal", 30_000, "crash r1", "0..100/10 read c0 x;30 crash r1");
     }
 
     #[test]
-    fn too_many_steps_are_refused_and_so_is_a_time_beyond_the_limit() {
+    fn fork_enforces_the_step_and_time_limits() {
         let full = vec![Step::once(Tick::ZERO, Action::Crash(0)); STEPS_MAX];
         assert_eq!(fork(&full, Tick(1), Action::Heal(None)), Err(StepError::TooMany));
         assert!(matches!(fork(&[], Tick(AT_MAX.0 + 1), Action::Heal(None)), Err(StepError::Limit(_))));
     }
 
     #[test]
-    fn the_text_reads_back_as_the_same_steps() {
+    fn step_text_round_trips() {
         let steps = parse_steps("1 write c0 x;5 partition r0 | r1;0..100/10 read c0 x").0;
         assert_eq!(parse_steps(&lines(&steps)), (steps, Vec::new()));
     }

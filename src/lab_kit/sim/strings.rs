@@ -1,46 +1,46 @@
 //! UI strings shared by the simulator labs, and the text report of a run.
 
-use faultline_model::checks::availability::{Shares, shares};
+use faultline_model::checks::availability::{RequestCounts, request_counts};
 use faultline_model::checks::{Finding, Property, Verdict};
-use faultline_model::history::{Command, Operation, Outcome, Seen};
+use faultline_model::history::{Command, Operation, Outcome, ReadValue};
 use faultline_model::ids::OpId;
-use faultline_model::protocol::Holding;
+use faultline_model::protocol::StoredValue;
 use faultline_model::scenario::{Step, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
 use super::Experiment;
-use super::client_stats::Account;
-use super::conflicts::{Conflict, Ending};
+use super::client_stats::ClientStats;
+use super::conflicts::{Conflict, Resolution};
 
-pub const DEEDS: &str = "Break something";
+pub const ACTIONS: &str = "Break something";
 pub const LEGEND: &str = "What the shapes mean";
-pub const THROUGH_TIME: &str = "Timeline diagram";
+pub const SPACE_TIME: &str = "Timeline diagram";
 pub const SHOW_PINGS: &str = "Show pings";
 pub const LOG_AND_STEPS: &str = "Log and steps";
 pub const SETTINGS: &str = "Settings";
 /// Label of the side panel next to several visualisations.
-pub const BESIDE: &str = "Story and controls";
+pub const SIDE_PANEL: &str = "Story and controls";
 pub const LOG: &str = "What happened";
-pub const HELD: &str = "What the servers hold";
+pub const STORED: &str = "What the servers hold";
 pub const STEPS: &str = "Steps";
 pub const RESET: &str = "Start over";
 pub const SEED: &str = "Seed";
 
 pub const VERDICTS: &str = "Promises";
-pub const SEEN: &str = "What each client saw";
+pub const RESULTS: &str = "What each client saw";
 pub const REQUEST: &str = "Request";
-pub const SEEN_HINT: &str =
+pub const RESULTS_HINT: &str =
     "Press a request to see it in the picture. A read is stale if a newer write was finished before the read began.";
-pub const HEALING: &str = "Conflicting writes";
-pub const HEALING_HINT: &str = "Two writes conflict if both took effect, and neither could know of the other. A write can take effect although its client got no answer.";
+pub const CONFLICTS: &str = "Conflicting writes";
+pub const CONFLICTS_HINT: &str = "Two writes conflict if both took effect, and neither could know of the other. A write can take effect although its client got no answer.";
 pub const NO_CONFLICT: &str = "There are no conflicts. Each write knew of the earlier ones.";
 
 pub const AT_MOST: &str = "at most";
 pub const AT_LEAST: &str = "at least";
 
 /// Maximum number of violations per property that a report describes.
-const SPELLED_OUT_MAX: usize = 5;
+const VIOLATIONS_MAX: usize = 5;
 
 /// Formats a verdict as one line of a report.
 pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
@@ -57,8 +57,8 @@ pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
     match verdict.property {
         Property::NoAckedWriteLost => format!("Acknowledged writes lost: {n}"),
         Property::NoStaleRead => format!("Stale reads: {n}"),
-        Property::ReadYourWrites => format!("Read your writes: {}", kept(verdict)),
-        Property::MonotonicReads => format!("Monotonic reads: {}", kept(verdict)),
+        Property::ReadYourWrites => format!("Read your writes: {}", kept_or_broken(verdict)),
+        Property::MonotonicReads => format!("Monotonic reads: {}", kept_or_broken(verdict)),
         Property::Linearizable => format!(
             "Linearizable: {}",
             match verdict.finding {
@@ -69,15 +69,15 @@ pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
         ),
         Property::Converged => format!("Converged: {}", if verdict.is_violated() { "no" } else { "yes" }),
         Property::Available => {
-            let Shares { n_asked, n_answered, .. } = shares(recording);
+            let RequestCounts { n_asked, n_answered, .. } = request_counts(recording);
             format!("Requests answered: {n_answered} of {n_asked}")
         }
-        Property::ConsistentPrefix => format!("Consistent prefix: {}", kept(verdict)),
+        Property::ConsistentPrefix => format!("Consistent prefix: {}", kept_or_broken(verdict)),
         Property::OneLeader => format!("Split brain: {}", if verdict.is_violated() { "yes" } else { "no" }),
     }
 }
 
-fn kept(verdict: &Verdict) -> &'static str {
+fn kept_or_broken(verdict: &Verdict) -> &'static str {
     if verdict.is_violated() { "broken" } else { "kept" }
 }
 
@@ -86,27 +86,30 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
     let operations = experiment.recording.operations();
     let n_done = operations.iter().filter(|operation| operation.outcome.is_answer()).count();
     let mut lines = vec![format!("Operations: {}, done {n_done}", operations.len())];
-    lines.extend(super::scenario::missing(experiment.recording.steps(), experiment.recording.n_replicas()));
+    lines.extend(super::scenario::missing_replica_warnings(
+        experiment.recording.steps(),
+        experiment.recording.n_replicas(),
+    ));
     lines.extend(experiment.verdicts().iter().map(|verdict| finding(verdict, &*experiment.recording)));
-    lines.extend(remarks(experiment).into_iter().map(|(_, remark)| remark));
+    lines.extend(caveats(experiment).into_iter().map(|(_, caveat)| caveat));
     for verdict in experiment.verdicts().iter() {
-        let spelled_out = verdict.violations.iter().take(SPELLED_OUT_MAX);
+        let spelled_out = verdict.violations.iter().take(VIOLATIONS_MAX);
         lines.extend(spelled_out.map(|violation| violation.sentence(operations)));
     }
     lines
 }
 
 /// Returns caveats that prevent a verdict from being read as more than it says.
-pub fn remarks(experiment: &Experiment) -> Vec<(Property, String)> {
-    let (operations, mut remarks) = (experiment.recording.operations(), Vec::new());
-    let out_of_reach = experiment.out_of_reach();
+pub fn caveats(experiment: &Experiment) -> Vec<(Property, String)> {
+    let (operations, mut caveats) = (experiment.recording.operations(), Vec::new());
+    let out_of_reach = experiment.unreachable_writes();
     if !out_of_reach.is_empty() {
         let named: Vec<String> = out_of_reach
             .iter()
             .filter_map(|write| operations.get(write.0 as usize))
             .map(Operation::to_string)
             .collect();
-        remarks
+        caveats
             .push((Property::NoAckedWriteLost, format!("Out of reach, and not lost: {}. {WAITS}", named.join(", "))));
     }
     let lost: Vec<OpId> = experiment.verdict(Property::NoAckedWriteLost).map(witnesses).unwrap_or_default();
@@ -116,14 +119,14 @@ pub fn remarks(experiment: &Experiment) -> Vec<(Property, String)> {
     };
     match lost.iter().filter(is_replaced).count() {
         0 => {}
-        1 => remarks.push((Property::NoAckedWriteLost, REPLACED_ONE.to_owned())),
-        n => remarks.push((Property::NoAckedWriteLost, format!("{n} of them {REPLACED}"))),
+        1 => caveats.push((Property::NoAckedWriteLost, REPLACED_ONE.to_owned())),
+        n => caveats.push((Property::NoAckedWriteLost, format!("{n} of them {REPLACED}"))),
     }
     let linearizable = experiment.verdict(Property::Linearizable);
     if !lost.is_empty() && linearizable.is_some_and(|verdict| verdict.holds() && verdict.is_tested(operations)) {
-        remarks.push((Property::Linearizable, UNSEEN_LOSS.to_owned()));
+        caveats.push((Property::Linearizable, UNSEEN_LOSS.to_owned()));
     }
-    remarks
+    caveats
 }
 
 const WAITS: &str = "Only servers that are down have it, and the others can’t take over.";
@@ -141,28 +144,28 @@ pub fn log(experiment: &Experiment) -> Vec<String> {
     let mut lines = vec!["Log:".to_owned()];
     lines.extend(experiment.recording.story().lines().map(str::to_owned));
     lines.push("Holds at the end:".to_owned());
-    for (replica, (holdings, is_up)) in experiment.replicas.iter().enumerate() {
+    for (replica, (stored, is_up)) in experiment.replicas.iter().enumerate() {
         lines.push(format!(
             "r{replica} ({}): {}",
             if *is_up { "up" } else { "down" },
-            holds(holdings, experiment.is_united)
+            stored_values(stored, experiment.merges)
         ));
     }
     if experiment.recording.is_cut_short() {
-        lines.push(CUT_SHORT.to_owned());
+        lines.push(TRUNCATED.to_owned());
     }
     lines
 }
 
-pub const CUT_SHORT: &str = "The run was stopped early, because too much happens in it.";
+pub const TRUNCATED: &str = "The run was stopped early, because too much happens in it.";
 
 /// Formats a replica's stored values on one line.
-pub fn holds(holdings: &[Holding], is_united: bool) -> String {
-    match holdings {
+pub fn stored_values(stored: &[StoredValue], merges: bool) -> String {
+    match stored {
         [] => "nothing".to_owned(),
-        holdings => {
-            let mut lines: Vec<String> = holdings.iter().map(holding).collect();
-            if is_united {
+        stored => {
+            let mut lines: Vec<String> = stored.iter().map(stored_value).collect();
+            if merges {
                 lines.dedup();
             }
             lines.join(", ")
@@ -171,9 +174,9 @@ pub fn holds(holdings: &[Holding], is_united: bool) -> String {
 }
 
 /// Formats one stored value, with its intended replica if it is a hint.
-pub fn holding(holding: &Holding) -> String {
-    let hint = if holding.is_hint { format!(" ({})", holding.about) } else { String::new() };
-    format!("{}={}{hint}", holding.key, holding.value)
+pub fn stored_value(stored_value: &StoredValue) -> String {
+    let hint = if stored_value.is_hint { format!(" ({})", stored_value.about) } else { String::new() };
+    format!("{}={}{hint}", stored_value.key, stored_value.value)
 }
 
 /// Returns a property's display name.
@@ -195,7 +198,7 @@ pub fn property(property: Property) -> &'static str {
 pub const BUT_CRASHED: &str = " (a crashed server need not answer)";
 
 /// Describes what a property guarantees.
-pub fn promise(property: Property) -> &'static str {
+pub fn guarantee(property: Property) -> &'static str {
     match property {
         Property::NoAckedWriteLost => "Each confirmed write is still there, or a later write that knew of it.",
         Property::NoStaleRead => "Each read returned the latest finished write, or one that was still in progress.",
@@ -224,7 +227,7 @@ pub fn untested(property: Property) -> &'static str {
 }
 
 /// Returns the warning for a step that names a nonexistent replica.
-pub fn missing(step: &Step, replica: u8, n_replicas: u8) -> String {
+pub fn missing_replica(step: &Step, replica: u8, n_replicas: u8) -> String {
     let there = if n_replicas == 1 { "only r0".to_owned() } else { format!("only r0 to r{}", n_replicas - 1) };
     format!("`{step}` does nothing: there is no r{replica}, {there}")
 }
@@ -239,29 +242,29 @@ pub fn and_others(n: usize) -> String {
 }
 
 /// Formats how many requests were answered, from the clients' point of view.
-pub fn answered(run: &Account) -> String {
+pub fn answered(run: &ClientStats) -> String {
     format!("{} of {}", run.shares.n_answered, run.shares.n_asked)
 }
 
 /// Formats a duration in milliseconds.
-pub fn span(span: Tick) -> String {
-    format!("{} ms", ms(span))
+pub fn duration(duration: Tick) -> String {
+    format!("{} ms", ms(duration))
 }
 
 /// Formats the median latency.
-pub fn median(run: &Account) -> String {
-    run.latency.map_or(NONE.to_owned(), |latency| span(latency.median))
+pub fn median(run: &ClientStats) -> String {
+    run.latency.map_or(NONE.to_owned(), |latency| duration(latency.median))
 }
 
 /// Formats the maximum latency.
-pub fn slowest(run: &Account) -> String {
-    run.latency.map_or(NONE.to_owned(), |latency| span(latency.slowest))
+pub fn slowest(run: &ClientStats) -> String {
+    run.latency.map_or(NONE.to_owned(), |latency| duration(latency.slowest))
 }
 
 const NONE: &str = "none";
 
 /// Says whether the replicas converged.
-pub fn converged(run: &Account) -> &'static str {
+pub fn converged(run: &ClientStats) -> &'static str {
     match run.experiment.verdict(Property::Converged) {
         Some(verdict) if verdict.is_violated() => "no",
         Some(verdict) if verdict.is_tested(run.operations()) => "yes",
@@ -272,17 +275,20 @@ pub fn converged(run: &Account) -> &'static str {
 /// Describes a conflict and its resolution.
 pub fn conflict(conflict: &Conflict, operations: &[Operation]) -> String {
     let name = |id: OpId| operations.get(id.0 as usize).map(Operation::to_string).unwrap_or_default();
-    let ending = match conflict.ending {
-        Ending::Apart => "the replicas still differ".to_owned(),
-        Ending::Lost(gone) => format!("{} was acknowledged and is lost", name(gone)),
-        Ending::Overwritten(gone) => {
-            format!("{} was done before the other began, and a replica that confirmed both replaced it", name(gone))
+    let resolution = match conflict.resolution {
+        Resolution::Diverged => "the replicas still differ".to_owned(),
+        Resolution::Lost(lost_write) => format!("{} was acknowledged and is lost", name(lost_write)),
+        Resolution::Overwritten(lost_write) => {
+            format!(
+                "{} was done before the other began, and a replica that confirmed both replaced it",
+                name(lost_write)
+            )
         }
-        Ending::Siblings => siblings(&[conflict.first, conflict.second], operations),
-        Ending::United => "both are in the merged value".to_owned(),
-        Ending::Replaced => "a later write replaced both".to_owned(),
+        Resolution::Siblings => siblings(&[conflict.first, conflict.second], operations),
+        Resolution::Merged => "both are in the merged value".to_owned(),
+        Resolution::Replaced => "a later write replaced both".to_owned(),
     };
-    format!("{} and {} did not know of each other: {ending}", name(conflict.first), name(conflict.second))
+    format!("{} and {} did not know of each other: {resolution}", name(conflict.first), name(conflict.second))
 }
 
 /// Describes two writes kept as siblings. If both update a counter, each lacks the other's update.
@@ -295,17 +301,17 @@ fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
 }
 
 /// Returns the CSS class and text for the result that a client saw.
-pub fn saw(run: &Account, operation: &Operation) -> (&'static str, String) {
+pub fn client_result(run: &ClientStats, operation: &Operation) -> (&'static str, String) {
     let (is_stale, is_lost) =
-        (run.is_wrong(operation, Property::NoStaleRead), run.is_wrong(operation, Property::NoAckedWriteLost));
+        (run.is_violating(operation, Property::NoStaleRead), run.is_violating(operation, Property::NoAckedWriteLost));
     let after = match operation.returned {
-        Some(end) => format!(" · {}", span(end - operation.invoked)),
+        Some(end) => format!(" · {}", duration(end - operation.invoked)),
         None => String::new(),
     };
     let answer = match &operation.outcome {
-        Outcome::Done(seen) if operation.action == Command::Read => values(seen, run.experiment.is_united),
+        Outcome::Done(seen) if operation.action == Command::Read => values(seen, run.experiment.merges),
         Outcome::Done(_) => "done".to_owned(),
-        Outcome::Declined(seen) => format!("declined: there is {}", values(seen, run.experiment.is_united)),
+        Outcome::Declined(seen) => format!("declined: there is {}", values(seen, run.experiment.merges)),
         Outcome::Refused { .. } => return ("refused", format!("✗ refused{after}")),
         Outcome::Failed { .. } => return ("refused", format!("✗ failed, and may still happen{after}")),
         Outcome::TimedOut => return ("refused", format!("✗ no answer{after}")),
@@ -319,11 +325,11 @@ pub fn saw(run: &Account, operation: &Operation) -> (&'static str, String) {
 }
 
 /// Formats the values read. With `merges`, equal values are listed once.
-fn values(seen: &[Seen], is_united: bool) -> String {
+fn values(seen: &[ReadValue], merges: bool) -> String {
     let mut texts: Vec<String> = Vec::new();
     for seen in seen {
         let text = seen.value.to_string();
-        if !is_united || !texts.contains(&text) {
+        if !merges || !texts.contains(&text) {
             texts.push(text);
         }
     }
@@ -332,7 +338,7 @@ fn values(seen: &[Seen], is_united: bool) -> String {
 
 /// Formats a request with its invocation time.
 pub fn request(operation: &Operation) -> String {
-    format!("{}: {operation}", span(operation.invoked))
+    format!("{}: {operation}", duration(operation.invoked))
 }
 
 /// Formats a challenge condition with its current value: `Replicas: at most 3 (now 5)`.

@@ -3,27 +3,32 @@
 use faultline_model::alerting::Settings;
 use faultline_model::tick::Tick;
 
-use super::run::Facts;
+use super::run::AlertMetrics;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::{millionths, parse_percent};
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
-pub fn condition(name: &str, value: &str, settings: &Settings, facts: &Facts) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMetrics) -> Option<Condition> {
     let number = || value.parse::<u64>().ok();
     let minutes = || number().map(|n| Tick(n * Tick::MINUTE.0));
-    let (words, is_met) = match name {
+    let (label, is_met) = match name {
         "woken_max" => {
             let max = minutes()?;
-            (strings::goal_woken(value, facts.called_after), facts.called_after.is_some_and(|after| after <= max))
+            (
+                strings::goal_detection_time(value, metrics.detection_time),
+                metrics.detection_time.is_some_and(|after| after <= max),
+            )
         }
         "rings_on_max" => {
-            let is_met = facts.called_after.is_some() && facts.rang_on.unwrap_or_default() <= minutes()?;
-            (strings::goal_rings_on(value, facts), is_met)
+            let is_met = metrics.detection_time.is_some() && metrics.reset_time.unwrap_or_default() <= minutes()?;
+            (strings::goal_reset_time(value, metrics), is_met)
         }
-        "nothing_max" => (strings::goal_nothing(value, facts.n_for_nothing), facts.n_for_nothing as u64 <= number()?),
-        "calls_max" => (strings::goal_calls(value, facts.calls.len()), facts.calls.len() as u64 <= number()?),
-        "used_min" => (strings::goal_used(value, facts.used_permille), facts.used_permille >= 10 * number()?),
+        "nothing_max" => {
+            (strings::goal_false_alerts(value, metrics.n_false_alerts), metrics.n_false_alerts as u64 <= number()?)
+        }
+        "calls_max" => (strings::goal_pages(value, metrics.pages.len()), metrics.pages.len() as u64 <= number()?),
+        "used_min" => (strings::goal_used(value, metrics.used_permille), metrics.used_permille >= 10 * number()?),
         "load_max" => (strings::goal_load(value), u64::from(settings.per_hour) <= number()?),
         "objective_min" => {
             let allowed_ppm = 1_000_000 - millionths(parse_percent(value).ok()?);
@@ -31,11 +36,11 @@ pub fn condition(name: &str, value: &str, settings: &Settings, facts: &Facts) ->
         }
         "outage_min" => {
             let min = minutes()?;
-            (strings::goal_outage(value), facts.trouble.is_some_and(|[from, until]| until - from >= min))
+            (strings::goal_outage(value), metrics.incident.is_some_and(|[from, until]| until - from >= min))
         }
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }
 
 #[cfg(test)]
@@ -43,7 +48,7 @@ mod tests {
     use super::*;
     use crate::content::challenges_of;
     use crate::lab_kit::setting::{Config, Control};
-    use crate::labs::alarm::run::{facts, outcome};
+    use crate::labs::alarm::run::{metrics, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
     use crate::platform::query;
 
@@ -51,7 +56,7 @@ mod tests {
     fn is_offered(control: Control, text: &str) -> bool {
         match control {
             Control::Choice(choices) => choices.iter().any(|(word, _)| *word == text),
-            Control::Tick { off, on } => [off, on].contains(&text),
+            Control::Checkbox { off, on } => [off, on].contains(&text),
             Control::Examples { examples, .. } => examples.iter().any(|(example, _)| *example == text),
             Control::Slider { min, max, .. } => text.parse().is_ok_and(|n| (min..=max).contains(&n)),
             _ => false,
@@ -59,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn every_challenge_is_solved_with_the_controls_of_the_page() {
+    fn every_challenge_is_solvable_with_the_page_controls() {
         let table: &[(&str, &[(&str, &str)])] = &[
             ("alarm-let-her-sleep", &[("least", "3")]),
             // The six-hour rule has a short window of 30 minutes.
@@ -69,17 +74,17 @@ mod tests {
         ];
         assert_eq!(table.len(), challenges_of(AlarmConfig::LAB).len());
         for challenge in challenges_of(AlarmConfig::LAB) {
-            let (_, moves) = table.iter().find(|(id, _)| *id == challenge.id).expect("a solution");
-            let mut config = AlarmConfig::from_query(&query::from_readable(challenge.start)).0;
-            for (key, text) in *moves {
+            let (_, changes) = table.iter().find(|(id, _)| *id == challenge.id).expect("a solution");
+            let mut config = AlarmConfig::from_query(&query::encode_query(challenge.start)).0;
+            for (key, text) in *changes {
                 let row = AlarmConfig::SETTINGS.iter().find(|row| row.key == *key).expect("a setting");
                 assert!(is_offered(row.value.control(&config), text), "{key}: {text}");
                 row.value.read(&mut config, text).expect("the control offers it");
             }
-            let facts = facts(&config.run, &outcome(&config.run));
+            let metrics = metrics(&config.run, &outcome(&config.run));
             for (name, value) in &challenge.conditions {
-                let condition = condition(name, value, &config.run, &facts).expect("a condition of this lab");
-                assert!(condition.is_met, "{}: {}", challenge.id, condition.words);
+                let condition = condition(name, value, &config.run, &metrics).expect("a condition of this lab");
+                assert!(condition.is_met, "{}: {}", challenge.id, condition.text);
             }
         }
     }

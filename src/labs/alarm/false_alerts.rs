@@ -1,11 +1,11 @@
 //! Table of false alerts per month by traffic volume, estimated by simulation.
 
-use faultline_model::alerting::{QuietMonths, Settings};
+use faultline_model::alerting::{FalsePositiveJob, Settings};
 use faultline_model::job::Job;
 use yew::prelude::*;
 
 use super::strings;
-use crate::platform::jobs::{self, use_work};
+use crate::platform::jobs::{self, use_job};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel};
 
@@ -13,39 +13,39 @@ use crate::ui::widgets::{hint, panel};
 const LOADS: [u32; 4] = [10, 100, 1_000, 10_000];
 
 /// Job that simulates incident-free months at each of the [`LOADS`].
-struct Services {
+struct FalseAlertJob {
     settings: Settings,
-    found: Vec<Vec<u32>>,
-    months: QuietMonths,
+    results: Vec<Vec<u32>>,
+    months: FalsePositiveJob,
 }
 
-impl Services {
-    fn new(of: &Settings) -> Services {
-        let settings = Settings { per_hour: LOADS[0], ..of.clone() };
-        Services { months: QuietMonths::new(&settings), found: Vec::new(), settings }
+impl FalseAlertJob {
+    fn new(base: &Settings) -> FalseAlertJob {
+        let settings = Settings { per_hour: LOADS[0], ..base.clone() };
+        FalseAlertJob { months: FalsePositiveJob::new(&settings), results: Vec::new(), settings }
     }
 }
 
-impl Job for Services {
+impl Job for FalseAlertJob {
     /// Pages per month, for each traffic volume.
     type Output = Vec<Vec<u32>>;
 
     fn advance(&mut self, units: u32) -> Option<Self::Output> {
         let months = self.months.advance(units)?;
-        self.found.push(months);
-        let Some(per_hour) = LOADS.get(self.found.len()) else { return Some(std::mem::take(&mut self.found)) };
+        self.results.push(months);
+        let Some(per_hour) = LOADS.get(self.results.len()) else { return Some(std::mem::take(&mut self.results)) };
         self.settings.per_hour = *per_hour;
-        self.months = QuietMonths::new(&self.settings);
+        self.months = FalsePositiveJob::new(&self.settings);
         None
     }
 
     fn done_permille(&self) -> u16 {
-        (self.found.len() as u16 * 1_000 + self.months.done_permille()) / LOADS.len() as u16
+        (self.results.len() as u16 * 1_000 + self.months.done_permille()) / LOADS.len() as u16
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct QuietProps {
+pub struct FalseAlertsProps {
     pub settings: Settings,
     /// Whether the tab is open. The simulation only runs if it is.
     pub is_open: bool,
@@ -53,19 +53,19 @@ pub struct QuietProps {
 
 /// The table of false alerts.
 #[component]
-pub fn Quiet(QuietProps { settings, is_open }: &QuietProps) -> Html {
+pub fn FalseAlerts(FalseAlertsProps { settings, is_open }: &FalseAlertsProps) -> Html {
     // Incident-free months do not depend on the error curve or the run length, so the key omits them.
     let key = Settings { curve: Vec::new(), per_hour: 0, end: Default::default(), ..settings.clone() };
-    let work = use_work((key, *is_open), || is_open.then(|| Services::new(settings)));
-    let line = |(per_hour, months): (u32, &Vec<u32>)| {
-        let closed = strings::calls_closed(&Settings { per_hour, ..settings.clone() });
-        row(crate::ui::format::grouped(per_hour.into()), vec![strings::calls(months), closed])
+    let work = use_job((key, *is_open), || is_open.then(|| FalseAlertJob::new(settings)));
+    let table_row = |(per_hour, months): (u32, &Vec<u32>)| {
+        let closed_form = strings::pages_closed_form(&Settings { per_hour, ..settings.clone() });
+        row(crate::ui::format::format_thousands(per_hour.into()), vec![strings::pages_per_month(months), closed_form])
     };
-    let rows = work.output.iter().flat_map(|found| LOADS.into_iter().zip(found.iter())).map(line).collect();
-    let parts = vec![
-        hint(strings::QUIET_HINT),
-        jobs::bar(&work.progress, &strings::QUIET_WORK),
-        table(strings::QUIET, &head(&strings::QUIET_HEAD), rows),
+    let rows = work.output.iter().flat_map(|results| LOADS.into_iter().zip(results.iter())).map(table_row).collect();
+    let children = vec![
+        hint(strings::FALSE_ALERTS_HINT),
+        jobs::progress_bar(&work.progress, &strings::FALSE_ALERTS_JOB),
+        table(strings::FALSE_ALERTS, &head(&strings::FALSE_ALERTS_HEAD), rows),
     ];
-    panel("quiet", strings::QUIET, parts)
+    panel("quiet", strings::FALSE_ALERTS, children)
 }

@@ -18,26 +18,26 @@ mod view_model;
 
 use yew::{Html, html};
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::timeline_page;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::AlarmConfig;
 
 const LAB: Lab = content::rows::ALARM;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(AlarmConfig::SETTINGS) }>(AlarmConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(AlarmConfig::SETTINGS) }>(AlarmConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::AlarmLab /> },
     report,
     canonical: |query| AlarmConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "xyw7vqx"),
         ("errors=10m%201%25&objective=99.5&seed=7", "548vecw"),
         ("errors=0s%200.05%25&load=10&least=2&short=off", "p2jcjfm"),
@@ -49,18 +49,18 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = alarm_picture::alarm_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = alarm_picture::alarm_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    view::still_picture(&AlarmConfig::from_query(&shown.query).0, shown.room)
+fn render_static(props: &StaticViewProps) -> Html {
+    view::static_view(&AlarmConfig::from_query(&props.query).0, props.viewport)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
     ("beside", timeline_page::SETTINGS),
-    ("quiet", strings::QUIET),
+    ("quiet", strings::FALSE_ALERTS),
     ("rules-file", strings::EXPORT),
     ("results", timeline_page::RESULTS),
     ("by-rule", strings::BY_RULE),
@@ -69,13 +69,13 @@ const PARTS: &[Knob] = &[
     ("alarms", strings::ALARMS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = AlarmConfig::from_query(query);
+    let (config, warnings) = AlarmConfig::from_query(query);
     let outcome = run::outcome(&config.run);
-    let facts = run::facts(&config.run, &outcome);
-    let text = strings::report(&config.run, &outcome, &facts, &run::quiet_months(&config.run));
-    Report { text, fingerprint: outcome.fingerprint(), notes }
+    let metrics = run::metrics(&config.run, &outcome);
+    let text = strings::report(&config.run, &outcome, &metrics, &run::false_alerts_per_month(&config.run));
+    Report { text, fingerprint: outcome.fingerprint(), warnings }
 }

@@ -1,16 +1,17 @@
 //! Settings of the alerting lab and their query-string encoding.
 
-use faultline_model::alerting::{Closed, Part, RULES, Settings};
+use faultline_model::alerting::{ClosedForm, ErrorSegment, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use super::strings;
 use crate::lab_kit::prometheus_rules::percent;
-use crate::lab_kit::service_inputs::{A_SECOND, LOADS as OWN_LOADS, Number, Numbers, Piece};
+use crate::lab_kit::service_inputs::{LOAD_RANGE as OWN_LOADS, NumberInput, PER_SECOND, SentencePart, ServiceInputs};
 use crate::lab_kit::setting::{
-    Choice, Config, Control, Count, Place, Seed, Setting, Span, Switch, Value, keeps_trace, place, row,
+    BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, SeedSetting, Setting, SettingValue,
+    SliderSetting, fingerprint_field, lens, row,
 };
-use crate::platform::query::shortened;
-use crate::platform::query_values::{Choices, millionths, parse_percent, parse_span, parse_whole};
+use crate::platform::query::truncate;
+use crate::platform::query_values::{Choices, millionths, parse_duration_in, parse_integer, parse_percent};
 
 /// Availability SLOs in per cent, each with its allowed error rate in parts per million.
 const OBJECTIVES: Choices<u32> = &[("99", 10_000), ("99.5", 5_000), ("99.9", 1_000), ("99.95", 500), ("99.99", 100)];
@@ -28,13 +29,13 @@ const LOADS: &[u32] = &[10, 30, 100, 300, 1_000, 3_000, 10_000, 30_000, 100_000,
 const LOAD_MAX: u32 = 1_000_000;
 const HOUR_S: u32 = 3_600;
 /// Maximum number of segments in an error curve.
-const PARTS_MAX: usize = 50;
+const SEGMENTS_MAX: usize = 50;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct AlarmConfig {
     pub run: Settings,
     /// Whether the load is in requests per second, which means that the user entered their own figure.
-    pub is_by_second: bool,
+    pub is_per_second: bool,
     /// Initial playhead position. `None` means the end of the run.
     pub at: Option<Tick>,
     /// Fingerprint of the run at the time its URL was shared.
@@ -46,20 +47,20 @@ impl Default for AlarmConfig {
         let run = Settings {
             per_hour: 100_000,
             allowed_ppm: 1_000,
-            curve: vec![Part { from: Tick(10 * Tick::MINUTE.0), failing_ppm: 1_000_000 }],
+            curve: vec![ErrorSegment { from: Tick(10 * Tick::MINUTE.0), failing_ppm: 1_000_000 }],
             has_rule: [true; 3],
             has_short: true,
             n_failed_min: 1,
             end: LENGTHS[0].1,
             seed: 2,
         };
-        AlarmConfig { run, is_by_second: false, at: None, trace: None }
+        AlarmConfig { run, is_per_second: false, at: None, trace: None }
     }
 }
 
 impl AlarmConfig {
     /// Returns the initial playhead position.
-    pub fn shown_at(&self) -> Tick {
+    pub fn initial_time(&self) -> Tick {
         self.at.unwrap_or(self.run.end).min(self.run.end)
     }
 
@@ -68,37 +69,42 @@ impl AlarmConfig {
     }
 
     fn set_per_s(&mut self, per_s: u32) {
-        (self.run.per_hour, self.is_by_second) = (per_s * HOUR_S, true);
+        (self.run.per_hour, self.is_per_second) = (per_s * HOUR_S, true);
     }
 }
 
-const NUMBERS: Numbers<AlarmConfig> = Numbers {
+const SERVICE_INPUTS: ServiceInputs<AlarmConfig> = ServiceInputs {
     sentence: &[
-        Piece::Asks(Number { key: "load", range: OWN_LOADS, get: AlarmConfig::per_s, set: AlarmConfig::set_per_s }),
-        Piece::Says(" requests a second reach the service."),
+        SentencePart::Input(NumberInput {
+            key: "load",
+            range: OWN_LOADS,
+            get: AlarmConfig::per_s,
+            set: AlarmConfig::set_per_s,
+        }),
+        SentencePart::Text(" requests a second reach the service."),
     ],
-    is_on: |of| of.is_by_second,
-    begin: |of| of.set_per_s(of.per_s()),
-    result: |of| strings::follows(&of.run),
-    instead_of: &["load"],
-    with: &["objective"],
+    is_active: |of| of.is_per_second,
+    activate: |of| of.set_per_s(of.per_s()),
+    result: |of| strings::derived_metrics(&of.run),
+    replaces: &["load"],
+    extra_keys: &["objective"],
 };
 
 /// Codec for the load, in requests per hour (`100000`) or per second (`300/s`).
 struct Load;
 
-impl Value<AlarmConfig> for Load {
+impl SettingValue<AlarmConfig> for Load {
     fn read(&self, config: &mut AlarmConfig, text: &str) -> Result<(), String> {
-        match text.trim().strip_suffix(A_SECOND) {
-            Some(per_s) => config.set_per_s(parse_whole(per_s, OWN_LOADS[0], OWN_LOADS[1])?),
-            None => (config.run.per_hour, config.is_by_second) = (parse_whole(text, 1, LOAD_MAX)?, false),
+        match text.trim().strip_suffix(PER_SECOND) {
+            Some(per_s) => config.set_per_s(parse_integer(per_s, OWN_LOADS[0], OWN_LOADS[1])?),
+            None => (config.run.per_hour, config.is_per_second) = (parse_integer(text, 1, LOAD_MAX)?, false),
         }
         Ok(())
     }
 
     fn write(&self, config: &AlarmConfig) -> String {
-        match config.is_by_second {
-            true => format!("{}{A_SECOND}", config.per_s()),
+        match config.is_per_second {
+            true => format!("{}{PER_SECOND}", config.per_s()),
             false => config.run.per_hour.to_string(),
         }
     }
@@ -111,48 +117,48 @@ impl Value<AlarmConfig> for Load {
 impl Config for AlarmConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("errors", strings::ERRORS, &Errors),
+        row("errors", strings::ERRORS, &ErrorCurve),
         row("load", strings::LOAD, &Load),
         row(
             "objective",
             strings::OBJECTIVE,
-            &Choice { place: place!(run.allowed_ppm), choices: OBJECTIVES, name: strings::objective },
+            &ChoiceSetting { lens: lens!(run.allowed_ppm), choices: OBJECTIVES, name: strings::objective },
         ),
-        row("hour", strings::RULES[0], &Switch { place: place!(run.has_rule[0]), is_inverted: false }),
-        row("six", strings::RULES[1], &Switch { place: place!(run.has_rule[1]), is_inverted: false }),
-        row("ticket", strings::RULES[2], &Switch { place: place!(run.has_rule[2]), is_inverted: false }),
-        row("short", strings::SHORT, &Switch { place: place!(run.has_short), is_inverted: false }),
-        row("least", strings::LEAST, &Count { place: LEAST, min: 1, max: |_| 10 }),
-        row("run", strings::LENGTH, &Choice { place: place!(run.end), choices: LENGTHS, name: strings::length }),
-        row("seed", strings::SEED, &Seed { place: place!(run.seed) }),
-        row("at", "", &Span { place: AT, min: Tick::ZERO, max: LONGEST }),
+        row("hour", strings::RULES[0], &BoolSetting { lens: lens!(run.has_rule[0]), is_inverted: false }),
+        row("six", strings::RULES[1], &BoolSetting { lens: lens!(run.has_rule[1]), is_inverted: false }),
+        row("ticket", strings::RULES[2], &BoolSetting { lens: lens!(run.has_rule[2]), is_inverted: false }),
+        row("short", strings::SHORT, &BoolSetting { lens: lens!(run.has_short), is_inverted: false }),
+        row("least", strings::MIN_FAILURES, &SliderSetting { lens: MIN_FAILURES, min: 1, max: |_| 10 }),
+        row("run", strings::LENGTH, &ChoiceSetting { lens: lens!(run.end), choices: LENGTHS, name: strings::length }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
+        row("at", "", &DurationSetting { lens: AT, min: Tick::ZERO, max: LONGEST }),
     ];
 
-    const NUMBERS: Option<&'static Numbers<Self>> = Some(&NUMBERS);
+    const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 /// Lens for the playhead position.
-pub const AT: Place<AlarmConfig, Tick> =
-    Place { get: AlarmConfig::shown_at, set: |of, at| of.at = Some(at).filter(|at| *at < of.run.end) };
+pub const AT: Lens<AlarmConfig, Tick> =
+    Lens { get: AlarmConfig::initial_time, set: |config, at| config.at = Some(at).filter(|at| *at < config.run.end) };
 
-const LEAST: Place<AlarmConfig, u8> =
-    Place { get: |of| of.run.n_failed_min as u8, set: |of, n| of.run.n_failed_min = n.into() };
+const MIN_FAILURES: Lens<AlarmConfig, u8> =
+    Lens { get: |config| config.run.n_failed_min as u8, set: |config, n| config.run.n_failed_min = n.into() };
 
 /// Codec for the error curve: a list of start times, each with an error rate. Setting the curve also picks a run length
 /// that is long enough to show its effect.
-struct Errors;
+struct ErrorCurve;
 
-impl Value<AlarmConfig> for Errors {
+impl SettingValue<AlarmConfig> for ErrorCurve {
     fn read(&self, config: &mut AlarmConfig, text: &str) -> Result<(), String> {
         config.run.curve = parse_curve(text)?;
-        config.run.end = fitting(&config.run);
+        config.run.end = fitting_length(&config.run);
         Ok(())
     }
 
     fn write(&self, config: &AlarmConfig) -> String {
-        show_curve(&config.run.curve)
+        format_curve(&config.run.curve)
     }
 
     fn control(&self, _: &AlarmConfig) -> Control {
@@ -160,44 +166,45 @@ impl Value<AlarmConfig> for Errors {
     }
 }
 
-fn parse_curve(text: &str) -> Result<Vec<Part>, String> {
-    let part = |part: &str| {
-        let (from, share) = part.trim().trim_end_matches('%').trim_end().rsplit_once(' ')?;
-        let from = parse_span(from, Tick::ZERO, LONGEST).ok()?;
-        Some(Part { from, failing_ppm: millionths(parse_percent(share).ok()?) })
+fn parse_curve(text: &str) -> Result<Vec<ErrorSegment>, String> {
+    let segment = |segment: &str| {
+        let (from, share) = segment.trim().trim_end_matches('%').trim_end().rsplit_once(' ')?;
+        let from = parse_duration_in(from, Tick::ZERO, LONGEST).ok()?;
+        Some(ErrorSegment { from, failing_ppm: millionths(parse_percent(share).ok()?) })
     };
-    let parts: Option<Vec<Part>> = text.split(';').map(part).collect();
-    let parts =
-        parts.filter(|parts| parts.len() <= PARTS_MAX && parts.windows(2).all(|pair| pair[0].from < pair[1].from));
+    let segments: Option<Vec<ErrorSegment>> = text.split(';').map(segment).collect();
+    let segments = segments.filter(|segments| {
+        segments.len() <= SEGMENTS_MAX && segments.windows(2).all(|pair| pair[0].from < pair[1].from)
+    });
     let example = "expected times in their order, each with the share that fails from then on, such as";
-    parts.map(tidy).ok_or_else(|| format!("{example} `10m 100%; 20m 0%`, not `{}`", shortened(text)))
+    segments.map(dedup_segments).ok_or_else(|| format!("{example} `10m 100%; 20m 0%`, not `{}`", truncate(text)))
 }
 
 /// Removes segments that do not change the error rate.
-pub fn tidy(parts: Vec<Part>) -> Vec<Part> {
-    let mut before = 0;
-    let is_new = |part: &Part| std::mem::replace(&mut before, part.failing_ppm) != part.failing_ppm;
-    parts.into_iter().filter(is_new).collect()
+pub fn dedup_segments(segments: Vec<ErrorSegment>) -> Vec<ErrorSegment> {
+    let mut previous = 0;
+    let is_new = |segment: &ErrorSegment| std::mem::replace(&mut previous, segment.failing_ppm) != segment.failing_ppm;
+    segments.into_iter().filter(is_new).collect()
 }
 
-fn show_curve(curve: &[Part]) -> String {
+fn format_curve(curve: &[ErrorSegment]) -> String {
     if curve.is_empty() {
         return "0s 0%".to_owned();
     }
-    let part = |part: &Part| format!("{} {}%", part.from.compact(), percent(part.failing_ppm));
-    curve.iter().map(part).collect::<Vec<_>>().join("; ")
+    let segment = |segment: &ErrorSegment| format!("{} {}%", segment.from.compact(), percent(segment.failing_ppm));
+    curve.iter().map(segment).collect::<Vec<_>>().join("; ")
 }
 
 /// Returns the shortest run length that shows the first alert and the aftermath of the last change in error rate.
-fn fitting(settings: &Settings) -> Tick {
+fn fitting_length(settings: &Settings) -> Tick {
     let settings = Settings { end: LONGEST, ..settings.clone() };
-    let Some([from, _]) = settings.trouble() else { return LONGEST };
-    let rings = RULES.iter().filter_map(|rule| match settings.closed(rule) {
-        Some(Closed::After(after)) => Some(from + after + Tick(after.0 / 4)),
+    let Some([from, _]) = settings.incident_span() else { return LONGEST };
+    let alert_times = RULES.iter().filter_map(|rule| match settings.closed_form(rule) {
+        Some(ClosedForm::After(after)) => Some(from + after + Tick(after.0 / 4)),
         _ => None,
     });
     let last = settings.curve.last().map_or(Tick::ZERO, |last| Tick(last.from.0 * 3));
-    let needed = rings.min().unwrap_or_default().max(last);
+    let needed = alert_times.min().unwrap_or_default().max(last);
     LENGTHS.iter().map(|(_, length)| *length).find(|length| *length >= needed).unwrap_or(LONGEST)
 }
 
@@ -209,7 +216,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_what_differs_and_bad_values_are_named() {
+    fn query_is_canonicalised_and_invalid_values_are_reported() {
         testing::check::<AlarmConfig>(
             "errors=10 min 1 %; 1h 1%; 2h 0&load=10k&objective=99.9&at=3h",
             expect![[r#"
@@ -230,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_may_be_counted_by_the_second() {
+    fn load_can_be_given_per_second() {
         testing::check::<AlarmConfig>(
             "load=300/s",
             expect![[r#"
@@ -248,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_as_long_as_its_first_alarm_needs() {
+    fn run_length_fits_the_first_alert() {
         let length = |errors: &str| AlarmConfig::from_query(&format!("errors={errors}")).0.run.end;
         let table = [("10m 100%25", "30m"), ("10m 1%25", "12h"), ("10m 0.5%25", "1d"), ("0s 0.05%25", "30d")];
         for (errors, expected) in table {
@@ -258,18 +265,18 @@ mod tests {
     }
 
     #[test]
-    fn every_example_is_in_the_notation() {
+    fn every_example_curve_round_trips() {
         for (text, name) in strings::CURVES {
-            assert_eq!(parse_curve(text).map(|curve| show_curve(&curve)), Ok((*text).to_owned()), "{name}");
+            assert_eq!(parse_curve(text).map(|curve| format_curve(&curve)), Ok((*text).to_owned()), "{name}");
         }
     }
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((errors|load|objective|hour|short|least|run|at|trace)=[a-z0-9%;./ ]{0,12}&?){0,5}",
         ) {
-            testing::survives_its_link::<AlarmConfig>(&query)?;
+            testing::assert_query_round_trip::<AlarmConfig>(&query)?;
         }
     }
 }

@@ -1,17 +1,17 @@
 //! UI strings of the alerting lab: labels, descriptions, verdicts and the text report.
 
-use faultline_model::alerting::{AlarmOutcome, Closed, RULES as ALL, Rule, Settings};
+use faultline_model::alerting::{AlertOutcome, AlertRule, ClosedForm, RULES as ALL, Settings};
 use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::estimates::failures_allowed;
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 
-use super::run::Facts;
-use super::view_model::Watch;
-use crate::lab_kit::prometheus_rules::{gone_percent, limit_ppm, long_window, pace, percent};
-use crate::lab_kit::service_inputs::Follows;
-use crate::ui::format::{fixed, grouped};
-use crate::viz::verdicts::{Standing, VerdictLine};
+use super::run::AlertMetrics;
+use super::view_model::RuleStatus;
+use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, percent, threshold_ppm};
+use crate::lab_kit::service_inputs::DerivedMetrics;
+use crate::ui::format::{fixed, format_thousands};
+use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const ERRORS: &str = "Requests that fail";
 pub const CURVE: &str = "Errors over time (or draw them into the chart)";
@@ -35,7 +35,7 @@ pub const RULES: [&str; 3] = [
     "Write a ticket if 3 days use up 10 % of a month’s errors",
 ];
 pub const SHORT: &str = "Each rule has a short window, too";
-pub const LEAST: &str = "Failed requests that an alarm needs";
+pub const MIN_FAILURES: &str = "Failed requests that an alarm needs";
 pub const LENGTH: &str = "Length of the run";
 pub const SEED: &str = "Seed";
 
@@ -49,7 +49,7 @@ pub const BY_RULE_HINT: &str = "The formula is: long window × burn rate × allo
 // Labels in the visualisation.
 pub const FAILING: &str = "Requests that fail";
 pub const MAY_FAIL: &str = "may fail";
-pub const JAR: &str = "May fail this month";
+pub const BUDGET: &str = "May fail this month";
 pub const LEFT: &str = "left";
 pub const BEN: &str = "Ben";
 pub const FAILS: &str = "It fails";
@@ -110,59 +110,59 @@ fn window_name(window: Tick) -> &'static str {
 }
 
 /// Describes the paging threshold for the user's own request rate.
-pub fn follows(settings: &Settings) -> Follows {
+pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
     let rules = ALL.iter().zip(settings.has_rule);
     let Some((rule, _)) = rules.into_iter().find(|(rule, has_it)| rule.is_page && *has_it) else {
-        return Follows { figure: "Nobody is woken.".to_owned(), is_bad: true, rest: NO_RULE.to_owned() };
+        return DerivedMetrics { headline: "Nobody is woken.".to_owned(), is_bad: true, detail: NO_RULE.to_owned() };
     };
     let hours = rule.long.0 / Tick::HOUR.0;
-    let failed = u64::from(settings.per_hour) * hours * u64::from(limit_ppm(settings, rule)) / 1_000_000;
-    let figure = format!("{} failures in {} wake somebody.", grouped(failed), long_window(rule.long));
-    Follows { figure, is_bad: false, rest: pace(settings, rule) }
+    let failed = u64::from(settings.per_hour) * hours * u64::from(threshold_ppm(settings, rule)) / 1_000_000;
+    let figure = format!("{} failures in {} wake somebody.", format_thousands(failed), long_window(rule.long));
+    DerivedMetrics { headline: figure, is_bad: false, detail: explain_burn_rate(settings, rule) }
 }
 
 /// Describes a rule's condition, in terms of budget spent, and its action.
-pub fn watch(rule: &Rule, has_short: bool, is_ringing: bool) -> [String; 2] {
-    let when = format!("{}\u{a0}% gone in {}", gone_percent(rule), long_window(rule.long));
-    let does = match (rule.is_page, is_ringing) {
+pub fn rule_status(rule: &AlertRule, has_short: bool, is_firing: bool) -> [String; 2] {
+    let condition = format!("{}\u{a0}% gone in {}", budget_spent_percent(rule), long_window(rule.long));
+    let action = match (rule.is_page, is_firing) {
         (true, true) => RINGS,
         (true, false) => "ring",
         (false, _) => TICKET,
     };
     match has_short {
-        true => [format!("{when}, and"), format!("errors in {}: {does}", window_name(rule.short))],
-        false => [format!("{when}:"), does.to_owned()],
+        true => [format!("{condition}, and"), format!("errors in {}: {action}", window_name(rule.short))],
+        false => [format!("{condition}:"), action.to_owned()],
     }
 }
 
 /// Describes the visualisation at time `at` for screen readers.
-pub fn moment(at: Tick, failing_ppm: u32, left_permille: u32, is_called: bool, watches: &[Watch]) -> String {
-    let phone = if is_called { "Ana’s phone rings" } else { "Ana sleeps" };
-    let left = left(left_permille);
+pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, rules: &[RuleStatus]) -> String {
+    let phone = if is_paged { "Ana’s phone rings" } else { "Ana sleeps" };
+    let left = budget_left(left_permille);
     let mut description = format!(
         "After {}, {} of the requests fail. {left} of the errors are left that may happen in a month. {phone}.",
         span(at),
         share(failing_ppm)
     );
-    for Watch { says, .. } in watches.iter().filter(|watch| watch.is_ringing) {
+    for RuleStatus { label: says, .. } in rules.iter().filter(|rule| rule.is_firing) {
         description += &format!(" {}.", says.join(" "));
     }
     description
 }
 
 /// Formats the remaining error budget.
-pub fn left(permille: u32) -> String {
+pub fn budget_left(permille: u32) -> String {
     format!("{}\u{a0}%", permille.div_ceil(10))
 }
 
 /// Formats the monthly error budget as a number of requests.
 pub fn budget(settings: &Settings) -> String {
-    format!("{} requests", grouped(settings.budget_millionths() / 1_000_000))
+    format!("{} requests", format_thousands(settings.budget_millionths() / 1_000_000))
 }
 
 /// Returns the chart label for the first page.
-pub fn call(facts: &Facts) -> String {
-    match (facts.n_for_nothing, facts.called_after) {
+pub fn page_label(metrics: &AlertMetrics) -> String {
+    match (metrics.n_false_alerts, metrics.detection_time) {
         (0, after) => format!("rings after {}", span(after.unwrap_or_default())),
         (1, _) => "a false alarm".to_owned(),
         (n, _) => format!("{n} false alarms"),
@@ -171,23 +171,23 @@ pub fn call(facts: &Facts) -> String {
 
 // --- Events
 
-pub fn fails(ppm: u32) -> String {
+pub fn error_rate_changed(ppm: u32) -> String {
     format!("{} of the requests fail from now on", share(ppm))
 }
 
 /// Names a rule by its long window and burn rate.
-fn rule_name(rule: &Rule) -> String {
-    let whole = if rule.rate_tenths.is_multiple_of(10) { 0 } else { 1 };
-    let rate = fixed(f64::from(rule.rate_tenths) / 10.0, whole);
+fn rule_name(rule: &AlertRule) -> String {
+    let decimals = if rule.rate_tenths.is_multiple_of(10) { 0 } else { 1 };
+    let rate = fixed(f64::from(rule.rate_tenths) / 10.0, decimals);
     format!("Last {}, burn rate {rate}", window_name(rule.long))
 }
 
-pub fn begins(rule: &Rule) -> String {
-    let does = if rule.is_page { "wakes Ana" } else { "writes a ticket" };
-    format!("the rule for the last {} {does}", window_name(rule.long))
+pub fn alert_fired(rule: &AlertRule) -> String {
+    let action = if rule.is_page { "wakes Ana" } else { "writes a ticket" };
+    format!("the rule for the last {} {action}", window_name(rule.long))
 }
 
-pub fn ends(rule: &Rule) -> String {
+pub fn alert_resolved(rule: &AlertRule) -> String {
     format!("the rule for the last {} is quiet again", window_name(rule.long))
 }
 
@@ -196,48 +196,48 @@ pub fn ends(rule: &Rule) -> String {
 /// Share of the 30-day error budget, in thousandths, that may be spent without a page.
 const USED_MAX: u64 = 100;
 /// Longest acceptable reset time.
-const RINGS_ON_MAX: Tick = Tick(30 * Tick::MINUTE.0);
+const RESET_TIME_MAX: Tick = Tick(30 * Tick::MINUTE.0);
 
 /// Returns a verdict for each alerting guarantee, violations first.
-pub fn verdicts(facts: &Facts) -> Vec<VerdictLine> {
-    let line = |name: &str, standing: Standing, sentence: String, show_at: Option<Tick>| VerdictLine {
+pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
+    let line = |name: &str, status: VerdictStatus, sentence: String, show_at: Option<Tick>| VerdictLine {
         name: name.to_owned(),
-        standing,
+        status,
         sentence,
-        show_at: show_at.filter(|_| standing == Standing::Broken),
+        show_at: show_at.filter(|_| status == VerdictStatus::Violated),
     };
-    let judged = |is_kept: bool| if is_kept { Standing::Kept } else { Standing::Broken };
-    let used = permille(facts.used_permille);
-    let (woken, finding) = match (facts.trouble, facts.called_after) {
-        (None, _) => (Standing::NotTested, "No more requests fail than may.".to_owned()),
-        (_, Some(after)) => (Standing::Kept, format!("Somebody was woken after {}.", span(after))),
+    let status_of = |holds: bool| if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
+    let used = permille(metrics.used_permille);
+    let (detection, finding) = match (metrics.incident, metrics.detection_time) {
+        (None, _) => (VerdictStatus::NotTested, "No more requests fail than may.".to_owned()),
+        (_, Some(after)) => (VerdictStatus::Holds, format!("Somebody was woken after {}.", span(after))),
         (_, None) => (
-            judged(facts.used_permille <= USED_MAX),
+            status_of(metrics.used_permille <= USED_MAX),
             format!("Nobody was woken. The errors used up {used} of what may fail in 30 days."),
         ),
     };
-    let ended = match facts.rang_on {
-        _ if facts.called_after.is_none() => Standing::NotTested,
-        Some(after) => judged(after <= RINGS_ON_MAX),
-        None => Standing::Kept,
+    let reset = match metrics.reset_time {
+        _ if metrics.detection_time.is_none() => VerdictStatus::NotTested,
+        Some(after) => status_of(after <= RESET_TIME_MAX),
+        None => VerdictStatus::Holds,
     };
-    let nothing_at = facts.calls.iter().map(|[from, _]| *from).find(|_| facts.n_for_nothing > 0);
+    let false_alert_at = metrics.pages.iter().map(|[from, _]| *from).find(|_| metrics.n_false_alerts > 0);
     let mut lines = vec![
-        line("Much trouble wakes somebody", woken, finding, facts.trouble.map(|[_, until]| until)),
+        line("Much trouble wakes somebody", detection, finding, metrics.incident.map(|[_, until]| until)),
         line(
             "The alarm ends soon after the errors",
-            ended,
-            format!("It rang on for: {}.", rang_on(facts)),
-            facts.trouble.map(|[_, until]| until),
+            reset,
+            format!("It rang on for: {}.", reset_time(metrics)),
+            metrics.incident.map(|[_, until]| until),
         ),
         line(
             "There are no false alarms",
-            judged(facts.n_for_nothing == 0),
-            format!("False alarms, while no more requests failed than may: {}.", facts.n_for_nothing),
-            nothing_at,
+            status_of(metrics.n_false_alerts == 0),
+            format!("False alarms, while no more requests failed than may: {}.", metrics.n_false_alerts),
+            false_alert_at,
         ),
     ];
-    lines.sort_by_key(|line| line.standing != Standing::Broken);
+    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
     lines
 }
 
@@ -245,22 +245,22 @@ fn permille(permille: u64) -> String {
     format!("{}\u{a0}%", fixed(permille as f64 / 10.0, 1))
 }
 
-fn rang_on(facts: &Facts) -> String {
-    facts.rang_on.map_or_else(|| "not at all".to_owned(), span)
+fn reset_time(metrics: &AlertMetrics) -> String {
+    metrics.reset_time.map_or_else(|| "not at all".to_owned(), span)
 }
 
 /// Returns the rows of the results table as (name, value).
-pub fn results(settings: &Settings, facts: &Facts) -> Vec<[String; 2]> {
-    let woken = match (facts.trouble, facts.called_after) {
+pub fn results(settings: &Settings, metrics: &AlertMetrics) -> Vec<[String; 2]> {
+    let woken = match (metrics.incident, metrics.detection_time) {
         (None, _) => "there is no trouble".to_owned(),
         (_, None) => "nobody".to_owned(),
         (_, Some(after)) => format!("after {}", span(after)),
     };
     let all = [
         ("Somebody is woken", woken),
-        ("The alarm rings on after the errors for", rang_on(facts)),
-        ("False alarms", facts.n_for_nothing.to_string()),
-        ("Used up of what may fail in 30 days", permille(facts.used_permille)),
+        ("The alarm rings on after the errors for", reset_time(metrics)),
+        ("False alarms", metrics.n_false_alerts.to_string()),
+        ("Used up of what may fail in 30 days", permille(metrics.used_permille)),
         ("Requests that may fail in 30 days", (settings.budget_millionths() / 1_000_000).to_string()),
     ];
     all.map(|(name, result)| [name.to_owned(), result]).into()
@@ -272,70 +272,74 @@ const NEVER: &str = "never";
 const NOT_YET: &str = "not within the run";
 
 /// Returns a row for each enabled rule: its name, its simulated detection time and its closed-form detection time.
-pub fn by_rule(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts) -> Vec<[String; 3]> {
-    let after = |rings: &[[Tick; 2]]| {
-        let [from, _] = facts.trouble?;
-        faultline_model::alerting::first_after(rings, from)
+pub fn by_rule(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics) -> Vec<[String; 3]> {
+    let after = |firings: &[[Tick; 2]]| {
+        let [from, _] = metrics.incident?;
+        faultline_model::alerting::first_after(firings, from)
     };
     let rules = ALL.iter().zip(&outcome.rings).enumerate().filter(|(nth, _)| settings.has_rule[*nth]);
     rules
-        .map(|(_, (rule, rings))| {
-            let (closed, silent) = match settings.closed(rule) {
+        .map(|(_, (rule, firings))| {
+            let (closed_form, silent) = match settings.closed_form(rule) {
                 None => ("no formula".to_owned(), NOT_YET),
-                Some(Closed::Never) => (NEVER.to_owned(), NEVER),
-                Some(Closed::After(after)) => (span(after), NOT_YET),
+                Some(ClosedForm::Never) => (NEVER.to_owned(), NEVER),
+                Some(ClosedForm::After(after)) => (span(after), NOT_YET),
             };
-            let rang = match facts.trouble {
-                None => format!("{} false alarms", rings.len()),
-                Some(_) => after(rings).map_or_else(|| silent.to_owned(), span),
+            let simulated = match metrics.incident {
+                None => format!("{} false alarms", firings.len()),
+                Some(_) => after(firings).map_or_else(|| silent.to_owned(), span),
             };
-            [rule_name(rule), rang, closed]
+            [rule_name(rule), simulated, closed_form]
         })
         .collect()
 }
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
-pub fn report(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts, quiet: &[u32]) -> String {
-    let results = results(settings, facts).into_iter().map(|[name, result]| format!("{name}: {result}"));
-    let rules = by_rule(settings, outcome, facts);
+pub fn report(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, false_alerts: &[u32]) -> String {
+    let results = results(settings, metrics).into_iter().map(|[name, result]| format!("{name}: {result}"));
+    let rules = by_rule(settings, outcome, metrics);
     let rules = rules.into_iter().map(|[rule, after, formula]| format!("{rule}: {after} (formula: {formula})"));
-    let quiet = format!("{QUIET_CALLS}: {} (formula: {})", calls(quiet), calls_closed(settings));
+    let false_alerts = format!(
+        "{FALSE_ALERTS_PER_MONTH}: {} (formula: {})",
+        pages_per_month(false_alerts),
+        pages_closed_form(settings)
+    );
     // Content files use ordinary spaces.
-    results.chain(rules).chain([quiet]).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
+    results.chain(rules).chain([false_alerts]).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
 
 // --- False alerts
 
-pub const QUIET: &str = "False alarms";
-pub const QUIET_HINT: &str = "A hundred months in which half as many requests fail as may. So every call is a false alarm. The number is a mean with its 95 % interval.";
-pub const QUIET_HEAD: [&str; 3] = ["Requests an hour", "False alarms a month", "Formula"];
-pub const QUIET_CALLS: &str = "False alarms a month";
-pub const QUIET_WORK: crate::platform::jobs::Words = crate::platform::jobs::Words {
-    doing: "Living through a hundred months …",
+pub const FALSE_ALERTS: &str = "False alarms";
+pub const FALSE_ALERTS_HINT: &str = "A hundred months in which half as many requests fail as may. So every call is a false alarm. The number is a mean with its 95 % interval.";
+pub const FALSE_ALERTS_HEAD: [&str; 3] = ["Requests an hour", "False alarms a month", "Formula"];
+pub const FALSE_ALERTS_PER_MONTH: &str = "False alarms a month";
+pub const FALSE_ALERTS_JOB: crate::platform::jobs::ProgressStrings = crate::platform::jobs::ProgressStrings {
+    running: "Living through a hundred months …",
     stopped: "Stopped. The table is not complete.",
     stop: "Stop",
-    go_on: "Go on",
+    resume: "Go on",
 };
 
 /// Formats the mean number of pages per month. With no pages at all, gives the upper bound 3/n (the rule of three).
-pub fn calls(months: &[u32]) -> String {
-    match Mean::of(months.iter().map(|n| f64::from(*n))) {
+pub fn pages_per_month(months: &[u32]) -> String {
+    match Mean::from_samples(months.iter().map(|n| f64::from(*n))) {
         Some(mean) if mean.value > 0.0 => format!("{} ± {}", fixed(mean.value, 1), fixed(mean.half, 1)),
         _ => format!("0 (at most {})", fixed(3.0 / months.len().max(1) as f64, 2)),
     }
 }
 
 /// Formats the closed-form number of pages per month. There is one only if a single failed request is enough to page.
-pub fn calls_closed(settings: &Settings) -> String {
-    let suffices = |(nth, rule): (usize, &Rule)| {
-        let asked = u64::from(settings.per_hour) * (rule.long.0 / Tick::HOUR.0);
-        let limit = u64::from(rule.rate_tenths * settings.allowed_ppm) * asked;
+pub fn pages_closed_form(settings: &Settings) -> String {
+    let pages_on_one_failure = |(nth, rule): (usize, &AlertRule)| {
+        let n_requests = u64::from(settings.per_hour) * (rule.long.0 / Tick::HOUR.0);
+        let limit = u64::from(rule.rate_tenths * settings.allowed_ppm) * n_requests;
         settings.has_rule[nth] && rule.is_page && limit < 10_000_000
     };
-    if settings.n_failed_min > 1 || !ALL.iter().enumerate().any(suffices) {
+    if settings.n_failed_min > 1 || !ALL.iter().enumerate().any(pages_on_one_failure) {
         return "none".to_owned();
     }
-    let succeeding = Chance::from_down(f64::from(settings.allowed_ppm / 2) / 1e6);
+    let succeeding = Probability::from_down(f64::from(settings.allowed_ppm / 2) / 1e6);
     fixed(failures_allowed(succeeding, f64::from(settings.per_hour) * 720.0), 1)
 }
 
@@ -370,20 +374,20 @@ const NO_RULE: &str = "Choose an alarm in the settings.";
 
 // --- Challenge conditions
 
-pub fn goal_woken(max: &str, now: Option<Tick>) -> String {
+pub fn goal_detection_time(max: &str, now: Option<Tick>) -> String {
     let now = now.map_or_else(|| "nobody is woken".to_owned(), |after| format!("after {}", span(after)));
     format!("Somebody is woken within {max} minutes (now: {now})")
 }
 
-pub fn goal_rings_on(max: &str, now: &Facts) -> String {
-    format!("The alarm rings on for at most {max} minutes (now: {})", rang_on(now))
+pub fn goal_reset_time(max: &str, now: &AlertMetrics) -> String {
+    format!("The alarm rings on for at most {max} minutes (now: {})", reset_time(now))
 }
 
-pub fn goal_nothing(max: &str, now: usize) -> String {
+pub fn goal_false_alerts(max: &str, now: usize) -> String {
     format!("At most {max} false alarms (now {now})")
 }
 
-pub fn goal_calls(max: &str, now: usize) -> String {
+pub fn goal_pages(max: &str, now: usize) -> String {
     format!("At most {max} calls (now {now})")
 }
 

@@ -3,16 +3,16 @@
 
 use std::rc::Rc;
 
-use faultline_model::alerting::{AlarmOutcome, Settings};
+use faultline_model::alerting::{AlertOutcome, Settings};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::Facts;
+use super::run::AlertMetrics;
 use super::strings;
-use super::view_model::{BELOW, Curves, Layout, Moment, TALL, WIDE, Watch, curves, moment};
-use crate::viz::avatar::{Mood, Speaker, ana, person, says};
+use super::view_model::{BAR_OFFSETS, Curves, Layout, RuleStatus, Snapshot, TALL, WIDE, curves, snapshot};
+use crate::viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use crate::viz::playback::Playhead;
-use crate::viz::playback::reveal::{MARGIN, reached};
+use crate::viz::playback::reveal::{MARGIN, reveal};
 use crate::viz::primitives::text;
 
 /// SVG paths of the phone and of the sound waves shown while it rings.
@@ -20,40 +20,50 @@ const PHONE: &str = "M-11-22H11V22H-11ZM-4 15H4";
 const WAVES: &str = "M-19-12Q-24 0-19 12M-27-17Q-34 0-27 17M19-12Q24 0 19 12M27-17Q34 0 27 17";
 
 /// Renderer for one run. Holds everything that does not depend on the playhead.
-pub struct Drawing {
+pub struct AlertRenderer {
     settings: Settings,
-    outcome: Rc<AlarmOutcome>,
+    outcome: Rc<AlertOutcome>,
     layout: &'static Layout,
     curves: Curves,
 }
 
-impl Drawing {
-    pub fn new(settings: &Settings, outcome: &Rc<AlarmOutcome>, facts: &Facts, is_narrow: bool) -> Drawing {
+impl AlertRenderer {
+    pub fn new(
+        settings: &Settings,
+        outcome: &Rc<AlertOutcome>,
+        metrics: &AlertMetrics,
+        is_narrow: bool,
+    ) -> AlertRenderer {
         let layout = if is_narrow { &TALL } else { &WIDE };
-        let curves = curves(settings, outcome, facts, layout);
-        Drawing { settings: settings.clone(), outcome: outcome.clone(), layout, curves }
+        let curves = curves(settings, outcome, metrics, layout);
+        AlertRenderer { settings: settings.clone(), outcome: outcome.clone(), layout, curves }
     }
 
     /// Renders the run at time `at`. `playhead` animates the chart, and `overlay` renders on top of it.
-    pub fn at(&self, at: Tick, playhead: Option<&Playhead>, over: impl FnOnce(&'static Layout) -> Html) -> Html {
+    pub fn render(
+        &self,
+        render: Tick,
+        playhead: Option<&Playhead>,
+        overlay: impl FnOnce(&'static Layout) -> Html,
+    ) -> Html {
         let Layout { width, height, is_tall, .. } = *self.layout;
-        let moment = moment(&self.settings, &self.outcome, at);
+        let snapshot = snapshot(&self.settings, &self.outcome, render);
         html! {
-            <svg class="people-picture alarm-picture" role="img" aria-label={moment.description.clone()}
+            <svg class="people-picture alarm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {width} {height}")}>
-                { ana(is_tall, moment.mood, moment.says.map(AttrValue::from)) }
-                { self.phone(moment.mood) }
-                { self.jar(&moment) }
-                { for (0..).zip(&moment.watches).map(|(nth, watch)| self.watch(nth, watch)) }
-                { self.ben(&moment) }
-                { self.chart(at, playhead) }
-                { over(self.layout) }
+                { ana(is_tall, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
+                { self.phone(snapshot.mood) }
+                { self.budget_jar(&snapshot) }
+                { for (0..).zip(&snapshot.rules).map(|(nth, status)| self.rule_status(nth, status)) }
+                { self.ben(&snapshot) }
+                { self.chart(render, playhead) }
+                { overlay(self.layout) }
             </svg>
         }
     }
 
-    fn phone(&self, mood: Mood) -> Html {
-        let rings = mood == Mood::Bad;
+    fn phone(&self, mood: Expression) -> Html {
+        let rings = mood == Expression::Bad;
         let at = if self.layout.is_tall { "translate(94 74) scale(0.55)" } else { "translate(184 196)" };
         html! {
             <g class={if rings { "phone rings" } else { "phone" }} transform={at}>
@@ -64,16 +74,16 @@ impl Drawing {
     }
 
     /// Renders the error budget as a jar.
-    fn jar(&self, moment: &Moment) -> Html {
+    fn budget_jar(&self, snapshot: &Snapshot) -> Html {
         let Layout { jar: [x, y, width, height], is_tall, .. } = *self.layout;
         let size = if is_tall { 14 } else { 17 };
-        let gone = height * (1_000 - moment.left_permille as i32) / 1_000;
-        let (level, bottom, middle) = (y + gone, y + height, x + width / 2);
-        let is_empty = moment.left_permille == 0;
-        let (large, left) = (if is_tall { 30 } else { 42 }, strings::left(moment.left_permille));
+        let spent = height * (1_000 - snapshot.left_permille as i32) / 1_000;
+        let (level, bottom, middle) = (y + spent, y + height, x + width / 2);
+        let is_empty = snapshot.left_permille == 0;
+        let (large, left) = (if is_tall { 30 } else { 42 }, strings::budget_left(snapshot.left_permille));
         html! {
             <g class={if is_empty { "jar empty" } else { "jar" }}>
-                { text("start", [x, y - 30], size, strings::JAR) }
+                { text("start", [x, y - 30], size, strings::BUDGET) }
                 { text("start soft", [x, y - 12], if is_tall { size } else { size - 2 }, strings::budget(&self.settings)) }
                 <path class="liquid" d={if is_empty { String::new() } else { format!("M{x} {level}H{}V{bottom}H{x}z", x + width) }} />
                 <path class="glass" d={format!("M{} {y}H{}M{x} {y}V{bottom}H{}V{y}", x - 5, x + width + 5, x + width)} />
@@ -84,30 +94,30 @@ impl Drawing {
     }
 
     /// Renders a rule's condition and whether it is firing.
-    fn watch(&self, nth: i32, watch: &Watch) -> Html {
+    fn rule_status(&self, nth: i32, rule_status: &RuleStatus) -> Html {
         let Layout { rules: [x, y], pitch, is_tall, .. } = *self.layout;
         let (size, y) = (if is_tall { 14 } else { 17 }, y + pitch * nth);
-        let [when, does] = &watch.says;
+        let [condition, action] = &rule_status.label;
         html! {
-            <g key={nth} class={if watch.is_ringing { "watch ringing" } else { "watch" }}>
-                { text("start", [x, y], size, when.clone()) }
-                { text("start does", [x, y + size + 4], size - 1, does.clone()) }
+            <g key={nth} class={if rule_status.is_firing { "watch ringing" } else { "watch" }}>
+                { text("start", [x, y], size, condition.clone()) }
+                { text("start does", [x, y + size + 4], size - 1, action.clone()) }
             </g>
         }
     }
 
-    fn ben(&self, moment: &Moment) -> Html {
+    fn ben(&self, snapshot: &Snapshot) -> Html {
         let Layout { ben: [x, y], answer_at, is_tall, .. } = *self.layout;
         let ((mood, answer), lines_of) =
-            (moment.answer, |answer: &'static str| [AttrValue::from(answer), AttrValue::default()]);
+            (snapshot.answer, |answer: &'static str| [AttrValue::from(answer), AttrValue::default()]);
         let (scale, size, speaker) = match is_tall {
-            true => ("0.8", [94, 32], Speaker::Left),
-            false => ("1.12", [140, 46], Speaker::Below),
+            true => ("0.8", [94, 32], SpeakerSide::Left),
+            false => ("1.12", [140, 46], SpeakerSide::Below),
         };
         html! {
             <>
-                { person(1, [x, y], scale, mood) }
-                { says(answer_at, size, speaker, mood, if is_tall { 14 } else { 20 }, lines_of(answer)) }
+                { avatar(1, [x, y], scale, mood) }
+                { speech_bubble(answer_at, size, speaker, mood, if is_tall { 14 } else { 20 }, lines_of(answer)) }
                 { text("", [x, y + 74], 20, if is_tall { "" } else { strings::BEN }) }
             </>
         }
@@ -119,8 +129,8 @@ impl Drawing {
         let size = if is_tall { 13 } else { 16 };
         let ticket = if self.curves.tickets.is_empty() { "" } else { strings::TICKET };
         // Extend the revealed area to include the bars below the chart.
-        let frame = [left, right, top, bottom + BELOW[1] - MARGIN];
-        let [lines, now] = reached(playhead, [at, self.settings.end], frame, self.lines());
+        let bounds = [left, right, top, bottom + BAR_OFFSETS[1] - MARGIN];
+        let [lines, now] = reveal(playhead, [at, self.settings.end], bounds, self.lines());
         let level = |(label, y): &(String, i32)| {
             html! { <key={*y}>{ text("end soft", [left - 8, y + 5], size, label.clone()) }</> }
         };
@@ -137,28 +147,28 @@ impl Drawing {
                 { lines }
                 { text("end soft halo", [right - 6, allowed_y - 6], size, strings::MAY_FAIL) }
                 { for levels.iter().map(level) }
-                { text("end soft", [left - 8, bottom + BELOW[0] + 5], 13, strings::RINGS) }
-                { text("end soft", [left - 8, bottom + BELOW[1] + 5], 13, ticket) }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 5], 13, strings::RINGS) }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 5], 13, ticket) }
                 { for times.iter().map(time) }
                 { now }
-                { self.call(at, size) }
+                { self.page_label(at, size) }
             </g>
         }
     }
 
     /// Labels the first page once the playhead has passed it, on whichever side of its marker has more space.
-    fn call(&self, at: Tick, size: i32) -> Html {
+    fn page_label(&self, at: Tick, size: i32) -> Html {
         let Layout { chart: [_, right, top, bottom], .. } = *self.layout;
-        let Some((_, x, label)) = self.curves.call.as_ref().filter(|(from, ..)| *from <= at) else {
+        let Some((_, x, label)) = self.curves.first_page.as_ref().filter(|(from, ..)| *from <= at) else {
             return text("", [0, 0], size, "");
         };
-        let (class, beside) = if x * 3 > right * 2 { ("end bad halo", x - 8) } else { ("start bad halo", x + 8) };
-        text(class, [beside, (top + bottom) / 2 + 18], size, label.clone())
+        let (class, label_x) = if x * 3 > right * 2 { ("end bad halo", x - 8) } else { ("start bad halo", x + 8) };
+        text(class, [label_x, (top + bottom) / 2 + 18], size, label.clone())
     }
 
     /// Renders the paths that the playhead reveals.
     fn lines(&self) -> Html {
-        let Curves { area, calls, tickets, begins, .. } = &self.curves;
+        let Curves { area, pages: calls, tickets, page_markers: begins, .. } = &self.curves;
         html! {
             <>
                 <path class="area" d={area.clone()} />

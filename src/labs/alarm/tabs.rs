@@ -2,83 +2,84 @@
 
 use std::rc::Rc;
 
-use faultline_model::alerting::{AlarmOutcome, RULES, Settings};
+use faultline_model::alerting::{AlertOutcome, RULES, Settings};
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::false_alerts::Quiet;
-use super::run::{Facts, quiet_months};
+use super::false_alerts::FalseAlerts;
+use super::run::{AlertMetrics, false_alerts_per_month};
 use super::settings::AlarmConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::prometheus_rules;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::lab_kit::timeline_page::{FilmVisit, RESULTS, SETTINGS};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::timeline_page::{RESULTS, SETTINGS, TimelineTabProps};
 use crate::platform::browser;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, hint, nothing, once_running, panel, paragraph};
-use crate::viz::verdicts::folded_verdicts;
+use crate::ui::widgets::{button, client_only, hint, panel, paragraph, placeholder};
+use crate::viz::verdicts::collapsible_verdicts;
 
-const QUIET_DRAWER: &str = "drawer-quiet";
+const FALSE_ALERTS_TAB: &str = "drawer-quiet";
 
 /// A run together with the session that produced it.
 #[derive(Clone)]
 pub struct AlarmRun {
     pub session: Session<AlarmConfig>,
-    pub outcome: Rc<AlarmOutcome>,
-    pub facts: Rc<Facts>,
+    pub outcome: Rc<AlertOutcome>,
+    pub metrics: Rc<AlertMetrics>,
 }
 
 /// Props of the lazy-loaded views.
-pub type AlarmVisit = FilmVisit<AlarmRun>;
+pub type AlarmTabProps = TimelineTabProps<AlarmRun>;
 
 /// Renders the collapsible verdict summary.
-pub fn promises(of: &AlarmVisit) -> Html {
-    of.still(|of| folded_verdicts(&strings::verdicts(&of.run.facts), &of.stage.playhead))
+pub fn guarantees(props: &AlarmTabProps) -> Html {
+    props.memo(|props| collapsible_verdicts(&strings::verdicts(&props.run.metrics), &props.page.playhead))
 }
 
-static PANELS: Panels<AlarmVisit> = Panels {
-    drawers: &[
-        drawer(QUIET_DRAWER, strings::QUIET, quiet),
-        challenges_drawer(marked),
-        drawer("drawer-results", RESULTS, results),
-        drawer(
+static TABS: TabSet<AlarmTabProps> = TabSet {
+    tabs: &[
+        tab(FALSE_ALERTS_TAB, strings::FALSE_ALERTS, false_alerts_tab),
+        challenges_tab(render_challenges),
+        tab("drawer-results", RESULTS, results_tab),
+        tab(
             "drawer-export",
             strings::EXPORT,
-            |of| html! { <RuleFile settings={of.run.session.config.run.clone()} /> },
+            |props| html! { <RuleFile settings={props.run.session.config.run.clone()} /> },
         ),
-        drawer(SETTINGS_DRAWER, SETTINGS, |of| once_running(|| settings(&of.run.session))),
+        tab(SETTINGS_TAB, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
-    report: |AlarmVisit { run, .. }| {
+    report: |AlarmTabProps { run, .. }| {
         let settings = &run.session.config.run;
-        strings::report(settings, &run.outcome, &run.facts, &quiet_months(settings))
+        strings::report(settings, &run.outcome, &run.metrics, &false_alerts_per_month(settings))
     },
 };
 
-pub fn drawers(of: &AlarmVisit) -> Html {
-    of.drawers(&PANELS)
+pub fn render_tabs(props: &AlarmTabProps) -> Html {
+    props.render_tabs(&TABS)
 }
 
-fn quiet(AlarmVisit { run, stage }: &AlarmVisit) -> Html {
-    let is_open = stage.frame.has_open(QUIET_DRAWER);
-    once_running(|| html! { <Quiet settings={run.session.config.run.clone()} {is_open} /> })
+fn false_alerts_tab(AlarmTabProps { run, page: stage }: &AlarmTabProps) -> Html {
+    let is_open = stage.layout.is_open(FALSE_ALERTS_TAB);
+    client_only(|| html! { <FalseAlerts settings={run.session.config.run.clone()} {is_open} /> })
 }
 
-fn marked(AlarmVisit { run, .. }: &AlarmVisit) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.facts))
+fn render_challenges(AlarmTabProps { run, .. }: &AlarmTabProps) -> Html {
+    challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.metrics))
 }
 
-fn results(AlarmVisit { run: AlarmRun { session, outcome, facts }, .. }: &AlarmVisit) -> Html {
+fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }: &AlarmTabProps) -> Html {
     let settings = &session.config.run;
-    let all = strings::results(settings, facts).into_iter().map(|[name, result]| row(name, vec![result]));
-    let rules = strings::by_rule(settings, outcome, facts).into_iter();
+    let all = strings::results(settings, metrics).into_iter().map(|[name, result]| row(name, vec![result]));
+    let rules = strings::by_rule(settings, outcome, metrics).into_iter();
     let rules = rules.map(|[rule, after, formula]| row(rule, vec![after, formula]));
-    let worst = settings.curve.iter().map(|part| part.failing_ppm).max().unwrap_or_default();
+    let worst = settings.curve.iter().map(|segment| segment.failing_ppm).max().unwrap_or_default();
     let times = strings::response_times(worst).into_iter().map(|[name, time]| row(name, vec![time]));
     let chosen = RULES.iter().zip(settings.has_rule).find(|(_, has_it)| *has_it);
-    let pace = chosen.map_or_else(nothing, |(rule, _)| paragraph(prometheus_rules::pace(settings, rule)));
+    let pace =
+        chosen.map_or_else(placeholder, |(rule, _)| paragraph(prometheus_rules::explain_burn_rate(settings, rule)));
     let by_rule = vec![
         pace,
         hint(strings::BY_RULE_HINT),
@@ -107,11 +108,11 @@ struct RuleFileProps {
 fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
     let is_only_chosen = use_state(|| false);
     let all = prometheus_rules::all_rules(settings);
-    let rules = prometheus_rules::rules(if *is_only_chosen { settings } else { &all });
+    let rules = prometheus_rules::rules_yaml(if *is_only_chosen { settings } else { &all });
     let on_save = {
         let rules = rules.clone();
         // If the browser blocks the download, the user can still copy the text from the page.
-        Callback::from(move |_| drop(browser::save_file(prometheus_rules::FILE, prometheus_rules::TYPE, &rules)))
+        Callback::from(move |_| drop(browser::save_file(prometheus_rules::FILE, prometheus_rules::MIME_TYPE, &rules)))
     };
     let onchange = {
         let is_only_chosen = is_only_chosen.clone();
@@ -127,7 +128,7 @@ fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
     panel("rules-file", strings::EXPORT, vec![hint(strings::EXPORT_HINT), choice, button(strings::SAVE, on_save), text])
 }
 
-fn settings(session: &Session<AlarmConfig>) -> Html {
+fn settings_tab(session: &Session<AlarmConfig>) -> Html {
     let service = fields(session, "", &["objective", "run", "seed"]);
     let alarms = fields(session, "", &["hour", "six", "ticket", "least"]);
     html! {

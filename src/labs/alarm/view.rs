@@ -2,66 +2,67 @@
 
 use std::rc::Rc;
 
-use faultline_model::alerting::AlarmOutcome;
+use faultline_model::alerting::AlertOutcome;
 use yew::prelude::*;
 
-use super::curve_editor::canvas;
-use super::run::{Facts, facts, film, outcome};
+use super::curve_editor::curve_editor;
+use super::run::{AlertMetrics, metrics, outcome, trace_index};
 use super::settings::{AT, AlarmConfig};
-use super::svg::Drawing;
-use super::tabs::{self, AlarmRun, AlarmVisit};
+use super::svg::AlertRenderer;
+use super::tabs::{self, AlarmRun, AlarmTabProps};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::lab_kit::timeline_page::{FilmParts, Plan, use_stage};
-use crate::ui::lazy::{later, use_later};
-use crate::ui::viewport::{Room, use_room};
-use crate::ui::widgets::nothing;
-use crate::viz::playback::trace_index::Film;
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::viewport::{Viewport, use_viewport};
+use crate::ui::widgets::placeholder;
+use crate::viz::playback::trace_index::TraceIndex;
 
-static PLAN: Plan<AlarmConfig> =
-    Plan { class: "simulated alarm", at: AT, chosen: &["errors", "load", "short"], on_end: CHALLENGES_DRAWER };
+static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
+    TimelinePageSpec { class: "simulated alarm", at: AT, chosen: &["errors", "load", "short"], on_end: CHALLENGES_TAB };
 
-later! { static PROMISES: AlarmVisit = alarm_below::alarm_promises(tabs::promises); }
-later! { static DRAWERS: AlarmVisit = alarm_below::alarm_drawers(tabs::drawers); }
+lazy_view! { static GUARANTEES: AlarmTabProps = alarm_below::alarm_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_below::alarm_drawers(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
-struct DrawnAlarm {
-    outcome: Rc<AlarmOutcome>,
-    facts: Rc<Facts>,
-    film: Rc<Film>,
-    drawing: Drawing,
+struct PreparedRun {
+    outcome: Rc<AlertOutcome>,
+    metrics: Rc<AlertMetrics>,
+    trace_index: Rc<TraceIndex>,
+    renderer: AlertRenderer,
 }
 
 /// The lab's root component.
 #[component]
 pub fn AlarmLab() -> Html {
-    let (session, room) = (use_session::<AlarmConfig>(), use_room());
-    let shown = use_memo((session.config.run.clone(), room.is_narrow), |(run, is_narrow)| {
+    let (session, viewport) = (use_session::<AlarmConfig>(), use_viewport());
+    let prepared = use_memo((session.config.run.clone(), viewport.is_narrow), |(run, is_narrow)| {
         let outcome = outcome(run);
-        let facts = facts(run, &outcome);
-        let drawing = Drawing::new(run, &outcome, &facts, *is_narrow);
-        DrawnAlarm { film: film(run, &outcome), facts: Rc::new(facts), drawing, outcome }
+        let metrics = metrics(run, &outcome);
+        let renderer = AlertRenderer::new(run, &outcome, &metrics, *is_narrow);
+        PreparedRun { trace_index: trace_index(run, &outcome), metrics: Rc::new(metrics), renderer, outcome }
     });
-    let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
-    let stage = use_stage(&session, &shown.film, &PLAN);
+    let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let stage = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &stage.playhead;
-    let picture = shown.drawing.at(playhead.at, Some(playhead), |layout| canvas(&session, layout));
-    let run = AlarmRun { session, outcome: shown.outcome.clone(), facts: shown.facts.clone() };
-    let visit = AlarmVisit { run, stage: stage.clone() };
-    let parts = FilmParts {
+    let picture = prepared.renderer.render(playhead.at, Some(playhead), |layout| curve_editor(&session, layout));
+    let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
+    let props = AlarmTabProps { run, page: stage.clone() };
+    let parts = TimelineSlots {
         picture,
-        work: nothing(),
+        work: placeholder(),
         is_settled: true,
-        promises: promises.of(&visit),
-        is_judged: !playhead.is_playing,
-        drawers: drawers.of(&visit),
+        guarantees: guarantees.render(&props),
+        is_checked: !playhead.is_playing,
+        tabs: tabs.render(&props),
     };
-    stage.view(&visit.run.session, &PLAN, parts)
+    stage.view(&props.run.session, &PAGE_SPEC, parts)
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn still_picture(config: &AlarmConfig, room: Room) -> Html {
+pub fn static_view(config: &AlarmConfig, viewport: Viewport) -> Html {
     let outcome = outcome(&config.run);
-    let facts = facts(&config.run, &outcome);
-    Drawing::new(&config.run, &outcome, &facts, room.is_narrow).at(config.shown_at(), None, |_| Html::default())
+    let metrics = metrics(&config.run, &outcome);
+    AlertRenderer::new(&config.run, &outcome, &metrics, viewport.is_narrow)
+        .render(config.initial_time(), None, |_| Html::default())
 }

@@ -2,7 +2,7 @@
 
 use faultline_model::block_diagram::Spec;
 use faultline_model::decimal::Decimal;
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
@@ -12,11 +12,11 @@ use crate::lab_kit::challenges::Condition;
 /// Evaluates one condition.
 pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<Condition> {
     let limit = || value.parse::<Decimal>().ok();
-    let chance = || Some(Chance::of(&Spec::percent(limit()?).ok()?));
-    let (words, is_met) = match name {
+    let probability = || Some(Probability::from_spec(&Spec::percent(limit()?).ok()?));
+    let (text, is_met) = match name {
         "availability_min" => {
-            let goal = chance()?;
-            let system = run.exact.as_ref().map_or(Chance::DOWN, |exact| exact.system);
+            let goal = probability()?;
+            let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
             (strings::goal_availability(value), system.down <= goal.down)
         }
         "components_max" => {
@@ -25,8 +25,8 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
             (strings::goal_components(max, n), n <= max)
         }
         "component_availability_max" => {
-            let best = chance()?;
-            let is_met = config.diagram.specs().values().map(Chance::of).all(|own| own.down >= best.down);
+            let best = probability()?;
+            let is_met = config.diagram.specs().values().map(Probability::from_spec).all(|own| own.down >= best.down);
             (strings::goal_component(value), is_met)
         }
         "needs" => {
@@ -36,7 +36,7 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
         "beta_min" => (strings::goal_beta(value), is_at_least(config.beta, limit()?)),
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text, is_met })
 }
 
 /// Returns whether there are components with this name prefix, and the system is down when all of them are.

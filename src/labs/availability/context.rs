@@ -9,7 +9,7 @@ use crate::lab_kit::session::Session;
 
 /// State shared by the editor's components.
 #[derive(Clone, PartialEq)]
-pub struct Bench {
+pub struct EditorContext {
     pub session: Session<AvailabilityConfig>,
     pub selection: BlockPath,
     /// The layout direction, which depends on the viewport's width.
@@ -19,7 +19,7 @@ pub struct Bench {
     pub on_edit: Callback<Edit>,
 }
 
-impl Bench {
+impl EditorContext {
     /// Changes the configuration.
     pub fn change(&self, is_gesture: bool, change: impl FnOnce(&mut AvailabilityConfig) + 'static) {
         self.session.change(is_gesture, change);

@@ -5,14 +5,14 @@
 use faultline_model::block_diagram::{BlockPath, Diagram, Edit, Toward};
 use yew::prelude::*;
 
-use super::add_block::{Spot, pluses};
+use super::add_block::{InsertPoint, plus_buttons};
 use super::result_label;
 use super::strings;
-use super::view_model::{BoxVm, Direction, Face, PictureVm, picture};
+use super::view_model::{BlockBox, BlockShape, Direction, ViewModel, view_model};
 use crate::platform::browser;
 
 #[derive(Properties, PartialEq)]
-pub struct DiagramPictureProps {
+pub struct DiagramViewProps {
     pub diagram: Diagram,
     pub direction: Direction,
     pub selection: BlockPath,
@@ -25,13 +25,13 @@ pub struct DiagramPictureProps {
     pub on_select: Callback<BlockPath>,
     pub on_edit: Callback<Edit>,
     /// Called with the insertion point that the user picks; `None` during the story.
-    pub on_add: Option<Callback<Spot>>,
+    pub on_add: Option<Callback<InsertPoint>>,
 }
 
 /// The editable diagram.
 #[component]
-pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
-    let vm = picture(&props.diagram, props.direction);
+pub fn DiagramView(props: &DiagramViewProps) -> Html {
+    let vm = view_model(&props.diagram, props.direction);
     let tree = use_node_ref();
     // Focus follows the selection only if the diagram already has it.
     {
@@ -49,19 +49,19 @@ pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
         let (blocks, selection) = (vm.blocks.clone(), props.selection.clone());
         let (on_select, on_edit) = (props.on_select.clone(), props.on_edit.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let act = key_act(&blocks, &selection, &event.key(), event.alt_key());
-            if event.ctrl_key() || event.meta_key() || act == Act::None {
+            let command = key_command(&blocks, &selection, &event.key(), event.alt_key());
+            if event.ctrl_key() || event.meta_key() || command == KeyCommand::None {
                 return;
             }
             event.prevent_default();
-            match act {
-                Act::Select(path) => on_select.emit(path),
-                Act::Edit(edit) => on_edit.emit(edit),
-                Act::None => {}
+            match command {
+                KeyCommand::Select(path) => on_select.emit(path),
+                KeyCommand::Edit(edit) => on_edit.emit(edit),
+                KeyCommand::None => {}
             }
         })
     };
-    let item = |block: &BoxVm| {
+    let item = |block: &BlockBox| {
         let is_selected = block.path == props.selection;
         let onclick = {
             let (on_select, path) = (props.on_select.clone(), block.path.clone());
@@ -71,14 +71,14 @@ pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
             })
         };
         let name = props.diagram.block(&block.path).map(|it| strings::block_name(&props.diagram, it, block.level == 1));
-        let is_weakest = matches!(&block.face, Face::Component(name) if props.weakest.contains(name));
+        let is_weakest = matches!(&block.shape, BlockShape::Component(name) if props.weakest.contains(name));
         let name = name.map(|name| if is_weakest { format!("{name}, {}", strings::IMPROVE_FIRST) } else { name });
         html! {
             <g key={key(&block.path)} role="treeitem" class={classes!("block", (is_selected && props.is_chosen).then_some("selected"))}
                 tabindex={if is_selected { "0" } else { "-1" }} aria-selected={is_selected.to_string()}
-                aria-level={block.level.to_string()} aria-posinset={block.place.to_string()}
+                aria-level={block.level.to_string()} aria-posinset={block.position.to_string()}
                 aria-setsize={block.n_siblings.to_string()} aria-label={name} {onclick}>
-                { face(block, &props.diagram, &props.weakest) }
+                { block_shape(block, &props.diagram, &props.weakest) }
             </g>
         }
     };
@@ -87,7 +87,7 @@ pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
         _ if is_small(&vm) => "small",
         _ => "",
     };
-    let placed = result_label::place_with_ana(&vm, props.direction, &props.outcome);
+    let placed = result_label::label_layout_with_ana(&vm, props.direction, &props.outcome);
     let [left, top, width, height] = placed.view;
     html! {
         <div class={classes!("picture", size)}>
@@ -98,8 +98,8 @@ pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
                 <g ref={tree} role="tree" aria-label={strings::PICTURE_LABEL} {onkeydown}>
                     { for vm.blocks.iter().map(item) }
                 </g>
-                { result_label::drawn(&placed, props.direction, &props.outcome) }
-                { for props.on_add.iter().map(|on_add| pluses(&props.diagram, &vm, props.direction, on_add)) }
+                { result_label::render(&placed, props.direction, &props.outcome) }
+                { for props.on_add.iter().map(|on_add| plus_buttons(&props.diagram, &vm, props.direction, on_add)) }
             </svg>
         </div>
     }
@@ -111,12 +111,12 @@ pub fn key(path: &BlockPath) -> String {
 }
 
 /// Returns whether the diagram is small enough to be scaled up.
-fn is_small(vm: &PictureVm) -> bool {
+fn is_small(vm: &ViewModel) -> bool {
     vm.width < 450 && vm.height < 300
 }
 
 /// Returns whether the diagram should scroll rather than shrink to an illegible size.
-fn is_wide(vm: &PictureVm, direction: Direction) -> bool {
+fn is_wide(vm: &ViewModel, direction: Direction) -> bool {
     match direction {
         Direction::Across => vm.width > 1_100,
         Direction::Down => vm.width > 560,
@@ -124,7 +124,7 @@ fn is_wide(vm: &PictureVm, direction: Direction) -> bool {
 }
 
 /// Renders the wires and the two terminals.
-pub fn wires(vm: &PictureVm) -> Html {
+pub fn wires(vm: &ViewModel) -> Html {
     html! {
         <g class="wires" aria-hidden="true">
             <path d={vm.wires.clone()} />
@@ -136,7 +136,7 @@ pub fn wires(vm: &PictureVm) -> Html {
 }
 
 /// Renders a block's box and labels.
-pub fn face(block: &BoxVm, diagram: &Diagram, weakest: &[String]) -> Html {
+pub fn block_shape(block: &BlockBox, diagram: &Diagram, weakest: &[String]) -> Html {
     let (x, y, width, height) = (block.x, block.y, block.width, block.height);
     let rect = |class: &'static str, shift: i32| {
         html! {
@@ -149,8 +149,8 @@ pub fn face(block: &BoxVm, diagram: &Diagram, weakest: &[String]) -> Html {
         html! { <>{ " " }<text {class} x={x.to_string()} y={y.to_string()}>{ text }</text></> }
     };
     let middle = x + width / 2;
-    match &block.face {
-        Face::Component(name) => {
+    match &block.shape {
+        BlockShape::Component(name) => {
             let spec = diagram.specs().iter().find(|(other, _)| other.as_str() == name);
             let is_weakest = weakest.contains(name);
             html! {
@@ -170,10 +170,10 @@ pub fn face(block: &BoxVm, diagram: &Diagram, weakest: &[String]) -> Html {
                 </>
             }
         }
-        Face::Group(label) => html! {
+        BlockShape::Group(label) => html! {
             <>{ rect("frame", 0) }{ text("label", x + 10, y + 16, label.clone()) }</>
         },
-        Face::Replicas(label) => html! {
+        BlockShape::Replicas(label) => html! {
             <>
                 { rect("copy", 4) }
                 { rect("frame replicas", 0) }
@@ -192,43 +192,44 @@ fn shorten(text: &str, chars_max: usize) -> String {
 
 /// The effect of a key press.
 #[derive(Debug, Clone, PartialEq)]
-enum Act {
+enum KeyCommand {
     Select(BlockPath),
     Edit(Edit),
     None,
 }
 
 /// Maps a key to a command. Arrows move to the nearest component on screen, Escape leaves a group and Enter enters it.
-fn key_act(blocks: &[BoxVm], selection: &BlockPath, key: &str, is_alt: bool) -> Act {
+fn key_command(blocks: &[BlockBox], selection: &BlockPath, key: &str, is_alt: bool) -> KeyCommand {
     let here = blocks.iter().find(|block| block.path == *selection);
-    let inside = || blocks.iter().find(|block| is_part(block) && block.path.0.starts_with(&selection.0));
-    let select = |found: Option<&BoxVm>| found.map_or(Act::None, |found| Act::Select(found.path.clone()));
-    let movement = |toward| Act::Edit(Edit::Move { path: selection.clone(), toward });
+    let inside = || blocks.iter().find(|block| is_component(block) && block.path.0.starts_with(&selection.0));
+    let select =
+        |found: Option<&BlockBox>| found.map_or(KeyCommand::None, |found| KeyCommand::Select(found.path.clone()));
+    let movement = |toward| KeyCommand::Edit(Edit::Move { path: selection.clone(), toward });
     match (key, is_alt) {
         ("ArrowUp" | "ArrowLeft", true) => movement(Toward::Start),
         ("ArrowDown" | "ArrowRight", true) => movement(Toward::End),
         ("ArrowUp" | "ArrowLeft" | "ArrowDown" | "ArrowRight", false) => match here {
-            Some(here) if is_part(here) => select(next(blocks, here, key)),
+            Some(here) if is_component(here) => select(next(blocks, here, key)),
             _ => select(inside()),
         },
         ("Enter", false) => select(inside().filter(|found| found.path != *selection)),
-        ("Escape", false) => selection.parent().map_or(Act::None, |(parent, _)| Act::Select(parent)),
+        ("Escape", false) => selection.parent().map_or(KeyCommand::None, |(parent, _)| KeyCommand::Select(parent)),
         ("Home", false) => select(blocks.first()),
-        ("End", false) => select(blocks.iter().rfind(|block| is_part(block))),
-        ("Delete" | "Backspace", false) => Act::Edit(Edit::Remove { path: selection.clone() }),
-        _ => Act::None,
+        ("End", false) => select(blocks.iter().rfind(|block| is_component(block))),
+        ("Delete" | "Backspace", false) => KeyCommand::Edit(Edit::Remove { path: selection.clone() }),
+        _ => KeyCommand::None,
     }
 }
 
-fn is_part(block: &BoxVm) -> bool {
-    matches!(block.face, Face::Component(_))
+fn is_component(block: &BlockBox) -> bool {
+    matches!(block.shape, BlockShape::Component(_))
 }
 
 /// Returns the nearest component in an arrow key's direction, ignoring those far to the side.
-fn next<'a>(blocks: &'a [BoxVm], here: &BoxVm, key: &str) -> Option<&'a BoxVm> {
-    let middle = |block: &BoxVm| (block.x + block.width / 2, block.y + block.height / 2);
+fn next<'a>(blocks: &'a [BlockBox], here: &BlockBox, key: &str) -> Option<&'a BlockBox> {
+    let middle = |block: &BlockBox| (block.x + block.width / 2, block.y + block.height / 2);
     let (x, y) = middle(here);
-    let distance = |block: &&BoxVm| {
+    let distance = |block: &&BlockBox| {
         let (dx, dy) = (middle(block).0 - x, middle(block).1 - y);
         let (ahead, aside) = match key {
             "ArrowUp" => (-dy, dx.abs()),
@@ -238,7 +239,7 @@ fn next<'a>(blocks: &'a [BoxVm], here: &BoxVm, key: &str) -> Option<&'a BoxVm> {
         };
         (ahead > 0 && aside <= 2 * ahead).then_some(ahead + 2 * aside)
     };
-    blocks.iter().filter(|block| is_part(block) && distance(block).is_some()).min_by_key(distance)
+    blocks.iter().filter(|block| is_component(block) && distance(block).is_some()).min_by_key(distance)
 }
 
 #[cfg(test)]
@@ -247,14 +248,14 @@ mod tests {
 
     fn check(path: &[u8], key: &str, expected: Option<&[u8]>) {
         let diagram: Diagram = "a 99% > (b 99% | c 99%) > d 99%".parse().expect("notation");
-        let blocks = picture(&diagram, Direction::Across).blocks;
-        let act = key_act(&blocks, &BlockPath(path.to_vec()), key, false);
-        let expected = expected.map_or(Act::None, |path| Act::Select(BlockPath(path.to_vec())));
-        assert_eq!(act, expected, "{key} from {path:?}");
+        let blocks = view_model(&diagram, Direction::Across).blocks;
+        let command = key_command(&blocks, &BlockPath(path.to_vec()), key, false);
+        let expected = expected.map_or(KeyCommand::None, |path| KeyCommand::Select(BlockPath(path.to_vec())));
+        assert_eq!(command, expected, "{key} from {path:?}");
     }
 
     #[test]
-    fn arrow_keys_follow_the_picture() {
+    fn arrow_keys_follow_the_layout() {
         check(&[0], "ArrowRight", Some(&[1, 0]));
         check(&[0], "ArrowLeft", None);
         check(&[0], "ArrowDown", None);
@@ -265,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn a_group_is_left_and_entered_by_keys_of_its_own() {
+    fn escape_leaves_a_group_and_enter_enters_it() {
         check(&[1, 1], "Escape", Some(&[1]));
         check(&[1], "Enter", Some(&[1, 0]));
         check(&[1], "ArrowRight", Some(&[1, 0]));
@@ -275,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_that_an_edit_left_behind_leads_nowhere() {
+    fn a_stale_path_selects_nothing() {
         check(&[7, 7], "ArrowDown", None);
     }
 }

@@ -1,6 +1,6 @@
 //! Shows the expected downtime as red days in a calendar year. The days that the last edit saved are dashed.
 
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 
@@ -23,26 +23,27 @@ const DAY: u64 = 86_400_000_000;
 
 /// Renders the year with one column per week, or on a phone one row per month. `before` is the availability before the
 /// last edit.
-pub fn days(system: Chance, before: Chance, direction: Direction) -> Html {
-    let is_tall = direction == Direction::Down;
-    let (width, height) = match is_tall {
+pub fn downtime_calendar(system: Probability, before: Probability, direction: Direction) -> Html {
+    let is_narrow = direction == Direction::Down;
+    let (width, height) = match is_narrow {
         true => (LEFT + LONGEST * STEP, 12 * STEP),
         false => ((N_DAYS / WEEK + 1) * STEP, TOP + WEEK * STEP),
     };
     let month = |(at, name): (usize, &'static str)| {
-        let [x, y] = match is_tall {
+        let [x, y] = match is_narrow {
             true => [0, at as i32 * STEP + SIDE],
             false => [LENGTHS[..at].iter().sum::<i32>() / WEEK * STEP, SIDE],
         };
         html! { <text key={at} x={x.to_string()} y={y.to_string()}>{ name }</text> }
     };
-    let [whole, down, saved] = squares([system, before].map(|chance| chance.downtime(Period::Year)), is_tall);
+    let [whole, down, saved] =
+        squares([system, before].map(|availability| availability.downtime(Period::Year)), is_narrow);
     html! {
-        <figure class={classes!("days", is_tall.then_some("tall"))}>
+        <figure class={classes!("days", is_narrow.then_some("tall"))}>
             <figcaption>{ strings::AS_DAYS }</figcaption>
             <svg viewBox={format!("-1 0 {width} {height}")} aria-hidden="true">
                 // On a phone only every other row has space for a name.
-                { for MONTHS.into_iter().enumerate().step_by(1 + usize::from(is_tall)).map(month) }
+                { for MONTHS.into_iter().enumerate().step_by(1 + usize::from(is_narrow)).map(month) }
                 <path class="day" d={whole} />
                 <path class="saved" d={saved} />
                 <path class="down" d={down} />
@@ -52,11 +53,11 @@ pub fn days(system: Chance, before: Chance, direction: Direction) -> Html {
 }
 
 /// Returns three paths: the ordinary days, the downtime, and the days saved since `before`.
-fn squares([down, before]: [Tick; 2], is_tall: bool) -> [String; 3] {
+fn squares([down, before]: [Tick; 2], is_narrow: bool) -> [String; 3] {
     let [mut whole, mut red, mut saved] = [const { String::new() }; 3];
     for nth in 0..N_DAYS {
         // Scatter the days over the year. 365 and 149 are coprime, so each day occurs once.
-        let [x, y] = place((nth * 149 + 24) % N_DAYS, is_tall);
+        let [x, y] = day_position((nth * 149 + 24) % N_DAYS, is_narrow);
         let from = nth as u64 * DAY;
         let lost = down.0.saturating_sub(from).min(DAY);
         let square = format!("M{x} {y}h{SIDE}v{SIDE}h-{SIDE}z");
@@ -75,8 +76,8 @@ fn squares([down, before]: [Tick; 2], is_tall: bool) -> [String; 3] {
 }
 
 /// Returns the position of a day, counted from 0.
-fn place(day: i32, is_tall: bool) -> [i32; 2] {
-    if !is_tall {
+fn day_position(day: i32, is_narrow: bool) -> [i32; 2] {
+    if !is_narrow {
         return [day / WEEK * STEP, TOP + day % WEEK * STEP];
     }
     let (mut month, mut day) = (0, day);
@@ -92,22 +93,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_red_days_add_up_to_the_result_and_what_was_won_back_is_dashed() {
+    fn red_days_sum_to_the_downtime_and_saved_days_are_dashed() {
         let days = |n: u64| Tick(n * DAY + DAY / 2);
-        for is_tall in [false, true] {
-            let [whole, red, saved] = squares([days(3), days(7)], is_tall);
+        for is_narrow in [false, true] {
+            let [whole, red, saved] = squares([days(3), days(7)], is_narrow);
             assert_eq!([&whole, &red, &saved].map(|path| path.matches('M').count()), [361, 4, 4]);
             assert_eq!(red.matches(&format!("v{SIDE}h")).count(), 3, "three whole days: {red}");
         }
     }
 
     #[test]
-    fn each_day_has_a_place_of_its_own() {
-        for is_tall in [false, true] {
-            let mut places: Vec<_> = (0..N_DAYS).map(|day| place(day, is_tall)).collect();
-            places.sort_unstable();
-            places.dedup();
-            assert_eq!(places.len(), 365);
+    fn days_do_not_overlap() {
+        for is_narrow in [false, true] {
+            let mut positions: Vec<_> = (0..N_DAYS).map(|day| day_position(day, is_narrow)).collect();
+            positions.sort_unstable();
+            positions.dedup();
+            assert_eq!(positions.len(), 365);
         }
     }
 }

@@ -2,54 +2,54 @@
 
 use faultline_model::block_diagram::Spec;
 use faultline_model::maths::mtbf;
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
 use crate::ui::format::fixed;
 
 /// The form in which a component's availability is entered.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Way {
+pub enum InputMode {
     Percent,
     Nines,
-    Down,
+    Downtime,
     Mtbf,
 }
 
-impl Way {
-    pub const ALL: [Way; 4] = [Way::Percent, Way::Nines, Way::Down, Way::Mtbf];
+impl InputMode {
+    pub const ALL: [InputMode; 4] = [InputMode::Percent, InputMode::Nines, InputMode::Downtime, InputMode::Mtbf];
 
     /// Returns the mode in which `spec` is written.
-    pub fn of(spec: &Spec) -> Way {
+    pub fn from_spec(spec: &Spec) -> InputMode {
         match spec {
-            Spec::Percent { .. } => Way::Percent,
-            Spec::Nines { .. } => Way::Nines,
-            Spec::Down { .. } => Way::Down,
-            Spec::Mtbf { .. } => Way::Mtbf,
+            Spec::Percent { .. } => InputMode::Percent,
+            Spec::Nines { .. } => InputMode::Nines,
+            Spec::Down { .. } => InputMode::Downtime,
+            Spec::Mtbf { .. } => InputMode::Mtbf,
         }
     }
 
     /// Returns the option value for the drop-down.
     pub fn id(self) -> &'static str {
         match self {
-            Way::Percent => "percent",
-            Way::Nines => "nines",
-            Way::Down => "down",
-            Way::Mtbf => "mtbf",
+            InputMode::Percent => "percent",
+            InputMode::Nines => "nines",
+            InputMode::Downtime => "down",
+            InputMode::Mtbf => "mtbf",
         }
     }
 
     /// Formats `spec` in this mode, rounded to a precision that a user would type.
-    pub fn say(self, spec: &Spec, default_mttr: Tick) -> String {
-        let chance = Chance::of(spec);
+    pub fn format(self, spec: &Spec, default_mttr: Tick) -> String {
+        let availability = Probability::from_spec(spec);
         let mttr = spec.mttr().unwrap_or(default_mttr);
         let own = spec.mttr().map(|mttr| format!(" mttr {}", mttr.compact())).unwrap_or_default();
         match self {
-            Way::Percent => format!("{}%{own}", chance.percent()),
-            Way::Nines => format!("{} nines{own}", fixed(chance.nines().min(18.0), 2)),
-            Way::Down => format!("down {}/year{own}", rounded(chance.downtime(Period::Year)).compact()),
-            Way::Mtbf => {
-                let mtbf = mtbf::at_repair_time(chance, mttr).map_or(Tick::MAX_TYPED, |rhythm| rhythm.mtbf);
+            InputMode::Percent => format!("{}%{own}", availability.percent()),
+            InputMode::Nines => format!("{} nines{own}", fixed(availability.nines().min(18.0), 2)),
+            InputMode::Downtime => format!("down {}/year{own}", rounded(availability.downtime(Period::Year)).compact()),
+            InputMode::Mtbf => {
+                let mtbf = mtbf::at_repair_time(availability, mttr).map_or(Tick::MAX_TYPED, |rhythm| rhythm.mtbf);
                 format!("mtbf {} mttr {}", rounded(mtbf).compact(), mttr.compact())
             }
         }

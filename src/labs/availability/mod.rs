@@ -27,11 +27,11 @@ mod tabs;
 mod view;
 mod view_model;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::AvailabilityRun;
 use settings::AvailabilityConfig;
 use view_model::Direction;
@@ -40,46 +40,46 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::AVAILABILITY;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(AvailabilityConfig::SETTINGS) }>(AvailabilityConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(AvailabilityConfig::SETTINGS) }>(AvailabilityConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::AvailabilityLab /> },
     report,
     canonical: |query| AvailabilityConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "9pf9z79"),
         ("d=a+99%25+|+b+99%25&seed=7", "9162x80"),
         ("d=2+of+3+app+mtbf+1000h+mttr+4h+>+db+3+nines&beta=5&mttr=30m&seed=42", "6dct6jc"),
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = availability_picture::availability_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = availability_picture::availability_still(render_static); }
 
 /// Renders a scenario without interaction.
-fn still(shown: &PictureQuery) -> Html {
-    let direction = if shown.room.is_narrow { Direction::Down } else { Direction::Across };
-    static_view::still_picture(&AvailabilityConfig::from_query(&shown.query).0, direction)
+fn render_static(request: &StaticViewProps) -> Html {
+    let direction = if request.viewport.is_narrow { Direction::Down } else { Direction::Across };
+    static_view::static_diagram(&AvailabilityConfig::from_query(&request.query).0, direction)
 }
 
 /// The sections that an embedding page can hide: CSS class and heading.
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("toolbar", strings::TOOLBAR_LABEL),
     ("block-editor", strings::SELECTED),
     ("results", strings::RESULT),
     ("improve", strings::IMPROVE),
     ("year", strings::YEAR),
     ("replicas", strings::REPLICAS),
-    ("rhythms", strings::RHYTHM),
+    ("rhythms", strings::RELIABILITY),
     ("nines", strings::NINES),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = AvailabilityConfig::from_query(query);
-    let run = AvailabilityRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    let (config, warnings) = AvailabilityConfig::from_query(query);
+    let run = AvailabilityRun::new(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

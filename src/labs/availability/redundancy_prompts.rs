@@ -12,11 +12,11 @@ const MEMBERS_MAX: usize = 8;
 
 /// A question about how many members of a group must work.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Ask {
+pub struct RedundancyPrompt {
     pub path: BlockPath,
     pub question: String,
     /// Why the diagram is probably wrong here; empty if there is no such reason.
-    pub doubt: &'static str,
+    pub warning: &'static str,
     /// The group's k and n.
     pub needed: u8,
     pub n: u8,
@@ -24,7 +24,7 @@ pub struct Ask {
 
 /// A component's role, guessed from its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum Role {
     Cache,
     Database,
     Queue,
@@ -32,60 +32,61 @@ enum Kind {
 }
 
 /// Name prefixes and suffixes that identify each role.
-const KINDS: [(Kind, &[&str]); 3] = [
-    (Kind::Cache, &["cache", "redis", "memcached", "varnish", "cdn"]),
+const ROLE_NAMES: [(Role, &[&str]); 3] = [
+    (Role::Cache, &["cache", "redis", "memcached", "varnish", "cdn"]),
     (
-        Kind::Database,
+        Role::Database,
         &["database", "db", "postgres", "postgresql", "mysql", "mariadb", "mongo", "mongodb", "cassandra"],
     ),
-    (Kind::Queue, &["queue", "kafka", "rabbitmq", "sqs"]),
+    (Role::Queue, &["queue", "kafka", "rabbitmq", "sqs"]),
 ];
 
-impl Kind {
-    fn of(name: &Name) -> Kind {
+impl Role {
+    fn from_name(name: &Name) -> Role {
         let name = name.as_str().to_lowercase();
         let mut words = name.split(|c: char| !c.is_alphabetic());
-        let is_one = |word: &str, of: &&str| word.starts_with(of) || word.ends_with(of);
-        let found = words.find_map(|word| KINDS.iter().find(|(_, all)| all.iter().any(|of| is_one(word, of))));
-        found.map_or(Kind::Other, |(kind, _)| *kind)
+        let is_one = |word: &str, affix: &&str| word.starts_with(affix) || word.ends_with(affix);
+        let found =
+            words.find_map(|word| ROLE_NAMES.iter().find(|(_, all)| all.iter().any(|affix| is_one(word, affix))));
+        found.map_or(Role::Other, |(role, _)| *role)
     }
 }
 
 /// Returns all prompts for a diagram, in reading order.
-pub fn asks(diagram: &Diagram) -> Vec<Ask> {
-    diagram.blocks().into_iter().filter_map(|at| ask(at.path, at.block)).collect()
+pub fn redundancy_prompts(diagram: &Diagram) -> Vec<RedundancyPrompt> {
+    diagram.blocks().into_iter().filter_map(|at| prompt_for(at.path, at.block)).collect()
 }
 
-fn ask(path: BlockPath, block: &Block) -> Option<Ask> {
-    let (needed, n, (question, doubt)) = match block {
-        Block::Parallel(members) => (1, members.len(), about(members)),
-        Block::KOfN { k, members } => (*k, members.len(), about(members)),
-        Block::Replicas { k, n, of } => (*k, usize::from(*n), (strings::ask_replicas(&first(of)), "")),
+fn prompt_for(path: BlockPath, block: &Block) -> Option<RedundancyPrompt> {
+    let (needed, n, (question, warning)) = match block {
+        Block::Parallel(members) => (1, members.len(), group_question(members)),
+        Block::KOfN { k, members } => (*k, members.len(), group_question(members)),
+        Block::Replicas { k, n, of } => (*k, usize::from(*n), (strings::ask_replicas(&first_component(of)), "")),
         Block::Component(_) | Block::Series(_) => return None,
     };
-    (n <= MEMBERS_MAX).then_some(Ask { path, question, doubt, needed, n: n as u8 })
+    (n <= MEMBERS_MAX).then_some(RedundancyPrompt { path, question, warning, needed, n: n as u8 })
 }
 
 /// Returns the question for a parallel group, and a warning if its members have different roles.
-fn about(members: &[Block]) -> (String, &'static str) {
-    let names: Vec<Name> = members.iter().map(first).collect();
-    let find = |kind: Kind| names.iter().find(|name| Kind::of(name) == kind);
-    match (find(Kind::Cache), find(Kind::Queue), find(Kind::Database)) {
-        (Some(cache), _, Some(database)) => (strings::ask_spare(cache, database), strings::CACHE_KNOWS),
-        (None, Some(queue), Some(database)) => (strings::ask_spare(queue, database), strings::QUEUE_KEEPS),
+fn group_question(members: &[Block]) -> (String, &'static str) {
+    let names: Vec<Name> = members.iter().map(first_component).collect();
+    let find = |role: Role| names.iter().find(|name| Role::from_name(name) == role);
+    match (find(Role::Cache), find(Role::Queue), find(Role::Database)) {
+        (Some(cache), _, Some(database)) => (strings::ask_spare(cache, database), strings::CACHE_WARNING),
+        (None, Some(queue), Some(database)) => (strings::ask_spare(queue, database), strings::QUEUE_WARNING),
         _ => (strings::ask_members(&names), ""),
     }
 }
 
 /// Returns the first component of a block, which is used as its name.
-fn first(block: &Block) -> Name {
+fn first_component(block: &Block) -> Name {
     match block {
         Block::Component(name) => name.clone(),
-        _ => first(&block.children()[0]),
+        _ => first_component(&block.children()[0]),
     }
 }
 
-impl Ask {
+impl RedundancyPrompt {
     /// Returns the edit for the answer that `needed` members must work.
     pub fn answer(&self, needed: u8) -> Edit {
         Edit::SetK { path: self.path.clone(), k: needed }
@@ -95,42 +96,47 @@ impl Ask {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::platform::query_values::ours;
+    use crate::platform::query_values::parse_builtin;
 
-    fn asked(text: &str) -> Vec<String> {
+    fn questions(text: &str) -> Vec<String> {
         let diagram: Diagram = text.parse().expect("notation");
-        asks(&diagram).into_iter().map(|ask| ask.question).collect()
+        redundancy_prompts(&diagram).into_iter().map(|ask| ask.question).collect()
     }
 
     #[test]
-    fn a_drawing_is_asked_what_it_cannot_know() {
-        assert_eq!(asked("web 99% > db 99%"), Vec::<String>::new());
+    fn small_redundant_groups_get_a_prompt() {
+        assert_eq!(questions("web 99% > db 99%"), Vec::<String>::new());
         assert_eq!(
-            asked("load balancer 99% > (zone a 99% > app a 99% | zone b 99% > app b 99%) > (redis 99% | postgres 99%)"),
+            questions(
+                "load balancer 99% > (zone a 99% > app a 99% | zone b 99% > app b 99%) > (redis 99% | postgres 99%)"
+            ),
             [
                 "How many of zone a and zone b must work, to carry all the load?",
                 "Is redis a spare for postgres, or does postgres need it?"
             ]
         );
-        assert_eq!(asked("2 of 3 app 99%"), ["How many app must work, to carry all the load?"]);
-        assert_eq!(asked("2 of 30 app 99%"), Vec::<String>::new());
+        assert_eq!(questions("2 of 3 app 99%"), ["How many app must work, to carry all the load?"]);
+        assert_eq!(questions("2 of 30 app 99%"), Vec::<String>::new());
     }
 
     #[test]
     fn an_answer_changes_the_diagram() {
-        let diagram: Diagram = ours("cache 99% | database 99%");
-        let ask = &asks(&diagram)[0];
-        assert_eq!((ask.needed, ask.n, ask.doubt), (1, 2, strings::CACHE_KNOWS));
-        let both = diagram.apply(&ask.answer(2)).expect("both are needed").diagram;
-        assert_eq!((both.to_string().as_str(), asks(&both)[0].needed), ("2 of (cache 99% | database 99%)", 2));
-        assert_eq!(both.apply(&asks(&both)[0].answer(1)).expect("one is enough").diagram, diagram);
+        let diagram: Diagram = parse_builtin("cache 99% | database 99%");
+        let first_prompt = &redundancy_prompts(&diagram)[0];
+        assert_eq!((first_prompt.needed, first_prompt.n, first_prompt.warning), (1, 2, strings::CACHE_WARNING));
+        let both = diagram.apply(&first_prompt.answer(2)).expect("both are needed").diagram;
+        assert_eq!(
+            (both.to_string().as_str(), redundancy_prompts(&both)[0].needed),
+            ("2 of (cache 99% | database 99%)", 2)
+        );
+        assert_eq!(both.apply(&redundancy_prompts(&both)[0].answer(1)).expect("one is enough").diagram, diagram);
     }
 
     #[test]
-    fn names_say_what_a_part_is() {
-        let kinds = ["postgres-main", "userdb", "Redis", "cache_2", "feedback", "app", "orders.queue"];
-        let found = kinds.map(|name| Kind::of(&ours(name)));
-        use Kind::{Cache, Database, Other, Queue};
+    fn roles_are_guessed_from_names() {
+        let names = ["postgres-main", "userdb", "Redis", "cache_2", "feedback", "app", "orders.queue"];
+        let found = names.map(|name| Role::from_name(&parse_builtin(name)));
+        use Role::{Cache, Database, Other, Queue};
         assert_eq!(found, [Database, Database, Cache, Cache, Other, Other, Queue]);
     }
 }

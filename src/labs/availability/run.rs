@@ -15,7 +15,7 @@ pub struct AvailabilityRun {
 
 impl AvailabilityRun {
     /// Computes the exact result and simulates the years.
-    pub fn of(config: &AvailabilityConfig) -> AvailabilityRun {
+    pub fn new(config: &AvailabilityConfig) -> AvailabilityRun {
         let common_cause = common_cause(config);
         let settings = Settings { default_mttr: config.mttr, common_cause, ..Settings::new(config.seed) };
         AvailabilityRun {
@@ -36,7 +36,7 @@ pub fn common_cause(config: &AvailabilityConfig) -> CommonCause {
 }
 
 /// Returns the components that appear more than once, with their counts.
-pub fn shared(diagram: &Diagram) -> Vec<(String, usize)> {
+pub fn shared_components(diagram: &Diagram) -> Vec<(String, usize)> {
     let blocks = diagram.blocks();
     let mentions = |name: &str| {
         let is_mention = |block: &faultline_model::block_diagram::Block| match block {

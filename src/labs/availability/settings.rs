@@ -5,9 +5,12 @@ use faultline_model::decimal::Decimal;
 use faultline_model::tick::{Tick, parse_duration};
 
 use super::strings;
-use crate::lab_kit::setting::{Config, Control, FIELD, Percent, Seed, Setting, Text, Value, keeps_trace, place, row};
-use crate::platform::query::shortened;
-use crate::platform::query_values::{ours, parse_count, parse_percent};
+use crate::lab_kit::setting::{
+    Config, Control, PercentSetting, SeedSetting, Setting, SettingValue, TEXT_FIELD, TextSetting, fingerprint_field,
+    lens, row,
+};
+use crate::platform::query::truncate;
+use crate::platform::query_values::{parse_builtin, parse_count, parse_percent};
 
 /// The choices for the number of replicas that must be up.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];
@@ -37,10 +40,10 @@ pub struct AvailabilityConfig {
 impl Default for AvailabilityConfig {
     fn default() -> Self {
         AvailabilityConfig {
-            diagram: ours(DIAGRAM),
+            diagram: parse_builtin(DIAGRAM),
             beta: Decimal::default(),
             mttr: Tick::HOUR,
-            target: ours("99.99"),
+            target: parse_builtin("99.99"),
             part: None,
             needed: 1,
             seed: 1,
@@ -62,30 +65,35 @@ impl Config for AvailabilityConfig {
         row(
             "d",
             strings::NOTATION_LABEL,
-            &Text {
-                place: place!(diagram),
+            &TextSetting {
+                lens: lens!(diagram),
                 parse: parse_diagram,
-                show: Diagram::to_string,
-                control: Control::Elsewhere,
+                format: Diagram::to_string,
+                control: Control::Hidden,
             },
         ),
         row(
             "beta",
             strings::BETA_LABEL,
-            &Text { place: place!(beta), parse: parse_percent, show: Decimal::to_string, control: Control::Elsewhere },
+            &TextSetting {
+                lens: lens!(beta),
+                parse: parse_percent,
+                format: Decimal::to_string,
+                control: Control::Hidden,
+            },
         ),
         row(
             "mttr",
             strings::MTTR_LABEL,
-            &Text { place: place!(mttr), parse: parse_mttr, show: |mttr| mttr.compact(), control: FIELD },
+            &TextSetting { lens: lens!(mttr), parse: parse_mttr, format: |mttr| mttr.compact(), control: TEXT_FIELD },
         ),
-        row("target", strings::TARGET_PERCENT, &Percent { place: place!(target) }),
-        row("part", strings::COMPONENT, &Part),
-        row("need", strings::NEEDED, &Needed),
-        row("seed", strings::SEED_LABEL, &Seed { place: place!(seed) }),
+        row("target", strings::TARGET_PERCENT, &PercentSetting { lens: lens!(target) }),
+        row("part", strings::COMPONENT, &PartValue),
+        row("need", strings::NEEDED, &NeededValue),
+        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 fn parse_diagram(text: &str) -> Result<Diagram, String> {
@@ -101,12 +109,12 @@ fn parse_mttr(text: &str) -> Result<Tick, String> {
 }
 
 /// The `part` setting: the name of the replica calculator's component.
-struct Part;
+struct PartValue;
 
-impl Value<AvailabilityConfig> for Part {
+impl SettingValue<AvailabilityConfig> for PartValue {
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
         let part = config.diagram.names().into_iter().find(|name| name.as_str() == text);
-        let part = part.ok_or_else(|| format!("the diagram has no component `{}`", shortened(text)))?;
+        let part = part.ok_or_else(|| format!("the diagram has no component `{}`", truncate(text)))?;
         config.part = Some(part);
         Ok(())
     }
@@ -116,14 +124,14 @@ impl Value<AvailabilityConfig> for Part {
     }
 
     fn control(&self, _: &AvailabilityConfig) -> Control {
-        Control::Elsewhere
+        Control::Hidden
     }
 }
 
 /// The `need` setting. It has so few values that it is a drop-down.
-struct Needed;
+struct NeededValue;
 
-impl Value<AvailabilityConfig> for Needed {
+impl SettingValue<AvailabilityConfig> for NeededValue {
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
         config.needed = parse_count(text, 1, COUNTS.len() as u8)?;
         Ok(())
@@ -147,7 +155,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<AvailabilityConfig>(
             "d=a 99% | b 99%&seed=1&beta=5&mttr=60m",
             expect![[r#"
@@ -157,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<AvailabilityConfig>(
             "d=a 99% >&beta=200&mttr=0s&target=x&part=nobody&seed=-1&color=red",
             expect![[r#"
@@ -173,16 +181,16 @@ mod tests {
     }
 
     #[test]
-    fn a_link_does_not_name_a_component_that_an_edit_took_away() {
-        let (config, _) = AvailabilityConfig::from_query(&query::from_readable("d=a 99% > b 99%&part=b"));
-        let edited = AvailabilityConfig { diagram: ours("a 99%"), ..config };
+    fn query_omits_a_removed_component() {
+        let (config, _) = AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
+        let edited = AvailabilityConfig { diagram: parse_builtin("a 99%"), ..config };
         assert_eq!(edited.to_query(), "d=a+99%25");
     }
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(query in "((d|beta|mttr|target|part|need|seed|trace)=[a-z0-9%|>+. ()]{0,12}&?){0,5}") {
-            testing::survives_its_link::<AvailabilityConfig>(&query)?;
+        fn any_query_round_trips(query in "((d|beta|mttr|target|part|need|seed|trace)=[a-z0-9%|>+. ()]{0,12}&?){0,5}") {
+            testing::assert_query_round_trip::<AvailabilityConfig>(&query)?;
         }
     }
 }

@@ -1,17 +1,17 @@
 //! The simulated year: a timeline of outages, the same as a table, and the sample mean compared with the closed form.
 
-use faultline_model::maths::outages::{Bars, Simulation};
+use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::context::Bench;
+use super::context::EditorContext;
 use super::run::AvailabilityRun;
 use super::strings;
 use super::view_model::Direction;
 use crate::lab_kit::controls::fields;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{fault, hint, panel, paragraph, status};
+use crate::ui::widgets::{error_message, hint, panel, paragraph, status};
 
 const NAME_WIDTH: f64 = 92.0;
 const ROW: i32 = 18;
@@ -27,25 +27,25 @@ fn year_width(direction: Direction) -> f64 {
 }
 
 /// Renders the first simulated year, and the statistics of all years next to the closed form.
-pub fn simulated_year(bench: &Bench, run: &AvailabilityRun) -> Html {
+pub fn simulated_year(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let result = match &run.simulated {
-        Ok(simulation) => simulated(run, simulation, year_width(bench.direction)),
-        Err(why) => fault(why.to_string()),
+        Ok(simulation) => simulated(run, simulation, year_width(context.direction)),
+        Err(error) => error_message(error.to_string()),
     };
-    let fields = fields(&bench.session, "inline", &["mttr", "seed"]);
+    let fields = fields(&context.session, "inline", &["mttr", "seed"]);
     panel("year", strings::YEAR, vec![result, fields, hint(strings::YEAR_HINT)])
 }
 
 fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html {
     let agreement = run.exact.as_ref().map_or("", |exact| strings::agreement(exact.system, simulation));
-    let rows: Vec<&Bars> = std::iter::once(&simulation.system).chain(&simulation.instances).collect();
+    let rows: Vec<&OutageTimeline> = std::iter::once(&simulation.system).chain(&simulation.instances).collect();
     let columns = head(&[strings::COMPONENT, strings::OUTAGES, strings::DOWN]);
     let bars = rows
         .iter()
         .map(|bars| row(strings::bars_name(&bars.id), vec![bars.n_outages.to_string(), bars.down_total.to_string()]));
     html! {
         <>
-            { picture(simulation, &rows, width) }
+            { outage_chart(simulation, &rows, width) }
             <details>
                 <summary>{ strings::YEAR_TABLE }</summary>
                 { table(strings::YEAR_TABLE, &columns, bars.collect()) }
@@ -56,10 +56,10 @@ fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html
     }
 }
 
-fn picture(simulation: &Simulation, rows: &[&Bars], width: f64) -> Html {
+fn outage_chart(simulation: &Simulation, rows: &[&OutageTimeline], width: f64) -> Html {
     let height = ROW * rows.len() as i32 + 22;
     let (name_width, year_width) = (fixed(NAME_WIDTH, 0), fixed(width, 0));
-    let row = |(at, bars): (usize, &&Bars)| {
+    let row = |(at, bars): (usize, &&OutageTimeline)| {
         let y = ROW * at as i32;
         let class = if at == 0 { "row system" } else { "row" };
         html! {

@@ -3,28 +3,28 @@
 use faultline_model::maths::availability::evaluate;
 use yew::prelude::*;
 
-use super::diagram::{face, key, wires};
+use super::diagram::{block_shape, key, wires};
 use super::result_label;
 use super::run::common_cause;
 use super::settings::AvailabilityConfig;
 use super::strings;
-use super::view_model::{Direction, picture};
+use super::view_model::{Direction, view_model};
 
 /// Renders a configuration's diagram and result.
-pub fn still_picture(config: &AvailabilityConfig, direction: Direction) -> Html {
-    let vm = picture(&config.diagram, direction);
+pub fn static_diagram(config: &AvailabilityConfig, direction: Direction) -> Html {
+    let vm = view_model(&config.diagram, direction);
     let lines = result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system));
-    let placed = result_label::place(&vm, direction, &lines);
-    let [left, top, width, height] = placed.view;
+    let layout = result_label::label_layout(&vm, direction, &lines);
+    let [left, top, width, height] = layout.view;
     let label = format!("{}: {}. {}", strings::PICTURE_LABEL, config.diagram, lines.join(", "));
     html! {
         <svg width={width.to_string()} height={height.to_string()} class="diagram" role="img" aria-label={label}
             viewBox={format!("{left} {top} {width} {height}")}>
             { wires(&vm) }
             { for vm.blocks.iter().map(|block| html! {
-                <g key={key(&block.path)} class="block">{ face(block, &config.diagram, &[]) }</g>
+                <g key={key(&block.path)} class="block">{ block_shape(block, &config.diagram, &[]) }</g>
             }) }
-            { result_label::drawn(&placed, direction, &lines) }
+            { result_label::render(&layout, direction, &lines) }
         </svg>
     }
 }

@@ -5,16 +5,16 @@ use faultline_model::maths::availability::{ComponentResult, Evaluation, Replicas
 use faultline_model::maths::confidence::Interval;
 use faultline_model::maths::mtbf::at_repair_time;
 use faultline_model::maths::outages::Simulation;
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
-use super::add_block::Spot;
-use super::input_mode::Way;
-use super::run::{AvailabilityRun, shared};
+use super::add_block::InsertPoint;
+use super::input_mode::InputMode;
+use super::run::{AvailabilityRun, shared_components};
 use super::settings::AvailabilityConfig;
-use crate::ui::format::{counted, fixed, significant};
+use crate::ui::format::{fixed, pluralise, significant};
 
-pub const BESIDE: &str = "Beside the diagram";
+pub const SIDE_PANEL: &str = "Beside the diagram";
 pub const PICTURE_LABEL: &str = "Block diagram";
 pub const CHANGE: &str = "Change the diagram";
 pub const PICTURE_HINT: &str = "Click a part, or use the arrow keys. Esc selects the group around a part, and Enter goes into a group. Alt and an arrow key move a part. Delete removes it.";
@@ -42,16 +42,18 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
     match block {
         Block::Component(name) => match diagram.spec(name) {
             // Start with the visible text, so that voice control can address the block.
-            Some(spec) if spec_words(spec) == spec_short(spec) => format!("{}, {}", shown(name), spec_short(spec)),
-            Some(spec) => format!("{}, {}: {}", shown(name), spec_short(spec), spec_words(spec)),
-            None => shown(name),
+            Some(spec) if spec_words(spec) == spec_short(spec) => {
+                format!("{}, {}", component_label(name), spec_short(spec))
+            }
+            Some(spec) => format!("{}, {}: {}", component_label(name), spec_short(spec), spec_words(spec)),
+            None => component_label(name),
         },
         Block::Series(members) if is_root => format!("the whole system, {} blocks in series", members.len()),
         Block::Series(members) => format!("{} blocks in series", members.len()),
         Block::Parallel(members) => format!("{} blocks in parallel, one is enough", members.len()),
         Block::KOfN { k, members } => format!("{k} of {} blocks needed", members.len()),
         Block::Replicas { k, n, of } => match of.as_ref() {
-            Block::Component(name) => format!("{k} of {n} replicas of {} needed", shown(name)),
+            Block::Component(name) => format!("{k} of {n} replicas of {} needed", component_label(name)),
             _ => format!("{k} of {n} replicas of a group needed"),
         },
     }
@@ -60,7 +62,7 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
 /// Returns the editor's heading for a block.
 pub fn kind_name(block: &Block) -> String {
     match block {
-        Block::Component(name) => format!("Component {}", shown(name)),
+        Block::Component(name) => format!("Component {}", component_label(name)),
         Block::Series(_) => "In series: all are needed".to_owned(),
         Block::Parallel(_) => "In parallel: one is enough".to_owned(),
         Block::KOfN { k, members } => format!("{k} of {} are needed", members.len()),
@@ -89,14 +91,14 @@ pub fn spec_short(spec: &Spec) -> String {
 }
 
 /// Formats an availability as a percentage.
-pub fn percent(chance: Chance) -> String {
-    format!("{}\u{a0}%", chance.percent())
+pub fn percent(probability: Probability) -> String {
+    format!("{}\u{a0}%", probability.percent())
 }
 
 /// Formats the number of nines, or `∞` for a system that never fails.
-pub fn nines(chance: Chance) -> String {
-    match chance.down > 0.0 {
-        true => fixed(chance.nines(), 2),
+pub fn nines(probability: Probability) -> String {
+    match probability.down > 0.0 {
+        true => fixed(probability.nines(), 2),
         false => "∞".to_owned(),
     }
 }
@@ -108,7 +110,7 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
         Ok(exact) => lines.extend(exact_lines(config, exact)),
         Err(error) => lines.push(format!("Availability: not computed, {error}")),
     }
-    for (name, n) in shared(&config.diagram) {
+    for (name, n) in shared_components(&config.diagram) {
         lines.push(format!("Shared: {name} appears {n} times and is one component"));
     }
     match &run.simulated {
@@ -127,7 +129,7 @@ pub fn weakest(exact: &Evaluation) -> impl Iterator<Item = &Name> {
 }
 
 /// Formats a component's name for display, with spaces for underscores.
-pub fn shown(name: &Name) -> String {
+pub fn component_label(name: &Name) -> String {
     name.as_str().replace('_', " ")
 }
 
@@ -140,15 +142,15 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
     ];
     lines.extend(Period::ALL.map(|period| format!("Downtime per {}: {}", period.word(), system.downtime(period))));
     if let Some(first) = exact.components.iter().find(|component| component.gain_rank == 1 && component.gain > 0.0) {
-        let gain = Chance::from_down(first.gain).downtime(Period::Year);
-        let names: Vec<String> = weakest(exact).map(shown).collect();
+        let gain = Probability::from_down(first.gain).downtime(Period::Year);
+        let names: Vec<String> = weakest(exact).map(component_label).collect();
         lines.push(format!(
             "Improve first: {}; if it never failed, the downtime would be {gain} a year less",
             names.join(" or ")
         ));
     }
     if config.beta.digits() > 0 {
-        let groups = counted(exact.groups.len(), "redundant group");
+        let groups = pluralise(exact.groups.len(), "redundant group");
         lines.push(format!("Common cause: β = {} % in {groups}", config.beta));
     }
     let verdict = if is_met(system, config) { "met" } else { "missed" };
@@ -157,19 +159,19 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
 }
 
 /// Returns whether the target is met. It compares unavailabilities, which stay precise near 1.
-pub fn is_met(system: Chance, config: &AvailabilityConfig) -> bool {
+pub fn is_met(system: Probability, config: &AvailabilityConfig) -> bool {
     system.down <= target(config).down
 }
 
 /// Returns the target as a probability.
-pub fn target(config: &AvailabilityConfig) -> Chance {
-    Spec::percent(config.target).map_or(Chance::UP, |spec| Chance::of(&spec))
+pub fn target(config: &AvailabilityConfig) -> Probability {
+    Spec::percent(config.target).map_or(Probability::UP, |spec| Probability::from_spec(&spec))
 }
 
 fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> String {
     format!(
         "Simulated: {} with seed {}: {}; trace {}",
-        counted(simulation.n_years() as usize, "year"),
+        pluralise(simulation.n_years() as usize, "year"),
         config.seed,
         interval(simulation),
         simulation.fingerprint_text(),
@@ -179,7 +181,7 @@ fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> Strin
 /// Formats the simulated mean with its confidence interval.
 pub fn interval(simulation: &Simulation) -> String {
     let mean = percent(simulation.mean());
-    let outages = counted(usize::try_from(simulation.n_outages).unwrap_or(usize::MAX), "outage");
+    let outages = pluralise(usize::try_from(simulation.n_outages).unwrap_or(usize::MAX), "outage");
     match simulation.interval {
         Interval::Student { low, high } => {
             format!("{outages}, mean {mean}, 95 % interval {} to {}", percent(low), percent(high))
@@ -195,7 +197,7 @@ pub fn interval(simulation: &Simulation) -> String {
 }
 
 /// Says whether the closed form lies within the simulated interval.
-pub fn agreement(exact: Chance, simulation: &Simulation) -> &'static str {
+pub fn agreement(exact: Probability, simulation: &Simulation) -> &'static str {
     match simulation.interval {
         Interval::Student { low, high } if exact.down <= low.down && exact.down >= high.down => {
             "The formula’s result lies within the interval."
@@ -229,16 +231,16 @@ pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &Avai
 }
 
 /// Formats the expected downtime per period, which may be none.
-pub fn downtime(chance: Chance, period: Period) -> String {
-    match chance.downtime(period) {
-        Tick::ZERO if chance.down > 0.0 => "under 1 µs".to_owned(),
+pub fn downtime(probability: Probability, period: Period) -> String {
+    match probability.downtime(period) {
+        Tick::ZERO if probability.down > 0.0 => "under 1 µs".to_owned(),
         Tick::ZERO => "none".to_owned(),
         tick => tick.to_string(),
     }
 }
 
 /// Formats the yearly downtime in its two largest units: `down 17 h 31 min a year`.
-pub fn down_a_year(system: Chance) -> String {
+pub fn down_a_year(system: Probability) -> String {
     match system.down > 0.0 {
         true => {
             let exact = downtime(system, Period::Year);
@@ -260,22 +262,22 @@ pub const WHAT_COMES: &str = "What comes here?";
 pub const CANCEL: &str = "Cancel";
 pub const ADD_SPARE: &str = "Add a spare";
 pub const REMOVE_IT: &str = "Remove it";
-pub const ASKS: &str = "What the drawing cannot know";
-pub const CACHE_KNOWS: &str = "A cache only knows what people have asked for before.";
-pub const QUEUE_KEEPS: &str = "A queue keeps requests for later, and answers none.";
+pub const PROMPTS: &str = "What the drawing cannot know";
+pub const CACHE_WARNING: &str = "A cache only knows what people have asked for before.";
+pub const QUEUE_WARNING: &str = "A queue keeps requests for later, and answers none.";
 
 /// Returns the accessible name of a plus button.
-pub fn add_here(diagram: &Diagram, spot: &Spot) -> String {
+pub fn add_here(diagram: &Diagram, point: &InsertPoint) -> String {
     let name = |path| diagram.block(path).map(|block| block_name(diagram, block, false)).unwrap_or_default();
-    match spot {
-        Spot::Before(path) => format!("Add a part before {}", name(path)),
-        Spot::After(path) => format!("Add a part after {}", name(path)),
+    match point {
+        InsertPoint::Before(path) => format!("Add a part before {}", name(path)),
+        InsertPoint::After(path) => format!("Add a part after {}", name(path)),
     }
 }
 
 /// Joins names for a sentence: `a, b and c`.
 fn listed(names: &[Name]) -> String {
-    let names: Vec<String> = names.iter().map(shown).collect();
+    let names: Vec<String> = names.iter().map(component_label).collect();
     match names.split_last() {
         Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
         _ => names.concat(),
@@ -287,11 +289,11 @@ pub fn ask_members(names: &[Name]) -> String {
 }
 
 pub fn ask_replicas(of: &Name) -> String {
-    format!("How many {} must work, to carry all the load?", shown(of))
+    format!("How many {} must work, to carry all the load?", component_label(of))
 }
 
 pub fn ask_spare(one: &Name, other: &Name) -> String {
-    let [one, other] = [one, other].map(shown);
+    let [one, other] = [one, other].map(component_label);
     format!("Is {one} a spare for {other}, or does {other} need it?")
 }
 
@@ -314,7 +316,7 @@ pub const SERIES_HINT: &str =
 pub const NEEDED: &str = "How many are needed";
 pub const N_REPLICAS: &str = "Replicas";
 pub const NAME: &str = "Name";
-pub const SAID_AS: &str = "Enter as";
+pub const INPUT_MODE: &str = "Enter as";
 pub const VALUE: &str = "Value";
 pub const SAME_COMPONENT: &str = "Same component as";
 pub const NO_OTHER: &str = "no other";
@@ -325,40 +327,40 @@ pub fn of_members(n: u8) -> String {
 }
 
 /// Returns the label of an input mode.
-pub fn way(way: Way) -> &'static str {
-    match way {
-        Way::Percent => "Availability in percent",
-        Way::Nines => "Number of nines",
-        Way::Down => "Downtime",
-        Way::Mtbf => "MTBF and MTTR",
+pub fn input_mode(input_mode: InputMode) -> &'static str {
+    match input_mode {
+        InputMode::Percent => "Availability in percent",
+        InputMode::Nines => "Number of nines",
+        InputMode::Downtime => "Downtime",
+        InputMode::Mtbf => "MTBF and MTTR",
     }
 }
 
 /// Returns example input for a mode.
-pub fn way_hint(way: Way) -> &'static str {
-    match way {
-        Way::Percent => "such as 99.9% or 99.9% mttr 30m",
-        Way::Nines => "such as 3 nines or 3.5 nines",
-        Way::Down => "such as down 5m/week; year, month, week or day",
-        Way::Mtbf => "such as mtbf 1000h mttr 4h",
+pub fn input_mode_hint(mode: InputMode) -> &'static str {
+    match mode {
+        InputMode::Percent => "such as 99.9% or 99.9% mttr 30m",
+        InputMode::Nines => "such as 3 nines or 3.5 nines",
+        InputMode::Downtime => "such as down 5m/week; year, month, week or day",
+        InputMode::Mtbf => "such as mtbf 1000h mttr 4h",
     }
 }
 
 /// Formats a component's availability in all input modes.
 pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
-    let chance = Chance::of(spec);
+    let probability = Probability::from_spec(spec);
     let mttr = spec.mttr().unwrap_or(default_mttr);
-    let rhythm = match at_repair_time(chance, mttr) {
+    let rhythm = match at_repair_time(probability, mttr) {
         Some(rhythm) => format!("fails every {}, repaired in {mttr} on average", rhythm.mtbf),
         None => "never fails".to_owned(),
     };
-    let down = downtime(chance, Period::Year);
-    format!("{} · {} nines · down {down} a year · {rhythm}", percent(chance), nines(chance))
+    let down = downtime(probability, Period::Year);
+    format!("{} · {} nines · down {down} a year · {rhythm}", percent(probability), nines(probability))
 }
 
 /// Formats a notation error with its position.
-pub fn notation_fault(at: usize, fault: &NotationError) -> String {
-    format!("Character {}: {fault}. The diagram above is the last good one.", at + 1)
+pub fn notation_error(at: usize, error: &NotationError) -> String {
+    format!("Character {}: {error}. The diagram above is the last good one.", at + 1)
 }
 
 pub const RESULT: &str = "Result";
@@ -379,11 +381,11 @@ pub const REPLICAS: &str = "How many replicas do you need?";
 pub const REACHED: &str = "✓ reached";
 pub const TARGET: &str = "Target";
 pub const TARGET_PERCENT: &str = "Target, in percent";
-pub const RHYTHM: &str = "Reliable or available?";
+pub const RELIABILITY: &str = "Reliable or available?";
 pub const MTTR_EACH: &str = "Each outage lasts (MTTR)";
 pub const MTBF_BETWEEN: &str = "Time between outages (MTBF)";
 pub const MONTH_WITHOUT: &str = "Chance of a month without failure";
-pub const RHYTHM_HINT: &str = "All rows have the same availability, A = MTBF / (MTBF + MTTR). But their reliability differs: R(t) = e^(−t/MTBF) at a constant failure rate.";
+pub const RELIABILITY_HINT: &str = "All rows have the same availability, A = MTBF / (MTBF + MTTR). But their reliability differs: R(t) = e^(−t/MTBF) at a constant failure rate.";
 pub const NONE: &str = "–";
 pub const NINES: &str = "The table of nines";
 pub const HERE: &str = " ← this system";
@@ -406,15 +408,15 @@ pub fn per(period: Period) -> String {
 }
 
 /// Formats the result's number of nines.
-pub fn nines_sentence(chance: Chance) -> String {
-    match chance.down > 0.0 {
-        true => format!("{} nines", nines(chance)),
+pub fn nines_sentence(probability: Probability) -> String {
+    match probability.down > 0.0 {
+        true => format!("{} nines", nines(probability)),
         false => "never down".to_owned(),
     }
 }
 
 /// Says whether the target is met, and gives its downtime budget.
-pub fn target_verdict(system: Chance, config: &AvailabilityConfig) -> String {
+pub fn target_verdict(system: Probability, config: &AvailabilityConfig) -> String {
     let target = target(config);
     let budget = downtime(target, Period::Year);
     match is_met(system, config) {
@@ -433,7 +435,7 @@ pub fn shared_remark(name: &str, n: usize) -> String {
 /// Formats the yearly downtime saved if the component never failed.
 pub fn gain(component: &ComponentResult) -> String {
     match component.gain > 0.0 {
-        true => downtime(Chance::from_down(component.gain), Period::Year),
+        true => downtime(Probability::from_down(component.gain), Period::Year),
         false => "none".to_owned(),
     }
 }
@@ -442,27 +444,27 @@ pub fn gain(component: &ComponentResult) -> String {
 pub fn beta_hint(n_groups: usize) -> String {
     match n_groups {
         0 => format!("{BETA_HINT} This diagram has no redundant group, so β changes nothing."),
-        n => format!("{BETA_HINT} It applies to {} here.", counted(n, "redundant group")),
+        n => format!("{BETA_HINT} It applies to {} here.", pluralise(n, "redundant group")),
     }
 }
 
 /// Formats a component's name with its number of replicas.
 pub fn component_name(component: &ComponentResult) -> String {
     match component.n_instances {
-        1 => shown(&component.name),
-        n => format!("{} × {n}", shown(&component.name)),
+        1 => component_label(&component.name),
+        n => format!("{} × {n}", component_label(&component.name)),
     }
 }
 
 /// Formats a row header of the table of nines.
-pub fn nines_row(chance: Chance, is_here: bool) -> String {
-    format!("{}{}", percent(chance), if is_here { HERE } else { "" })
+pub fn nines_row(probability: Probability, is_here: bool) -> String {
+    format!("{}{}", percent(probability), if is_here { HERE } else { "" })
 }
 
 /// Formats a cell of the table of nines, with an asterisk on the one that is often misprinted.
-pub fn nines_cell(n: u32, chance: Chance, period: Period) -> String {
+pub fn nines_cell(n: u32, probability: Probability, period: Period) -> String {
     let mark = if n == 4 && period == Period::Week { "*" } else { "" };
-    format!("{}{mark}", downtime(chance, period))
+    format!("{}{mark}", downtime(probability, period))
 }
 
 /// Formats a row label of the simulated year.
@@ -482,13 +484,13 @@ pub fn month(at: i32) -> String {
 /// Returns the text alternative of the simulated year.
 pub fn year_label(simulation: &Simulation) -> String {
     let system = &simulation.system;
-    let outages = counted(usize::try_from(system.n_outages).unwrap_or(usize::MAX), "outage");
+    let outages = pluralise(usize::try_from(system.n_outages).unwrap_or(usize::MAX), "outage");
     format!("The first simulated year: the system has {outages} and is down for {} in all", system.down_total)
 }
 
 /// Summarises all simulated years.
 pub fn years_sentence(simulation: &Simulation) -> String {
-    format!("{}: {}.", counted(simulation.n_years() as usize, "simulated year"), interval(simulation))
+    format!("{}: {}.", pluralise(simulation.n_years() as usize, "simulated year"), interval(simulation))
 }
 
 /// States the exact result, for comparison with the simulation.
@@ -497,7 +499,7 @@ pub fn closed_form(run: &AvailabilityRun) -> String {
         Ok(exact) => format!(
             "By formula: exactly {}, from a binary decision diagram with {} (Bryant 1986).",
             percent(exact.system),
-            counted(exact.n_bdd_nodes, "node")
+            pluralise(exact.n_bdd_nodes, "node")
         ),
         Err(error) => error.to_string(),
     }
@@ -519,12 +521,12 @@ pub fn replicas_hint(config: &AvailabilityConfig) -> String {
 }
 
 /// Formats a probability as a percentage with two decimals, for values not close to 1.
-pub fn percent_rounded(chance: Chance) -> String {
-    format!("{}\u{a0}%", fixed(chance.up * 100.0, 2))
+pub fn percent_rounded(probability: Probability) -> String {
+    format!("{}\u{a0}%", fixed(probability.up * 100.0, 2))
 }
 
 /// Introduces the reliability table.
-pub fn rhythm_sentence(system: Chance) -> String {
+pub fn reliability_intro(system: Probability) -> String {
     format!(
         "There are many ways to reach {}. Each row is down for {} a year:",
         percent(system),
@@ -538,8 +540,11 @@ pub fn tenth_to_the(n: u32) -> f64 {
 }
 
 /// Returns the whole number of nines, if the table has a row for it.
-pub fn whole_nines(chance: Chance) -> Option<u32> {
-    (1..=6).rev().find(|n| chance.down <= tenth_to_the(*n)).filter(|n| *n < 6 || chance.down > tenth_to_the(7))
+pub fn whole_nines(probability: Probability) -> Option<u32> {
+    (1..=6)
+        .rev()
+        .find(|n| probability.down <= tenth_to_the(*n))
+        .filter(|n| *n < 6 || probability.down > tenth_to_the(7))
 }
 
 /// Describes the `availability_min` condition.

@@ -5,52 +5,52 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::context::Bench;
-use super::panels::{improve, nines, replicas, rhythms};
+use super::context::EditorContext;
+use super::panels::{improve, nines, reliability_panel, replicas};
 use super::run::AvailabilityRun;
 use super::simulated_year::simulated_year;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
-use crate::lab_kit::layout::Frame;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, challenges_drawer, drawer, moving_drawer};
+use crate::lab_kit::tabs::{TabSet, challenges_tab, dynamic_tab, tab};
 
 /// Inputs of the tabs.
 #[derive(Clone)]
-pub struct AvailabilityVisit {
-    pub bench: Bench,
+pub struct AvailabilityTabProps {
+    pub context: EditorContext,
     pub run: Rc<AvailabilityRun>,
-    pub frame: Frame,
+    pub layout: LabLayout,
 }
 
-static PANELS: Panels<AvailabilityVisit> = Panels {
-    drawers: &[
-        challenges_drawer(|of| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &of.bench.session.config, &of.run))
+static TABS: TabSet<AvailabilityTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.context.session.config, &props.run))
         }),
-        moving_drawer("drawer-improve", strings::IMPROVE, |of| improve(&of.bench, &of.run)),
-        drawer(
+        dynamic_tab("drawer-improve", strings::IMPROVE, |props| improve(&props.context, &props.run)),
+        tab(
             "drawer-year",
             strings::YEAR,
-            |of| html! { <div class="panels">{ simulated_year(&of.bench, &of.run) }</div> },
+            |props| html! { <div class="panels">{ simulated_year(&props.context, &props.run) }</div> },
         ),
-        moving_drawer(
+        dynamic_tab(
             "drawer-replicas",
             strings::REPLICAS,
-            |of| html! { <div class="panels">{ replicas(&of.bench) }</div> },
+            |props| html! { <div class="panels">{ replicas(&props.context) }</div> },
         ),
-        drawer(
+        tab(
             "drawer-nines",
             strings::NINES,
-            |of| html! { <div class="panels">{ rhythms(&of.run) }{ nines(&of.run) }</div> },
+            |props| html! { <div class="panels">{ reliability_panel(&props.run) }{ nines(&props.run) }</div> },
         ),
     ],
-    report: |of| strings::report(&of.bench.session.config, &of.run),
+    report: |props| strings::report(&props.context.session.config, &props.run),
 };
 
 /// Renders the tabs.
-pub fn drawers(of: &AvailabilityVisit) -> Html {
-    of.frame.drawers(of, &PANELS, &of.bench.session.stamp(), |of| {
-        of.bench.session.config.to_signed_query(&of.run.fingerprint())
+pub fn render_tabs(props: &AvailabilityTabProps) -> Html {
+    props.layout.render_tabs(props, &TABS, &props.context.session.memo_key(), |props| {
+        props.context.session.config.to_permalink_query(&props.run.fingerprint())
     })
 }

@@ -35,7 +35,7 @@ const CROSS_MARGIN: i32 = CLEAR + 6;
 
 /// A laid-out diagram.
 #[derive(Debug, Clone, PartialEq)]
-pub struct PictureVm {
+pub struct ViewModel {
     pub width: i32,
     pub height: i32,
     /// All wires as one path.
@@ -43,27 +43,27 @@ pub struct PictureVm {
     /// The diagram's two terminals.
     pub ends: [(i32, i32); 2],
     /// All blocks in pre-order.
-    pub blocks: Vec<BoxVm>,
+    pub blocks: Vec<BlockBox>,
 }
 
 /// A laid-out block.
 #[derive(Debug, Clone, PartialEq)]
-pub struct BoxVm {
+pub struct BlockBox {
     pub path: BlockPath,
     pub x: i32,
     pub y: i32,
     pub width: i32,
     pub height: i32,
-    pub face: Face,
+    pub shape: BlockShape,
     /// The block's depth, its position among its siblings (both from 1) and their number, for ARIA.
     pub level: usize,
-    pub place: usize,
+    pub position: usize,
     pub n_siblings: usize,
 }
 
 /// How a block is drawn.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Face {
+pub enum BlockShape {
     /// A box with a name.
     Component(String),
     /// A frame with a label, which is empty for series and plain parallel groups.
@@ -80,14 +80,14 @@ struct Axes {
 }
 
 struct Layout {
-    run: Direction,
-    boxes: Vec<BoxVm>,
+    direction: Direction,
+    boxes: Vec<BlockBox>,
     wires: Vec<[Axes; 2]>,
 }
 
 /// Lays out a diagram.
-pub fn picture(diagram: &Diagram, run: Direction) -> PictureVm {
-    let mut layout = Layout { run, boxes: Vec::new(), wires: Vec::new() };
+pub fn view_model(diagram: &Diagram, direction: Direction) -> ViewModel {
+    let mut layout = Layout { direction, boxes: Vec::new(), wires: Vec::new() };
     let size = layout.size(diagram.root());
     let origin = Axes { main: MARGIN, cross: CROSS_MARGIN };
     layout.place(diagram.root(), BlockPath::default(), origin, size, (1, 1));
@@ -96,20 +96,20 @@ pub fn picture(diagram: &Diagram, run: Direction) -> PictureVm {
     layout.wire(start, Axes { main: origin.main, cross: middle });
     layout.wire(Axes { main: origin.main + size.main, cross: middle }, end);
     let whole = Axes { main: size.main + 2 * MARGIN, cross: size.cross + 2 * CROSS_MARGIN };
-    let (width, height) = layout.turned(whole);
-    PictureVm {
+    let (width, height) = layout.to_xy(whole);
+    ViewModel {
         width,
         height,
         wires: layout.wire_data(),
-        ends: [layout.turned(start), layout.turned(end)],
+        ends: [layout.to_xy(start), layout.to_xy(end)],
         blocks: layout.boxes,
     }
 }
 
 impl Layout {
     /// Converts a position to (x, y), or a size to (width, height).
-    fn turned(&self, axes: Axes) -> (i32, i32) {
-        match self.run {
+    fn to_xy(&self, axes: Axes) -> (i32, i32) {
+        match self.direction {
             Direction::Across => (axes.main, axes.cross),
             Direction::Down => (axes.cross, axes.main),
         }
@@ -117,7 +117,7 @@ impl Layout {
 
     fn size(&self, block: &Block) -> Axes {
         match block {
-            Block::Component(_) => match self.run {
+            Block::Component(_) => match self.direction {
                 Direction::Across => Axes { main: BOX_WIDTH, cross: BOX_HEIGHT },
                 Direction::Down => Axes { main: BOX_HEIGHT, cross: BOX_WIDTH },
             },
@@ -148,7 +148,7 @@ impl Layout {
     /// Returns the size of a frame around `inner`, with padding and space for its label.
     fn framed(&self, block: &Block, inner: Axes) -> Axes {
         let label = label_height(block);
-        match self.run {
+        match self.direction {
             Direction::Across => Axes { main: inner.main, cross: inner.cross + 2 * PAD + 2 * label },
             Direction::Down => Axes { main: inner.main + 2 * label, cross: inner.cross + 2 * PAD },
         }
@@ -161,7 +161,7 @@ impl Layout {
     /// Returns the wires as path data. A wire whose ends are offset bends at its midpoint.
     fn wire_data(&self) -> String {
         let point = |axes: Axes| {
-            let (x, y) = self.turned(axes);
+            let (x, y) = self.to_xy(axes);
             format!("{x} {y}")
         };
         let line = |[from, to]: &[Axes; 2]| {
@@ -176,23 +176,23 @@ impl Layout {
     }
 
     /// Places a block, and recursively its members, centred on the cross axis.
-    fn place(&mut self, block: &Block, path: BlockPath, at: Axes, size: Axes, (place, n_siblings): (usize, usize)) {
-        let (x, y) = self.turned(at);
-        let (width, height) = self.turned(size);
+    fn place(&mut self, block: &Block, path: BlockPath, at: Axes, size: Axes, (position, n_siblings): (usize, usize)) {
+        let (x, y) = self.to_xy(at);
+        let (width, height) = self.to_xy(size);
         let level = path.depth() + 1;
-        let face = face(block);
-        let is_frame = !matches!(face, Face::Component(_));
+        let shape = shape_of(block);
+        let is_frame = !matches!(shape, BlockShape::Component(_));
         // Only the outermost frame needs clearance; other groups include their padding.
         let out = if level == 1 && is_frame { CLEAR } else { 0 };
-        self.boxes.push(BoxVm {
+        self.boxes.push(BlockBox {
             path: path.clone(),
             x: x - out,
             y: y - out,
             width: width + 2 * out,
             height: height + 2 * out,
-            face,
+            shape,
             level,
-            place,
+            position,
             n_siblings,
         });
         match block {
@@ -213,8 +213,8 @@ impl Layout {
             if i > 0 {
                 self.wire(Axes { main: main - GAP, cross: middle }, Axes { main, cross: middle });
             }
-            let place = Axes { main, cross: middle - own.cross / 2 };
-            self.place(member, path.child(i), place, own, (i + 1, members.len()));
+            let position = Axes { main, cross: middle - own.cross / 2 };
+            self.place(member, path.child(i), position, own, (i + 1, members.len()));
             main += own.main + GAP;
         }
     }
@@ -222,7 +222,7 @@ impl Layout {
     fn place_parallel(&mut self, block: &Block, members: &[Block], path: &BlockPath, at: Axes, size: Axes) {
         let middle = at.cross + size.cross / 2;
         let label = label_height(block);
-        let (label_main, label_cross) = match self.run {
+        let (label_main, label_cross) = match self.direction {
             Direction::Across => (0, label),
             Direction::Down => (label, 0),
         };
@@ -257,18 +257,18 @@ impl Layout {
 
 /// Returns the height of a block's label. The same space is left below, which keeps the wires centred.
 fn label_height(block: &Block) -> i32 {
-    match face(block) {
-        Face::Group(label) if label.is_empty() => 0,
-        Face::Component(_) => 0,
-        Face::Group(_) | Face::Replicas(_) => LABEL,
+    match shape_of(block) {
+        BlockShape::Group(label) if label.is_empty() => 0,
+        BlockShape::Component(_) => 0,
+        BlockShape::Group(_) | BlockShape::Replicas(_) => LABEL,
     }
 }
 
-fn face(block: &Block) -> Face {
+fn shape_of(block: &Block) -> BlockShape {
     match block {
-        Block::Component(name) => Face::Component(name.to_string()),
-        Block::Series(_) | Block::Parallel(_) => Face::Group(String::new()),
-        Block::KOfN { k, members } => Face::Group(format!("{k} of {}", members.len())),
-        Block::Replicas { k, n, .. } => Face::Replicas(format!("{k} of {n} replicas")),
+        Block::Component(name) => BlockShape::Component(name.to_string()),
+        Block::Series(_) | Block::Parallel(_) => BlockShape::Group(String::new()),
+        Block::KOfN { k, members } => BlockShape::Group(format!("{k} of {}", members.len())),
+        Block::Replicas { k, n, .. } => BlockShape::Replicas(format!("{k} of {n} replicas")),
     }
 }

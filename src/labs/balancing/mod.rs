@@ -12,11 +12,11 @@ mod strings;
 mod tabs;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::BalancingRun;
 use settings::BalancingConfig;
 use yew::{Html, html};
@@ -24,15 +24,15 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::BALANCING;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(BalancingConfig::SETTINGS) }>(BalancingConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(BalancingConfig::SETTINGS) }>(BalancingConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::BalancingLab /> },
     report,
     canonical: |query| BalancingConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "r8r8j4e"),
         ("rule=fewest&n=20&busy=70&news=1s&trouble=slow&work=uneven&seed=7", "72gma5v"),
         ("rule=two&n=5&trouble=fails&workers=5&work=even&requests=10000", "vpxd3h0"),
@@ -44,27 +44,32 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = balancing_picture::balancing_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = balancing_picture::balancing_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = BalancingConfig::from_query(&shown.query).0;
-    view::drawn(BalancingRun::of(&config).side(config.rule), config.at, config.timeout, shown.room.is_narrow)
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = BalancingConfig::from_query(&props.query).0;
+    view::render_queues(
+        BalancingRun::compute(&config).result(config.rule),
+        config.at,
+        config.timeout,
+        props.viewport.is_narrow,
+    )
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::BESIDE),
     ("compared", strings::COMPARED),
     ("limits", strings::LIMITS),
     ("more", strings::SETTINGS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = BalancingConfig::from_query(query);
-    let run = BalancingRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    let (config, warnings) = BalancingConfig::from_query(query);
+    let run = BalancingRun::compute(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

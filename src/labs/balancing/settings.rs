@@ -1,39 +1,44 @@
 //! Settings of the load-balancing lab and their query-string encoding.
 
-use faultline_model::queueing::{Paced, Rule, Setup, Work};
+use faultline_model::queueing::{BalancingPolicy, Paced, ServiceTimeDist, Setup};
 use faultline_model::tick::Tick;
 
 use super::strings;
 use crate::lab_kit::service_inputs::{
-    self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms,
+    self, LOAD_RANGE, NumberInput, PerSecond, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS,
+    from_ms, to_ms,
 };
-use crate::lab_kit::setting::{Choice, Config, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
-use crate::platform::query::Fields;
+use crate::lab_kit::setting::{
+    ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting, fingerprint_field, lens, row,
+};
+use crate::platform::query::QueryParams;
 use crate::platform::query_values::Choices;
 
 /// Load-balancing policies, in the order of the comparison table.
-pub const RULES: Choices<Rule> = &[
-    ("chance", Rule::Random),
-    ("turns", Rule::Turns),
-    ("weighted", Rule::Weighted),
-    ("client", Rule::Client),
-    ("two", Rule::TwoChoices),
-    ("fewest", Rule::Fewest),
-    ("quickest", Rule::Quickest),
+pub const RULES: Choices<BalancingPolicy> = &[
+    ("chance", BalancingPolicy::Random),
+    ("turns", BalancingPolicy::Turns),
+    ("weighted", BalancingPolicy::Weighted),
+    ("client", BalancingPolicy::Client),
+    ("two", BalancingPolicy::TwoChoices),
+    ("fewest", BalancingPolicy::Fewest),
+    ("quickest", BalancingPolicy::Quickest),
 ];
 
 /// Fault injected into the first server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Trouble {
-    Nothing,
+pub enum ServerFault {
+    Healthy,
     /// Takes three times as long as the other servers.
     Slow,
     /// Fails fast: returns an error immediately.
     Fails,
 }
 
-const TROUBLES: Choices<Trouble> = &[("none", Trouble::Nothing), ("slow", Trouble::Slow), ("fails", Trouble::Fails)];
-const WORKS: Choices<Work> = &[("even", Work::Even), ("random", Work::Random), ("uneven", Work::Uneven)];
+const FAULTS: Choices<ServerFault> =
+    &[("none", ServerFault::Healthy), ("slow", ServerFault::Slow), ("fails", ServerFault::Fails)];
+const SERVICE_TIME_DISTS: Choices<ServiceTimeDist> =
+    &[("even", ServiceTimeDist::Even), ("random", ServiceTimeDist::Random), ("uneven", ServiceTimeDist::Uneven)];
 /// Service-time multiplier of a slow server.
 const SLOWNESS: u16 = 3;
 const BUSY_DEFAULT: u16 = 90;
@@ -48,7 +53,7 @@ const REQUESTS: &[u32] = &[10_000, 20_000, 50_000, 100_000, 200_000, 500_000];
 #[derive(Debug, Clone, PartialEq)]
 pub struct BalancingConfig {
     /// The policy shown in the visualisation.
-    pub rule: Rule,
+    pub rule: BalancingPolicy,
     pub n: u16,
     /// Utilisation in per cent. Ignored if `per_s` is set.
     pub busy: u16,
@@ -59,12 +64,12 @@ pub struct BalancingConfig {
     /// Client timeout. Requests that exceed it are highlighted.
     pub timeout: Tick,
     /// Maximum age of the load information that the balancer uses.
-    pub news: Tick,
-    pub trouble: Trouble,
+    pub staleness: Tick,
+    pub fault: ServerFault,
     /// Number of requests that a server processes concurrently.
     pub workers: u16,
     /// Distribution of service times.
-    pub work: Work,
+    pub work: ServiceTimeDist,
     /// Rate limit in requests per minute per client. Used only by the rate-limiter tab.
     pub limit: u16,
     /// Number of requests to simulate for each policy.
@@ -79,16 +84,16 @@ pub struct BalancingConfig {
 impl Default for BalancingConfig {
     fn default() -> Self {
         BalancingConfig {
-            rule: Rule::Random,
+            rule: BalancingPolicy::Random,
             n: 10,
             busy: BUSY_DEFAULT,
             per_s: None,
             service: Tick(100_000),
             timeout: Tick::SECOND,
-            news: Tick::ZERO,
-            trouble: Trouble::Nothing,
+            staleness: Tick::ZERO,
+            fault: ServerFault::Healthy,
             workers: 1,
-            work: Work::Random,
+            work: ServiceTimeDist::Random,
             limit: 100,
             n_requests: 50_000,
             seed: 1,
@@ -100,7 +105,7 @@ impl Default for BalancingConfig {
 
 impl BalancingConfig {
     /// Returns the model's setup for one policy.
-    pub fn setup(&self, rule: Rule) -> Setup {
+    pub fn setup(&self, rule: BalancingPolicy) -> Setup {
         Setup {
             n_queues: self.n,
             n_servers: self.workers,
@@ -108,61 +113,68 @@ impl BalancingConfig {
             busy_percent: self.busy,
             work: self.work,
             service: self.service,
-            slowness: if self.trouble == Trouble::Slow { SLOWNESS } else { 1 },
-            is_failing: self.trouble == Trouble::Fails,
-            news: self.news,
+            slowness: if self.fault == ServerFault::Slow { SLOWNESS } else { 1 },
+            is_failing: self.fault == ServerFault::Fails,
+            news: self.staleness,
             n_requests: self.n_requests,
             seed: self.seed,
         }
     }
 
     /// Returns the model's setup for one policy, together with the arrival rate.
-    pub fn paced(&self, rule: Rule) -> Paced {
+    pub fn paced(&self, rule: BalancingPolicy) -> Paced {
         Paced { setup: self.setup(rule), per_s: self.per_s }
     }
 }
 
-const BUSY_PLACE: Place<BalancingConfig, u16> =
-    Place { get: |of| of.busy, set: |of, busy| (of.busy, of.per_s) = (busy, None) };
-const PER_S: Place<BalancingConfig, Option<u32>> =
-    Place { get: |of| of.per_s, set: |of, per_s| (of.busy, of.per_s) = (BUSY_DEFAULT, per_s) };
+const BUSY_PLACE: Lens<BalancingConfig, u16> =
+    Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
+const PER_S: Lens<BalancingConfig, Option<u32>> =
+    Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
 
-const NUMBERS: Numbers<BalancingConfig> = Numbers {
+const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
     sentence: &[
-        Piece::Asks(Number {
+        SentencePart::Input(NumberInput {
             key: "load",
-            range: LOADS,
-            get: |of| of.per_s.unwrap_or_default(),
-            set: |of, load| (PER_S.set)(of, Some(load)),
+            range: LOAD_RANGE,
+            get: |config| config.per_s.unwrap_or_default(),
+            set: |config, load| (PER_S.set)(config, Some(load)),
         }),
-        Piece::Says(" requests a second reach "),
-        Piece::Asks(Number { key: "n", range: SERVERS_RANGE, get: |of| of.n.into(), set: |of, n| of.n = n as u16 }),
-        Piece::Says(" servers. Each request takes "),
-        Piece::Asks(Number {
+        SentencePart::Text(" requests a second reach "),
+        SentencePart::Input(NumberInput {
+            key: "n",
+            range: SERVERS_RANGE,
+            get: |config| config.n.into(),
+            set: |config, n| config.n = n as u16,
+        }),
+        SentencePart::Text(" servers. Each request takes "),
+        SentencePart::Input(NumberInput {
             key: "s",
-            range: WORKS_MS,
-            get: |of| to_ms(of.service),
-            set: |of, ms| of.service = of_ms(ms),
+            range: SERVICE_TIME_RANGE_MS,
+            get: |config| to_ms(config.service),
+            set: |config, ms| config.service = from_ms(ms),
         }),
-        Piece::Says(" ms of work, and callers wait "),
-        Piece::Asks(Number {
+        SentencePart::Text(" ms of work, and callers wait "),
+        SentencePart::Input(NumberInput {
             key: "timeout",
-            range: TIMEOUTS_MS,
-            get: |of| to_ms(of.timeout),
-            set: |of, ms| of.timeout = of_ms(ms),
+            range: TIMEOUT_RANGE_MS,
+            get: |config| to_ms(config.timeout),
+            set: |config, ms| config.timeout = from_ms(ms),
         }),
-        Piece::Says(" ms."),
+        SentencePart::Text(" ms."),
     ],
-    is_on: |of| of.per_s.is_some(),
-    begin: |of| (PER_S.set)(of, Some(service_inputs::load_of(of.busy, of.at_a_time(), of.service))),
-    result: |of| service_inputs::busy(of.per_s.unwrap_or_default(), of.at_a_time(), of.service),
-    instead_of: &["busy", "n"],
-    with: &[],
+    is_active: |config| config.per_s.is_some(),
+    activate: |config| {
+        (PER_S.set)(config, Some(service_inputs::load_for_utilisation(config.busy, config.n_workers(), config.service)))
+    },
+    result: |config| service_inputs::utilisation(config.per_s.unwrap_or_default(), config.n_workers(), config.service),
+    replaces: &["busy", "n"],
+    extra_keys: &[],
 };
 
 impl BalancingConfig {
     /// Returns the total number of workers across all servers.
-    fn at_a_time(&self) -> u32 {
+    fn n_workers(&self) -> u32 {
         u32::from(self.n) * u32::from(self.workers)
     }
 }
@@ -170,45 +182,57 @@ impl BalancingConfig {
 impl Config for BalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("rule", strings::RULE, &Choice { place: place!(rule), choices: RULES, name: strings::rule }),
+        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::rule }),
         row(
             "n",
             strings::SERVERS,
-            &Whole { place: place!(n), min: SERVERS_RANGE[0], max: SERVERS_RANGE[1], stops: SERVERS },
+            &IntegerSetting { lens: lens!(n), min: SERVERS_RANGE[0], max: SERVERS_RANGE[1], stops: SERVERS },
         ),
-        row("busy", strings::BUSY, &Whole { place: BUSY_PLACE, min: 10, max: 98, stops: BUSY }),
-        row("load", strings::LOAD, &PerSecond { place: PER_S }),
+        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_PLACE, min: 10, max: 98, stops: BUSY }),
+        row("load", strings::LOAD, &PerSecond { lens: PER_S }),
         row(
             "s",
             strings::SERVICE,
-            &Span { place: place!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
         ),
         row(
             "timeout",
             strings::TIMEOUT,
-            &Span { place: place!(timeout), min: of_ms(TIMEOUTS_MS[0]), max: of_ms(TIMEOUTS_MS[1]) },
+            &DurationSetting {
+                lens: lens!(timeout),
+                min: from_ms(TIMEOUT_RANGE_MS[0]),
+                max: from_ms(TIMEOUT_RANGE_MS[1]),
+            },
         ),
-        row("news", strings::NEWS, &Span { place: place!(news), min: Tick::ZERO, max: Tick(10 * Tick::SECOND.0) }),
-        row("trouble", strings::TROUBLE, &Choice { place: place!(trouble), choices: TROUBLES, name: strings::trouble }),
-        row("workers", strings::WORKERS, &Whole { place: place!(workers), min: 1, max: 20, stops: WORKERS }),
-        row("work", strings::WORK, &Choice { place: place!(work), choices: WORKS, name: strings::work }),
-        row("limit", strings::LIMIT, &Whole { place: place!(limit), min: 10, max: 1_000, stops: &[] }),
+        row(
+            "news",
+            strings::STALENESS,
+            &DurationSetting { lens: lens!(staleness), min: Tick::ZERO, max: Tick(10 * Tick::SECOND.0) },
+        ),
+        row("trouble", strings::FAULT, &ChoiceSetting { lens: lens!(fault), choices: FAULTS, name: strings::fault }),
+        row("workers", strings::WORKERS, &IntegerSetting { lens: lens!(workers), min: 1, max: 20, stops: WORKERS }),
+        row(
+            "work",
+            strings::WORK,
+            &ChoiceSetting { lens: lens!(work), choices: SERVICE_TIME_DISTS, name: strings::work },
+        ),
+        row("limit", strings::LIMIT, &IntegerSetting { lens: lens!(limit), min: 10, max: 1_000, stops: &[] }),
         row(
             "requests",
             strings::REQUESTS,
-            &Whole { place: place!(n_requests), min: 10_000, max: 500_000, stops: REQUESTS },
+            &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 500_000, stops: REQUESTS },
         ),
-        row("seed", strings::SEED, &Seed { place: place!(seed) }),
-        row("at", "", &Span { place: place!(at), min: Tick::ZERO, max: Tick::MINUTE }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        row("at", "", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: Tick::MINUTE }),
     ];
 
-    const NUMBERS: Option<&'static Numbers<Self>> = Some(&NUMBERS);
+    const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
 
-    fn rename(fields: &mut Fields) {
-        service_inputs::rename(fields, &[("servers", "n"), ("work", "s")]);
+    fn apply_aliases(fields: &mut QueryParams) {
+        service_inputs::apply_key_aliases(fields, &[("servers", "n"), ("work", "s")]);
     }
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 #[cfg(test)]
@@ -219,7 +243,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<BalancingConfig>(
             "rule=two&n=10&busy=70&news=1s&trouble=none&workers=5",
             expect![[r#"
@@ -229,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn somebodys_own_numbers_have_the_same_names_as_in_other_labs() {
+    fn service_inputs_use_the_same_keys_as_other_labs() {
         testing::check::<BalancingConfig>(
             "rule=two&load=300&servers=16&work=40ms&timeout=300ms",
             expect![[r#"
@@ -237,11 +261,11 @@ mod tests {
             "#]],
         );
         let (config, _) = BalancingConfig::from_query("load=300&servers=16&work=40ms");
-        assert_eq!(config.paced(Rule::Random).busy_permille(), 750);
+        assert_eq!(config.paced(BalancingPolicy::Random).busy_permille(), 750);
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<BalancingConfig>(
             "rule=best&n=1&busy=100&news=1h&trouble=fire&limit=5",
             expect![[r#"
@@ -257,10 +281,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((rule|n|servers|load|s|timeout|busy|news|trouble|workers|work|limit|requests|seed|at|trace)=[a-z0-9%. ]{0,9}&?){0,5}",
         ) {
-            testing::survives_its_link::<BalancingConfig>(&query)?;
+            testing::assert_query_round_trip::<BalancingConfig>(&query)?;
         }
     }
 }

@@ -9,55 +9,57 @@ use super::settings::BalancingConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::field;
-use crate::lab_kit::queue_page::QueueVisit;
+use crate::lab_kit::queue_page::QueueTabProps;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, once_running, panel, status};
-use crate::viz::verdicts::folded_verdicts;
+use crate::ui::widgets::{client_only, hint, panel, status};
+use crate::viz::verdicts::collapsible_verdicts;
 
 /// Props of the lazy-loaded views.
-pub type BalancingVisit = QueueVisit<BalancingConfig, BalancingRun>;
+pub type BalancingTabProps = QueueTabProps<BalancingConfig, BalancingRun>;
 
 /// Renders the collapsible verdict summary for the selected policy.
-pub fn promises(of: &BalancingVisit) -> Html {
-    folded_verdicts(&strings::verdicts(&of.run, of.run.side(of.session.config.rule)), &of.playhead)
+pub fn guarantees(props: &BalancingTabProps) -> Html {
+    collapsible_verdicts(&strings::verdicts(&props.run, props.run.result(props.session.config.rule)), &props.playhead)
 }
 
-static PANELS: Panels<BalancingVisit> = Panels {
-    drawers: &[
-        challenges_drawer(|of| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config, &of.run))
+static TABS: TabSet<BalancingTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
         }),
-        drawer("drawer-limits", strings::LIMITS, limits),
-        drawer(SETTINGS_DRAWER, strings::SETTINGS, |of| {
-            of.settings(
+        tab("drawer-limits", strings::LIMITS, rate_limits_tab),
+        tab(SETTINGS_TAB, strings::SETTINGS, |props| {
+            props.settings(
                 strings::SETTINGS,
                 &["n", "workers", "work", "s", "timeout", "requests", "seed"],
                 strings::RESET,
             )
         }),
     ],
-    report: |of| strings::report(&of.session.config, &of.run),
+    report: |props| strings::report(&props.session.config, &props.run),
 };
 
-pub fn drawers(of: &BalancingVisit) -> Html {
-    of.frame.drawers(of, &PANELS, &of.stamp(), |of| of.session.config.to_signed_query(&of.run.fingerprint()))
+pub fn render_tabs(props: &BalancingTabProps) -> Html {
+    props.layout.render_tabs(props, &TABS, &props.stamp(), |props| {
+        props.session.config.to_permalink_query(&props.run.fingerprint())
+    })
 }
 
 /// Renders the rate-limiter tab: the burst that each algorithm admits under the same per-minute limit.
-fn limits(of: &BalancingVisit) -> Html {
-    let limit = of.session.config.limit;
+fn rate_limits_tab(props: &BalancingTabProps) -> Html {
+    let limit = props.session.config.limit;
     let line = |(name, limiter): (&'static str, Limiter)| {
-        row(name, strings::let_through(limiter, limit).map(|n| n.to_string()).to_vec())
+        row(name, strings::max_admitted(limiter, limit).map(|n| n.to_string()).to_vec())
     };
     panel(
         "limits",
         strings::LIMITS,
         vec![
-            status(strings::limits_said(limit)),
+            status(strings::limits_summary(limit)),
             table(strings::LIMITS, &head(&strings::LIMITS_COLUMNS), strings::LIMITERS.map(line).to_vec()),
-            once_running(|| field(&of.session, "limit")),
+            client_only(|| field(&props.session, "limit")),
             hint(strings::LIMITS_HINT),
         ],
     )

@@ -3,69 +3,73 @@
 
 use std::rc::Rc;
 
-use faultline_model::queueing::Rule;
+use faultline_model::queueing::BalancingPolicy;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::{BalancingRun, Compare, Side};
+use super::run::{BalancingRun, ComparisonJob, PolicyResult};
 use super::settings::{BalancingConfig, RULES};
 use super::strings;
-use super::tabs::{self, BalancingVisit};
-use crate::lab_kit::queue_page::{QueuePicture, use_stage};
-use crate::platform::jobs::{self, use_work};
-use crate::ui::lazy::later;
+use super::tabs::{self, BalancingTabProps};
+use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
+use crate::platform::jobs::{self, use_job};
+use crate::ui::lazy::lazy_view;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::hint;
-use crate::viz::avatar::Mood;
-use crate::viz::queue::{Queue, queue};
+use crate::viz::avatar::Expression;
+use crate::viz::queue::{QueueView, queue};
 
-const WORK: jobs::Words =
-    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::DOING,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::RESUME,
+};
 /// Highest mean response time that Ana is happy with.
-const FAIR: Tick = Tick(600_000);
+const ACCEPTABLE_MEAN: Tick = Tick(600_000);
 
-later! { static PROMISES: BalancingVisit = balancing_below::balancing_promises(tabs::promises); }
-later! { static DRAWERS: BalancingVisit = balancing_below::balancing_drawers(tabs::drawers); }
+lazy_view! { static GUARANTEES: BalancingTabProps = balancing_below::balancing_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: BalancingTabProps = balancing_below::balancing_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn BalancingLab() -> Html {
-    let stage = use_stage([strings::STAGE, strings::BESIDE], &PROMISES, &DRAWERS);
+    let stage = use_queue_page([strings::STAGE, strings::BESIDE], &GUARANTEES, &LAZY_TABS);
     let config = &stage.session.config;
     let BalancingConfig { at, rule, timeout, .. } = *config;
-    let work = use_work(config.paced(Rule::Random), || Some(Compare::new(config)));
-    let bar = jobs::bar(&work.progress, &WORK);
+    let work = use_job(config.paced(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
+    let bar = jobs::progress_bar(&work.progress, &JOB_STRINGS);
     let Some(run) = work.output.clone() else { return stage.waiting(bar) };
-    let (side, is_narrow) = (run.side(rule), stage.frame.room.is_narrow);
+    let (result, is_narrow) = (run.result(rule), stage.layout.viewport.is_narrow);
     let draw = {
         let run = run.clone();
-        Callback::from(move |now| drawn(run.side(rule), now, timeout, is_narrow))
+        Callback::from(move |now| render_queues(run.result(rule), now, timeout, is_narrow))
     };
-    stage.view(QueuePicture {
+    stage.view(QueuePageSpec {
         run: run.clone(),
-        setup: &side.setup,
+        setup: &result.setup,
         // Each policy has a separate run, so it needs a separate identity.
         name: Rc::as_ptr(&run) as usize + rule as usize,
         look: format!("{timeout} {is_narrow}"),
         at,
         draw,
-        outcome: strings::outcome(side),
+        outcome: strings::outcome(result),
         fingerprint: &|| run.fingerprint(),
         is_settled: work.is_settled,
         bar,
         chosen: &["rule", "busy", "news", "trouble"],
-        under: compared(rule, &run),
+        under: comparison_table(rule, &run),
     })
 }
 
 /// Renders the table that compares all policies, highlighting the selected one.
-fn compared(drawn: Rule, run: &BalancingRun) -> Html {
-    let line = |((_, rule), side): (&(&str, Rule), &Side)| Row {
-        class: if *rule == drawn { "here" } else { "" },
+fn comparison_table(selected: BalancingPolicy, run: &BalancingRun) -> Html {
+    let line = |((_, rule), result): (&(&str, BalancingPolicy), &PolicyResult)| Row {
+        class: if *rule == selected { "here" } else { "" },
         name: text(strings::rule(*rule)),
-        cells: strings::cells(side).into_iter().map(text).collect(),
+        cells: strings::cells(result).into_iter().map(text).collect(),
     };
-    let rows = RULES.iter().zip(&run.sides).map(line).collect();
+    let rows = RULES.iter().zip(&run.results).map(line).collect();
     html! {
         <section class="compared" aria-label={strings::COMPARED}>
             { table(strings::COMPARED, &head(&strings::COMPARED_COLUMNS), rows) }
@@ -75,17 +79,17 @@ fn compared(drawn: Rule, run: &BalancingRun) -> Html {
 }
 
 /// Renders a policy's queues at time `at`, highlighting requests that have exceeded the client timeout.
-pub fn drawn(side: &Side, at: Tick, timeout: Tick, is_narrow: bool) -> Html {
-    let fair = FAIR.min(timeout).0 as f64;
-    let is_good = side.settles() && side.mean.value <= fair && !side.setup.is_failing;
-    queue(&Queue {
-        setup: &side.setup,
-        outcome: &side.outcome,
+pub fn render_queues(result: &PolicyResult, at: Tick, timeout: Tick, is_narrow: bool) -> Html {
+    let acceptable = ACCEPTABLE_MEAN.min(timeout).0 as f64;
+    let is_good = result.is_stable() && result.mean.value <= acceptable && !result.setup.is_failing;
+    queue(&QueueView {
+        setup: &result.setup,
+        outcome: &result.outcome,
         at,
-        promise: timeout,
-        mood: if is_good { Mood::Good } else { Mood::Bad },
-        says: strings::ana(side, is_good),
-        description: strings::outcome(side).join(" "),
+        latency_target: timeout,
+        expression: if is_good { Expression::Good } else { Expression::Bad },
+        speech: strings::ana(result, is_good),
+        description: strings::outcome(result).join(" "),
         is_narrow,
     })
 }

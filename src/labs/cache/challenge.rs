@@ -1,10 +1,10 @@
 //! Challenge conditions of the caching lab: recover from a cold start despite a high hit ratio, or find a request
 //! sequence on which another policy beats LRU.
 
-use faultline_model::caching::Rule;
+use faultline_model::caching::EvictionPolicy;
 use faultline_model::caching::cold_start::EMPTIED_S;
 
-use super::run::{CacheRun, trouble};
+use super::run::{CacheRun, outage};
 use super::settings::{CacheConfig, RULES};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
@@ -14,30 +14,30 @@ use crate::platform::query_values::parse_choice;
 /// results of a different view is not met.
 pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) -> Option<Condition> {
     let number = value.parse::<u32>().ok();
-    let morning = match run {
-        CacheRun::Morning(run) => Some(run),
+    let cold_start = match run {
+        CacheRun::ColdStart(run) => Some(run),
         _ => None,
     };
-    let (words, is_met) = match name {
+    let (label, is_met) = match name {
         "hits_min" => {
-            let ppm = morning.map_or(0, |run| run.warm_ppm);
+            let ppm = cold_start.map_or(0, |run| run.warm_ppm);
             (strings::goal_hits(value, &strings::percent(ppm)), ppm >= number? * 10_000)
         }
         "recovers_max" => {
             let latest = EMPTIED_S + number?;
-            let is_back = |run| trouble(run).is_none_or(|(_, end)| end.is_some_and(|end| end <= latest));
-            (strings::goal_recovers(value), morning.is_some_and(is_back))
+            let has_recovered = |run| outage(run).is_none_or(|(_, end)| end.is_some_and(|end| end <= latest));
+            (strings::goal_recovers(value), cold_start.is_some_and(has_recovered))
         }
-        "refuses" => (strings::GOAL_NO_REFUSAL.to_owned(), value == "nobody" && !config.cures.has_short_queue),
+        "refuses" => (strings::GOAL_NO_REFUSAL.to_owned(), value == "nobody" && !config.mitigations.has_short_queue),
         "beats_lru" => {
             let rule = parse_choice(value, RULES).ok()?;
-            let hits = |rule: Rule| match run {
-                CacheRun::Steps(rules) => rules.get(rule as usize).map_or(0, |asked| strings::n_hits(asked)),
+            let hits = |rule: EvictionPolicy| match run {
+                CacheRun::Steps(rules) => rules.get(rule as usize).map_or(0, |accesses| strings::n_hits(accesses)),
                 _ => 0,
             };
-            (strings::goal_beats(rule, hits(rule), hits(Rule::Lru)), hits(rule) > hits(Rule::Lru))
+            (strings::goal_beats(rule, hits(rule), hits(EvictionPolicy::Lru)), hits(rule) > hits(EvictionPolicy::Lru))
         }
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }

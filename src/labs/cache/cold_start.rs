@@ -4,42 +4,42 @@
 //! A square represents a number of requests. It is solid while the clients are waiting and crossed out once they have
 //! timed out.
 
-use faultline_model::caching::cold_start::{EMPTIED_S, END_S, MorningOutcome, Second};
+use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, END_S, SecondStats};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::{is_well, second_at, trouble};
+use super::run::{is_healthy, outage, second_at};
 use super::settings::CacheConfig;
 use super::strings;
-use crate::viz::avatar::{Mood, face};
+use crate::viz::avatar::{Expression, face};
 use crate::viz::primitives::{label, squares};
 
 /// A rectangle: left, top, width and height.
-type Frame = [i32; 4];
+type Rect = [i32; 4];
 
 /// Positions of the visualisation's elements, in SVG units.
 struct Layout {
     size: [i32; 2],
     /// Position of the client avatar. `scale` is its size in per cent.
-    reader: [i32; 2],
+    client: [i32; 2],
     scale: i32,
-    cache: Frame,
+    cache: Rect,
     /// Top right corner of the database queue. `cells` is its size in columns and rows.
     queue: [i32; 2],
     cells: [i32; 2],
-    database: Frame,
+    database: Rect,
     /// Y coordinate along which requests travel.
     lane: i32,
     /// Size of a square including its gap. The cache has as many columns as fit.
     pitch: i32,
-    chart: Frame,
+    chart: Rect,
     /// Seconds per point of the chart.
     step: u32,
 }
 
 const WIDE: Layout = Layout {
     size: [900, 466],
-    reader: [66, 104],
+    client: [66, 104],
     scale: 110,
     cache: [210, 30, 236, 166],
     queue: [744, 56],
@@ -53,7 +53,7 @@ const WIDE: Layout = Layout {
 
 const NARROW: Layout = Layout {
     size: [360, 404],
-    reader: [44, 58],
+    client: [44, 58],
     scale: 72,
     cache: [92, 10, 140, 106],
     queue: [346, 140],
@@ -66,33 +66,33 @@ const NARROW: Layout = Layout {
 };
 
 /// State of the cold start at one instant.
-struct Moment<'a> {
+struct Snapshot<'a> {
     config: &'a CacheConfig,
-    run: &'a MorningOutcome,
+    run: &'a ColdStartOutcome,
     at: Tick,
-    second: &'a Second,
+    second: &'a SecondStats,
     layout: &'static Layout,
 }
 
 /// Renders the cold start at time `at`. Requests are animated while `is_playing`.
-pub fn picture(config: &CacheConfig, run: &MorningOutcome, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
+pub fn render(config: &CacheConfig, run: &ColdStartOutcome, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     let layout = if is_narrow { &NARROW } else { &WIDE };
-    let moment = Moment { config, run, at, second: second_at(run, at), layout };
+    let snapshot = Snapshot { config, run, at, second: second_at(run, at), layout };
     let [width, height] = layout.size;
     let class = classes!("morning", is_narrow.then_some("narrow"), is_playing.then_some("playing"));
     html! {
-        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::now(run, at)}>
-            { moment.lanes() }
-            { moment.readers() }
-            { moment.cache() }
-            { moment.queue() }
-            { moment.database() }
-            { moment.chart() }
+        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::describe(run, at)}>
+            { snapshot.lanes() }
+            { snapshot.clients() }
+            { snapshot.cache() }
+            { snapshot.queue() }
+            { snapshot.database() }
+            { snapshot.chart() }
         </svg>
     }
 }
 
-fn frame([x, y, width, height]: Frame, class: &'static str) -> Html {
+fn rect([x, y, width, height]: Rect, class: &'static str) -> Html {
     let [x, y, width, height] = [x, y, width, height].map(|length| length.to_string());
     html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
 }
@@ -102,45 +102,45 @@ fn strokes(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String {
     corners.map(|[x, y]| format!("M{x} {}l{size}-{size}", y + size)).collect()
 }
 
-impl Moment<'_> {
-    fn card(&self) -> i32 {
+impl Snapshot<'_> {
+    fn square_size(&self) -> i32 {
         self.layout.pitch - 4
     }
 
     /// Renders the request lanes. Only misses continue from the cache to the database, so they are spaced further
     /// apart.
     fn lanes(&self) -> Html {
-        let Layout { reader, cache, database, lane, pitch, .. } = *self.layout;
+        let Layout { client, cache, database, lane, pitch, .. } = *self.layout;
         let n_missed = self.second.asked - self.second.hits;
-        let apart = (2 * pitch) as u32 * self.second.asked / n_missed.max(1);
+        let spacing = (2 * pitch) as u32 * self.second.asked / n_missed.max(1);
         let queue_width = self.columns_in_queue() * pitch;
         let to = if queue_width > 0 && self.layout.size[0] > 500 {
             self.layout.queue[0] - queue_width - 6
         } else {
             database[0]
         };
-        let ways = [(reader[0] + pitch * 2, cache[0], 2 * pitch as u32), (cache[0] + cache[2], to, apart)];
-        let way = |(at, (from, to, apart)): (usize, (i32, i32, u32))| {
+        let lanes = [(client[0] + pitch * 2, cache[0], 2 * pitch as u32), (cache[0] + cache[2], to, spacing)];
+        let render_lane = |(at, (from, to, spacing)): (usize, (i32, i32, u32))| {
             let length = (to - from).max(0);
             let d = format!("M{from} {lane}h{length}");
             // Normalise the spacing of requests to 200 path units, so that one CSS animation fits every lane.
-            let units = (length as u32 * 200 / apart.max(1)).max(1);
-            let card = (self.card() as u32 * 200 / apart.max(1)).max(1);
+            let units = (length as u32 * 200 / spacing.max(1)).max(1);
+            let square = (self.square_size() as u32 * 200 / spacing.max(1)).max(1);
             let is_empty = at == 1 && n_missed == 0;
             html! {
                 <g key={at}>
                     <path class="way" d={d.clone()} />
-                    <path class="requests" {d} pathLength={units.to_string()} stroke-width={self.card().to_string()}
-                        stroke-dasharray={if is_empty { "0 200".to_owned() } else { format!("{card} {}", 200 - card.min(199)) }} />
+                    <path class="requests" {d} pathLength={units.to_string()} stroke-width={self.square_size().to_string()}
+                        stroke-dasharray={if is_empty { "0 200".to_owned() } else { format!("{square} {}", 200 - square.min(199)) }} />
                 </g>
             }
         };
-        html! { <g>{ for ways.into_iter().enumerate().map(way) }</g> }
+        html! { <g>{ for lanes.into_iter().enumerate().map(render_lane) }</g> }
     }
 
-    fn readers(&self) -> Html {
-        let [x, y] = self.layout.reader;
-        let mood = if is_well(self.second) { Mood::Good } else { Mood::Bad };
+    fn clients(&self) -> Html {
+        let [x, y] = self.layout.client;
+        let mood = if is_healthy(self.second) { Expression::Good } else { Expression::Bad };
         let scale = format!("{}.{:02}", self.layout.scale / 100, self.layout.scale % 100);
         let below = y + 46 * self.layout.scale / 100;
         html! {
@@ -148,7 +148,7 @@ impl Moment<'_> {
                 <g class={classes!("person", mood.class())} transform={format!("translate({x} {y}) scale({scale})")}>
                     { face(0, mood) }
                 </g>
-                { label("name", [x, below + 20], strings::READERS) }
+                { label("name", [x, below + 20], strings::CLIENTS) }
                 { label("", [x, below + 38], strings::rate(self.run.rate)) }
             </g>
         }
@@ -160,54 +160,54 @@ impl Moment<'_> {
         let [x, y, width, height] = cache;
         let columns = (width - 16) / pitch;
         let rows = (height - 56) / pitch;
-        let (n, room) = (columns * rows, self.config.room.min(self.config.n_keys).max(1));
-        let n_full = (u64::from(self.second.cached) * n as u64).div_ceil(room.into()).min(n as u64) as i32;
+        let (n, capacity) = (columns * rows, self.config.cache_size.min(self.config.n_keys).max(1));
+        let n_full = (u64::from(self.second.cached) * n as u64).div_ceil(capacity.into()).min(n as u64) as i32;
         let left = x + (width - columns * pitch + 4) / 2;
-        let place = |at: i32| [left + at % columns * pitch, y + 32 + at / columns * pitch];
+        let position = |at: i32| [left + at % columns * pitch, y + 32 + at / columns * pitch];
         html! {
             <g>
-                { frame(cache, "box") }
+                { rect(cache, "box") }
                 { label("name", [x + width / 2, y + 22], strings::CACHE) }
-                <path class="free" d={squares(&mut (n_full..n).map(place), self.card())} />
-                <path class="full" d={squares(&mut (0..n_full).map(place), self.card())} />
-                { label("", [x + width / 2, y + height - 9], strings::filled(self.second.cached, room)) }
+                <path class="free" d={squares(&mut (n_full..n).map(position), self.square_size())} />
+                <path class="full" d={squares(&mut (0..n_full).map(position), self.square_size())} />
+                { label("", [x + width / 2, y + height - 9], strings::filled(self.second.cached, capacity)) }
             </g>
         }
     }
 
     /// Returns the number of requests per square in the queue: a round number that is constant over the run.
-    fn unit(&self) -> u32 {
+    fn requests_per_square(&self) -> u32 {
         let [columns, rows] = self.layout.cells;
         let most = self.run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
         let powers = (0..8).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u32.pow(power)));
         powers.into_iter().find(|unit| unit * (columns * rows) as u32 >= most).unwrap_or(u32::MAX)
     }
 
-    fn n_cards(&self) -> i32 {
-        ((self.second.waiting + self.unit() / 2) / self.unit()) as i32
+    fn n_squares(&self) -> i32 {
+        ((self.second.waiting + self.requests_per_square() / 2) / self.requests_per_square()) as i32
     }
 
     fn columns_in_queue(&self) -> i32 {
         let rows = self.layout.cells[1];
-        (self.n_cards() + rows - 1) / rows
+        (self.n_squares() + rows - 1) / rows
     }
 
     /// Renders the database queue, with its head next to the database.
     fn queue(&self) -> Html {
         let Layout { queue: [right, top], cells: [_, rows], pitch, .. } = *self.layout;
-        let (n, unit) = (self.n_cards(), self.unit());
+        let (n, unit) = (self.n_squares(), self.requests_per_square());
         let n_stale = (self.second.stale / unit) as i32;
-        let place = |at: i32| [right - (at / rows + 1) * pitch + 4, top + at % rows * pitch];
+        let position = |at: i32| [right - (at / rows + 1) * pitch + 4, top + at % rows * pitch];
         let below = top + rows * pitch + 16;
         let class = if self.second.stale > 0 { "end bad" } else { "end" };
         html! {
             <g>
-                <path class="stale" d={squares(&mut (0..n_stale).map(place), self.card())} />
-                <path class="stroke" d={strokes(&mut (0..n_stale).map(place), self.card())} />
-                <path class="full" d={squares(&mut (n_stale..n).map(place), self.card())} />
+                <path class="stale" d={squares(&mut (0..n_stale).map(position), self.square_size())} />
+                <path class="stroke" d={strokes(&mut (0..n_stale).map(position), self.square_size())} />
+                <path class="full" d={squares(&mut (n_stale..n).map(position), self.square_size())} />
                 { label(class, [right - 4, below], strings::waiting(self.second)) }
                 if unit > 1 && n > 0 {
-                    { label("end", [right - 4, top - 10], strings::card(unit)) }
+                    { label("end", [right - 4, top - 10], strings::square_legend(unit)) }
                 }
             </g>
         }
@@ -215,20 +215,20 @@ impl Moment<'_> {
 
     fn database(&self) -> Html {
         let [x, y, width, height] = self.layout.database;
-        let is_vain = self.second.stale > 0;
-        let size = 2 * self.card();
+        let is_wasted = self.second.stale > 0;
+        let size = 2 * self.square_size();
         let inner = || std::iter::once([x + (width - size) / 2, y + 34]);
         let middle = x + width / 2;
-        let (class, caption) = match is_vain {
-            true => ("bad", strings::FOR_NOBODY.to_owned()),
+        let (class, caption) = match is_wasted {
+            true => ("bad", strings::WASTED_WORK.to_owned()),
             false => ("", strings::capacity(self.config.capacity)),
         };
         html! {
             <g>
-                { frame(self.layout.database, "box") }
+                { rect(self.layout.database, "box") }
                 { label("name", [middle, y + 22], strings::DATABASE) }
-                <path class={if is_vain { "stale" } else { "full" }} d={squares(&mut inner(), size)} />
-                <path class="stroke" d={if is_vain { strokes(&mut inner(), size) } else { String::new() }} />
+                <path class={if is_wasted { "stale" } else { "full" }} d={squares(&mut inner(), size)} />
+                <path class="stroke" d={if is_wasted { strokes(&mut inner(), size) } else { String::new() }} />
                 { label(class, [middle, y + height + 16], caption) }
             </g>
         }
@@ -247,12 +247,13 @@ impl Moment<'_> {
     }
 
     /// Returns the path of `field` as a share of all requests, up to the playhead.
-    fn line(&self, part: fn(&Second) -> u32) -> String {
+    fn line(&self, field: fn(&SecondStats) -> u32) -> String {
         let n_passed = (self.at.0 / Tick::SECOND.0) as usize;
         let passed = &self.run.seconds[..n_passed.clamp(1, self.run.seconds.len())];
         let mut line = String::new();
         for (at, seconds) in (0..).zip(passed.chunks(self.layout.step as usize)) {
-            let [some, all] = [part, |second: &Second| second.asked].map(|part| seconds.iter().map(part).sum::<u32>());
+            let [some, all] =
+                [field, |second: &SecondStats| second.asked].map(|field| seconds.iter().map(field).sum::<u32>());
             let y = self.y((u64::from(some) * 1_000 / u64::from(all.max(1))) as u32);
             if at == 0 {
                 line = format!("M{} {y}", self.x(0));
@@ -270,8 +271,8 @@ impl Moment<'_> {
         let hits = self.line(|second| second.hits);
         let emptied = self.x(EMPTIED_S);
         let area = |to: i32| format!("{in_time}V{to}H{left}z");
-        let failing = trouble(self.run).filter(|(first, _)| now > first + END_S / 4);
-        let is_long = failing.is_some_and(|(_, end)| end.is_none());
+        let outage = outage(self.run).filter(|(first, _)| now > first + END_S / 4);
+        let is_long = outage.is_some_and(|(_, end)| end.is_none());
         html! {
             <g class="over-time">
                 <path class="failed" d={area(top)} />
@@ -282,7 +283,7 @@ impl Moment<'_> {
                 <path class="here" d={format!("M{here} {}V{bottom}", top - 6)} />
                 { label("end", [left - 6, top + 5], "100 %") }
                 { label("end", [left - 6, bottom + 5], "0") }
-                { self.names(now) }
+                { self.line_labels(now) }
                 if now >= EMPTIED_S {
                     <path class="emptied" d={format!("M{emptied} {top}V{}", bottom + 6)} />
                     { label("start", [emptied, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
@@ -296,18 +297,18 @@ impl Moment<'_> {
     }
 
     /// Labels the lines next to the playhead: to its right, or to its left near the end of the chart.
-    fn names(&self, now: u32) -> Html {
-        let Second { asked, hits, in_time, .. } = *self.second;
-        let permille = |part: u32| (u64::from(part) * 1_000 / u64::from(asked.max(1))) as u32;
+    fn line_labels(&self, now: u32) -> Html {
+        let SecondStats { asked, hits, in_time, .. } = *self.second;
+        let permille = |field: u32| (u64::from(field) * 1_000 / u64::from(asked.max(1))) as u32;
         let is_late = now > END_S * 6 / 10;
         let (x, class) = if is_late { (self.x(now) - 8, "end") } else { (self.x(now) + 8, "start") };
-        let name = |part: u32, caption: &'static str| label(class, [x, self.y(permille(part)) + 18], caption);
+        let name = |field: u32, caption: &'static str| label(class, [x, self.y(permille(field)) + 18], caption);
         // The two lines overlap when nearly all answers are cache hits.
-        let is_apart = permille(in_time - hits) > 100;
+        let is_distinct = permille(in_time - hits) > 100;
         html! {
             <g>
                 { name(in_time, strings::IN_TIME) }
-                if is_apart {
+                if is_distinct {
                     { name(hits, strings::HITS) }
                 }
             </g>

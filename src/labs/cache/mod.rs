@@ -19,12 +19,12 @@ mod tabs;
 mod timeline;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
-use crate::lab_kit::last_result::Newest;
+use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::CacheRun;
 use settings::CacheConfig;
 use yew::{Html, html};
@@ -32,15 +32,15 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::CACHE;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(CacheConfig::SETTINGS) }>(CacheConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(CacheConfig::SETTINGS) }>(CacheConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::CacheLab /> },
     report,
     canonical: |query| CacheConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "v4m5v1f"),
         ("show=rules&keys=5000&zipf=0.80&asks=change&room=300&seed=7", "q5qb6s4"),
         ("rule=sieve&keys=2000&room=500&db=100&busy=60&each=on&late=on&seed=3", "tet6pp0"),
@@ -48,35 +48,35 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = cache_picture::cache_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = cache_picture::cache_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = CacheConfig::from_query(&shown.query).0;
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = CacheConfig::from_query(&props.query).0;
     // Cache the run, because a lesson re-renders its figures whenever the page changes.
-    let run = DRAWN.with(|newest| newest.of(&config.scenario(), CacheRun::of));
-    view::picture(&config, &run, config.at, shown.room.is_narrow, false)
+    let run = LAST_STATIC_RUN.with(|cache| cache.get_or_compute(&config.scenario(), CacheRun::compute));
+    view::render(&config, &run, config.at, props.viewport.is_narrow, false)
 }
 
 thread_local! {
-    static DRAWN: Newest<CacheConfig, CacheRun> = const { Newest::none() };
+    static LAST_STATIC_RUN: LastResult<CacheConfig, CacheRun> = const { LastResult::new() };
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
     ("beside", strings::BESIDE),
     ("by-size", strings::BY_SIZE),
-    ("figures", strings::FIGURES),
+    ("figures", strings::METRICS),
     ("expiry", strings::EXPIRY),
     ("more", strings::MORE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = CacheConfig::from_query(query);
-    let run = CacheRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    let (config, warnings) = CacheConfig::from_query(query);
+    let run = CacheRun::compute(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

@@ -1,40 +1,40 @@
 //! Tab contents of the caching lab: hit ratio by cache size, metrics with their formulae, TTL expiry and further
 //! settings.
 
-use faultline_model::caching::Rule;
-use faultline_model::caching::cold_start::{END_S, MorningOutcome, PATIENCE_US};
-use faultline_model::caching::hits::Counted;
-use faultline_model::maths::caching::counted_share;
+use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::cold_start::{CLIENT_TIMEOUT_US, ColdStartOutcome, END_S};
+use faultline_model::caching::hits::HitCounts;
+use faultline_model::maths::caching::measured_hit_ratio;
 use yew::prelude::*;
 
-use super::run::{CacheRun, SIZES_PERCENT, compared};
+use super::run::{CacheRun, SIZES_PERCENT, charted_policies};
 use super::settings::CacheConfig;
 use super::strings;
-use super::tabs::CacheVisit;
-use super::view::{WORK, zipf};
+use super::tabs::CacheTabProps;
+use super::view::{JOB_STRINGS, zipf_slider};
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::session::Session;
 use crate::platform::jobs;
 use crate::ui::table::{Row, head, row, table};
-use crate::ui::widgets::{hint, nothing, panel, paragraph, status};
+use crate::ui::widgets::{hint, panel, paragraph, placeholder, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// Renders the chart of hit ratio against cache size for a few policies.
-pub fn by_size(of: &CacheVisit) -> Html {
-    let bar = jobs::bar(&of.sizing, &WORK);
-    let sized = of.sized.as_ref().and_then(|done| match &done.run {
-        CacheRun::Rules(counted) => Some((&done.config, counted)),
+pub fn by_size(props: &CacheTabProps) -> Html {
+    let bar = jobs::progress_bar(&props.sweep_progress, &JOB_STRINGS);
+    let sized = props.sweep.as_ref().and_then(|done| match &done.run {
+        CacheRun::Policies(counted) => Some((&done.config, counted)),
         _ => None,
     });
-    let drawn = sized.map_or_else(nothing, |(config, counted)| curves(config, counted, of));
-    panel("by-size", strings::BY_SIZE, vec![drawn, bar, hint(strings::SIZES_HINT)])
+    let chart_view = sized.map_or_else(placeholder, |(config, counted)| curves(config, counted, props));
+    panel("by-size", strings::BY_SIZE, vec![chart_view, bar, hint(strings::SIZES_HINT)])
 }
 
-fn curves(config: &CacheConfig, counted: &[Counted], of: &CacheVisit) -> Html {
-    let line = |(rule, counted): (Rule, &[Counted])| {
-        let shares = || counted.iter().map(counted_share);
+fn curves(config: &CacheConfig, counted: &[HitCounts], props: &CacheTabProps) -> Html {
+    let line = |(rule, counted): (EvictionPolicy, &[HitCounts])| {
+        let shares = || counted.iter().map(measured_hit_ratio);
         Series {
-            name: strings::short(rule).to_owned(),
+            name: strings::policy_name(rule).to_owned(),
             points: counted.iter().zip(shares()).map(|(at, share)| (at.room.into(), share.value * 100.0)).collect(),
             band: shares()
                 .map(|share| ((share.value - share.half) * 100.0, (share.value + share.half) * 100.0))
@@ -43,73 +43,77 @@ fn curves(config: &CacheConfig, counted: &[Counted], of: &CacheVisit) -> Html {
     };
     let to = f64::from(config.n_keys);
     chart(&Chart {
-        description: strings::SIZES_SAID.to_owned(),
+        description: strings::SIZES_DESCRIPTION.to_owned(),
         x: Axis { label: strings::SIZES_X.to_owned(), from: (to / 100.0).max(1.0), to, is_log: true, decimals: 0 },
         y: Axis { label: strings::SIZES_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 1 },
-        series: compared(config.rule).into_iter().zip(counted.chunks(SIZES_PERCENT.len())).map(line).collect(),
+        series: charted_policies(config.rule).into_iter().zip(counted.chunks(SIZES_PERCENT.len())).map(line).collect(),
         markers: Vec::new(),
-        here: Some(of.session.config.room.into()),
-        is_narrow: of.frame.room.is_narrow,
+        cursor: Some(props.session.config.cache_size.into()),
+        is_narrow: props.frame.viewport.is_narrow,
     })
 }
 
 /// Renders the metrics of the run.
-pub fn figures(of: &CacheVisit) -> Html {
-    let config = &of.shown;
-    let parts = match &of.done.run {
-        CacheRun::Morning(run) => {
-            vec![paragraph(strings::whole_load(config, run)), queue(config, run, of.frame.room.is_narrow)]
+pub fn metrics(props: &CacheTabProps) -> Html {
+    let config = &props.run_config;
+    let children = match &props.finished.run {
+        CacheRun::ColdStart(run) => {
+            vec![
+                paragraph(strings::cold_load(config, run)),
+                queue_delay_chart(config, run, props.frame.viewport.is_narrow),
+            ]
         }
-        CacheRun::Rules(counted) => {
-            let line = |counted: &Counted| Row {
+        CacheRun::Policies(counted) => {
+            let line = |counted: &HitCounts| Row {
                 class: if counted.rule == config.rule { "here" } else { "" },
-                ..row(strings::short(counted.rule), strings::rule_cells(config, counted))
+                ..row(strings::policy_name(counted.rule), strings::policy_cells(config, counted))
             };
             let rows = counted.iter().map(line).collect();
-            vec![table(strings::FIGURES, &head(&strings::RULES_COLUMNS), rows), hint(strings::FORMULAS)]
+            vec![table(strings::METRICS, &head(&strings::POLICIES_COLUMNS), rows), hint(strings::FORMULAS)]
         }
         CacheRun::Steps(all) => {
-            let line =
-                |(rule, asked): (Rule, &Vec<_>)| row(strings::short(rule), vec![strings::n_hits(asked).to_string()]);
-            let rows = Rule::ALL.into_iter().zip(all).map(line).collect();
-            vec![table(strings::FIGURES, &head(&strings::STEPS_COLUMNS), rows), hint(strings::STEPS_HINT)]
+            let line = |(rule, accesses): (EvictionPolicy, &Vec<_>)| {
+                row(strings::policy_name(rule), vec![strings::n_hits(accesses).to_string()])
+            };
+            let rows = EvictionPolicy::ALL.into_iter().zip(all).map(line).collect();
+            vec![table(strings::METRICS, &head(&strings::STEPS_COLUMNS), rows), hint(strings::STEPS_HINT)]
         }
     };
-    panel("figures", strings::FIGURES, parts)
+    panel("figures", strings::METRICS, children)
 }
 
 /// Renders the chart of queueing delay at the database during the cold start.
-fn queue(config: &CacheConfig, run: &MorningOutcome, is_narrow: bool) -> Html {
+fn queue_delay_chart(config: &CacheConfig, run: &ColdStartOutcome, is_narrow: bool) -> Html {
     let wait = |waiting: u32| f64::from(waiting) / f64::from(config.capacity);
     let points: Vec<(f64, f64)> =
         (0..).zip(&run.seconds).map(|(at, second)| (at.into(), wait(second.waiting))).collect();
     let highest = points.iter().fold(2.0, |most: f64, (_, wait)| most.max(*wait));
-    let patience = PATIENCE_US as f64 / 1e6;
+    let timeout = CLIENT_TIMEOUT_US as f64 / 1e6;
     chart(&Chart {
-        description: strings::queue_said(config, run),
+        description: strings::queue_description(config, run),
         x: Axis { label: strings::QUEUE_X.to_owned(), from: 0.0, to: END_S.into(), is_log: false, decimals: 0 },
         y: Axis { label: strings::QUEUE_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 1 },
         series: vec![
             Series { name: strings::QUEUE_SERIES.to_owned(), points, band: Vec::new() },
             Series {
-                name: strings::PATIENCE.to_owned(),
-                points: vec![(0.0, patience), (END_S.into(), patience)],
+                name: strings::CLIENT_TIMEOUT.to_owned(),
+                points: vec![(0.0, timeout), (END_S.into(), timeout)],
                 band: Vec::new(),
             },
         ],
         markers: Vec::new(),
-        here: None,
+        cursor: None,
         is_narrow,
     })
 }
 
 /// Renders the calculator for a key with a time to live (TTL).
-pub fn expiry(of: &CacheVisit) -> Html {
-    let fields = fields(&of.session, "inline", &["every", "ttl"]);
+pub fn expiry(props: &CacheTabProps) -> Html {
+    let fields = fields(&props.session, "inline", &["every", "ttl"]);
     panel(
         "expiry",
         strings::EXPIRY,
-        vec![fields, status(strings::expiry(&of.session.config)), hint(strings::EXPIRY_SAID)],
+        vec![fields, status(strings::expiry(&props.session.config)), hint(strings::EXPIRY_HINT)],
     )
 }
 
@@ -117,16 +121,16 @@ pub fn expiry(of: &CacheVisit) -> Html {
 pub fn more(session: &Session<CacheConfig>) -> Html {
     use super::settings::View;
     let keys: &[&str] = match session.config.view {
-        View::Morning if session.config.per_s.is_some() => &["rule", "asks", "keys", "seed"],
-        View::Morning => &["rule", "asks", "db", "busy", "keys", "seed"],
-        View::Rules => &["keys", "seed"],
+        View::ColdStart if session.config.per_s.is_some() => &["rule", "asks", "keys", "seed"],
+        View::ColdStart => &["rule", "asks", "db", "busy", "keys", "seed"],
+        View::Policies => &["keys", "seed"],
         View::Steps => &[],
     };
-    let is_drawn = session.config.view != View::Steps;
+    let is_random = session.config.view != View::Steps;
     let fields = html! {
         <div class="fields">
             { for keys.iter().map(|key| field(session, key)) }
-            { if is_drawn { zipf(session) } else { nothing() } }
+            { if is_random { zipf_slider(session) } else { placeholder() } }
         </div>
     };
     panel(

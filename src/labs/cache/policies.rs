@@ -1,7 +1,7 @@
 //! Bar chart comparing eviction policies by their hits and misses per 100 requests.
 
-use faultline_model::caching::Rule;
-use faultline_model::caching::hits::Counted;
+use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::hits::HitCounts;
 use yew::prelude::*;
 
 use super::strings;
@@ -10,31 +10,31 @@ const ROW: i32 = 44;
 const TOP: i32 = 44;
 
 /// Renders the chart, highlighting the selected policy.
-pub fn picture(rules: &[Counted], chosen: Rule, is_narrow: bool) -> Html {
+pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool) -> Html {
     // A square represents 2 % of the requests, or 4 % on a narrow viewport.
-    let (width, left, pitch, per_card) = if is_narrow { (360, 96, 8, 4) } else { (900, 140, 13, 2) };
+    let (width, left, pitch, per_square) = if is_narrow { (360, 96, 8, 4) } else { (900, 140, 13, 2) };
     let height = TOP + ROW * rules.len() as i32 + 6;
-    let row = |(at, counted): (usize, &Counted)| {
-        let (y, card, n) = (TOP + ROW * at as i32, pitch - 3, 100 / per_card);
-        let n_hits = (counted.ppm() as i32 + 5_000 * per_card) / (10_000 * per_card);
-        let cards = |from: i32, to: i32| -> String {
-            (from..to).map(|at| format!("M{} {y}h{card}v22h-{card}z", left + at * pitch)).collect()
+    let row = |(at, counted): (usize, &HitCounts)| {
+        let (y, square, n) = (TOP + ROW * at as i32, pitch - 3, 100 / per_square);
+        let n_hits = (counted.ppm() as i32 + 5_000 * per_square) / (10_000 * per_square);
+        let squares = |from: i32, to: i32| -> String {
+            (from..to).map(|at| format!("M{} {y}h{square}v22h-{square}z", left + at * pitch)).collect()
         };
-        let class = classes!("rule", (counted.rule == chosen).then_some("chosen"));
+        let class = classes!("rule", (counted.rule == selected).then_some("chosen"));
         let (middle, right) = ((y + 17).to_string(), (left + n * pitch + 8).to_string());
         html! {
             <g key={at} {class}>
-                <text class="name" x={(left - 10).to_string()} y={middle.clone()}>{ strings::short(counted.rule) }</text>
-                <path class="full" d={cards(0, n_hits)} />
-                <path class="free" d={cards(n_hits, n)} />
+                <text class="name" x={(left - 10).to_string()} y={middle.clone()}>{ strings::policy_name(counted.rule) }</text>
+                <path class="full" d={squares(0, n_hits)} />
+                <path class="free" d={squares(n_hits, n)} />
                 <text class="share" x={right} y={middle}>{ strings::percent(counted.ppm()) }</text>
             </g>
         }
     };
     let class = if is_narrow { "rules narrow" } else { "rules" };
     html! {
-        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::rules(rules)}>
-            <text class="head" x="10" y="22">{ if is_narrow { strings::RULES_SHORT } else { strings::RULES_SAID } }</text>
+        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::hit_ratios(rules)}>
+            <text class="head" x="10" y="22">{ if is_narrow { strings::POLICIES_LEGEND_SHORT } else { strings::POLICIES_LEGEND } }</text>
             { for rules.iter().enumerate().map(row) }
         </svg>
     }

@@ -1,7 +1,7 @@
 //! Step-through visualisation of an eviction policy: one column per request, showing the cache contents after it.
 
-use faultline_model::caching::Rule;
-use faultline_model::caching::step_through::Asked;
+use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::step_through::CacheStep;
 use yew::prelude::*;
 
 use super::strings;
@@ -13,29 +13,29 @@ const TOP: i32 = 34;
 const GAP: i32 = 12;
 
 /// Renders how a policy handles a sequence of requests. `names` labels the keys.
-pub fn picture(names: &[&str], rule: Rule, asked: &[Asked], is_narrow: bool) -> Html {
+pub fn render(names: &[&str], rule: EvictionPolicy, asked: &[CacheStep], is_narrow: bool) -> Html {
     let per_row = if is_narrow { 9 } else { asked.len().clamp(16, 24) };
-    let n_places = asked.first().map_or(1, |asked| asked.places.len()) as i32;
-    let band = CELL * (n_places + 1) + GAP + 26;
+    let n_slots = asked.first().map_or(1, |asked| asked.places.len()) as i32;
+    let band = CELL * (n_slots + 1) + GAP + 26;
     let n_bands = asked.len().div_ceil(per_row) as i32;
     let (width, height) = (2 * LEFT + CELL * per_row as i32, TOP + n_bands * band);
     let name = |key: u32| names.get(key as usize).copied().unwrap_or_default().to_owned();
-    let column = |(at, asked): (usize, &Asked)| {
+    let column = |(at, access): (usize, &CacheStep)| {
         let (x, y) = (LEFT + CELL * (at % per_row) as i32, TOP + band * (at / per_row) as i32);
-        let place = |(at, key): (usize, &Option<u32>)| {
+        let slot = |(at, key): (usize, &Option<u32>)| {
             let class = match key {
                 None => "free",
-                Some(key) if *key != asked.key => "kept",
-                Some(_) if asked.is_hit => "hit",
+                Some(key) if *key != access.key => "kept",
+                Some(_) if access.is_hit => "hit",
                 Some(_) => "new",
             };
             cell(at, [x, y + CELL * (at as i32 + 1) + GAP], class, key.map(name).unwrap_or_default())
         };
-        let hit_tag = if asked.is_hit { strings::HIT } else { "" };
+        let hit_tag = if access.is_hit { strings::HIT } else { "" };
         html! {
             <g key={at}>
-                { cell(0, [x, y], if asked.is_hit { "hit" } else { "asked" }, name(asked.key)) }
-                <g>{ for asked.places.iter().enumerate().map(place) }</g>
+                { cell(0, [x, y], if access.is_hit { "hit" } else { "asked" }, name(access.key)) }
+                <g>{ for access.places.iter().enumerate().map(slot) }</g>
                 <text class="said" x={(x + CELL / 2 - 2).to_string()} y={(y + band - 11).to_string()}>{ hit_tag }</text>
             </g>
         }

@@ -5,55 +5,57 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::panels::{by_size, expiry, figures, more};
-use super::run::{CacheRun, Done};
+use super::panels::{by_size, expiry, metrics, more};
+use super::run::{CacheRun, FinishedRun};
 use super::settings::CacheConfig;
 use super::strings;
-use super::view::SIZES_DRAWER;
+use super::view::SIZES_TAB;
 use crate::lab_kit::challenges::challenges;
-use crate::lab_kit::layout::Frame;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, moving_drawer};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, dynamic_tab, tab};
 use crate::platform::jobs::Progress;
-use crate::ui::widgets::once_running;
+use crate::ui::widgets::client_only;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
-pub struct CacheVisit {
+pub struct CacheTabProps {
     pub session: Session<CacheConfig>,
     /// Configuration of the displayed run, which may lag behind the session's.
-    pub shown: CacheConfig,
-    pub done: Rc<Done>,
+    pub run_config: CacheConfig,
+    pub finished: Rc<FinishedRun>,
     /// Whether `finished` is the complete run of the current settings.
     pub is_settled: bool,
     /// Result of the size sweep, which starts when its tab is opened.
-    pub sized: Option<Rc<Done>>,
-    pub sizing: Progress,
-    pub frame: Frame,
+    pub sweep: Option<Rc<FinishedRun>>,
+    pub sweep_progress: Progress,
+    pub frame: LabLayout,
 }
 
-static PANELS: Panels<CacheVisit> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        moving_drawer(SIZES_DRAWER, strings::BY_SIZE, |of| once_running(|| by_size(of))),
-        drawer("drawer-figures", strings::FIGURES, figures),
-        drawer("drawer-expiry", strings::EXPIRY, expiry),
-        drawer(SETTINGS_DRAWER, strings::MORE, |of| once_running(|| more(&of.session))),
+static TABS: TabSet<CacheTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        dynamic_tab(SIZES_TAB, strings::BY_SIZE, |props| client_only(|| by_size(props))),
+        tab("drawer-figures", strings::METRICS, metrics),
+        tab("drawer-expiry", strings::EXPIRY, expiry),
+        tab(SETTINGS_TAB, strings::MORE, |props| client_only(|| more(&props.session))),
     ],
-    report: |of| strings::report(&of.session.config, &whole(of)),
+    report: |props| strings::report(&props.session.config, &complete_run(props)),
 };
 
-pub fn drawers(of: &CacheVisit) -> Html {
-    let stamp = format!("{} {}", of.session.stamp(), Rc::as_ptr(&of.done) as usize);
-    of.frame.drawers(of, &PANELS, &stamp, |of| of.session.config.to_signed_query(&whole(of).fingerprint()))
+pub fn render_tabs(props: &CacheTabProps) -> Html {
+    let stamp = format!("{} {}", props.session.memo_key(), Rc::as_ptr(&props.finished) as usize);
+    props.frame.render_tabs(props, &TABS, &stamp, |props| {
+        props.session.config.to_permalink_query(&complete_run(props).fingerprint())
+    })
 }
 
-fn marked(CacheVisit { shown, done, .. }: &CacheVisit) -> Html {
+fn render_challenges(CacheTabProps { run_config: shown, finished: done, .. }: &CacheTabProps) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, shown, &done.run))
 }
 
 /// Returns the complete run for sharing. The page may still be showing a preliminary one.
-fn whole(of: &CacheVisit) -> CacheRun {
-    if of.is_settled { of.done.run.clone() } else { CacheRun::of(&of.session.config) }
+fn complete_run(props: &CacheTabProps) -> CacheRun {
+    if props.is_settled { props.finished.run.clone() } else { CacheRun::compute(&props.session.config) }
 }

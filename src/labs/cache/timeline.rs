@@ -7,20 +7,20 @@ use faultline_model::history::Operation;
 use faultline_model::ids::MessageId;
 use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, Journey, Recording};
+use faultline_model::trace::{Event, EventKind, MessageRecord, Recording};
 
 use super::settings::END;
 use super::strings;
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::trace_index::TraceIndex;
 
 /// A recording with one empty event per second. The visualisation reads its data from the run instead.
 struct Seconds(Vec<Event>);
 
 /// Builds the playback index, which is the same for every cold start.
-pub fn film() -> Rc<Film> {
+pub fn trace_index() -> Rc<TraceIndex> {
     let second =
         |at: u32| Event { at: Tick(u64::from(at) * Tick::SECOND.0), what: EventKind::Noted { replica: 0, note: at } };
-    Film::of(Rc::new(Seconds((1..=END_S).map(second).collect())))
+    TraceIndex::new(Rc::new(Seconds((1..=END_S).map(second).collect())))
 }
 
 impl Recording for Seconds {
@@ -28,7 +28,7 @@ impl Recording for Seconds {
         &self.0
     }
 
-    fn journeys(&self) -> &[Journey] {
+    fn journeys(&self) -> &[MessageRecord] {
         &[]
     }
 

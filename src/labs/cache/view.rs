@@ -8,107 +8,119 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::run::{CacheRun, Done, N_REQUESTS, sizing, trouble, working};
-use super::settings::{CacheConfig, View, ZIPF_MAX, show_zipf};
-use super::tabs::{self, CacheVisit};
-use super::timeline::film;
+use super::run::{CacheRun, FinishedRun, N_REQUESTS, outage, run_job, size_sweep_job};
+use super::settings::{CacheConfig, View, ZIPF_MAX, format_zipf};
+use super::tabs::{self, CacheTabProps};
+use super::timeline::trace_index;
 use super::{cold_start, policies, steps, strings};
 use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::{Page, unfinished, use_first_picture, use_frame};
+use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerendered_view};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::story::{use_played, use_story};
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::platform::jobs::{self, use_work};
-use crate::ui::lazy::{later, use_later};
+use crate::lab_kit::story::{use_autoplay, use_story};
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::platform::jobs::{self, use_job};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
-use crate::ui::widgets::{button, nothing, once_running, status};
+use crate::ui::widgets::{button, client_only, placeholder, status};
 use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::strings::{PAUSE, PLAY, PLAYHEAD, TIMELINE};
-use crate::viz::verdicts::{Standing, VerdictLine, folded_verdicts};
+use crate::viz::verdicts::{VerdictLine, VerdictStatus, collapsible_verdicts};
 
 /// UI strings of the progress bar.
-pub const WORK: jobs::Words =
-    jobs::Words { doing: strings::WORKING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+pub const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::WORKING,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::RESUME,
+};
 /// Number of requests in the preliminary policy comparison, small enough to keep sliders responsive.
-const N_QUICK: u32 = 60_000;
+const N_PREVIEW_REQUESTS: u32 = 60_000;
 /// Step of the Zipf slider, in hundredths.
 const ZIPF_STEP: u16 = 10;
 /// Id of the tab with the size sweep. The sweep is expensive, so it only runs once the tab is opened.
-pub const SIZES_DRAWER: &str = "drawer-sizes";
+pub const SIZES_TAB: &str = "drawer-sizes";
 
-type Caches = Session<CacheConfig>;
+type CacheSession = Session<CacheConfig>;
 
-later! { static DRAWERS: CacheVisit = cache_below::cache_drawers(tabs::drawers); }
+lazy_view! { static LAZY_TABS: CacheTabProps = cache_below::cache_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn CacheLab() -> Html {
     let session = use_session::<CacheConfig>();
     let config = &session.config;
-    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
-    let is_counted = config.view == View::Rules;
-    let quick = use_work(config.scenario(), || is_counted.then(|| working(config, N_QUICK)));
-    let work = use_work(config.scenario(), || Some(working(config, N_REQUESTS)));
-    let is_sized = frame.has_open(SIZES_DRAWER);
-    let sized = use_work((config.workload(), config.rule, is_sized), || is_sized.then(|| sizing(config)));
-    let films = use_memo((), |()| [film()]);
-    let on_rest = {
+    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
+    let is_comparison = config.view == View::Policies;
+    let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
+    let work = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
+    let is_sweep_open = layout.is_open(SIZES_TAB);
+    let sweep =
+        use_job((config.workload(), config.rule, is_sweep_open), || is_sweep_open.then(|| size_sweep_job(config)));
+    let indexes = use_memo((), |()| [trace_index()]);
+    let on_pause = {
         let session = session.clone();
-        Callback::from(move |at| session.note(move |config| config.at = at))
+        Callback::from(move |at| session.update_view_state(move |config| config.at = at))
     };
-    let playhead = use_playhead(&*films, config.at, &on_rest);
+    let playhead = use_playhead(&*indexes, config.at, &on_pause);
     let story = use_story(&session);
-    let playhead = use_played(&story, &session, playhead);
-    let is_quicker = !work.is_settled && quick.is_settled && is_counted;
-    let output = if is_quicker { quick.output } else { work.output.clone() };
-    let first = use_first_picture();
-    let story = story.view(&session, Some(&playhead), frame.opening(CHALLENGES_DRAWER));
-    let page = Page { class: "cache", names: [strings::STAGE, strings::BESIDE], story, ..Page::default() };
-    let Some(done) = output else {
-        return frame.view(&session, Page { stage: unfinished(first, jobs::bar(&work.progress, &WORK)), ..page });
+    let playhead = use_autoplay(&story, &session, playhead);
+    let use_preview = !work.is_settled && preview.is_settled && is_comparison;
+    let output = if use_preview { preview.output } else { work.output.clone() };
+    let first = use_prerendered_view();
+    let story = story.view(&session, Some(&playhead), layout.open_tab_callback(CHALLENGES_TAB));
+    let page =
+        PageSlots { class: "cache", aria_labels: [strings::STAGE, strings::BESIDE], story, ..PageSlots::default() };
+    let Some(finished) = output else {
+        return layout.view(
+            &session,
+            PageSlots { stage: pending_stage(first, jobs::progress_bar(&work.progress, &JOB_STRINGS)), ..page },
+        );
     };
     // Render with the configuration of the available run, but highlight the currently selected policy.
-    let shown = CacheConfig { rule: config.rule, ..done.config.clone() };
-    let drawn = picture(&shown, &done.run, playhead.at, frame.room.is_narrow, playhead.is_playing);
-    let visit = CacheVisit {
+    let run_config = CacheConfig { rule: config.rule, ..finished.config.clone() };
+    let svg = render(&run_config, &finished.run, playhead.at, layout.viewport.is_narrow, playhead.is_playing);
+    let props = CacheTabProps {
         session: session.clone(),
-        shown: shown.clone(),
-        done: done.clone(),
+        run_config: run_config.clone(),
+        finished: finished.clone(),
         is_settled: work.is_settled,
-        sized: sized.output,
-        sizing: sized.progress,
-        frame: frame.clone(),
+        sweep: sweep.output,
+        sweep_progress: sweep.progress,
+        frame: layout.clone(),
     };
     let stage = html! {
         <>
-            <div class="squared">{ drawn }</div>
-            { if config.view == View::Morning { timeline(&playhead) } else { nothing() } }
-            { jobs::bar(&work.progress, &WORK) }
+            <div class="squared">{ svg }</div>
+            { if config.view == View::ColdStart { timeline(&playhead) } else { placeholder() } }
+            { jobs::progress_bar(&work.progress, &JOB_STRINGS) }
         </>
     };
-    let result =
-        if is_counted && !work.is_settled { status(strings::SO_FAR) } else { outcome(&shown, &done, &playhead) };
-    let controls = html! { <>{ once_running(|| chosen(&session)) }{ result }</> };
-    let page = Page {
-        fingerprint: Some(&|| done.run.fingerprint()),
-        is_behind: !work.is_settled,
+    let result = if is_comparison && !work.is_settled {
+        status(strings::PRELIMINARY)
+    } else {
+        outcome(&run_config, &finished, &playhead)
+    };
+    let controls = html! { <>{ client_only(|| main_controls(&session)) }{ result }</> };
+    let page = PageSlots {
+        fingerprint: Some(&|| finished.run.fingerprint()),
+        is_stale: !work.is_settled,
         stage,
         controls,
-        below: drawers.of(&visit),
+        below: tabs.render(&props),
         ..page
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }
 
 /// Renders the visualisation of a run.
-pub fn picture(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
+pub fn render(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     match run {
-        CacheRun::Morning(run) => cold_start::picture(config, run, at, is_narrow, is_playing),
-        CacheRun::Rules(counted) => policies::picture(counted, config.rule, is_narrow),
+        CacheRun::ColdStart(run) => cold_start::render(config, run, at, is_narrow, is_playing),
+        CacheRun::Policies(counted) => policies::render(counted, config.rule, is_narrow),
         CacheRun::Steps(all) => {
-            let asked = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
-            steps::picture(&config.requests().0, config.rule, asked, is_narrow)
+            let accesses = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
+            steps::render(&config.requests().0, config.rule, accesses, is_narrow)
         }
     }
 }
@@ -141,20 +153,20 @@ fn timeline(playhead: &Playhead) -> Html {
 }
 
 /// Renders the main controls of the current view.
-fn chosen(session: &Caches) -> Html {
+fn main_controls(session: &CacheSession) -> Html {
     let keys: &[&str] = match session.config.view {
-        View::Morning => &["show", "room", "queue", "each", "late"],
-        View::Rules => &["show", "room", "asks", "rule"],
+        View::ColdStart => &["show", "room", "queue", "each", "late"],
+        View::Policies => &["show", "room", "asks", "rule"],
         View::Steps => &["show", "rule", "places", "typed"],
     };
     match session.config.view {
-        View::Morning => service_inputs::chosen(session, keys),
+        View::ColdStart => service_inputs::sidebar_controls(session, keys),
         _ => html! { <div class="fields">{ for keys.iter().map(|key| field(session, key)) }</div> },
     }
 }
 
 /// Renders the Zipf slider, which needs its own control because it counts steps while the URL holds a decimal.
-pub fn zipf(session: &Caches) -> Html {
+pub fn zipf_slider(session: &CacheSession) -> Html {
     let zipf = session.config.zipf;
     let on_slide = {
         let session = session.clone();
@@ -164,32 +176,32 @@ pub fn zipf(session: &Caches) -> Html {
             });
         })
     };
-    let (value, shown) = ((zipf / ZIPF_STEP).to_string(), show_zipf(&zipf));
+    let (value, shown) = ((zipf / ZIPF_STEP).to_string(), format_zipf(&zipf));
     let max = (ZIPF_MAX / ZIPF_STEP).into();
-    slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, shown }, &session.drag, on_slide)
+    slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text: shown }, &session.drag, on_slide)
 }
 
 /// Renders the outcome: collapsible verdicts for the cold start, otherwise a sentence.
-fn outcome(config: &CacheConfig, done: &Rc<Done>, playhead: &Playhead) -> Html {
-    let run = match &done.run {
-        CacheRun::Morning(run) => run,
-        CacheRun::Rules(counted) => return status(strings::least(counted, config.rule)),
-        CacheRun::Steps(all) => return status(strings::best_of(config.rule, all)),
+fn outcome(config: &CacheConfig, finished: &Rc<FinishedRun>, playhead: &Playhead) -> Html {
+    let run = match &finished.run {
+        CacheRun::ColdStart(run) => run,
+        CacheRun::Policies(counted) => return status(strings::compare_misses(counted, config.rule)),
+        CacheRun::Steps(all) => return status(strings::compare_with_optimum(config.rule, all)),
     };
     if playhead.at.0 < u64::from(EMPTIED_S) * Tick::SECOND.0 {
-        return status(strings::spared(config, run));
+        return status(strings::warm_load(config, run));
     }
-    let trouble = trouble(run);
-    let line = |name: &str, is_kept: bool, sentence: String| VerdictLine {
+    let outage = outage(run);
+    let line = |name: &str, holds: bool, sentence: String| VerdictLine {
         name: name.to_owned(),
-        standing: if is_kept { Standing::Kept } else { Standing::Broken },
+        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
         sentence,
-        show_at: trouble.filter(|_| !is_kept).map(|(first, _)| Tick(u64::from(first + 1) * Tick::SECOND.0)),
+        show_at: outage.filter(|_| !holds).map(|(first, _)| Tick(u64::from(first + 1) * Tick::SECOND.0)),
     };
     let lines = [
-        line(strings::ANSWERED, trouble.is_none(), strings::answered(run)),
-        line(strings::RECOVERS, trouble.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
-        line(strings::WARM, run.warm_ppm >= 500_000, strings::spared(config, run)),
+        line(strings::ANSWERED, outage.is_none(), strings::answered(run)),
+        line(strings::RECOVERS, outage.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
+        line(strings::WARM, run.warm_ppm >= 500_000, strings::warm_load(config, run)),
     ];
-    folded_verdicts(&lines, playhead)
+    collapsible_verdicts(&lines, playhead)
 }

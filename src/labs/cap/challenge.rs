@@ -6,7 +6,7 @@ use faultline_model::ids::Endpoint;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Recording};
 
-use super::run::{All, SideRun};
+use super::run::{AllRuns, SideRun};
 use super::settings::CapConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
@@ -15,31 +15,31 @@ use crate::lab_kit::sim::strings as labels;
 use crate::viz::cluster::state::ClusterState;
 
 /// Evaluates one condition, or returns `None` if it is unknown.
-pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) -> Option<Condition> {
     let (subject, relation) = split(name);
     let is_met = |now: u64| {
         let value: Option<u64> = value.parse().ok();
         value.is_some_and(|value| if relation == Relation::Max { now <= value } else { now >= value })
     };
     if subject == "ap_converged" {
-        let now = labels::converged(&all.ap.account);
-        let words = labels::goal(strings::GOAL_CONVERGED, "", value, now);
-        return Some(Condition { words, is_met: now == value });
+        let now = labels::converged(&runs.ap.stats);
+        let text = labels::goal(strings::GOAL_CONVERGED, "", value, now);
+        return Some(Condition { text, is_met: now == value });
     }
     if subject == "cp_slowest" {
-        let slowest = all.cp.account.latency.map(|latency| latency.slowest);
+        let slowest = runs.cp.stats.latency.map(|latency| latency.slowest);
         let is_met = slowest.zip(ms(value)).is_some_and(|(slowest, max)| slowest <= max);
-        let words = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &labels::slowest(&all.cp.account));
-        return Some(Condition { words, is_met });
+        let text = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &labels::slowest(&runs.cp.stats));
+        return Some(Condition { text, is_met });
     }
     // A property to violate is AP's, unless it is prefixed: `CP available`.
-    let side = if value.starts_with("CP") { &all.cp } else { &all.ap };
-    if let Some(broken) = goal::condition(name, value, config, &side.account.experiment) {
-        return Some(broken);
+    let side = if value.starts_with("CP") { &runs.cp } else { &runs.ap };
+    if let Some(shared) = goal::condition(name, value, config, &side.stats.experiment) {
+        return Some(shared);
     }
-    let (counted, now) = count(subject, config, all)?;
+    let (label, now) = count(subject, config, runs)?;
     let relation = if relation == Relation::Max { labels::AT_MOST } else { labels::AT_LEAST };
-    Some(Condition { words: labels::goal(counted, relation, value, &now.to_string()), is_met: is_met(now) })
+    Some(Condition { text: labels::goal(label, relation, value, &now.to_string()), is_met: is_met(now) })
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,27 +58,27 @@ fn split(name: &str) -> (&str, Relation) {
 }
 
 /// Returns the label and current value of a counted subject.
-fn count(subject: &str, config: &CapConfig, all: &All) -> Option<(&'static str, u64)> {
-    let stale = |run: &SideRun| run.account.n_violations(Property::NoStaleRead);
-    let (words, n) = match subject {
+fn count(subject: &str, config: &CapConfig, runs: &AllRuns) -> Option<(&'static str, u64)> {
+    let stale = |run: &SideRun| run.stats.n_violations(Property::NoStaleRead);
+    let (text, n) = match subject {
         "nodes" => (strings::NODES, usize::from(config.nodes)),
-        "operations" => (strings::GOAL_OPERATIONS, all.ap.account.operations().len()),
-        "cut_ms" => (strings::GOAL_CUT, (Cuts::of(&all.ap).length().0 / 1_000) as usize),
-        "requests_in_cut" => (strings::GOAL_IN_CUT, Cuts::of(&all.ap).n_requests(&all.ap)),
-        "cp_refused" => (strings::GOAL_CP_REFUSED, all.cp.account.n_refused()),
-        "ap_refused" => (strings::GOAL_AP_REFUSED, all.ap.account.n_refused()),
+        "operations" => (strings::GOAL_OPERATIONS, runs.ap.stats.operations().len()),
+        "cut_ms" => (strings::GOAL_PARTITION, (Partitions::from_run(&runs.ap).length().0 / 1_000) as usize),
+        "requests_in_cut" => (strings::GOAL_IN_PARTITION, Partitions::from_run(&runs.ap).n_requests(&runs.ap)),
+        "cp_refused" => (strings::GOAL_CP_REFUSED, runs.cp.stats.n_refused()),
+        "ap_refused" => (strings::GOAL_AP_REFUSED, runs.ap.stats.n_refused()),
         "cp_answered" => {
-            let shares = all.cp.account.shares;
+            let shares = runs.cp.stats.shares;
             (strings::GOAL_CP_ANSWERED, 100 * shares.n_received_answered / shares.n_received.max(1))
         }
-        "ap_conflicts" => (strings::GOAL_CONFLICTS, all.ap.account.conflicts.len()),
-        "ap_lost" => (strings::GOAL_LOST, all.ap.account.n_violations(Property::NoAckedWriteLost)),
-        "ap_stale" => (strings::GOAL_STALE, stale(&all.ap)),
-        "paid_out" => (strings::GOAL_PAID_OUT, all.ap.paid_out() as usize),
-        "cp_paid_out" => (strings::GOAL_CP_PAID_OUT, all.cp.paid_out() as usize),
+        "ap_conflicts" => (strings::GOAL_CONFLICTS, runs.ap.stats.conflicts.len()),
+        "ap_lost" => (strings::GOAL_LOST, runs.ap.stats.n_violations(Property::NoAckedWriteLost)),
+        "ap_stale" => (strings::GOAL_STALE, stale(&runs.ap)),
+        "paid_out" => (strings::GOAL_PAID_OUT, runs.ap.paid_out() as usize),
+        "cp_paid_out" => (strings::GOAL_CP_PAID_OUT, runs.cp.paid_out() as usize),
         _ => return None,
     };
-    Some((words, n as u64))
+    Some((text, n as u64))
 }
 
 /// Parses decimal milliseconds.
@@ -89,25 +89,25 @@ fn ms(text: &str) -> Option<Tick> {
 
 /// The intervals during which some link between replicas was partitioned.
 #[derive(Debug)]
-struct Cuts(Vec<(Tick, Tick)>);
+struct Partitions(Vec<(Tick, Tick)>);
 
-impl Cuts {
-    fn of(run: &SideRun) -> Cuts {
-        let recording = &*run.account.experiment.recording;
-        let mut cuts = Vec::new();
+impl Partitions {
+    fn from_run(run: &SideRun) -> Partitions {
+        let recording = &*run.stats.experiment.recording;
+        let mut intervals = Vec::new();
         let mut since = None;
         for event in recording.events().iter().filter(|event| matches!(event.what, EventKind::Step(_))) {
-            match (since, is_cut(recording, event.at)) {
+            match (since, is_partitioned(recording, event.at)) {
                 (None, true) => since = Some(event.at),
                 (Some(start), false) => {
-                    cuts.push((start, event.at));
+                    intervals.push((start, event.at));
                     since = None;
                 }
                 _ => {}
             }
         }
-        cuts.extend(since.map(|start| (start, recording.end())));
-        Cuts(cuts)
+        intervals.extend(since.map(|start| (start, recording.end())));
+        Partitions(intervals)
     }
 
     /// Returns their total duration.
@@ -118,11 +118,11 @@ impl Cuts {
     /// Returns how many requests reached a replica during a partition.
     fn n_requests(&self, run: &SideRun) -> usize {
         let is_in = |at: &Tick| self.0.iter().any(|(start, end)| (start..end).contains(&at));
-        run.account.operations().iter().filter(|operation| operation.received.as_ref().is_some_and(is_in)).count()
+        run.stats.operations().iter().filter(|operation| operation.received.as_ref().is_some_and(is_in)).count()
     }
 }
 
-fn is_cut(recording: &dyn Recording, at: Tick) -> bool {
+fn is_partitioned(recording: &dyn Recording, at: Tick) -> bool {
     let state = ClusterState::at(recording, at);
     let replicas = || (0..recording.n_replicas()).map(Endpoint::Replica);
     replicas().any(|from| replicas().any(|to| state.is_cut(from, to)))
@@ -134,16 +134,16 @@ mod tests {
     use crate::lab_kit::setting::Config;
 
     fn check(query: &str, conditions: &[(&str, &str, bool)]) {
-        let config = CapConfig::from_query(&crate::platform::query::from_readable(query)).0;
-        let all = All::of(&config);
+        let config = CapConfig::from_query(&crate::platform::query::encode_query(query)).0;
+        let runs = AllRuns::new(&config);
         for (name, value, is_met) in conditions {
-            let condition = condition(name, value, &config, &all).unwrap_or_else(|| panic!("{name} is not known"));
-            assert_eq!(condition.is_met, *is_met, "{name} {value}: {}", condition.words);
+            let condition = condition(name, value, &config, &runs).unwrap_or_else(|| panic!("{name} is not known"));
+            assert_eq!(condition.is_met, *is_met, "{name} {value}: {}", condition.text);
         }
     }
 
     #[test]
-    fn the_conditions_are_judged_on_both_systems() {
+    fn conditions_are_checked_on_both_systems() {
         check(
             "",
             &[
@@ -175,9 +175,9 @@ mod tests {
     }
 
     #[test]
-    fn every_challenge_is_open_at_its_start_and_can_be_won() {
+    fn every_challenge_starts_unsolved_and_has_a_solution() {
         let cut = "30 partition r0 r1 c0 c1 | r2 c2;40 write c0 x=2;80 read c1 x;120 read c0 x;160 heal";
-        let won = [
+        let solutions = [
             ("unnoticed-cut", format!("side=cp&do=0 write c0 x=1;{cut};200 read c0 x;250 read c2 x")),
             ("available-and-nothing-lost", format!("side=ap&merge=siblings&do=0 write c0 x=1;{cut};40 write c2 x=3")),
             (
@@ -193,21 +193,22 @@ mod tests {
             ("no-answer-without-a-cut", "do=0 crash r1;0 crash r2;1 write c0 r0 x=1".to_owned()),
         ];
         for challenge in crate::content::challenges_of(super::super::LAB.id) {
-            let (_, won) = won.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
-            assert!(!is_won(challenge, challenge.start), "{} is won where it starts", challenge.id);
-            assert!(is_won(challenge, won), "{}", challenge.id);
+            let (_, solutions) =
+                solutions.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
+            assert!(!is_solved(challenge, challenge.start), "{} is won where it starts", challenge.id);
+            assert!(is_solved(challenge, solutions), "{}", challenge.id);
         }
     }
 
-    fn is_won(challenge: &crate::content::Challenge, query: &str) -> bool {
-        let config = CapConfig::from_query(&crate::platform::query::from_readable(query)).0;
-        let all = All::of(&config);
-        let is_met = |(name, value): &(&str, &str)| condition(name, value, &config, &all).is_some_and(|it| it.is_met);
+    fn is_solved(challenge: &crate::content::Challenge, query: &str) -> bool {
+        let config = CapConfig::from_query(&crate::platform::query::encode_query(query)).0;
+        let runs = AllRuns::new(&config);
+        let is_met = |(name, value): &(&str, &str)| condition(name, value, &config, &runs).is_some_and(|it| it.is_met);
         challenge.conditions.iter().all(is_met)
     }
 
     #[test]
-    fn a_cut_that_is_never_healed_lasts_to_the_end() {
+    fn an_unhealed_partition_lasts_to_the_end() {
         check(
             "do=0 partition r0 > r1;5 write c0 x=1",
             &[("cut_ms_min", "100", true), ("requests_in_cut_min", "1", true)],
@@ -216,10 +217,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_condition_or_no_number_is_not_met() {
+    fn unknown_conditions_and_invalid_numbers_are_not_met() {
         let config = CapConfig::default();
-        let all = All::of(&config);
-        assert_eq!(condition("luck_min", "1", &config, &all), None);
+        let runs = AllRuns::new(&config);
+        assert_eq!(condition("luck_min", "1", &config, &runs), None);
         check("", &[("nodes_max", "many", false), ("cp_slowest_max_ms", "soon", false)]);
     }
 }

@@ -13,12 +13,12 @@ mod strings;
 mod tabs;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::CapRun;
 use settings::CapConfig;
 use yew::{Html, html};
@@ -26,35 +26,35 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::CAP;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(CapConfig::SETTINGS) }>(CapConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(CapConfig::SETTINGS) }>(CapConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::CapLab /> },
     report,
     canonical: |query| CapConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "vpk012h"),
         ("nodes=5&lat=2ms..8ms&story=cart&merge=merge&seed=7", "9bpasey"),
         ("side=levels&nodes=4&lat=exp+5ms&story=bank&timeout=20ms&sync=30ms", "39gbpqw"),
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = cap_picture::cap_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = cap_picture::cap_still(render_static); }
 
 /// Renders a scenario without interaction.
-fn still(shown: &PictureQuery) -> Html {
-    crate::lab_kit::live::still::<CapConfig>(shown)
-        .unwrap_or_else(|| view::still_picture(&CapConfig::from_query(&shown.query).0, shown.room))
+fn render_static(request: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<CapConfig>(request)
+        .unwrap_or_else(|| view::static_view(&CapConfig::from_query(&request.query).0, request.viewport))
 }
 
 /// The sections that an embedding page can hide: CSS class and heading.
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
-    ("act", labels::DEEDS),
-    ("seen", labels::SEEN),
-    ("healing", labels::HEALING),
+    ("act", labels::ACTIONS),
+    ("seen", labels::RESULTS),
+    ("healing", labels::CONFLICTS),
     ("promises", labels::VERDICTS),
     ("ca", strings::CA),
     ("delay", strings::DELAY),
@@ -63,20 +63,20 @@ const PARTS: &[Knob] = &[
     ("definitions", strings::DEFINITIONS),
     ("known", strings::SYSTEMS),
     ("settings", strings::SETTINGS),
-    ("through-time", labels::THROUGH_TIME),
+    ("through-time", labels::SPACE_TIME),
     ("log-panel", labels::LOG),
-    ("held", labels::HELD),
+    ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::report_on::<CapConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::live_report::<CapConfig>(query) {
         return report;
     }
-    let (config, notes) = CapConfig::from_query(query);
-    let run = CapRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    let (config, warnings) = CapConfig::from_query(query);
+    let run = CapRun::new(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

@@ -5,13 +5,13 @@ use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::exact;
+use super::run::exact_latency;
 use super::settings::{CapConfig, Show, Side};
 use super::strings;
-use super::tabs::CapVisit;
+use super::tabs::CapTabProps;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{head, row, table};
@@ -21,35 +21,36 @@ use crate::ui::widgets::{button, hint, panel, paragraph, status};
 const SLIDER_MAX_MS: i32 = 200;
 
 /// Renders the panel on "CA" systems, and what happens to one under a partition.
-pub fn ca(shown: &CapVisit) -> Html {
-    let ask = changing(shown.session(), |config| {
+pub fn ca(props: &CapTabProps) -> Html {
+    let ask = change_config(props.session(), |config| {
         config.show = Show::Only(Side::Ca);
-        config.script.steps = config.calm().script.steps;
+        config.scenario.steps = config.without_faults().scenario.steps;
     });
-    let cut = changing(shown.session(), |config| {
+    let cut = change_config(props.session(), |config| {
         config.show = Show::Only(Side::Ca);
-        config.script.steps = parse_steps(&config.story.steps(config.nodes)).0;
+        config.scenario.steps = parse_steps(&config.story.steps(config.nodes)).0;
     });
-    let buttons = html! { <p class="actions">{ button(strings::ASK_FOR_CA, ask) }{ button(strings::CUT_CA, cut) }</p> };
-    panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(strings::ca(&shown.all().ca))])
+    let buttons =
+        html! { <p class="actions">{ button(strings::ASK_FOR_CA, ask) }{ button(strings::PARTITION_CA, cut) }</p> };
+    panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(strings::ca(&props.all_runs().ca))])
 }
 
 /// Returns a click handler that changes the configuration and resets the playhead.
-fn changing(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callback<MouseEvent> {
+fn change_config(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callback<MouseEvent> {
     let session = session.clone();
     Callback::from(move |_| {
         session.change(false, move |config| {
-            config.script.at = None;
+            config.scenario.at = None;
             change(config);
         });
     })
 }
 
 /// Renders the panel that shows a slow network or a short timeout acting like a partition.
-pub fn delay(shown: &CapVisit) -> Html {
-    let timeout = shown.session().config.timeout;
+pub fn delay(props: &CapTabProps) -> Html {
+    let timeout = props.session().config.timeout;
     let on_slide = {
-        let session = shown.session().clone();
+        let session = props.session().clone();
         Callback::from(move |(ms, is_gesture): (i32, bool)| {
             let timeout = Tick(u64::from(ms.unsigned_abs()) * 1_000);
             session.change(is_gesture, move |config| config.timeout = timeout);
@@ -62,52 +63,53 @@ pub fn delay(shown: &CapVisit) -> Html {
         min: 5,
         max: SLIDER_MAX_MS,
         value,
-        shown: labels::span(timeout),
+        value_text: labels::duration(timeout),
     };
-    let slow = changing(shown.session(), |config| {
+    let slow = change_config(props.session(), |config| {
         config.latency = Latency::Constant(Tick(20_000));
-        config.script.steps = config.calm().script.steps;
+        config.scenario.steps = config.without_faults().scenario.steps;
     });
     panel(
         "delay",
         strings::DELAY,
         vec![
             hint(strings::DELAY_HINT),
-            slider(field, &shown.session().drag, on_slide),
-            status(strings::delay(&shown.session().config, &shown.all())),
+            slider(field, &props.session().drag, on_slide),
+            status(strings::delay(&props.session().config, &props.all_runs())),
             html! { <p class="actions">{ button(strings::SLOW_DOWN, slow) }</p> },
         ],
     )
 }
 
 /// Renders the PACELC panel: the latency of CP and AP without a partition.
-pub fn pacelc(shown: &CapVisit) -> Html {
-    let all = shown.all();
-    let (cp, ap) = &all.calm;
-    let line = |name: &'static str, of: fn(&Account) -> String| row(name, vec![of(&cp.account), of(&ap.account)]);
+pub fn pacelc(props: &CapTabProps) -> Html {
+    let runs = props.all_runs();
+    let (cp, ap) = &runs.fault_free;
+    let line =
+        |name: &'static str, metric: fn(&ClientStats) -> String| row(name, vec![metric(&cp.stats), metric(&ap.stats)]);
     let mut rows = vec![line(strings::MEDIAN, labels::median), line(strings::SLOWEST, labels::slowest)];
-    if let Some((cp, ap)) = exact(&shown.session().config) {
-        rows.push(row(strings::EXACT, vec![labels::span(cp), labels::span(ap)]));
+    if let Some((cp, ap)) = exact_latency(&props.session().config) {
+        rows.push(row(strings::EXACT, vec![labels::duration(cp), labels::duration(ap)]));
     }
     let columns = head(&[strings::TIMES, strings::side(Side::Cp), strings::side(Side::Ap)]);
     panel("pacelc", strings::PACELC, vec![table(strings::PACELC, &columns, rows), hint(strings::PACELC_HINT)])
 }
 
 /// Renders the same scenario under weak, eventual and strong consistency.
-pub fn levels(shown: &CapVisit) -> Html {
+pub fn levels(props: &CapTabProps) -> Html {
     use faultline_model::checks::Property;
     let line = |side: &Side| {
-        let run = shown.all().side(*side);
+        let run = props.all_runs().side(*side);
         let counts = [
-            run.account.n_violations(Property::NoStaleRead).to_string(),
-            labels::answered(&run.account),
-            run.account.conflicts.len().to_string(),
-            labels::median(&run.account),
-            labels::converged(&run.account).to_owned(),
+            run.stats.n_violations(Property::NoStaleRead).to_string(),
+            labels::answered(&run.stats),
+            run.stats.conflicts.len().to_string(),
+            labels::median(&run.stats),
+            labels::converged(&run.stats).to_owned(),
         ];
         row(strings::side(*side), counts.to_vec())
     };
-    let run = changing(shown.session(), |config| config.show = Show::Levels);
+    let run = change_config(props.session(), |config| config.show = Show::Levels);
     panel(
         "levels",
         strings::LEVELS,
@@ -120,10 +122,10 @@ pub fn levels(shown: &CapVisit) -> Html {
 }
 
 /// Renders C, A and P as commonly used, as the theorem defines them, and as observed in the runs.
-pub fn definitions(shown: &CapVisit) -> Html {
-    let (cp, ap) = (strings::shown(&shown.all().cp), strings::shown(&shown.all().ap));
-    let line = |((words, cp), ap): ((&[&'static str; 3], String), String)| {
-        row(words[0], vec![words[1].to_owned(), words[2].to_owned(), cp, ap])
+pub fn definitions(props: &CapTabProps) -> Html {
+    let (cp, ap) = (strings::cap_evidence(&props.all_runs().cp), strings::cap_evidence(&props.all_runs().ap));
+    let line = |((terms, cp), ap): ((&[&'static str; 3], String), String)| {
+        row(terms[0], vec![terms[1].to_owned(), terms[2].to_owned(), cp, ap])
     };
     let rows = strings::DEFINED.iter().zip(cp).zip(ap).map(line).collect();
     let columns = head(&strings::DEFINITION_COLUMNS);
@@ -132,7 +134,11 @@ pub fn definitions(shown: &CapVisit) -> Html {
         strings::DEFINITIONS,
         vec![
             table(strings::DEFINITIONS, &columns, rows),
-            paragraph(format!("CP: {}. AP: {}.", strings::kept(&shown.all().cp), strings::kept(&shown.all().ap))),
+            paragraph(format!(
+                "CP: {}. AP: {}.",
+                strings::cap_summary(&props.all_runs().cp),
+                strings::cap_summary(&props.all_runs().ap)
+            )),
             hint(strings::DEFINITIONS_HINT),
         ],
     )
@@ -141,7 +147,7 @@ pub fn definitions(shown: &CapVisit) -> Html {
 /// Renders the table that classifies well-known systems.
 pub fn known_systems() -> Html {
     let line = |[name, rest @ ..]: &[&'static str; 4]| row(*name, rest.map(str::to_owned).to_vec());
-    let rows = strings::KNOWN.iter().map(line).collect();
+    let rows = strings::KNOWN_SYSTEMS.iter().map(line).collect();
     panel(
         "known",
         strings::SYSTEMS,
@@ -150,7 +156,7 @@ pub fn known_systems() -> Html {
 }
 
 /// Renders the settings that have no control elsewhere.
-pub fn settings(shown: &CapVisit) -> Html {
+pub fn settings(props: &CapTabProps) -> Html {
     let keys = ["nodes", "merge", "lat", "timeout", "sync", "seed"];
-    panel("settings", strings::SETTINGS, vec![fields(shown.session(), "", &keys)])
+    panel("settings", strings::SETTINGS, vec![fields(props.session(), "", &keys)])
 }

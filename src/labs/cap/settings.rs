@@ -2,7 +2,7 @@
 
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::caspaxos::Consensus;
+use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
 use faultline_model::scenario::{Action, Step, parse_steps};
 use faultline_model::tick::Tick;
@@ -10,11 +10,12 @@ use faultline_model::world::Setup;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Control, FIELD, Place, Setting, Span, Text, Value, Whole, keeps_trace, place, row,
+    ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, Setting, SettingValue, TEXT_FIELD,
+    TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Script, Scripted, before_healing};
-use crate::platform::query_values::{Choices, n_clients, parse_count, parse_latency, parse_sync, show_sync};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
+use crate::platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
 /// Minimum number of replicas. With two, a majority would be both.
 const NODES_MIN: u8 = 3;
@@ -33,7 +34,7 @@ const MERGES: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 
 /// Selecting a story also replaces the steps.
-const STORY: Place<CapConfig, Story> = Place { get: |of| of.story, set: |of, story| *of = of.with(of.nodes, story) };
+const STORY: Lens<CapConfig, Story> = Lens { get: |of| of.story, set: |of, story| *of = of.with(of.nodes, story) };
 
 /// A system that serves the requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -89,7 +90,7 @@ pub struct CapConfig {
     pub sync: Option<Tick>,
     /// The amount that Ana and Ben each withdraw in live mode.
     pub each: u32,
-    pub script: Script,
+    pub scenario: Scenario,
 }
 
 impl Show {
@@ -147,15 +148,15 @@ impl Default for CapConfig {
             timeout: Tick(50_000),
             sync: None,
             each: 80,
-            script: Script::of(&story.steps(nodes)),
+            scenario: Scenario::from_steps(&story.steps(nodes)),
         }
     }
 }
 
 impl CapConfig {
     /// Returns the protocol of CP and of strong consistency.
-    pub fn consensus(&self) -> Consensus {
-        Consensus { timeout: self.timeout, retry_pause_max: Tick(self.timeout.0 / 5), n_tries_max: 8 }
+    pub fn consensus(&self) -> CasPaxos {
+        CasPaxos { timeout: self.timeout, retry_pause_max: Tick(self.timeout.0 / 5), n_tries_max: 8 }
     }
 
     /// Returns the protocol of the other systems.
@@ -180,53 +181,53 @@ impl CapConfig {
     pub fn setup(&self) -> Setup {
         let network = NetworkSetup { latency: self.latency, ..NetworkSetup::default() };
         // Twice the timeout, so that a replica's refusal arrives before its client gives up.
-        let patience = Tick(2 * self.timeout.0 + 10_000);
+        let client_timeout = Tick(2 * self.timeout.0 + 10_000);
         let settle = self.sync.map_or(0, |period| 6 * period.0).max(3 * self.timeout.0);
         Setup {
-            seed: self.script.seed,
+            seed: self.scenario.seed,
             n_replicas: self.n_replicas(),
-            n_clients: n_clients(&self.script.steps, self.nodes),
+            n_clients: n_clients(&self.scenario.steps, self.nodes),
             network,
-            patience,
+            patience: client_timeout,
             settle: Tick(settle),
-            steps: self.script.steps.clone(),
+            steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
     }
 
     /// Returns the same requests without partitions, crashes or holds. Slow replicas remain.
-    pub fn calm(&self) -> Self {
-        let is_calm = |step: &&Step| matches!(step.deed, Action::Ask(_) | Action::Slow(..));
-        let mut calm = self.clone();
-        calm.script.steps.retain(|step| is_calm(&step));
-        calm
+    pub fn without_faults(&self) -> Self {
+        let is_kept = |step: &&Step| matches!(step.deed, Action::Ask(_) | Action::Slow(..));
+        let mut fault_free = self.clone();
+        fault_free.scenario.steps.retain(|step| is_kept(&step));
+        fault_free
     }
 
     /// Returns only what the runs depend on, without the choice of systems and the playhead.
-    pub fn scenario(&self) -> Self {
-        CapConfig { show: Show::Both, ..self.timeless() }
+    pub fn run_key(&self) -> Self {
+        CapConfig { show: Show::Both, ..self.without_playhead() }
     }
 
     /// Returns the configuration with another cluster size or story. Unedited steps are regenerated.
     pub fn with(&self, nodes: u8, story: Story) -> Self {
-        let is_untouched = self.script.steps == parse_steps(&self.story.steps(self.nodes)).0;
-        let mut config = CapConfig { nodes, story, ..self.timeless() };
+        let is_untouched = self.scenario.steps == parse_steps(&self.story.steps(self.nodes)).0;
+        let mut config = CapConfig { nodes, story, ..self.without_playhead() };
         if is_untouched || story != self.story {
-            config.script.steps = parse_steps(&story.steps(nodes)).0;
+            config.scenario.steps = parse_steps(&story.steps(nodes)).0;
         }
         config
     }
 }
 
-impl Scripted for CapConfig {
-    const LIVING: &'static str = "live=130ms&story=bank&lat=3ms&timeout=14ms&do=";
+impl SimConfig for CapConfig {
+    const LIVE_QUERY: &'static str = "live=130ms&story=bank&lat=3ms&timeout=14ms&do=";
 
-    fn script(&self) -> &Script {
-        &self.script
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
-    fn script_mut(&mut self) -> &mut Script {
-        &mut self.script
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        &mut self.scenario
     }
 
     fn n_replicas(&self) -> u8 {
@@ -234,15 +235,15 @@ impl Scripted for CapConfig {
     }
 
     /// Just before the partition heals, which is the interesting part, or the end if it never does.
-    fn opening(&self, end: Tick) -> Tick {
-        before_healing(&self.script.steps).unwrap_or(end)
+    fn default_playhead(&self, end: Tick) -> Tick {
+        before_healing(&self.scenario.steps).unwrap_or(end)
     }
 }
 
 /// The `nodes` setting. Changing it regenerates unedited steps.
-struct Nodes;
+struct NodesValue;
 
-impl Value<CapConfig> for Nodes {
+impl SettingValue<CapConfig> for NodesValue {
     fn read(&self, config: &mut CapConfig, text: &str) -> Result<(), String> {
         let nodes = parse_count(text, NODES_MIN, NODES_MAX)?;
         *config = config.with(nodes, config.story);
@@ -262,33 +263,46 @@ impl Value<CapConfig> for Nodes {
 impl Config for CapConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::until(),
-        row("side", strings::SHOW, &Choice { place: place!(show), choices: SHOWS, name: strings::show }),
-        row("nodes", strings::NODES, &Nodes),
+        live_params::live_setting(),
+        row("side", strings::SHOW, &ChoiceSetting { lens: lens!(show), choices: SHOWS, name: strings::show }),
+        row("nodes", strings::NODES, &NodesValue),
         row(
             "lat",
             strings::LATENCY,
-            &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
+            &TextSetting {
+                lens: lens!(latency),
+                parse: parse_latency,
+                format: Latency::to_string,
+                control: TEXT_FIELD,
+            },
         )
         .hint(strings::LATENCY_HINT),
-        row("story", strings::STORY, &Choice { place: STORY, choices: STORIES, name: strings::story }),
-        row("merge", strings::MERGE, &Choice { place: place!(merge), choices: MERGES, name: strings::merge }),
-        row("timeout", strings::TIMEOUT, &Span { place: place!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX })
-            .hint(strings::TIMEOUT_HINT),
-        row("sync", strings::SYNC, &Text { place: place!(sync), parse: parse_sync, show: show_sync, control: FIELD })
-            .hint(strings::SYNC_HINT),
+        row("story", strings::STORY, &ChoiceSetting { lens: STORY, choices: STORIES, name: strings::story }),
+        row("merge", strings::MERGE, &ChoiceSetting { lens: lens!(merge), choices: MERGES, name: strings::merge }),
+        row(
+            "timeout",
+            strings::TIMEOUT,
+            &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX },
+        )
+        .hint(strings::TIMEOUT_HINT),
+        row(
+            "sync",
+            strings::SYNC,
+            &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: TEXT_FIELD },
+        )
+        .hint(strings::SYNC_HINT),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),
         row(
             "each",
             strings::EACH,
-            &Whole { place: place!(each), min: 10, max: 100, stops: &[20, 40, 50, 60, 80, 100] },
+            &IntegerSetting { lens: lens!(each), min: 10, max: 100, stops: &[20, 40, 50, 60, 80, 100] },
         ),
-        live_params::changes(),
+        live_params::changes_setting(),
     ];
 
-    keeps_trace!(script.trace);
+    fingerprint_field!(scenario.trace);
 }
 
 #[cfg(test)]
@@ -299,7 +313,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<CapConfig>(
             "side=both&nodes=3&timeout=0.05s&story=bank&sync=off",
             expect![[r#"
@@ -315,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<CapConfig>(
             "side=ac&nodes=9&lat=fast&story=x&merge=no&timeout=0s&sync=1ms&seed=-1&do=5 cut r0&at=x&c=1",
             expect![[r#"
@@ -339,15 +353,15 @@ mod tests {
         let config = CapConfig::default().with(5, Story::Bank);
         assert_eq!(config, CapConfig::from_query("nodes=5&story=bank").0);
         let own = CapConfig::from_query("do=0+crash+r0").0;
-        assert_eq!(own.with(4, Story::Register).script, own.script);
+        assert_eq!(own.with(4, Story::Register).scenario, own.scenario);
     }
 
     #[test]
-    fn every_story_cuts_off_a_minority() {
+    fn every_story_has_one_partition() {
         for (_, story) in STORIES {
             for nodes in NODES_MIN..=NODES_MAX {
-                let (steps, bad) = parse_steps(&story.steps(nodes));
-                assert_eq!(bad, []);
+                let (steps, errors) = parse_steps(&story.steps(nodes));
+                assert_eq!(errors, []);
                 let cuts = steps.iter().filter(|step| matches!(step.deed, Action::Partition(_)));
                 assert_eq!(cuts.count(), 1, "{story:?} with {nodes}");
             }
@@ -356,10 +370,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((side|nodes|lat|story|merge|timeout|sync|seed|do|at|trace)=[a-z0-9%|>+. =]{0,12}&?){0,5}",
         ) {
-            testing::survives_its_link::<CapConfig>(&query)?;
+            testing::assert_query_round_trip::<CapConfig>(&query)?;
         }
     }
 }

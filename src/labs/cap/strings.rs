@@ -3,9 +3,9 @@
 use faultline_model::checks::{Finding, Property};
 use faultline_model::protocols::leaderless::Conflicts;
 
-use super::run::{All, CapRun, SideRun};
+use super::run::{AllRuns, CapRun, SideRun};
 use super::settings::{CapConfig, Show, Side, Story};
-use crate::lab_kit::sim::strings::{self, answered, median, slowest, span};
+use crate::lab_kit::sim::strings::{self, answered, duration, median, slowest};
 
 pub const EACH: &str = "Ana and Ben each want";
 
@@ -27,7 +27,7 @@ pub const READ_CART: &str = "Read the cart";
 pub const CA: &str = "“Consistent and available, please”";
 pub const CA_HINT: &str = "Every write waits for all servers, so any server can answer reads.";
 pub const ASK_FOR_CA: &str = "1. Ask for CA";
-pub const CUT_CA: &str = "2. Cut the network";
+pub const PARTITION_CA: &str = "2. Cut the network";
 
 pub const DELAY: &str = "A delay that looks like a cut";
 pub const DELAY_HINT: &str = "Here nothing is cut, and no message is lost. But a waiting server cannot tell a late message from a lost one. The time-out decides.";
@@ -62,7 +62,7 @@ pub const DEFINED: [[&str; 3]; 3] = [
 pub const SYSTEMS: &str = "CP or AP: what real systems do";
 pub const SYSTEMS_HINT: &str = "The letters belong to a request and its settings, not to a product.";
 pub const SYSTEM_COLUMNS: [&str; 4] = ["System", "During a cut, by default", "What changes that", "Source"];
-pub const KNOWN: [[&str; 4]; 7] = [
+pub const KNOWN_SYSTEMS: [[&str; 4]; 7] = [
     [
         "ZooKeeper",
         "C: writes need a majority; any server answers reads, which may be old",
@@ -107,8 +107,8 @@ pub const SYNC: &str = "AP: servers compare their data every";
 pub const SYNC_HINT: &str = "A time such as 50ms, or off. Hints are delivered in any case.";
 
 pub const GOAL_OPERATIONS: &str = "Requests";
-pub const GOAL_CUT: &str = "Milliseconds in which two servers cannot talk";
-pub const GOAL_IN_CUT: &str = "Requests during that time";
+pub const GOAL_PARTITION: &str = "Milliseconds in which two servers cannot talk";
+pub const GOAL_IN_PARTITION: &str = "Requests during that time";
 pub const GOAL_CP_REFUSED: &str = "CP, requests without an answer";
 pub const GOAL_AP_REFUSED: &str = "AP, requests without an answer";
 pub const GOAL_CP_ANSWERED: &str = "CP, percent of received requests answered";
@@ -171,8 +171,8 @@ pub fn merge(merge: Conflicts) -> &'static str {
 }
 
 /// Formats a bank's withdrawals against its deposits: `160 paid out of 100`.
-pub fn paid(paid: u64, of: u64) -> String {
-    format!("{paid} paid out of {of}")
+pub fn paid(paid: u64, deposited: u64) -> String {
+    format!("{paid} paid out of {deposited}")
 }
 
 /// Describes how a system serves requests.
@@ -204,18 +204,18 @@ pub fn report(config: &CapConfig, run: &CapRun) -> String {
 
 fn lines(config: &CapConfig, run: &SideRun) -> Vec<String> {
     let mut lines = vec![format!("Replicas: {}", config.nodes), format!("Protocol: {}", protocol(config, run.side))];
-    lines.extend(strings::outcome(&run.account.experiment));
-    lines.push(format!("Clients were answered: {}", answered(&run.account)));
-    lines.push(format!("Requests without an answer: {}", run.account.n_refused()));
-    lines.push(format!("Conflicts: {}", run.account.conflicts.len()));
-    lines.extend(run.account.conflicts.iter().map(|conflict| strings::conflict(conflict, run.account.operations())));
-    lines.push(format!("Median answer: {}", median(&run.account)));
-    lines.push(format!("Slowest answer: {}", slowest(&run.account)));
+    lines.extend(strings::outcome(&run.stats.experiment));
+    lines.push(format!("Clients were answered: {}", answered(&run.stats)));
+    lines.push(format!("Requests without an answer: {}", run.stats.n_refused()));
+    lines.push(format!("Conflicts: {}", run.stats.conflicts.len()));
+    lines.extend(run.stats.conflicts.iter().map(|conflict| strings::conflict(conflict, run.stats.operations())));
+    lines.push(format!("Median answer: {}", median(&run.stats)));
+    lines.push(format!("Slowest answer: {}", slowest(&run.stats)));
     if config.story == Story::Bank {
         lines.push(format!("Paid out: {}", run.paid_out()));
     }
-    lines.push(format!("CAP: {}", kept(run)));
-    lines.extend(strings::log(&run.account.experiment));
+    lines.push(format!("CAP: {}", cap_summary(run)));
+    lines.extend(strings::log(&run.stats.experiment));
     lines
 }
 
@@ -223,10 +223,10 @@ fn lines(config: &CapConfig, run: &SideRun) -> Vec<String> {
 pub fn score(config: &CapConfig, run: &SideRun) -> String {
     let mut score = format!(
         "Whole run: {} answered · {} stale · {} {}",
-        answered(&run.account),
-        run.account.n_violations(Property::NoStaleRead),
-        run.account.conflicts.len(),
-        if run.account.conflicts.len() == 1 { "conflict" } else { "conflicts" }
+        answered(&run.stats),
+        run.stats.n_violations(Property::NoStaleRead),
+        run.stats.conflicts.len(),
+        if run.stats.conflicts.len() == 1 { "conflict" } else { "conflicts" }
     );
     if config.story == Story::Bank {
         score += &format!(" · {} paid out", run.paid_out());
@@ -235,15 +235,15 @@ pub fn score(config: &CapConfig, run: &SideRun) -> String {
 }
 
 /// Says which of C, A and P a run exhibited.
-pub fn kept(run: &SideRun) -> String {
-    let kept = run.kept();
-    let consistent = match kept.is_consistent {
+pub fn cap_summary(run: &SideRun) -> String {
+    let properties = run.properties();
+    let consistent = match properties.is_consistent {
         Finding::Holds => "consistent",
         Finding::Violated => "not consistent",
         Finding::Undecided => "consistency not decided",
     };
-    let available = if kept.is_available { "available" } else { "not available" };
-    let cut = if kept.was_cut { "while the network was cut" } else { "and the network was never cut" };
+    let available = if properties.is_available { "available" } else { "not available" };
+    let cut = if properties.was_partitioned { "while the network was cut" } else { "and the network was never cut" };
     format!("{consistent}, {available}, {cut}")
 }
 
@@ -253,20 +253,20 @@ fn requests(n: usize) -> String {
 
 /// Describes the outcome of the "CA" system.
 pub fn ca(run: &SideRun) -> String {
-    let kept = run.kept();
-    let unanswered = requests(run.account.n_refused());
-    let differ = match run.account.experiment.breaks(Property::Converged) {
+    let properties = run.properties();
+    let unanswered = requests(run.stats.n_refused());
+    let differ = match run.stats.experiment.violates(Property::Converged) {
         true => " The servers differ, because some writes reached only one side.",
         false => "",
     };
-    match (kept.was_cut, kept.is_consistent == Finding::Holds, kept.is_available) {
+    match (properties.was_partitioned, properties.is_consistent == Finding::Holds, properties.is_available) {
         (false, true, true) => {
             format!(
                 "Nothing is cut, so you get both. {} requests are answered, and no answer is wrong.",
-                answered(&run.account)
+                answered(&run.stats)
             )
         }
-        (false, ..) => format!("The system is {}.", self::kept(run)),
+        (false, ..) => format!("The system is {}.", self::cap_summary(run)),
         (true, true, true) => "The network is cut, but no request needed the other side.".to_owned(),
         (true, true, false) => format!(
             "The network is cut, and {unanswered} got no answer. So the system is not available, although nobody chose that.{differ}"
@@ -283,39 +283,39 @@ pub fn ca(run: &SideRun) -> String {
 }
 
 /// Describes the timeout's effect on a network without partitions.
-pub fn delay(config: &CapConfig, all: &All) -> String {
-    let (cp, timeout) = (&all.calm.0, span(config.timeout));
-    match cp.account.n_refused() {
+pub fn delay(config: &CapConfig, all: &AllRuns) -> String {
+    let (cp, timeout) = (&all.fault_free.0, duration(config.timeout));
+    match cp.stats.n_refused() {
         0 => format!(
             "CP answers {}. The slowest answer took {}, and the time-out is {timeout}.",
-            answered(&cp.account),
-            slowest(&cp.account)
+            answered(&cp.stats),
+            slowest(&cp.stats)
         ),
         n => format!(
             "CP does not answer {n} of {}. Its servers waited {timeout} for a majority, as they do in a cut. AP answers {}.",
-            requests(cp.account.shares.n_asked),
-            answered(&all.calm.1.account)
+            requests(cp.stats.shares.n_asked),
+            answered(&all.fault_free.1.stats)
         ),
     }
 }
 
 /// Returns the run's evidence on C, A and P, for the definitions table.
-pub fn shown(run: &SideRun) -> [String; 3] {
-    let consistent = match run.kept().is_consistent {
+pub fn cap_evidence(run: &SideRun) -> [String; 3] {
+    let consistent = match run.properties().is_consistent {
         Finding::Holds => "linearizable",
         Finding::Violated => "not linearizable",
         Finding::Undecided => "not decided",
     };
-    let shares = run.account.shares;
+    let shares = run.stats.shares;
     [
         consistent.to_owned(),
         format!(
             "{} of {} received requests answered; clients count {}",
             shares.n_received_answered,
             shares.n_received,
-            answered(&run.account)
+            answered(&run.stats)
         ),
-        format!("{} messages lost to the cut", run.n_cut()),
+        format!("{} messages lost to the cut", run.n_dropped()),
     ]
 }
 
@@ -323,13 +323,13 @@ pub fn shown(run: &SideRun) -> [String; 3] {
 mod tests {
     use super::*;
     use crate::lab_kit::setting::Config;
-    use crate::lab_kit::sim::strings::{request, saw};
+    use crate::lab_kit::sim::strings::{client_result, request};
     use expect_test::{Expect, expect};
     use faultline_model::history::Operation;
 
-    fn all(query: &str) -> (CapConfig, All) {
-        let config = CapConfig::from_query(&crate::platform::query::from_readable(query)).0;
-        let all = All::of(&config);
+    fn all(query: &str) -> (CapConfig, AllRuns) {
+        let config = CapConfig::from_query(&crate::platform::query::encode_query(query)).0;
+        let all = AllRuns::new(&config);
         (config, all)
     }
 
@@ -339,11 +339,12 @@ mod tests {
     }
 
     #[test]
-    fn each_client_is_told_what_it_saw() {
+    fn describes_each_clients_result() {
         let (_, all) = all("");
         let answers = |run: &SideRun| -> Vec<String> {
-            let saw = |operation: &Operation| format!("{} → {}", request(operation), saw(&run.account, operation).1);
-            run.account.operations().iter().map(saw).collect()
+            let saw =
+                |operation: &Operation| format!("{} → {}", request(operation), client_result(&run.stats, operation).1);
+            run.stats.operations().iter().map(saw).collect()
         };
         let check = |run: &SideRun, expect: Expect| expect.assert_eq(&answers(run).join("\n"));
         check(
@@ -371,7 +372,7 @@ mod tests {
     }
 
     #[test]
-    fn asking_for_both_ends_with_the_first_cut() {
+    fn ca_fails_at_the_first_partition() {
         let check = |query: &str, expect: Expect| expect.assert_eq(&lines(&ca(&all(query).1.ca)));
         check(
             "do=0 write c0 x=1;20 read c1 x",
@@ -399,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_delay_is_refused_as_a_cut_is_unless_the_time_out_is_longer() {
+    fn a_delay_beyond_the_timeout_acts_like_a_partition() {
         let check = |query: &str, expect: Expect| {
             let (config, all) = all(query);
             expect.assert_eq(&lines(&delay(&config, &all)));

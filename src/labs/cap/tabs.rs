@@ -8,154 +8,154 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::panels::{ca, definitions, delay, known_systems, levels, pacelc, settings};
-use super::run::{All, CapRun, SideRun, question};
+use super::run::{AllRuns, CapRun, SideRun, search_spec};
 use super::settings::{CapConfig, Side, Story};
 use super::strings;
-use crate::lab_kit::last_result::Newest;
+use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::comparison::{Named, healing, promises_with, seen};
+use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table_with};
 use crate::lab_kit::sim::counterexample::goal::challenges;
-use crate::lab_kit::sim::counterexample::{Quest, breakable, search};
-use crate::lab_kit::sim::replay::Scene;
+use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable};
+use crate::lab_kit::sim::replay::ReplayPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::platform::query_values::ours;
-use crate::ui::lazy::later;
-use crate::ui::widgets::{hint, nothing};
-use crate::viz::cluster::controls::{Offer, Offers};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::lazy::lazy_view;
+use crate::ui::widgets::{hint, placeholder};
+use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
 use crate::viz::playback::Playhead;
 
-later! { static SEARCH: Quest<CapConfig> = cap_search::cap_search(look); }
+lazy_view! { static SEARCH: SearchRequest<CapConfig> = cap_search::cap_search(search_view); }
 
 /// Searches for a run in which the requested system violates the property.
-fn look(quest: &Quest<CapConfig>) -> Html {
-    let config = quest.scene.config();
-    match config.show.sides()[quest.system] {
-        Side::Cp | Side::Strong => search(quest, question(config.consensus(), config, quest.property)),
-        side => search(quest, question(config.leaderless(side), config, quest.property)),
+fn search_view(request: &SearchRequest<CapConfig>) -> Html {
+    let config = request.page.config();
+    match config.show.sides()[request.system] {
+        Side::Cp | Side::Strong => search(request, search_spec(config.consensus(), config, request.property)),
+        side => search(request, search_spec(config.leaderless(side), config, request.property)),
     }
 }
 
 /// Inputs of the tabs.
 #[derive(Clone)]
-pub struct CapVisit {
-    pub scene: Scene<CapConfig>,
+pub struct CapTabProps {
+    pub page: ReplayPage<CapConfig>,
     pub run: Rc<CapRun>,
 }
 
-impl CapVisit {
-    fn of(scene: &Scene<CapConfig>) -> CapVisit {
-        let shown = CapConfig { show: scene.config().show, ..scene.config().scenario() };
-        CapVisit { scene: scene.clone(), run: SHOWN.with(|newest| newest.of(&shown, CapRun::of)) }
+impl CapTabProps {
+    fn new(page: &ReplayPage<CapConfig>) -> CapTabProps {
+        let config = CapConfig { show: page.config().show, ..page.config().run_key() };
+        CapTabProps { page: page.clone(), run: DISPLAYED_RUN.with(|cache| cache.get_or_compute(&config, CapRun::new)) }
     }
 
     /// Returns the runs of all systems. Only the tabs need them, so they are computed on demand and never delay a
     /// control.
-    pub fn all(&self) -> Rc<All> {
-        ALL.with(|newest| newest.of(&self.scene.config().scenario(), All::of))
+    pub fn all_runs(&self) -> Rc<AllRuns> {
+        ALL_RUNS.with(|cache| cache.get_or_compute(&self.page.config().run_key(), AllRuns::new))
     }
 
     pub fn session(&self) -> &Session<CapConfig> {
-        &self.scene.session
+        &self.page.session
     }
 
     pub fn playhead(&self) -> &Playhead {
-        &self.scene.playhead
+        &self.page.playhead
     }
 
-    fn named(&self) -> Vec<Named<'_>> {
-        self.run.sides.iter().map(|side| (strings::side(side.side), &side.account)).collect()
+    fn named_stats(&self) -> Vec<NamedStats<'_>> {
+        self.run.sides.iter().map(|side| (strings::side(side.side), &side.stats)).collect()
     }
 }
 
 thread_local! {
-    static SHOWN: Newest<CapConfig, CapRun> = const { Newest::none() };
-    static ALL: Newest<CapConfig, All> = const { Newest::none() };
+    static DISPLAYED_RUN: LastResult<CapConfig, CapRun> = const { LastResult::new() };
+    static ALL_RUNS: LastResult<CapConfig, AllRuns> = const { LastResult::new() };
 }
 
 /// Renders a one-line summary below each system, except during the story.
-pub fn scores(scene: &Scene<CapConfig>) -> Html {
+pub fn scores(page: &ReplayPage<CapConfig>) -> Html {
     // Compute the verdicts, so that the cluster views can mark violations.
-    for system in scene.systems.iter() {
+    for system in page.systems.iter() {
         system.experiment.verdicts();
     }
-    if scene.is_told() {
-        return nothing();
+    if page.is_in_story() {
+        return placeholder();
     }
-    let shown = CapVisit::of(scene);
-    let score = |side: &SideRun| html! { <p class="score">{ strings::score(scene.config(), side) }</p> };
-    html! { <div class={format!("systems n{}", shown.run.sides.len())}>{ for shown.run.sides.iter().map(score) }</div> }
+    let props = CapTabProps::new(page);
+    let score = |side: &SideRun| html! { <p class="score">{ strings::score(page.config(), side) }</p> };
+    html! { <div class={format!("systems n{}", props.run.sides.len())}>{ for props.run.sides.iter().map(score) }</div> }
 }
 
-static PANELS: Panels<CapVisit> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        drawer("drawer-seen", labels::SEEN, results),
-        drawer("drawer-promises", labels::VERDICTS, promises),
-        drawer("drawer-levels", strings::LEVELS, compared),
-        drawer("drawer-delay", strings::DELAY, waiting),
-        drawer("drawer-definitions", strings::DEFINITIONS, meant),
-        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
+static TABS: TabSet<CapTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        tab("drawer-seen", labels::RESULTS, results_tab),
+        tab("drawer-promises", labels::VERDICTS, guarantees),
+        tab("drawer-levels", strings::LEVELS, levels_tab),
+        tab("drawer-delay", strings::DELAY, delay_tab),
+        tab("drawer-definitions", strings::DEFINITIONS, definitions_tab),
+        tab(SETTINGS_TAB, labels::SETTINGS, settings),
     ],
-    report: |of| strings::report(of.scene.config(), &of.run),
+    report: |props| strings::report(props.page.config(), &props.run),
 };
 
 /// Renders the tabs.
-pub fn drawers(scene: &Scene<CapConfig>) -> Html {
-    scene.drawers(CapVisit::of(scene), &PANELS)
+pub fn render_tabs(page: &ReplayPage<CapConfig>) -> Html {
+    page.tabs(CapTabProps::new(page), &TABS)
 }
 
-fn results(shown: &CapVisit) -> Html {
-    html! { <div class="results-of-sides">{ seen(&shown.named(), shown.playhead()) }{ healing(&shown.named()) }</div> }
+fn results_tab(props: &CapTabProps) -> Html {
+    html! { <div class="results-of-sides">{ results_table(&props.named_stats(), props.playhead()) }{ conflicts_panel(&props.named_stats()) }</div> }
 }
 
 /// Renders each system's verdicts, with counterexample search.
-fn promises(shown: &CapVisit) -> Html {
-    let shown = shown.clone();
-    breakable(&shown.scene.clone(), &SEARCH, move |scene, breaking| {
-        html! { <div class="panels">{ promises_with(&shown.named(), &scene.playhead, breaking) }</div> }
+fn guarantees(props: &CapTabProps) -> Html {
+    let props = props.clone();
+    searchable(&props.page.clone(), &SEARCH, move |page, search_button| {
+        html! { <div class="panels">{ verdict_table_with(&props.named_stats(), &page.playhead, search_button) }</div> }
     })
 }
 
-fn compared(shown: &CapVisit) -> Html {
-    html! { <div class="panels">{ levels(shown) }</div> }
+fn levels_tab(props: &CapTabProps) -> Html {
+    html! { <div class="panels">{ levels(props) }</div> }
 }
 
-fn waiting(shown: &CapVisit) -> Html {
-    html! { <div class="panels">{ delay(shown) }{ pacelc(shown) }</div> }
+fn delay_tab(props: &CapTabProps) -> Html {
+    html! { <div class="panels">{ delay(props) }{ pacelc(props) }</div> }
 }
 
-fn meant(shown: &CapVisit) -> Html {
-    html! { <div class="panels">{ definitions(shown) }{ ca(shown) }{ known_systems() }</div> }
+fn definitions_tab(props: &CapTabProps) -> Html {
+    html! { <div class="panels">{ definitions(props) }{ ca(props) }{ known_systems() }</div> }
 }
 
-fn marked(shown: &CapVisit) -> Html {
-    let all = shown.all();
-    challenges(&shown.scene, &SEARCH, move |scene, name, value| condition(name, value, scene.config(), &all))
+fn render_challenges(props: &CapTabProps) -> Html {
+    let runs = props.all_runs();
+    challenges(&props.page, &SEARCH, move |page, name, value| condition(name, value, page.config(), &runs))
 }
 
 /// Renders the action menu. An action applies to all systems at the playhead.
-pub fn deeds(scene: &Scene<CapConfig>) -> Html {
-    let asks = asks(scene.config().story);
-    let offers = Offers { asks: &asks, slow: Tick(60_000), skew_us: None };
-    scene.deeds(&offers, scene.frame.room.picture_beside(scene.config().nodes), hint(strings::FORK_HINT))
+pub fn action_menu(page: &ReplayPage<CapConfig>) -> Html {
+    let buttons = client_ops(page.config().story);
+    let options = MenuOptions { operations: &buttons, slow: Tick(60_000), skew_us: None };
+    page.action_menu(&options, page.layout.viewport.shared_size(page.config().nodes), hint(strings::FORK_HINT))
 }
 
 /// Returns the client operations that the menu offers in each story.
-fn asks(story: Story) -> Vec<Offer> {
-    let offer = |label, key, action| Offer { label, key: ours(key), action };
+fn client_ops(story: Story) -> Vec<ClientOpButton> {
+    let button = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
     match story {
         Story::Register => {
-            vec![offer(strings::WRITE, "x", None), offer(strings::READ, "x", Some(Command::Read))]
+            vec![button(strings::WRITE, "x", None), button(strings::READ, "x", Some(Command::Read))]
         }
         Story::Bank => vec![
-            offer(strings::WITHDRAW, "balance", Some(Command::Withdraw(80))),
-            offer(strings::READ_BALANCE, "balance", Some(Command::Read)),
+            button(strings::WITHDRAW, "balance", Some(Command::Withdraw(80))),
+            button(strings::READ_BALANCE, "balance", Some(Command::Read)),
         ],
         Story::Cart => vec![
-            offer(strings::ADD_TEA, "cart", Some(Command::Add(ours("tea")))),
-            offer(strings::ADD_JAM, "cart", Some(Command::Add(ours("jam")))),
-            offer(strings::READ_CART, "cart", Some(Command::Read)),
+            button(strings::ADD_TEA, "cart", Some(Command::Add(parse_builtin("tea")))),
+            button(strings::ADD_JAM, "cart", Some(Command::Add(parse_builtin("jam")))),
+            button(strings::READ_CART, "cart", Some(Command::Read)),
         ],
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::protocol::Holding;
+use faultline_model::protocol::StoredValue;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -11,52 +11,54 @@ use super::settings::{CapConfig, Side, Story};
 use super::strings;
 use super::tabs;
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::layout::Page;
+use crate::lab_kit::layout::PageSlots;
 use crate::lab_kit::live;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
-use crate::lab_kit::sim::replay::{Scene, System, Visit, end, films, still_pictures, use_run, use_scene};
-use crate::lab_kit::sim::scenario::Scripted;
-use crate::lab_kit::sim::strings::{self as shared_words, holding};
-use crate::ui::lazy::{later, use_later};
-use crate::ui::viewport::Room;
-use crate::ui::widgets::nothing;
-use crate::viz::cluster::Kind;
+use crate::lab_kit::sim::replay::{
+    ReplayPage, ReplayProps, System, end, static_clusters, trace_indexes, use_lab_mode, use_replay_page,
+};
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::sim::strings::{self as shared_words, stored_value};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::viewport::Viewport;
+use crate::ui::widgets::placeholder;
+use crate::viz::cluster::MessageStyle;
 
-type CapScene = Scene<CapConfig>;
+type CapPage = ReplayPage<CapConfig>;
 
-later! { static DEEDS: CapScene = cap_below::cap_deeds(tabs::deeds); }
-later! { static SCORES: CapScene = cap_below::cap_scores(tabs::scores); }
-later! { static DRAWERS: CapScene = cap_below::cap_drawers(tabs::drawers); }
+lazy_view! { static ACTION_MENU: CapPage = cap_below::cap_deeds(tabs::action_menu); }
+lazy_view! { static SCORES: CapPage = cap_below::cap_scores(tabs::scores); }
+lazy_view! { static LAZY_TABS: CapPage = cap_below::cap_drawers(tabs::render_tabs); }
 
-later! { static LIVING: Session<CapConfig> = cap_living::cap_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<CapConfig> = cap_living::cap_living(live::page); }
 
 /// The CAP lab, in replay or live mode.
 #[component]
 pub fn CapLab() -> Html {
-    use_run(&LIVING, |session| html! { <Staged {session} /> })
+    use_lab_mode(&LIVE_VIEW, |session| html! { <CapReplay {session} /> })
 }
 
 #[component]
-fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
+fn CapReplay(ReplayProps { session }: &ReplayProps<CapConfig>) -> Html {
     let config = &session.config;
-    let run = use_memo((config.scenario(), config.show), |(config, show)| {
-        CapRun::unjudged(&CapConfig { show: *show, ..config.clone() })
+    let run = use_memo((config.run_key(), config.show), |(config, show)| {
+        CapRun::unchecked(&CapConfig { show: *show, ..config.clone() })
     });
     let systems = use_memo((*run).clone(), |run| systems(config, run));
-    let scene = use_scene(session, systems);
-    let (deeds, scores, drawers) = (use_later(&DEEDS), use_later(&SCORES), use_later(&DRAWERS));
-    let chosen = scene.still("beside", |scene| fields(&scene.session, "", &["story", "side"]));
+    let replay = use_replay_page(session, systems);
+    let (action_menu, scores, tabs) = (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&SCORES), use_lazy_idle(&LAZY_TABS));
+    let settings = replay.memo("beside", |replay| fields(&replay.session, "", &["story", "side"]));
     // Render the scores first: that computes the verdicts, which the cluster views mark.
-    let scores = scores.of(&scene);
-    let pictures = html! { <>{ pictures(&scene, &run, deeds.of(&scene)) }{ scores }</> };
-    scene.view(Page {
+    let scores = scores.render(&replay);
+    let pictures = html! { <>{ cluster_views(&replay, &run, action_menu.render(&replay)) }{ scores }</> };
+    replay.view(PageSlots {
         class: "simulated cap side-by-side",
-        names: [strings::STAGE, shared_words::BESIDE],
+        aria_labels: [strings::STAGE, shared_words::SIDE_PANEL],
         stage: pictures,
-        controls: chosen,
-        below: drawers.of(&scene),
-        ..Page::default()
+        controls: settings,
+        below: tabs.render(&replay),
+        ..PageSlots::default()
     })
 }
 
@@ -64,29 +66,29 @@ fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
 fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     let system = |side: &SideRun| {
         let (own, config) = (side.clone(), config.clone());
-        let held_at = Rc::new(move |at| own.held_at(&config, at));
-        System::with(strings::side(side.side), side.account.experiment.clone(), kinds(side.side), held_at)
+        let stored_at = Rc::new(move |at| own.stored_at(&config, at));
+        System::new(strings::side(side.side), side.stats.experiment.clone(), message_styles(side.side), stored_at)
     };
     run.sides.iter().map(system).collect()
 }
 
 /// Renders the systems side by side. Actions apply to all of them, and the first shows the menu.
-fn pictures(scene: &CapScene, run: &CapRun, menu: Html) -> Html {
-    let menus = std::iter::once(menu).chain(std::iter::repeat_with(nothing));
-    let sides = run.sides.iter().zip(scene.systems.iter()).zip(menus);
+fn cluster_views(replay: &CapPage, run: &CapRun, menu: Html) -> Html {
+    let menus = std::iter::once(menu).chain(std::iter::repeat_with(placeholder));
+    let sides = run.sides.iter().zip(replay.systems.iter()).zip(menus);
     html! {
         <div class={format!("systems n{}", run.sides.len())}>
-            { for sides.map(|((side, system), menu)| picture(scene, side, system, menu)) }
+            { for sides.map(|((side, system), menu)| cluster_view(replay, side, system, menu)) }
         </div>
     }
 }
 
-fn picture(scene: &CapScene, side: &SideRun, system: &System, menu: Html) -> Html {
-    let (config, name) = (scene.config(), system.name);
-    let held = held(side, config, scene.playhead.at);
+fn cluster_view(replay: &CapPage, side: &SideRun, system: &System, menu: Html) -> Html {
+    let (config, name) = (replay.config(), system.name);
+    let lines = served_lines(side, config, replay.playhead.at);
     // The bank story is about the money, so show the total.
     let paid = (config.story == Story::Bank).then(|| {
-        let [paid, most] = side.paid_out_of(scene.playhead.at);
+        let [paid, most] = side.paid_out_of(replay.playhead.at);
         html! { <strong class={if paid > most { "paid bad" } else { "paid" }}>{ strings::paid(paid, most) }</strong> }
     });
     html! {
@@ -96,20 +98,20 @@ fn picture(scene: &CapScene, side: &SideRun, system: &System, menu: Html) -> Htm
                 { for paid }
                 <small>{ strings::protocol(config, side.side) }</small>
             </h2>
-            { scene.picture(system, &held, scene.frame.room.picture_beside(config.nodes), menu) }
+            { replay.cluster_view(system, &lines, replay.layout.viewport.shared_size(config.nodes), menu) }
         </section>
     }
 }
 
 /// Returns the values that each replica serves, without hints.
-fn held(side: &SideRun, config: &CapConfig, at: Tick) -> Vec<Vec<String>> {
-    let of_replica = |(holdings, _): &(Vec<Holding>, bool)| {
-        holdings.iter().filter(|holding| !holding.is_hint).map(holding).collect()
+fn served_lines(side: &SideRun, config: &CapConfig, at: Tick) -> Vec<Vec<String>> {
+    let of_replica = |(stored, _): &(Vec<StoredValue>, bool)| {
+        stored.iter().filter(|holding| !holding.is_hint).map(stored_value).collect()
     };
-    side.held_at(config, at).iter().map(of_replica).collect()
+    side.stored_at(config, at).iter().map(of_replica).collect()
 }
 
-fn kinds(side: Side) -> &'static [Kind] {
+fn message_styles(side: Side) -> &'static [MessageStyle] {
     match side {
         Side::Cp | Side::Strong => CONSENSUS,
         _ => LEADERLESS,
@@ -117,10 +119,10 @@ fn kinds(side: Side) -> &'static [Kind] {
 }
 
 /// Renders a scenario without interaction.
-pub fn still_picture(config: &CapConfig, room: Room) -> Html {
-    let run = CapRun::of(config);
+pub fn static_view(config: &CapConfig, viewport: Viewport) -> Html {
+    let run = CapRun::new(config);
     let systems = systems(config, &run);
-    let at = config.shown_at(end(&films(&systems)));
-    let held: Vec<_> = run.sides.iter().map(|side| held(side, config, at)).collect();
-    still_pictures(strings::STAGE, &systems, &held, room, at)
+    let at = config.initial_playhead(end(&trace_indexes(&systems)));
+    let lines: Vec<_> = run.sides.iter().map(|side| served_lines(side, config, at)).collect();
+    static_clusters(strings::STAGE, &systems, &lines, viewport, at)
 }

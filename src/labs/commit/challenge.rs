@@ -1,6 +1,6 @@
 //! Challenge conditions of the two-phase commit lab: atomicity, blocking and where the decision is stored.
 
-use faultline_model::two_phase_commit::{CommitRun, Keeper, table};
+use faultline_model::two_phase_commit::{CommitRun, DecisionStore, table};
 
 use super::settings::CommitConfig;
 use super::strings;
@@ -10,18 +10,18 @@ use crate::lab_kit::challenges::Condition;
 /// invalid.
 pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condition> {
     let runs = table(&config.plan);
-    let (words, is_met) = match name {
+    let (label, is_met) = match name {
         "waiting_max" => {
             let max = value.parse().ok()?;
             (strings::goal_waiting(max), runs.iter().filter(|run| run.has_waiting()).count() <= max)
         }
-        "together" => (strings::TOGETHER.to_owned(), runs.iter().all(CommitRun::is_whole)),
-        "half" => (strings::goal_half(), !runs.iter().all(CommitRun::is_whole)),
+        "together" => (strings::ATOMICITY.to_owned(), runs.iter().all(CommitRun::is_atomic)),
+        "half" => (strings::goal_not_atomic(), !runs.iter().all(CommitRun::is_atomic)),
         "alone" => {
-            let keeper = Keeper::Coordinator;
-            (strings::goal_keeper(strings::keeper(keeper)), config.plan.keeper == keeper)
+            let store = DecisionStore::Coordinator;
+            (strings::goal_decision_store(strings::decision_store(store)), config.plan.keeper == store)
         }
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }

@@ -13,29 +13,29 @@ mod svg;
 mod tabs;
 mod view;
 
-use faultline_model::prng::{Fnv1a, short_name};
+use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::two_phase_commit::{CommitRun, table};
 use yew::{Html, html};
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::CommitConfig;
 
 const LAB: Lab = content::rows::COMMIT;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(CommitConfig::SETTINGS) }>(CommitConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(CommitConfig::SETTINGS) }>(CommitConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::CommitLab /> },
     report,
     canonical: |query| CommitConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "6h8e00v"),
         ("silence=commit&refuse=on", "24y6bc2"),
         ("silence=abort&refuse=on", "4cy2k8y"),
@@ -53,22 +53,22 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = commit_picture::commit_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = commit_picture::commit_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = CommitConfig::from_query(&shown.query).0;
-    svg::drawing(&config.plan, &runs(&config), shown.room.is_narrow)
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = CommitConfig::from_query(&props.query).0;
+    svg::render(&config.plan, &runs(&config), props.viewport.is_narrow)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::CONTROLS),
     ("rules", strings::RULES),
-    ("chances", strings::CHANCES),
+    ("chances", strings::BLOCKING),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 /// Returns one run per crash point, or only the crash-free run if crashes are disabled.
@@ -81,16 +81,16 @@ fn runs(config: &CommitConfig) -> Vec<CommitRun> {
 }
 
 fn report(query: &str) -> Report {
-    let (config, notes) = CommitConfig::from_query(query);
+    let (config, warnings) = CommitConfig::from_query(query);
     let runs = runs(&config);
-    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
+    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), warnings }
 }
 
 /// Returns a short hash of both participants' final states in all runs.
 fn fingerprint(runs: &[CommitRun]) -> String {
     let mut hash = Fnv1a::default();
-    for fate in runs.iter().flat_map(|run| run.fates) {
-        hash.word(fate as u64);
+    for state in runs.iter().flat_map(|run| run.fates) {
+        hash.word(state as u64);
     }
-    short_name(hash.mixed())
+    base32_id(hash.finalize())
 }

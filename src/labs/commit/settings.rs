@@ -1,16 +1,23 @@
 //! Settings of the two-phase commit lab and their query-string encoding.
 
 use faultline_model::tick::Tick;
-use faultline_model::two_phase_commit::{Keeper, Plan, Silence};
+use faultline_model::two_phase_commit::{DecisionStore, InDoubtPolicy, Plan};
 
 use super::strings;
-use crate::lab_kit::setting::{Choice, Config, Setting, Span, Switch, Whole, keeps_trace, place, row};
+use crate::lab_kit::setting::{
+    BoolSetting, ChoiceSetting, Config, DurationSetting, IntegerSetting, Setting, fingerprint_field, lens, row,
+};
 use crate::platform::query_values::Choices;
 
-const KEEPERS: Choices<Keeper> = &[("one", Keeper::Coordinator), ("majority", Keeper::Majority)];
+const DECISION_STORES: Choices<DecisionStore> =
+    &[("one", DecisionStore::Coordinator), ("majority", DecisionStore::Majority)];
 /// Policies of an in-doubt participant, with their names in the query string.
-pub const SILENCES: Choices<Silence> =
-    &[("wait", Silence::Wait), ("ask", Silence::Ask), ("abort", Silence::Abort), ("commit", Silence::Commit)];
+pub const IN_DOUBT_POLICIES: Choices<InDoubtPolicy> = &[
+    ("wait", InDoubtPolicy::Wait),
+    ("ask", InDoubtPolicy::Ask),
+    ("abort", InDoubtPolicy::Abort),
+    ("commit", InDoubtPolicy::Commit),
+];
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct CommitConfig {
@@ -20,9 +27,9 @@ pub struct CommitConfig {
     /// Transactions per second, for the estimate of in-doubt transactions.
     pub rate: u32,
     /// One-way message latency, for the same estimate.
-    pub journey: Tick,
+    pub latency: Tick,
     /// Duration of a forced log write (fsync), for the same estimate.
-    pub force: Tick,
+    pub force_time: Tick,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
@@ -30,11 +37,11 @@ pub struct CommitConfig {
 impl Default for CommitConfig {
     fn default() -> Self {
         CommitConfig {
-            plan: Plan { keeper: Keeper::Coordinator, silence: Silence::Wait, has_refusal: false },
+            plan: Plan { keeper: DecisionStore::Coordinator, silence: InDoubtPolicy::Wait, has_refusal: false },
             has_crash: true,
             rate: 100,
-            journey: Tick::MILLISECOND,
-            force: Tick(5 * Tick::MILLISECOND.0),
+            latency: Tick::MILLISECOND,
+            force_time: Tick(5 * Tick::MILLISECOND.0),
             trace: None,
         }
     }
@@ -43,28 +50,36 @@ impl Default for CommitConfig {
 impl Config for CommitConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("crash", strings::CRASH_LABEL, &Switch { place: place!(has_crash), is_inverted: false }),
+        row("crash", strings::CRASH_LABEL, &BoolSetting { lens: lens!(has_crash), is_inverted: false }),
         row(
             "keeper",
-            strings::KEEPER_LABEL,
-            &Choice { place: place!(plan.keeper), choices: KEEPERS, name: strings::keeper },
+            strings::DECISION_STORE_LABEL,
+            &ChoiceSetting { lens: lens!(plan.keeper), choices: DECISION_STORES, name: strings::decision_store },
         ),
         row(
             "silence",
-            strings::SILENCE_LABEL,
-            &Choice { place: place!(plan.silence), choices: SILENCES, name: strings::silence },
+            strings::IN_DOUBT_POLICY_LABEL,
+            &ChoiceSetting { lens: lens!(plan.silence), choices: IN_DOUBT_POLICIES, name: strings::in_doubt_policy },
         ),
-        row("refuse", strings::REFUSE_LABEL, &Switch { place: place!(plan.has_refusal), is_inverted: false }),
+        row("refuse", strings::REFUSE_LABEL, &BoolSetting { lens: lens!(plan.has_refusal), is_inverted: false }),
         row(
             "rate",
             strings::RATE_LABEL,
-            &Whole { place: place!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
+            &IntegerSetting { lens: lens!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
         ),
-        row("journey", strings::JOURNEY_LABEL, &Span { place: place!(journey), min: Tick::ZERO, max: Tick::SECOND }),
-        row("force", strings::FORCE_LABEL, &Span { place: place!(force), min: Tick::ZERO, max: Tick::SECOND }),
+        row(
+            "journey",
+            strings::LATENCY_LABEL,
+            &DurationSetting { lens: lens!(latency), min: Tick::ZERO, max: Tick::SECOND },
+        ),
+        row(
+            "force",
+            strings::FORCE_LABEL,
+            &DurationSetting { lens: lens!(force_time), min: Tick::ZERO, max: Tick::SECOND },
+        ),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 #[cfg(test)]
@@ -75,7 +90,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_what_differs_and_bad_values_are_named() {
+    fn query_is_canonicalised_and_invalid_values_are_reported() {
         testing::check::<CommitConfig>(
             "keeper=majority&silence=wait&rate=100&journey=1ms",
             expect![[r#"
@@ -97,10 +112,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((crash|keeper|silence|refuse|rate|journey|force|trace)=[a-z0-9]{0,9}&?){0,8}"
         ) {
-            testing::survives_its_link::<CommitConfig>(&query)?;
+            testing::assert_query_round_trip::<CommitConfig>(&query)?;
         }
     }
 }

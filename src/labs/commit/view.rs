@@ -4,52 +4,52 @@
 use yew::prelude::*;
 
 use super::settings::CommitConfig;
-use super::svg::drawing;
-use super::tabs::{self, CommitVisit};
+use super::svg::render;
+use super::tabs::{self, CommitTabProps};
 use super::{fingerprint, runs, strings};
 use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::ui::lazy::{later, use_later};
-use crate::viz::primitives::promises;
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::viz::primitives::guarantee_list;
 
-later! { static DRAWERS: CommitVisit = commit_below::commit_drawers(tabs::drawers); }
+lazy_view! { static LAZY_TABS: CommitTabProps = commit_below::commit_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn CommitLab() -> Html {
     let session = use_session::<CommitConfig>();
-    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     let story = use_story(&session);
     let config = &session.config;
     let runs = runs(config);
     // Animate the rows when they change, but not on the first render.
-    let shown = format!("{runs:?}");
-    let opened = use_state(|| shown.clone());
-    let changed = (*opened != shown).then_some("changed");
-    let visit = CommitVisit { session: session.clone(), frame: frame.clone() };
+    let rows_key = format!("{runs:?}");
+    let initial_key = use_state(|| rows_key.clone());
+    let changed = (*initial_key != rows_key).then_some("changed");
+    let props = CommitTabProps { session: session.clone(), layout: layout.clone() };
     let stage = html! {
-        <div key={shown} class={classes!("squared", changed)}>
-            { drawing(&config.plan, &runs, frame.room.is_narrow) }
+        <div key={rows_key} class={classes!("squared", changed)}>
+            { render(&config.plan, &runs, layout.viewport.is_narrow) }
         </div>
     };
     let controls = html! {
         <>
             <div class="fields">{ field(&session, "silence") }{ field(&session, "keeper") }</div>
-            { promises(strings::promises(&runs)) }
+            { guarantee_list(strings::guarantees(&runs)) }
         </>
     };
-    let page = Page {
+    let page = PageSlots {
         class: "commit simulated",
-        names: [strings::STAGE, strings::CONTROLS],
-        story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
+        aria_labels: [strings::STAGE, strings::CONTROLS],
+        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,
         controls,
-        below: drawers.of(&visit),
-        ..Page::default()
+        below: tabs.render(&props),
+        ..PageSlots::default()
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }

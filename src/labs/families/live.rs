@@ -4,7 +4,7 @@
 //! Ana writes to replica A, and Ben reads from B as soon as her write returns. The length of a mark in the history
 //! chart is her write latency.
 
-use faultline_model::closed_loop::{Phase, Request, Round, Turn, Whom, play};
+use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
 use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
@@ -14,30 +14,33 @@ use super::run::FAMILIES;
 use super::settings::FamiliesConfig;
 use super::strings;
 use crate::lab_kit::live::{
-    Board, Feeling, Felt, Goal, Heard, Living, Look, Panel, People, Record, Server, Target, Track, Words, holds,
-    labelled_hops, listen, named_together,
+    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, OpStatus,
+    Panel, ServerView, TargetId, TimeSeries, ValueStyle, client_history, combined_fingerprint, labelled_hops,
+    single_value_server,
 };
-use crate::platform::query_values::ours;
+use crate::platform::query_values::parse_builtin;
 
-impl Living for FamiliesConfig {
-    const WORDS: &'static Words = &Words {
+impl LiveLab for FamiliesConfig {
+    const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["One leader", "Several", "None", "You"],
-        picture: "Three data centres",
+        label: "Three data centres",
         hint: "The longer a mark, the longer Ana waited. Press a server to crash it in all three.",
-        end: "A database that waits for others is slower. One that doesn’t can be wrong.",
-        invite: (Target::Server(0), "Press to crash"),
-        is_wide: false,
-        has_news: false,
-        haste: 1,
+        done_text: "A database that waits for others is slower. One that doesn’t can be wrong.",
+        first_prompt: (TargetId::Server(0), "Press to crash"),
+        has_wide_marks: false,
+        explains_every_result: false,
+        time_scale: 1,
     };
-    const RULES: &'static [&'static str] = &["acks", "w", "r"];
+    const SETTING_KEYS: &'static [&'static str] = &["acks", "w", "r"];
     const GOALS: &'static [Goal] = &[
         Goal {
             text: "Make Ben read an old value from the store with one leader.",
             hint: "Let the leader wait for no follower.",
             key: "acks",
             n_needed: 1,
-            n_reached: |tried| u32::from(tried.felt().any(|felt| felt.row == 0 && felt.feeling == Feeling::Wronged)),
+            n_reached: |attempt| {
+                u32::from(attempt.results().any(|result| result.row == 0 && result.status == OpStatus::Anomaly))
+            },
             solution: "set=410ms acks=0&do=",
         },
         Goal {
@@ -45,46 +48,50 @@ impl Living for FamiliesConfig {
             hint: "Crash C, and see who goes on. Then start it, and crash A.",
             key: "",
             n_needed: 1,
-            n_reached: |tried| {
-                let goes_on = |row| {
-                    let last = tried.felt().filter(|felt| felt.row == row).last();
-                    last.is_some_and(|felt| felt.feeling != Feeling::Nothing)
+            n_reached: |attempt| {
+                let is_available = |row| {
+                    let last = attempt.results().filter(|result| result.row == row).last();
+                    last.is_some_and(|result| result.status != OpStatus::Failed)
                 };
-                let is_hurt = tried.crashes().next().is_some();
-                u32::from(is_hurt && tried.n_down(tried.now) > 0 && (0..3).filter(|row| goes_on(*row)).count() == 2)
+                let has_crash = attempt.crashes().next().is_some();
+                u32::from(
+                    has_crash
+                        && attempt.n_down(attempt.now) > 0
+                        && (0..3).filter(|row| is_available(*row)).count() == 2,
+                )
             },
             solution: "set=410ms acks=2&do=420 crash r2",
         },
     ];
 
-    fn play(phases: &[(Tick, Self)], until: Tick) -> Record {
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
         let setup = Setup { n_clients: 2, n_events_max: EVENTS_MAX, ..config.setup() };
-        let sides = [
-            side(&setup, phases, until, FamiliesConfig::single_leader),
-            side(&setup, phases, until, FamiliesConfig::multi_leader),
-            side(&setup, phases, until, FamiliesConfig::leaderless),
+        let runs = [
+            run_family(&setup, phases, until, FamiliesConfig::single_leader),
+            run_family(&setup, phases, until, FamiliesConfig::multi_leader),
+            run_family(&setup, phases, until, FamiliesConfig::leaderless),
         ];
         let mut panels = Vec::new();
         let mut marks = Vec::new();
         let mut names = Vec::new();
-        for (row, (family, side)) in (0..).zip(FAMILIES.into_iter().zip(sides)) {
-            panels.push(Panel { title: strings::family(family), ..side.panel });
-            marks.extend(rounds(row, &side.people));
-            names.push(side.fingerprint);
+        for (row, (family, run)) in (0..).zip(FAMILIES.into_iter().zip(runs)) {
+            panels.push(Panel { title: strings::family(family), ..run.panel });
+            marks.extend(rounds(row, &run.clients));
+            names.push(run.fingerprint);
         }
-        Record::of(panels, marks, named_together(names))
+        LiveViewModel::new(panels, marks, combined_fingerprint(names))
     }
 
-    fn board(&self, _: &Record, _: usize, _: Tick, is_tall: bool) -> Board {
-        if is_tall { Board::three_in_a_row() } else { Board::three(false, true) }
+    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
+        if is_tall { ClusterLayout::three_servers_in_a_row() } else { ClusterLayout::three_servers(false, true) }
     }
 
-    fn sum(&self) -> String {
-        format!("A message takes {} ms from one data centre to another.", self.between.0 / 1_000)
+    fn explain_settings(&self) -> String {
+        format!("A message takes {} ms from one data centre to another.", self.wan_latency.0 / 1_000)
     }
 
-    fn changed(key: &str, value: &str) -> (String, String) {
+    fn describe_change(key: &str, value: &str) -> (String, String) {
         match key {
             "acks" => (format!("The leader now waits for {value} of its followers."), format!("Wait for {value}")),
             "w" => (format!("Without a leader, a write now needs {value} confirmations."), format!("W = {value}")),
@@ -92,61 +99,67 @@ impl Living for FamiliesConfig {
         }
     }
 
-    fn summary(felt: &[Felt], _: Tick) -> Vec<(String, bool)> {
-        const LATELY: usize = 10;
-        let mut parts = vec![("Ana waited ".to_owned(), false)];
+    fn summarise_results(felt: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
+        const N_RECENT: usize = 10;
+        let mut spans = vec![("Ana waited ".to_owned(), false)];
         for (row, name) in ["one leader", "several", "none"].into_iter().enumerate() {
-            let lately = || felt.iter().rev().filter(|felt| usize::from(felt.row) == row).take(LATELY);
-            let n = lately().count().max(1) as u64;
-            let waited = lately().filter_map(|felt| felt.wait).map(|wait| wait.0).sum::<u64>() / n / 1_000;
-            let wrong = lately().filter(|felt| felt.feeling == Feeling::Wronged).count();
-            parts.push((format!("{}{waited} ms with {name}", ["", ", ", " and "][row]), false));
-            if wrong > 0 {
-                parts.push((format!(" ({wrong} reads were old)"), true));
+            let recent = || felt.iter().rev().filter(|felt| usize::from(felt.row) == row).take(N_RECENT);
+            let n = recent().count().max(1) as u64;
+            let waited = recent().filter_map(|felt| felt.wait).map(|wait| wait.0).sum::<u64>() / n / 1_000;
+            let n_stale = recent().filter(|felt| felt.status == OpStatus::Anomaly).count();
+            spans.push((format!("{}{waited} ms with {name}", ["", ", ", " and "][row]), false));
+            if n_stale > 0 {
+                spans.push((format!(" ({n_stale} reads were old)"), true));
             }
         }
-        parts.push((".".to_owned(), false));
-        parts
+        spans.push((".".to_owned(), false));
+        spans
     }
 }
 
 /// Live run of one replication strategy.
-struct Side {
+struct FamilyRun {
     panel: Panel,
-    people: People,
+    clients: ClientHistory,
     fingerprint: String,
 }
 
-fn side<P: Protocol + Clone>(
+fn run_family<P: Protocol + Clone>(
     setup: &Setup,
     phases: &[(Tick, FamiliesConfig)],
     until: Tick,
     protocol: fn(&FamiliesConfig) -> P,
-) -> Side {
+) -> FamilyRun {
     let phases: Vec<Phase<P>> =
         phases.iter().map(|(from, config)| Phase { from: *from, protocol: protocol(config), round: round() }).collect();
     let reader = phases[0].protocol.clone();
-    let mut servers = vec![Track::default(); usize::from(setup.n_replicas)];
-    servers.iter_mut().for_each(|server| server.push(Tick::ZERO, Server::default()));
+    let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
+    servers.iter_mut().for_each(|server| server.push(Tick::ZERO, ServerView::default()));
     let run = play(setup, &phases, until, &mut |moment| {
-        servers[usize::from(moment.replica)].push(moment.at, holds(&reader, moment, Look::New));
+        servers[usize::from(moment.replica)].push(moment.at, single_value_server(&reader, moment, ValueStyle::Latest));
     });
     let trace = run.trace;
-    let people = listen(&trace.operations, 2, |person| person, &|_| None);
+    let clients = client_history(&trace.operations, 2, |client| client, &|_| None);
     let panel = Panel {
         hops: labelled_hops(&trace),
         servers,
-        says: people.says.clone(),
-        newest: people.newest.clone(),
+        speech: clients.speech.clone(),
+        newest: clients.newest.clone(),
         ..Panel::default()
     };
-    Side { panel, people, fingerprint: trace.fingerprint() }
+    FamilyRun { panel, clients, fingerprint: trace.fingerprint() }
 }
 
 fn round() -> Round {
-    let key = ours("x");
-    let turn =
-        |client, request, after| Turn { client, whom: Whom::Replica(client), key, request, after, pause: Tick(2_000) };
+    let key = parse_builtin("x");
+    let turn = |client, request, after| RoundRequest {
+        client,
+        whom: RequestTarget::Replica(client),
+        key,
+        request,
+        after,
+        pause: Tick(2_000),
+    };
     Round {
         turns: vec![turn(0, Request::Count, None), turn(1, Request::Read, Some(0))],
         pause: Tick(10_000),
@@ -156,47 +169,47 @@ fn round() -> Round {
 }
 
 /// Returns a history-chart mark and an explanation for each round of one write and one read.
-fn rounds(row: u8, people: &People) -> Vec<(Felt, String)> {
+fn rounds(row: u8, clients: &ClientHistory) -> Vec<(ClientResult, String)> {
     let mut all = Vec::new();
-    let mut write: Option<(&Heard, &Felt)> = None;
-    for (heard, felt) in people.heard.iter().zip(&people.felt) {
-        if !heard.is_read {
-            write = Some((heard, felt));
+    let mut write: Option<(&CompletedOp, &ClientResult)> = None;
+    for (response, result) in clients.ops.iter().zip(&clients.results) {
+        if !response.is_read {
+            write = Some((response, result));
             continue;
         }
-        let Some((written, wrote)) = write.take() else { continue };
-        let wait = wrote.heard - wrote.asked;
-        let feeling = match (written.feeling, heard.feeling) {
-            (Feeling::Nothing, _) | (_, Feeling::Nothing) => Feeling::Nothing,
-            (_, Feeling::Wronged) => Feeling::Wronged,
-            _ => Feeling::Fine,
+        let Some((write_response, write_result)) = write.take() else { continue };
+        let wait = write_result.returned - write_result.invoked;
+        let status = match (write_response.status, response.status) {
+            (OpStatus::Failed, _) | (_, OpStatus::Failed) => OpStatus::Failed,
+            (_, OpStatus::Anomaly) => OpStatus::Anomaly,
+            _ => OpStatus::Ok,
         };
-        let value = written.value();
-        let why = match (written.feeling, heard.feeling) {
-            (Feeling::Nothing, _) => format!("Ana’s {value} was not confirmed within {} ms.", wait.0 / 1_000),
-            (_, Feeling::Nothing) => format!("Ana’s {value} was saved, but Ben got no answer."),
-            (_, Feeling::Wronged) => {
+        let value = write_response.value();
+        let explanation = match (write_response.status, response.status) {
+            (OpStatus::Failed, _) => format!("Ana’s {value} was not confirmed within {} ms.", wait.0 / 1_000),
+            (_, OpStatus::Failed) => format!("Ana’s {value} was saved, but Ben got no answer."),
+            (_, OpStatus::Anomaly) => {
                 format!(
                     "Ana’s {value} was saved after {} ms. Ben asked B before the copy was there, and got {}.",
                     wait.0 / 1_000,
-                    heard.value()
+                    response.value()
                 )
             }
             _ => format!("Ana waited {} ms for her {value}. Then Ben read it at B.", wait.0 / 1_000),
         };
-        let felt = Felt {
+        let result = ClientResult {
             row,
             is_read: false,
-            asked: wrote.asked,
-            heard: felt.heard,
-            feeling,
-            values: [(feeling != Feeling::Nothing).then_some(heard.value()), None],
+            invoked: write_result.invoked,
+            returned: result.returned,
+            status,
+            values: [(status != OpStatus::Failed).then_some(response.value()), None],
             wait: Some(wait),
-            gone: None,
+            lost_at: None,
             has_refusal: false,
-            caption: why.trim_end_matches('.').to_owned(),
+            caption: explanation.trim_end_matches('.').to_owned(),
         };
-        all.push((felt, why));
+        all.push((result, explanation));
     }
     all
 }
@@ -204,15 +217,15 @@ fn rounds(row: u8, people: &People) -> Vec<(Felt, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_what_is_kept};
+    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
 
     #[test]
-    fn each_goal_is_reached_by_its_solution_and_not_by_waiting() {
+    fn each_goal_needs_its_solution() {
         check_goals::<FamiliesConfig>();
     }
 
     #[test]
-    fn what_is_shown_after_a_deed_is_the_run_of_its_link() {
-        check_what_is_kept::<FamiliesConfig>();
+    fn live_view_matches_a_replay_of_its_url() {
+        check_run_cache::<FamiliesConfig>();
     }
 }

@@ -19,27 +19,27 @@ mod view;
 
 use yew::prelude::*;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::FamiliesRun;
 use settings::FamiliesConfig;
 
 const LAB: Lab = content::rows::FAMILIES;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(FamiliesConfig::SETTINGS) }>(FamiliesConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(FamiliesConfig::SETTINGS) }>(FamiliesConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::FamiliesLab /> },
     report,
     canonical: |query| FamiliesConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "m5vynz5"),
         (
             "between=5ms&lat=1ms..4ms&acks=0&failover=off&conflicts=siblings&seed=7&do=0..200/20+write+c0+x;5..205/20+write+c1+x;50+crash+r0;150+restart+r0",
@@ -52,40 +52,40 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = families_picture::families_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = families_picture::families_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    crate::lab_kit::live::still::<FamiliesConfig>(shown)
-        .unwrap_or_else(|| view::still_picture(&FamiliesConfig::from_query(&shown.query).0, shown.room))
+fn render_static(props: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<FamiliesConfig>(props)
+        .unwrap_or_else(|| view::static_view(&FamiliesConfig::from_query(&props.query).0, props.viewport))
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
-    ("act", labels::DEEDS),
+    ("act", labels::ACTIONS),
     ("compared", strings::COMPARED),
-    ("healing", labels::HEALING),
-    ("seen", labels::SEEN),
+    ("healing", labels::CONFLICTS),
+    ("seen", labels::RESULTS),
     ("promises", labels::VERDICTS),
-    ("why", strings::WHY),
+    ("why", strings::REASONS),
     ("throughput", strings::THROUGHPUT),
     ("peers", strings::PEERS),
-    ("closer", strings::CLOSER),
+    ("closer", strings::LAB_LINKS),
     ("settings", strings::SETTINGS),
     ("log-panel", labels::LOG),
-    ("held", labels::HELD),
+    ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::report_on::<FamiliesConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::live_report::<FamiliesConfig>(query) {
         return report;
     }
-    let (config, notes) = FamiliesConfig::from_query(query);
-    let run = FamiliesRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    let (config, warnings) = FamiliesConfig::from_query(query);
+    let run = FamiliesRun::compute(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::run::{FAMILIES, Family, MEASURES};
 use super::settings::FamiliesConfig;
 use super::strings;
-use super::tabs::FamiliesVisit;
+use super::tabs::FamiliesTabProps;
 use crate::lab_kit::controls::fields;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
@@ -17,12 +17,12 @@ use crate::ui::widgets::{hint, panel, paragraph, status};
 const REPLICAS: [u32; 6] = [1, 2, 3, 5, 10, 20];
 
 /// Renders the comparison table, with a row per measure and a column per strategy.
-pub fn compared(shown: &FamiliesVisit) -> Html {
+pub fn comparison(props: &FamiliesTabProps) -> Html {
     let names = FAMILIES.iter().map(|family| text(strings::family(*family)));
     let columns: Vec<Html> = std::iter::once(text(strings::MEASURE)).chain(names).collect();
     let line = |measure| {
-        let sides = FAMILIES.into_iter().zip(&shown.run.sides);
-        let value = |(family, side)| strings::value(&shown.session().config, family, side, measure);
+        let sides = FAMILIES.into_iter().zip(&props.run.sides);
+        let value = |(family, stats)| strings::value(&props.session().config, family, stats, measure);
         row(strings::measure(measure), sides.map(value).collect())
     };
     let rows = MEASURES.into_iter().map(line).collect();
@@ -30,55 +30,57 @@ pub fn compared(shown: &FamiliesVisit) -> Html {
 }
 
 /// Renders the three reasons for replication, each with evidence.
-pub fn why(shown: &FamiliesVisit) -> Html {
-    let rows =
-        strings::why(&shown.session().config, &shown.run).map(|[wish, brings, proof]| row(wish, vec![brings, proof]));
-    panel("why", strings::WHY, vec![table(strings::WHY, &head(&strings::WHY_COLUMNS), rows.to_vec())])
+pub fn reasons(props: &FamiliesTabProps) -> Html {
+    let rows = strings::reasons(&props.session().config, &props.run)
+        .map(|[goal, benefit, evidence]| row(goal, vec![benefit, evidence]));
+    panel("why", strings::REASONS, vec![table(strings::REASONS, &head(&strings::REASONS_COLUMNS), rows.to_vec())])
 }
 
 /// Renders the closed-form throughput gain from additional replicas.
-pub fn throughput(shown: &FamiliesVisit) -> Html {
-    let config = &shown.session().config;
+pub fn throughput(props: &FamiliesTabProps) -> Html {
+    let config = &props.session().config;
     panel(
         "throughput",
         strings::THROUGHPUT,
         vec![
-            fields(shown.session(), "", &["writes"]),
+            fields(props.session(), "", &["writes"]),
             status(strings::throughput(config)),
-            multiples(config),
+            speedup_table(config),
             hint(strings::THROUGHPUT_HINT),
         ],
     )
 }
 
 /// Renders the speed-up by number of replicas, for full replication and for sharding.
-fn multiples(config: &FamiliesConfig) -> Html {
+fn speedup_table(config: &FamiliesConfig) -> Html {
     let columns: Vec<Html> =
         std::iter::once(text(strings::REPLICAS)).chain(REPLICAS.map(|n| text(n.to_string()))).collect();
-    let line = |name, of: &dyn Fn(u32) -> String| row(name, REPLICAS.map(of).to_vec());
-    let rows =
-        vec![line(strings::WHOLE, &|n| strings::times(config, n)), line(strings::SHARDED, &|n| fixed(f64::from(n), 2))];
+    let line = |name, cell: &dyn Fn(u32) -> String| row(name, REPLICAS.map(cell).to_vec());
+    let rows = vec![
+        line(strings::REPLICATED, &|n| strings::format_speedup(config, n)),
+        line(strings::SHARDED, &|n| fixed(f64::from(n), 2)),
+    ];
     table(strings::THROUGHPUT_TABLE, &columns, rows)
 }
 
 /// Renders the general differences between the strategies, which do not depend on the run.
-pub fn peers() -> Html {
+pub fn differences() -> Html {
     let rows = strings::PEER_ROWS.map(|[name, rest @ ..]| row(name, rest.map(str::to_owned).to_vec())).to_vec();
     panel("peers", strings::PEERS, vec![table(strings::PEERS, &head(&strings::PEER_COLUMNS), rows)])
 }
 
 /// Renders links to each strategy's own lab.
-pub fn in_their_labs() -> Html {
+pub fn lab_links() -> Html {
     let link = |(family, id): (&Family, &'static str)| {
         let lab = Route::lab(id);
         html! { <li key={id}><Link to={lab}>{ strings::family(*family) }</Link></li> }
     };
     let links = FAMILIES.iter().zip(["single_leader", "multi_leader", "quorum"]).map(link);
-    panel("closer", strings::CLOSER, vec![paragraph(strings::CLOSER_HINT), html! { <ul>{ for links }</ul> }])
+    panel("closer", strings::LAB_LINKS, vec![paragraph(strings::LAB_LINKS_HINT), html! { <ul>{ for links }</ul> }])
 }
 
 /// Renders the settings for network latency and for each strategy.
-pub fn settings(shown: &FamiliesVisit) -> Html {
+pub fn settings(props: &FamiliesTabProps) -> Html {
     let keys = ["between", "lat", "acks", "failover", "r", "w", "conflicts", "seed"];
-    panel("settings", strings::SETTINGS, vec![fields(shown.session(), "", &keys)])
+    panel("settings", strings::SETTINGS, vec![fields(props.session(), "", &keys)])
 }

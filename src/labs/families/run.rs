@@ -3,18 +3,18 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
-use faultline_model::protocol::{Holding, Protocol};
+use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
 
 use super::settings::{FamiliesConfig, SITES};
 use super::strings;
-use crate::lab_kit::sim::client_stats::Account;
-use crate::lab_kit::sim::conflicts::Carries;
+use crate::lab_kit::sim::client_stats::ClientStats;
+use crate::lab_kit::sim::conflicts::CausalProtocol;
 use crate::lab_kit::sim::message_styles::{LEADERLESS, MULTI_LEADER, SINGLE_LEADER};
 use crate::lab_kit::sim::replay::System;
-use crate::lab_kit::sim::{Experiment, fingerprint, held_at};
-use crate::viz::cluster::Kind;
+use crate::lab_kit::sim::{Experiment, fingerprint, stored_at};
+use crate::viz::cluster::MessageStyle;
 
 /// A replication strategy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,7 +58,7 @@ impl Measure {
 #[derive(Clone, PartialEq)]
 pub struct FamiliesRun {
     /// In the order of [`FAMILIES`].
-    pub sides: [Account; 3],
+    pub sides: [ClientStats; 3],
 }
 
 /// A metric by which the strategies are compared.
@@ -93,72 +93,72 @@ pub const MEASURES: [Measure; 8] = [
 
 impl FamiliesRun {
     /// Runs all strategies.
-    pub fn of(config: &FamiliesConfig) -> FamiliesRun {
-        FamiliesRun { sides: FAMILIES.map(|family| account(config, family)) }
+    pub fn compute(config: &FamiliesConfig) -> FamiliesRun {
+        FamiliesRun { sides: FAMILIES.map(|family| client_stats(config, family)) }
     }
 
     /// Runs all strategies but skips conflict detection, which the first render does not need.
     pub fn without_conflicts(config: &FamiliesConfig) -> FamiliesRun {
-        fn of<P: Protocol + 'static>(protocol: &P, config: &FamiliesConfig) -> Account {
-            Account::without_conflicts(Experiment::of(protocol, &config.setup(), SITES))
+        fn simulate<P: Protocol + 'static>(protocol: &P, config: &FamiliesConfig) -> ClientStats {
+            ClientStats::without_conflicts(Experiment::simulate(protocol, &config.setup(), SITES))
         }
-        let side = |family| match family {
-            Family::SingleLeader => of(&config.single_leader(), config),
-            Family::MultiLeader => of(&config.multi_leader(), config),
-            Family::Leaderless => of(&config.leaderless(), config),
+        let stats = |family| match family {
+            Family::SingleLeader => simulate(&config.single_leader(), config),
+            Family::MultiLeader => simulate(&config.multi_leader(), config),
+            Family::Leaderless => simulate(&config.leaderless(), config),
         };
-        FamiliesRun { sides: FAMILIES.map(side) }
+        FamiliesRun { sides: FAMILIES.map(stats) }
     }
 
     /// Returns a short hash of all traces.
     pub fn fingerprint(&self) -> String {
-        fingerprint(self.sides.iter().map(|side| &side.experiment))
+        fingerprint(self.sides.iter().map(|stats| &stats.experiment))
     }
 
     /// Returns the systems to visualise, one per strategy.
     pub fn systems(&self, config: &FamiliesConfig) -> Vec<System> {
-        let system = |(family, side): (Family, &Account)| {
+        let system = |(family, stats): (Family, &ClientStats)| {
             let config = config.clone();
-            let held_at = Rc::new(move |at| held(&config, family, at));
-            System::with(strings::family(family), side.experiment.clone(), kinds(family), held_at)
+            let held_at = Rc::new(move |at| stored_values(&config, family, at));
+            System::new(strings::family(family), stats.experiment.clone(), message_styles(family), held_at)
         };
         FAMILIES.into_iter().zip(&self.sides).map(system).collect()
     }
 }
 
 /// Returns the value of a measure that is a count, and `None` for the other measures.
-pub fn count(side: &Account, measure: Measure) -> Option<usize> {
+pub fn count(stats: &ClientStats, measure: Measure) -> Option<usize> {
     match measure {
-        Measure::Refused => Some(side.n_refused()),
-        Measure::Lost => Some(side.n_violations(Property::NoAckedWriteLost)),
-        Measure::StaleReads => Some(side.n_violations(Property::NoStaleRead)),
-        Measure::Conflicts => Some(side.conflicts.len()),
+        Measure::Refused => Some(stats.n_refused()),
+        Measure::Lost => Some(stats.n_violations(Property::NoAckedWriteLost)),
+        Measure::StaleReads => Some(stats.n_violations(Property::NoStaleRead)),
+        Measure::Conflicts => Some(stats.conflicts.len()),
         Measure::Downtime | Measure::Median | Measure::Slowest | Measure::Converged => None,
     }
 }
 
-fn account(config: &FamiliesConfig, family: Family) -> Account {
-    let is_united = config.conflicts == Conflicts::Merge;
-    fn of<P: Carries + 'static>(protocol: &P, config: &FamiliesConfig, is_united: bool) -> Account {
-        Account::of(protocol, &config.setup(), SITES, is_united)
+fn client_stats(config: &FamiliesConfig, family: Family) -> ClientStats {
+    let merges = config.conflicts == Conflicts::Merge;
+    fn simulate<P: CausalProtocol + 'static>(protocol: &P, config: &FamiliesConfig, merges: bool) -> ClientStats {
+        ClientStats::simulate(protocol, &config.setup(), SITES, merges)
     }
     match family {
-        Family::SingleLeader => of(&config.single_leader(), config, false),
-        Family::MultiLeader => of(&config.multi_leader(), config, is_united),
-        Family::Leaderless => of(&config.leaderless(), config, is_united),
+        Family::SingleLeader => simulate(&config.single_leader(), config, false),
+        Family::MultiLeader => simulate(&config.multi_leader(), config, merges),
+        Family::Leaderless => simulate(&config.leaderless(), config, merges),
     }
 }
 
 /// Returns each replica's stored values at time `at`, and whether it is up.
-fn held(config: &FamiliesConfig, family: Family, at: Tick) -> Vec<(Vec<Holding>, bool)> {
+fn stored_values(config: &FamiliesConfig, family: Family, at: Tick) -> Vec<(Vec<StoredValue>, bool)> {
     match family {
-        Family::SingleLeader => held_at(&config.single_leader(), &config.setup(), at),
-        Family::MultiLeader => held_at(&config.multi_leader(), &config.setup(), at),
-        Family::Leaderless => held_at(&config.leaderless(), &config.setup(), at),
+        Family::SingleLeader => stored_at(&config.single_leader(), &config.setup(), at),
+        Family::MultiLeader => stored_at(&config.multi_leader(), &config.setup(), at),
+        Family::Leaderless => stored_at(&config.leaderless(), &config.setup(), at),
     }
 }
 
-fn kinds(family: Family) -> &'static [Kind] {
+fn message_styles(family: Family) -> &'static [MessageStyle] {
     match family {
         Family::SingleLeader => SINGLE_LEADER,
         Family::MultiLeader => MULTI_LEADER,

@@ -12,16 +12,17 @@ use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Count, FIELD, OFF_ON, Percent, Setting, Span, Text, keeps_trace, place, row,
+    ChoiceSetting, Config, DurationSetting, OFF_ON, PercentSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
+    fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Script, Scripted, before_healing};
-use crate::platform::query_values::{Choices, n_clients, ours, parse_latency};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
+use crate::platform::query_values::{Choices, n_clients, parse_builtin, parse_latency};
 
 /// Number of data centres, each with one replica and one client.
 pub const SITES: u8 = 3;
 /// Maximum one-way latency between data centres.
-const BETWEEN_MAX: Tick = Tick(500_000);
+const WAN_LATENCY_MAX: Tick = Tick(500_000);
 /// The default scenario: clients write, one data centre is partitioned off while both sides keep writing, the partition
 /// heals, and clients read.
 const STEPS: &str = "0 write c0 x=1;200 write c1 y=1;400 read c2 x;600 partition r2 c2 | r0 r1 c0 c1;\
@@ -33,7 +34,7 @@ const CONFLICTS: Choices<Conflicts> =
 #[derive(Debug, Clone, PartialEq)]
 pub struct FamiliesConfig {
     /// Additional one-way latency between data centres.
-    pub between: Tick,
+    pub wan_latency: Tick,
     pub latency: Latency,
     /// Single-leader: number of followers that must acknowledge a write.
     pub acks: u8,
@@ -47,21 +48,21 @@ pub struct FamiliesConfig {
     pub conflicts: Conflicts,
     /// Percentage of operations that are writes. Used only by the throughput formula.
     pub writes: Decimal,
-    pub script: Script,
+    pub scenario: Scenario,
 }
 
 impl Default for FamiliesConfig {
     fn default() -> Self {
         FamiliesConfig {
-            between: Tick(40_000),
+            wan_latency: Tick(40_000),
             latency: Latency::Constant(Tick::MILLISECOND),
             acks: 1,
             has_failover: true,
             r: 2,
             w: 2,
             conflicts: Conflicts::LastWriteWins,
-            writes: ours("10"),
-            script: Script::of(STEPS),
+            writes: parse_builtin("10"),
+            scenario: Scenario::from_steps(STEPS),
         }
     }
 }
@@ -71,7 +72,7 @@ impl FamiliesConfig {
     pub fn single_leader(&self) -> SingleLeader {
         let failover = Failover {
             ping: Tick(100_000),
-            timeout: self.give_up(),
+            timeout: self.peer_timeout(),
             majority: true,
             fencing: true,
             startup: Tick::ZERO,
@@ -79,7 +80,7 @@ impl FamiliesConfig {
         SingleLeader {
             acks: self.acks,
             failover: self.has_failover.then_some(failover),
-            retry: self.give_up(),
+            retry: self.peer_timeout(),
             ..SingleLeader::new(SITES)
         }
     }
@@ -95,49 +96,49 @@ impl FamiliesConfig {
             conflicts: self.conflicts,
             repair: Repair::Async,
             has_hints: true,
-            timeout: Tick(2 * self.give_up().0),
-            hint_after: self.give_up(),
+            timeout: Tick(2 * self.peer_timeout().0),
+            hint_after: self.peer_timeout(),
             ..Leaderless::new(SITES, self.r, self.w)
         }
     }
 
     /// Returns the cluster and scenario, which all strategies share.
     pub fn setup(&self) -> Setup {
-        let sites = Sites { n: SITES, size: 1, between: self.between };
+        let sites = Sites { n: SITES, size: 1, between: self.wan_latency };
         let network = NetworkSetup { latency: self.latency, sites: Some(sites), ..NetworkSetup::default() };
         Setup {
-            seed: self.script.seed,
+            seed: self.scenario.seed,
             n_replicas: SITES,
-            n_clients: n_clients(&self.script.steps, SITES),
+            n_clients: n_clients(&self.scenario.steps, SITES),
             network,
-            patience: Tick(2 * self.give_up().0 + 10_000),
+            patience: Tick(2 * self.peer_timeout().0 + 10_000),
             routing: Routing::Sticky,
-            settle: Tick(3 * self.give_up().0),
-            steps: self.script.steps.clone(),
+            settle: Tick(3 * self.peer_timeout().0),
+            steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
     }
 
     /// Returns the time after which a replica suspects a peer: three round trips, but at least 60 ms.
-    fn give_up(&self) -> Tick {
-        Tick((6 * self.between.0).max(60_000))
+    fn peer_timeout(&self) -> Tick {
+        Tick((6 * self.wan_latency.0).max(60_000))
     }
 
     /// Returns the configuration without the settings that do not affect the runs.
-    pub fn scenario(&self) -> Self {
-        FamiliesConfig { writes: Decimal::default(), ..self.timeless() }
+    pub fn run_key(&self) -> Self {
+        FamiliesConfig { writes: Decimal::default(), ..self.without_playhead() }
     }
 }
 
-impl Scripted for FamiliesConfig {
-    const LIVING: &'static str = "live=400ms&between=20ms&do=";
+impl SimConfig for FamiliesConfig {
+    const LIVE_QUERY: &'static str = "live=400ms&between=20ms&do=";
 
-    fn script(&self) -> &Script {
-        &self.script
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
-    fn script_mut(&mut self) -> &mut Script {
-        &mut self.script
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        &mut self.scenario
     }
 
     fn n_replicas(&self) -> u8 {
@@ -146,43 +147,52 @@ impl Scripted for FamiliesConfig {
 
     /// Starts the playhead just before the partition heals, where the strategies differ most, or at the end if it never
     /// heals.
-    fn opening(&self, end: Tick) -> Tick {
-        before_healing(&self.script.steps).unwrap_or(end)
+    fn default_playhead(&self, end: Tick) -> Tick {
+        before_healing(&self.scenario.steps).unwrap_or(end)
     }
 }
 
 impl Config for FamiliesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::until(),
-        row("between", strings::BETWEEN, &Span { place: place!(between), min: Tick::ZERO, max: BETWEEN_MAX }),
+        live_params::live_setting(),
+        row(
+            "between",
+            strings::WAN_LATENCY,
+            &DurationSetting { lens: lens!(wan_latency), min: Tick::ZERO, max: WAN_LATENCY_MAX },
+        ),
         row(
             "lat",
             strings::LATENCY,
-            &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
+            &TextSetting {
+                lens: lens!(latency),
+                parse: parse_latency,
+                format: Latency::to_string,
+                control: TEXT_FIELD,
+            },
         )
         .hint(strings::LATENCY_HINT),
-        row("acks", strings::ACKS, &Count { place: place!(acks), min: 0, max: |_| SITES - 1 }),
+        row("acks", strings::ACKS, &SliderSetting { lens: lens!(acks), min: 0, max: |_| SITES - 1 }),
         row(
             "failover",
             strings::FAILOVER,
-            &Choice { place: place!(has_failover), choices: OFF_ON, name: strings::switch },
+            &ChoiceSetting { lens: lens!(has_failover), choices: OFF_ON, name: strings::switch },
         ),
-        row("r", strings::READ_QUORUM, &Count { place: place!(r), min: 1, max: |_| SITES }),
-        row("w", strings::WRITE_QUORUM, &Count { place: place!(w), min: 1, max: |_| SITES }),
+        row("r", strings::READ_QUORUM, &SliderSetting { lens: lens!(r), min: 1, max: |_| SITES }),
+        row("w", strings::WRITE_QUORUM, &SliderSetting { lens: lens!(w), min: 1, max: |_| SITES }),
         row(
             "conflicts",
             strings::CONFLICTS,
-            &Choice { place: place!(conflicts), choices: CONFLICTS, name: strings::conflicts },
+            &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: strings::conflicts },
         ),
-        row("writes", strings::WRITES, &Percent { place: place!(writes) }),
+        row("writes", strings::WRITES, &PercentSetting { lens: lens!(writes) }),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),
-        live_params::changes(),
+        live_params::changes_setting(),
     ];
 
-    keeps_trace!(script.trace);
+    fingerprint_field!(scenario.trace);
 }
 
 #[cfg(test)]
@@ -193,7 +203,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<FamiliesConfig>(
             "between=0.04s&acks=0&r=2&do=0 crash r0",
             expect![[r#"
@@ -203,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<FamiliesConfig>(
             "between=1s&acks=3&failover=maybe&r=0&writes=101&speed=9",
             expect![[r#"
@@ -219,10 +229,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((between|lat|acks|failover|r|w|conflicts|writes|seed|do|at|trace)=[a-z0-9%|>+. =]{0,12}&?){0,5}",
         ) {
-            testing::survives_its_link::<FamiliesConfig>(&query)?;
+            testing::assert_query_round_trip::<FamiliesConfig>(&query)?;
         }
     }
 }

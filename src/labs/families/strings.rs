@@ -2,7 +2,7 @@
 
 use faultline_model::history::{Operation, Value};
 use faultline_model::ids::Endpoint;
-use faultline_model::leadership::{reigns, without_able_leader};
+use faultline_model::leadership::{leadership_intervals, without_able_leader};
 use faultline_model::maths::throughput::{speedup, speedup_limit};
 use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
@@ -10,11 +10,11 @@ use faultline_model::trace::Recording;
 
 use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
 use super::settings::FamiliesConfig;
-use super::snapshot::{City, Moment, Server};
-use crate::lab_kit::sim::client_stats::Account;
-use crate::lab_kit::sim::strings::{self, converged, median, slowest, span};
+use super::snapshot::{Server, Site, Snapshot};
+use crate::lab_kit::sim::client_stats::ClientStats;
+use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use crate::ui::format::fixed;
-use crate::viz::strings::called;
+use crate::viz::strings::display_name;
 
 pub const STAGE: &str = "The same traffic under each family";
 pub const FORK_HINT: &str = "Each of the three data centres has one server and one client. What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
@@ -27,7 +27,7 @@ pub const COMPARED_HINT: &str = "Counted in the three runs above. A write is los
 pub const MEASURE: &str = "Measure";
 
 pub const SETTINGS: &str = "Settings";
-pub const BETWEEN: &str = "One-way delay between data centres";
+pub const WAN_LATENCY: &str = "One-way delay between data centres";
 pub const LATENCY: &str = "Latency inside a data centre";
 pub const LATENCY_HINT: &str = "1ms, 1ms..4ms, exp 2ms, lnkd-ssd";
 pub const ACKS: &str = "One leader: synchronous followers";
@@ -36,15 +36,15 @@ pub const READ_QUORUM: &str = "No leader: replies a read needs (R)";
 pub const WRITE_QUORUM: &str = "No leader: confirmations a write needs (W)";
 pub const CONFLICTS: &str = "Several leaders or none: conflicting writes";
 
-pub const WHY: &str = "Why replicate at all?";
-pub const WHY_COLUMNS: [&str; 3] = ["Goal", "How copies help", "In this run, or by formula"];
+pub const REASONS: &str = "Why replicate at all?";
+pub const REASONS_COLUMNS: [&str; 3] = ["Goal", "How copies help", "In this run, or by formula"];
 pub const THROUGHPUT: &str = "More replicas, more reads";
 pub const WRITES: &str = "Writes among all operations, in percent";
-pub const CLOSER: &str = "A closer look";
-pub const CLOSER_HINT: &str = "Each family has its own lab, with more settings and a timeline of every message:";
+pub const LAB_LINKS: &str = "A closer look";
+pub const LAB_LINKS_HINT: &str = "Each family has its own lab, with more settings and a timeline of every message:";
 pub const REPLICAS: &str = "Replicas";
 pub const THROUGHPUT_TABLE: &str = "Operations, compared with one replica";
-pub const WHOLE: &str = "Replicated: each has all data";
+pub const REPLICATED: &str = "Replicated: each has all data";
 pub const SHARDED: &str = "Sharded: each has a part";
 pub const THROUGHPUT_HINT: &str = "Each replica must do every write, but only its share of the reads. If a read costs as much as a write, n replicas do 1 ÷ (w + (1 − w)/n) times the work of one. This is Amdahl’s law, and the writes are the part that cannot be divided. It holds for one leader, several or none. Only sharding divides the writes.";
 
@@ -73,13 +73,13 @@ pub const PEER_ROWS: [[&str; 4]; 6] = [
 pub const LEADS: &str = "leads";
 
 /// Returns a replica's display name.
-pub fn letter(server: u8) -> String {
-    called(Endpoint::Replica(server))
+pub fn replica_name(server: u8) -> String {
+    display_name(Endpoint::Replica(server))
 }
 
 /// Returns a client's display name.
-pub fn name(client: u8) -> String {
-    called(Endpoint::Client(client))
+pub fn client_name(client: u8) -> String {
+    display_name(Endpoint::Client(client))
 }
 
 /// Formats a response time in whole milliseconds: `84 ms`.
@@ -93,60 +93,60 @@ pub fn lost(write: &Operation) -> String {
 }
 
 /// Turns the label of a read, such as `Got 1`, into that of a stale read.
-pub fn old(speech: &str) -> String {
+pub fn stale(speech: &str) -> String {
     speech.replacen("Got ", "Got old ", 1)
 }
 
 /// Labels a write that was superseded by another.
-pub fn replaced(write: &Operation, by: &Value) -> String {
-    format!("{}, then {by}", written(write))
+pub fn replaced(write: &Operation, metric: &Value) -> String {
+    format!("{}, then {metric}", written(write))
 }
 
 /// Formats a write's operand: `x=2`, or the element that it adds.
 fn written(write: &Operation) -> String {
-    let about = write.action.about(write.key);
+    let about = write.action.describe(write.key);
     about.split_once(' ').map_or(about.as_str(), |(_, operand)| operand).to_owned()
 }
 
 /// Describes a replica's fault in a word or two. Empty for a healthy replica.
-pub fn trouble(server: &Server) -> String {
-    match server.cut_from.as_slice() {
+pub fn fault(server: &Server) -> String {
+    match server.unreachable.as_slice() {
         _ if !server.is_up => "down".to_owned(),
         [_, _, ..] => "cut off".to_owned(),
-        [other] => format!("cut: {}", letter(*other)),
+        [other] => format!("cut: {}", replica_name(*other)),
         [] if server.is_slow => "slow".to_owned(),
         [] => String::new(),
     }
 }
 
 /// Describes a replica: `Server A leads and holds x=2`.
-pub fn server(id: u8, server: &Server) -> String {
-    let held: Vec<&str> = server.held.iter().map(|held| held.text.as_str()).collect();
-    let held = if held.is_empty() { "nothing".to_owned() } else { held.join(", ") };
-    let leads = if server.leads { " leads and" } else { "" };
-    let trouble = match trouble(server) {
+pub fn describe_replica(id: u8, describe_replica: &Server) -> String {
+    let stored: Vec<&str> = describe_replica.values.iter().map(|stored| stored.text.as_str()).collect();
+    let stored = if stored.is_empty() { "nothing".to_owned() } else { stored.join(", ") };
+    let leads = if describe_replica.leads { " leads and" } else { "" };
+    let fault_note = match fault(describe_replica) {
         none if none.is_empty() => none,
         some => format!(" ({some})"),
     };
-    format!("Server {}{trouble}{leads} holds {held}", letter(id))
+    format!("Server {}{fault_note}{leads} holds {stored}", replica_name(id))
 }
 
 /// Describes a client: `Ana, after 84 ms: Saved x=2`.
-pub fn person(city: &City, at: Tick) -> String {
-    match &city.asked {
-        None => format!("{} has not asked for anything", name(city.client)),
-        Some(asked) if asked.until.is_none() => {
-            format!("{} has waited {}: {}", name(city.client), ms(asked.waited(at)), asked.says)
+pub fn describe_client(site: &Site, at: Tick) -> String {
+    match &site.request {
+        None => format!("{} has not asked for anything", client_name(site.client)),
+        Some(request) if request.until.is_none() => {
+            format!("{} has waited {}: {}", client_name(site.client), ms(request.waited(at)), request.label)
         }
-        Some(asked) => format!("{}, after {}: {}", name(city.client), ms(asked.waited(at)), asked.says),
+        Some(request) => format!("{}, after {}: {}", client_name(site.client), ms(request.waited(at)), request.label),
     }
 }
 
 /// Describes the visualisation for screen readers.
-pub fn picture(moment: &Moment, at: Tick) -> String {
-    let people = moment.cities.iter().filter(|city| city.asked.is_some()).map(|city| person(city, at));
-    let servers = (0..).zip(&moment.cities).map(|(id, city)| server(id, &city.server));
-    people.chain(servers).collect::<Vec<_>>().join(". ") + "."
+pub fn describe(snapshot: &Snapshot, at: Tick) -> String {
+    let clients = snapshot.sites.iter().filter(|site| site.request.is_some()).map(|site| describe_client(site, at));
+    let servers = (0..).zip(&snapshot.sites).map(|(id, site)| describe_replica(id, &site.server));
+    clients.chain(servers).collect::<Vec<_>>().join(". ") + "."
 }
 
 /// Returns the name of a replication strategy.
@@ -163,12 +163,12 @@ pub fn protocol(config: &FamiliesConfig, family: Family) -> String {
     let FamiliesConfig { acks, r, w, .. } = config;
     match family {
         Family::SingleLeader => {
-            let held = match acks {
+            let stored = match acks {
                 0 => String::new(),
                 1 => ", and waits for one copy".to_owned(),
                 n => format!(", and waits for {n} copies"),
             };
-            format!("A takes all writes{held}")
+            format!("A takes all writes{stored}")
         }
         Family::MultiLeader => "each server leads in its data centre and updates the others later".to_owned(),
         Family::Leaderless if r == w => format!("any server takes requests, and waits for {r} of three"),
@@ -191,23 +191,23 @@ pub fn measure(measure: Measure) -> &'static str {
 }
 
 /// Formats the value of a measure for one strategy.
-pub fn value(config: &FamiliesConfig, of: Family, side: &Account, measure: Measure) -> String {
-    match (measure, count(side, measure)) {
+pub fn value(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, measure: Measure) -> String {
+    match (measure, count(stats, measure)) {
         (_, Some(count)) => count.to_string(),
-        (Measure::Median, _) => median(side),
-        (Measure::Slowest, _) => slowest(side),
-        (Measure::Downtime, _) => downtime(config, of, &*side.experiment.recording),
-        _ => converged(side).to_owned(),
+        (Measure::Median, _) => median(stats),
+        (Measure::Slowest, _) => slowest(stats),
+        (Measure::Downtime, _) => downtime(config, strategy, &*stats.experiment.recording),
+        _ => converged(stats).to_owned(),
     }
 }
 
 /// Formats the time during which no leader could reach enough followers to acknowledge a write. It does not apply to
 /// leaderless replication.
-fn downtime(config: &FamiliesConfig, of: Family, recording: &dyn Recording) -> String {
-    let n_needed = if of == Family::SingleLeader { config.acks + 1 } else { 1 };
-    match reigns(recording).is_empty() {
+fn downtime(config: &FamiliesConfig, strategy: Family, recording: &dyn Recording) -> String {
+    let n_needed = if strategy == Family::SingleLeader { config.acks + 1 } else { 1 };
+    match leadership_intervals(recording).is_empty() {
         true => "needs no leader".to_owned(),
-        false => span(without_able_leader(recording, n_needed, recording.end())),
+        false => duration(without_able_leader(recording, n_needed, recording.end())),
     }
 }
 
@@ -226,7 +226,7 @@ pub fn switch(is_on: bool) -> &'static str {
 }
 
 /// Returns the reasons for replication as rows of goal, benefit and evidence.
-pub fn why(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
+pub fn reasons(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
     let near =
         format!("several leaders {}, one leader {} (median answer)", median(&run.sides[1]), median(&run.sides[0]));
     let survive = format!(
@@ -234,12 +234,13 @@ pub fn why(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
         FAMILIES
             .iter()
             .zip(&run.sides)
-            .map(|(of, side)| format!("{} {}", family(*of).to_ascii_lowercase(), side.n_refused()))
+            .map(|(strategy, stats)| format!("{} {}", family(*strategy).to_ascii_lowercase(), stats.n_refused()))
             .collect::<Vec<_>>()
             .join(", ")
     );
     let most = speedup_limit(config.writes).map(|limit| format!("; the limit is {}", fixed(limit, 2)));
-    let reads = format!("3 replicas do {} times the work of one{}", times(config, 3), most.unwrap_or_default());
+    let reads =
+        format!("3 replicas do {} times the work of one{}", format_speedup(config, 3), most.unwrap_or_default());
     [
         ["Fast answers everywhere".to_owned(), "a server nearby answers".to_owned(), near],
         ["Survive failures".to_owned(), "another server answers".to_owned(), survive],
@@ -248,12 +249,12 @@ pub fn why(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
 }
 
 /// Formats the throughput of `n` replicas as a multiple of one replica's.
-pub fn times(config: &FamiliesConfig, n: u32) -> String {
+pub fn format_speedup(config: &FamiliesConfig, n: u32) -> String {
     fixed(speedup(n, config.writes), 2)
 }
 
 /// Formats the speed-up limit given by Amdahl's law.
-pub fn limit(config: &FamiliesConfig) -> String {
+pub fn format_speedup_limit(config: &FamiliesConfig) -> String {
     speedup_limit(config.writes).map_or_else(|| "no limit".to_owned(), |limit| fixed(limit, 2))
 }
 
@@ -266,8 +267,8 @@ pub fn throughput(config: &FamiliesConfig) -> String {
     format!(
         "With {} % writes, 3 replicas do {} times the work of one, 10 do {} times, {bound}.",
         config.writes,
-        times(config, 3),
-        times(config, 10)
+        format_speedup(config, 3),
+        format_speedup(config, 10)
     )
 }
 
@@ -275,18 +276,19 @@ pub fn throughput(config: &FamiliesConfig) -> String {
 /// checked against this report.
 pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
     let mut lines = vec![
-        format!("Between data centres: {}", span(config.between)),
-        format!("Throughput of 3 replicas: {}", times(config, 3)),
-        format!("Throughput of 10 replicas: {}", times(config, 10)),
-        format!("Throughput at most: {}", limit(config)),
+        format!("Between data centres: {}", duration(config.wan_latency)),
+        format!("Throughput of 3 replicas: {}", format_speedup(config, 3)),
+        format!("Throughput of 10 replicas: {}", format_speedup(config, 10)),
+        format!("Throughput at most: {}", format_speedup_limit(config)),
     ];
-    for (of, side) in FAMILIES.into_iter().zip(&run.sides) {
-        let mut family_lines = vec![protocol(config, of)];
-        family_lines.extend(MEASURES.map(|by| format!("{}: {}", measure(by), value(config, of, side, by))));
-        family_lines.extend(side.conflicts.iter().map(|conflict| strings::conflict(conflict, side.operations())));
-        family_lines.extend(strings::outcome(&side.experiment));
-        family_lines.extend(strings::log(&side.experiment));
-        lines.extend(family_lines.into_iter().map(|line| format!("{}: {line}", family(of))));
+    for (strategy, stats) in FAMILIES.into_iter().zip(&run.sides) {
+        let mut family_lines = vec![protocol(config, strategy)];
+        family_lines
+            .extend(MEASURES.map(|metric| format!("{}: {}", measure(metric), value(config, strategy, stats, metric))));
+        family_lines.extend(stats.conflicts.iter().map(|conflict| strings::conflict(conflict, stats.operations())));
+        family_lines.extend(strings::outcome(&stats.experiment));
+        family_lines.extend(strings::log(&stats.experiment));
+        lines.extend(family_lines.into_iter().map(|line| format!("{}: {line}", family(strategy))));
     }
     // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
@@ -294,20 +296,20 @@ pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
 
 // --- Challenge conditions
 
-pub fn goal(of: Family, by: Measure, is_max: bool, limit: usize, now: usize) -> String {
+pub fn goal(strategy: Family, metric: Measure, is_max: bool, limit: usize, actual: usize) -> String {
     let relation = if is_max { strings::AT_MOST } else { strings::AT_LEAST };
     strings::goal(
-        &format!("{}, {}", family(of), measure(by).to_ascii_lowercase()),
+        &format!("{}, {}", family(strategy), measure(metric).to_ascii_lowercase()),
         relation,
         &limit.to_string(),
-        &now.to_string(),
+        &actual.to_string(),
     )
 }
 
-pub fn goal_between(least: &str) -> String {
-    format!("Data centres at least {least} apart, one way")
+pub fn goal_wan_latency(min: &str) -> String {
+    format!("Data centres at least {min} apart, one way")
 }
 
-pub fn goal_writes(least: usize, now: usize) -> String {
-    strings::goal("Writes", strings::AT_LEAST, &least.to_string(), &now.to_string())
+pub fn goal_writes(min: usize, actual: usize) -> String {
+    strings::goal("Writes", strings::AT_LEAST, &min.to_string(), &actual.to_string())
 }

@@ -10,14 +10,14 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::settings::SITES;
-use super::snapshot::{Asked, City, Feeling, Held, Moment, Server};
+use super::snapshot::{RequestStatus, RequestView, Server, Site, Snapshot, ValueView};
 use super::strings;
 use crate::lab_kit::sim::replay::System;
-use crate::platform::browser::IS_LIVE;
-use crate::viz::avatar::{Mood, person};
-use crate::viz::cluster::controls::Desk;
-use crate::viz::cluster::layout::{Layout, Place, Size};
-use crate::viz::cluster::{briefly, fitting, still_marks};
+use crate::platform::browser::IS_BROWSER;
+use crate::viz::avatar::{Expression, avatar};
+use crate::viz::cluster::controls::ClusterControls;
+use crate::viz::cluster::layout::{Layout, NodeBox, Size};
+use crate::viz::cluster::{shorten_after, shorten_speech, static_marks};
 use crate::viz::playback::Playhead;
 use crate::viz::primitives::{machine, text};
 
@@ -27,39 +27,39 @@ const SMALL: Size = Size { width: 358, height: 106 };
 
 /// Positions of one data centre's elements, in SVG units.
 #[derive(Debug, Clone, Copy)]
-struct Plan {
+struct Geometry {
     is_small: bool,
     face: [i32; 2],
     /// The upper left corner of the bar, and how long and how high it may be.
     bar: [i32; 2],
-    room: [i32; 2],
+    bar_size: [i32; 2],
     /// Point at which the replica joins the network link.
-    cable: [i32; 2],
+    link: [i32; 2],
     server: [i32; 2],
     half: [i32; 2],
 }
 
-impl Plan {
-    fn of(city: u8, is_small: bool) -> Plan {
+impl Geometry {
+    fn new(site: u8, is_small: bool) -> Geometry {
         if is_small {
-            let x = 119 * i32::from(city);
-            return Plan {
+            let x = 119 * i32::from(site);
+            return Geometry {
                 is_small,
                 face: [x + 19, 24],
                 bar: [x + 40, 17],
-                room: [70, 8],
-                cable: [x + 60, 56],
+                bar_size: [70, 8],
+                link: [x + 60, 56],
                 server: [x + 60, 86],
                 half: [54, 14],
             };
         }
-        let y = 66 + 146 * i32::from(city);
-        Plan {
+        let y = 66 + 146 * i32::from(site);
+        Geometry {
             is_small,
             face: [34, y - 5],
             bar: [72, y - 8],
-            room: [82, 14],
-            cable: [177, y],
+            bar_size: [82, 14],
+            link: [177, y],
             server: [231, y],
             half: [34, 33],
         }
@@ -70,22 +70,22 @@ impl Plan {
     }
 
     /// Returns the large font size, for numbers, and the small one.
-    fn letters(&self) -> [i32; 2] {
+    fn font_sizes(&self) -> [i32; 2] {
         if self.is_small { [14, 13] } else { [19, 15] }
     }
 
     /// How long the bar of a wait is, where the longest one has all the room.
     fn length(&self, wait: Tick, longest: Tick) -> i32 {
-        let share = wait.0 * self.room[0] as u64 / longest.0.max(1);
-        (share as i32).clamp(2, self.room[0])
+        let share = wait.0 * self.bar_size[0] as u64 / longest.0.max(1);
+        (share as i32).clamp(2, self.bar_size[0])
     }
 }
 
 /// Returns the longest response time under any strategy.
-pub fn longest(systems: &[System]) -> Tick {
+pub fn longest_wait(systems: &[System]) -> Tick {
     let waits = systems.iter().flat_map(|system| {
-        let end = system.film.end();
-        let operations = system.film.recording().operations().iter();
+        let end = system.index.end();
+        let operations = system.index.recording().operations().iter();
         operations.map(move |operation| Tick(operation.returned.unwrap_or(end).0.saturating_sub(operation.invoked.0)))
     });
     waits.max().unwrap_or_default()
@@ -93,56 +93,57 @@ pub fn longest(systems: &[System]) -> Tick {
 
 /// Returns the endpoint positions, which determine the message paths.
 pub fn layout(n_clients: u8, is_small: bool) -> Layout {
-    let spot = |endpoint, [x, y]: [i32; 2]| Place { endpoint, x, y, half_width: 0, half_height: 0, port: 0 };
-    let server = |id: u8| spot(Endpoint::Replica(id), Plan::of(id, is_small).cable);
-    let client = |id: u8| spot(Endpoint::Client(id), Plan::of(id % SITES, is_small).face);
+    let spot = |endpoint, [x, y]: [i32; 2]| NodeBox { endpoint, x, y, half_width: 0, half_height: 0, port: 0 };
+    let server = |id: u8| spot(Endpoint::Replica(id), Geometry::new(id, is_small).link);
+    let client = |id: u8| spot(Endpoint::Client(id), Geometry::new(id % SITES, is_small).face);
     let places = (0..SITES).map(server).chain((0..n_clients).map(client)).collect();
-    Layout { size: Plan::size(is_small), places, n_replicas: SITES, frames: Vec::new() }
+    Layout { size: Geometry::size(is_small), nodes: places, n_replicas: SITES, sites: Vec::new() }
 }
 
 /// Rendering options for a snapshot.
-pub struct View<'a> {
+pub struct RenderOptions<'a> {
     pub name: &'static str,
     pub at: Tick,
     /// See [`longest_wait`].
     pub longest: Tick,
     pub is_small: bool,
-    pub desk: &'a Desk,
+    pub desk: &'a ClusterControls,
     /// Playhead that animates the bars of pending requests, if any.
     pub playhead: Option<&'a Playhead>,
 }
 
 /// Draws a family at a moment. `marks` are the messages, where the picture shows them itself.
-pub fn picture(moment: &Moment, view: &View, marks: Html) -> Html {
-    let Size { width, height } = Plan::size(view.is_small);
-    let label = format!("{}. {}", view.name, strings::picture(moment, view.at));
-    let class = classes!("cluster-picture", "people-picture", "family-picture", view.desk.cut().map(|_| "cutting"));
+pub fn render(snapshot: &Snapshot, view: &RenderOptions, marks: Html) -> Html {
+    let Size { width, height } = Geometry::size(view.is_small);
+    let label = format!("{}. {}", view.name, strings::describe(snapshot, view.at));
+    let class =
+        classes!("cluster-picture", "people-picture", "family-picture", view.desk.partition().map(|_| "cutting"));
     html! {
         <svg {class} role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
-            { parts(moment, view) }
+            { parts(snapshot, view) }
             { marks }
         </svg>
     }
 }
 
 /// Renders all strategies at time `at` as one static SVG.
-pub fn beside_each_other(systems: &[System], at: Tick, is_small: bool) -> Html {
+pub fn render_all(systems: &[System], at: Tick, is_small: bool) -> Html {
     /// Height reserved for a strategy's name.
     const NAME: i32 = 28;
-    let (size, longest, desk) = (Plan::size(is_small), longest(systems), Desk::default());
+    let (size, longest, controls) = (Geometry::size(is_small), longest_wait(systems), ClusterControls::default());
     // A gap between those side by side.
     let [step_x, step_y] = if is_small { [0, size.height + NAME] } else { [size.width + 20, 0] };
     let one = |(nth, system): (i32, &System)| {
         system.experiment.verdicts();
-        let moment = Moment::of(system, at);
-        let view = View { name: system.name, at, longest, is_small, desk: &desk, playhead: None };
-        let layout = layout(system.film.recording().n_clients(), is_small);
+        let snapshot = Snapshot::new(system, at);
+        let view = RenderOptions { name: system.name, at, longest, is_small, desk: &controls, playhead: None };
+        let layout = layout(system.index.recording().n_clients(), is_small);
         let transform = format!("translate({} {})", nth * step_x, nth * step_y + NAME);
         html! {
             <g key={nth} {transform}>
                 { text("start", [8, -8], if is_small { 15 } else { 19 }, system.name) }
-                { parts(&moment, &view) }
-                { still_marks(&system.film, system.kinds, &layout, at) }
+                { parts(&snapshot, &view) }
+                { static_marks(&system.index, system.styles, &layout, at) }
             </g>
         }
     };
@@ -158,13 +159,13 @@ pub fn beside_each_other(systems: &[System], at: Tick, is_small: bool) -> Html {
 }
 
 /// The picture without its frame.
-fn parts(moment: &Moment, view: &View) -> Html {
-    let line = view.desk.cut().and_then(|cut| cut.line);
+fn parts(snapshot: &Snapshot, view: &RenderOptions) -> Html {
+    let line = view.desk.partition().and_then(|cut| cut.line);
     let line = line.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
     html! {
         <>
             <path class="wire" d={wire(view.is_small)} />
-            { for (0..).zip(&moment.cities).map(|(id, city)| drawn_city(id, city, view)) }
+            { for (0..).zip(&snapshot.sites).map(|(id, site)| render_site(id, site, view)) }
             <g class="links"><path class="drawn" d={line} /></g>
         </>
     }
@@ -172,9 +173,9 @@ fn parts(moment: &Moment, view: &View) -> Html {
 
 /// Returns the path of the network links between the data centres.
 fn wire(is_small: bool) -> String {
-    let [first, .., last] = [0, 1, SITES - 1].map(|city| Plan::of(city, is_small));
-    let mut d = format!("M{} {}L{} {}", first.cable[0], first.cable[1], last.cable[0], last.cable[1]);
-    for Plan { cable: [x, y], server, half, .. } in (0..SITES).map(|city| Plan::of(city, is_small)) {
+    let [first, .., last] = [0, 1, SITES - 1].map(|site| Geometry::new(site, is_small));
+    let mut d = format!("M{} {}L{} {}", first.link[0], first.link[1], last.link[0], last.link[1]);
+    for Geometry { link: [x, y], server, half, .. } in (0..SITES).map(|site| Geometry::new(site, is_small)) {
         d += &match is_small {
             true => format!("M{x} {y}V{}", server[1] - half[1]),
             false => format!("M{x} {y}H{}", server[0] - half[0]),
@@ -183,59 +184,60 @@ fn wire(is_small: bool) -> String {
     d
 }
 
-fn drawn_city(id: u8, city: &City, view: &View) -> Html {
-    let plan = Plan::of(id, view.is_small);
+fn render_site(id: u8, site: &Site, view: &RenderOptions) -> Html {
+    let geometry = Geometry::new(id, view.is_small);
     html! {
         <g key={id} class="city">
-            { somebody(&plan, city, view) }
-            { machine_of(&plan, id, &city.server, view.desk) }
+            { render_client(&geometry, site, view) }
+            { render_replica(&geometry, id, &site.server, view.desk) }
         </g>
     }
 }
 
 /// Renders a client and its response time.
-fn somebody(plan: &Plan, city: &City, view: &View) -> Html {
-    let (pick, class, side) = view.desk.standing(Endpoint::Client(city.client));
-    let mood = match city.asked.as_ref().map(|asked| asked.feeling) {
-        None | Some(Feeling::Waits) => Mood::Calm,
-        Some(Feeling::Fine) => Mood::Good,
-        Some(Feeling::Unanswered | Feeling::Wronged) => Mood::Bad,
+fn render_client(geometry: &Geometry, site: &Site, view: &RenderOptions) -> Html {
+    let (pick, class, side) = view.desk.node_attributes(Endpoint::Client(site.client));
+    let mood = match site.request.as_ref().map(|request| request.status) {
+        None | Some(RequestStatus::Pending) => Expression::Calm,
+        Some(RequestStatus::Ok) => Expression::Good,
+        Some(RequestStatus::Failed | RequestStatus::Anomaly) => Expression::Bad,
     };
-    let [x, y] = plan.face;
-    let scale = if plan.is_small { ".42" } else { ".78" };
-    let name = if plan.is_small { String::new() } else { strings::name(city.client) };
+    let [x, y] = geometry.face;
+    let scale = if geometry.is_small { ".42" } else { ".78" };
+    let name = if geometry.is_small { String::new() } else { strings::client_name(site.client) };
     html! {
-        <g class={classes!(class, city.asked.is_none().then_some("aside"))} data-pick={pick}>
-            <title>{ strings::person(city, view.at) }</title>
-            { person(city.client, plan.face, scale, mood) }
+        <g class={classes!(class, site.request.is_none().then_some("aside"))} data-pick={pick}>
+            <title>{ strings::describe_client(site, view.at) }</title>
+            { avatar(site.client, geometry.face, scale, mood) }
             { text("", [x, y + 51], 15, name) }
             { text("side", [x, y - 4], 17, side) }
-            { for city.asked.as_ref().map(|asked| waiting(plan, asked, view)) }
+            { for site.request.as_ref().map(|request| waiting(geometry, request, view)) }
         </g>
     }
 }
 
 /// Renders a request's response-time bar and result.
-fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
-    let ([x, y], [_, height], [large, small]) = (plan.bar, plan.room, plan.letters());
-    let class = match asked.feeling {
-        Feeling::Waits => "wait",
-        Feeling::Fine => "wait over",
-        Feeling::Unanswered | Feeling::Wronged => "wait over bad",
+fn waiting(geometry: &Geometry, request: &RequestView, view: &RenderOptions) -> Html {
+    let ([x, y], [_, height], [large, small]) = (geometry.bar, geometry.bar_size, geometry.font_sizes());
+    let class = match request.status {
+        RequestStatus::Pending => "wait",
+        RequestStatus::Ok => "wait over",
+        RequestStatus::Failed | RequestStatus::Anomaly => "wait over bad",
     };
-    let (waited, above, below) = (asked.waited(view.at), y - if plan.is_small { 4 } else { 9 }, y + height + small);
-    let length = plan.length(waited, view.longest);
+    let (waited, above, below) =
+        (request.waited(view.at), y - if geometry.is_small { 4 } else { 9 }, y + height + small);
+    let length = geometry.length(waited, view.longest);
     let bar = |node: NodeRef| {
         html! {
             <rect ref={node} class="bar" x={x.to_string()} y={y.to_string()} width={length.to_string()}
                 height={height.to_string()} />
         }
     };
-    let speech = text("start said", [x, below], small, briefly(&asked.says, 12));
-    let playhead = view.playhead.filter(|_| IS_LIVE && asked.feeling == Feeling::Waits);
+    let speech = text("start said", [x, below], small, shorten_speech(&request.label, 12));
+    let playhead = view.playhead.filter(|_| IS_BROWSER && request.status == RequestStatus::Pending);
     if let Some(playhead) = playhead {
         let (rect, number) = (NodeRef::default(), NodeRef::default());
-        grow(playhead, [&rect, &number], asked.clone(), *plan, view.longest);
+        grow(playhead, [&rect, &number], request.clone(), *geometry, view.longest);
         return html! {
             <g key="waits" {class}>
                 { bar(rect) }
@@ -245,9 +247,9 @@ fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
             </g>
         };
     }
-    let crack = match asked.feeling {
-        Feeling::Unanswered => {
-            html! { <path class="crack" d={crack([x + length, y + height / 2], plan.is_small)} /> }
+    let crack = match request.status {
+        RequestStatus::Failed => {
+            html! { <path class="crack" d={crack([x + length, y + height / 2], geometry.is_small)} /> }
         }
         _ => Html::default(),
     };
@@ -262,13 +264,13 @@ fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
 }
 
 /// Lets a bar and its number grow while the run plays.
-fn grow(playhead: &Playhead, [rect, number]: [&NodeRef; 2], asked: Asked, plan: Plan, longest: Tick) {
+fn grow(playhead: &Playhead, [rect, number]: [&NodeRef; 2], request: RequestView, geometry: Geometry, longest: Tick) {
     let (rect, number) = (rect.clone(), number.clone());
-    playhead.watch(move |at, _| {
-        let waited = asked.waited(at);
+    playhead.on_frame(move |at, _| {
+        let waited = request.waited(at);
         if let Some(rect) = rect.cast::<Element>() {
             // Fails for names that no attribute can have.
-            let _ = rect.set_attribute("width", &plan.length(waited, longest).to_string());
+            let _ = rect.set_attribute("width", &geometry.length(waited, longest).to_string());
         }
         if let Some(number) = number.get() {
             number.set_text_content(Some(&strings::ms(waited)));
@@ -286,21 +288,21 @@ fn crack([x, y]: [i32; 2], is_small: bool) -> String {
 }
 
 /// Renders a replica with its stored values. A leader has a double border.
-fn machine_of(plan: &Plan, id: u8, server: &Server, desk: &Desk) -> Html {
-    let (pick, class, side) = desk.standing(Endpoint::Replica(id));
-    let ([x, y], [half_width, half_height]) = (plan.server, plan.half);
+fn render_replica(geometry: &Geometry, id: u8, server: &Server, controls: &ClusterControls) -> Html {
+    let (pick, class, side) = controls.node_attributes(Endpoint::Replica(id));
+    let ([x, y], [half_width, half_height]) = (geometry.server, geometry.half);
     let (left, top) = (x - half_width, y - half_height);
-    let around = if plan.is_small { 4 } else { 6 };
+    let around = if geometry.is_small { 4 } else { 6 };
     let leads = server.leads.then(|| {
         html! {
             <rect class="leads" x={(left - around).to_string()} y={(top - around).to_string()} rx="5"
                 width={(2 * (half_width + around)).to_string()} height={(2 * (half_height + around)).to_string()} />
         }
     });
-    let (size, name_at) = if plan.is_small { (19, [left + 13, y + 7]) } else { (24, [left + 15, y + 8]) };
-    let note = strings::trouble(server);
+    let (size, name_at) = if geometry.is_small { (19, [left + 13, y + 7]) } else { (24, [left + 15, y + 8]) };
+    let note = strings::fault(server);
     let is_note = !note.is_empty();
-    let note = match (plan.is_small, is_note) {
+    let note = match (geometry.is_small, is_note) {
         (true, true) => text("start note", [left + 24, y + 5], 12, note),
         (true, false) => Html::default(),
         (false, true) => text("note", [x, y + half_height + 20], 15, note),
@@ -308,14 +310,14 @@ fn machine_of(plan: &Plan, id: u8, server: &Server, desk: &Desk) -> Html {
     };
     html! {
         <g class={classes!("server", class, (!server.is_up).then_some("down"))} data-pick={pick}>
-            <title>{ strings::server(id, server) }</title>
+            <title>{ strings::describe_replica(id, server) }</title>
             { for leads }
             { machine([x, y], [2 * half_width, 2 * half_height]) }
-            { text("called", name_at, size, strings::letter(id)) }
+            { text("called", name_at, size, strings::replica_name(id)) }
             if server.is_up {
-                { shelf(plan, server, is_note) }
+                { render_values(geometry, server, is_note) }
             } else {
-                <path class="crack" d={crack([x + if plan.is_small { 26 } else { 8 }, y], plan.is_small)} />
+                <path class="crack" d={crack([x + if geometry.is_small { 26 } else { 8 }, y], geometry.is_small)} />
             }
             { note }
             { text("side", [left, top + 5], 17, side) }
@@ -324,37 +326,37 @@ fn machine_of(plan: &Plan, id: u8, server: &Server, desk: &Desk) -> Html {
 }
 
 /// Renders a replica's stored values as cards, with stale ones dashed.
-fn shelf(plan: &Plan, server: &Server, has_note: bool) -> Html {
-    let ([x, y], [half_width, _]) = (plan.server, plan.half);
+fn render_values(geometry: &Geometry, server: &Server, has_note: bool) -> Html {
+    let ([x, y], [half_width, _]) = (geometry.server, geometry.half);
     let right = x + half_width - 5;
-    if let [only] = server.held.as_slice()
+    if let [only] = server.values.as_slice()
         && only.text.chars().count() <= 2
     {
-        let size = if plan.is_small { 21 } else { 28 };
+        let size = if geometry.is_small { 21 } else { 28 };
         return card([right - size / 2 - 1, y], [size, size], size * 7 / 10, &only.text, only.is_old);
     }
     // One below the other; where there is little room, side by side.
-    let n = server.held.len().min(if plan.is_small && has_note { 1 } else { 3 }) as i32;
-    let longest = server.held.iter().map(|held| held.text.chars().count()).max().unwrap_or_default() as i32;
-    let (room, height, letters) = if plan.is_small { (80 / n.max(1) - 2, 19, 12) } else { (41, 18, 13) };
-    let width = (longest * letters / 2 + 7).min(room);
-    let card_at = |(nth, held): (i32, &Held)| {
-        let at = match plan.is_small {
+    let n = server.values.len().min(if geometry.is_small && has_note { 1 } else { 3 }) as i32;
+    let longest = server.values.iter().map(|held| held.text.chars().count()).max().unwrap_or_default() as i32;
+    let (room, height, font_size) = if geometry.is_small { (80 / n.max(1) - 2, 19, 12) } else { (41, 18, 13) };
+    let width = (longest * font_size / 2 + 7).min(room);
+    let card_at = |(nth, held): (i32, &ValueView)| {
+        let at = match geometry.is_small {
             true => [right - width / 2 - (n - 1 - nth) * (width + 2), y],
             false => [right - width / 2 + 1, y - (n - 1) * (height + 2) / 2 + nth * (height + 2)],
         };
-        html! { <g key={nth}>{ card(at, [width, height], letters, &held.text, held.is_old) }</g> }
+        html! { <g key={nth}>{ card(at, [width, height], font_size, &held.text, held.is_old) }</g> }
     };
-    html! { <>{ for (0..n).zip(&server.held).map(card_at) }</> }
+    html! { <>{ for (0..n).zip(&server.values).map(card_at) }</> }
 }
 
-fn card([x, y]: [i32; 2], [width, height]: [i32; 2], letters: i32, label: &str, is_old: bool) -> Html {
-    let n_max = (width / (letters / 2)).max(2) as usize;
+fn card([x, y]: [i32; 2], [width, height]: [i32; 2], font_size: i32, label: &str, is_old: bool) -> Html {
+    let n_max = (width / (font_size / 2)).max(2) as usize;
     html! {
         <g class={if is_old { "value old" } else { "value" }}>
             <rect x={(x - width / 2).to_string()} y={(y - height / 2).to_string()} width={width.to_string()}
                 height={height.to_string()} rx="3" />
-            { text("", [x, y + letters * 7 / 20], letters, fitting(label, "=", n_max)) }
+            { text("", [x, y + font_size * 7 / 20], font_size, shorten_after(label, "=", n_max)) }
         </g>
     }
 }

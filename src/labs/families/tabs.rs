@@ -8,105 +8,109 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::panels::{compared, in_their_labs, peers, settings, throughput, why};
+use super::panels::{comparison, differences, lab_links, reasons, settings, throughput};
 use super::run::{FAMILIES, FamiliesRun};
 use super::settings::FamiliesConfig;
 use super::strings;
 use super::svg::layout;
 use super::view::is_small;
 use crate::lab_kit::challenges::challenges;
-use crate::lab_kit::last_result::Newest;
+use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::comparison::{Named, healing, promises, seen};
-use crate::lab_kit::sim::replay::Scene;
+use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table};
+use crate::lab_kit::sim::replay::ReplayPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::platform::query_values::ours;
-use crate::ui::widgets::{hint, nothing};
-use crate::viz::cluster::controls::{Offer, Offers};
-use crate::viz::cluster::place_in;
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::widgets::{hint, placeholder};
+use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
+use crate::viz::cluster::selection_position_in;
 use crate::viz::playback::Playhead;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
-pub struct FamiliesVisit {
-    pub scene: Scene<FamiliesConfig>,
+pub struct FamiliesTabProps {
+    pub page: ReplayPage<FamiliesConfig>,
     pub run: Rc<FamiliesRun>,
 }
 
-impl FamiliesVisit {
-    fn of(scene: &Scene<FamiliesConfig>) -> FamiliesVisit {
-        let run = RUN.with(|newest| newest.of(&scene.config().scenario(), FamiliesRun::of));
-        FamiliesVisit { scene: scene.clone(), run }
+impl FamiliesTabProps {
+    fn new(page: &ReplayPage<FamiliesConfig>) -> FamiliesTabProps {
+        let run = LAST_RUN.with(|cache| cache.get_or_compute(&page.config().run_key(), FamiliesRun::compute));
+        FamiliesTabProps { page: page.clone(), run }
     }
 
     pub fn session(&self) -> &Session<FamiliesConfig> {
-        &self.scene.session
+        &self.page.session
     }
 
     pub fn playhead(&self) -> &Playhead {
-        &self.scene.playhead
+        &self.page.playhead
     }
 
-    pub fn named(&self) -> Vec<Named<'_>> {
-        FAMILIES.iter().zip(&self.run.sides).map(|(family, side)| (strings::family(*family), side)).collect()
+    pub fn named_stats(&self) -> Vec<NamedStats<'_>> {
+        FAMILIES.iter().zip(&self.run.sides).map(|(family, stats)| (strings::family(*family), stats)).collect()
     }
 }
 
 thread_local! {
-    static RUN: Newest<FamiliesConfig, FamiliesRun> = const { Newest::none() };
+    static LAST_RUN: LastResult<FamiliesConfig, FamiliesRun> = const { LastResult::new() };
 }
 
 /// Runs the property checks, so that the visualisation can mark lost writes. Renders nothing.
-pub fn judged(scene: &Scene<FamiliesConfig>) -> Html {
-    for system in scene.systems.iter() {
+pub fn run_checks(page: &ReplayPage<FamiliesConfig>) -> Html {
+    for system in page.systems.iter() {
         system.experiment.verdicts();
     }
-    nothing()
+    placeholder()
 }
 
-static PANELS: Panels<FamiliesVisit> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        drawer("drawer-compared", strings::COMPARED, results),
-        drawer("drawer-seen", labels::SEEN, answers),
-        drawer("drawer-why", strings::WHY, reasons),
-        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
+static TABS: TabSet<FamiliesTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        tab("drawer-compared", strings::COMPARED, results_tab),
+        tab("drawer-seen", labels::RESULTS, responses_tab),
+        tab("drawer-why", strings::REASONS, reasons_tab),
+        tab(SETTINGS_TAB, labels::SETTINGS, settings),
     ],
-    report: |of| strings::report(of.scene.config(), &of.run),
+    report: |props| strings::report(props.page.config(), &props.run),
 };
 
-pub fn drawers(scene: &Scene<FamiliesConfig>) -> Html {
-    scene.drawers(FamiliesVisit::of(scene), &PANELS)
+pub fn render_tabs(page: &ReplayPage<FamiliesConfig>) -> Html {
+    page.tabs(FamiliesTabProps::new(page), &TABS)
 }
 
-fn results(shown: &FamiliesVisit) -> Html {
-    html! { <div class="results-of-sides">{ compared(shown) }{ healing(&shown.named()) }</div> }
+fn results_tab(props: &FamiliesTabProps) -> Html {
+    html! { <div class="results-of-sides">{ comparison(props) }{ conflicts_panel(&props.named_stats()) }</div> }
 }
 
-fn answers(shown: &FamiliesVisit) -> Html {
-    let named = shown.named();
-    html! { <div class="panels">{ seen(&named, shown.playhead()) }{ promises(&named, shown.playhead()) }</div> }
+fn responses_tab(props: &FamiliesTabProps) -> Html {
+    let named = props.named_stats();
+    html! { <div class="panels">{ results_table(&named, props.playhead()) }{ verdict_table(&named, props.playhead()) }</div> }
 }
 
-fn reasons(shown: &FamiliesVisit) -> Html {
-    html! { <div class="panels">{ why(shown) }{ throughput(shown) }{ peers() }{ in_their_labs() }</div> }
+fn reasons_tab(props: &FamiliesTabProps) -> Html {
+    html! { <div class="panels">{ reasons(props) }{ throughput(props) }{ differences() }{ lab_links() }</div> }
 }
 
-fn marked(shown: &FamiliesVisit) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, &shown.session().config, &shown.run))
+fn render_challenges(props: &FamiliesTabProps) -> Html {
+    challenges(super::LAB.id, |name, value| condition(name, value, &props.session().config, &props.run))
 }
 
 /// Renders the menu of actions, which apply to all strategies at the playhead.
-pub fn deeds(scene: &Scene<FamiliesConfig>) -> Html {
-    let asks = [
-        Offer { label: strings::WRITE_X, key: ours("x"), action: None },
-        Offer { label: strings::READ_X, key: ours("x"), action: Some(Command::Read) },
-        Offer { label: strings::ADD_TEA, key: ours("cart"), action: Some(Command::Add(ours("tea"))) },
+pub fn action_menu(page: &ReplayPage<FamiliesConfig>) -> Html {
+    let operations = [
+        ClientOpButton { label: strings::WRITE_X, key: parse_builtin("x"), action: None },
+        ClientOpButton { label: strings::READ_X, key: parse_builtin("x"), action: Some(Command::Read) },
+        ClientOpButton {
+            label: strings::ADD_TEA,
+            key: parse_builtin("cart"),
+            action: Some(Command::Add(parse_builtin("tea"))),
+        },
     ];
-    let offers = Offers { asks: &asks, slow: Tick(200_000), skew_us: Some(-200_000) };
-    let Some(first) = scene.systems.first() else { return nothing() };
-    let layout = layout(first.film.recording().n_clients(), is_small(scene.frame.room));
-    let place = |chosen| place_in(&layout, &first.film, chosen, scene.playhead.at);
-    scene.deeds_at(&offers, &place, hint(strings::FORK_HINT))
+    let actions = MenuOptions { operations: &operations, slow: Tick(200_000), skew_us: Some(-200_000) };
+    let Some(first) = page.systems.first() else { return placeholder() };
+    let layout = layout(first.index.recording().n_clients(), is_small(page.layout.viewport));
+    let position = |selected| selection_position_in(&layout, &first.index, selected, page.playhead.at);
+    page.action_menu_at(&actions, &position, hint(strings::FORK_HINT))
 }

@@ -6,92 +6,100 @@ use yew::prelude::*;
 
 use super::run::FamiliesRun;
 use super::settings::FamiliesConfig;
-use super::snapshot::Moment;
+use super::snapshot::Snapshot;
 use super::strings;
-use super::svg::{self, View, layout, longest};
+use super::svg::{self, RenderOptions, layout, longest_wait};
 use super::tabs;
-use crate::lab_kit::layout::Page;
+use crate::lab_kit::layout::PageSlots;
 use crate::lab_kit::live;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::replay::{Scene, System, Visit, end, films, use_run, use_scene};
-use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::replay::{ReplayPage, ReplayProps, System, end, trace_indexes, use_lab_mode, use_replay_page};
+use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::strings as labels;
-use crate::platform::browser::IS_LIVE;
-use crate::ui::lazy::{later, use_later};
-use crate::ui::viewport::Room;
-use crate::ui::widgets::nothing;
-use crate::viz::cluster::{Cluster, animated, still_marks};
+use crate::platform::browser::IS_BROWSER;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::viewport::Viewport;
+use crate::ui::widgets::placeholder;
+use crate::viz::cluster::{ClusterView, animated, static_marks};
 
-type FamiliesScene = Scene<FamiliesConfig>;
+type FamiliesPage = ReplayPage<FamiliesConfig>;
 
-later! { static DEEDS: FamiliesScene = families_below::families_deeds(tabs::deeds); }
-later! { static JUDGED: FamiliesScene = families_below::families_judged(tabs::judged); }
-later! { static DRAWERS: FamiliesScene = families_below::families_drawers(tabs::drawers); }
+lazy_view! { static ACTION_MENU: FamiliesPage = families_below::families_deeds(tabs::action_menu); }
+lazy_view! { static CHECKS: FamiliesPage = families_below::families_judged(tabs::run_checks); }
+lazy_view! { static LAZY_TABS: FamiliesPage = families_below::families_drawers(tabs::render_tabs); }
 
-later! { static LIVING: Session<FamiliesConfig> = families_living::families_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<FamiliesConfig> = families_living::families_living(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn FamiliesLab() -> Html {
-    use_run(&LIVING, |session| html! { <Staged {session} /> })
+    use_lab_mode(&LIVE_VIEW, |session| html! { <ReplayView {session} /> })
 }
 
 #[component]
-fn Staged(Visit { session }: &Visit<FamiliesConfig>) -> Html {
-    let systems = use_memo(session.config.scenario(), |config| FamiliesRun::without_conflicts(config).systems(config));
-    let scene = use_scene(session, systems);
-    let (deeds, judged, drawers) = (use_later(&DEEDS), use_later(&JUDGED), use_later(&DRAWERS));
+fn ReplayView(ReplayProps { session }: &ReplayProps<FamiliesConfig>) -> Html {
+    let systems = use_memo(session.config.run_key(), |config| FamiliesRun::without_conflicts(config).systems(config));
+    let page = use_replay_page(session, systems);
+    let (action_menu, checks, tabs) = (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&CHECKS), use_lazy_idle(&LAZY_TABS));
     // Run the checks first, because the visualisation marks the violations they find.
-    let judged = judged.of(&scene);
-    let pictures = html! { <>{ pictures(&scene, deeds.of(&scene)) }{ judged }</> };
-    scene.view(Page {
+    let checks = checks.render(&page);
+    let pictures = html! { <>{ render_systems(&page, action_menu.render(&page)) }{ checks }</> };
+    page.view(PageSlots {
         class: "simulated families side-by-side",
-        names: [strings::STAGE, labels::BESIDE],
+        aria_labels: [strings::STAGE, labels::SIDE_PANEL],
         stage: pictures,
-        below: drawers.of(&scene),
-        ..Page::default()
+        below: tabs.render(&page),
+        ..PageSlots::default()
     })
 }
 
 /// Returns whether to use the compact layout, in which the data centres are side by side instead of stacked.
-pub fn is_small(room: Room) -> bool {
-    room.is_narrow || room.is_low
+pub fn is_small(viewport: Viewport) -> bool {
+    viewport.is_narrow || viewport.is_low
 }
 
 /// Renders the strategies side by side. Only the first has the action menu, but actions apply to all.
-fn pictures(scene: &FamiliesScene, menu: Html) -> Html {
-    let menus = std::iter::once(menu).chain(std::iter::repeat_with(nothing));
-    let longest = longest(&scene.systems);
-    let sides = scene.systems.iter().zip(menus);
+fn render_systems(page: &FamiliesPage, menu: Html) -> Html {
+    let menus = std::iter::once(menu).chain(std::iter::repeat_with(placeholder));
+    let longest = longest_wait(&page.systems);
+    let sides = page.systems.iter().zip(menus);
     html! {
         <div class="systems n3">
-            { for sides.map(|(system, menu)| picture(scene, system, longest, menu)) }
+            { for sides.map(|(system, menu)| render_system(page, system, longest, menu)) }
         </div>
     }
 }
 
-fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) -> Html {
-    let (playhead, desk) = (&scene.playhead, scene.desk(system));
-    let System { film, kinds, name, .. } = system;
-    let is_small = is_small(scene.frame.room);
+fn render_system(page: &FamiliesPage, system: &System, longest: Tick, menu: Html) -> Html {
+    let (playhead, controls) = (&page.playhead, page.controls(system));
+    let System { index: film, styles: kinds, name, .. } = system;
+    let is_small = is_small(page.layout.viewport);
     let layout = layout(film.recording().n_clients(), is_small);
-    let (moment, at) = (Moment::of(system, playhead.at), playhead.at);
-    let view = View { name, at, longest, is_small, desk: &desk, playhead: Some(playhead) };
-    let cluster = Cluster { film, kinds, holdings: &[], size: layout.size, wrong: &[], sites: None, label: name };
+    let (snapshot, at) = (Snapshot::new(system, playhead.at), playhead.at);
+    let options = RenderOptions { name, at, longest, is_small, desk: &controls, playhead: Some(playhead) };
+    let cluster = ClusterView {
+        index: film,
+        styles: kinds,
+        holdings: &[],
+        size: layout.size,
+        violating: &[],
+        sites: None,
+        label: name,
+    };
     // When prerendering, draw the messages into the SVG itself.
-    let marks = if IS_LIVE { nothing() } else { still_marks(film, kinds, &layout, at) };
-    let drawn = svg::picture(&moment, &view, marks);
+    let marks = if IS_BROWSER { placeholder() } else { static_marks(film, kinds, &layout, at) };
+    let svg = svg::render(&snapshot, &options, marks);
     html! {
         <section key={*name} class="system" aria-label={*name}>
             <h2>{ *name }</h2>
-            <div class="with-menu">{ animated(&cluster, &layout, playhead, &desk, drawn) }{ menu }</div>
+            <div class="with-menu">{ animated(&cluster, &layout, playhead, &controls, svg) }{ menu }</div>
         </section>
     }
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn still_picture(config: &FamiliesConfig, room: Room) -> Html {
-    let systems = FamiliesRun::of(config).systems(config);
-    let at = config.shown_at(end(&films(&systems)));
-    svg::beside_each_other(&systems, at, is_small(room))
+pub fn static_view(config: &FamiliesConfig, viewport: Viewport) -> Html {
+    let systems = FamiliesRun::compute(config).systems(config);
+    let at = config.initial_playhead(end(&trace_indexes(&systems)));
+    svg::render_all(&systems, at, is_small(viewport))
 }

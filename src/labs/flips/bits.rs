@@ -12,21 +12,21 @@ use crate::platform::browser;
 #[component]
 pub fn Bits(props: &BitsProps) -> Html {
     let session = &props.session;
-    let reached = use_state(|| 0_u32);
+    let focused = use_state(|| 0_u32);
     let n = N_BITS - 8 * u32::from(session.config.lost);
     let on_key = {
-        let reached = reached.clone();
+        let focused = focused.clone();
         Callback::from(move |event: KeyboardEvent| {
             let to = match event.key().as_str() {
-                "ArrowLeft" => reached.checked_sub(1),
-                "ArrowRight" => Some(*reached + 1),
-                "ArrowUp" => reached.checked_sub(8),
-                "ArrowDown" => Some(*reached + 8),
+                "ArrowLeft" => focused.checked_sub(1),
+                "ArrowRight" => Some(*focused + 1),
+                "ArrowUp" => focused.checked_sub(8),
+                "ArrowDown" => Some(*focused + 8),
                 _ => return,
             };
             event.prevent_default();
             if let Some(to) = to.filter(|to| *to < n) {
-                reached.set(to);
+                focused.set(to);
                 browser::focus(&format!("#bit-{to}"));
             }
         })
@@ -34,20 +34,20 @@ pub fn Bits(props: &BitsProps) -> Html {
     let bit = |number: u32| {
         let is_flipped = session.config.flips & mask(number) != 0;
         let onclick = {
-            let (session, reached) = (session.clone(), reached.clone());
+            let (session, focused) = (session.clone(), focused.clone());
             Callback::from(move |_: MouseEvent| {
-                reached.set(number);
+                focused.set(number);
                 session.change(false, move |config| config.flips ^= mask(number));
             })
         };
-        let tabindex = if number == (*reached).min(n - 1) { "0" } else { "-1" };
+        let tabindex = if number == (*focused).min(n - 1) { "0" } else { "-1" };
         html! {
             <button key={number} type="button" id={format!("bit-{number}")} {tabindex} {onclick}
                 aria-label={strings::bit(session.config.message, number)} aria-pressed={is_flipped.to_string()} />
         }
     };
     // Highlight the grid when a story step changes the bits, as for any other setting.
-    let is_marked = session.is_marked("flips").then_some("marked");
+    let is_marked = session.is_highlighted("flips").then_some("marked");
     html! {
         <>
             <div class={classes!("bit-keys", is_marked)} role="group" aria-label={strings::FLIPS_LABEL} aria-describedby="bit-keys-hint"

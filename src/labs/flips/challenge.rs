@@ -3,7 +3,7 @@
 
 use faultline_model::error_codes::{CheckOutcome, Code};
 
-use super::run::judge;
+use super::run::decode;
 use super::settings::FlipsConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
@@ -11,18 +11,18 @@ use crate::lab_kit::challenges::Condition;
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &FlipsConfig) -> Option<Condition> {
     let n_flips = config.arriving_flips().count_ones();
-    let all = |is_so: fn(CheckOutcome) -> bool, say: fn(&[Code]) -> String| {
-        let codes = strings::codes(value)?;
-        let is_met = codes.iter().all(|code| is_so(judge(config, *code).0));
-        Some((say(&codes), is_met))
+    let all = |predicate: fn(CheckOutcome) -> bool, describe: fn(&[Code]) -> String| {
+        let codes = strings::parse_codes(value)?;
+        let is_met = codes.iter().all(|code| predicate(decode(config, *code).0));
+        Some((describe(&codes), is_met))
     };
-    let (words, is_met) = match name {
-        "fooled" => all(CheckOutcome::is_fooled, strings::goal_fooled)?,
+    let (label, is_met) = match name {
+        "fooled" => all(CheckOutcome::is_silent_corruption, strings::goal_fooled)?,
         "repaired" => all(|outcome| outcome == CheckOutcome::Repaired, strings::goal_repaired)?,
-        "noticed" => all(|outcome| outcome == CheckOutcome::Noticed, strings::goal_noticed)?,
-        "flips_min" => value.parse().ok().map(|n| (strings::goal_least(n), n_flips >= n))?,
-        "flips_max" => value.parse().ok().map(|n| (strings::goal_most(n), n_flips <= n))?,
+        "noticed" => all(|outcome| outcome == CheckOutcome::Noticed, strings::goal_detected)?,
+        "flips_min" => value.parse().ok().map(|n| (strings::goal_min_flips(n), n_flips >= n))?,
+        "flips_max" => value.parse().ok().map(|n| (strings::goal_max_flips(n), n_flips <= n))?,
         _ => return None,
     };
-    Some(Condition { words, is_met: is_met && !config.is_long() })
+    Some(Condition { text: label, is_met: is_met && !config.is_long() })
 }

@@ -3,49 +3,49 @@
 use faultline_model::error_codes::{Code, N_BITS};
 use yew::prelude::*;
 
-use super::run::hidden;
+use super::run::undetected_error;
 use super::strings;
 use crate::viz::primitives::text;
 
 /// Geometry of the bit grid, in SVG units. `pitch` is the space per bit.
-struct Map {
+struct BitGrid {
     size: [i32; 2],
     top: i32,
     left: i32,
     pitch: [i32; 2],
-    type_size: i32,
+    font_size: i32,
 }
 
 /// Bits per row.
 const ROW: u32 = N_BITS;
 
 /// Renders a message of `length` bits.
-pub fn drawing(length: u32, is_narrow: bool) -> Html {
+pub fn render(length: u32, is_narrow: bool) -> Html {
     let n = length + Code::Crc.n_check();
     let n_rows = n.div_ceil(ROW) as i32;
-    let map = match is_narrow {
-        true => Map { size: [390, 480], top: 40, left: 35, pitch: [5, (370 / n_rows).min(6)], type_size: 13 },
-        false => Map { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], type_size: 20 },
+    let grid = match is_narrow {
+        true => BitGrid { size: [390, 480], top: 40, left: 35, pitch: [5, (370 / n_rows).min(6)], font_size: 13 },
+        false => BitGrid { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], font_size: 20 },
     };
-    let [width, height] = map.size;
-    let [shown, noticed, missed] = strings::long(length);
-    let hidden = hidden(length).unwrap_or_default();
-    let line = map.type_size * 4 / 3;
-    let below = map.top + map.pitch[1] * n_rows + line * 3 / 2;
+    let [width, height] = grid.size;
+    let [heading, detected, missed] = strings::crc_captions(length);
+    let pattern = undetected_error(length).unwrap_or_default();
+    let line = grid.font_size * 4 / 3;
+    let below = grid.top + grid.pitch[1] * n_rows + line * 3 / 2;
     html! {
-        <svg class="people-picture flips-picture" role="img" aria-label={format!("{shown}. {noticed} {missed}")}
+        <svg class="people-picture flips-picture" role="img" aria-label={format!("{heading}. {detected} {missed}")}
             viewBox={format!("0 0 {width} {height}")}>
-            { text("start soft", [map.left, map.top - line], map.type_size, shown) }
-            { map.bits("cells", 0, length) }
-            { map.bits("cells check", length, n) }
-            { for hidden.iter().map(|place| map.mark(n - 1 - place)) }
-            { text("start good", [map.left, below], map.type_size, noticed) }
-            { text("start bad", [map.left, below + line], map.type_size, missed) }
+            { text("start soft", [grid.left, grid.top - line], grid.font_size, heading) }
+            { grid.bits("cells", 0, length) }
+            { grid.bits("cells check", length, n) }
+            { for pattern.iter().map(|position| grid.mark(n - 1 - position)) }
+            { text("start good", [grid.left, below], grid.font_size, detected) }
+            { text("start bad", [grid.left, below + line], grid.font_size, missed) }
         </svg>
     }
 }
 
-impl Map {
+impl BitGrid {
     /// Renders the bits `from..to` as dashed lines, one per row.
     fn bits(&self, class: &'static str, from: u32, to: u32) -> Html {
         let [wide, high] = self.pitch;
@@ -70,6 +70,6 @@ impl Map {
     fn mark(&self, bit: u32) -> Html {
         let x = self.left + self.pitch[0] * (bit % ROW) as i32 + self.pitch[0] / 2;
         let [x, y] = [x, self.y(bit / ROW)].map(|n| n.to_string());
-        html! { <circle key={bit} class="flipped" cx={x} cy={y} r={(self.type_size / 3).to_string()} /> }
+        html! { <circle key={bit} class="flipped" cx={x} cy={y} r={(self.font_size / 3).to_string()} /> }
     }
 }

@@ -17,25 +17,25 @@ mod view;
 
 use yew::{Html, html};
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::FlipsConfig;
 
 const LAB: Lab = content::rows::FLIPS;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(FlipsConfig::SETTINGS) }>(FlipsConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(FlipsConfig::SETTINGS) }>(FlipsConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::FlipsLab /> },
     report,
     canonical: |query| FlipsConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "8fyvmh1"),
         ("flips=44", "gf5z45n"),
         ("flips=47-55", "kbj0b6r"),
@@ -46,28 +46,28 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = flips_picture::flips_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = flips_picture::flips_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = FlipsConfig::from_query(&shown.query).0;
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = FlipsConfig::from_query(&props.query).0;
     match config.is_long() {
-        true => crc_view::drawing(config.length, shown.room.is_narrow),
-        false => svg::drawing(&config, &run::judged(&config), shown.room.is_narrow),
+        true => crc_view::render(config.length, props.viewport.is_narrow),
+        false => svg::render(&config, &run::decode_all(&config), props.viewport.is_narrow),
     }
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::CONTROLS),
-    ("ways", strings::WAYS),
+    ("ways", strings::PATTERNS),
     ("long", strings::LONG),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = FlipsConfig::from_query(query);
-    Report { text: strings::report(&config), fingerprint: run::fingerprint(&config), notes }
+    let (config, warnings) = FlipsConfig::from_query(query);
+    Report { text: strings::report(&config), fingerprint: run::fingerprint(&config), warnings }
 }

@@ -3,8 +3,10 @@
 use faultline_model::error_codes::{N_BITS, N_CHARACTERS};
 
 use super::strings;
-use crate::lab_kit::setting::{Config, Control, Count, Setting, Text, Whole, keeps_trace, place, row};
-use crate::platform::query::shortened;
+use crate::lab_kit::setting::{
+    Config, Control, IntegerSetting, Setting, SliderSetting, TextSetting, fingerprint_field, lens, row,
+};
+use crate::platform::query::truncate;
 
 /// Length of the largest Ethernet payload, in bits.
 const LENGTH_MAX: u32 = 12_000;
@@ -47,10 +49,10 @@ impl Config for FlipsConfig {
         row(
             "message",
             strings::MESSAGE_LABEL,
-            &Text {
-                place: place!(message),
+            &TextSetting {
+                lens: lens!(message),
                 parse: parse_message,
-                show: show_message,
+                format: format_message,
                 control: Control::Text { chars_max: N_CHARACTERS },
             },
         )
@@ -58,14 +60,14 @@ impl Config for FlipsConfig {
         row(
             "flips",
             strings::FLIPS_LABEL,
-            &Text { place: place!(flips), parse: parse_flips, show: show_flips, control: Control::Elsewhere },
+            &TextSetting { lens: lens!(flips), parse: parse_flips, format: format_flips, control: Control::Hidden },
         ),
-        row("lost", strings::LOST_LABEL, &Count { place: place!(lost), min: 0, max: |_| 5 }),
+        row("lost", strings::LOST_LABEL, &SliderSetting { lens: lens!(lost), min: 0, max: |_| 5 }),
         row(
             "length",
             strings::LENGTH_LABEL,
-            &Whole {
-                place: place!(length),
+            &IntegerSetting {
+                lens: lens!(length),
                 min: N_BITS,
                 max: LENGTH_MAX,
                 stops: &[N_BITS, 268, 269, 1_000, 2_974, 2_975, LENGTH_MAX],
@@ -73,25 +75,26 @@ impl Config for FlipsConfig {
         ),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 fn parse_message(text: &str) -> Result<u64, String> {
     let text = text.trim();
-    let is_good = !text.is_empty() && text.len() <= N_CHARACTERS as usize && text.bytes().all(|byte| is_shown(&byte));
+    let is_good =
+        !text.is_empty() && text.len() <= N_CHARACTERS as usize && text.bytes().all(|byte| is_printable(&byte));
     if !is_good {
-        return Err(format!("expected 1 to 8 English letters, digits or signs, not `{}`", shortened(text)));
+        return Err(format!("expected 1 to 8 English letters, digits or signs, not `{}`", truncate(text)));
     }
     let bytes = text.bytes().chain(std::iter::repeat(b' ')).take(N_CHARACTERS as usize);
     Ok(bytes.fold(0, |message, byte| message << 8 | u64::from(byte)))
 }
 
 /// Returns whether a byte is printable ASCII, including the space.
-pub fn is_shown(byte: &u8) -> bool {
+pub fn is_printable(byte: &u8) -> bool {
     (b' '..=b'~').contains(byte)
 }
 
-fn show_message(message: &u64) -> String {
+fn format_message(message: &u64) -> String {
     String::from_utf8_lossy(&message.to_be_bytes()).trim_end().to_owned()
 }
 
@@ -103,11 +106,11 @@ fn parse_flips(text: &str) -> Result<u64, String> {
     };
     let mut numbers = text.split('-').filter(|_| !text.is_empty());
     numbers.try_fold(0, add).ok_or_else(|| {
-        format!("expected numbers of bits from 0 to 63, each once, such as `47-55`, not `{}`", shortened(text))
+        format!("expected numbers of bits from 0 to 63, each once, such as `47-55`, not `{}`", truncate(text))
     })
 }
 
-fn show_flips(flips: &u64) -> String {
+fn format_flips(flips: &u64) -> String {
     let numbers = (0..N_BITS).filter(|number| flips & mask(*number) != 0);
     numbers.map(|number| number.to_string()).collect::<Vec<_>>().join("-")
 }
@@ -125,7 +128,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_what_differs_and_bad_values_are_named() {
+    fn query_is_canonicalised_and_invalid_values_are_reported() {
         testing::check::<FlipsConfig>(
             "message=Pay $100&flips=55-47&lost=0&length=64",
             expect![[r#"
@@ -146,10 +149,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((message|flips|lost|length|trace)=[a-zA-Z0-9 $-]{0,9}&?){0,8}"
         ) {
-            testing::survives_its_link::<FlipsConfig>(&query)?;
+            testing::assert_query_round_trip::<FlipsConfig>(&query)?;
         }
     }
 }

@@ -1,11 +1,11 @@
 //! UI strings and text report of the error-codes lab.
 
 use faultline_model::error_codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
-use faultline_model::maths::codes::Part;
+use faultline_model::maths::codes::Fraction;
 
-use super::run::{Judged, hidden, judged};
-use super::settings::{FlipsConfig, is_shown};
-use crate::ui::format::{fixed, grouped};
+use super::run::{CodeResult, decode_all, undetected_error};
+use super::settings::{FlipsConfig, is_printable};
+use crate::ui::format::{fixed, format_thousands};
 
 pub const STAGE: &str = "What arrives";
 pub const CONTROLS: &str = "Story and verdicts";
@@ -16,10 +16,10 @@ pub const ARRIVES: &str = "Arrives";
 pub const READS: &str = "The bank reads";
 pub const FOOLED: &str = "Fooled in";
 pub const ASKS: &str = "asks again";
-pub const WAYS: &str = "All ways";
-pub const WAYS_HINT: &str = "What comes of all ways to change as many bits, check bits included. A range is the 95 % \
+pub const PATTERNS: &str = "All ways";
+pub const PATTERNS_HINT: &str = "What comes of all ways to change as many bits, check bits included. A range is the 95 % \
     interval of 10,000 random ways; everything else is exact.";
-pub const WAYS_HEAD: [&str; 5] = ["Check", "Extra bits", "Repaired", "Noticed", "Fooled"];
+pub const PATTERNS_HEAD: [&str; 5] = ["Check", "Extra bits", "Repaired", "Noticed", "Fooled"];
 pub const LONG: &str = "Long messages";
 pub const LONG_HINT: &str = "The longest message, in bits, in which the checksum notices every change of so many bits. \
     CRC-32 protects Ethernet and zip files, CRC-32C the file systems ext4 and Btrfs.";
@@ -56,7 +56,7 @@ pub fn verdict(outcome: CheckOutcome) -> &'static str {
 
 /// Converts a byte for display. Flipped bits often make it unprintable, in which case it becomes a dot.
 pub fn character(byte: u8) -> char {
-    if is_shown(&byte) { char::from(byte) } else { '·' }
+    if is_printable(&byte) { char::from(byte) } else { '·' }
 }
 
 /// Formats a single character, making a space visible.
@@ -78,12 +78,12 @@ pub fn arriving(config: &FlipsConfig) -> String {
 }
 
 /// Formats a share of all error patterns: `76.0 %` if exact, or a confidence interval if sampled.
-pub fn part(part: Part) -> String {
+pub fn rate(rate: Fraction) -> String {
     let percent = |share: f64, decimals| fixed(share * 100.0, decimals);
-    match part {
-        Part::Exact(share) if share == 0.0 || share == 1.0 => format!("{} %", percent(share, 0)),
-        Part::Exact(share) => format!("{} %", percent(share, 1)),
-        Part::Sampled(sample) => {
+    match rate {
+        Fraction::Exact(share) if share == 0.0 || share == 1.0 => format!("{} %", percent(share, 0)),
+        Fraction::Exact(share) => format!("{} %", percent(share, 1)),
+        Fraction::Sampled(sample) => {
             let (low, high) = sample.interval95();
             format!("{}–{} %", percent(low.up, 2), percent(high.up, 2))
         }
@@ -92,16 +92,16 @@ pub fn part(part: Part) -> String {
 
 /// Formats a number of bits: `1 bit`, `2 bits`.
 pub fn bits(n: u32) -> String {
-    format!("{} bit{}", grouped(n.into()), if n == 1 { "" } else { "s" })
+    format!("{} bit{}", format_thousands(n.into()), if n == 1 { "" } else { "s" })
 }
 
 /// Returns the caption of the rates beside the verdicts.
-pub fn ways(config: &FlipsConfig) -> String {
+pub fn rates_caption(config: &FlipsConfig) -> String {
     format!("of all ways to change {}", bits(config.arriving_flips().count_ones()))
 }
 
 /// Prefixes a verdict with a symbol that shows whether it is correct.
-pub fn signed(outcome: CheckOutcome) -> String {
+pub fn verdict_with_symbol(outcome: CheckOutcome) -> String {
     let sign = match outcome {
         CheckOutcome::Unchanged | CheckOutcome::Repaired => '✓',
         CheckOutcome::Noticed => '!',
@@ -111,15 +111,15 @@ pub fn signed(outcome: CheckOutcome) -> String {
 }
 
 /// Describes a code's verdict and the message that the receiver accepts.
-pub fn line(judged: &Judged) -> String {
-    let trusted =
-        judged.trusted.map_or_else(|| "asks Ana again".to_owned(), |text| format!("reads “{}”", message(text)));
-    format!("{}: {}, the bank {trusted}", code(judged.code), verdict(judged.outcome))
+pub fn line(result: &CodeResult) -> String {
+    let accepted =
+        result.accepted.map_or_else(|| "asks Ana again".to_owned(), |text| format!("reads “{}”", message(text)));
+    format!("{}: {}, the bank {accepted}", code(result.code), verdict(result.outcome))
 }
 
 /// Summarises how many codes were fooled.
-pub fn summary(all: &[Judged]) -> String {
-    let n = all.iter().filter(|judged| judged.outcome.is_fooled()).count();
+pub fn summary(all: &[CodeResult]) -> String {
+    let n = all.iter().filter(|result| result.outcome.is_silent_corruption()).count();
     match n {
         0 => "No check is fooled".to_owned(),
         n => format!("{n} of {} checks fooled", all.len()),
@@ -127,7 +127,7 @@ pub fn summary(all: &[Judged]) -> String {
 }
 
 /// Describes the visualisation for screen readers.
-pub fn picture(config: &FlipsConfig, all: &[Judged]) -> String {
+pub fn describe(config: &FlipsConfig, all: &[CodeResult]) -> String {
     let sent = message(config.message);
     let lines = all.iter().map(line).collect::<Vec<_>>().join(". ");
     format!("Ana sends “{sent}”, and “{}” arrives. {lines}.", arriving(config))
@@ -135,34 +135,34 @@ pub fn picture(config: &FlipsConfig, all: &[Judged]) -> String {
 
 /// Returns the captions of the CRC-32 view: its heading, the errors that are always detected, and the one that is
 /// missed.
-pub fn long(length: u32) -> [String; 3] {
-    let noticed = |n| format!("CRC-32 notices every change of up to {}.", bits(n));
-    let [noticed, hidden] = match hidden(length) {
-        Some(places) => {
-            let n = places.len() as u32;
-            [noticed(n - 1), format!("But it misses these {n} changed bits.")]
+pub fn crc_captions(length: u32) -> [String; 3] {
+    let detected = |n| format!("CRC-32 notices every change of up to {}.", bits(n));
+    let [detected, missed] = match undetected_error(length) {
+        Some(positions) => {
+            let n = positions.len() as u32;
+            [detected(n - 1), format!("But it misses these {n} changed bits.")]
         }
-        None => [noticed(5), String::new()],
+        None => [detected(5), String::new()],
     };
-    [format!("A message of {}, and its CRC-32", bits(length)), noticed, hidden]
+    [format!("A message of {}, and its CRC-32", bits(length)), detected, missed]
 }
 
 /// Formats the maximum message length that a checksum protects.
 pub fn up_to(length: Option<u32>) -> String {
-    length.map_or_else(|| "any length".to_owned(), |length| grouped(length.into()))
+    length.map_or_else(|| "any length".to_owned(), |length| format_thousands(length.into()))
 }
 
 /// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
 pub fn report(config: &FlipsConfig) -> String {
     if config.is_long() {
-        return long(config.length).join("\n").trim_end().to_owned();
+        return crc_captions(config.length).join("\n").trim_end().to_owned();
     }
-    let all = judged(config);
+    let all = decode_all(config);
     let mut lines = vec![format!("Sent: {}", message(config.message)), format!("Arrives: {}", arriving(config))];
     lines.extend(all.iter().map(line));
-    let fooled = |judged: &Judged| Some(format!("{}: {}", code(judged.code), part(judged.parts?.fooled)));
-    if all.iter().any(|judged| judged.parts.is_some()) {
-        lines.push(format!("{FOOLED} … {}:", ways(config)));
+    let fooled = |result: &CodeResult| Some(format!("{}: {}", code(result.code), rate(result.rates?.fooled)));
+    if all.iter().any(|result| result.rates.is_some()) {
+        lines.push(format!("{FOOLED} … {}:", rates_caption(config)));
         lines.extend(all.iter().filter_map(fooled));
     }
     lines.join("\n")
@@ -177,27 +177,27 @@ pub fn goal_repaired(codes: &[Code]) -> String {
     format!("Repaired by: {}", names(codes))
 }
 
-pub fn goal_noticed(codes: &[Code]) -> String {
+pub fn goal_detected(codes: &[Code]) -> String {
     format!("Noticed, but not repaired, by: {}", names(codes))
 }
 
-pub fn goal_least(n: u32) -> String {
+pub fn goal_min_flips(n: u32) -> String {
     format!("Changed bits: at least {n}")
 }
 
-pub fn goal_most(n: u32) -> String {
+pub fn goal_max_flips(n: u32) -> String {
     format!("Changed bits: at most {n}")
 }
 
 fn names(codes: &[Code]) -> String {
-    codes.iter().map(|of| code(*of)).collect::<Vec<_>>().join(", ")
+    codes.iter().map(|other| code(*other)).collect::<Vec<_>>().join(", ")
 }
 
 /// Parses the code names in a challenge condition: `parity sum`.
-pub fn codes(words: &str) -> Option<Vec<Code>> {
-    const WORDS: [&str; 5] = ["parity", "sum", "crc", "ecc", "reed-solomon"];
-    let code = |word: &str| WORDS.iter().position(|of| *of == word).map(|at| CODES[at]);
-    words.split(' ').map(code).collect()
+pub fn parse_codes(keys: &str) -> Option<Vec<Code>> {
+    const KEYS: [&str; 5] = ["parity", "sum", "crc", "ecc", "reed-solomon"];
+    let code = |key: &str| KEYS.iter().position(|other| *other == key).map(|at| CODES[at]);
+    keys.split(' ').map(code).collect()
 }
 
 /// Returns a bit's accessible name: `Bit 4 of character 6, “1”`.

@@ -4,23 +4,23 @@
 //! outlined.
 
 use faultline_model::error_codes::{CheckOutcome, N_CHARACTERS};
-use faultline_model::maths::codes::Part;
+use faultline_model::maths::codes::Fraction;
 use yew::prelude::*;
 
-use super::run::Judged;
+use super::run::CodeResult;
 use super::settings::{FlipsConfig, mask};
 use super::strings;
 use crate::viz::primitives::text;
 
 /// Dimensions of one layout, in SVG units.
-struct Frame {
+struct Geometry {
     size: [i32; 2],
     /// Origin of the bit grid. `pitch` is the distance between bits. `flips.css` overlays the buttons at the same
     /// positions, as fractions of `size`.
     bits: [i32; 2],
     pitch: [i32; 2],
     /// X coordinates of the sent and the received characters.
-    letters: [i32; 2],
+    characters: [i32; 2],
     /// Left and right edge of the list of codes, and the y coordinate of its first row.
     checks: [i32; 3],
     check_pitch: i32,
@@ -33,14 +33,14 @@ struct Frame {
     /// Vertical offset of the bar below a code.
     bar: i32,
     /// Font sizes of headings and rates, names and cards, verdicts, and bits.
-    type_sizes: [i32; 4],
+    font_sizes: [i32; 4],
 }
 
-const WIDE: Frame = Frame {
+const WIDE: Geometry = Geometry {
     size: [900, 560],
     bits: [63, 42],
     pitch: [45, 63],
-    letters: [34, 450],
+    characters: [34, 450],
     checks: [506, 884, 88],
     check_pitch: 100,
     name: [0, -10],
@@ -48,13 +48,13 @@ const WIDE: Frame = Frame {
     card: 749,
     card_size: [90, 38],
     bar: 34,
-    type_sizes: [16, 18, 19, 20],
+    font_sizes: [16, 18, 19, 20],
 };
-const NARROW: Frame = Frame {
+const NARROW: Geometry = Geometry {
     size: [390, 480],
     bits: [39, 24],
     pitch: [39, 30],
-    letters: [19, 368],
+    characters: [19, 368],
     checks: [8, 384, 312],
     check_pitch: 34,
     name: [0, 4],
@@ -62,19 +62,19 @@ const NARROW: Frame = Frame {
     card: 269,
     card_size: [70, 22],
     bar: 15,
-    type_sizes: [13, 13, 13, 15],
+    font_sizes: [13, 13, 13, 15],
 };
 
 /// Renders the message and the codes' results.
-pub fn drawing(config: &FlipsConfig, judged: &[Judged], is_narrow: bool) -> Html {
-    let frame = if is_narrow { &NARROW } else { &WIDE };
-    let [width, height] = frame.size;
+pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool) -> Html {
+    let geometry = if is_narrow { &NARROW } else { &WIDE };
+    let [width, height] = geometry.size;
     html! {
-        <svg class="people-picture flips-picture" role="img" aria-label={strings::picture(config, judged)}
+        <svg class="people-picture flips-picture" role="img" aria-label={strings::describe(config, results)}
             viewBox={format!("0 0 {width} {height}")}>
-            { frame.heads(config) }
-            { for (0..N_CHARACTERS).map(|at| frame.character(config, at)) }
-            { for judged.iter().enumerate().map(|(at, judged)| frame.check(judged, at)) }
+            { geometry.headings(config) }
+            { for (0..N_CHARACTERS).map(|at| geometry.character(config, at)) }
+            { for results.iter().enumerate().map(|(at, judged)| geometry.code_row(judged, at)) }
         </svg>
     }
 }
@@ -84,23 +84,23 @@ fn rect(class: &'static str, [x, y]: [i32; 2], [width, height]: [i32; 2]) -> Htm
     html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
 }
 
-impl Frame {
-    fn heads(&self, config: &FlipsConfig) -> Html {
-        let (size, above) = (self.type_sizes[0], self.bits[1] - self.type_sizes[0] / 2);
+impl Geometry {
+    fn headings(&self, config: &FlipsConfig) -> Html {
+        let (size, above) = (self.font_sizes[0], self.bits[1] - self.font_sizes[0] / 2);
         let [_, right, first] = self.checks;
         let above_checks = first - self.check_pitch / 2 - if self.is_wide() { 0 } else { 4 };
         let fooled = || {
             html! {
                 <>
                     { text("end soft", [right, above_checks], size, strings::FOOLED) }
-                    { text("end soft", [right, self.size[1] - 6], size, strings::ways(config)) }
+                    { text("end soft", [right, self.size[1] - 6], size, strings::rates_caption(config)) }
                 </>
             }
         };
         html! {
             <>
-                { text("soft", [self.letters[0], above], size, strings::SENT) }
-                { text("soft", [self.letters[1], above], size, strings::ARRIVES) }
+                { text("soft", [self.characters[0], above], size, strings::SENT) }
+                { text("soft", [self.characters[1], above], size, strings::ARRIVES) }
                 { text("soft", [self.card, above_checks], size, strings::READS) }
                 { if config.arriving_flips() == 0 { Html::default() } else { fooled() } }
             </>
@@ -117,7 +117,7 @@ impl Frame {
         let arrives = (config.message ^ config.flips).to_be_bytes()[at as usize];
         let is_lost = at + u32::from(config.lost) >= N_CHARACTERS;
         let y = self.bits[1] + self.pitch[1] * at as i32 + self.pitch[1] / 2;
-        let size = self.type_sizes[2] + 4;
+        let size = self.font_sizes[2] + 4;
         let (class, arriving) = match arrives {
             _ if is_lost => ("bad", "?".to_owned()),
             same if same == sent => ("", strings::letter(same)),
@@ -126,9 +126,9 @@ impl Frame {
         let letter = |class, x, glyph| text(class, [x, y + size / 3], size, glyph);
         html! {
             <g key={at}>
-                { letter("", self.letters[0], strings::letter(sent)) }
+                { letter("", self.characters[0], strings::letter(sent)) }
                 { for (8 * at..8 * at + 8).map(|bit| self.bit(config, bit, y, is_lost)) }
-                { letter(class, self.letters[1], arriving) }
+                { letter(class, self.characters[1], arriving) }
             </g>
         }
     }
@@ -144,7 +144,7 @@ impl Frame {
         };
         let [width, height] = [self.pitch[0] - 5, (self.pitch[1] - 5).min(self.pitch[0])];
         let x = self.bits[0] + self.pitch[0] * (number % 8) as i32 + self.pitch[0] / 2;
-        let size = self.type_sizes[3];
+        let size = self.font_sizes[3];
         html! {
             <g key={number} {class}>
                 { rect("", [x - width / 2, y - height / 2], [width, height]) }
@@ -154,34 +154,34 @@ impl Frame {
     }
 
     /// Renders a code's verdict, the accepted message and the rate of undetected errors.
-    fn check(&self, judged: &Judged, at: usize) -> Html {
+    fn code_row(&self, result: &CodeResult, at: usize) -> Html {
         let [left, right, first] = self.checks;
         let y = first + self.check_pitch * at as i32;
-        let [heads, names, verdicts, _] = self.type_sizes;
-        let class = match judged.outcome {
+        let [heads, names, verdicts, _] = self.font_sizes;
+        let class = match result.outcome {
             CheckOutcome::Unchanged | CheckOutcome::Repaired => "start good",
             CheckOutcome::Noticed => "start",
             CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "start bad",
         };
         let place = |[dx, dy]: [i32; 2]| [left + dx, y + dy];
-        let fooled = judged.parts.map(|parts| {
-            let share = match parts.fooled {
-                Part::Exact(share) => share,
-                Part::Sampled(sample) => sample.value().up,
+        let fooled = result.rates.map(|rates| {
+            let share = match rates.fooled {
+                Fraction::Exact(share) => share,
+                Fraction::Sampled(sample) => sample.value().up,
             };
             let length = (f64::from(right - left) * share) as i32;
             html! {
                 <>
-                    { text("end", [right, y + names / 3], heads, strings::part(parts.fooled)) }
+                    { text("end", [right, y + names / 3], heads, strings::rate(rates.fooled)) }
                     { rect("fooled", [left, y + self.bar - 1], [length, if self.is_wide() { 5 } else { 3 }]) }
                 </>
             }
         });
         html! {
             <g key={at}>
-                { text("start", place(self.name), names, strings::code(judged.code)) }
-                { text(class, place(self.verdict), verdicts, strings::signed(judged.outcome)) }
-                { self.card(judged, y) }
+                { text("start", place(self.name), names, strings::code(result.code)) }
+                { text(class, place(self.verdict), verdicts, strings::verdict_with_symbol(result.outcome)) }
+                { self.card(result, y) }
                 <path class="track" d={format!("M{left} {}H{right}", y + self.bar)} />
                 { fooled.unwrap_or_default() }
             </g>
@@ -189,14 +189,14 @@ impl Frame {
     }
 
     /// Renders the message that the receiver accepts, or its request to resend.
-    fn card(&self, judged: &Judged, y: i32) -> Html {
+    fn card(&self, result: &CodeResult, y: i32) -> Html {
         let [width, height] = self.card_size;
-        let (class, verdict) = match judged.trusted {
+        let (class, verdict) = match result.accepted {
             None => ("asks", strings::ASKS.to_owned()),
-            Some(message) if judged.outcome.is_fooled() => ("wrong", strings::message(message)),
+            Some(message) if result.outcome.is_silent_corruption() => ("wrong", strings::message(message)),
             Some(message) => ("value", strings::message(message)),
         };
-        let size = self.type_sizes[if judged.trusted.is_some() { 1 } else { 0 }];
+        let size = self.font_sizes[if result.accepted.is_some() { 1 } else { 0 }];
         html! {
             <g {class}>
                 { rect("", [self.card - width / 2, y - height / 2], [width, height]) }

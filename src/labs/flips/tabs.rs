@@ -5,68 +5,76 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::run::{HIDDEN, Judged, fingerprint, longest};
+use super::run::{CodeResult, ERROR_WEIGHTS, fingerprint, max_protected_lengths};
 use super::settings::FlipsConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{fields, session_tools};
-use crate::lab_kit::layout::Frame;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, nothing, panel};
+use crate::ui::widgets::{hint, panel, placeholder};
 
-const LONG_DRAWER: &str = "drawer-long";
+const LONG_MESSAGES_TAB: &str = "drawer-long";
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
-pub struct FlipsVisit {
+pub struct FlipsTabProps {
     pub session: Session<FlipsConfig>,
-    pub judged: Rc<Vec<Judged>>,
-    pub frame: Frame,
+    pub results: Rc<Vec<CodeResult>>,
+    pub layout: LabLayout,
 }
 
-static PANELS: Panels<FlipsVisit> = Panels {
-    drawers: &[
-        challenges_drawer(|of| challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config))),
-        drawer("drawer-ways", strings::WAYS, |of| ways(&of.judged)),
-        drawer(LONG_DRAWER, strings::LONG, |of| long(of.frame.has_open(LONG_DRAWER))),
-        drawer(SETTINGS_DRAWER, strings::SETTINGS, |of| settings(&of.session)),
+static TABS: TabSet<FlipsTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(|props| challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))),
+        tab("drawer-ways", strings::PATTERNS, |props| patterns_tab(&props.results)),
+        tab(LONG_MESSAGES_TAB, strings::LONG, |props| long_messages_tab(props.layout.is_open(LONG_MESSAGES_TAB))),
+        tab(SETTINGS_TAB, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
-    report: |of| strings::report(&of.session.config),
+    report: |props| strings::report(&props.session.config),
 };
 
-pub fn drawers(of: &FlipsVisit) -> Html {
-    of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| {
-        of.session.config.to_signed_query(&fingerprint(&of.session.config))
+pub fn render_tabs(props: &FlipsTabProps) -> Html {
+    props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {
+        props.session.config.to_permalink_query(&fingerprint(&props.session.config))
     })
 }
 
 /// Renders each code's outcomes over all error patterns with the current number of flipped bits.
-fn ways(all: &[Judged]) -> Html {
-    let line = |judged: &Judged| {
-        let parts = judged.parts.map(|parts| [parts.repaired, parts.noticed, parts.fooled].map(strings::part));
-        let cells = std::iter::once(judged.code.n_check().to_string()).chain(parts.unwrap_or_default());
-        row(strings::code(judged.code), cells.collect())
+fn patterns_tab(all: &[CodeResult]) -> Html {
+    let line = |result: &CodeResult| {
+        let rates = result.rates.map(|rates| [rates.repaired, rates.noticed, rates.fooled].map(strings::rate));
+        let cells = std::iter::once(result.code.n_check().to_string()).chain(rates.unwrap_or_default());
+        row(strings::code(result.code), cells.collect())
     };
     let rows = all.iter().map(line).collect();
-    panel("ways", strings::WAYS, vec![hint(strings::WAYS_HINT), table(strings::WAYS, &head(&strings::WAYS_HEAD), rows)])
+    panel(
+        "ways",
+        strings::PATTERNS,
+        vec![hint(strings::PATTERNS_HINT), table(strings::PATTERNS, &head(&strings::PATTERNS_HEAD), rows)],
+    )
 }
 
 /// Renders the maximum message length that each CRC protects. The search is slow, so it only runs while the tab is
 /// open.
-fn long(is_open: bool) -> Html {
+fn long_messages_tab(is_open: bool) -> Html {
     let figures = || {
         let line = |(n_flips, lengths): (u32, &[Option<u32>; 2])| {
             row(n_flips.to_string(), lengths.iter().map(|length| strings::up_to(*length)).collect())
         };
-        table(strings::LONG, &head(&strings::LONG_HEAD), HIDDEN.into_iter().zip(longest()).map(line).collect())
+        table(
+            strings::LONG,
+            &head(&strings::LONG_HEAD),
+            ERROR_WEIGHTS.into_iter().zip(max_protected_lengths()).map(line).collect(),
+        )
     };
-    panel("long", strings::LONG, vec![hint(strings::LONG_HINT), if is_open { figures() } else { nothing() }])
+    panel("long", strings::LONG, vec![hint(strings::LONG_HINT), if is_open { figures() } else { placeholder() }])
 }
 
-fn settings(session: &Session<FlipsConfig>) -> Html {
+fn settings_tab(session: &Session<FlipsConfig>) -> Html {
     html! {
         <div class="panel">
             { fields(session, "many", &["message", "lost", "length"]) }

@@ -4,59 +4,59 @@
 use yew::prelude::*;
 
 use super::bits::Bits;
-use super::run::{Judged, fingerprint, judged};
+use super::run::{CodeResult, decode_all, fingerprint};
 use super::settings::FlipsConfig;
-use super::svg::drawing;
-use super::tabs::{self, FlipsVisit};
+use super::svg::render;
+use super::tabs::{self, FlipsTabProps};
 use super::{crc_view, strings};
 use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::ui::lazy::{later, use_later};
-use crate::ui::widgets::{changing, tool};
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::widgets::{dynamic_text, tool_button};
 
-later! { static DRAWERS: FlipsVisit = flips_below::flips_drawers(tabs::drawers); }
+lazy_view! { static LAZY_TABS: FlipsTabProps = flips_below::flips_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn FlipsLab() -> Html {
     let session = use_session::<FlipsConfig>();
-    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     let story = use_story(&session);
     let config = &session.config;
-    let judged = use_memo(config.clone(), judged);
-    let visit = FlipsVisit { session: session.clone(), judged: judged.clone(), frame: frame.clone() };
+    let results = use_memo(config.clone(), decode_all);
+    let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
     let picture = if config.is_long() {
-        crc_view::drawing(config.length, frame.room.is_narrow)
+        crc_view::render(config.length, layout.viewport.is_narrow)
     } else {
-        html! { <>{ drawing(config, &judged, frame.room.is_narrow) }<Bits session={session.clone()} /></> }
+        html! { <>{ render(config, &results, layout.viewport.is_narrow) }<Bits session={session.clone()} /></> }
     };
     let stage = html! { <div class="squared"><div class="with-bits">{ picture }</div></div> };
-    let controls = if config.is_long() { field(&session, "length") } else { verdicts(&session, &judged) };
-    let page = Page {
+    let controls = if config.is_long() { field(&session, "length") } else { verdicts(&session, &results) };
+    let page = PageSlots {
         class: "flips simulated",
-        names: [strings::STAGE, strings::CONTROLS],
-        story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
+        aria_labels: [strings::STAGE, strings::CONTROLS],
+        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
         fingerprint: Some(&|| fingerprint(config)),
         stage,
         controls,
-        below: drawers.of(&visit),
-        ..Page::default()
+        below: tabs.render(&props),
+        ..PageSlots::default()
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }
 
 /// Renders the collapsible verdict summary and the button that restores the original message.
-fn verdicts(session: &Session<FlipsConfig>, all: &[Judged]) -> Html {
-    let look = |is_fooled: bool| if is_fooled { ("broken", "✗") } else { ("holds", "✓") };
-    let (class, sign) = look(all.iter().any(|judged| judged.outcome.is_fooled()));
-    let verdict = |judged: &Judged| {
-        let (class, sign) = look(judged.outcome.is_fooled());
+fn verdicts(session: &Session<FlipsConfig>, all: &[CodeResult]) -> Html {
+    let style = |is_fooled: bool| if is_fooled { ("broken", "✗") } else { ("holds", "✓") };
+    let (class, sign) = style(all.iter().any(|result| result.outcome.is_silent_corruption()));
+    let verdict = |result: &CodeResult| {
+        let (class, sign) = style(result.outcome.is_silent_corruption());
         html! {
-            <li key={strings::code(judged.code)} {class}>
-                <span class="sign" aria-hidden="true">{ sign }</span><div>{ changing(strings::line(judged)) }</div>
+            <li key={strings::code(result.code)} {class}>
+                <span class="sign" aria-hidden="true">{ sign }</span><div>{ dynamic_text(strings::line(result)) }</div>
             </li>
         }
     };
@@ -66,11 +66,11 @@ fn verdicts(session: &Session<FlipsConfig>, all: &[Judged]) -> Html {
     };
     html! {
         <>
-            <p class="tools">{ tool(strings::RESTORE, session.config.flips != 0, restore) }</p>
+            <p class="tools">{ tool_button(strings::RESTORE, session.config.flips != 0, restore) }</p>
             <details class={classes!("promises-line", class)}>
                 <summary>
                     <span class="sign" aria-hidden="true">{ sign }</span>
-                    <span role="status">{ changing(strings::summary(all)) }</span>
+                    <span role="status">{ dynamic_text(strings::summary(all)) }</span>
                 </summary>
                 <ul class="verdicts">{ for all.iter().map(verdict) }</ul>
             </details>

@@ -16,27 +16,27 @@ mod tabs;
 mod view;
 mod view_model;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::timeline_page;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::HealingConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::HEALING;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(HealingConfig::SETTINGS) }>(HealingConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(HealingConfig::SETTINGS) }>(HealingConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::HealingLab /> },
     report,
     canonical: |query| HealingConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "0g10r42"),
         ("trouble=load&pods=3&busy=67&scale=80", "cr1r39n"),
         ("trouble=database&asks=on&run=20", "cbgw4bb"),
@@ -45,31 +45,31 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = healing_picture::healing_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = healing_picture::healing_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    view::still_picture(&HealingConfig::from_query(&shown.query).0, shown.room)
+fn render_static(props: &StaticViewProps) -> Html {
+    view::static_view(&HealingConfig::from_query(&props.query).0, props.viewport)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
     ("beside", timeline_page::SETTINGS),
     ("results", timeline_page::RESULTS),
     ("log-panel", timeline_page::LOG),
-    ("what-happens", strings::WHAT),
+    ("what-happens", strings::INCIDENT_PANEL),
     ("nodes-and-pods", strings::CLUSTER),
-    ("silence", strings::SILENCE),
+    ("silence", strings::NODE_FAILURE),
     ("probes", strings::PROBES),
     ("changes", strings::CHANGES),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = HealingConfig::from_query(query);
+    let (config, warnings) = HealingConfig::from_query(query);
     let outcome = run::outcome(&config.run);
-    Report { text: strings::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), notes }
+    Report { text: strings::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), warnings }
 }

@@ -1,7 +1,7 @@
 //! Layout and SVG paths of the pods on their nodes. Each pod is drawn as a cup that is filled to its utilisation and
 //! overflows when the pod is overloaded.
 
-use faultline_model::kubernetes::{Moment, PlatformOutcome, PodMoment, Settings, Stage};
+use faultline_model::kubernetes::{KubernetesOutcome, PodPhase, PodSnapshot, Settings, Snapshot};
 
 use super::view_model::Layout;
 
@@ -9,9 +9,9 @@ use super::view_model::Layout;
 const SIZES: [i32; 9] = [44, 34, 26, 20, 16, 12, 9, 6, 4];
 
 /// Position of every pod in a run. A pod keeps its slot for its lifetime.
-pub struct Places {
+pub struct PodLayout {
     /// Each pod's slot on its node, indexed by pod id.
-    places: Vec<usize>,
+    slots: Vec<usize>,
     /// Centres of the nodes.
     pub nodes: Vec<[i32; 2]>,
     pub node_size: [i32; 2],
@@ -22,15 +22,15 @@ pub struct Places {
 
 /// SVG paths of the pods at one instant.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Cups {
+pub struct PodPaths {
     /// Outlines of running pods. `filled` is their utilisation and `overflow` their overload.
     pub working: String,
     pub filled: String,
-    pub over: String,
+    pub overflow: String,
     /// Outlines of starting pods. `unreachable` is for pods on a failed node, and `paused` for those in restart
     /// backoff.
     pub starting: String,
-    pub away: String,
+    pub unreachable: String,
     pub paused: String,
     /// Empty slots.
     pub free: String,
@@ -41,25 +41,25 @@ pub struct Cups {
     pub idle: String,
 }
 
-impl Places {
-    pub fn new(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -> Places {
-        let [left, right, top, bottom, apart] = layout.nodes;
+impl PodLayout {
+    pub fn new(settings: &Settings, outcome: &KubernetesOutcome, layout: &Layout) -> PodLayout {
+        let [left, right, top, bottom, spacing] = layout.nodes;
         let n = i32::from(settings.n_nodes);
-        let apart = if n > 3 { apart / 2 } else { apart };
-        let width = (right - left - apart * (n - 1)) / n;
-        let places = places(outcome);
-        let n_most = places.iter().max().map_or(1, |last| last + 1) as i32;
+        let spacing = if n > 3 { spacing / 2 } else { spacing };
+        let width = (right - left - spacing * (n - 1)) / n;
+        let slots = assign_slots(outcome);
+        let n_slots = slots.iter().max().map_or(1, |last| last + 1) as i32;
         let margin = if layout.is_tall { 12 } else { 20 };
         let first = usize::from(layout.is_tall) * 2;
         let mut grid = SIZES[first..].iter().map(|size| {
-            let fits = |room: i32| ((room - margin + gap(*size)) / (size + gap(*size))).max(1);
+            let fits = |length: i32| ((length - margin + gap(*size)) / (size + gap(*size))).max(1);
             (*size, fits(width), fits(bottom - top))
         });
-        let fitting = grid.clone().find(|(_, columns, rows)| columns * rows >= n_most);
+        let fitting = grid.clone().find(|(_, columns, rows)| columns * rows >= n_slots);
         let (size, columns, rows) = fitting.or(grid.next_back()).unwrap_or((1, 1, 1));
-        Places {
-            places,
-            nodes: (0..n).map(|at| [left + width / 2 + at * (width + apart), (top + bottom) / 2]).collect(),
+        PodLayout {
+            slots,
+            nodes: (0..n).map(|at| [left + width / 2 + at * (width + spacing), (top + bottom) / 2]).collect(),
             node_size: [width, bottom - top],
             size,
             columns,
@@ -68,64 +68,64 @@ impl Places {
     }
 
     /// Returns the top left corner of a slot on a node.
-    fn corner(&self, node: u8, place: usize) -> [i32; 2] {
-        let Places { size, columns, rows, .. } = *self;
+    fn corner(&self, node: u8, slot: usize) -> [i32; 2] {
+        let PodLayout { size, columns, rows, .. } = *self;
         let [x, y] = self.nodes[usize::from(node)];
         let pitch = size + gap(size);
-        let place = place as i32;
+        let slot = slot as i32;
         let at = |nth: i32, n: i32| nth * pitch - (n * pitch - gap(size)) / 2;
-        [x + at(place % columns, columns), y + at(place / columns, rows)]
+        [x + at(slot % columns, columns), y + at(slot / columns, rows)]
     }
 
     /// Returns the paths of all pods in a snapshot.
-    pub fn cups(&self, moment: &Moment) -> Cups {
-        let mut cups = Cups::default();
+    pub fn paths(&self, snapshot: &Snapshot) -> PodPaths {
+        let mut paths = PodPaths::default();
         for node in 0..self.nodes.len() as u8 {
-            let is_taken = |place: usize| {
-                moment.pods.iter().any(|pod| pod.node == node && self.places[usize::from(pod.id)] == place)
+            let is_taken = |slot: usize| {
+                snapshot.pods.iter().any(|pod| pod.node == node && self.slots[usize::from(pod.id)] == slot)
             };
-            for place in (0..(self.columns * self.rows) as usize).filter(|place| !is_taken(*place)) {
-                rect(&mut cups.free, self.corner(node, place), [self.size; 2]);
+            for slot in (0..(self.columns * self.rows) as usize).filter(|slot| !is_taken(*slot)) {
+                rect(&mut paths.free, self.corner(node, slot), [self.size; 2]);
             }
         }
-        moment.pods.iter().for_each(|pod| self.pour(pod, &mut cups));
-        cups
+        snapshot.pods.iter().for_each(|pod| self.add_pod(pod, &mut paths));
+        paths
     }
 
-    fn pour(&self, pod: &PodMoment, cups: &mut Cups) {
+    fn add_pod(&self, pod: &PodSnapshot, paths: &mut PodPaths) {
         let size = self.size;
-        let corner = self.corner(pod.node, self.places[usize::from(pod.id)]);
+        let corner = self.corner(pod.node, self.slots[usize::from(pod.id)]);
         let [x, y] = corner;
         let outline = match pod.stage {
-            Stage::Working => &mut cups.working,
-            Stage::Starting => &mut cups.starting,
-            Stage::Unreachable => &mut cups.away,
-            Stage::Paused => &mut cups.paused,
+            PodPhase::Working => &mut paths.working,
+            PodPhase::Starting => &mut paths.starting,
+            PodPhase::Unreachable => &mut paths.unreachable,
+            PodPhase::Paused => &mut paths.paused,
         };
         rect(outline, corner, [size; 2]);
         match pod.stage {
-            Stage::Working => {
+            PodPhase::Working => {
                 let load = i32::from(pod.load_percent);
-                let high = size * load.min(100) / 100;
-                rect(&mut cups.filled, [x, y + size - high], [size, high]);
+                let fill_height = size * load.min(100) / 100;
+                rect(&mut paths.filled, [x, y + size - fill_height], [size, fill_height]);
                 if load > 100 {
                     // Clamp the overflow to the gap above the pod.
-                    let over = (size * (load - 100) / 100).clamp(size.min(3), gap(size).max(3));
-                    rect(&mut cups.over, [x - 1, y - over], [size + 2, over]);
+                    let overflow = (size * (load - 100) / 100).clamp(size.min(3), gap(size).max(3));
+                    rect(&mut paths.overflow, [x - 1, y - overflow], [size + 2, overflow]);
                 }
             }
-            _ if pod.is_asked => hatch(&mut cups.failing, corner, size),
-            Stage::Unreachable => hatch(&mut cups.idle, corner, size),
-            Stage::Paused => {
+            _ if pod.is_asked => hatch(&mut paths.failing, corner, size),
+            PodPhase::Unreachable => hatch(&mut paths.idle, corner, size),
+            PodPhase::Paused => {
                 // Draw a pause symbol.
-                let (part, top) = (size / 3, y + size / 3);
-                cups.paused += &format!("M{} {top}v{part}M{} {top}v{part}", x + part + 1, x + size - part - 1);
+                let (third, top) = (size / 3, y + size / 3);
+                paths.paused += &format!("M{} {top}v{third}M{} {top}v{third}", x + third + 1, x + size - third - 1);
             }
-            Stage::Starting => {}
+            PodPhase::Starting => {}
         }
         if pod.is_new {
-            let part = size / 3;
-            cups.new += &format!("M{} {y}h{part}v{part}z", x + size - part);
+            let third = size / 3;
+            paths.new += &format!("M{} {y}h{third}v{third}z", x + size - third);
         }
     }
 }
@@ -141,54 +141,55 @@ fn rect(path: &mut String, [x, y]: [i32; 2], [width, height]: [i32; 2]) {
 
 /// Appends diagonal hatching over a pod.
 fn hatch(path: &mut String, [x, y]: [i32; 2], size: i32) {
-    let apart = (size / 6).max(3);
-    for at in (apart..2 * size).step_by(apart as usize) {
+    let spacing = (size / 6).max(3);
+    for at in (spacing..2 * size).step_by(spacing as usize) {
         let (from, to) = ((at - size).max(0), at.min(size));
         *path += &format!("M{} {}L{} {}", x + from, y + to, x + to, y + from);
     }
 }
 
 /// Assigns each pod the first slot that was free on its node when it was created. The result is indexed by pod id.
-fn places(outcome: &PlatformOutcome) -> Vec<usize> {
-    let mut places: Vec<usize> = Vec::new();
-    for moment in &outcome.moments {
-        let n_known = places.len();
-        for pod in moment.pods.iter().skip_while(|pod| usize::from(pod.id) < n_known) {
-            let others = moment.pods.iter().filter(|other| other.node == pod.node && other.id < pod.id);
-            let taken: Vec<usize> = others.map(|other| places[usize::from(other.id)]).collect();
+fn assign_slots(outcome: &KubernetesOutcome) -> Vec<usize> {
+    let mut slots: Vec<usize> = Vec::new();
+    for snapshot in &outcome.moments {
+        let n_known = slots.len();
+        for pod in snapshot.pods.iter().skip_while(|pod| usize::from(pod.id) < n_known) {
+            let others = snapshot.pods.iter().filter(|other| other.node == pod.node && other.id < pod.id);
+            let taken: Vec<usize> = others.map(|other| slots[usize::from(other.id)]).collect();
             // Ids may be skipped by pods that were created and deleted within one second.
-            places.resize(usize::from(pod.id), 0);
-            places.push((0..).find(|place| !taken.contains(place)).unwrap_or_default());
+            slots.resize(usize::from(pod.id), 0);
+            slots.push((0..).find(|slot| !taken.contains(slot)).unwrap_or_default());
         }
     }
-    places
+    slots
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::labs::healing::view_model::{TALL, WIDE};
-    use faultline_model::kubernetes::{Trouble, run};
+    use faultline_model::kubernetes::{Incident, run};
 
     #[test]
-    fn every_pod_has_a_place_of_its_own_within_its_node() {
+    fn every_pod_has_its_own_slot_within_its_node() {
         for (n_nodes, n_pods) in [(3, 9), (1, 50), (10, 50), (10, 1)] {
-            for trouble in [Trouble::Silent, Trouble::Load, Trouble::Update] {
+            for trouble in [Incident::Silent, Incident::Load, Incident::Update] {
                 let settings =
                     Settings { n_nodes, n_pods, trouble, target_percent: Some(80), end_s: 600, ..Settings::DEFAULT };
                 let outcome = run(&settings);
                 for layout in [&WIDE, &TALL] {
-                    let places = Places::new(&settings, &outcome, layout);
-                    for moment in &outcome.moments {
+                    let pod_layout = PodLayout::new(&settings, &outcome, layout);
+                    for snapshot in &outcome.moments {
                         let mut corners: Vec<[i32; 2]> = Vec::new();
-                        for pod in &moment.pods {
-                            let corner = places.corner(pod.node, places.places[usize::from(pod.id)]);
+                        for pod in &snapshot.pods {
+                            let corner = pod_layout.corner(pod.node, pod_layout.slots[usize::from(pod.id)]);
                             assert!(!corners.contains(&corner), "{settings:?}");
                             corners.push(corner);
                         }
                         let [left, right, top, bottom, _] = layout.nodes;
                         let is_within = |[x, y]: [i32; 2]| {
-                            (left..=right - places.size).contains(&x) && (top..=bottom - places.size).contains(&y)
+                            (left..=right - pod_layout.size).contains(&x)
+                                && (top..=bottom - pod_layout.size).contains(&y)
                         };
                         assert!(corners.into_iter().all(is_within), "{settings:?}");
                     }
@@ -198,14 +199,14 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_with_too_much_to_do_runs_over() {
+    fn an_overloaded_pod_overflows() {
         let settings = Settings { n_pods: 9, busy_permille: 800, ..Settings::DEFAULT };
         let outcome = run(&settings);
-        let places = Places::new(&settings, &outcome, &WIDE);
-        let [before, silent, noticed] = [50, 100, 200].map(|second: usize| places.cups(&outcome.moments[second]));
-        assert!(before.over.is_empty() && before.failing.is_empty());
+        let pod_layout = PodLayout::new(&settings, &outcome, &WIDE);
+        let [before, silent, noticed] = [50, 100, 200].map(|second: usize| pod_layout.paths(&outcome.moments[second]));
+        assert!(before.overflow.is_empty() && before.failing.is_empty());
         assert!(!silent.failing.is_empty() && silent.idle.is_empty(), "they still get requests");
         assert!(noticed.failing.is_empty() && !noticed.idle.is_empty(), "they get none");
-        assert_eq!(noticed.over.matches('z').count(), 6);
+        assert_eq!(noticed.overflow.matches('z').count(), 6);
     }
 }

@@ -3,24 +3,24 @@
 
 use std::rc::Rc;
 
-use faultline_model::kubernetes::{PlatformOutcome, Settings, run};
+use faultline_model::kubernetes::{KubernetesOutcome, Settings, run};
 
 use super::settings::seconds;
-use crate::lab_kit::last_result::Newest;
+use crate::lab_kit::last_result::LastResult;
 use crate::viz::playback::event_list;
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::trace_index::TraceIndex;
 
 thread_local! {
-    static NEWEST: Newest<Settings, PlatformOutcome> = const { Newest::none() };
+    static LAST_RESULT: LastResult<Settings, KubernetesOutcome> = const { LastResult::new() };
 }
 
 /// Runs the model, or returns the cached result if the settings are unchanged.
-pub fn outcome(settings: &Settings) -> Rc<PlatformOutcome> {
-    NEWEST.with(|newest| newest.of(settings, run))
+pub fn outcome(settings: &Settings) -> Rc<KubernetesOutcome> {
+    LAST_RESULT.with(|cache| cache.get_or_compute(settings, run))
 }
 
 /// Builds the playback index, with a stop at each event.
-pub fn film(settings: &Settings, outcome: &PlatformOutcome) -> Rc<Film> {
+pub fn trace_index(settings: &Settings, outcome: &KubernetesOutcome) -> Rc<TraceIndex> {
     let stops = outcome.events.iter().map(|event| (seconds(event.at_s), event.what.to_string()));
-    event_list::film(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))
+    event_list::index_from_events(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))
 }

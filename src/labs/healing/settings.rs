@@ -1,19 +1,22 @@
 //! Settings of the self-healing lab and their query-string encoding.
 
-use faultline_model::kubernetes::{Settings, Trouble, Version};
+use faultline_model::kubernetes::{Incident, Settings, Version};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::setting::{Choice, Config, Count, Place, Setting, Span, Switch, Whole, keeps_trace, place, row};
+use crate::lab_kit::setting::{
+    BoolSetting, ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, Setting, SliderSetting,
+    fingerprint_field, lens, row,
+};
 use crate::platform::query_values::Choices;
 
 /// Incidents with their names in the query string.
-pub const TROUBLES: Choices<Trouble> = &[
-    ("node", Trouble::Silent),
-    ("load", Trouble::Load),
-    ("update", Trouble::Update),
-    ("database", Trouble::Database),
-    ("bug", Trouble::Bug),
+pub const INCIDENTS: Choices<Incident> = &[
+    ("node", Incident::Silent),
+    ("load", Incident::Load),
+    ("update", Incident::Update),
+    ("database", Incident::Database),
+    ("bug", Incident::Bug),
 ];
 const VERSIONS: Choices<Version> = &[("good", Version::Good), ("slow", Version::Slow), ("broken", Version::Broken)];
 /// Target utilisations of the autoscaler.
@@ -50,7 +53,7 @@ impl HealingConfig {
     }
 
     /// Returns the initial playhead position.
-    pub fn shown_at(&self) -> Tick {
+    pub fn initial_time(&self) -> Tick {
         self.at.unwrap_or(self.end()).min(self.end())
     }
 }
@@ -63,62 +66,68 @@ pub fn seconds(n: u32) -> Tick {
 impl Config for HealingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("busy", strings::BUSY, &Whole { place: BUSY_PERCENT, min: 10, max: 100, stops: BUSY }),
+        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_PERCENT, min: 10, max: 100, stops: BUSY }),
         row(
             "trouble",
-            strings::TROUBLE,
-            &Choice { place: place!(run.trouble), choices: TROUBLES, name: strings::trouble },
+            strings::INCIDENT,
+            &ChoiceSetting { lens: lens!(run.trouble), choices: INCIDENTS, name: strings::incident },
         ),
-        row("times", strings::TIMES, &Count { place: place!(run.load_times), min: 2, max: |_| 10 }),
+        row("times", strings::LOAD_FACTOR, &SliderSetting { lens: lens!(run.load_times), min: 2, max: |_| 10 }),
         row(
             "version",
             strings::VERSION,
-            &Choice { place: place!(run.version), choices: VERSIONS, name: strings::version },
+            &ChoiceSetting { lens: lens!(run.version), choices: VERSIONS, name: strings::version },
         ),
-        row("slow", strings::SLOW, &Whole { place: place!(run.slow_s), min: 1, max: 1_800, stops: SLOWS }),
-        row("nodes", strings::NODES, &Count { place: place!(run.n_nodes), min: 1, max: |_| 10 }),
-        row("pods", strings::PODS, &Count { place: place!(run.n_pods), min: 1, max: |_| 50 }),
-        row("limit", strings::LIMIT, &Count { place: place!(run.limit), min: 1, max: |_| 10 }),
-        row("start", strings::START, &Whole { place: place!(run.start_s), min: 1, max: 300, stops: STARTS }),
-        row("grace", strings::GRACE, &Whole { place: place!(run.grace_s), min: 20, max: 600, stops: GRACES }),
-        row("luck", strings::LUCK, &Count { place: place!(run.luck_s), min: 0, max: |_| 15 }),
+        row("slow", strings::SLOW, &IntegerSetting { lens: lens!(run.slow_s), min: 1, max: 1_800, stops: SLOWS }),
+        row("nodes", strings::NODES, &SliderSetting { lens: lens!(run.n_nodes), min: 1, max: |_| 10 }),
+        row("pods", strings::PODS, &SliderSetting { lens: lens!(run.n_pods), min: 1, max: |_| 50 }),
+        row("limit", strings::LIMIT, &SliderSetting { lens: lens!(run.limit), min: 1, max: |_| 10 }),
+        row("start", strings::START, &IntegerSetting { lens: lens!(run.start_s), min: 1, max: 300, stops: STARTS }),
+        row("grace", strings::GRACE, &IntegerSetting { lens: lens!(run.grace_s), min: 20, max: 600, stops: GRACES }),
+        row("luck", strings::EARLY_DETECTION, &SliderSetting { lens: lens!(run.luck_s), min: 0, max: |_| 15 }),
         row(
             "tolerate",
             strings::TOLERATION,
-            &Whole { place: place!(run.toleration_s), min: 0, max: 1_800, stops: TOLERATIONS },
+            &IntegerSetting { lens: lens!(run.toleration_s), min: 0, max: 1_800, stops: TOLERATIONS },
         ),
-        row("ready", strings::READINESS, &Switch { place: place!(run.has_readiness), is_inverted: false }),
-        row("asks", strings::ASKS, &Switch { place: place!(run.asks_database), is_inverted: false }),
-        row("probe", strings::PROBE, &Count { place: place!(run.probe_s), min: 1, max: |_| 60 }),
-        row("failures", strings::FAILURES, &Count { place: place!(run.n_failures), min: 1, max: |_| 10 }),
-        row("surge", strings::SURGE, &Whole { place: place!(run.surge_percent), min: 0, max: 100, stops: PERCENTS }),
+        row("ready", strings::READINESS, &BoolSetting { lens: lens!(run.has_readiness), is_inverted: false }),
+        row("asks", strings::PROBE_DATABASE, &BoolSetting { lens: lens!(run.asks_database), is_inverted: false }),
+        row("probe", strings::PROBE, &SliderSetting { lens: lens!(run.probe_s), min: 1, max: |_| 60 }),
+        row("failures", strings::FAILURES, &SliderSetting { lens: lens!(run.n_failures), min: 1, max: |_| 10 }),
+        row(
+            "surge",
+            strings::SURGE,
+            &IntegerSetting { lens: lens!(run.surge_percent), min: 0, max: 100, stops: PERCENTS },
+        ),
         row(
             "missing",
             strings::UNAVAILABLE,
-            &Whole { place: place!(run.unavailable_percent), min: 0, max: 100, stops: PERCENTS },
+            &IntegerSetting { lens: lens!(run.unavailable_percent), min: 0, max: 100, stops: PERCENTS },
         ),
         row(
             "scale",
             strings::TARGET,
-            &Choice { place: place!(run.target_percent), choices: TARGETS, name: strings::target },
+            &ChoiceSetting { lens: lens!(run.target_percent), choices: TARGETS, name: strings::target },
         ),
-        row("run", strings::RUN, &Whole { place: MINUTES, min: 3, max: 60, stops: LENGTHS }),
-        row("at", "", &Span { place: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
+        row("run", strings::RUN, &IntegerSetting { lens: MINUTES, min: 3, max: 60, stops: LENGTHS }),
+        row("at", "", &DurationSetting { lens: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 /// Lens for a pod's utilisation, in per cent of its CPU request.
-const BUSY_PERCENT: Place<HealingConfig, u16> =
-    Place { get: |of| of.run.busy_permille / 10, set: |of, percent| of.run.busy_permille = percent * 10 };
+const BUSY_PERCENT: Lens<HealingConfig, u16> = Lens {
+    get: |config| config.run.busy_permille / 10,
+    set: |config, percent| config.run.busy_permille = percent * 10,
+};
 
-const MINUTES: Place<HealingConfig, u16> =
-    Place { get: |of| of.run.end_s / 60, set: |of, minutes| of.run.end_s = minutes * 60 };
+const MINUTES: Lens<HealingConfig, u16> =
+    Lens { get: |config| config.run.end_s / 60, set: |config, minutes| config.run.end_s = minutes * 60 };
 
 /// Lens for the playhead position.
-pub const AT: Place<HealingConfig, Tick> =
-    Place { get: HealingConfig::shown_at, set: |of, at| of.at = Some(at).filter(|at| *at < of.end()) };
+pub const AT: Lens<HealingConfig, Tick> =
+    Lens { get: HealingConfig::initial_time, set: |config, at| config.at = Some(at).filter(|at| *at < config.end()) };
 
 #[cfg(test)]
 mod tests {
@@ -128,7 +137,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<HealingConfig>(
             "busy=80&trouble=node&pods=9&run=8&at=115s",
             expect![[r#"
@@ -138,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<HealingConfig>(
             "busy=0&trouble=fire&nodes=11&start=1h&ready=maybe&scale=55&colour=red",
             expect![[r#"
@@ -155,10 +164,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((busy|trouble|times|version|slow|nodes|pods|limit|start|scale|run|at|trace)=[a-z0-9%;. ]{0,9}&?){0,5}",
         ) {
-            testing::survives_its_link::<HealingConfig>(&query)?;
+            testing::assert_query_round_trip::<HealingConfig>(&query)?;
         }
     }
 }

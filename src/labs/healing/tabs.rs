@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::kubernetes::PlatformOutcome;
+use faultline_model::kubernetes::KubernetesOutcome;
 use yew::prelude::*;
 
 use super::challenge::condition;
@@ -11,63 +11,63 @@ use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::lab_kit::timeline_page::{FilmVisit, LOG, RESULTS, SETTINGS};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::timeline_page::{LOG, RESULTS, SETTINGS, TimelineTabProps};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{once_running, panel};
-use crate::viz::verdicts::folded_verdicts;
+use crate::ui::widgets::{client_only, panel};
+use crate::viz::verdicts::collapsible_verdicts;
 
 /// A run together with the session that produced it.
 #[derive(Clone)]
 pub struct HealingRun {
     pub session: Session<HealingConfig>,
-    pub outcome: Rc<PlatformOutcome>,
+    pub outcome: Rc<KubernetesOutcome>,
 }
 
 /// Props of the lazy-loaded views.
-pub type HealingVisit = FilmVisit<HealingRun>;
+pub type HealingTabProps = TimelineTabProps<HealingRun>;
 
 /// Renders the collapsible verdict summary.
-pub fn promises(of: &HealingVisit) -> Html {
-    of.still(|HealingVisit { run, stage }| {
-        folded_verdicts(&strings::verdicts(&run.session.config.run, &run.outcome), &stage.playhead)
+pub fn guarantees(props: &HealingTabProps) -> Html {
+    props.memo(|HealingTabProps { run, page: stage }| {
+        collapsible_verdicts(&strings::verdicts(&run.session.config.run, &run.outcome), &stage.playhead)
     })
 }
 
-static PANELS: Panels<HealingVisit> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        drawer("drawer-results", RESULTS, results),
-        drawer("drawer-log", LOG, |of| of.stage.log(strings::time)),
-        drawer(SETTINGS_DRAWER, SETTINGS, |of| once_running(|| settings(&of.run.session))),
+static TABS: TabSet<HealingTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        tab("drawer-results", RESULTS, results_tab),
+        tab("drawer-log", LOG, |props| props.page.log(strings::time)),
+        tab(SETTINGS_TAB, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
-    report: |of| strings::report(&of.run.session.config.run, &of.run.outcome),
+    report: |props| strings::report(&props.run.session.config.run, &props.run.outcome),
 };
 
-pub fn drawers(of: &HealingVisit) -> Html {
-    of.drawers(&PANELS)
+pub fn render_tabs(props: &HealingTabProps) -> Html {
+    props.render_tabs(&TABS)
 }
 
-fn marked(HealingVisit { run, .. }: &HealingVisit) -> Html {
+fn render_challenges(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.outcome))
 }
 
-fn results(HealingVisit { run, .. }: &HealingVisit) -> Html {
+fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
     let rows = strings::results(&run.session.config.run, &run.outcome).into_iter();
-    let rows = rows.map(|[name, result, closed]| row(name, vec![result, closed]));
+    let rows = rows.map(|[name, result, closed_form]| row(name, vec![result, closed_form]));
     panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect())])
 }
 
-fn settings(session: &Session<HealingConfig>) -> Html {
+fn settings_tab(session: &Session<HealingConfig>) -> Html {
     let all = |keys: &[&str]| vec![fields(session, "", keys)];
     html! {
         <div class="panels">
             <div class="column">
-                { panel("what-happens", strings::WHAT, all(&["times", "version", "slow", "run"])) }
+                { panel("what-happens", strings::INCIDENT_PANEL, all(&["times", "version", "slow", "run"])) }
                 { panel("nodes-and-pods", strings::CLUSTER, all(&["nodes", "pods", "limit", "start"])) }
             </div>
             <div class="column">
-                { panel("silence", strings::SILENCE, all(&["grace", "luck", "tolerate"])) }
+                { panel("silence", strings::NODE_FAILURE, all(&["grace", "luck", "tolerate"])) }
                 { panel("probes", strings::PROBES, all(&["ready", "asks", "probe", "failures"])) }
                 { panel("changes", strings::CHANGES, all(&["surge", "missing", "scale"])) }
             </div>

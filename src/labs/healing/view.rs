@@ -2,62 +2,66 @@
 
 use std::rc::Rc;
 
-use faultline_model::kubernetes::{PlatformOutcome, TROUBLE_S};
+use faultline_model::kubernetes::{INCIDENT_S, KubernetesOutcome};
 use yew::prelude::*;
 
-use super::run::{film, outcome};
+use super::run::{outcome, trace_index};
 use super::settings::{AT, HealingConfig, seconds};
-use super::svg::Drawing;
-use super::tabs::{self, HealingRun, HealingVisit};
+use super::svg::HealingRenderer;
+use super::tabs::{self, HealingRun, HealingTabProps};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::tabs::PREDICTIONS_DRAWER;
-use crate::lab_kit::timeline_page::{FilmParts, Plan, use_stage};
-use crate::ui::lazy::{later, use_later};
-use crate::ui::viewport::{Room, use_room};
-use crate::ui::widgets::nothing;
-use crate::viz::playback::trace_index::Film;
+use crate::lab_kit::tabs::PREDICTIONS_TAB;
+use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::viewport::{Viewport, use_viewport};
+use crate::ui::widgets::placeholder;
+use crate::viz::playback::trace_index::TraceIndex;
 
-static PLAN: Plan<HealingConfig> =
-    Plan { class: "simulated healing", at: AT, chosen: &["busy", "trouble"], on_end: PREDICTIONS_DRAWER };
+static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
+    TimelinePageSpec { class: "simulated healing", at: AT, chosen: &["busy", "trouble"], on_end: PREDICTIONS_TAB };
 
-later! { static PROMISES: HealingVisit = healing_below::healing_promises(tabs::promises); }
-later! { static DRAWERS: HealingVisit = healing_below::healing_drawers(tabs::drawers); }
+lazy_view! { static GUARANTEES: HealingTabProps = healing_below::healing_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: HealingTabProps = healing_below::healing_drawers(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
-struct DrawnHealing {
-    outcome: Rc<PlatformOutcome>,
-    film: Rc<Film>,
-    drawing: Drawing,
+struct PreparedRun {
+    outcome: Rc<KubernetesOutcome>,
+    trace_index: Rc<TraceIndex>,
+    renderer: HealingRenderer,
 }
 
 /// The lab's root component.
 #[component]
 pub fn HealingLab() -> Html {
-    let (session, room) = (use_session::<HealingConfig>(), use_room());
-    let shown = use_memo((session.config.run, room.is_narrow), |(run, is_narrow)| {
+    let (session, viewport) = (use_session::<HealingConfig>(), use_viewport());
+    let prepared = use_memo((session.config.run, viewport.is_narrow), |(run, is_narrow)| {
         let outcome = outcome(run);
-        DrawnHealing { film: film(run, &outcome), drawing: Drawing::new(run, &outcome, *is_narrow), outcome }
+        PreparedRun {
+            trace_index: trace_index(run, &outcome),
+            renderer: HealingRenderer::new(run, &outcome, *is_narrow),
+            outcome,
+        }
     });
-    let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
-    let stage = use_stage(&session, &shown.film, &PLAN);
-    let outcome = shown.outcome.clone();
+    let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let stage = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
+    let outcome = prepared.outcome.clone();
     // Show the verdicts only after recovery, since its duration is not known earlier.
-    let healed_s = outcome.whole_after_s().max(outcome.answered_after_s()).unwrap_or(u32::MAX / 2);
-    let judged_at = seconds(TROUBLE_S + healed_s).min(session.config.end());
-    let visit = HealingVisit { run: HealingRun { session, outcome }, stage: stage.clone() };
+    let healed_s = outcome.converged_after_s().max(outcome.errors_end_after_s()).unwrap_or(u32::MAX / 2);
+    let verdict_at = seconds(INCIDENT_S + healed_s).min(session.config.end());
+    let props = HealingTabProps { run: HealingRun { session, outcome }, page: stage.clone() };
     let playhead = &stage.playhead;
-    let parts = FilmParts {
-        picture: shown.drawing.at(playhead.at, Some(playhead)),
-        work: nothing(),
+    let parts = TimelineSlots {
+        picture: prepared.renderer.render(playhead.at, Some(playhead)),
+        work: placeholder(),
         is_settled: true,
-        promises: promises.of(&visit),
-        is_judged: playhead.at >= judged_at,
-        drawers: drawers.of(&visit),
+        guarantees: guarantees.render(&props),
+        is_checked: playhead.at >= verdict_at,
+        tabs: tabs.render(&props),
     };
-    stage.view(&visit.run.session, &PLAN, parts)
+    stage.view(&props.run.session, &PAGE_SPEC, parts)
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn still_picture(config: &HealingConfig, room: Room) -> Html {
-    Drawing::new(&config.run, &outcome(&config.run), room.is_narrow).at(config.shown_at(), None)
+pub fn static_view(config: &HealingConfig, viewport: Viewport) -> Html {
+    HealingRenderer::new(&config.run, &outcome(&config.run), viewport.is_narrow).render(config.initial_time(), None)
 }

@@ -1,7 +1,7 @@
 //! Pure view model of the self-healing lab: the layout, and the chart of answered requests with what Kubernetes is
 //! doing at each time.
 
-use faultline_model::kubernetes::{EventKind, Moment, PlatformOutcome, Settings, Stage, Trouble, Version};
+use faultline_model::kubernetes::{EventKind, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot, Version};
 
 use super::strings;
 
@@ -39,19 +39,19 @@ pub const TALL: Layout = Layout {
 
 /// An activity of the Kubernetes control plane.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Doing {
+pub enum Activity {
     /// A node has failed, but this is not yet detected, so it still receives requests.
-    NotNoticing,
+    Detecting,
     /// The failed node receives no requests, but its pods are not evicted until their toleration expires.
     Tolerating,
     /// New pods are starting.
-    Making { n: u32 },
+    Creating { n: u32 },
     /// The new pods never become ready.
     WaitingForReady,
     /// Containers are restarting.
     Restarting,
     /// Containers are waiting for their restart (`CrashLoopBackOff`).
-    Pausing,
+    BackingOff,
 }
 
 /// Precomputed paths and labels of the chart.
@@ -63,7 +63,7 @@ pub struct Curves {
     pub answered: String,
     pub missing: String,
     /// Activity bars as (activity, left, width, longest label that fits).
-    pub bars: Vec<(Doing, i32, i32, String)>,
+    pub bars: Vec<(Activity, i32, i32, String)>,
     /// Labels inside the chart, with their positions.
     pub notes: Vec<(String, [i32; 2])>,
     /// Time-axis ticks as (label, x).
@@ -71,21 +71,21 @@ pub struct Curves {
 }
 
 /// Computes the chart of a run.
-pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -> Curves {
+pub fn curves(settings: &Settings, outcome: &KubernetesOutcome, layout: &Layout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let end_s = i32::from(settings.end_s);
     let x = |second: usize| left + (right - left) * second as i32 / end_s;
     let y = |failed_permille: u32| top + (bottom - top) * failed_permille as i32 / 1_000;
-    let letter = if layout.is_tall { 6 } else { 7 };
+    let char_width = if layout.is_tall { 6 } else { 7 };
     let (mut answered, mut missing, mut notes) = (format!("M{left} {top}"), String::new(), Vec::new());
-    for [from, to] in spans(&outcome.moments, |_, moment| Some(moment.failed_permille())) {
+    for [from, to] in spans(&outcome.moments, |_, snapshot| Some(snapshot.failed_permille())) {
         let failed = outcome.moments[from].failed_permille();
         let (from_x, to_x, low) = (x(from), x(to), y(failed));
         answered += &format!("H{from_x}V{low}H{to_x}");
         let strokes = (from_x..to_x).filter(|x| x % 6 == 0 && low > top + 1);
         missing.extend(strokes.map(|x| format!("M{x} {top}V{low}")));
-        let note = strings::part(failed);
-        if failed >= 20 && to_x - from_x > note.chars().count() as i32 * letter {
+        let note = strings::failure_rate(failed);
+        if failed >= 20 && to_x - from_x > note.chars().count() as i32 * char_width {
             // Put the label below the line if it does not fit above.
             let y = if low - top < 24 { low + 20 } else { (top + low) / 2 + 6 };
             notes.push((note, [(from_x + to_x) / 2, y]));
@@ -95,68 +95,68 @@ pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -
         answered_area: format!("{answered}V{bottom}H{left}z"),
         answered,
         missing,
-        bars: bars(settings, outcome, x, letter),
+        bars: bars(settings, outcome, x, char_width),
         notes,
-        times: times(settings, layout),
+        times: time_ticks(settings, layout),
     }
 }
 
 /// Returns the intervals over which `key` is constant, omitting those where it is `None`.
-fn spans<T: PartialEq>(moments: &[Moment], of: impl Fn(usize, &Moment) -> Option<T>) -> Vec<[usize; 2]> {
+fn spans<T: PartialEq>(snapshots: &[Snapshot], key: impl Fn(usize, &Snapshot) -> Option<T>) -> Vec<[usize; 2]> {
     let mut spans = Vec::new();
     let mut since: Option<(usize, T)> = None;
-    for (second, moment) in moments.iter().enumerate() {
-        let now = of(second, moment);
+    for (second, snapshot) in snapshots.iter().enumerate() {
+        let now = key(second, snapshot);
         if since.as_ref().map(|(_, activity)| activity) != now.as_ref() {
             spans.extend(since.take().map(|(from, _)| [from, second]));
             since = now.map(|activity| (second, activity));
         }
     }
-    spans.extend(since.map(|(from, _)| [from, moments.len()]));
+    spans.extend(since.map(|(from, _)| [from, snapshots.len()]));
     spans
 }
 
 /// Returns what Kubernetes is doing or waiting for in a snapshot, if anything.
-fn doing(settings: &Settings, moment: &Moment) -> Option<Doing> {
-    let find = |stage: Stage| moment.pods.iter().find(|pod| pod.stage == stage);
-    if let Some(pod) = find(Stage::Unreachable) {
-        return Some(if pod.is_asked { Doing::NotNoticing } else { Doing::Tolerating });
+fn activity_in(settings: &Settings, snapshot: &Snapshot) -> Option<Activity> {
+    let find = |stage: PodPhase| snapshot.pods.iter().find(|pod| pod.stage == stage);
+    if let Some(pod) = find(PodPhase::Unreachable) {
+        return Some(if pod.is_asked { Activity::Detecting } else { Activity::Tolerating });
     }
-    match (find(Stage::Starting), find(Stage::Paused)) {
+    match (find(PodPhase::Starting), find(PodPhase::Paused)) {
         (Some(_), _) => Some(match settings.trouble {
-            Trouble::Database | Trouble::Bug => Doing::Restarting,
-            Trouble::Update if settings.version == Version::Broken => Doing::WaitingForReady,
-            _ => Doing::Making { n: 0 },
+            Incident::Database | Incident::Bug => Activity::Restarting,
+            Incident::Update if settings.version == Version::Broken => Activity::WaitingForReady,
+            _ => Activity::Creating { n: 0 },
         }),
-        (None, Some(_)) => Some(Doing::Pausing),
+        (None, Some(_)) => Some(Activity::BackingOff),
         (None, None) => None,
     }
 }
 
 fn bars(
     settings: &Settings,
-    outcome: &PlatformOutcome,
+    outcome: &KubernetesOutcome,
     x: impl Fn(usize) -> i32,
-    letter: i32,
-) -> Vec<(Doing, i32, i32, String)> {
-    let spans = spans(&outcome.moments, |_, moment| doing(settings, moment));
+    char_width: i32,
+) -> Vec<(Activity, i32, i32, String)> {
+    let spans = spans(&outcome.moments, |_, snapshot| activity_in(settings, snapshot));
     let bar = |[from, to]: [usize; 2]| {
-        let mut activity = doing(settings, &outcome.moments[from])?;
-        if let Doing::Making { n } = &mut activity {
+        let mut activity = activity_in(settings, &outcome.moments[from])?;
+        if let Activity::Creating { n } = &mut activity {
             // Pods are created one second before they appear as starting.
-            let made = outcome.events.iter().filter(|event| (from - 1..to).contains(&(event.at_s as usize)));
-            *n = made.map(|event| if let EventKind::Made { n } = event.what { n.into() } else { 0 }).sum();
+            let events = outcome.events.iter().filter(|event| (from - 1..to).contains(&(event.at_s as usize)));
+            *n = events.map(|event| if let EventKind::Made { n } = event.what { n.into() } else { 0 }).sum();
         }
         let width = (x(to) - x(from) - 2).max(2);
-        let labels = strings::doing(activity, (to - from) as u32);
-        let label = labels.into_iter().find(|label| label.chars().count() as i32 * letter + 6 <= width);
+        let labels = strings::activity_labels(activity, (to - from) as u32);
+        let label = labels.into_iter().find(|label| label.chars().count() as i32 * char_width + 6 <= width);
         Some((activity, x(from) + 1, width, label.unwrap_or_default()))
     };
     spans.into_iter().filter_map(bar).collect()
 }
 
 /// Returns time-axis ticks at whole minutes.
-fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
+fn time_ticks(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let (minutes, n_max) = (i32::from(settings.end_s) / 60, if layout.is_tall { 3 } else { 5 });
     let step = [1, 2, 3, 5, 10, 15, 20].into_iter().find(|step| minutes / step <= n_max).unwrap_or(30);
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn the_chart_says_what_kubernetes_waits_for() {
+    fn chart_labels_what_kubernetes_waits_for() {
         assert_eq!(bar_labels(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before it makes new pods", "+3"]);
         assert_eq!(bar_labels(&SILENT, &TALL), ["55\u{a0}s", "waits 5 minutes", ""]);
         let busy = Settings { busy_permille: 800, ..SILENT };
@@ -185,8 +185,8 @@ mod tests {
     }
 
     #[test]
-    fn the_chart_stays_within_its_frame_whatever_the_settings() {
-        for trouble in [Trouble::Silent, Trouble::Load, Trouble::Update, Trouble::Database, Trouble::Bug] {
+    fn chart_stays_within_its_bounds_for_all_incidents() {
+        for trouble in [Incident::Silent, Incident::Load, Incident::Update, Incident::Database, Incident::Bug] {
             for end_s in [180, 900, 3_600] {
                 let settings = Settings { trouble, end_s, asks_database: true, ..Settings::DEFAULT };
                 for layout in [&WIDE, &TALL] {

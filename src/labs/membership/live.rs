@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Round, play};
-use faultline_model::protocols::membership::{Beliefs, Message, State};
+use faultline_model::protocols::membership::{MembershipViews, Message, State};
 use faultline_model::scenario::{AT_MAX, Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
@@ -12,29 +12,29 @@ use faultline_model::world::{EVENTS_MAX, Setup};
 
 use super::settings::MembershipConfig;
 use crate::lab_kit::live::{
-    Band, Board, End, Feeling, Felt, Frame, Goal, Living, Panel, Record, Server, Sign, Target, Track, What, Words,
-    hops, name,
+    Band, ClientResult, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus, Panel,
+    Participant, Rect, ServerView, TargetId, TimeSeries, UserActionKind, message_hops, participant_name,
 };
 
-impl Living for MembershipConfig {
-    const WORDS: &'static Words = &Words {
+impl LiveLab for MembershipConfig {
+    const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Down", "Noticed", "Wrongly", "You"],
-        picture: "Servers that send each other signs of life",
+        label: "Servers that send each other signs of life",
         hint: "Each server tells the others that it lives. Press one to crash it, and see who notices.",
-        end: "Soon and sure is not to be had: a silence may be a crash, or only a slow message.",
-        invite: (Target::Server(2), "Press to crash"),
-        is_wide: true,
-        has_news: true,
-        haste: 10,
+        done_text: "Soon and sure is not to be had: a silence may be a crash, or only a slow message.",
+        first_prompt: (TargetId::Server(2), "Press to crash"),
+        has_wide_marks: true,
+        explains_every_result: true,
+        time_scale: 10,
     };
-    const RULES: &'static [&'static str] = &["silence"];
+    const SETTING_KEYS: &'static [&'static str] = &["silence"];
     const GOALS: &'static [Goal] = &[
         Goal {
             text: "Crash a server. How long until all others know?",
             hint: "Press a server, and wait for the mark in the row “Noticed”.",
             key: "",
             n_needed: 1,
-            n_reached: |tried| u32::from(tried.felt().any(|felt| felt.feeling == Feeling::Fine)),
+            n_reached: |attempt| u32::from(attempt.results().any(|result| result.status == OpStatus::Ok)),
             solution: "do=1100 crash r2",
         },
         Goal {
@@ -42,7 +42,7 @@ impl Living for MembershipConfig {
             hint: "Choose a short time-out. Or slow a server down: three dots lead to that.",
             key: "silence",
             n_needed: 1,
-            n_reached: |tried| u32::from(tried.felt().any(|felt| felt.feeling == Feeling::Wronged)),
+            n_reached: |attempt| u32::from(attempt.results().any(|result| result.status == OpStatus::Anomaly)),
             solution: "do=1100 slow r1 500",
         },
         Goal {
@@ -50,22 +50,31 @@ impl Living for MembershipConfig {
             hint: "A long time-out errs less, and notices later. Start all servers, then crash one.",
             key: "silence",
             n_needed: 1,
-            n_reached: |tried| {
-                let chosen =
-                    tried.deeds.iter().rev().find(|deed| matches!(deed.what, What::Set(..)) && deed.at <= tried.now);
-                let is_calm = |since: Tick| {
-                    let is_wrong = |felt: &&Felt| felt.feeling == Feeling::Wronged && felt.heard > since;
-                    tried.now > since + Tick(500_000)
-                        && !tried.record.felt.iter().filter(|felt| felt.heard <= tried.now).any(|felt| is_wrong(&felt))
-                        && tried.felt().any(|felt| felt.feeling == Feeling::Fine && felt.heard > since)
+            n_reached: |attempt| {
+                let last_change = attempt
+                    .actions
+                    .iter()
+                    .rev()
+                    .find(|action| matches!(action.kind, UserActionKind::Set(..)) && action.at <= attempt.now);
+                let is_accurate_since = |since: Tick| {
+                    let is_wrong =
+                        |result: &&ClientResult| result.status == OpStatus::Anomaly && result.returned > since;
+                    attempt.now > since + Tick(500_000)
+                        && !attempt
+                            .model
+                            .results
+                            .iter()
+                            .filter(|result| result.returned <= attempt.now)
+                            .any(|result| is_wrong(&result))
+                        && attempt.results().any(|result| result.status == OpStatus::Ok && result.returned > since)
                 };
-                u32::from(chosen.is_some_and(|deed| is_calm(deed.at)))
+                u32::from(last_change.is_some_and(|action| is_accurate_since(action.at)))
             },
             solution: "set=1.1s silence=500ms&do=1200 crash r2",
         },
     ];
 
-    fn play(phases: &[(Tick, Self)], until: Tick) -> Record {
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
         let phases: Vec<Phase<_>> = phases
             .iter()
@@ -74,32 +83,32 @@ impl Living for MembershipConfig {
         let setup = Setup { settle: AT_MAX, n_events_max: EVENTS_MAX, ..config.setup() };
         let run = play(&setup, &phases, until, &mut |_| {});
         let trace = run.trace;
-        let beliefs = Beliefs::of(&trace);
-        let hops = hops(&trace, |message| match message {
-            Message::Beat | Message::Ack { .. } => Some((Sign::Yes, false)),
-            Message::Ping { .. } => Some((Sign::Ask, false)),
+        let views = MembershipViews::from_trace(&trace);
+        let hops = message_hops(&trace, |message| match message {
+            Message::Beat | Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
+            Message::Ping { .. } => Some((MessageGlyph::Request, false)),
             _ => None,
         });
-        let servers = servers(&beliefs, &config.script.steps, config.servers);
+        let servers = servers(&views, &config.scenario.steps, config.servers);
         let panel = Panel { hops, servers, ..Panel::default() };
         let fingerprint = Rc::new(move || trace.fingerprint());
-        let record = Record::of(vec![panel], felt(&beliefs, config.servers), fingerprint);
-        Record { bands: downs(&config.script.steps), ..record }
+        let view_model = LiveViewModel::new(vec![panel], marks(&views, config.servers), fingerprint);
+        LiveViewModel { bands: downtime_bands(&config.scenario.steps), ..view_model }
     }
 
-    fn board(&self, _: &Record, _: usize, _: Tick, is_tall: bool) -> Board {
-        board(self.servers, is_tall)
+    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
+        ring_layout(self.servers, is_tall)
     }
 
-    fn sum(&self) -> String {
+    fn explain_settings(&self) -> String {
         format!(
             "Each server sends a sign of life every {} ms. The time-out is {} ms.",
             self.interval.0 / 1_000,
-            self.silence.0 / 1_000
+            self.heartbeat_timeout.0 / 1_000
         )
     }
 
-    fn changed(_: &str, value: &str) -> (String, String) {
+    fn describe_change(_: &str, value: &str) -> (String, String) {
         let sentence = format!("A server that is silent for {value} is now taken for dead.");
         (sentence, value.to_owned())
     }
@@ -115,7 +124,7 @@ impl Living for MembershipConfig {
         ]
     }
 
-    fn rare(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
+    fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
         let is_slow = steps.iter().rev().find_map(|step| match step.deed {
             Action::Slow(slow, by) if slow == server => Some(by > Tick::ZERO),
             _ => None,
@@ -126,10 +135,10 @@ impl Living for MembershipConfig {
         }
     }
 
-    fn summary(felt: &[Felt], _: Tick) -> Vec<(String, bool)> {
+    fn summarise_results(felt: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
         let noticed: Vec<i64> =
-            felt.iter().filter(|felt| felt.feeling == Feeling::Fine).filter_map(|felt| felt.values[0]).collect();
-        let n_wrong = felt.iter().filter(|felt| felt.feeling == Feeling::Wronged).count();
+            felt.iter().filter(|felt| felt.status == OpStatus::Ok).filter_map(|felt| felt.values[0]).collect();
+        let n_wrong = felt.iter().filter(|felt| felt.status == OpStatus::Anomaly).count();
         let crashes = match noticed.as_slice() {
             [] => "No crash was noticed so far".to_owned(),
             all => format!("All others knew of a crash after {} ms", all.iter().sum::<i64>() / all.len() as i64),
@@ -144,16 +153,16 @@ impl Living for MembershipConfig {
 }
 
 /// Returns a history-chart band for each interval in which a node was down.
-fn downs(steps: &[Step]) -> Vec<Band> {
+fn downtime_bands(steps: &[Step]) -> Vec<Band> {
     let mut bands: Vec<(u8, Band)> = Vec::new();
     for step in steps {
         match step.deed {
-            Action::Crash(server) if !bands.iter().any(|(of, band)| *of == server && band.to.is_none()) => {
-                let text = name(End::Server(server)).to_owned();
+            Action::Crash(server) if !bands.iter().any(|(node, band)| *node == server && band.to.is_none()) => {
+                let text = participant_name(Participant::Server(server)).to_owned();
                 bands.push((server, Band { row: 0, from: step.at, to: None, text, is_fault: true }));
             }
             Action::Restart(server) => {
-                for (_, band) in bands.iter_mut().filter(|(of, band)| *of == server && band.to.is_none()) {
+                for (_, band) in bands.iter_mut().filter(|(node, band)| *node == server && band.to.is_none()) {
                     band.to = Some(step.at);
                 }
             }
@@ -164,73 +173,76 @@ fn downs(steps: &[Step]) -> Vec<Band> {
 }
 
 /// Returns a time series for each node: whether it is down, and which peers it considers dead.
-fn servers(beliefs: &Beliefs, steps: &[Step], n: u8) -> Vec<Track<Server>> {
+fn servers(views: &MembershipViews, steps: &[Step], n: u8) -> Vec<TimeSeries<ServerView>> {
     let mut times: Vec<Tick> =
-        beliefs.changes.iter().map(|change| change.at).chain(steps.iter().map(|step| step.at)).collect();
+        views.changes.iter().map(|change| change.at).chain(steps.iter().map(|step| step.at)).collect();
     times.push(Tick::ZERO);
     times.sort_unstable();
     times.dedup();
-    let mut servers = vec![Track::default(); usize::from(n)];
+    let mut servers = vec![TimeSeries::default(); usize::from(n)];
     for at in times {
-        let square = beliefs.at(at);
-        for (place, server) in servers.iter_mut().enumerate() {
+        let matrix = views.at(at);
+        for (node, server) in servers.iter_mut().enumerate() {
             let is_down = steps.iter().rev().filter(|step| step.at <= at).find_map(|step| match step.deed {
-                Action::Crash(own) if usize::from(own) == place => Some(true),
-                Action::Restart(own) if usize::from(own) == place => Some(false),
+                Action::Crash(target) if usize::from(target) == node => Some(true),
+                Action::Restart(target) if usize::from(target) == node => Some(false),
                 _ => None,
             });
-            let dead = (0..n).filter(|about| square[place * usize::from(n) + usize::from(*about)] == State::Dead);
-            let notes = dead.map(|about| format!("{} is dead", name(End::Server(about)))).collect();
-            server.push(at, Server { is_down: is_down.unwrap_or(false), notes, ..Server::default() });
+            let dead = (0..n).filter(|about| matrix[node * usize::from(n) + usize::from(*about)] == State::Dead);
+            let notes = dead.map(|about| format!("{} is dead", participant_name(Participant::Server(about)))).collect();
+            server.push(at, ServerView { is_down: is_down.unwrap_or(false), notes, ..ServerView::default() });
         }
     }
     servers
 }
 
 /// Returns a history-chart mark for each crash that all nodes have detected, and for each false positive.
-fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
-    let mark = |row, asked, heard, feeling, value, sentence: String| {
-        let said_short = sentence.trim_end_matches('.').to_owned();
-        let felt = Felt {
+fn marks(views: &MembershipViews, n: u8) -> Vec<(ClientResult, String)> {
+    let mark = |row, start, end, status, value, sentence: String| {
+        let caption = sentence.trim_end_matches('.').to_owned();
+        let result = ClientResult {
             row,
             is_read: false,
-            asked,
-            heard,
-            feeling,
+            invoked: start,
+            returned: end,
+            status,
             values: [value, None],
             wait: None,
-            gone: None,
+            lost_at: None,
             has_refusal: false,
-            caption: said_short,
+            caption,
         };
-        (felt, sentence)
+        (result, sentence)
     };
     let mut all = Vec::new();
-    for death in &beliefs.deaths {
+    for death in &views.deaths {
         if let Some(known) = death.known {
             let after = (known - death.at).0 / 1_000;
             let first = death.declared.map_or(after, |declared| (declared - death.at).0 / 1_000);
-            let who = name(End::Server(death.replica));
+            let crashed = participant_name(Participant::Server(death.replica));
             let sentence =
-                format!("{who} crashed. The first server knew after {first} ms, and all of them after {after} ms.");
-            all.push(mark(1, death.at, known, Feeling::Fine, Some(after as i64), sentence));
+                format!("{crashed} crashed. The first server knew after {first} ms, and all of them after {after} ms.");
+            all.push(mark(1, death.at, known, OpStatus::Ok, Some(after as i64), sentence));
         }
     }
     // Mark only the first accusation of a live node, until all nodes consider it alive again.
     let is_up = |server: u8, at: Tick| {
-        !beliefs.deaths.iter().any(|death| death.replica == server && death.at <= at && !death.is_over)
+        !views.deaths.iter().any(|death| death.replica == server && death.at <= at && !death.is_over)
     };
     let mut accused = vec![0_u32; usize::from(n)];
-    for change in &beliefs.changes {
+    for change in &views.changes {
         let bit = 1 << change.replica;
         let accusers = &mut accused[usize::from(change.about)];
         match change.state {
             State::Dead => {
                 if *accusers == 0 && is_up(change.about, change.at) {
-                    let (by, about) = (name(End::Server(change.replica)), name(End::Server(change.about)));
+                    let (by, about) = (
+                        participant_name(Participant::Server(change.replica)),
+                        participant_name(Participant::Server(change.about)),
+                    );
                     let sentence =
                         format!("{by} takes {about} for dead, but {about} lives. Its sign of life came too late.");
-                    all.push(mark(2, change.at, change.at, Feeling::Wronged, None, sentence));
+                    all.push(mark(2, change.at, change.at, OpStatus::Anomaly, None, sentence));
                 }
                 *accusers |= bit;
             }
@@ -241,43 +253,45 @@ fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
 }
 
 /// Lays out the nodes in a ring, with a network link between every pair.
-fn board(n: u8, is_tall: bool) -> Board {
-    let mut board = Board { is_tall, n_cards: 1, ..Board::default() };
-    let (size, frame) = if is_tall { ((390.0, 330.0), (104.0, 66.0)) } else { ((900.0, 360.0), (170.0, 76.0)) };
-    board.size = size;
+fn ring_layout(n: u8, is_tall: bool) -> ClusterLayout {
+    let mut layout = ClusterLayout { is_narrow: is_tall, n_cards: 1, ..ClusterLayout::default() };
+    let (size, node_size) = if is_tall { ((390.0, 330.0), (104.0, 66.0)) } else { ((900.0, 360.0), (170.0, 76.0)) };
+    layout.size = size;
     let (middle_x, middle_y) = (size.0 / 2.0, size.1 / 2.0);
-    let (wide, high) = (middle_x - frame.0 / 2.0 - 12.0, middle_y - frame.1 / 2.0 - 12.0);
+    let (radius_x, radius_y) = (middle_x - node_size.0 / 2.0 - 12.0, middle_y - node_size.1 / 2.0 - 12.0);
     for server in 0..n {
-        let turn = std::f64::consts::TAU * (f64::from(server) / f64::from(n) - 0.25);
-        board.servers.push(Frame::new((middle_x + wide * turn.cos(), middle_y + high * turn.sin()), frame));
+        let angle = std::f64::consts::TAU * (f64::from(server) / f64::from(n) - 0.25);
+        layout
+            .servers
+            .push(Rect::new((middle_x + radius_x * angle.cos(), middle_y + radius_y * angle.sin()), node_size));
     }
     for one in 0..n {
         for other in one + 1..n {
-            let (from, to) = (board.servers[usize::from(one)].at, board.servers[usize::from(other)].at);
+            let (from, to) = (layout.servers[usize::from(one)].centre, layout.servers[usize::from(other)].centre);
             let (dx, dy) = (to.0 - from.0, to.1 - from.1);
             // Clip the link to the borders of the two boxes.
-            let edge = (frame.0 / 2.0 / dx.abs().max(1.0)).min(frame.1 / 2.0 / dy.abs().max(1.0));
+            let edge = (node_size.0 / 2.0 / dx.abs().max(1.0)).min(node_size.1 / 2.0 / dy.abs().max(1.0));
             let point = |k: f64| (from.0 + dx * k, from.1 + dy * k);
             let third = (1.0 - 2.0 * edge) / 3.0;
             let curve = [point(edge), point(edge + third), point(1.0 - edge - third), point(1.0 - edge)];
-            board.link(End::Server(one), End::Server(other), curve, true);
+            layout.add_link(Participant::Server(one), Participant::Server(other), curve, true);
         }
     }
-    board
+    layout
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_what_is_kept};
+    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
 
     #[test]
-    fn each_goal_is_reached_by_its_solution_and_not_by_waiting() {
+    fn each_goal_needs_its_solution() {
         check_goals::<MembershipConfig>();
     }
 
     #[test]
-    fn what_is_shown_after_a_deed_is_the_run_of_its_link() {
-        check_what_is_kept::<MembershipConfig>();
+    fn live_view_matches_a_replay_of_its_url() {
+        check_run_cache::<MembershipConfig>();
     }
 }

@@ -18,28 +18,28 @@ mod tabs;
 mod view;
 mod view_matrix;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
-use run::Watched;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
+use run::MembershipRun;
 use settings::MembershipConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::MEMBERSHIP;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(MembershipConfig::SETTINGS) }>(MembershipConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(MembershipConfig::SETTINGS) }>(MembershipConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::MembershipLab /> },
     report,
     canonical: |query| MembershipConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "27nznnh"),
         ("patience=8&do=1300+slow+r3+6000", "yad1xc4"),
         ("servers=5&way=timeout&silence=3s&seed=7", "hmcwqfc"),
@@ -52,38 +52,38 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = membership_picture::membership_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = membership_picture::membership_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    crate::lab_kit::live::still::<MembershipConfig>(shown)
-        .unwrap_or_else(|| view::still(&MembershipConfig::from_query(&shown.query).0, shown.room))
+fn render_static(props: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<MembershipConfig>(props)
+        .unwrap_or_else(|| view::static_view(&MembershipConfig::from_query(&props.query).0, props.viewport))
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
     ("beside", strings::CONTROLS),
-    ("deeds-of-lab", labels::DEEDS),
+    ("deeds-of-lab", labels::ACTIONS),
     ("stages", strings::STAGES),
-    ("crowd", strings::CROWD),
+    ("crowd", strings::LARGE_CLUSTER),
     ("detector", strings::DETECTOR),
     ("network", strings::NETWORK),
-    ("through-time", labels::THROUGH_TIME),
+    ("through-time", labels::SPACE_TIME),
     ("log-panel", labels::LOG),
-    ("held", labels::HELD),
+    ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::report_on::<MembershipConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::live_report::<MembershipConfig>(query) {
         return report;
     }
-    let (config, notes) = MembershipConfig::from_query(query);
-    let watched = Watched::of(&config);
-    let fingerprint = watched.experiment.recording.fingerprint();
-    Report { text: strings::report(&config, &watched), fingerprint, notes }
+    let (config, warnings) = MembershipConfig::from_query(query);
+    let run = MembershipRun::compute(&config);
+    let fingerprint = run.experiment.recording.fingerprint();
+    Report { text: strings::report(&config, &run), fingerprint, warnings }
 }

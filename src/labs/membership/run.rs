@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::protocols::membership::{Beliefs, Message};
+use faultline_model::protocols::membership::{MembershipViews, Message};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Payload;
 use faultline_model::world::run;
@@ -12,28 +12,28 @@ use crate::lab_kit::sim::Experiment;
 
 /// A run together with its membership views.
 #[derive(Clone)]
-pub struct Watched {
+pub struct MembershipRun {
     pub experiment: Experiment,
-    pub beliefs: Rc<Beliefs>,
+    pub views: Rc<MembershipViews>,
     /// Number of pings and heartbeats. `n_sent` counts all messages.
-    pub n_asked: u64,
+    pub n_probes: u64,
     pub n_sent: u64,
 }
 
-impl Watched {
+impl MembershipRun {
     /// Simulates the cluster.
-    pub fn of(config: &MembershipConfig) -> Watched {
+    pub fn compute(config: &MembershipConfig) -> MembershipRun {
         let protocol = config.protocol();
-        let done = run(&protocol, &config.setup());
-        let beliefs = Rc::new(Beliefs::of(&done.trace));
-        let parcels = &done.trace.parcels;
-        let is_asked = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
-        let (n_asked, n_sent) = (parcels.iter().filter(is_asked).count() as u64, parcels.len() as u64);
-        Watched { experiment: Experiment::after(&protocol, done, config.servers), beliefs, n_asked, n_sent }
+        let finished = run(&protocol, &config.setup());
+        let views = Rc::new(MembershipViews::from_trace(&finished.trace));
+        let payloads = &finished.trace.parcels;
+        let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
+        let (n_probes, n_sent) = (payloads.iter().filter(is_probe).count() as u64, payloads.len() as u64);
+        MembershipRun { experiment: Experiment::from_run(&protocol, finished, config.servers), views, n_probes, n_sent }
     }
 
     /// Converts a count into a mean rate per second over the run.
-    pub fn a_second(&self, n: u64) -> u64 {
+    pub fn per_second(&self, n: u64) -> u64 {
         let length = self.experiment.recording.end().max(Tick(1)).0;
         (n * Tick::SECOND.0 + length / 2) / length
     }

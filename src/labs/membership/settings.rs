@@ -12,11 +12,12 @@ use faultline_model::world::Setup;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Count, FIELD, Percent, Setting, Span, Text, Whole, keeps_trace, place, row,
+    ChoiceSetting, Config, DurationSetting, IntegerSetting, PercentSetting, Setting, SliderSetting, TEXT_FIELD,
+    TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Script, Scripted};
-use crate::platform::query_values::{Choices, millionths, parse_latency, steps_pair};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::platform::query_values::{Choices, millionths, parse_latency, steps_param};
 
 /// The default scenario: one node crashes.
 const STEPS: &str = "1300 crash r3";
@@ -25,30 +26,31 @@ const N_EVENTS_MAX: usize = 300_000;
 
 /// The failure detector: SWIM, heartbeats with a fixed timeout, or phi accrual.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Way {
+pub enum DetectorKind {
     Swim,
-    TimeOut,
+    Timeout,
     Accrual,
 }
 
-const WAYS: Choices<Way> = &[("swim", Way::Swim), ("timeout", Way::TimeOut), ("phi", Way::Accrual)];
+const DETECTORS: Choices<DetectorKind> =
+    &[("swim", DetectorKind::Swim), ("timeout", DetectorKind::Timeout), ("phi", DetectorKind::Accrual)];
 const INTERVALS: Choices<Intervals> = &[("normal", Intervals::Normal), ("exponential", Intervals::Exponential)];
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct MembershipConfig {
     /// Number of nodes, from 3 to [`REPLICAS_MAX`].
     pub servers: u8,
-    pub way: Way,
+    pub detector: DetectorKind,
     /// SWIM: number of nodes asked to probe indirectly.
     pub helpers: u8,
     /// SWIM: suspicion multiplier, which scales the minimum suspicion timeout in protocol periods.
-    pub patience: u8,
+    pub suspicion_multiplier: u8,
     /// Time between probes or heartbeats.
     pub interval: Tick,
     /// SWIM: time to wait for an ack before probing indirectly.
-    pub answer: Tick,
+    pub ack_timeout: Tick,
     /// Timeout of the fixed-timeout detector.
-    pub silence: Tick,
+    pub heartbeat_timeout: Tick,
     /// Phi accrual: the suspicion level at which a node is declared dead.
     pub phi: u8,
     /// Phi accrual: the assumed distribution of heartbeat inter-arrival times.
@@ -57,8 +59,8 @@ pub struct MembershipConfig {
     /// Message loss in per cent.
     pub loss: Decimal,
     /// Size of the large cluster that the run is compared with.
-    pub crowd: u32,
-    pub script: Script,
+    pub large_cluster_size: u32,
+    pub scenario: Scenario,
 }
 
 impl Default for MembershipConfig {
@@ -66,18 +68,18 @@ impl Default for MembershipConfig {
         let Swim { timeout, n_helpers, patience, .. } = Swim::default();
         MembershipConfig {
             servers: 10,
-            way: Way::Swim,
+            detector: DetectorKind::Swim,
             helpers: n_helpers,
-            patience,
+            suspicion_multiplier: patience,
             interval: Tick::SECOND,
-            answer: timeout,
-            silence: Tick(5 * Tick::SECOND.0),
+            ack_timeout: timeout,
+            heartbeat_timeout: Tick(5 * Tick::SECOND.0),
             phi: 8,
             intervals: Intervals::Normal,
             latency: Latency::Uniform { min: Tick(1_000), max: Tick(10_000) },
             loss: Decimal::default(),
-            crowd: 100,
-            script: Script::of(STEPS),
+            large_cluster_size: 100,
+            scenario: Scenario::from_steps(STEPS),
         }
     }
 }
@@ -85,15 +87,20 @@ impl Default for MembershipConfig {
 impl MembershipConfig {
     /// Returns SWIM's parameters.
     pub fn swim(&self) -> Swim {
-        Swim { timeout: self.answer, n_helpers: self.helpers, patience: self.patience, ..Swim::default() }
+        Swim {
+            timeout: self.ack_timeout,
+            n_helpers: self.helpers,
+            patience: self.suspicion_multiplier,
+            ..Swim::default()
+        }
     }
 
     /// Returns the membership protocol.
     pub fn protocol(&self) -> Membership {
-        let detector = match self.way {
-            Way::Swim => Detector::Swim(self.swim()),
-            Way::TimeOut => Detector::TimeOut(self.silence),
-            Way::Accrual => Detector::Accrual { phi: self.phi, intervals: self.intervals },
+        let detector = match self.detector {
+            DetectorKind::Swim => Detector::Swim(self.swim()),
+            DetectorKind::Timeout => Detector::TimeOut(self.heartbeat_timeout),
+            DetectorKind::Accrual => Detector::Accrual { phi: self.phi, intervals: self.intervals },
         };
         Membership { n: self.servers, detector, interval: self.interval }
     }
@@ -102,34 +109,36 @@ impl MembershipConfig {
     pub fn setup(&self) -> Setup {
         let network =
             NetworkSetup { latency: self.latency, loss_ppm: millionths(self.loss), ..NetworkSetup::default() };
-        let lasts = match self.way {
-            Way::Swim => shortest_suspicion(self.patience, self.servers.into(), self.interval).0 * 3 / 2,
-            Way::TimeOut => self.silence.0,
+        let detection_time = match self.detector {
+            DetectorKind::Swim => {
+                shortest_suspicion(self.suspicion_multiplier, self.servers.into(), self.interval).0 * 3 / 2
+            }
+            DetectorKind::Timeout => self.heartbeat_timeout.0,
             // With exponential inter-arrival times, each unit of φ takes ln 10 intervals.
-            Way::Accrual => self.interval.0 * u64::from(self.phi) * 5 / 2,
+            DetectorKind::Accrual => self.interval.0 * u64::from(self.phi) * 5 / 2,
         };
         Setup {
-            seed: self.script.seed,
+            seed: self.scenario.seed,
             n_replicas: self.servers,
             n_clients: 0,
             network,
-            settle: Tick(6 * self.interval.0 + lasts),
+            settle: Tick(6 * self.interval.0 + detection_time),
             n_events_max: N_EVENTS_MAX,
-            steps: self.script.steps.clone(),
+            steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
     }
 }
 
-impl Scripted for MembershipConfig {
-    const LIVING: &'static str = "live=1s&servers=5&way=timeout&every=100ms&silence=300ms&lat=20ms..40ms&do=";
+impl SimConfig for MembershipConfig {
+    const LIVE_QUERY: &'static str = "live=1s&servers=5&way=timeout&every=100ms&silence=300ms&lat=20ms..40ms&do=";
 
-    fn script(&self) -> &Script {
-        &self.script
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
-    fn script_mut(&mut self) -> &mut Script {
-        &mut self.script
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        &mut self.scenario
     }
 
     fn n_replicas(&self) -> u8 {
@@ -138,8 +147,8 @@ impl Scripted for MembershipConfig {
 
     /// Starts the playhead at the end of a custom scenario. In the default one, starts it while the first nodes suspect
     /// the crashed node.
-    fn opening(&self, end: Tick) -> Tick {
-        let is_default = steps_pair(&self.script.steps, STEPS).is_none();
+    fn default_playhead(&self, end: Tick) -> Tick {
+        let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
         if is_default { Tick(3_500_000) } else { end }
     }
 }
@@ -147,47 +156,69 @@ impl Scripted for MembershipConfig {
 impl Config for MembershipConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::until(),
-        row("servers", strings::SERVERS, &Count { place: place!(servers), min: 3, max: |_| REPLICAS_MAX }),
-        row("way", strings::WAY, &Choice { place: place!(way), choices: WAYS, name: strings::way }),
-        row("helpers", strings::HELPERS, &Count { place: place!(helpers), min: 0, max: |_| 5 }),
-        row("patience", strings::PATIENCE, &Count { place: place!(patience), min: 0, max: |_| 10 }),
+        live_params::live_setting(),
+        row("servers", strings::SERVERS, &SliderSetting { lens: lens!(servers), min: 3, max: |_| REPLICAS_MAX }),
+        row(
+            "way",
+            strings::DETECTOR_KIND,
+            &ChoiceSetting { lens: lens!(detector), choices: DETECTORS, name: strings::detector },
+        ),
+        row("helpers", strings::HELPERS, &SliderSetting { lens: lens!(helpers), min: 0, max: |_| 5 }),
+        row(
+            "patience",
+            strings::SUSPICION_MULTIPLIER,
+            &SliderSetting { lens: lens!(suspicion_multiplier), min: 0, max: |_| 10 },
+        ),
         row(
             "every",
             strings::EVERY,
-            &Span { place: place!(interval), min: Tick(100_000), max: Tick(10 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(interval), min: Tick(100_000), max: Tick(10 * Tick::SECOND.0) },
         ),
         row(
             "answer",
-            strings::ANSWER,
-            &Span { place: place!(answer), min: Tick(10_000), max: Tick(10 * Tick::SECOND.0) },
+            strings::ACK_TIMEOUT,
+            &DurationSetting { lens: lens!(ack_timeout), min: Tick(10_000), max: Tick(10 * Tick::SECOND.0) },
         ),
-        row("silence", strings::SILENCE, &Span { place: place!(silence), min: Tick(100_000), max: Tick::MINUTE }),
-        row("phi", strings::PHI, &Count { place: place!(phi), min: 1, max: |_| 16 }),
+        row(
+            "silence",
+            strings::HEARTBEAT_TIMEOUT,
+            &DurationSetting { lens: lens!(heartbeat_timeout), min: Tick(100_000), max: Tick::MINUTE },
+        ),
+        row("phi", strings::PHI, &SliderSetting { lens: lens!(phi), min: 1, max: |_| 16 }),
         row(
             "assume",
             strings::INTERVALS,
-            &Choice { place: place!(intervals), choices: INTERVALS, name: strings::intervals },
+            &ChoiceSetting { lens: lens!(intervals), choices: INTERVALS, name: strings::intervals },
         ),
         row(
             "lat",
             strings::LATENCY,
-            &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
+            &TextSetting {
+                lens: lens!(latency),
+                parse: parse_latency,
+                format: Latency::to_string,
+                control: TEXT_FIELD,
+            },
         )
         .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &Percent { place: place!(loss) }),
+        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }),
         row(
             "crowd",
-            strings::CROWD_SIZE,
-            &Whole { place: place!(crowd), min: 3, max: NODES_MAX, stops: &[10, 30, 100, 300, 1_000] },
+            strings::LARGE_CLUSTER_SIZE,
+            &IntegerSetting {
+                lens: lens!(large_cluster_size),
+                min: 3,
+                max: NODES_MAX,
+                stops: &[10, 30, 100, 300, 1_000],
+            },
         ),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),
-        live_params::changes(),
+        live_params::changes_setting(),
     ];
 
-    keeps_trace!(script.trace);
+    fingerprint_field!(scenario.trace);
 }
 
 #[cfg(test)]
@@ -198,7 +229,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<MembershipConfig>(
             "servers=10&way=phi&helpers=3&every=1s&crowd=1000&do=1 crash r1",
             expect![[r#"
@@ -209,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<MembershipConfig>(
             "servers=99&way=luck&every=1ms&loss=200&crowd=2&do=1 bury r0",
             expect![[r#"
@@ -225,10 +256,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((servers|way|helpers|patience|every|answer|silence|phi|assume|lat|loss|crowd|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
         ) {
-            testing::survives_its_link::<MembershipConfig>(&query)?;
+            testing::assert_query_round_trip::<MembershipConfig>(&query)?;
         }
     }
 }

@@ -1,44 +1,46 @@
 //! UI strings and text report of the failure-detector lab.
 
 use faultline_model::ids::Endpoint;
-use faultline_model::maths::membership::{Intervals, accused, between_accusations, rounds_until_asked};
-use faultline_model::maths::probability::Chance;
-use faultline_model::protocols::membership::{Beliefs, Death, State};
+use faultline_model::maths::membership::{
+    Intervals, between_false_positives, false_positive_probability, rounds_until_probed,
+};
+use faultline_model::maths::probability::Probability;
+use faultline_model::protocols::membership::{CrashDetection, MembershipViews, State};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Event;
 
-use super::large_cluster::{Means, sampled};
-use super::run::Watched;
-use super::settings::{MembershipConfig, Way};
-use super::svg::Moment;
+use super::large_cluster::{Means, sample_means};
+use super::run::MembershipRun;
+use super::settings::{DetectorKind, MembershipConfig};
+use super::svg::Snapshot;
 use crate::lab_kit::sim::{scenario, strings as labels};
-use crate::platform::jobs::Words;
+use crate::platform::jobs::ProgressStrings;
 use crate::platform::query_values::millionths;
-use crate::ui::format::{fixed, grouped};
-use crate::viz::strings::called;
-use crate::viz::verdicts::{Standing, VerdictLine};
+use crate::ui::format::{fixed, format_thousands};
+use crate::viz::strings::display_name;
+use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const STAGE: &str = "What the servers believe";
 pub const CONTROLS: &str = "Story and settings";
 pub const STAGES: &str = "How soon a crash is known";
-pub const CROWD: &str = "More servers";
+pub const LARGE_CLUSTER: &str = "More servers";
 pub const DETECTOR: &str = "How servers notice a silence";
 pub const NETWORK: &str = "Network";
 
 pub const SERVERS: &str = "Servers";
-pub const WAY: &str = "Who watches whom";
+pub const DETECTOR_KIND: &str = "Who watches whom";
 pub const HELPERS: &str = "Helpers that also ask";
-pub const PATIENCE: &str = "Patience with a suspect (× interval)";
+pub const SUSPICION_MULTIPLIER: &str = "Patience with a suspect (× interval)";
 pub const EVERY: &str = "Ask, or send a heartbeat, every";
-pub const ANSWER: &str = "Ask the helpers after";
-pub const SILENCE: &str = "Taken for dead after a silence of";
+pub const ACK_TIMEOUT: &str = "Ask the helpers after";
+pub const HEARTBEAT_TIMEOUT: &str = "Taken for dead after a silence of";
 pub const PHI: &str = "Taken for dead at φ";
 pub const INTERVALS: &str = "Times between heartbeats are assumed to be";
 pub const LATENCY: &str = "A message takes";
 pub const LATENCY_HINT: &str = "10ms, 5ms..40ms (even), exp 10ms (exponential)";
 pub const LOSS: &str = "Messages lost, in percent";
-pub const CROWD_SIZE: &str = "Servers in the larger cluster";
+pub const LARGE_CLUSTER_SIZE: &str = "Servers in the larger cluster";
 
 // Labels in the visualisation.
 pub const SUSPECTS: &str = "suspects";
@@ -46,7 +48,7 @@ pub const SAYS_DEAD: &str = "says: it is dead";
 pub const IS_WRONG: &str = "is wrong";
 pub const HERE: &str = "I’m here!";
 /// Title of the tab with the view matrix.
-pub const BELIEFS: &str = "Who believes what";
+pub const VIEWS: &str = "Who believes what";
 pub const EACH_ROW: &str = "Each row is what one server believes";
 pub const ALIVE: &str = "alive";
 pub const SUSPECTED: &str = "suspected";
@@ -63,21 +65,23 @@ pub const NOT_YET: &str = "–";
 pub const HOLD: &str = "Hold up its messages";
 pub const RELEASE: &str = "Let its messages through";
 
-pub const TRYING: &str = "Crashing a server again and again …";
+pub const SIMULATING: &str = "Crashing a server again and again …";
 pub const ONLY_SWIM: &str = "Only the servers that ask each other are tried in a larger cluster.";
-pub const WORK: Words =
-    Words { doing: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", go_on: "Go on" };
+pub const JOB_STRINGS: ProgressStrings =
+    ProgressStrings {
+        running: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", resume: "Go on"
+    };
 
-pub const GOAL_WRONG: &str = "Living servers taken for dead";
+pub const GOAL_FALSE_POSITIVES: &str = "Living servers taken for dead";
 pub const GOAL_CRASHES: &str = "Crashes";
 pub const GOAL_KNOWN: &str = "Crashes known to all, in ms";
 pub const GOAL_STUCK: &str = "A server’s messages held up, in ms";
 
-pub fn way(way: Way) -> &'static str {
-    match way {
-        Way::Swim => "Each asks one other at a time (SWIM)",
-        Way::TimeOut => "All listen to all, with a time-out",
-        Way::Accrual => "All listen to all, with φ",
+pub fn detector(detector: DetectorKind) -> &'static str {
+    match detector {
+        DetectorKind::Swim => "Each asks one other at a time (SWIM)",
+        DetectorKind::Timeout => "All listen to all, with a time-out",
+        DetectorKind::Accrual => "All listen to all, with φ",
     }
 }
 
@@ -88,8 +92,8 @@ pub fn intervals(intervals: Intervals) -> &'static str {
     }
 }
 
-fn letter(server: usize) -> String {
-    called(Endpoint::Replica(server as u8))
+fn node_name(server: usize) -> String {
+    display_name(Endpoint::Replica(server as u8))
 }
 
 /// Formats a duration in seconds with one decimal: `6.2 s`.
@@ -104,44 +108,47 @@ pub fn n_of(n: usize, all: usize) -> String {
 }
 
 /// Returns the caption under the count of nodes that declare `server` dead.
-pub fn take_for_dead(server: usize) -> String {
-    format!("say: {} is dead", letter(server))
+pub fn declared_dead(server: usize) -> String {
+    format!("say: {} is dead", node_name(server))
 }
 
 /// Names the crash from which the detection times are measured.
-pub fn since(last: Option<&Death>) -> String {
+pub fn since(last: Option<&CrashDetection>) -> String {
     last.map_or_else(
         || "No server has crashed.".to_owned(),
-        |death| format!("After {} crashed:", letter(death.replica.into())),
+        |death| format!("After {} crashed:", node_name(death.replica.into())),
     )
 }
 
 /// Describes a node and how the others see it: `D is down. Suspected by 3 of the others, taken for dead by 2`.
-pub fn server(moment: &Moment, at: usize) -> String {
-    let name = letter(at);
-    let is = match (moment.is_up(at), moment.trouble(at)) {
+pub fn describe_node(snapshot: &Snapshot, at: usize) -> String {
+    let name = node_name(at);
+    let state = match (snapshot.is_up(at), snapshot.fault_label(at)) {
         (false, _) => "is down".to_owned(),
         (true, "") => "is up".to_owned(),
-        (true, trouble) => format!("is {trouble}"),
+        (true, fault) => format!("is {fault}"),
     };
-    let count = |state| moment.believed(at).filter(|believed| *believed == state).count();
+    let count = |state| snapshot.views_of(at).filter(|view| *view == state).count();
     match (count(State::Suspected), count(State::Dead)) {
-        (0, 0) => format!("{name} {is}. Nobody suspects it"),
-        (suspects, 0) => format!("{name} {is}. Suspected by {suspects} of the others"),
-        (0, dead) => format!("{name} {is}. Taken for dead by {dead} of the others"),
-        (suspects, dead) => format!("{name} {is}. Suspected by {suspects} of the others, taken for dead by {dead}"),
+        (0, 0) => format!("{name} {state}. Nobody suspects it"),
+        (suspects, 0) => format!("{name} {state}. Suspected by {suspects} of the others"),
+        (0, dead) => format!("{name} {state}. Taken for dead by {dead} of the others"),
+        (suspects, dead) => format!("{name} {state}. Suspected by {suspects} of the others, taken for dead by {dead}"),
     }
 }
 
 /// Describes the visualisation for screen readers.
-pub fn picture(moment: &Moment) -> String {
-    let is_plain = |at: &usize| {
-        moment.is_up(*at) && moment.trouble(*at).is_empty() && moment.believed(*at).all(|it| it == State::Alive)
+pub fn describe(snapshot: &Snapshot) -> String {
+    let is_healthy = |at: &usize| {
+        snapshot.is_up(*at)
+            && snapshot.fault_label(*at).is_empty()
+            && snapshot.views_of(*at).all(|it| it == State::Alive)
     };
-    let others: Vec<String> = (0..moment.n).filter(|at| !is_plain(at)).map(|at| server(moment, at)).collect();
+    let others: Vec<String> =
+        (0..snapshot.n).filter(|at| !is_healthy(at)).map(|at| describe_node(snapshot, at)).collect();
     match others.len() {
-        0 => format!("{} servers take each other for alive.", moment.n),
-        n if n == moment.n => others.join(". ") + ".",
+        0 => format!("{} servers take each other for alive.", snapshot.n),
+        n if n == snapshot.n => others.join(". ") + ".",
         _ => others.join(". ") + ". The rest are up, and nobody suspects them.",
     }
 }
@@ -149,66 +156,66 @@ pub fn picture(moment: &Moment) -> String {
 // --- Verdicts and the report
 
 /// Returns verdicts on the two properties of a failure detector: completeness and accuracy.
-pub fn verdicts(beliefs: &Beliefs) -> Vec<VerdictLine> {
-    let (complete, known) = match beliefs.is_complete() {
-        None => (Standing::NotTested, "No server has crashed for good.".to_owned()),
-        Some(true) => (Standing::Kept, "All others took each crashed server for dead.".to_owned()),
-        Some(false) => (Standing::Broken, "Not all servers knew of each crash when the run ended.".to_owned()),
+pub fn verdicts(views: &MembershipViews) -> Vec<VerdictLine> {
+    let (complete, known) = match views.is_complete() {
+        None => (VerdictStatus::NotTested, "No server has crashed for good.".to_owned()),
+        Some(true) => (VerdictStatus::Holds, "All others took each crashed server for dead.".to_owned()),
+        Some(false) => (VerdictStatus::Violated, "Not all servers knew of each crash when the run ended.".to_owned()),
     };
-    let first = beliefs.alarms.first();
+    let first = views.alarms.first();
     let wrong = first.map_or_else(
         || "No living server was taken for dead.".to_owned(),
-        |alarm| {
-            let (by, about) = (letter(alarm.by.into()), letter(alarm.about.into()));
-            let others = match beliefs.alarms.len() {
+        |false_positive| {
+            let (by, about) = (node_name(false_positive.by.into()), node_name(false_positive.about.into()));
+            let others = match views.alarms.len() {
                 1 => String::new(),
                 n => format!(" So were {} others.", n - 1),
             };
             format!("{about} was alive when {by} took it for dead.{others}")
         },
     );
-    let accurate = if first.is_some() { Standing::Broken } else { Standing::Kept };
+    let accurate = if first.is_some() { VerdictStatus::Violated } else { VerdictStatus::Holds };
     vec![
         VerdictLine {
             name: "Every crash is noticed by all".to_owned(),
-            standing: complete,
+            status: complete,
             sentence: known,
             show_at: None,
         },
         VerdictLine {
             name: "Nobody is buried alive".to_owned(),
-            standing: accurate,
+            status: accurate,
             sentence: wrong,
-            show_at: first.map(|alarm| alarm.at),
+            show_at: first.map(|false_positive| false_positive.at),
         },
     ]
 }
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
-pub fn report(config: &MembershipConfig, watched: &Watched) -> String {
-    let Watched { experiment, beliefs, n_asked, n_sent } = watched;
+pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
+    let MembershipRun { experiment, views, n_probes, n_sent } = run;
     let recording = &*experiment.recording;
     let mut lines = vec![format!("Servers: {}", config.servers)];
-    lines.extend(scenario::missing(recording.steps(), config.servers));
-    lines.extend(beliefs.deaths.iter().map(death));
-    let complete = match beliefs.is_complete() {
+    lines.extend(scenario::missing_replica_warnings(recording.steps(), config.servers));
+    lines.extend(views.deaths.iter().map(describe_crash));
+    let complete = match views.is_complete() {
         None => "not tested",
         Some(true) => "yes",
         Some(false) => "no",
     };
     lines.push(format!("Every crash known to all: {complete}"));
-    let wrong: Vec<String> = beliefs.alarms.iter().map(|alarm| format!("r{}", alarm.about)).collect();
+    let wrong: Vec<String> = views.alarms.iter().map(|false_positive| format!("r{}", false_positive.about)).collect();
     let names = if wrong.is_empty() { String::new() } else { format!(" ({})", wrong.join(", ")) };
     lines.push(format!("Living servers taken for dead: {}{names}", wrong.len()));
-    lines.push(format!("Living servers suspected: {} times", beliefs.n_false_suspicions));
-    let (asked, sent) = (watched.a_second(*n_asked), watched.a_second(*n_sent));
-    lines.push(format!("Questions and heartbeats: {asked} a second; messages in all: {sent} a second"));
-    lines.extend(sampled(config).map(|means| crowd(config.crowd, &means)));
-    if config.way == Way::Swim {
+    lines.push(format!("Living servers suspected: {} times", views.n_false_suspicions));
+    let (probes, sent) = (run.per_second(*n_probes), run.per_second(*n_sent));
+    lines.push(format!("Questions and heartbeats: {probes} a second; messages in all: {sent} a second"));
+    lines.extend(sample_means(config).map(|means| large_cluster(config.large_cluster_size, &means)));
+    if config.detector == DetectorKind::Swim {
         lines.push(closed_forms(config));
     }
     lines.push("Log:".to_owned());
-    let is_told = |event: &&Event| {
+    let is_logged = |event: &&Event| {
         let is_routine = event.what.message().is_some_and(|message| recording.is_routine(message));
         recording.is_told(event) && !is_routine
     };
@@ -216,77 +223,81 @@ pub fn report(config: &MembershipConfig, watched: &Watched) -> String {
         recording
             .events()
             .iter()
-            .filter(is_told)
+            .filter(is_logged)
             .map(|event| format!("{:<7} {}", ms(event.at), recording.sentence(event))),
     );
     if recording.is_cut_short() {
-        lines.push(labels::CUT_SHORT.to_owned());
+        lines.push(labels::TRUNCATED.to_owned());
     }
     lines.join("\n")
 }
 
 /// Formats the detection of a crash: `r3 crashed: suspected after 2.0 s, declared dead after 6.0 s, known to all after
 /// 6.2 s`.
-fn death(death: &Death) -> String {
+fn describe_crash(describe_crash: &CrashDetection) -> String {
     let after = |stage: Option<Tick>, name: &str| match stage {
-        Some(at) => format!("{name} after {}", seconds(Tick(at.0.saturating_sub(death.at.0)))),
+        Some(at) => format!("{name} after {}", seconds(Tick(at.0.saturating_sub(describe_crash.at.0)))),
         None => format!("not {name}"),
     };
     format!(
         "r{} crashed: {}, {}, {}",
-        death.replica,
-        after(death.suspected, "suspected"),
-        after(death.declared, "declared dead"),
-        after(death.known, "known to all")
+        describe_crash.replica,
+        after(describe_crash.suspected, "suspected"),
+        after(describe_crash.declared, "declared dead"),
+        after(describe_crash.known, "known to all")
     )
 }
 
 // --- Large clusters and closed forms
 
 /// Describes the mean detection times in a cluster of `n` nodes, with their 95 % confidence intervals.
-pub fn crowd(n: u32, means: &Means) -> String {
-    let [suspected, declared, known, in_step] =
+pub fn large_cluster(n: u32, means: &Means) -> String {
+    let [suspected, declared, known, synchronous] =
         means.map(|mean| format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half, 1)));
     format!(
         "Among {} servers, a crash is suspected after {suspected}, declared after {declared}, and known to all after \
          {known}. The servers pass the news on at different moments. If all did so at the same moments, all would know \
-         after {in_step}.",
-        grouped(n.into())
+         after {synchronous}.",
+        format_thousands(n.into())
     )
 }
 
 /// Describes the closed forms for the time until a crashed node is first probed and the time between false accusations.
 pub fn closed_forms(config: &MembershipConfig) -> String {
-    let loss = Chance::from_up(f64::from(millionths(config.loss)) / 1e6);
-    let every = between_accusations(accused(loss, config.helpers), config.crowd, config.interval);
+    let loss = Probability::from_up(f64::from(millionths(config.loss)) / 1e6);
+    let every = between_false_positives(
+        false_positive_probability(loss, config.helpers),
+        config.large_cluster_size,
+        config.interval,
+    );
     let healthy = match every.is_finite() {
-        true => format!("some healthy server is accused every {}", lasts(every)),
+        true => format!("some healthy server is accused every {}", format_duration(every)),
         false => "no healthy server is accused, because no message is lost".to_owned(),
     };
     format!(
         "By the formulas for {} servers: somebody asks a crashed one within {} intervals on average, and {healthy}.",
-        grouped(config.crowd.into()),
-        fixed(rounds_until_asked(config.crowd), 2)
+        format_thousands(config.large_cluster_size.into()),
+        fixed(rounds_until_probed(config.large_cluster_size), 2)
     )
 }
 
 /// Formats a duration: `0.5 s`, `13 s`, `2 h 17 min`, `140 days`.
-fn lasts(seconds: f64) -> String {
+fn format_duration(seconds: f64) -> String {
     let whole = (seconds + 0.5) as u64;
     match whole {
         0..10 => format!("{} s", fixed(seconds, 1)),
         10..120 => format!("{whole} s"),
         120..7_200 => format!("{} min", (whole + 30) / 60),
         7_200..172_800 => format!("{} h {} min", (whole + 30) / 3_600, (whole + 30) % 3_600 / 60),
-        _ => format!("{} days", grouped(whole / 86_400)),
+        _ => format!("{} days", format_thousands(whole / 86_400)),
     }
 }
 
 /// Describes the message load per interval in the absence of faults.
 pub fn messages(config: &MembershipConfig) -> String {
     let n = u64::from(config.servers);
-    match config.way {
-        Way::Swim => format!("{n} servers ask {n} questions in each interval: one each."),
+    match config.detector {
+        DetectorKind::Swim => format!("{n} servers ask {n} questions in each interval: one each."),
         _ => format!("{n} servers send {} heartbeats in each interval: {} each.", n * (n - 1), n - 1),
     }
 }

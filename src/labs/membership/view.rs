@@ -2,106 +2,115 @@
 
 use std::rc::Rc;
 
-use faultline_model::protocols::membership::{Beliefs, Death};
+use faultline_model::protocols::membership::{CrashDetection, MembershipViews};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::Watched;
-use super::settings::{MembershipConfig, Way};
-use super::svg::{Moment, layout, picture};
+use super::run::MembershipRun;
+use super::settings::{DetectorKind, MembershipConfig};
+use super::svg::{Snapshot, layout, render};
 use super::{strings, tabs};
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::layout::Page;
+use crate::lab_kit::layout::PageSlots;
 use crate::lab_kit::live;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::held_at;
 use crate::lab_kit::sim::message_styles::MEMBERSHIP;
-use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
-use crate::lab_kit::sim::scenario::Scripted;
-use crate::ui::lazy::{later, use_later};
-use crate::ui::viewport::Room;
-use crate::ui::widgets::changing;
-use crate::viz::cluster::controls::Desk;
+use crate::lab_kit::sim::replay::{ReplayPage, ReplayProps, System, use_lab_mode, use_replay_page};
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::sim::stored_at;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::viewport::Viewport;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::cluster::controls::ClusterControls;
 use crate::viz::cluster::state::ClusterState;
-use crate::viz::cluster::{Cluster, animated};
+use crate::viz::cluster::{ClusterView, animated};
 
 /// Props of the lazy-loaded views: the page and its run.
 #[derive(Clone)]
-pub struct MembershipVisit {
-    pub scene: Scene<MembershipConfig>,
-    pub watched: Watched,
+pub struct MembershipTabProps {
+    pub page: ReplayPage<MembershipConfig>,
+    pub run: MembershipRun,
 }
 
-later! { static DEEDS: MembershipVisit = membership_below::membership_deeds(tabs::deeds); }
-later! { static PROMISES: MembershipVisit = membership_below::membership_promises(tabs::promises); }
-later! { static DRAWERS: MembershipVisit = membership_below::membership_drawers(tabs::drawers); }
+lazy_view! { static ACTION_MENU: MembershipTabProps = membership_below::membership_deeds(tabs::action_menu); }
+lazy_view! { static GUARANTEES: MembershipTabProps = membership_below::membership_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: MembershipTabProps = membership_below::membership_drawers(tabs::render_tabs); }
 
-later! { static LIVING: Session<MembershipConfig> = membership_living::membership_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<MembershipConfig> = membership_living::membership_living(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn MembershipLab() -> Html {
-    use_run(&LIVING, |session| html! { <Staged {session} /> })
+    use_lab_mode(&LIVE_VIEW, |session| html! { <ReplayView {session} /> })
 }
 
 #[component]
-fn Staged(Visit { session }: &Visit<MembershipConfig>) -> Html {
+fn ReplayView(ReplayProps { session }: &ReplayProps<MembershipConfig>) -> Html {
     let config = &session.config;
-    let run = use_memo((config.protocol(), config.setup()), {
+    let memoised = use_memo((config.protocol(), config.setup()), {
         let config = config.clone();
         move |_| {
-            let watched = Watched::of(&config);
-            (Rc::new(vec![system(config, &watched)]), watched)
+            let run = MembershipRun::compute(&config);
+            (Rc::new(vec![system(config, &run)]), run)
         }
     });
-    let scene = use_scene(session, run.0.clone());
-    let shown = MembershipVisit { scene, watched: run.1.clone() };
-    let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
-    let scene = &shown.scene;
-    let chosen = scene.still("beside", |scene| fields(&scene.session, "sizes", chosen(scene.config().way)));
-    scene.view(Page {
+    let page = use_replay_page(session, memoised.0.clone());
+    let props = MembershipTabProps { page, run: memoised.1.clone() };
+    let (action_menu, guarantees, tabs) =
+        (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let page = &props.page;
+    let controls = page.memo("beside", |page| fields(&page.session, "sizes", main_controls(page.config().detector)));
+    page.view(PageSlots {
         class: "simulated membership",
-        names: [strings::STAGE, strings::CONTROLS],
-        stage: stage(&shown, deeds.of(&shown)),
-        controls: html! { <>{ chosen }{ promises.of(&shown) }</> },
-        below: drawers.of(&shown),
-        ..Page::default()
+        aria_labels: [strings::STAGE, strings::CONTROLS],
+        stage: main_panel(&props, action_menu.render(&props)),
+        controls: html! { <>{ controls }{ guarantees.render(&props) }</> },
+        below: tabs.render(&props),
+        ..PageSlots::default()
     })
 }
 
 /// Returns the keys of the main controls for a detector.
-fn chosen(way: Way) -> &'static [&'static str] {
-    match way {
-        Way::Swim => &["servers", "helpers", "patience"],
-        Way::TimeOut => &["servers", "silence"],
-        Way::Accrual => &["servers", "phi", "assume"],
+fn main_controls(detector: DetectorKind) -> &'static [&'static str] {
+    match detector {
+        DetectorKind::Swim => &["servers", "helpers", "patience"],
+        DetectorKind::Timeout => &["servers", "silence"],
+        DetectorKind::Accrual => &["servers", "phi", "assume"],
     }
 }
 
 /// Renders the interactive visualisation, the action menu of the selected element and the detection times.
-fn stage(shown: &MembershipVisit, menu: Html) -> Html {
-    let MembershipVisit { scene, watched } = shown;
-    let (playhead, system) = (&scene.playhead, &scene.systems[0]);
-    let (desk, is_tall) = (scene.desk(system), scene.frame.room.is_narrow);
-    let moment = Moment::new(&watched.beliefs, ClusterState::on(&system.film, playhead.at), playhead.at);
-    let layout = layout(moment.n, is_tall);
-    let System { film, kinds, sites, name, .. } = system;
-    let cluster = Cluster { film, kinds, holdings: &[], size: layout.size, wrong: &[], sites: *sites, label: name };
+fn main_panel(props: &MembershipTabProps, menu: Html) -> Html {
+    let MembershipTabProps { page, run } = props;
+    let (playhead, system) = (&page.playhead, &page.systems[0]);
+    let (controls, is_tall) = (page.controls(system), page.layout.viewport.is_narrow);
+    let snapshot = Snapshot::new(&run.views, ClusterState::from_index(&system.index, playhead.at), playhead.at);
+    let layout = layout(snapshot.n, is_tall);
+    let System { index: film, styles: kinds, sites, name, .. } = system;
+    let cluster = ClusterView {
+        index: film,
+        styles: kinds,
+        holdings: &[],
+        size: layout.size,
+        violating: &[],
+        sites: *sites,
+        label: name,
+    };
     html! {
         <>
             <div class="with-menu">
-                { animated(&cluster, &layout, playhead, &desk, picture(&moment, is_tall, &desk)) }
+                { animated(&cluster, &layout, playhead, &controls, render(&snapshot, is_tall, &controls)) }
                 { menu }
             </div>
-            { stages(&watched.beliefs, playhead.at) }
+            { detection_times(&run.views, playhead.at) }
         </>
     }
 }
 
 /// Renders the times from the latest crash until it was first suspected, first declared and known to all.
-fn stages(beliefs: &Beliefs, at: Tick) -> Html {
-    let last = beliefs.deaths.iter().rev().find(|death| death.at <= at);
-    let after = |stage: fn(&Death) -> Option<Tick>| {
+fn detection_times(views: &MembershipViews, at: Tick) -> Html {
+    let last = views.deaths.iter().rev().find(|death| death.at <= at);
+    let after = |stage: fn(&CrashDetection) -> Option<Tick>| {
         let death = last?;
         stage(death).filter(|when| *when <= at).map(|when| when - death.at)
     };
@@ -111,27 +120,27 @@ fn stages(beliefs: &Beliefs, at: Tick) -> Html {
         (strings::ALL_KNOW, after(|death| death.known)),
     ];
     let stage = |(name, after): (&'static str, Option<Tick>)| {
-        let shown = after.map_or_else(|| strings::NOT_YET.to_owned(), strings::seconds);
-        html! { <div key={name} class={after.map(|_| "reached")}><dt>{ name }</dt><dd>{ changing(shown) }</dd></div> }
+        let label = after.map_or_else(|| strings::NOT_YET.to_owned(), strings::seconds);
+        html! { <div key={name} class={after.map(|_| "reached")}><dt>{ name }</dt><dd>{ dynamic_text(label) }</dd></div> }
     };
     html! {
         <section class="stages" aria-label={strings::STAGES}>
-            <p>{ changing(strings::since(last)) }</p>
-            if !beliefs.deaths.is_empty() { <dl>{ for stages.into_iter().map(stage) }</dl> }
+            <p>{ dynamic_text(strings::since(last)) }</p>
+            if !views.deaths.is_empty() { <dl>{ for stages.into_iter().map(stage) }</dl> }
         </section>
     }
 }
 
-fn system(config: MembershipConfig, watched: &Watched) -> System {
+fn system(config: MembershipConfig, run: &MembershipRun) -> System {
     let (protocol, setup) = (config.protocol(), config.setup());
-    let held = Rc::new(move |at| held_at(&protocol, &setup, at));
-    System::with(super::LAB.title, watched.experiment.clone(), MEMBERSHIP, held)
+    let stored_values = Rc::new(move |at| stored_at(&protocol, &setup, at));
+    System::new(super::LAB.title, run.experiment.clone(), MEMBERSHIP, stored_values)
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn still(config: &MembershipConfig, room: Room) -> Html {
-    let Watched { experiment, beliefs, .. } = Watched::of(config);
-    let at = config.shown_at(experiment.recording.end());
+pub fn static_view(config: &MembershipConfig, viewport: Viewport) -> Html {
+    let MembershipRun { experiment, views, .. } = MembershipRun::compute(config);
+    let at = config.initial_playhead(experiment.recording.end());
     let state = ClusterState::at(&*experiment.recording, at);
-    picture(&Moment::new(&beliefs, state, at), room.is_narrow, &Desk::default())
+    render(&Snapshot::new(&views, state, at), viewport.is_narrow, &ClusterControls::default())
 }

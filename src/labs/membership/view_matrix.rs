@@ -11,9 +11,9 @@ use faultline_model::protocols::membership::State;
 use yew::prelude::*;
 
 use super::strings;
-use super::svg::Moment;
+use super::svg::Snapshot;
 use crate::viz::primitives::text;
-use crate::viz::strings::called;
+use crate::viz::strings::display_name;
 
 /// Space for the node names to the left of and above the matrix.
 const LEFT: i32 = 34;
@@ -23,8 +23,8 @@ const WIDTH: i32 = 360;
 const LEGEND: i32 = 32;
 
 /// Renders the matrix, with one SVG path for each kind of entry.
-pub fn square(moment: &Moment) -> Html {
-    let (n, left, top) = (moment.n, LEFT, TOP);
+pub fn render_matrix(snapshot: &Snapshot) -> Html {
+    let (n, left, top) = (snapshot.n, LEFT, TOP);
     let cell = (WIDTH / n as i32).min(44);
     let gap = (cell / 12).max(1);
     let side = cell - 2 * gap;
@@ -33,21 +33,21 @@ pub fn square(moment: &Moment) -> Html {
     let mut marks = [String::new(), String::new()];
     for row in 0..n {
         let y = top + cell * row as i32;
-        if !moment.is_up(row) {
+        if !snapshot.is_up(row) {
             let _ = write!(rests, "M{left} {}h{}", y + cell / 2, cell * n as i32);
             continue;
         }
         for column in (0..n).filter(|column| *column != row) {
             let x = left + cell * column as i32;
             let (x0, y0) = (x + gap, y + gap);
-            let is_wrong = moment.is_up(column);
+            let is_wrong = snapshot.is_up(column);
             let mark = &mut marks[usize::from(is_wrong)];
-            let _ = match moment.square[row * n + column] {
+            let _ = match snapshot.matrix[row * n + column] {
                 State::Alive => write!(alive, "M{} {}h.1", x + cell / 2, y + cell / 2),
                 State::Suspected => write!(mark, "M{x0} {y0}v{side}h{side}z"),
                 State::Dead => write!(mark, "M{x0} {y0}v{side}h{side}v-{side}z"),
             };
-            if is_wrong && moment.square[row * n + column] == State::Dead {
+            if is_wrong && snapshot.matrix[row * n + column] == State::Dead {
                 let _ = write!(crosses, "M{} {}l{} -{}", x0 + side / 4, y0 + side * 3 / 4, side / 2, side / 2);
             }
         }
@@ -55,12 +55,12 @@ pub fn square(moment: &Moment) -> Html {
     let [right, wrong] = marks;
     let size = (cell * 3 / 5).min(17);
     let whole = (cell * n as i32).to_string();
-    let called = |at: usize| called(Endpoint::Replica(at as u8));
-    let class = |at: usize| if moment.is_up(at) { "axis" } else { "axis gone" };
+    let called = |at: usize| display_name(Endpoint::Replica(at as u8));
+    let class = |at: usize| if snapshot.is_up(at) { "axis" } else { "axis gone" };
     let middle = |at: usize| cell * at as i32 + cell / 2;
     let height = top + cell * n as i32 + LEGEND;
     html! {
-        <svg class="people-picture beliefs-picture square" role="img" aria-label={strings::picture(moment)}
+        <svg class="people-picture beliefs-picture square" role="img" aria-label={strings::describe(snapshot)}
             viewBox={format!("0 0 {} {height}", LEFT + WIDTH + 4)}>
             <rect class="frame" x={left.to_string()} y={top.to_string()} width={whole.clone()} height={whole} />
             <path class="rests" d={rests} />

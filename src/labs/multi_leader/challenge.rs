@@ -7,79 +7,82 @@ use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
-use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown.
 pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<Condition> {
-    let account = &run.account;
+    let stats = &run.stats;
     if name == "converged" {
-        let now = labels::converged(account);
-        return Some(Condition { words: labels::goal(strings::GOAL_CONVERGED, "", value, now), is_met: now == value });
+        let actual = labels::converged(stats);
+        return Some(Condition {
+            text: labels::goal(strings::GOAL_CONVERGED, "", value, actual),
+            is_met: actual == value,
+        });
     }
-    if let Some(broken) = goal::condition(name, value, config, &account.experiment) {
-        return Some(broken);
+    if let Some(violation) = goal::condition(name, value, config, &stats.experiment) {
+        return Some(violation);
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
         None => (name.strip_suffix("_min")?, false),
     };
-    let (words, now) = count(subject, config, run)?;
-    let is_met = value.parse().is_ok_and(|value: usize| if is_max { now <= value } else { now >= value });
+    let (label, actual) = count(subject, config, run)?;
+    let is_met = value.parse().is_ok_and(|value: usize| if is_max { actual <= value } else { actual >= value });
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    Some(Condition { words: labels::goal(words, relation, value, &now.to_string()), is_met })
+    Some(Condition { text: labels::goal(label, relation, value, &actual.to_string()), is_met })
 }
 
 /// Returns the label and the value of the quantity that `subject` names.
 fn count(subject: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<(&'static str, usize)> {
-    let account = &run.account;
+    let stats = &run.stats;
     Some(match subject {
-        "between_ms" => (strings::BETWEEN, (config.between.0 / 1_000) as usize),
-        "conflicts" => (strings::GOAL_CONFLICTS, account.conflicts.len()),
+        "between_ms" => (strings::WAN_LATENCY, (config.wan_latency.0 / 1_000) as usize),
+        "conflicts" => (strings::GOAL_CONFLICTS, stats.conflicts.len()),
         "lost" => (strings::LOST, run.losses.len()),
-        "overtook" => (strings::OVERTOOK, run.travel.n_overtook),
-        "refused" => (strings::GOAL_REFUSED, account.n_refused()),
-        "steps" => (strings::GOAL_STEPS, config.script.steps.len()),
-        "values" => (strings::GOAL_VALUES, n_values(config, account)),
-        "write_ms" => (strings::GOAL_WRITE_MS, slowest_write_ms(account)),
-        "writes" => (strings::GOAL_WRITES, account.operations().iter().filter(|it| it.action.is_write()).count()),
-        "writers" => (strings::GOAL_WRITERS, n_writers(config, account)),
+        "overtook" => (strings::OUT_OF_ORDER, run.propagation.n_out_of_order),
+        "refused" => (strings::GOAL_REFUSED, stats.n_refused()),
+        "steps" => (strings::GOAL_STEPS, config.scenario.steps.len()),
+        "values" => (strings::GOAL_VALUES, n_values(config, stats)),
+        "write_ms" => (strings::GOAL_WRITE_MS, slowest_write_ms(stats)),
+        "writes" => (strings::GOAL_WRITES, stats.operations().iter().filter(|it| it.action.is_write()).count()),
+        "writers" => (strings::GOAL_WRITERS, n_writers(config, stats)),
         _ => return None,
     })
 }
 
 /// Returns the most values that any replica serves for one key at the end. Each sibling counts, but merged writes count
 /// as one.
-fn n_values(config: &MultiConfig, account: &Account) -> usize {
-    let mut most = 0;
-    for (holdings, _) in account.experiment.replicas.iter() {
-        for holding in holdings {
+fn n_values(config: &MultiConfig, stats: &ClientStats) -> usize {
+    let mut max = 0;
+    for (stored, _) in stats.experiment.replicas.iter() {
+        for entry in stored {
             let mut values: Vec<&Value> = Vec::new();
-            for other in holdings.iter().filter(|other| other.key == holding.key) {
+            for other in stored.iter().filter(|other| other.key == entry.key) {
                 if config.conflicts != Conflicts::Merge || !values.contains(&&other.value) {
                     values.push(&other.value);
                 }
             }
-            most = most.max(values.len());
+            max = max.max(values.len());
         }
     }
-    most
+    max
 }
 
 /// Returns the longest write latency in milliseconds, rounded up.
-fn slowest_write_ms(account: &Account) -> usize {
-    let writes = account.operations().iter().filter(|operation| operation.action.is_write());
-    let took = writes.filter_map(|write| Some((write.returned? - write.invoked).0.div_ceil(1_000)));
-    took.max().unwrap_or_default() as usize
+fn slowest_write_ms(stats: &ClientStats) -> usize {
+    let writes = stats.operations().iter().filter(|operation| operation.action.is_write());
+    let latencies = writes.filter_map(|write| Some((write.returned? - write.invoked).0.div_ceil(1_000)));
+    latencies.max().unwrap_or_default() as usize
 }
 
 /// Returns the largest number of data centres whose clients successfully wrote the same key.
-fn n_writers(config: &MultiConfig, account: &Account) -> usize {
-    let writes = || account.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done());
+fn n_writers(config: &MultiConfig, stats: &ClientStats) -> usize {
+    let writes = || stats.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done());
     let of_key = |key| {
         let is_writing =
-            |site: &u8| writes().any(|write| write.key == key && config.places().of_client(write.client) == *site);
+            |site: &u8| writes().any(|write| write.key == key && config.site_layout().of_client(write.client) == *site);
         (0..config.sites).filter(is_writing).count()
     };
     writes().map(|write| of_key(write.key)).max().unwrap_or_default()
@@ -92,22 +95,22 @@ mod tests {
     use crate::lab_kit::setting::Config;
     use crate::labs::multi_leader::LAB;
 
-    fn marked(query: &str) -> (MultiConfig, MultiLeaderRun) {
-        let config = MultiConfig::from_query(&crate::platform::query::from_readable(query)).0;
-        let run = MultiLeaderRun::of(&config);
+    fn run_query(query: &str) -> (MultiConfig, MultiLeaderRun) {
+        let config = MultiConfig::from_query(&crate::platform::query::encode_query(query)).0;
+        let run = MultiLeaderRun::compute(&config);
         (config, run)
     }
 
     fn check(query: &str, conditions: &[(&str, &str, bool)]) {
-        let (config, run) = marked(query);
+        let (config, run) = run_query(query);
         for (name, value, is_met) in conditions {
             let condition = condition(name, value, &config, &run).unwrap_or_else(|| panic!("{name} is not known"));
-            assert_eq!(condition.is_met, *is_met, "{name} {value}: {}", condition.words);
+            assert_eq!(condition.is_met, *is_met, "{name} {value}: {}", condition.text);
         }
     }
 
     #[test]
-    fn the_conditions_are_judged_on_the_run() {
+    fn conditions_are_evaluated_on_the_run() {
         check(
             "",
             &[
@@ -137,8 +140,8 @@ mod tests {
     }
 
     #[test]
-    fn every_challenge_is_open_at_its_start_and_can_be_won() {
-        let won = [
+    fn every_challenge_starts_unsolved_and_has_a_solution() {
+        let solution = [
             (
                 "cut-and-nothing-lost",
                 "conflicts=siblings&do=0 write c0 x=1;100 partition r0 r1 c0 | r2 r3 c1;150 write c0 x=2;\
@@ -155,21 +158,22 @@ mod tests {
             ("lose-a-write-to-another", "do=0 write c0 x=1;10 write c1 x=2"),
         ];
         for challenge in challenges_of(LAB.id) {
-            let (_, won) = won.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
-            let is_won = |query: &str| {
-                let (config, run) = marked(query);
+            let (_, solution) =
+                solution.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
+            let is_solved = |query: &str| {
+                let (config, run) = run_query(query);
                 let is_met =
                     |(name, value): &(&str, &str)| condition(name, value, &config, &run).is_some_and(|it| it.is_met);
                 challenge.conditions.iter().all(is_met)
             };
-            assert!(!is_won(challenge.start), "{} is won where it starts", challenge.id);
-            assert!(is_won(won), "{}", challenge.id);
+            assert!(!is_solved(challenge.start), "{} is won where it starts", challenge.id);
+            assert!(is_solved(solution), "{}", challenge.id);
         }
     }
 
     #[test]
-    fn what_is_no_condition_or_no_number_is_not_met() {
-        let (config, run) = marked("");
+    fn unknown_conditions_and_invalid_values_are_not_met() {
+        let (config, run) = run_query("");
         assert_eq!(condition("luck_min", "1", &config, &run), None);
         assert_eq!(condition("luck", "1", &config, &run), None);
         check("", &[("steps_max", "many", false)]);

@@ -8,10 +8,10 @@ use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::session::Session;
 use crate::ui::widgets::panel;
 
-type Leaders = Session<MultiConfig>;
+type MultiLeaderSession = Session<MultiConfig>;
 
 /// Renders the main controls: the data centres and conflict resolution.
-pub fn sizes(session: &Leaders) -> Html {
+pub fn main_controls(session: &MultiLeaderSession) -> Html {
     html! {
         <>
             { fields(session, "sizes", &["sites", "between"]) }
@@ -21,11 +21,11 @@ pub fn sizes(session: &Leaders) -> Html {
 }
 
 /// Renders the settings for the workload, followers, topology and request routing.
-pub fn more(session: &Leaders) -> Html {
+pub fn more(session: &MultiLeaderSession) -> Html {
     panel("more", strings::MORE, vec![fields(session, "", &["story", "followers", "topology", "ask"])])
 }
 
 /// Renders the network settings and the seed.
-pub fn network(session: &Leaders) -> Html {
+pub fn network(session: &MultiLeaderSession) -> Html {
     panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
 }

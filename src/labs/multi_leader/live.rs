@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::closed_loop::{Phase, Request, Round, Turn, Whom, play};
+use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::OpId;
 use faultline_model::network::NetworkSetup;
@@ -17,40 +17,41 @@ use faultline_model::world::Setup;
 
 use super::settings::MultiConfig;
 use crate::lab_kit::live::{
-    Board, Bubble, Card, End, Feeling, Frame, Goal, Heard, Living, Look, Panel, People, Record, Seat, Server, Sign,
-    Target, Track, What, Words, hops, in_a_row, listen, name, with_people,
+    Bubble, ClientHistory, ClientSlot, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel,
+    MessageGlyph, OpStatus, Panel, Participant, Rect, ServerView, TargetId, TimeSeries, UserActionKind, ValueCard,
+    ValueStyle, client_history, message_hops, participant_name, streak, with_clients,
 };
-use crate::platform::query_values::ours;
+use crate::platform::query_values::parse_builtin;
 
 /// One-way latency between a client and a replica.
-const NEAR: Tick = Tick(5_000);
-const PATIENCE: Tick = Tick(24_000);
+const CLIENT_LATENCY: Tick = Tick(5_000);
+const CLIENT_TIMEOUT: Tick = Tick(24_000);
 /// Client ids.
 const ANA: u8 = 0;
 const BEN: u8 = 1;
 const CLEO: u8 = 2;
 
-impl Living for MultiConfig {
-    const WORDS: &'static Words = &Words {
+impl LiveLab for MultiConfig {
+    const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Cleo saved", "Ben got", "You"],
-        picture: "Two cities with a leader each, and Ben between them",
+        label: "Two cities with a leader each, and Ben between them",
         hint: "Each city saves at once, and copies to the other city afterwards.",
-        end: "The later write wins, if the clocks are right. Or somebody must choose.",
-        invite: (Target::Cable(2), "Press to cut"),
-        is_wide: false,
-        has_news: false,
-        haste: 1,
+        done_text: "The later write wins, if the clocks are right. Or somebody must choose.",
+        first_prompt: (TargetId::Link(2), "Press to cut"),
+        has_wide_marks: false,
+        explains_every_result: false,
+        time_scale: 1,
     };
-    const RULES: &'static [&'static str] = &["gap", "conflicts"];
+    const SETTING_KEYS: &'static [&'static str] = &["gap", "conflicts"];
     const GOALS: &'static [Goal] = &[
         Goal {
             text: "Lose a saved write without breaking anything.",
             hint: "Let Ana and Cleo write at the same time.",
             key: "gap",
             n_needed: 1,
-            n_reached: |tried| {
-                let is_sound = tried.deeds.iter().all(|deed| matches!(deed.what, What::Set(..)));
-                u32::from(is_sound && tried.has_lost(tried.since))
+            n_reached: |attempt| {
+                let is_fault_free = attempt.actions.iter().all(|action| matches!(action.kind, UserActionKind::Set(..)));
+                u32::from(is_fault_free && attempt.has_lost_write(attempt.since))
             },
             solution: "set=180ms gap=0&do=",
         },
@@ -59,9 +60,9 @@ impl Living for MultiConfig {
             hint: "Keep all versions. Then Ben sees two cards, and nobody’s write is gone.",
             key: "conflicts",
             n_needed: 3,
-            n_reached: |tried| {
-                let felt = tried.felt().filter(|felt| felt.is_read || felt.gone.is_some());
-                in_a_row(felt.map(|felt| felt.gone.is_none() && felt.values[1].is_some()))
+            n_reached: |attempt| {
+                let felt = attempt.results().filter(|felt| felt.is_read || felt.lost_at.is_some());
+                streak(felt.map(|felt| felt.lost_at.is_none() && felt.values[1].is_some()))
             },
             solution: "set=180ms gap=0;180ms conflicts=siblings&do=",
         },
@@ -70,39 +71,43 @@ impl Living for MultiConfig {
             hint: "Let the last write win again. Then open the three dots of B, and set its clock 5 s back.",
             key: "conflicts",
             n_needed: 1,
-            n_reached: |tried| {
-                let has_skew = tried.deeds.iter().any(|deed| match deed.what {
-                    What::Step(Action::Skew(_, by)) => by != 0 && deed.at >= tried.since,
+            n_reached: |attempt| {
+                let has_skew = attempt.actions.iter().any(|action| match action.kind {
+                    UserActionKind::Step(Action::Skew(_, by)) => by != 0 && action.at >= attempt.since,
                     _ => false,
                 });
-                u32::from(has_skew && tried.has_lost(tried.since))
+                u32::from(has_skew && attempt.has_lost_write(attempt.since))
             },
             solution: "set=180ms gap=0&do=185 skew r1 -5000",
         },
     ];
 
-    fn play(phases: &[(Tick, Self)], until: Tick) -> Record {
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
         let phases: Vec<Phase<MultiLeader>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
-        let key = ours("x");
-        let mut servers: Vec<Track<Server>> = vec![Track::default(); 2];
-        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, holds(&[], true)));
-        let run = play(&config.goes_on(), &phases, until, &mut |moment| {
+        let key = parse_builtin("x");
+        let mut servers: Vec<TimeSeries<ServerView>> = vec![TimeSeries::default(); 2];
+        servers.iter_mut().for_each(|server| server.push(Tick::ZERO, replica_view(&[], true)));
+        let run = play(&config.live_setup(), &phases, until, &mut |moment| {
             if let Some(server) = servers.get_mut(usize::from(moment.replica)) {
-                let mut values: Vec<i64> =
-                    moment.state.held(key).iter().map(|version| Value::number(Some(&version.value))).collect();
+                let mut values: Vec<i64> = moment
+                    .state
+                    .stored_versions(key)
+                    .iter()
+                    .map(|version| Value::number(Some(&version.value)))
+                    .collect();
                 values.sort_unstable();
-                server.push(moment.at, holds(&values, moment.is_up));
+                server.push(moment.at, replica_view(&values, moment.is_up));
             }
         });
-        record(run.trace, servers)
+        view_model(run.trace, servers)
     }
 
-    fn board(&self, _: &Record, _: usize, _: Tick, is_tall: bool) -> Board {
-        board(is_tall)
+    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
+        cluster_layout(is_tall)
     }
 
-    fn sum(&self) -> String {
+    fn explain_settings(&self) -> String {
         let knows = match self.gap < Tick(10_000) {
             true => "A copy takes 10 ms. So Cleo writes before she knows of Ana’s write.",
             false => "A copy takes 10 ms. So Cleo knows of Ana’s write before she writes.",
@@ -114,7 +119,7 @@ impl Living for MultiConfig {
         format!("{knows} {then}")
     }
 
-    fn changed(key: &str, value: &str) -> (String, String) {
+    fn describe_change(key: &str, value: &str) -> (String, String) {
         match (key, value) {
             ("gap", "0ms") => ("Ana and Cleo write at the same time now.".to_owned(), "0 ms after".to_owned()),
             ("gap", gap) => {
@@ -126,7 +131,7 @@ impl Living for MultiConfig {
         }
     }
 
-    fn rare(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
+    fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
         let skew = steps.iter().rev().find_map(|step| match step.deed {
             Action::Skew(skewed, by) if skewed == server => Some(by),
             _ => None,
@@ -141,96 +146,101 @@ impl Living for MultiConfig {
     }
 }
 
-fn holds(values: &[i64], is_up: bool) -> Server {
-    let cards = values.iter().map(|value| Some(Card { value: *value, look: Look::Firm })).collect();
-    Server { is_down: !is_up, notes: vec!["leader".to_owned()], cards, ..Server::default() }
+fn replica_view(values: &[i64], is_up: bool) -> ServerView {
+    let cards = values.iter().map(|value| Some(ValueCard { value: *value, style: ValueStyle::Committed })).collect();
+    ServerView { is_down: !is_up, notes: vec!["leader".to_owned()], cards, ..ServerView::default() }
 }
 
 impl MultiConfig {
     fn phase(&self, from: Tick) -> Phase<MultiLeader> {
         let protocol = MultiLeader { conflicts: self.conflicts, retry: Tick(30_000), ..MultiLeader::new(2) };
-        let key = ours("x");
-        let turn = |client, whom, request, pause| Turn { client, whom, key, request, after: None, pause };
+        let key = parse_builtin("x");
+        let turn =
+            |client, target, request, pause| RoundRequest { client, whom: target, key, request, after: None, pause };
         let turns = vec![
-            turn(ANA, Whom::Replica(0), Request::Count, Tick::ZERO),
-            turn(CLEO, Whom::Replica(1), Request::Count, self.gap + Tick(100)),
-            turn(BEN, Whom::InTurn(2), Request::Read, Tick(25_000)),
+            turn(ANA, RequestTarget::Replica(0), Request::Count, Tick::ZERO),
+            turn(CLEO, RequestTarget::Replica(1), Request::Count, self.gap + Tick(100)),
+            turn(BEN, RequestTarget::InTurn(2), Request::Read, Tick(25_000)),
         ];
         Phase { from, protocol, round: Round { turns, pause: Tick(3_000), period: Tick(39_000), ..Round::default() } }
     }
 
-    fn goes_on(&self) -> Setup {
-        let setup = with_people(self.setup(), 3, NEAR, PATIENCE);
+    fn live_setup(&self) -> Setup {
+        let setup = with_clients(self.setup(), 3, CLIENT_LATENCY, CLIENT_TIMEOUT);
         Setup { n_replicas: 2, network: NetworkSetup { sites: None, ..setup.network }, ..setup }
     }
 }
 
 /// Cause of a lost write.
 #[derive(Clone, Copy)]
-struct Lost {
+struct LostWrite {
     /// Value of the write that won.
     by: i64,
     /// Whether the data centres were partitioned when the write was made.
-    was_apart: bool,
+    was_partitioned: bool,
 }
 
 /// Builds the view model of a live run.
-fn record(trace: Trace<MultiLeader>, servers: Vec<Track<Server>>) -> Record {
-    let hops = hops(&trace, |message| match message {
+fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -> LiveViewModel {
+    let hops = message_hops(&trace, |message| match message {
         Message::Update { entry, .. } => {
             let value = Value::number(Some(&entry.version.value));
-            Some((Sign::Card(Card { value, look: Look::New }), true))
+            Some((MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest }), true))
         }
         _ => None,
     });
     let losses = losses(&trace);
     let loss = |op: OpId| losses.iter().find(|loss| loss.lost == op);
-    let gone = |op: usize| loss(trace.operations[op].id).map(|loss| loss.at);
-    let row = |person| [0, 2, 1][usize::from(person)];
-    let People { heard, felt, says, .. } = listen(&trace.operations, 3, row, &gone);
+    let lost_at = |op: usize| loss(trace.operations[op].id).map(|loss| loss.at);
+    let row = |client| [0, 2, 1][usize::from(client)];
+    let ClientHistory { ops: response, results: felt, speech: says, .. } =
+        client_history(&trace.operations, 3, row, &lost_at);
     let written = |op: OpId| match &trace.operations[op.0 as usize].action {
         Command::Write(value) => Value::number(Some(value)),
         _ => 0,
     };
-    let cause = |heard: &Heard| {
-        let loss = loss(trace.operations[heard.op].id)?;
-        let was_apart = trace.operations[heard.op].received.is_some_and(|made| loss.at > made + Tick(20_000));
-        Some(Lost { by: written(loss.kept), was_apart })
+    let cause = |response: &CompletedOp| {
+        let loss = loss(trace.operations[response.op].id)?;
+        let was_partitioned =
+            trace.operations[response.op].received.is_some_and(|written_at| loss.at > written_at + Tick(20_000));
+        Some(LostWrite { by: written(loss.kept), was_partitioned })
     };
-    let answers: Vec<(Heard, u8, Option<Lost>)> =
-        heard.iter().map(|heard| (*heard, trace.operations[heard.op].replica, cause(heard))).collect();
-    Record {
-        panels: vec![Panel { hops, servers, says, ..Panel::default() }],
-        felt,
+    let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
+        response.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
+    LiveViewModel {
+        panels: vec![Panel { hops, servers, speech: says, ..Panel::default() }],
+        results: felt,
         bands: Vec::new(),
-        why: Rc::new(move |place| why(&answers[place])),
+        explain: Rc::new(move |index| explain(&answers[index])),
         fingerprint: Rc::new(move || trace.fingerprint()),
     }
 }
 
-fn why((heard, server, lost): &(Heard, u8, Option<Lost>)) -> String {
-    let (value, here) = (heard.value(), name(End::Server(*server)));
-    let there = name(End::Server(1 - server));
-    let (me, you) = if heard.person == ANA { ("Ana", "Cleo") } else { ("Cleo", "Ana") };
-    if let Some(Lost { by, was_apart }) = lost {
-        return match (*by < value, was_apart) {
-            (true, _) => format!("{you}’s {by} is older than {me}’s {value}. But a clock is wrong, so the {by} wins."),
+fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> String {
+    let (value, here) = (response.value(), participant_name(Participant::Server(*server)));
+    let there = participant_name(Participant::Server(1 - server));
+    let (writer, other_writer) = if response.client == ANA { ("Ana", "Cleo") } else { ("Cleo", "Ana") };
+    if let Some(LostWrite { by, was_partitioned }) = lost {
+        return match (*by < value, was_partitioned) {
+            (true, _) => format!(
+                "{other_writer}’s {by} is older than {writer}’s {value}. But a clock is wrong, so the {by} wins."
+            ),
             (_, true) => format!(
-                "While the cities could not hear each other, both went on. Now the later write wins, and {me}’s {value} is gone."
+                "While the cities could not hear each other, both went on. Now the later write wins, and {writer}’s {value} is gone."
             ),
             _ => format!(
-                "{me} and {you} wrote at nearly the same time. The later write won, and {me}’s {value} is gone."
+                "{writer} and {other_writer} wrote at nearly the same time. The later write won, and {writer}’s {value} is gone."
             ),
         };
     }
-    match (heard.is_read, heard.feeling) {
-        (false, Feeling::Nothing) => {
-            format!("{here} does not answer, so {me}’s {value} is not confirmed. The other city goes on.")
+    match (response.is_read, response.status) {
+        (false, OpStatus::Failed) => {
+            format!("{here} does not answer, so {writer}’s {value} is not confirmed. The other city goes on.")
         }
-        (false, _) => format!("{here} told {me} “saved” at once. The copy to {there} came later."),
-        (true, Feeling::Nothing) => format!("Ben asked {here}, which does not answer."),
-        (true, Feeling::Wronged) => format!("{here} does not have the {}, so Ben got {value}.", heard.newest),
-        (true, Feeling::Fine) => match heard.values {
+        (false, _) => format!("{here} told {writer} “saved” at once. The copy to {there} came later."),
+        (true, OpStatus::Failed) => format!("Ben asked {here}, which does not answer."),
+        (true, OpStatus::Anomaly) => format!("{here} does not have the {}, so Ben got {value}.", response.newest),
+        (true, OpStatus::Ok) => match response.values {
             [Some(one), Some(other)] => {
                 format!("{here} kept both, and Ben sees {one} and {other}. The next write replaces them.")
             }
@@ -240,85 +250,85 @@ fn why((heard, server, lost): &(Heard, u8, Option<Lost>)) -> String {
 }
 
 /// Lays out one data centre on each side, with Ben below and between them.
-fn board(is_tall: bool) -> Board {
-    let mut board = Board { is_tall, n_cards: 1, ..Board::default() };
-    let (ana, ben, cleo) = (End::Person(ANA), End::Person(BEN), End::Person(CLEO));
-    let (a, b) = (End::Server(0), End::Server(1));
+fn cluster_layout(is_tall: bool) -> ClusterLayout {
+    let mut layout = ClusterLayout { is_narrow: is_tall, n_cards: 1, ..ClusterLayout::default() };
+    let (ana, ben, cleo) = (Participant::Client(ANA), Participant::Client(BEN), Participant::Client(CLEO));
+    let (a, b) = (Participant::Server(0), Participant::Server(1));
     if is_tall {
-        board.size = (390.0, 340.0);
-        board.people = vec![
-            Some(Seat {
+        layout.size = (390.0, 340.0);
+        layout.clients = vec![
+            Some(ClientSlot {
                 at: (34.0, 48.0),
                 scale: 0.68,
                 bubble: Bubble::new((72.0, 20.0), (112.0, 48.0), 15.0, (62.0, 46.0)),
             }),
-            Some(Seat {
+            Some(ClientSlot {
                 at: (108.0, 300.0),
                 scale: 0.72,
                 bubble: Bubble::new((154.0, 278.0), (150.0, 50.0), 16.5, (142.0, 304.0)),
             }),
-            Some(Seat {
+            Some(ClientSlot {
                 at: (232.0, 48.0),
                 scale: 0.68,
                 bubble: Bubble::new((270.0, 20.0), (112.0, 48.0), 15.0, (260.0, 46.0)),
             }),
         ];
-        board.servers = vec![Frame::new((88.0, 156.0), (148.0, 76.0)), Frame::new((302.0, 156.0), (148.0, 76.0))];
-        board.towns = vec![
-            (Frame::new((96.0, 117.0), (182.0, 218.0)), "Oslo", false),
-            (Frame::new((294.0, 117.0), (182.0, 218.0)), "Rome", true),
+        layout.servers = vec![Rect::new((88.0, 156.0), (148.0, 76.0)), Rect::new((302.0, 156.0), (148.0, 76.0))];
+        layout.sites = vec![
+            (Rect::new((96.0, 117.0), (182.0, 218.0)), "Oslo", false),
+            (Rect::new((294.0, 117.0), (182.0, 218.0)), "Rome", true),
         ];
-        board.link(ana, a, [(34.0, 80.0), (34.0, 92.0), (50.0, 100.0), (50.0, 118.0)], false);
-        board.link(cleo, b, [(232.0, 80.0), (232.0, 92.0), (264.0, 100.0), (264.0, 118.0)], false);
-        board.link(a, b, [(162.0, 160.0), (180.0, 160.0), (210.0, 160.0), (228.0, 160.0)], true);
-        board.link(ben, a, [(98.0, 270.0), (98.0, 250.0), (98.0, 220.0), (98.0, 194.0)], false);
-        board.link(ben, b, [(122.0, 270.0), (130.0, 240.0), (290.0, 256.0), (290.0, 194.0)], false);
-        return board;
+        layout.add_link(ana, a, [(34.0, 80.0), (34.0, 92.0), (50.0, 100.0), (50.0, 118.0)], false);
+        layout.add_link(cleo, b, [(232.0, 80.0), (232.0, 92.0), (264.0, 100.0), (264.0, 118.0)], false);
+        layout.add_link(a, b, [(162.0, 160.0), (180.0, 160.0), (210.0, 160.0), (228.0, 160.0)], true);
+        layout.add_link(ben, a, [(98.0, 270.0), (98.0, 250.0), (98.0, 220.0), (98.0, 194.0)], false);
+        layout.add_link(ben, b, [(122.0, 270.0), (130.0, 240.0), (290.0, 256.0), (290.0, 194.0)], false);
+        return layout;
     }
-    board.size = (900.0, 358.0);
-    board.people = vec![
-        Some(Seat {
+    layout.size = (900.0, 358.0);
+    layout.clients = vec![
+        Some(ClientSlot {
             at: (86.0, 150.0),
             scale: 1.05,
             bubble: Bubble::new((18.0, 20.0), (150.0, 66.0), 21.0, (86.0, 100.0)),
         }),
-        Some(Seat {
+        Some(ClientSlot {
             at: (450.0, 302.0),
             scale: 1.05,
             bubble: Bubble::new((524.0, 272.0), (164.0, 66.0), 21.0, (502.0, 306.0)),
         }),
-        Some(Seat {
+        Some(ClientSlot {
             at: (814.0, 150.0),
             scale: 1.05,
             bubble: Bubble::new((732.0, 20.0), (150.0, 66.0), 21.0, (814.0, 92.0)),
         }),
     ];
-    board.servers = vec![Frame::new((286.0, 132.0), (196.0, 108.0)), Frame::new((614.0, 132.0), (196.0, 108.0))];
-    board.ports = vec![(146.0, 150.0), (754.0, 150.0), (424.0, 258.0), (476.0, 258.0)];
-    board.towns = vec![
-        (Frame::new((201.0, 124.0), (390.0, 232.0)), "Oslo", false),
-        (Frame::new((699.0, 124.0), (390.0, 232.0)), "Rome", true),
+    layout.servers = vec![Rect::new((286.0, 132.0), (196.0, 108.0)), Rect::new((614.0, 132.0), (196.0, 108.0))];
+    layout.ports = vec![(146.0, 150.0), (754.0, 150.0), (424.0, 258.0), (476.0, 258.0)];
+    layout.sites = vec![
+        (Rect::new((201.0, 124.0), (390.0, 232.0)), "Oslo", false),
+        (Rect::new((699.0, 124.0), (390.0, 232.0)), "Rome", true),
     ];
-    board.link(ana, a, [(146.0, 150.0), (160.0, 150.0), (174.0, 150.0), (188.0, 150.0)], false);
-    board.link(cleo, b, [(754.0, 150.0), (740.0, 150.0), (726.0, 150.0), (712.0, 150.0)], false);
-    board.link(a, b, [(384.0, 132.0), (420.0, 132.0), (480.0, 132.0), (516.0, 132.0)], true);
-    board.link(ben, a, [(424.0, 258.0), (420.0, 214.0), (300.0, 262.0), (300.0, 186.0)], false);
-    board.link(ben, b, [(476.0, 258.0), (480.0, 214.0), (600.0, 262.0), (600.0, 186.0)], false);
-    board
+    layout.add_link(ana, a, [(146.0, 150.0), (160.0, 150.0), (174.0, 150.0), (188.0, 150.0)], false);
+    layout.add_link(cleo, b, [(754.0, 150.0), (740.0, 150.0), (726.0, 150.0), (712.0, 150.0)], false);
+    layout.add_link(a, b, [(384.0, 132.0), (420.0, 132.0), (480.0, 132.0), (516.0, 132.0)], true);
+    layout.add_link(ben, a, [(424.0, 258.0), (420.0, 214.0), (300.0, 262.0), (300.0, 186.0)], false);
+    layout.add_link(ben, b, [(476.0, 258.0), (480.0, 214.0), (600.0, 262.0), (600.0, 186.0)], false);
+    layout
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::live::testing::{check_goals, check_what_is_kept};
+    use crate::lab_kit::live::testing::{check_goals, check_run_cache};
 
     #[test]
-    fn each_goal_is_reached_by_its_solution_and_not_by_waiting() {
+    fn each_goal_needs_its_solution() {
         check_goals::<MultiConfig>();
     }
 
     #[test]
-    fn what_is_shown_after_a_deed_is_the_run_of_its_link() {
-        check_what_is_kept::<MultiConfig>();
+    fn live_view_matches_a_replay_of_its_url() {
+        check_run_cache::<MultiConfig>();
     }
 }

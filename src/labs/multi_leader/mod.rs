@@ -17,12 +17,12 @@ mod tabs;
 mod version_vectors;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::MultiLeaderRun;
 use settings::MultiConfig;
 use yew::{Html, html};
@@ -30,15 +30,15 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::MULTI_LEADER;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(MultiConfig::SETTINGS) }>(MultiConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(MultiConfig::SETTINGS) }>(MultiConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::MultiLeaderLab /> },
     report,
     canonical: |query| MultiConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "yj3bdmr"),
         ("story=cart&sites=3&followers=2&topology=ring&conflicts=merge&seed=7&lat=exp+5ms", "32ym1dt"),
         (
@@ -48,40 +48,40 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = multi_leader_picture::multi_leader_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = multi_leader_picture::multi_leader_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    crate::lab_kit::live::still::<MultiConfig>(shown)
-        .unwrap_or_else(|| view::picture(&MultiConfig::from_query(&shown.query).0, shown.room.picture()))
+fn render_static(props: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<MultiConfig>(props)
+        .unwrap_or_else(|| view::static_view(&MultiConfig::from_query(&props.query).0, props.viewport.full_size()))
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
-    ("beside", strings::SIZES),
-    ("deeds-of-lab", labels::DEEDS),
+    ("beside", strings::MAIN_CONTROLS),
+    ("deeds-of-lab", labels::ACTIONS),
     ("conflicts-of-leaders", strings::CONFLICTS_PANEL),
-    ("far", strings::FAR),
+    ("far", strings::REMOTE_LEADER),
     ("comparing", strings::COMPARING),
     ("topologies", strings::TOPOLOGIES),
     ("network", strings::NETWORK),
     ("more", strings::MORE),
-    ("through-time", labels::THROUGH_TIME),
+    ("through-time", labels::SPACE_TIME),
     ("log-panel", labels::LOG),
-    ("held", labels::HELD),
+    ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::report_on::<MultiConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::live_report::<MultiConfig>(query) {
         return report;
     }
-    let (config, notes) = MultiConfig::from_query(query);
-    let run = MultiLeaderRun::of(&config);
-    let fingerprint = run.account.experiment.recording.fingerprint();
-    Report { text: strings::report(&config, &run), fingerprint, notes }
+    let (config, warnings) = MultiConfig::from_query(query);
+    let run = MultiLeaderRun::compute(&config);
+    let fingerprint = run.stats.experiment.recording.fingerprint();
+    Report { text: strings::report(&config, &run), fingerprint, warnings }
 }

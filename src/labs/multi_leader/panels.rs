@@ -5,65 +5,77 @@ use faultline_model::checks::Property;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use yew::prelude::*;
 
-use super::run::{self, MultiLeaderRun, Travel, exact, writes_at};
+use super::run::{self, MultiLeaderRun, PropagationStats, closed_form_latency, write_latencies};
 use super::settings::{MultiConfig, TOPOLOGIES};
 use super::strings;
-use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph};
 
 /// Renders the conflicting writes with their version vectors, and the writes that were lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
-    let account = &run.account;
-    let one = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
+    let stats = &run.stats;
+    let item = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
         html! {
             <li key={at}>
-                { labels::conflict(conflict, account.operations()) }{ ". " }
+                { labels::conflict(conflict, stats.operations()) }{ ". " }
                 <code>{ strings::vectors(conflict, run).unwrap_or_default() }</code>
             </li>
         }
     };
-    let mut parts = vec![match account.conflicts.is_empty() {
+    let mut children = vec![match stats.conflicts.is_empty() {
         true => paragraph(labels::NO_CONFLICT),
-        false => html! { <ul>{ for account.conflicts.iter().enumerate().map(one) }</ul> },
+        false => html! { <ul>{ for stats.conflicts.iter().enumerate().map(item) }</ul> },
     }];
     if config.conflicts == Conflicts::LastWriteWins {
-        let lost = run.lost();
-        let line = |(at, lost)| html! { <li key={at}>{ strings::lost(lost, account.operations()) }</li> };
-        parts.push(html! { <h3>{ strings::LOST }</h3> });
-        parts.push(match lost.is_empty() {
+        let lost = run.lost_writes();
+        let line = |(at, lost)| html! { <li key={at}>{ strings::lost(lost, stats.operations()) }</li> };
+        children.push(html! { <h3>{ strings::LOST }</h3> });
+        children.push(match lost.is_empty() {
             true => paragraph(strings::NOTHING_LOST),
             false => html! { <ul>{ for lost.iter().enumerate().map(line) }</ul> },
         });
     }
-    parts.push(hint(strings::CONFLICTS_HINT));
-    panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, parts)
+    children.push(hint(strings::CONFLICTS_HINT));
+    panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, children)
 }
 
 /// Renders write latency with a leader in each data centre and with a single leader in the first.
-pub fn far(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
-    let (near, far) = (&run.account, &run::far(config));
-    let of_site = |site: u8| {
-        let times = |account: &Account| strings::times(writes_at(account, config, site));
-        let cell = |account: &Account, exact| {
-            let exact: Option<_> = exact;
-            html! { <>{ times(account) }<small>{ exact.map(strings::exact).unwrap_or_default() }</small></> }
+pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
+    let (multi, single) = (&run.stats, &run::single_leader_stats(config));
+    let site_row = |site: u8| {
+        let times = |stats: &ClientStats| strings::latencies(write_latencies(stats, config, site));
+        let cell = |stats: &ClientStats, closed_form| {
+            let closed_form: Option<_> = closed_form;
+            html! { <>{ times(stats) }<small>{ closed_form.map(strings::closed_form).unwrap_or_default() }</small></> }
         };
-        let exact = exact(config, site);
-        let cells = vec![cell(near, exact.map(|exact| exact.0)), cell(far, exact.map(|exact| exact.1))];
+        let closed_form = closed_form_latency(config, site);
+        let cells = vec![
+            cell(multi, closed_form.map(|closed_form| closed_form.0)),
+            cell(single, closed_form.map(|closed_form| closed_form.1)),
+        ];
         Row { class: "", name: text(strings::site(site)), cells }
     };
-    let count = |name, of: fn(&Account) -> usize| row(name, vec![of(near).to_string(), of(far).to_string()]);
-    let mut rows: Vec<Row> = (0..config.sites).map(of_site).collect();
-    rows.push(count(strings::NO_ANSWER, Account::n_refused));
-    rows.push(count(strings::LOST_WRITES, |account| account.n_violations(Property::NoAckedWriteLost)));
-    rows.push(count(strings::N_CONFLICTS, |account| account.conflicts.len()));
-    panel("far", strings::FAR, vec![table(strings::FAR, &head(&strings::FAR_COLUMNS), rows), hint(strings::FAR_HINT)])
+    let count = |name, metric: fn(&ClientStats) -> usize| {
+        row(name, vec![metric(multi).to_string(), metric(single).to_string()])
+    };
+    let mut rows: Vec<Row> = (0..config.sites).map(site_row).collect();
+    rows.push(count(strings::NO_ANSWER, ClientStats::n_refused));
+    rows.push(count(strings::LOST_WRITES, |stats| stats.n_violations(Property::NoAckedWriteLost)));
+    rows.push(count(strings::N_CONFLICTS, |stats| stats.conflicts.len()));
+    panel(
+        "far",
+        strings::REMOTE_LEADER,
+        vec![
+            table(strings::REMOTE_LEADER, &head(&strings::REMOTE_LEADER_COLUMNS), rows),
+            hint(strings::REMOTE_LEADER_HINT),
+        ],
+    )
 }
 
 /// Renders a small diagram of a topology, with arrows for the ring.
-fn sketch(topology: Topology, sites: u8) -> Html {
+fn topology_icon(topology: Topology, sites: u8) -> Html {
     let lines = match (sites, topology) {
         (2, _) => "M6 20H38",
         (_, Topology::AllToAll) => "M22 7L38 33H6z",
@@ -82,18 +94,18 @@ fn sketch(topology: Topology, sites: u8) -> Html {
 
 /// Renders how the same updates propagate under each topology.
 pub fn topologies(config: &MultiConfig) -> Html {
-    let line = |((_, topology), travel): (&(&str, Topology), &Travel)| Row {
+    let line = |((_, topology), propagation): (&(&str, Topology), &PropagationStats)| Row {
         class: if *topology == config.topology { "own" } else { "" },
         name: html! {
-            <span class="way">{ sketch(*topology, config.sites) }{ strings::topology(*topology) }</span>
+            <span class="way">{ topology_icon(*topology, config.sites) }{ strings::topology(*topology) }</span>
         },
-        cells: strings::travel(travel).into_iter().map(text).collect(),
+        cells: strings::propagation_cells(propagation).into_iter().map(text).collect(),
     };
     let rows = TOPOLOGIES.iter().zip(&run::topologies(config)).map(line).collect();
-    let mut parts = vec![table(strings::TOPOLOGIES, &head(&strings::TOPOLOGY_COLUMNS), rows)];
+    let mut children = vec![table(strings::TOPOLOGIES, &head(&strings::TOPOLOGY_COLUMNS), rows)];
     if config.sites == 2 {
-        parts.push(paragraph(strings::TWO_ALIKE));
+        children.push(paragraph(strings::TWO_LEADERS_NOTE));
     }
-    parts.push(hint(strings::TOPOLOGIES_HINT));
-    panel("topologies", strings::TOPOLOGIES, parts)
+    children.push(hint(strings::TOPOLOGIES_HINT));
+    panel("topologies", strings::TOPOLOGIES, children)
 }

@@ -13,13 +13,14 @@ use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Control, Count, FIELD, Percent, Place, Setting, Text, keeps_trace, place, row,
+    ChoiceSetting, Config, Control, Lens, PercentSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
+    fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Script, Scripted};
-use crate::platform::query::shortened;
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::platform::query::truncate;
 use crate::platform::query_values::{
-    Choices, millionths, n_clients, parse_count, parse_latency, parse_span, steps_pair,
+    Choices, millionths, n_clients, parse_count, parse_duration_in, parse_latency, steps_param,
 };
 
 /// Minimum and maximum number of data centres.
@@ -27,28 +28,29 @@ const SITES: (u8, u8) = (2, 3);
 /// Maximum number of followers per leader.
 const FOLLOWERS_MAX: u8 = 2;
 /// Maximum one-way latency between data centres.
-const BETWEEN_MAX: Tick = Tick(200_000);
+const WAN_LATENCY_MAX: Tick = Tick(200_000);
 /// Maximum delay between Ana's write and Cleo's in live mode.
 const GAP_MAX: Tick = Tick(12_000);
 /// Maximum counter in the version vectors that the user compares.
 pub const COUNT_MAX: u8 = 5;
 
-const STORIES: Choices<Story> =
-    &[("register", Story::Register), ("cart", Story::Cart), ("likes", Story::Likes), ("text", Story::Text)];
+const WORKLOADS: Choices<Workload> =
+    &[("register", Workload::Register), ("cart", Workload::Cart), ("likes", Workload::Likes), ("text", Workload::Text)];
 pub const TOPOLOGIES: Choices<Topology> =
     &[("all", Topology::AllToAll), ("ring", Topology::Ring), ("star", Topology::Star)];
 const CONFLICTS: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
-const ASKS: Choices<Routing> = &[("home", Routing::Sticky), ("turns", Routing::Rotate)];
+const ROUTINGS: Choices<Routing> = &[("home", Routing::Sticky), ("turns", Routing::Rotate)];
 
 /// Lens for the workload. Setting it also replaces the scenario's steps.
-const STORY: Place<MultiConfig, Story> = Place { get: |of| of.story, set: |of, story| *of = of.with_story(story) };
+const WORKLOAD: Lens<MultiConfig, Workload> =
+    Lens { get: |config| config.workload, set: |config, workload| *config = config.with_workload(workload) };
 /// The slider moves in whole milliseconds, but a URL may contain fractions.
-const BETWEEN: Control = Control::Slider { min: 0, max: (BETWEEN_MAX.0 / 1_000) as i32, unit: "ms" };
+const WAN_LATENCY_SLIDER: Control = Control::Slider { min: 0, max: (WAN_LATENCY_MAX.0 / 1_000) as i32, unit: "ms" };
 
 /// An example workload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Story {
+pub enum Workload {
     /// Writes and reads of a single value.
     Register,
     /// A shopping cart that is filled in two data centres.
@@ -61,11 +63,11 @@ pub enum Story {
 
 /// Per-leader counters of a version vector that the user edits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Counts(pub [u8; SITES.1 as usize]);
+pub struct VectorCounts(pub [u8; SITES.1 as usize]);
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct MultiConfig {
-    pub story: Story,
+    pub workload: Workload,
     /// Number of data centres, within [`SITES`].
     pub sites: u8,
     /// Followers per data centre, up to [`FOLLOWERS_MAX`].
@@ -73,7 +75,7 @@ pub struct MultiConfig {
     pub topology: Topology,
     pub conflicts: Conflicts,
     /// Additional one-way latency between data centres.
-    pub between: Tick,
+    pub wan_latency: Tick,
     pub routing: Routing,
     /// One-way latency within a data centre.
     pub latency: Latency,
@@ -84,27 +86,27 @@ pub struct MultiConfig {
     /// Live mode: delay between Ana's write and Cleo's.
     pub gap: Tick,
     /// The two version vectors that the user compares.
-    pub compared: (Counts, Counts),
-    pub script: Script,
+    pub compared: (VectorCounts, VectorCounts),
+    pub scenario: Scenario,
 }
 
-impl Story {
+impl Workload {
     /// Returns the workload's default steps: an initial write replicates, two data centres update it concurrently, and
     /// both read the result.
     pub fn steps(self) -> &'static str {
         match self {
-            Story::Register => {
+            Workload::Register => {
                 "0 write c0 x=1;200 write c0 x=2;201 write c1 x=3;220 read c0 x;220 read c1 x;400 read c0 x;\
                  400 read c1 x"
             }
-            Story::Cart => {
+            Workload::Cart => {
                 "0 add c0 cart=milk;200 add c0 cart=bread;201 add c1 cart=eggs;400 read c0 cart;400 read c1 cart"
             }
-            Story::Likes => {
+            Workload::Likes => {
                 "0 write c0 likes=10;200 increment c0 likes=1;201 increment c1 likes=1;400 read c0 likes;\
                  400 read c1 likes"
             }
-            Story::Text => {
+            Workload::Text => {
                 "0 write c0 title=draft;200 write c0 title=dawn;201 write c1 title=dusk;400 read c0 title;\
                  400 read c1 title"
             }
@@ -112,7 +114,7 @@ impl Story {
     }
 }
 
-impl Counts {
+impl VectorCounts {
     /// Returns the version vector of the first `sites` leaders, given `size` replicas per data centre.
     pub fn vector(self, sites: u8, size: u8) -> VersionVector {
         let mut vector = VersionVector::default();
@@ -126,19 +128,19 @@ impl Counts {
 impl Default for MultiConfig {
     fn default() -> Self {
         MultiConfig {
-            story: Story::Register,
+            workload: Workload::Register,
             sites: 2,
             followers: 1,
             topology: Topology::AllToAll,
             conflicts: Conflicts::LastWriteWins,
-            between: Tick(50_000),
+            wan_latency: Tick(50_000),
             routing: Routing::Sticky,
             latency: Latency::Constant(Tick::MILLISECOND),
             loss: Decimal::default(),
             duplication: Decimal::default(),
             gap: Tick(12_000),
             compared: COMPARED,
-            script: Script::of(Story::Register.steps()),
+            scenario: Scenario::from_steps(Workload::Register.steps()),
         }
     }
 }
@@ -163,12 +165,12 @@ impl MultiConfig {
 
     /// Returns the retransmission interval, which exceeds the round trip between data centres.
     fn retry(&self) -> Tick {
-        Tick(50_000 + 3 * self.between.0)
+        Tick(50_000 + 3 * self.wan_latency.0)
     }
 
     /// Returns the assignment of replicas and clients to data centres.
-    pub fn places(&self) -> Sites {
-        Sites { n: self.sites, size: 1 + self.followers, between: self.between }
+    pub fn site_layout(&self) -> Sites {
+        Sites { n: self.sites, size: 1 + self.followers, between: self.wan_latency }
     }
 
     /// Returns the cluster and scenario.
@@ -177,19 +179,19 @@ impl MultiConfig {
             latency: self.latency,
             loss_ppm: millionths(self.loss),
             duplication_ppm: millionths(self.duplication),
-            sites: Some(self.places()),
+            sites: Some(self.site_layout()),
             ..NetworkSetup::default()
         };
         Setup {
-            seed: self.script.seed,
+            seed: self.scenario.seed,
             n_replicas: self.n_replicas(),
-            n_clients: n_clients(&self.script.steps, self.sites),
+            n_clients: n_clients(&self.scenario.steps, self.sites),
             network,
             // Long enough for a round trip to a remote leader.
-            patience: Tick(50_000 + 3 * self.between.0),
+            patience: Tick(50_000 + 3 * self.wan_latency.0),
             routing: self.routing,
             settle: self.settle(),
-            steps: self.script.steps.clone(),
+            steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
     }
@@ -197,36 +199,36 @@ impl MultiConfig {
     /// Returns the settling time at the end of a run. A lost update is retransmitted within two retry intervals and
     /// must then be forwarded. If nothing can be lost, there is no need to wait for that.
     fn settle(&self) -> Tick {
-        let is_sound = |deed: &Action| matches!(deed, Action::Ask(_) | Action::Skew(..) | Action::Slow(..));
-        match millionths(self.loss) == 0 && self.script.steps.iter().all(|step| is_sound(&step.deed)) {
-            true => Tick(self.between.0 / 2),
+        let is_harmless = |action: &Action| matches!(action, Action::Ask(_) | Action::Skew(..) | Action::Slow(..));
+        match millionths(self.loss) == 0 && self.scenario.steps.iter().all(|step| is_harmless(&step.deed)) {
+            true => Tick(self.wan_latency.0 / 2),
             false => Tick(4 * self.retry().0),
         }
     }
 
     /// Returns the configuration without the settings that do not affect the runs: the compared vectors and the
     /// playhead position.
-    pub fn scenario(&self) -> Self {
-        MultiConfig { compared: COMPARED, story: Story::Register, ..self.timeless() }
+    pub fn run_key(&self) -> Self {
+        MultiConfig { compared: COMPARED, workload: Workload::Register, ..self.without_playhead() }
     }
 
     /// Returns the configuration with another workload and that workload's steps.
-    pub fn with_story(&self, story: Story) -> Self {
-        let mut config = MultiConfig { story, ..self.timeless() };
-        config.script.steps = parse_steps(story.steps()).0;
+    pub fn with_workload(&self, workload: Workload) -> Self {
+        let mut config = MultiConfig { workload, ..self.without_playhead() };
+        config.scenario.steps = parse_steps(workload.steps()).0;
         config
     }
 }
 
-impl Scripted for MultiConfig {
-    const LIVING: &'static str = "live=156ms&followers=0&between=0ms&lat=10ms&do=";
+impl SimConfig for MultiConfig {
+    const LIVE_QUERY: &'static str = "live=156ms&followers=0&between=0ms&lat=10ms&do=";
 
-    fn script(&self) -> &Script {
-        &self.script
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
-    fn script_mut(&mut self) -> &mut Script {
-        &mut self.script
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        &mut self.scenario
     }
 
     fn n_replicas(&self) -> u8 {
@@ -235,64 +237,78 @@ impl Scripted for MultiConfig {
 
     /// Starts the playhead at the end of a custom scenario. In a built-in workload, starts it while both updates are in
     /// flight.
-    fn opening(&self, end: Tick) -> Tick {
-        let is_story = steps_pair(&self.script.steps, self.story.steps()).is_none();
-        if is_story { Tick(226_000) } else { end }
+    fn default_playhead(&self, end: Tick) -> Tick {
+        let is_default = steps_param(&self.scenario.steps, self.workload.steps()).is_none();
+        if is_default { Tick(226_000) } else { end }
     }
 }
 
 /// The default vectors to compare, which are concurrent.
-const COMPARED: (Counts, Counts) = (Counts([2, 1, 0]), Counts([1, 2, 0]));
+const COMPARED: (VectorCounts, VectorCounts) = (VectorCounts([2, 1, 0]), VectorCounts([1, 2, 0]));
 
 impl Config for MultiConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::until(),
-        row("story", strings::STORY, &Choice { place: STORY, choices: STORIES, name: strings::story }),
-        row("sites", strings::SITES, &Count { place: place!(sites), min: SITES.0, max: |_| SITES.1 }),
-        row("followers", strings::FOLLOWERS, &Count { place: place!(followers), min: 0, max: |_| FOLLOWERS_MAX }),
+        live_params::live_setting(),
+        row("story", strings::WORKLOAD, &ChoiceSetting { lens: WORKLOAD, choices: WORKLOADS, name: strings::workload }),
+        row("sites", strings::SITES, &SliderSetting { lens: lens!(sites), min: SITES.0, max: |_| SITES.1 }),
+        row("followers", strings::FOLLOWERS, &SliderSetting { lens: lens!(followers), min: 0, max: |_| FOLLOWERS_MAX }),
         row(
             "topology",
             strings::TOPOLOGY,
-            &Choice { place: place!(topology), choices: TOPOLOGIES, name: strings::topology },
+            &ChoiceSetting { lens: lens!(topology), choices: TOPOLOGIES, name: strings::topology },
         ),
         row(
             "conflicts",
             strings::CONFLICTS,
-            &Choice { place: place!(conflicts), choices: CONFLICTS, name: strings::conflicts },
+            &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: strings::conflicts },
         ),
         row(
             "between",
-            strings::BETWEEN,
-            &Text { place: place!(between), parse: parse_between, show: |between| between.compact(), control: BETWEEN },
+            strings::WAN_LATENCY,
+            &TextSetting {
+                lens: lens!(wan_latency),
+                parse: parse_wan_latency,
+                format: |latency| latency.compact(),
+                control: WAN_LATENCY_SLIDER,
+            },
         ),
-        row("ask", strings::ASK, &Choice { place: place!(routing), choices: ASKS, name: strings::ask }),
+        row(
+            "ask",
+            strings::ROUTING,
+            &ChoiceSetting { lens: lens!(routing), choices: ROUTINGS, name: strings::routing },
+        ),
         row(
             "lat",
             strings::LATENCY,
-            &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
+            &TextSetting {
+                lens: lens!(latency),
+                parse: parse_latency,
+                format: Latency::to_string,
+                control: TEXT_FIELD,
+            },
         )
         .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &Percent { place: place!(loss) }),
-        row("dup", strings::DUPLICATION, &Percent { place: place!(duplication) }),
+        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }),
+        row("dup", strings::DUPLICATION, &PercentSetting { lens: lens!(duplication) }),
         row(
             "a",
             strings::VERSION_A,
-            &Text {
-                place: place!(compared.0),
+            &TextSetting {
+                lens: lens!(compared.0),
                 parse: parse_counts,
-                show: Counts::to_string,
-                control: Control::Elsewhere,
+                format: VectorCounts::to_string,
+                control: Control::Hidden,
             },
         ),
         row(
             "b",
             strings::VERSION_B,
-            &Text {
-                place: place!(compared.1),
+            &TextSetting {
+                lens: lens!(compared.1),
                 parse: parse_counts,
-                show: Counts::to_string,
-                control: Control::Elsewhere,
+                format: VectorCounts::to_string,
+                control: Control::Hidden,
             },
         ),
         scenario::seed(),
@@ -301,40 +317,38 @@ impl Config for MultiConfig {
         row(
             "gap",
             strings::GAP,
-            &Text {
-                place: place!(gap),
-                parse: |text| parse_span(text, Tick::ZERO, GAP_MAX),
-                show: |gap| format!("{}ms", gap.0 / 1_000),
+            &TextSetting {
+                lens: lens!(gap),
+                parse: |text| parse_duration_in(text, Tick::ZERO, GAP_MAX),
+                format: |gap| format!("{}ms", gap.0 / 1_000),
                 control: Control::Slider { min: 0, max: (GAP_MAX.0 / 1_000) as i32, unit: "ms" },
             },
         ),
-        live_params::changes(),
+        live_params::changes_setting(),
     ];
 
-    keeps_trace!(script.trace);
+    fingerprint_field!(scenario.trace);
 }
 
-fn parse_between(text: &str) -> Result<Tick, String> {
-    parse_span(text, Tick::ZERO, BETWEEN_MAX)
+fn parse_wan_latency(text: &str) -> Result<Tick, String> {
+    parse_duration_in(text, Tick::ZERO, WAN_LATENCY_MAX)
 }
 
 /// Parses counters such as `2.1`. Omitted counters are zero.
-fn parse_counts(text: &str) -> Result<Counts, String> {
+fn parse_counts(text: &str) -> Result<VectorCounts, String> {
     let mut counts = [0; SITES.1 as usize];
     let mut parts = text.split('.');
     for (count, part) in counts.iter_mut().zip(&mut parts) {
         *count = parse_count(part, 0, COUNT_MAX)?;
     }
     match parts.next() {
-        None => Ok(Counts(counts)),
-        Some(_) => {
-            Err(format!("expected a number for each of three leaders, such as 2.1.0, not `{}`", shortened(text)))
-        }
+        None => Ok(VectorCounts(counts)),
+        Some(_) => Err(format!("expected a number for each of three leaders, such as 2.1.0, not `{}`", truncate(text))),
     }
 }
 
 /// Formats as `2.1.0`.
-impl fmt::Display for Counts {
+impl fmt::Display for VectorCounts {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [first, second, third] = self.0;
         write!(f, "{first}.{second}.{third}")
@@ -346,11 +360,11 @@ mod tests {
     use super::*;
     use crate::lab_kit::session::testing;
     use expect_test::expect;
-    use faultline_model::version::Order;
+    use faultline_model::version::CausalOrder;
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<MultiConfig>(
             "sites=2&followers=1&between=0.05s&conflicts=merge&ask=home&a=2.1&lat=1ms",
             expect![[r#"
@@ -366,7 +380,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<MultiConfig>(
             "story=x&sites=4&followers=3&topology=line&conflicts=no&between=1s&ask=me&lat=fast&loss=101&a=1.2.3.4&b=9&c=1",
             expect![[r#"
@@ -387,37 +401,37 @@ mod tests {
     }
 
     #[test]
-    fn a_story_brings_its_steps() {
-        for (word, story) in STORIES {
-            assert_eq!(parse_steps(story.steps()).1, [], "{word}");
-            let config = MultiConfig::default().with_story(*story);
-            assert_eq!(config, MultiConfig::from_query(&format!("story={word}")).0);
+    fn choosing_a_workload_sets_its_steps() {
+        for (key, workload) in WORKLOADS {
+            assert_eq!(parse_steps(workload.steps()).1, [], "{key}");
+            let config = MultiConfig::default().with_workload(*workload);
+            assert_eq!(config, MultiConfig::from_query(&format!("story={key}")).0);
         }
     }
 
     #[test]
-    fn a_client_is_patient_enough_for_a_leader_far_away() {
-        for between in ["0ms", "200ms"] {
-            let config = MultiConfig::from_query(&format!("between={between}")).0;
-            assert!(config.setup().patience.0 > 2 * config.between.0 + 10_000);
+    fn client_timeout_allows_for_a_remote_leader() {
+        for latency in ["0ms", "200ms"] {
+            let config = MultiConfig::from_query(&format!("between={latency}")).0;
+            assert!(config.setup().patience.0 > 2 * config.wan_latency.0 + 10_000);
         }
     }
 
     #[test]
-    fn only_the_leaders_that_are_there_are_compared() {
+    fn vectors_cover_only_existing_leaders() {
         let compare = |sites| {
-            let (a, b) = (Counts([1, 1, 0]), Counts([1, 0, 1]));
+            let (a, b) = (VectorCounts([1, 1, 0]), VectorCounts([1, 0, 1]));
             a.vector(sites, 2).compare(&b.vector(sites, 2))
         };
-        assert_eq!((compare(2), compare(3)), (Order::After, Order::Concurrent));
+        assert_eq!((compare(2), compare(3)), (CausalOrder::After, CausalOrder::Concurrent));
     }
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((story|sites|followers|topology|conflicts|between|ask|lat|loss|dup|a|b|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}",
         ) {
-            testing::survives_its_link::<MultiConfig>(&query)?;
+            testing::assert_query_round_trip::<MultiConfig>(&query)?;
         }
     }
 }

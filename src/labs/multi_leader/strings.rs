@@ -5,26 +5,26 @@ use faultline_model::ids::OpId;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
-use faultline_model::version::{Order, VersionVector};
+use faultline_model::version::{CausalOrder, VersionVector};
 use faultline_model::world::Routing;
 
-use super::run::{Lost, MultiLeaderRun, Taken, Travel, far, writes_at};
-use super::settings::{Counts, MultiConfig, Story};
-use crate::lab_kit::sim::client_stats::{Account, Latencies};
+use super::run::{AcceptedWrite, LostWrite, MultiLeaderRun, PropagationStats, single_leader_stats, write_latencies};
+use super::settings::{MultiConfig, VectorCounts, Workload};
+use crate::lab_kit::sim::client_stats::{ClientStats, Latencies};
 use crate::lab_kit::sim::conflicts::Conflict;
-use crate::lab_kit::sim::strings::{self, span};
+use crate::lab_kit::sim::strings::{self, duration};
 
 pub const GAP: &str = "From Ana’s write to Cleo’s";
 
 pub const STAGE: &str = "The data centres";
-pub const SIZES: &str = "Data centres and leaders";
+pub const MAIN_CONTROLS: &str = "Data centres and leaders";
 pub const SITES: &str = "Data centres, each with a leader";
 pub const FOLLOWERS: &str = "Followers in each data centre";
-pub const BETWEEN: &str = "One-way delay between data centres, in ms";
-pub const STORY: &str = "Example";
+pub const WAN_LATENCY: &str = "One-way delay between data centres, in ms";
+pub const WORKLOAD: &str = "Example";
 pub const CONFLICTS: &str = "Conflicting writes";
 pub const TOPOLOGY: &str = "Topology";
-pub const ASK: &str = "Clients ask";
+pub const ROUTING: &str = "Clients ask";
 
 pub const WRITE: &str = "Write x";
 pub const ADD_TEA: &str = "Add tea";
@@ -45,9 +45,9 @@ pub const CONFLICTS_HINT: &str = "A version vector counts, for each leader, the 
 pub const LOST: &str = "Writes lost to a later stamp";
 pub const NOTHING_LOST: &str = "None.";
 
-pub const FAR: &str = "A leader nearby, or far away";
-pub const FAR_HINT: &str = "The same requests run twice: with a leader in each data centre, and with one leader in the first. With one leader, the other data centres forward their writes to it. The formula holds if nothing fails.";
-pub const FAR_COLUMNS: [&str; 3] = ["Write from", "A leader in each", "One leader"];
+pub const REMOTE_LEADER: &str = "A leader nearby, or far away";
+pub const REMOTE_LEADER_HINT: &str = "The same requests run twice: with a leader in each data centre, and with one leader in the first. With one leader, the other data centres forward their writes to it. The formula holds if nothing fails.";
+pub const REMOTE_LEADER_COLUMNS: [&str; 3] = ["Write from", "A leader in each", "One leader"];
 pub const NO_ANSWER: &str = "Requests without an answer";
 pub const LOST_WRITES: &str = "Acknowledged writes lost";
 pub const N_CONFLICTS: &str = "Conflicts";
@@ -55,8 +55,8 @@ pub const N_CONFLICTS: &str = "Conflicts";
 pub const TOPOLOGIES: &str = "Who sends to whom";
 pub const TOPOLOGIES_HINT: &str = "The same requests run with each topology. An update overtakes if it builds on a write of another leader and arrives before it.";
 pub const TOPOLOGY_COLUMNS: [&str; 5] = ["Topology", "Updates", "Forwarded", "Overtook", "Converged"];
-pub const TWO_ALIKE: &str = "With two leaders there is only one link, so all three topologies are the same.";
-pub const OVERTOOK: &str = "Updates that overtook";
+pub const TWO_LEADERS_NOTE: &str = "With two leaders there is only one link, so all three topologies are the same.";
+pub const OUT_OF_ORDER: &str = "Updates that overtook";
 
 pub const COMPARE: &str = "Compare versions and topologies";
 pub const MORE: &str = "Requests and leaders";
@@ -79,22 +79,22 @@ pub const GOAL_WRITES: &str = "Writes";
 pub const GOAL_WRITERS: &str = "Data centres whose clients write the same key";
 
 /// Returns the label of a workload.
-pub fn story(story: Story) -> &'static str {
-    match story {
-        Story::Register => "a value",
-        Story::Cart => "a shopping cart",
-        Story::Likes => "likes",
-        Story::Text => "a title",
+pub fn workload(workload: Workload) -> &'static str {
+    match workload {
+        Workload::Register => "a value",
+        Workload::Cart => "a shopping cart",
+        Workload::Likes => "likes",
+        Workload::Text => "a title",
     }
 }
 
 /// Returns the label of a workload's read button, and the key that it reads.
-pub fn read(story: Story) -> (&'static str, &'static str) {
-    match story {
-        Story::Register => ("Read x", "x"),
-        Story::Cart => ("Read the cart", "cart"),
-        Story::Likes => ("Read the likes", "likes"),
-        Story::Text => ("Read the title", "title"),
+pub fn read(kind: Workload) -> (&'static str, &'static str) {
+    match kind {
+        Workload::Register => ("Read x", "x"),
+        Workload::Cart => ("Read the cart", "cart"),
+        Workload::Likes => ("Read the likes", "likes"),
+        Workload::Text => ("Read the title", "title"),
     }
 }
 
@@ -117,7 +117,7 @@ pub fn topology(topology: Topology) -> &'static str {
 }
 
 /// Returns the label of a request-routing policy.
-pub fn ask(routing: Routing) -> &'static str {
+pub fn routing(routing: Routing) -> &'static str {
     match routing {
         Routing::Rotate => "one leader after the other",
         _ => "the local leader, if it is up",
@@ -130,63 +130,63 @@ pub fn site(site: u8) -> String {
 }
 
 /// Formats the median latency, and the maximum if it differs.
-pub fn times(latencies: Option<Latencies>) -> String {
+pub fn latencies(latencies: Option<Latencies>) -> String {
     match latencies {
         None => "none".to_owned(),
-        Some(Latencies { median, slowest }) if median == slowest => span(median),
-        Some(Latencies { median, slowest }) => format!("{}, slowest {}", span(median), span(slowest)),
+        Some(Latencies { median, slowest }) if median == slowest => duration(median),
+        Some(Latencies { median, slowest }) => format!("{}, slowest {}", duration(median), duration(slowest)),
     }
 }
 
 /// Formats the version vectors of two conflicting writes and their order.
 pub fn vectors(conflict: &Conflict, run: &MultiLeaderRun) -> Option<String> {
-    let vector = |op: OpId| run.taken(op).map(|taken| taken.version.vector());
-    Some(compared(&vector(conflict.first)?, &vector(conflict.second)?))
+    let vector = |op: OpId| run.accepted_write(op).map(|write| write.version.vector());
+    Some(comparison(&vector(conflict.first)?, &vector(conflict.second)?))
 }
 
-fn compared(a: &VersionVector, b: &VersionVector) -> String {
+fn comparison(a: &VersionVector, b: &VersionVector) -> String {
     format!("{a} and {b}: {}", a.compare(b))
 }
 
 /// Explains why an acknowledged write was lost.
-pub fn lost(lost: &Lost, operations: &[Operation]) -> String {
-    let name = |taken: &Taken| {
-        let operation = operations.get(taken.version.op.0 as usize);
-        operation.map(|it| format!("{it}, stamped {}", taken.version.stamp)).unwrap_or_default()
+pub fn lost(lost: &LostWrite, operations: &[Operation]) -> String {
+    let name = |write: &AcceptedWrite| {
+        let operation = operations.get(write.version.op.0 as usize);
+        operation.map(|it| format!("{it}, stamped {}", write.version.stamp)).unwrap_or_default()
     };
-    let Lost { gone, kept } = lost;
-    let mut sentence = format!("{}, gave way to {}.", name(gone), name(kept));
-    if gone.at > kept.at {
+    let LostWrite { loser, winner } = lost;
+    let mut sentence = format!("{}, gave way to {}.", name(loser), name(winner));
+    if loser.at > winner.at {
         sentence += " That one was written earlier:";
-        sentence += &clocks(&[gone, kept]);
+        sentence += &clock_skews(&[loser, winner]);
     }
     sentence
 }
 
 /// Describes the clock skew of the leaders that accepted the writes.
-fn clocks(taken: &[&Taken]) -> String {
+fn clock_skews(write: &[&AcceptedWrite]) -> String {
     let mut sentence = String::new();
-    for taken in taken.iter().filter(|taken| taken.skew_us() != 0) {
-        let (skew, leader) = (taken.skew_us(), taken.version.dot.replica);
-        let side = if skew < 0 { "behind" } else { "ahead" };
+    for write in write.iter().filter(|write| write.skew_us() != 0) {
+        let (skew, leader) = (write.skew_us(), write.version.dot.replica);
+        let direction = if skew < 0 { "behind" } else { "ahead" };
         let comma = if sentence.is_empty() { "" } else { "," };
-        sentence += &format!("{comma} the clock of r{leader} is {} {side}", span(Tick(skew.unsigned_abs())));
+        sentence += &format!("{comma} the clock of r{leader} is {} {direction}", duration(Tick(skew.unsigned_abs())));
     }
     sentence + "."
 }
 
 /// Explains the causal order of versions A and B.
-pub fn order(order: Order) -> &'static str {
+pub fn order(order: CausalOrder) -> &'static str {
     match order {
-        Order::Before => "A is before B: B has all that A has, and more. B replaces A.",
-        Order::After => "A is after B: A has all that B has, and more. A replaces B.",
-        Order::Equal => "A and B are equal: the same writes.",
-        Order::Concurrent => "A and B are concurrent: each has a write that the other lacks. A conflict.",
+        CausalOrder::Before => "A is before B: B has all that A has, and more. B replaces A.",
+        CausalOrder::After => "A is after B: A has all that B has, and more. A replaces B.",
+        CausalOrder::Equal => "A and B are equal: the same writes.",
+        CausalOrder::Concurrent => "A and B are concurrent: each has a write that the other lacks. A conflict.",
     }
 }
 
 /// Labels a leader's row in the vector table.
-pub fn of(leader: &str) -> String {
+pub fn row_label(leader: &str) -> String {
     format!("of {leader}")
 }
 
@@ -206,9 +206,9 @@ pub fn more(name: &str, leader: &str) -> String {
 }
 
 /// Describes the vector plot for screen readers.
-pub fn plane(config: &MultiConfig, order: Order) -> String {
+pub fn describe_plot(config: &MultiConfig, order: CausalOrder) -> String {
     let (a, b) = config.compared;
-    let vector = |counts: Counts| counts.vector(config.sites, 1 + config.followers);
+    let vector = |counts: VectorCounts| counts.vector(config.sites, 1 + config.followers);
     format!("A is {}, B is {}. {}", vector(a), vector(b), self::order(order))
 }
 
@@ -222,46 +222,49 @@ pub fn sign(a: u8, b: u8) -> &'static str {
 }
 
 /// Formats propagation statistics as table cells.
-pub fn travel(travel: &Travel) -> Vec<String> {
-    let Travel { n_sent, n_passed_on, n_overtook, is_converged } = travel;
+pub fn propagation_cells(propagation_cells: &PropagationStats) -> Vec<String> {
+    let PropagationStats { n_sent, n_forwarded, n_out_of_order, is_converged } = propagation_cells;
     let converged = if *is_converged { "yes" } else { "no" };
-    vec![n_sent.to_string(), n_passed_on.to_string(), n_overtook.to_string(), converged.to_owned()]
+    vec![n_sent.to_string(), n_forwarded.to_string(), n_out_of_order.to_string(), converged.to_owned()]
 }
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
-    let (account, far) = (&run.account, &far(config));
+    let (stats, single) = (&run.stats, &single_leader_stats(config));
     let mut lines = vec![
         format!("Data centres: {}, followers in each: {}", config.sites, config.followers),
         format!("Topology: {}", topology(config.topology)),
         format!("Conflicting writes: {}", conflicts(config.conflicts)),
-        format!("Between data centres: {}", span(config.between)),
+        format!("Between data centres: {}", duration(config.wan_latency)),
     ];
-    lines.extend(strings::outcome(&account.experiment));
-    lines.push(format!("{NO_ANSWER}: {}", account.n_refused()));
-    lines.push(format!("Conflicts: {}", account.conflicts.len()));
-    for conflict in account.conflicts.iter() {
-        lines.push(strings::conflict(conflict, account.operations()));
+    lines.extend(strings::outcome(&stats.experiment));
+    lines.push(format!("{NO_ANSWER}: {}", stats.n_refused()));
+    lines.push(format!("Conflicts: {}", stats.conflicts.len()));
+    for conflict in stats.conflicts.iter() {
+        lines.push(strings::conflict(conflict, stats.operations()));
         lines.extend(vectors(conflict, run).map(|vectors| format!("Versions: {vectors}")));
     }
     lines.push(format!("{LOST}: {}", run.losses.len()));
-    lines.extend(run.lost().iter().map(|it| lost(it, account.operations())));
+    lines.extend(run.lost_writes().iter().map(|it| lost(it, stats.operations())));
     for at in 0..config.sites {
-        let of = |account: &Account| times(writes_at(account, config, at));
-        lines.push(format!("{}, write: {}; with one leader: {}", site(at), of(account), of(far)));
+        let latency = |stats: &ClientStats| latencies(write_latencies(stats, config, at));
+        lines.push(format!("{}, write: {}; with one leader: {}", site(at), latency(stats), latency(single)));
     }
-    lines.push(format!("With one leader, {NO_ANSWER}: {}", far.n_refused()));
-    lines.push(format!("Updates between leaders: {}, passed on: {}", run.travel.n_sent, run.travel.n_passed_on));
-    lines.push(format!("{OVERTOOK}: {}", run.travel.n_overtook));
+    lines.push(format!("With one leader, {NO_ANSWER}: {}", single.n_refused()));
+    lines.push(format!(
+        "Updates between leaders: {}, passed on: {}",
+        run.propagation.n_sent, run.propagation.n_forwarded
+    ));
+    lines.push(format!("{OUT_OF_ORDER}: {}", run.propagation.n_out_of_order));
     let (a, b) = config.compared;
-    let vector = |counts: Counts| counts.vector(config.sites, 1 + config.followers);
-    lines.push(format!("A and B: {}", compared(&vector(a), &vector(b))));
-    lines.extend(strings::log(&account.experiment));
+    let vector = |counts: VectorCounts| counts.vector(config.sites, 1 + config.followers);
+    lines.push(format!("A and B: {}", comparison(&vector(a), &vector(b))));
+    lines.extend(strings::log(&stats.experiment));
     lines.join("\n")
 }
 
 /// Formats a closed-form latency.
-pub fn exact(time: Tick) -> String {
+pub fn closed_form(time: Tick) -> String {
     format!("formula: {} ms", ms(time))
 }
 
@@ -272,16 +275,16 @@ mod tests {
     use expect_test::{Expect, expect};
 
     fn run(query: &str) -> (MultiConfig, MultiLeaderRun) {
-        let config = MultiConfig::from_query(&crate::platform::query::from_readable(query)).0;
-        let run = MultiLeaderRun::of(&config);
+        let config = MultiConfig::from_query(&crate::platform::query::encode_query(query)).0;
+        let run = MultiLeaderRun::compute(&config);
         (config, run)
     }
 
     #[test]
-    fn a_write_that_is_lost_is_told_with_its_stamp_and_the_clock_that_was_off() {
+    fn lost_write_text_names_timestamps_and_clock_skew() {
         let check = |query: &str, expect: Expect| {
             let (_, run) = run(query);
-            let sentences: Vec<String> = run.lost().iter().map(|it| lost(it, run.account.operations())).collect();
+            let sentences: Vec<String> = run.lost_writes().iter().map(|it| lost(it, run.stats.operations())).collect();
             expect.assert_eq(&sentences.join("\n").replace(". ", ".\n"));
         };
         check("", expect!["c0 write x=2, stamped 201@r0, gave way to c1 write x=3, stamped 202@r2."]);
@@ -295,10 +298,10 @@ mod tests {
     }
 
     #[test]
-    fn the_vectors_of_a_conflict_are_told_with_the_answer() {
+    fn conflict_text_shows_both_vectors_and_their_order() {
         let check = |query: &str, expect: Expect| {
             let (_, run) = run(query);
-            let sentences = run.account.conflicts.iter().filter_map(|conflict| vectors(conflict, &run));
+            let sentences = run.stats.conflicts.iter().filter_map(|conflict| vectors(conflict, &run));
             expect.assert_eq(&sentences.collect::<Vec<_>>().join("\n"));
         };
         check("", expect!["[r0:2] and [r0:1 r2:1]: concurrent"]);
@@ -313,12 +316,12 @@ mod tests {
     }
 
     #[test]
-    fn the_four_answers_are_drawn_and_said() {
+    fn plot_description_covers_all_four_orders() {
         let check = |query: &str, expect: Expect| {
             let config = MultiConfig::from_query(query).0;
             let (a, b) = config.compared;
             let order = a.vector(2, 2).compare(&b.vector(2, 2));
-            expect.assert_eq(&plane(&config, order).replace(". ", ".\n"));
+            expect.assert_eq(&describe_plot(&config, order).replace(". ", ".\n"));
         };
         check(
             "",
@@ -350,8 +353,8 @@ mod tests {
     }
 
     #[test]
-    fn times_are_told_with_the_slowest_where_it_differs() {
-        let of = |median, slowest| times(Some(Latencies { median: Tick(median), slowest: Tick(slowest) }));
-        assert_eq!([of(2_000, 2_000), of(2_000, 102_500), times(None)], ["2 ms", "2 ms, slowest 102.5 ms", "none"]);
+    fn latency_text_shows_the_maximum_only_if_it_differs() {
+        let of = |median, slowest| latencies(Some(Latencies { median: Tick(median), slowest: Tick(slowest) }));
+        assert_eq!([of(2_000, 2_000), of(2_000, 102_500), latencies(None)], ["2 ms", "2 ms, slowest 102.5 ms", "none"]);
     }
 }

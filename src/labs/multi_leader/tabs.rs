@@ -8,98 +8,98 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::controls::{more, network};
-use super::panels::{conflicts, far, topologies};
-use super::run::{MultiLeaderRun, question};
+use super::panels::{conflicts, single_leader_comparison, topologies};
+use super::run::{MultiLeaderRun, search_spec};
 use super::settings::MultiConfig;
-use super::settings::Story;
+use super::settings::Workload;
 use super::strings;
-use super::version_vectors::comparing;
-use crate::lab_kit::last_result::Newest;
+use super::version_vectors::comparison_panel;
+use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::sim::counterexample::goal::challenges;
-use crate::lab_kit::sim::counterexample::{Quest, breakable_promises, search};
-use crate::lab_kit::sim::replay::Scene;
+use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
+use crate::lab_kit::sim::replay::ReplayPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::platform::query_values::ours;
-use crate::ui::lazy::later;
-use crate::ui::widgets::{nothing, once_running};
-use crate::viz::cluster::controls::{Offer, Offers};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::lazy::lazy_view;
+use crate::ui::widgets::{client_only, placeholder};
+use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
 
 thread_local! {
-    static RUN: Newest<MultiConfig, MultiLeaderRun> = const { Newest::none() };
+    static LAST_RUN: LastResult<MultiConfig, MultiLeaderRun> = const { LastResult::new() };
 }
 
 /// Returns the fully analysed run, cached by scenario.
-fn whole(scene: &Scene<MultiConfig>) -> Rc<MultiLeaderRun> {
-    RUN.with(|newest| newest.of(&scene.config().scenario(), MultiLeaderRun::of))
+fn full_run(page: &ReplayPage<MultiConfig>) -> Rc<MultiLeaderRun> {
+    LAST_RUN.with(|cache| cache.get_or_compute(&page.config().run_key(), MultiLeaderRun::compute))
 }
 
-later! { static SEARCH: Quest<MultiConfig> = multi_leader_search::multi_leader_search(look); }
+lazy_view! { static SEARCH: SearchRequest<MultiConfig> = multi_leader_search::multi_leader_search(find_counterexample); }
 
 /// Renders the verdict summary, with a counterexample search for each guarantee.
-pub fn promises(scene: &Scene<MultiConfig>) -> Html {
-    breakable_promises(scene, &SEARCH)
+pub fn guarantees(page: &ReplayPage<MultiConfig>) -> Html {
+    searchable_verdicts(page, &SEARCH)
 }
 
 /// Searches for a counterexample to a guarantee.
-fn look(quest: &Quest<MultiConfig>) -> Html {
-    search(quest, question(quest.scene.config(), quest.property))
+fn find_counterexample(request: &SearchRequest<MultiConfig>) -> Html {
+    search(request, search_spec(request.page.config(), request.property))
 }
 
-static PANELS: Panels<Scene<MultiConfig>> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        drawer("drawer-conflicts", strings::CONFLICTS_PANEL, clashes),
-        drawer("drawer-compare", strings::COMPARE, comparisons),
-        drawer(
-            SETTINGS_DRAWER,
+static TABS: TabSet<ReplayPage<MultiConfig>> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        tab("drawer-conflicts", strings::CONFLICTS_PANEL, conflicts_tab),
+        tab("drawer-compare", strings::COMPARE, comparisons_tab),
+        tab(
+            SETTINGS_TAB,
             labels::SETTINGS,
-            |of| html! { <div class="panels">{ more(&of.session) }{ network(&of.session) }</div> },
+            |page| html! { <div class="panels">{ more(&page.session) }{ network(&page.session) }</div> },
         ),
     ],
-    report: |scene| strings::report(scene.config(), &whole(scene)),
+    report: |page| strings::report(page.config(), &full_run(page)),
 };
 
-pub fn drawers(scene: &Scene<MultiConfig>) -> Html {
-    scene.drawers(scene.clone(), &PANELS)
+pub fn render_tabs(page: &ReplayPage<MultiConfig>) -> Html {
+    page.tabs(page.clone(), &TABS)
 }
 
-fn clashes(scene: &Scene<MultiConfig>) -> Html {
-    let (config, run) = (scene.config(), whole(scene));
-    html! { <div class="panels">{ conflicts(config, &run) }{ once_running(|| far(config, &run)) }</div> }
+fn conflicts_tab(page: &ReplayPage<MultiConfig>) -> Html {
+    let (config, run) = (page.config(), full_run(page));
+    html! { <div class="panels">{ conflicts(config, &run) }{ client_only(|| single_leader_comparison(config, &run)) }</div> }
 }
 
-fn comparisons(scene: &Scene<MultiConfig>) -> Html {
-    html! { <div class="panels">{ comparing(&scene.session) }{ once_running(|| topologies(scene.config())) }</div> }
+fn comparisons_tab(page: &ReplayPage<MultiConfig>) -> Html {
+    html! { <div class="panels">{ comparison_panel(&page.session) }{ client_only(|| topologies(page.config())) }</div> }
 }
 
-fn marked(scene: &Scene<MultiConfig>) -> Html {
-    challenges(scene, &SEARCH, |scene, name, value| condition(name, value, scene.config(), &whole(scene)))
+fn render_challenges(page: &ReplayPage<MultiConfig>) -> Html {
+    challenges(page, &SEARCH, |page, name, value| condition(name, value, page.config(), &full_run(page)))
 }
 
 /// Renders the menu of actions at the playhead.
-pub fn deeds(scene: &Scene<MultiConfig>) -> Html {
-    let asks = asks(scene.config().story);
-    scene.deeds(
-        &Offers { asks: &asks, slow: Tick(40_000), skew_us: Some(-50_000) },
-        scene.frame.room.picture(),
-        nothing(),
+pub fn action_menu(page: &ReplayPage<MultiConfig>) -> Html {
+    let operations = client_operations(page.config().workload);
+    page.action_menu(
+        &MenuOptions { operations: &operations, slow: Tick(40_000), skew_us: Some(-50_000) },
+        page.layout.viewport.full_size(),
+        placeholder(),
     )
 }
 
 /// Returns the client operations that the user can trigger for a workload.
-fn asks(story: Story) -> Vec<Offer> {
-    let offer = |label, key, action| Offer { label, key: ours(key), action };
-    let (label, key) = strings::read(story);
-    let read = offer(label, key, Some(Command::Read));
-    let call = |label, title| offer(label, key, Some(Command::Write(Value::Word(ours(title)))));
-    match story {
-        Story::Register => vec![offer(strings::WRITE, key, None), read],
-        Story::Cart => {
-            let add = |label, item| offer(label, key, Some(Command::Add(ours(item))));
+fn client_operations(workload: Workload) -> Vec<ClientOpButton> {
+    let button = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
+    let (label, key) = strings::read(workload);
+    let read = button(label, key, Some(Command::Read));
+    let rename = |label, title| button(label, key, Some(Command::Write(Value::Word(parse_builtin(title)))));
+    match workload {
+        Workload::Register => vec![button(strings::WRITE, key, None), read],
+        Workload::Cart => {
+            let add = |label, item| button(label, key, Some(Command::Add(parse_builtin(item))));
             vec![add(strings::ADD_TEA, "tea"), add(strings::ADD_JAM, "jam"), read]
         }
-        Story::Likes => vec![offer(strings::LIKE, key, Some(Command::Increment(1))), read],
-        Story::Text => vec![call(strings::CALL_NOON, "noon"), call(strings::CALL_NIGHT, "night"), read],
+        Workload::Likes => vec![button(strings::LIKE, key, Some(Command::Increment(1))), read],
+        Workload::Text => vec![rename(strings::CALL_NOON, "noon"), rename(strings::CALL_NIGHT, "night"), read],
     }
 }

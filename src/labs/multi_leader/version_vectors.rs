@@ -3,31 +3,31 @@
 //! With two leaders, a version is a point in a plane with one axis per leader. Earlier versions lie to its lower left,
 //! later ones to its upper right, and all others are concurrent.
 
-use faultline_model::version::Order;
+use faultline_model::version::CausalOrder;
 use yew::prelude::*;
 
-use super::settings::{COUNT_MAX, Counts, MultiConfig};
+use super::settings::{COUNT_MAX, MultiConfig, VectorCounts};
 use super::strings;
 use crate::lab_kit::session::Session;
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{hint, nothing, panel, status};
+use crate::ui::widgets::{hint, panel, placeholder, status};
 
-type Leaders = Session<MultiConfig>;
+type MultiLeaderSession = Session<MultiConfig>;
 
 /// Distance between grid points. `ORIGIN` is the position of the zero vector.
 const STEP: i32 = 34;
 const ORIGIN: (i32, i32) = (40, 208);
 /// Margin around the grid.
-const EDGE: i32 = 18;
+const MARGIN: i32 = 18;
 
 /// Renders the comparison panel.
-pub fn comparing(session: &Leaders) -> Html {
+pub fn comparison_panel(session: &MultiLeaderSession) -> Html {
     let config = &session.config;
     let (a, b) = config.compared;
     let size = 1 + config.followers;
     let order = a.vector(config.sites, size).compare(&b.vector(config.sites, size));
     // Three leaders would need three dimensions, so they only get the table.
-    let picture = if config.sites == 2 { plane(config, order) } else { nothing() };
+    let picture = if config.sites == 2 { plot(config, order) } else { placeholder() };
     panel(
         "comparing",
         strings::COMPARING,
@@ -40,22 +40,22 @@ pub fn comparing(session: &Leaders) -> Html {
 }
 
 /// Renders a row per leader: A's counter, the comparison operator and B's counter.
-fn vectors(session: &Leaders) -> Html {
+fn vectors(session: &MultiLeaderSession) -> Html {
     let (a, b) = session.config.compared;
     let row = |site: u8| {
         let at = usize::from(site);
         let leader = format!("r{}", site * (1 + session.config.followers));
         let sign = html! { <b class="sign">{ strings::sign(a.0[at], b.0[at]) }</b> };
         let cells = vec![stepper(session, "A", site, &leader), sign, stepper(session, "B", site, &leader)];
-        Row { class: "", name: text(strings::of(&leader)), cells }
+        Row { class: "", name: text(strings::row_label(&leader)), cells }
     };
     table(strings::COMPARING, &head(&strings::COMPARED), (0..session.config.sites).map(row).collect())
 }
 
 /// Renders a counter with decrement and increment buttons.
-fn stepper(session: &Leaders, name: &'static str, site: u8, leader: &str) -> Html {
+fn stepper(session: &MultiLeaderSession, name: &'static str, site: u8, leader: &str) -> Html {
     let (a, b) = session.config.compared;
-    let Counts(counts) = if name == "A" { a } else { b };
+    let VectorCounts(counts) = if name == "A" { a } else { b };
     let count = counts[usize::from(site)];
     let button = |to: Option<u8>, label: String, sign: &'static str| {
         let session = session.clone();
@@ -80,19 +80,19 @@ fn stepper(session: &Leaders, name: &'static str, site: u8, leader: &str) -> Htm
 }
 
 /// Returns the position of a version in the plot.
-fn place(Counts([right, up, _]): Counts) -> (i32, i32) {
+fn position(VectorCounts([right, up, _]): VectorCounts) -> (i32, i32) {
     (ORIGIN.0 + STEP * i32::from(right), ORIGIN.1 - STEP * i32::from(up))
 }
 
 /// Plots A and B for two leaders, shading the regions before, after and concurrent with B.
-fn plane(config: &MultiConfig, order: Order) -> Html {
+fn plot(config: &MultiConfig, order: CausalOrder) -> Html {
     let (a, b) = config.compared;
-    let ((ax, ay), (bx, by)) = (place(a), place(b));
-    let (left, right) = (ORIGIN.0 - EDGE, ORIGIN.0 + STEP * i32::from(COUNT_MAX) + EDGE);
-    let (top, bottom) = (ORIGIN.1 - STEP * i32::from(COUNT_MAX) - EDGE, ORIGIN.1 + EDGE);
+    let ((ax, ay), (bx, by)) = (position(a), position(b));
+    let (left, right) = (ORIGIN.0 - MARGIN, ORIGIN.0 + STEP * i32::from(COUNT_MAX) + MARGIN);
+    let (top, bottom) = (ORIGIN.1 - STEP * i32::from(COUNT_MAX) - MARGIN, ORIGIN.1 + MARGIN);
     let area = |class: &'static str, (x0, y0): (i32, i32), (x1, y1): (i32, i32), name: &'static str| {
         let (width, height) = (x1 - x0, y1 - y0);
-        let has_room = width > 70 && height > 20;
+        let label_fits = width > 70 && height > 20;
         // Put the label in the corner farthest from B.
         let (is_right, is_low) = (x1 == right, y1 == bottom);
         let (x, end) = if is_right { (x1 - 6, "end") } else { (x0 + 6, "start") };
@@ -100,12 +100,12 @@ fn plane(config: &MultiConfig, order: Order) -> Html {
         html! {
             <g {class}>
                 <rect x={x0.to_string()} y={y0.to_string()} width={width.to_string()} height={height.to_string()} />
-                <text class={end} x={x.to_string()} y={y.to_string()}>{ if has_room { name } else { "" } }</text>
+                <text class={end} x={x.to_string()} y={y.to_string()}>{ if label_fits { name } else { "" } }</text>
             </g>
         }
     };
     let dots: String = (0..=COUNT_MAX)
-        .flat_map(|right| (0..=COUNT_MAX).map(move |up| place(Counts([right, up, 0]))))
+        .flat_map(|right| (0..=COUNT_MAX).map(move |up| position(VectorCounts([right, up, 0]))))
         .map(|(x, y)| format!("M{x} {y}h0"))
         .collect();
     let mark = |class: &'static str, (x, y): (i32, i32), name: &'static str| {
@@ -115,8 +115,8 @@ fn plane(config: &MultiConfig, order: Order) -> Html {
             </g>
         }
     };
-    let is_one = a.0[..2] == b.0[..2];
-    let label = strings::plane(config, order);
+    let is_equal = a.0[..2] == b.0[..2];
+    let label = strings::describe_plot(config, order);
     html! {
         <svg class="plane" viewBox={format!("0 0 {} {}", right + 6, bottom + 26)} role="img" aria-label={label}>
             { area("area before", (left, by), (bx, bottom), strings::BEFORE_B) }
@@ -130,8 +130,8 @@ fn plane(config: &MultiConfig, order: Order) -> Html {
             <text class="name" transform={format!("translate(13 {}) rotate(-90)", top.midpoint(bottom))}>
                 { strings::writes_of(&format!("r{}", 1 + config.followers)) }
             </text>
-            { mark("mark b", (bx, by), if is_one { "" } else { "B" }) }
-            { mark("mark a", (ax, ay), if is_one { "A=B" } else { "A" }) }
+            { mark("mark b", (bx, by), if is_equal { "" } else { "B" }) }
+            { mark("mark a", (ax, ay), if is_equal { "A=B" } else { "A" }) }
         </svg>
     }
 }

@@ -2,78 +2,80 @@
 
 use std::rc::Rc;
 
-use faultline_model::protocol::Holding;
+use faultline_model::protocol::StoredValue;
 use faultline_model::protocols::multi_leader::Conflicts;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::controls::sizes;
+use super::controls::main_controls;
 use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::strings;
 use super::tabs;
-use crate::lab_kit::layout::Page;
+use crate::lab_kit::layout::PageSlots;
 use crate::lab_kit::live;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
-use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
-use crate::lab_kit::sim::scenario::Scripted;
-use crate::ui::lazy::{later, use_later};
+use crate::lab_kit::sim::replay::{ReplayPage, ReplayProps, System, use_lab_mode, use_replay_page};
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::viz::cluster::layout::Size;
-use crate::viz::cluster::{Cluster, still_cluster};
+use crate::viz::cluster::{ClusterView, static_cluster};
 
-type MultiScene = Scene<MultiConfig>;
+type MultiLeaderPage = ReplayPage<MultiConfig>;
 
-later! { static DEEDS: MultiScene = multi_leader_below::multi_leader_deeds(tabs::deeds); }
-later! { static PROMISES: MultiScene = multi_leader_below::multi_leader_promises(tabs::promises); }
-later! { static DRAWERS: MultiScene = multi_leader_below::multi_leader_drawers(tabs::drawers); }
+lazy_view! { static ACTION_MENU: MultiLeaderPage = multi_leader_below::multi_leader_deeds(tabs::action_menu); }
+lazy_view! { static GUARANTEES: MultiLeaderPage = multi_leader_below::multi_leader_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: MultiLeaderPage = multi_leader_below::multi_leader_drawers(tabs::render_tabs); }
 
-later! { static LIVING: Session<MultiConfig> = multi_leader_living::multi_leader_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<MultiConfig> = multi_leader_living::multi_leader_living(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn MultiLeaderLab() -> Html {
-    use_run(&LIVING, |session| html! { <Staged {session} /> })
+    use_lab_mode(&LIVE_VIEW, |session| html! { <ReplayView {session} /> })
 }
 
 #[component]
-fn Staged(Visit { session }: &Visit<MultiConfig>) -> Html {
-    let systems = use_memo(session.config.scenario(), |config| vec![system(config)]);
-    let scene = use_scene(session, systems);
-    let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
-    let held = cards(scene.config(), scene.playhead.at);
+fn ReplayView(ReplayProps { session }: &ReplayProps<MultiConfig>) -> Html {
+    let systems = use_memo(session.config.run_key(), |config| vec![system(config)]);
+    let page = use_replay_page(session, systems);
+    let (action_menu, guarantees, tabs) =
+        (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let values = cards(page.config(), page.playhead.at);
     // Run the checks first, because the visualisation marks the violations they find.
-    let promises = promises.of(&scene);
-    let picture = scene.picture(&scene.systems[0], &held, scene.frame.room.picture(), deeds.of(&scene));
-    let chosen = scene.still("beside", |scene| sizes(&scene.session));
-    scene.view(Page {
+    let guarantees = guarantees.render(&page);
+    let picture =
+        page.cluster_view(&page.systems[0], &values, page.layout.viewport.full_size(), action_menu.render(&page));
+    let controls = page.memo("beside", |page| main_controls(&page.session));
+    page.view(PageSlots {
         class: "simulated leaders",
-        names: [strings::STAGE, strings::SIZES],
+        aria_labels: [strings::STAGE, strings::MAIN_CONTROLS],
         stage: picture,
-        controls: html! { <>{ chosen }{ promises }</> },
-        below: drawers.of(&scene),
-        ..Page::default()
+        controls: html! { <>{ controls }{ guarantees }</> },
+        below: tabs.render(&page),
+        ..PageSlots::default()
     })
 }
 
 /// Runs the scenario and returns the system to visualise.
 fn system(config: &MultiConfig) -> System {
-    let experiment = Experiment::of(&config.protocol(), &config.setup(), config.n_replicas());
-    let experiment = experiment.united(config.conflicts == Conflicts::Merge);
-    let (sites, config) = (config.places(), config.clone());
-    let held_at = Rc::new(move |at| MultiLeaderRun::held_at(&config, at));
-    System::with(super::LAB.title, experiment, MULTI_LEADER, held_at).at_sites(sites)
+    let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.n_replicas());
+    let experiment = experiment.with_merging(config.conflicts == Conflicts::Merge);
+    let (sites, config) = (config.site_layout(), config.clone());
+    let held_at = Rc::new(move |at| MultiLeaderRun::stored_values_at(&config, at));
+    System::new(super::LAB.title, experiment, MULTI_LEADER, held_at).with_sites(sites)
 }
 
 /// Returns the lines on each replica's card: one per key, listing all its values.
 fn cards(config: &MultiConfig, at: Tick) -> Vec<Vec<String>> {
     // Merged writes show one value. Siblings show one each, even if they are equal.
     let is_merged = config.conflicts == Conflicts::Merge;
-    let card = |(holdings, _): (Vec<Holding>, bool)| {
+    let card = |(stored, _): (Vec<StoredValue>, bool)| {
         let mut lines: Vec<String> = Vec::new();
-        for (nth, Holding { key, value, .. }) in holdings.iter().enumerate() {
-            let before = &holdings[..nth];
+        for (nth, StoredValue { key, value, .. }) in stored.iter().enumerate() {
+            let before = &stored[..nth];
             match before.last().filter(|last| last.key == *key) {
                 None => lines.push(format!("{key}={value}")),
                 Some(_) if is_merged && before.iter().any(|other| other.key == *key && other.value == *value) => {}
@@ -87,17 +89,18 @@ fn cards(config: &MultiConfig, at: Tick) -> Vec<Vec<String>> {
         }
         lines
     };
-    MultiLeaderRun::held_at(config, at).into_iter().map(card).collect()
+    MultiLeaderRun::stored_values_at(config, at).into_iter().map(card).collect()
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn picture(config: &MultiConfig, size: Size) -> Html {
+pub fn static_view(config: &MultiConfig, size: Size) -> Html {
     let system = system(config);
     system.experiment.verdicts();
-    let at = config.shown_at(system.film.end());
-    let (held, film) = (cards(config, at), &system.film);
-    let wrong = system.experiment.wrong();
-    let System { kinds, sites, name: label, .. } = system;
-    let picture = Cluster { film, kinds, holdings: &held, size, wrong: &wrong, sites, label };
-    still_cluster(&picture, at)
+    let at = config.initial_playhead(system.index.end());
+    let (values, index) = (cards(config, at), &system.index);
+    let violating_ops = system.experiment.violating_ops();
+    let System { styles: kinds, sites, name: label, .. } = system;
+    let picture =
+        ClusterView { index, styles: kinds, holdings: &values, size, violating: &violating_ops, sites, label };
+    static_cluster(&picture, at)
 }

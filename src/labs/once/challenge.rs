@@ -11,16 +11,16 @@ pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryR
     let plan = &config.plan;
     let n = value.parse::<u8>();
     let paid = || runs.iter().map(|run| run.n_paid);
-    let (words, is_met) = match (name, n) {
+    let (label, is_met) = match (name, n) {
         ("always_pays", Ok(n)) => (strings::goal_always(n), paid().all(|paid| paid == n)),
         ("sometimes_pays", Ok(n)) => (strings::goal_sometimes(n), paid().any(|paid| paid == n)),
         ("crashes", Ok(n)) => (strings::goal_crashes(n), plan.crashes == n),
         ("last", _) => {
             let last = plan.units().pop().and_then(|mut steps| steps.pop());
-            (strings::goal_last(value), last.map(strings::short) == Some(value))
+            (strings::goal_last(value), last.map(strings::step_name) == Some(value))
         }
-        ("not_together", _) => (strings::goal_apart(value), strings::tie(plan.tied) != value),
+        ("not_together", _) => (strings::goal_not_transaction(value), strings::transaction(plan.tied) != value),
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }

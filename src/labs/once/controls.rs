@@ -6,17 +6,17 @@ use yew::prelude::*;
 use super::settings::OnceConfig;
 use super::strings;
 use super::svg::icon;
-use super::view_model::Fate;
-use crate::lab_kit::controls::{field, marking};
+use super::view_model::StepStatus;
+use crate::lab_kit::controls::{field, wrapper_classes};
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
-use crate::ui::widgets::changing;
-use crate::viz::primitives::promises;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::primitives::guarantee_list;
 
-type Once = Session<OnceConfig>;
+type OnceSession = Session<OnceConfig>;
 
 /// Renders the controls for the order of the steps and for which of them form a transaction.
-pub fn steps(session: &Once) -> Html {
+pub fn steps(session: &OnceSession) -> Html {
     let units = session.config.plan.units();
     let unit = |(at, steps): (usize, &Vec<Step>)| {
         html! {
@@ -28,7 +28,7 @@ pub fn steps(session: &Once) -> Html {
     };
     html! {
         <>
-            <div class={marking(session, "order")}>
+            <div class={wrapper_classes(session, "order")}>
                 <div class="step-order" role="group" aria-label={strings::ORDER_LABEL}>
                     { for units.iter().enumerate().map(unit) }
                 </div>
@@ -41,20 +41,20 @@ pub fn steps(session: &Once) -> Html {
 /// Renders a group of steps that run atomically as one card.
 fn card(steps: &[Step]) -> Html {
     let width = 36 * steps.len() as i32;
-    let place = |(at, step): (usize, &Step)| icon(*step, [18 + 36 * at as i32, 18], 30, Fate::Done);
+    let step_icon = |(at, step): (usize, &Step)| icon(*step, [18 + 36 * at as i32, 18], 30, StepStatus::Done);
     html! {
         <span class="step-card">
             <svg class="people-picture" viewBox={format!("0 0 {width} 36")} width={width.to_string()} height="36"
                 aria-hidden="true">
-                { for steps.iter().enumerate().map(place) }
+                { for steps.iter().enumerate().map(step_icon) }
             </svg>
-            { changing(strings::unit(steps)) }
+            { dynamic_text(strings::unit(steps)) }
         </span>
     }
 }
 
 /// Renders the button that swaps two cards. It stays in position, so it keeps the focus.
-fn swap(session: &Once, at: usize, [left, right]: [&Vec<Step>; 2]) -> Html {
+fn swap(session: &OnceSession, at: usize, [left, right]: [&Vec<Step>; 2]) -> Html {
     let label = format!("Swap {} and {}", strings::unit(left), strings::unit(right));
     let onclick = {
         let session = session.clone();
@@ -82,24 +82,27 @@ fn swapped(plan: &Plan, at: usize) -> [Step; 3] {
 }
 
 /// Renders the collapsible summary of both guarantees.
-pub fn kept(plan: &Plan, runs: &[DeliveryRun]) -> Html {
-    promises(strings::promises(runs).map(|(name, broken)| (name, broken.first().map(|run| strings::line(plan, run)))))
+pub fn verdicts(plan: &Plan, runs: &[DeliveryRun]) -> Html {
+    guarantee_list(
+        strings::guarantees(runs)
+            .map(|(name, violations)| (name, violations.first().map(|run| strings::line(plan, run)))),
+    )
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_model::delivery_semantics::Numbered;
+    use faultline_model::delivery_semantics::KeyScope;
 
     #[test]
-    fn neighbouring_cards_change_places_with_all_that_is_on_them() {
+    fn swapping_cards_moves_all_their_steps() {
         let plan = OnceConfig::default().plan;
         let (pay, note, done) = (Step::Pay, Step::Note, Step::Confirm);
         let table = [
             (plan, 0, [note, pay, done]),
             (plan, 1, [pay, done, note]),
             (Plan { tied: Some([pay, note]), ..plan }, 0, [done, pay, note]),
-            (Plan { numbered: Numbered::Nothing, ..plan }, 0, [done, pay, note]),
+            (Plan { numbered: KeyScope::Nothing, ..plan }, 0, [done, pay, note]),
         ];
         for (plan, at, expected) in table {
             assert_eq!(swapped(&plan, at), expected, "{plan:?}");

@@ -16,28 +16,28 @@ mod view;
 mod view_model;
 
 use faultline_model::delivery_semantics::{DeliveryRun, table};
-use faultline_model::prng::{Fnv1a, short_name};
+use faultline_model::prng::{Fnv1a, base32_id};
 use yew::{Html, html};
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::OnceConfig;
 
 const LAB: Lab = content::rows::ONCE;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(OnceConfig::SETTINGS) }>(OnceConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(OnceConfig::SETTINGS) }>(OnceConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::OnceLab /> },
     report,
     canonical: |query| OnceConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "6sz5db3"),
         ("order=done-pay-note&tie=pay-note&crashes=3&work=40s", "zbadf2q"),
         ("order=note-done-pay&tie=note-done&tries=2&crashes=2", "nba99t6"),
@@ -47,29 +47,29 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = once_picture::once_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = once_picture::once_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = OnceConfig::from_query(&shown.query).0;
-    svg::drawing(&config.plan, &table(&config.plan), shown.room.is_narrow, None)
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = OnceConfig::from_query(&props.query).0;
+    svg::render(&config.plan, &table(&config.plan), props.viewport.is_narrow, None)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::CONTROLS),
-    ("happened", strings::HAPPENED),
+    ("happened", strings::EVENT_LOG),
     ("orders", strings::ORDERS),
-    ("chances", strings::CHANCES),
+    ("chances", strings::REDELIVERY),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = OnceConfig::from_query(query);
+    let (config, warnings) = OnceConfig::from_query(query);
     let runs = table(&config.plan);
-    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
+    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), warnings }
 }
 
 /// Returns a short hash of the events in all runs.
@@ -79,8 +79,8 @@ fn fingerprint(runs: &[DeliveryRun]) -> String {
         hash.word(u64::from(run.n_paid));
         for event in &run.events {
             hash.word(event.at.0);
-            hash.word(u64::from(event.server) << 8 | strings::code(event.what));
+            hash.word(u64::from(event.server) << 8 | strings::event_code(event.what));
         }
     }
-    short_name(hash.mixed())
+    base32_id(hash.finalize())
 }

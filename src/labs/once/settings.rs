@@ -1,29 +1,32 @@
 //! Settings of the delivery semantics lab and their query-string encoding.
 
-use faultline_model::delivery_semantics::{DeliveryRun, FirstTry, Numbered, Plan, Step};
+use faultline_model::delivery_semantics::{DeliveryRun, FirstTry, KeyScope, Plan, Step};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::setting::{Choice, Config, Control, Count, FIELD, Setting, Span, Text, keeps_trace, place, row};
-use crate::platform::query::shortened;
-use crate::platform::query_values::{Choices, choice_word, parse_choice, parse_span};
+use crate::lab_kit::setting::{
+    ChoiceSetting, Config, Control, DurationSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
+    fingerprint_field, lens, row,
+};
+use crate::platform::query::truncate;
+use crate::platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
 
 /// Processing steps with their names in the query string.
 pub const STEPS: Choices<Step> = &[("pay", Step::Pay), ("note", Step::Note), ("done", Step::Confirm)];
 /// Pairs of steps that can form a transaction, with their names in the query string.
-pub const TIES: Choices<Option<[Step; 2]>> = &[
+pub const TRANSACTIONS: Choices<Option<[Step; 2]>> = &[
     ("off", None),
     ("pay-note", Some([Step::Pay, Step::Note])),
     ("pay-done", Some([Step::Pay, Step::Confirm])),
     ("note-done", Some([Step::Note, Step::Confirm])),
 ];
-const NUMBERED: Choices<Numbered> =
-    &[("payment", Numbered::Payment), ("try", Numbered::Try), ("none", Numbered::Nothing)];
+const KEY_SCOPES: Choices<KeyScope> =
+    &[("payment", KeyScope::Payment), ("try", KeyScope::Try), ("none", KeyScope::Nothing)];
 const FIRST_TRIES: Choices<FirstTry> =
     &[("works", FirstTry::Works), ("kept", FirstTry::FailsAndIsNoted), ("forgotten", FirstTry::Fails)];
 
 /// Maximum visibility timeout. It exceeds that of real queues, so that the retry can be the next day's job.
-const HIDDEN_MAX: Tick = Tick(7 * Tick::DAY.0);
+const VISIBILITY_TIMEOUT_MAX: Tick = Tick(7 * Tick::DAY.0);
 const FOREVER: &str = "forever";
 
 #[derive(Debug, Clone, PartialEq)]
@@ -42,7 +45,7 @@ impl Default for OnceConfig {
         let plan = Plan {
             order: [Step::Pay, Step::Note, Step::Confirm],
             tied: None,
-            numbered: Numbered::Payment,
+            numbered: KeyScope::Payment,
             first_try: FirstTry::Works,
             hidden: Tick(30 * Tick::SECOND.0),
             tries_max: 5,
@@ -56,7 +59,7 @@ impl Default for OnceConfig {
 
 impl OnceConfig {
     /// Returns the selected run, or the last one if a change of settings has left fewer rows.
-    pub fn chosen_run<'a>(&self, runs: &'a [DeliveryRun]) -> Option<&'a DeliveryRun> {
+    pub fn selected_run<'a>(&self, runs: &'a [DeliveryRun]) -> Option<&'a DeliveryRun> {
         runs.get(usize::from(self.row)).or(runs.last())
     }
 }
@@ -67,35 +70,57 @@ impl Config for OnceConfig {
         row(
             "order",
             strings::ORDER_LABEL,
-            &Text { place: place!(plan.order), parse: parse_order, show: show_order, control: Control::Elsewhere },
+            &TextSetting {
+                lens: lens!(plan.order),
+                parse: parse_order,
+                format: format_order,
+                control: Control::Hidden,
+            },
         ),
-        row("tie", strings::TIE_LABEL, &Choice { place: place!(plan.tied), choices: TIES, name: strings::tie }),
+        row(
+            "tie",
+            strings::TRANSACTION_LABEL,
+            &ChoiceSetting { lens: lens!(plan.tied), choices: TRANSACTIONS, name: strings::transaction },
+        ),
         row(
             "number",
-            strings::NUMBER_LABEL,
-            &Choice { place: place!(plan.numbered), choices: NUMBERED, name: strings::numbered },
+            strings::KEY_SCOPE_LABEL,
+            &ChoiceSetting { lens: lens!(plan.numbered), choices: KEY_SCOPES, name: strings::key_scope },
         ),
         row(
             "error",
             strings::ERROR_LABEL,
-            &Choice { place: place!(plan.first_try), choices: FIRST_TRIES, name: strings::first_try },
+            &ChoiceSetting { lens: lens!(plan.first_try), choices: FIRST_TRIES, name: strings::first_try },
         ),
-        row("wait", strings::HIDE_LABEL, &Span { place: place!(plan.hidden), min: Tick::SECOND, max: HIDDEN_MAX })
-            .hint(strings::HIDE_HINT),
-        row("work", strings::WORK_LABEL, &Span { place: place!(plan.work), min: Tick::ZERO, max: Tick::MINUTE }),
+        row(
+            "wait",
+            strings::VISIBILITY_TIMEOUT_LABEL,
+            &DurationSetting { lens: lens!(plan.hidden), min: Tick::SECOND, max: VISIBILITY_TIMEOUT_MAX },
+        )
+        .hint(strings::VISIBILITY_TIMEOUT_HINT),
+        row(
+            "work",
+            strings::WORK_LABEL,
+            &DurationSetting { lens: lens!(plan.work), min: Tick::ZERO, max: Tick::MINUTE },
+        ),
         row(
             "keep",
-            strings::KEEP_LABEL,
-            &Text { place: place!(plan.kept), parse: parse_kept, show: show_kept, control: FIELD },
+            strings::RETENTION_LABEL,
+            &TextSetting {
+                lens: lens!(plan.kept),
+                parse: parse_retention,
+                format: format_retention,
+                control: TEXT_FIELD,
+            },
         )
-        .hint(strings::KEEP_HINT),
-        row("tries", strings::TRIES_LABEL, &Count { place: place!(plan.tries_max), min: 1, max: |_| 20 }),
-        row("crashes", strings::CRASHES_LABEL, &Count { place: place!(plan.crashes), min: 0, max: |_| 20 }),
-        row("loss", strings::LOSS_LABEL, &Count { place: place!(loss), min: 0, max: |_| 30 }),
-        row("row", "", &Count { place: place!(row), min: 0, max: |_| 3 }),
+        .hint(strings::RETENTION_HINT),
+        row("tries", strings::TRIES_LABEL, &SliderSetting { lens: lens!(plan.tries_max), min: 1, max: |_| 20 }),
+        row("crashes", strings::CRASHES_LABEL, &SliderSetting { lens: lens!(plan.crashes), min: 0, max: |_| 20 }),
+        row("loss", strings::LOSS_LABEL, &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 }),
+        row("row", "", &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 fn parse_order(text: &str) -> Result<[Step; 3], String> {
@@ -103,29 +128,28 @@ fn parse_order(text: &str) -> Result<[Step; 3], String> {
     let order = steps.and_then(|steps| <[Step; 3]>::try_from(steps).ok());
     let has_each = |order: &[Step; 3]| STEPS.iter().all(|(_, step)| order.contains(step));
     order.filter(has_each).ok_or_else(|| {
-        format!("expected pay, note and done in some order, such as `pay-note-done`, not `{}`", shortened(text))
+        format!("expected pay, note and done in some order, such as `pay-note-done`, not `{}`", truncate(text))
     })
 }
 
-fn show_order(order: &[Step; 3]) -> String {
-    order.map(|step| choice_word(step, STEPS)).join("-")
+fn format_order(order: &[Step; 3]) -> String {
+    order.map(|step| choice_name(step, STEPS)).join("-")
 }
 
-fn parse_kept(text: &str) -> Result<Option<Tick>, String> {
+fn parse_retention(text: &str) -> Result<Option<Tick>, String> {
     match text.trim() {
         FOREVER => Ok(None),
-        text => match parse_span(text, Tick::MINUTE, Tick::YEAR) {
-            Ok(kept) => Ok(Some(kept)),
-            Err(_) => Err(format!(
-                "expected forever, or a time from a minute to a year such as 1d, not `{}`",
-                shortened(text)
-            )),
+        text => match parse_duration_in(text, Tick::MINUTE, Tick::YEAR) {
+            Ok(retention) => Ok(Some(retention)),
+            Err(_) => {
+                Err(format!("expected forever, or a time from a minute to a year such as 1d, not `{}`", truncate(text)))
+            }
         },
     }
 }
 
-fn show_kept(kept: &Option<Tick>) -> String {
-    kept.map_or_else(|| FOREVER.to_owned(), Tick::compact)
+fn format_retention(retention: &Option<Tick>) -> String {
+    retention.map_or_else(|| FOREVER.to_owned(), Tick::compact)
 }
 
 #[cfg(test)]
@@ -136,7 +160,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<OnceConfig>(
             "order=pay-note-done&tie=pay-note&wait=30s&keep=forever&row=2",
             expect![[r#"
@@ -147,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<OnceConfig>(
             "order=pay-pay-done&tie=all&number=x&wait=0s&keep=never&tries=0&row=9&lag=5ms",
             expect![[r#"
@@ -165,10 +189,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((order|tie|number|error|wait|work|keep|tries|crashes|loss|row|trace)=[a-z0-9,-]{0,14}&?){0,8}"
         ) {
-            testing::survives_its_link::<OnceConfig>(&query)?;
+            testing::assert_query_round_trip::<OnceConfig>(&query)?;
         }
     }
 }

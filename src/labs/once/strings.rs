@@ -1,43 +1,45 @@
 //! UI strings and text report of the delivery semantics lab.
 
-use faultline_model::delivery_semantics::{self, DeliveryRun, Event, FirstTry, Numbered, Plan, Step, What, table};
+use faultline_model::delivery_semantics::{
+    self, DeliveryEventKind, DeliveryRun, Event, FirstTry, KeyScope, Plan, Step, table,
+};
 use faultline_model::tick::Tick;
 
 use super::settings::{OnceConfig, STEPS};
-use crate::platform::query_values::choice_word;
+use crate::platform::query_values::choice_name;
 
 pub const STAGE: &str = "What Ana pays";
 pub const CONTROLS: &str = "Story and steps";
-pub const HAPPENED: &str = "What happened";
-pub const HAPPENED_HINT: &str = "Choose a row of the picture, or one of these.";
+pub const EVENT_LOG: &str = "What happened";
+pub const EVENT_LOG_HINT: &str = "Choose a row of the picture, or one of these.";
 pub const ORDERS: &str = "All orders";
 pub const ORDERS_HINT: &str = "The worst that a crash can do, for each order (rows) and each transaction (columns). The other settings are yours.";
-pub const CHANCES: &str = "How often it comes again";
-pub const CHANCES_HINT: &str = "The rows above need no luck. These figures do: each closed form, and beside it \
+pub const REDELIVERY: &str = "How often it comes again";
+pub const REDELIVERY_HINT: &str = "The rows above need no luck. These figures do: each closed form, and beside it \
     50,000 simulated messages with their 95 % interval.";
-pub const CHANCES_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
+pub const REDELIVERY_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
 pub const DELIVERIES: &str = "Deliveries of a message";
 pub const SETTINGS: &str = "Settings";
 pub const RESET: &str = "Start over";
 
 pub const ORDER_LABEL: &str = "Order of the steps";
-pub const TIE_LABEL: &str = "In one transaction";
-pub const NUMBER_LABEL: &str = "A new number for";
+pub const TRANSACTION_LABEL: &str = "In one transaction";
+pub const KEY_SCOPE_LABEL: &str = "A new number for";
 pub const ERROR_LABEL: &str = "The first attempt to take the money";
-pub const HIDE_LABEL: &str = "The queue waits for “done”";
-pub const HIDE_HINT: &str = "Amazon SQS waits 30 s unless you change it, and 12 h at most.";
+pub const VISIBILITY_TIMEOUT_LABEL: &str = "The queue waits for “done”";
+pub const VISIBILITY_TIMEOUT_HINT: &str = "Amazon SQS waits 30 s unless you change it, and 12 h at most.";
 pub const WORK_LABEL: &str = "Taking the money takes";
-pub const KEEP_LABEL: &str = "Numbers are kept for";
-pub const KEEP_HINT: &str = "A time, or forever. Stripe keeps its idempotency keys for at least 24 h.";
+pub const RETENTION_LABEL: &str = "Numbers are kept for";
+pub const RETENTION_HINT: &str = "A time, or forever. Stripe keeps its idempotency keys for at least 24 h.";
 pub const TRIES_LABEL: &str = "Tries before the queue gives up";
 pub const CRASHES_LABEL: &str = "Servers that crash at the same place";
 pub const LOSS_LABEL: &str = "Lost messages, in percent";
 
-pub const NO_DOUBLE: &str = "Nobody pays twice";
-pub const NO_LOSS: &str = "No payment is lost";
+pub const AT_MOST_ONCE: &str = "Nobody pays twice";
+pub const AT_LEAST_ONCE: &str = "No payment is lost";
 
 /// Names the steps that form a transaction.
-pub fn tie(tied: Option<[Step; 2]>) -> &'static str {
+pub fn transaction(tied: Option<[Step; 2]>) -> &'static str {
     match tied {
         None => "nothing",
         Some([Step::Pay, Step::Note]) => "pay and note",
@@ -47,11 +49,11 @@ pub fn tie(tied: Option<[Step; 2]>) -> &'static str {
 }
 
 /// Names the scope of an idempotency key.
-pub fn numbered(numbered: Numbered) -> &'static str {
-    match numbered {
-        Numbered::Payment => "each payment",
-        Numbered::Try => "each try",
-        Numbered::Nothing => "nothing: there are no numbers",
+pub fn key_scope(key_scope: KeyScope) -> &'static str {
+    match key_scope {
+        KeyScope::Payment => "each payment",
+        KeyScope::Try => "each try",
+        KeyScope::Nothing => "nothing: there are no numbers",
     }
 }
 
@@ -65,12 +67,12 @@ pub fn first_try(first: FirstTry) -> &'static str {
 }
 
 /// Returns a step's short name, as shown on its card.
-pub fn short(step: Step) -> &'static str {
-    choice_word(step, STEPS)
+pub fn step_name(step: Step) -> &'static str {
+    choice_name(step, STEPS)
 }
 
 /// Returns a step's description.
-pub fn long(step: Step) -> &'static str {
+pub fn step_description(step: Step) -> &'static str {
     match step {
         Step::Pay => "Take the money",
         Step::Note => "Note the number",
@@ -80,7 +82,7 @@ pub fn long(step: Step) -> &'static str {
 
 /// Names a group of steps that run atomically.
 pub fn unit(steps: &[Step]) -> String {
-    steps.iter().map(|step| short(*step)).collect::<Vec<_>>().join(" and ")
+    steps.iter().map(|step| step_name(*step)).collect::<Vec<_>>().join(" and ")
 }
 
 /// Returns the letter that names a server.
@@ -99,47 +101,47 @@ pub fn paid(n: u8) -> String {
 }
 
 /// Names a run's crash point.
-pub fn place(plan: &Plan, run: &DeliveryRun) -> String {
+pub fn crash_point(plan: &Plan, run: &DeliveryRun) -> String {
     run.crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", unit(&plan.units()[at])))
 }
 
 /// Formats one run: `Crash before note: twice`.
 pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
-    format!("{}: {}", place(plan, run), paid(run.n_paid))
+    format!("{}: {}", crash_point(plan, run), paid(run.n_paid))
 }
 
 /// Describes the visualisation for screen readers.
-pub fn picture(plan: &Plan, runs: &[DeliveryRun]) -> String {
+pub fn describe(plan: &Plan, runs: &[DeliveryRun]) -> String {
     let lines: Vec<String> = runs.iter().map(|run| line(plan, run)).collect();
     format!("How often Ana pays. {}.", lines.join(". "))
 }
 
 /// Returns the note below a row's last server, whose index is `last`.
-pub fn below_last(run: &DeliveryRun, last: u8) -> String {
+pub fn last_server_note(run: &DeliveryRun, last: u8) -> String {
     let end_of_first = run.events.iter().rev().find(|event| event.server == 0).map(|event| event.at);
     let is_early = run.events.iter().any(|event| event.server == 1 && Some(event.at) < end_of_first);
-    let between = match last {
+    let note = match last {
         0 if run.crash.is_some() => "The queue thinks it is done".to_owned(),
         1 if is_early => "A was still at work".to_owned(),
         0 | 1 => String::new(),
         2 => "B had it, too".to_owned(),
         n => format!("B to {} had it, too", server(n - 1)),
     };
-    match run.events.iter().any(|event| event.what == What::PutAside) {
-        true if between.is_empty() => "Then the queue gives up".to_owned(),
-        true => format!("{between}. The queue gives up"),
-        false => between,
+    match run.events.iter().any(|event| event.what == DeliveryEventKind::PutAside) {
+        true if note.is_empty() => "Then the queue gives up".to_owned(),
+        true => format!("{note}. The queue gives up"),
+        false => note,
     }
 }
 
 /// Returns the two guarantees, at-most-once and at-least-once, each with the runs that violate it.
-pub fn promises(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2] {
-    let broken = |is_broken: fn(u8) -> bool| runs.iter().filter(|run| is_broken(run.n_paid)).collect();
-    [(NO_DOUBLE, broken(|n| n > 1)), (NO_LOSS, broken(|n| n == 0))]
+pub fn guarantees(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2] {
+    let violations = |violates: fn(u8) -> bool| runs.iter().filter(|run| violates(run.n_paid)).collect();
+    [(AT_MOST_ONCE, violations(|n| n > 1)), (AT_LEAST_ONCE, violations(|n| n == 0))]
 }
 
 /// Labels the probability of redelivery when the processing time is random with mean `work`.
-pub fn two_at_once(work: Tick) -> String {
+pub fn redelivery_label(work: Tick) -> String {
     format!("A second server gets it, if the work takes {work} on average")
 }
 
@@ -158,42 +160,48 @@ fn worst(runs: &[DeliveryRun]) -> String {
 pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
     let name = server(*nth);
     match what {
-        What::Taken if *nth == 0 => format!("The queue hands the payment to {name}."),
-        What::Taken => format!("The queue has not heard “done”, and hands the payment to {name}."),
-        What::Known { is_error: false } => format!("{name} finds the number: this payment has been dealt with."),
-        What::Known { is_error: true } => format!("{name} finds the number with an error, and gives the same error."),
-        What::Did(Step::Pay) => format!("{name} takes 80 from Ana."),
-        What::Did(Step::Note) => format!("{name} notes the number."),
-        What::Did(Step::Confirm) => format!("{name} tells the queue: “done”."),
-        What::Failed => format!("{name} tries to take the money, and gets an error."),
-        What::Undone if plan.tied.is_some() => {
+        DeliveryEventKind::Taken if *nth == 0 => format!("The queue hands the payment to {name}."),
+        DeliveryEventKind::Taken => format!("The queue has not heard “done”, and hands the payment to {name}."),
+        DeliveryEventKind::Known { is_error: false } => {
+            format!("{name} finds the number: this payment has been dealt with.")
+        }
+        DeliveryEventKind::Known { is_error: true } => {
+            format!("{name} finds the number with an error, and gives the same error.")
+        }
+        DeliveryEventKind::Did(Step::Pay) => format!("{name} takes 80 from Ana."),
+        DeliveryEventKind::Did(Step::Note) => format!("{name} notes the number."),
+        DeliveryEventKind::Did(Step::Confirm) => format!("{name} tells the queue: “done”."),
+        DeliveryEventKind::Failed => format!("{name} tries to take the money, and gets an error."),
+        DeliveryEventKind::Undone if plan.tied.is_some() => {
             format!("Another server was quicker, so the transaction of {name} is undone.")
         }
-        What::Undone => format!("{name} finds that another server has noted the number."),
-        What::Crashed { before } => format!("{name} crashes before {}.", unit(&plan.units()[*before])),
-        What::PutAside => "The queue gives up and puts the payment aside. A person must look at it.".to_owned(),
+        DeliveryEventKind::Undone => format!("{name} finds that another server has noted the number."),
+        DeliveryEventKind::Crashed { before } => format!("{name} crashes before {}.", unit(&plan.units()[*before])),
+        DeliveryEventKind::PutAside => {
+            "The queue gives up and puts the payment aside. A person must look at it.".to_owned()
+        }
     }
 }
 
 /// Encodes an event for fingerprints. These codes must never change.
-pub fn code(kind: What) -> u64 {
+pub fn event_code(kind: DeliveryEventKind) -> u64 {
     match kind {
-        What::Taken => 0,
-        What::Known { is_error } => 1 + u64::from(is_error),
-        What::Did(step) => 3 + step as u64,
-        What::Failed => 6,
-        What::Undone => 7,
-        What::PutAside => 8,
-        What::Crashed { before } => 9 + before as u64,
+        DeliveryEventKind::Taken => 0,
+        DeliveryEventKind::Known { is_error } => 1 + u64::from(is_error),
+        DeliveryEventKind::Did(step) => 3 + step as u64,
+        DeliveryEventKind::Failed => 6,
+        DeliveryEventKind::Undone => 7,
+        DeliveryEventKind::PutAside => 8,
+        DeliveryEventKind::Crashed { before } => 9 + before as u64,
     }
 }
 
 /// Returns a run's event log as (time, sentence).
 pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
-    run.events.iter().map(|it| (when(it.at), event(plan, it))).collect()
+    run.events.iter().map(|it| (format_time(it.at), event(plan, it))).collect()
 }
 
-fn when(at: Tick) -> String {
+fn format_time(at: Tick) -> String {
     if at == Tick::ZERO { "0 s".to_owned() } else { at.to_string() }
 }
 
@@ -217,13 +225,13 @@ pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
     let units: Vec<String> = plan.units().iter().map(|steps| unit(steps)).collect();
     let mut lines = vec![format!("Steps: {}", units.join(", then "))];
     lines.extend(runs.iter().map(|run| line(plan, run)));
-    lines.extend(promises(runs).iter().map(|(name, broken)| {
-        let verdict = if broken.is_empty() { "kept" } else { "broken" };
+    lines.extend(guarantees(runs).iter().map(|(name, violations)| {
+        let verdict = if violations.is_empty() { "kept" } else { "broken" };
         format!("{name}: {verdict}")
     }));
     lines.push(safe_orders(plan));
-    if let Some(run) = config.chosen_run(runs) {
-        lines.push(format!("{}, step by step:", place(plan, run)));
+    if let Some(run) = config.selected_run(runs) {
+        lines.push(format!("{}, step by step:", crash_point(plan, run)));
         lines.extend(run_lines(plan, run).into_iter().map(|(at, sentence)| format!("{at}: {sentence}")));
     }
     lines.join("\n").replace('\u{a0}', " ")
@@ -246,6 +254,6 @@ pub fn goal_last(step: &str) -> String {
     format!("The last step is {step}")
 }
 
-pub fn goal_apart(steps: &str) -> String {
+pub fn goal_not_transaction(steps: &str) -> String {
     format!("“{steps}” is not the transaction")
 }

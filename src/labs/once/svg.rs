@@ -7,12 +7,12 @@ use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
 
 use super::strings;
-use super::view_model::{Fate, RowVm, ServerVm, row, tied_from};
-use crate::viz::avatar::{Mood, face};
-use crate::viz::primitives::{Rows, machine, pressable, tear, text};
+use super::view_model::{RowVm, ServerVm, StepStatus, row, transaction_start};
+use crate::viz::avatar::{Expression, face};
+use crate::viz::primitives::{RowSelection, crash_mark, machine, selectable_row, text};
 
 /// Dimensions of one layout, in SVG units.
-struct Frame {
+struct Geometry {
     width: i32,
     height: i32,
     /// Height of the header. `pitch` is the distance between rows.
@@ -28,7 +28,7 @@ struct Frame {
     step: i32,
     card: i32,
     /// Font sizes of headings and notes, server names, and the number of charges.
-    letters: [i32; 3],
+    font_sizes: [i32; 3],
     /// Offset from Ana's centre to her first payment card. `paid_max` is the number of cards that fit.
     paid: i32,
     paid_max: u8,
@@ -36,7 +36,7 @@ struct Frame {
     scale: &'static str,
 }
 
-const WIDE: Frame = Frame {
+const WIDE: Geometry = Geometry {
     width: 900,
     height: 584,
     head: 48,
@@ -47,12 +47,12 @@ const WIDE: Frame = Frame {
     first_card: 92,
     step: 67,
     card: 43,
-    letters: [17, 32, 23],
+    font_sizes: [17, 32, 23],
     paid: 54,
     paid_max: 3,
     scale: "scale(.92)",
 };
-const NARROW: Frame = Frame {
+const NARROW: Geometry = Geometry {
     width: 390,
     height: 402,
     head: 30,
@@ -63,117 +63,118 @@ const NARROW: Frame = Frame {
     first_card: 44,
     step: 34,
     card: 25,
-    letters: [13, 21, 16],
+    font_sizes: [13, 21, 16],
     paid: 22,
     paid_max: 2,
     scale: "scale(.56)",
 };
 
 /// Renders the table of runs. Rows are clickable if `rows` is given.
-pub fn drawing(plan: &Plan, runs: &[DeliveryRun], is_narrow: bool, rows: Option<&Rows>) -> Html {
-    let frame = if is_narrow { &NARROW } else { &WIDE };
-    let Frame { width, height, head, servers, server, ana, .. } = *frame;
+pub fn render(plan: &Plan, runs: &[DeliveryRun], is_narrow: bool, rows: Option<&RowSelection>) -> Html {
+    let geometry = if is_narrow { &NARROW } else { &WIDE };
+    let Geometry { width, height, head, servers, server, ana, .. } = *geometry;
     let heads = [
         (servers[0] - server[0] / 2, if is_narrow { "First server" } else { "The first server" }),
         (servers[1] - server[0] / 2, if is_narrow { "The next one" } else { "The next server" }),
-        (ana - frame.card * 6 / 7, "Ana pays"),
+        (ana - geometry.card * 6 / 7, "Ana pays"),
     ];
     let has_next = runs.len() > 1 || runs.iter().any(|run| row(plan, run).last.is_some());
     let heads = heads.into_iter().filter(|(x, _)| has_next || *x != heads[1].0);
     html! {
         <svg class="people-picture crash-picture" role={if rows.is_some() { "group" } else { "img" }}
-            aria-label={strings::picture(plan, runs)} viewBox={format!("0 0 {width} {height}")}>
-            { for heads.map(|(x, name)| frame.text("start soft", [x, head - 10], 0, name)) }
-            { for runs.iter().enumerate().map(|(at, run)| frame.row(plan, run, at, rows)) }
-            { if runs.len() == 1 { frame.meaning(plan) } else { frame.no_crash_between(plan, runs.len()) } }
+            aria-label={strings::describe(plan, runs)} viewBox={format!("0 0 {width} {height}")}>
+            { for heads.map(|(x, name)| geometry.text("start soft", [x, head - 10], 0, name)) }
+            { for runs.iter().enumerate().map(|(at, run)| geometry.row(plan, run, at, rows)) }
+            { if runs.len() == 1 { geometry.legend(plan) } else { geometry.no_crash_between(plan, runs.len()) } }
         </svg>
     }
 }
 
 /// Renders a step's icon of the given size, centred on a point. The acknowledgement is round.
-pub fn icon(step: Step, [x, y]: [i32; 2], size: i32, fate: Fate) -> Html {
+pub fn icon(step: Step, [x, y]: [i32; 2], size: i32, status: StepStatus) -> Html {
     let (at, corner) = (-size / 2, if step == Step::Confirm { size / 2 } else { 3 });
     let rect = |class: &'static str| {
         let [at, size, corner] = [at, size, corner].map(|n| n.to_string());
         html! { <rect {class} x={at.clone()} y={at} width={size.clone()} height={size} rx={corner} /> }
     };
     let transform = format!("translate({x} {y})");
-    let part = |percent: i32| size * percent / 100;
-    match (fate, step) {
-        (Fate::NotDone, _) => html! { <g {transform}>{ rect("free") }</g> },
+    let scaled = |percent: i32| size * percent / 100;
+    match (status, step) {
+        (StepStatus::NotDone, _) => html! { <g {transform}>{ rect("free") }</g> },
         (_, Step::Pay) => html! {
-            <g class={if fate == Fate::Failed { "value failed" } else { "value" }} {transform}>
+            <g class={if status == StepStatus::Failed { "value failed" } else { "value" }} {transform}>
                 { rect("") }
-                <text y={part(20).to_string()} font-size={part(53).to_string()}>{ "80" }</text>
+                <text y={scaled(20).to_string()} font-size={scaled(53).to_string()}>{ "80" }</text>
             </g>
         },
         (_, Step::Note) => {
-            let (x, y) = (part(26), part(20));
+            let (x, y) = (scaled(26), scaled(20));
             html! {
                 <g class="value" {transform}>
                     { rect("") }
-                    <path class="written" d={format!("M{} {}H{x}M{} 0H{x}M{} {y}H{}", -x, -y, -x, -x, part(8))} />
+                    <path class="written" d={format!("M{} {}H{x}M{} 0H{x}M{} {y}H{}", -x, -y, -x, -x, scaled(8))} />
                 </g>
             }
         }
         (_, Step::Confirm) => {
-            let tick = [-19, 2, -5, 16, 21, -15].map(|n| part(n).to_string()).join(" ");
+            let tick = [-19, 2, -5, 16, 21, -15].map(|n| scaled(n).to_string()).join(" ");
             html! {
                 <g class="word saved" {transform}>
-                    <circle r={part(46).to_string()} /><path d={format!("M{tick}")} />
+                    <circle r={scaled(46).to_string()} /><path d={format!("M{tick}")} />
                 </g>
             }
         }
     }
 }
 
-impl Frame {
-    fn text(&self, class: &'static str, place: [i32; 2], size: usize, content: impl Into<AttrValue>) -> Html {
-        text(class, place, self.letters[size], content)
+impl Geometry {
+    fn text(&self, class: &'static str, position: [i32; 2], size: usize, content: impl Into<AttrValue>) -> Html {
+        text(class, position, self.font_sizes[size], content)
     }
 
     fn middle(&self, at: usize) -> i32 {
         self.head + self.pitch * at as i32 + self.server[1] / 2 + self.pitch / 10
     }
 
-    fn row(&self, plan: &Plan, run: &DeliveryRun, at: usize, rows: Option<&Rows>) -> Html {
+    fn row(&self, plan: &Plan, run: &DeliveryRun, at: usize, rows: Option<&RowSelection>) -> Html {
         let (vm, y) = (row(plan, run), self.middle(at));
-        let reach = [[4, y - self.server[1] / 2 - self.pitch / 10], [self.width - 8, self.pitch - 8]];
-        let below_last = [self.servers[1], y + self.server[1] / 2 + self.letters[0] + 3];
-        let parts = html! {
+        let hit_area = [[4, y - self.server[1] / 2 - self.pitch / 10], [self.width - 8, self.pitch - 8]];
+        let below_last = [self.servers[1], y + self.server[1] / 2 + self.font_sizes[0] + 3];
+        let content = html! {
             <>
                 <path class="cable" d={format!("M{} {y}H{}", self.servers[0], self.ana)} />
                 { self.server(plan, &vm.first, [self.servers[0], y]) }
                 <g class="later">
                     { vm.last.as_ref().map(|last| self.server(plan, last, [self.servers[1], y])).unwrap_or_default() }
                     { self.text("soft halo", below_last, 0, vm.note.clone()) }
-                    { self.pays(&vm, y) }
+                    { self.payments(&vm, y) }
                 </g>
             </>
         };
-        pressable(at, rows, strings::line(plan, run), reach, parts)
+        selectable_row(at, rows, strings::line(plan, run), hit_area, content)
     }
 
     fn server(&self, plan: &Plan, vm: &ServerVm, [x, y]: [i32; 2]) -> Html {
         let [width, height] = self.server;
         let (left, right) = (x - width / 2, x + width / 2);
-        let place = |at: usize| left + self.first_card + self.step * at as i32;
-        let card = |(at, (step, fate)): (usize, &(Step, Fate))| icon(*step, [place(at), y], self.card, *fate);
-        let name_at = [left + self.first_card / 4 + self.letters[1] / 8, y + self.letters[1] / 3];
-        let torn = vm.cut.map(|cut| place(cut) - self.step / 2);
+        let position = |at: usize| left + self.first_card + self.step * at as i32;
+        let card =
+            |(at, (step, status)): (usize, &(Step, StepStatus))| icon(*step, [position(at), y], self.card, *status);
+        let name_at = [left + self.first_card / 4 + self.font_sizes[1] / 8, y + self.font_sizes[1] / 3];
+        let crash_x = vm.crash_at.map(|crash_at| position(crash_at) - self.step / 2);
         html! {
             <g class={if vm.is_idle { "server idle" } else { "server" }}>
                 { machine([x, y], self.server) }
                 { self.text("", name_at, 1, vm.name.to_string()) }
-                { tied_from(plan).map(|at| self.tied([place(at), y])).unwrap_or_default() }
+                { transaction_start(plan).map(|at| self.transaction_border([position(at), y])).unwrap_or_default() }
                 { for vm.steps.iter().enumerate().map(card) }
-                { torn.map(|torn| tear([torn, y], [right, height])).unwrap_or_default() }
+                { crash_x.map(|crash_x| crash_mark([crash_x, y], [right, height])).unwrap_or_default() }
             </g>
         }
     }
 
     /// Renders the border around the two steps of a transaction, given the position of the first.
-    fn tied(&self, [x, y]: [i32; 2]) -> Html {
+    fn transaction_border(&self, [x, y]: [i32; 2]) -> Html {
         let (edge, height) = (self.card / 2 + self.card / 7, self.card + self.card / 3);
         html! {
             <rect class="tied" x={(x - edge).to_string()} y={(y - height / 2).to_string()}
@@ -182,12 +183,13 @@ impl Frame {
     }
 
     /// Renders Ana and her payments.
-    fn pays(&self, vm: &RowVm, y: i32) -> Html {
-        let (mood, paid_class) = if vm.n_paid == 1 { (Mood::Good, "start good") } else { (Mood::Bad, "start bad") };
+    fn payments(&self, vm: &RowVm, y: i32) -> Html {
+        let (mood, paid_class) =
+            if vm.n_paid == 1 { (Expression::Good, "start good") } else { (Expression::Bad, "start bad") };
         let (size, left) = (self.card, self.ana + self.paid);
         let card = |at: i32| {
-            let place = [left + size / 2 + at * (size + size / 6), y - size / 3];
-            html! { <g key={at} class={(at > 0).then_some("lost")}>{ icon(Step::Pay, place, size, Fate::Done) }</g> }
+            let position = [left + size / 2 + at * (size + size / 6), y - size / 3];
+            html! { <g key={at} class={(at > 0).then_some("lost")}>{ icon(Step::Pay, position, size, StepStatus::Done) }</g> }
         };
         html! {
             <>
@@ -196,7 +198,7 @@ impl Frame {
                 </g>
                 { for (0..i32::from(vm.n_paid.min(self.paid_max))).map(card) }
                 { if vm.n_paid == 0 { self.nothing_paid([left, y - size / 3 - size / 2]) } else { Html::default() } }
-                { self.text(paid_class, [left, y + size / 3 + self.letters[2] * 5 / 6], 2, strings::paid(vm.n_paid)) }
+                { self.text(paid_class, [left, y + size / 3 + self.font_sizes[2] * 5 / 6], 2, strings::paid(vm.n_paid)) }
             </>
         }
     }
@@ -208,21 +210,21 @@ impl Frame {
     }
 
     /// Renders the legend of the step icons, which is shown when there is only one row.
-    fn meaning(&self, plan: &Plan) -> Html {
+    fn legend(&self, plan: &Plan) -> Html {
         let is_wide = self.width > 600;
         let steps = plan.units().into_iter().flatten().enumerate();
-        let part = |(at, step): (usize, Step)| {
+        let entry = |(at, step): (usize, Step)| {
             let at = at as i32;
             let size = self.card * 2;
-            let (place, text) = match is_wide {
+            let (position, text) = match is_wide {
                 true => ([170 + 280 * at, 330], [170 + 280 * at, 330 + size]),
                 false => ([72, 170 + 76 * at], [118, 176 + 76 * at]),
             };
             let class = if is_wide { "" } else { "start" };
-            let label = self.text(class, text, 2, strings::long(step));
-            html! { <g key={at}>{ icon(step, place, size, Fate::Done) }{ label }</g> }
+            let label = self.text(class, text, 2, strings::step_description(step));
+            html! { <g key={at}>{ icon(step, position, size, StepStatus::Done) }{ label }</g> }
         };
-        html! { <g class="meaning">{ for steps.map(part) }</g> }
+        html! { <g class="meaning">{ for steps.map(entry) }</g> }
     }
 
     /// Renders a note in place of the crash point that a transaction eliminates.

@@ -3,77 +3,81 @@
 use std::rc::Rc;
 
 use faultline_model::delivery_semantics::{DeliveryRun, ORDERS, Plan};
-use faultline_model::maths::delivery::{deliveries, handed_out_again, sample_again, sample_deliveries};
+use faultline_model::maths::delivery::{deliveries, redelivery_probability, sample_deliveries, sample_redeliveries};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::settings::{OnceConfig, TIES};
+use super::settings::{OnceConfig, TRANSACTIONS};
 use super::{fingerprint, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{field, fields, session_tools};
-use crate::lab_kit::layout::Frame;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{changing, hint, nothing, panel, paragraph};
+use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
 
 /// Id of the tab with the selected run's event log.
-pub const HAPPENED_DRAWER: &str = "drawer-happened";
-const CHANCES_DRAWER: &str = "drawer-chances";
+pub const EVENT_LOG_TAB: &str = "drawer-happened";
+const REDELIVERY_TAB: &str = "drawer-chances";
 /// Number of messages in each Monte Carlo estimate.
 const N_MESSAGES: u32 = 50_000;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
-pub struct OnceVisit {
+pub struct OnceTabProps {
     pub session: Session<OnceConfig>,
     pub runs: Rc<Vec<DeliveryRun>>,
     /// Called with the index of the row that the user selects.
-    pub on_choose: Callback<usize>,
-    pub frame: Frame,
+    pub on_select: Callback<usize>,
+    pub layout: LabLayout,
 }
 
-static PANELS: Panels<OnceVisit> = Panels {
-    drawers: &[
-        challenges_drawer(|of| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config, &of.runs))
+static TABS: TabSet<OnceTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.runs))
         }),
-        drawer(HAPPENED_DRAWER, strings::HAPPENED, happened),
-        drawer("drawer-orders", strings::ORDERS, |of| orders(&of.session.config.plan)),
-        drawer(CHANCES_DRAWER, strings::CHANCES, |of| chances(&of.session, of.frame.has_open(CHANCES_DRAWER))),
-        drawer(SETTINGS_DRAWER, strings::SETTINGS, |of| settings(&of.session)),
+        tab(EVENT_LOG_TAB, strings::EVENT_LOG, event_log_tab),
+        tab("drawer-orders", strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
+        tab(REDELIVERY_TAB, strings::REDELIVERY, |props| {
+            redelivery_tab(&props.session, props.layout.is_open(REDELIVERY_TAB))
+        }),
+        tab(SETTINGS_TAB, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
-    report: |of| strings::report(&of.session.config, &of.runs),
+    report: |props| strings::report(&props.session.config, &props.runs),
 };
 
-pub fn drawers(of: &OnceVisit) -> Html {
-    of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| of.session.config.to_signed_query(&fingerprint(&of.runs)))
+pub fn render_tabs(props: &OnceTabProps) -> Html {
+    props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {
+        props.session.config.to_permalink_query(&fingerprint(&props.runs))
+    })
 }
 
 /// Renders a button for each run, and the event log of the selected one.
-fn happened(of: &OnceVisit) -> Html {
-    let (plan, runs) = (&of.session.config.plan, &of.runs);
-    let chosen = of.session.config.chosen_run(runs);
+fn event_log_tab(props: &OnceTabProps) -> Html {
+    let (plan, runs) = (&props.session.config.plan, &props.runs);
+    let selected = props.session.config.selected_run(runs);
     let button = |(at, run): (usize, &DeliveryRun)| {
-        let on_choose = of.on_choose.clone();
-        let onclick = Callback::from(move |_: MouseEvent| on_choose.emit(at));
-        let is_told = chosen.is_some_and(|chosen| std::ptr::eq(chosen, run)).to_string();
+        let on_select = props.on_select.clone();
+        let onclick = Callback::from(move |_: MouseEvent| on_select.emit(at));
+        let is_selected = selected.is_some_and(|selected| std::ptr::eq(selected, run)).to_string();
         html! {
-            <li key={at}><button type="button" {onclick} aria-pressed={is_told}>{ strings::line(plan, run) }</button></li>
+            <li key={at}><button type="button" {onclick} aria-pressed={is_selected}>{ strings::line(plan, run) }</button></li>
         }
     };
     let line = |(at, (when, sentence)): (usize, (String, String))| {
-        html! { <li key={at}><span class="when">{ changing(when) }</span><span>{ changing(sentence) }</span></li> }
+        html! { <li key={at}><span class="when">{ dynamic_text(when) }</span><span>{ dynamic_text(sentence) }</span></li> }
     };
-    let lines = chosen.map(|run| strings::run_lines(plan, run)).unwrap_or_default();
+    let lines = selected.map(|run| strings::run_lines(plan, run)).unwrap_or_default();
     panel(
         "happened",
-        strings::HAPPENED,
+        strings::EVENT_LOG,
         vec![
-            hint(strings::HAPPENED_HINT),
+            hint(strings::EVENT_LOG_HINT),
             html! { <ul class="presets">{ for runs.iter().enumerate().map(button) }</ul> },
             html! { <ol class="run-told" aria-live="polite">{ for lines.into_iter().enumerate().map(line) }</ol> },
         ],
@@ -81,12 +85,13 @@ fn happened(of: &OnceVisit) -> Html {
 }
 
 /// Renders the worst outcome of every combination of step order and transaction.
-fn orders(plan: &Plan) -> Html {
+fn orders_tab(plan: &Plan) -> Html {
     let line = |order| {
         let worst = |(_, tied): &(&str, _)| strings::worst_of(plan, order, *tied);
-        row(order.map(strings::short).join(", "), TIES.iter().map(worst).collect())
+        row(order.map(strings::step_name).join(", "), TRANSACTIONS.iter().map(worst).collect())
     };
-    let columns: Vec<&str> = std::iter::once("Order").chain(TIES.iter().map(|(_, tied)| strings::tie(*tied))).collect();
+    let columns: Vec<&str> =
+        std::iter::once("Order").chain(TRANSACTIONS.iter().map(|(_, tied)| strings::transaction(*tied))).collect();
     panel(
         "orders",
         strings::ORDERS,
@@ -100,20 +105,20 @@ fn orders(plan: &Plan) -> Html {
 
 /// Renders the probability of redelivery. The simulation takes several milliseconds, so it only runs while the tab is
 /// open.
-fn chances(session: &Session<OnceConfig>, is_open: bool) -> Html {
+fn redelivery_tab(session: &Session<OnceConfig>, is_open: bool) -> Html {
     panel(
         "chances",
-        strings::CHANCES,
+        strings::REDELIVERY,
         vec![
-            hint(strings::CHANCES_HINT),
+            hint(strings::REDELIVERY_HINT),
             html! { <div class="fields inline">{ field(session, "loss") }</div> },
-            if is_open { figures(&session.config) } else { nothing() },
+            if is_open { redelivery_table(&session.config) } else { placeholder() },
         ],
     )
 }
 
 /// Renders the closed forms next to the Monte Carlo estimates.
-fn figures(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
+fn redelivery_table(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
     let mean = sample_deliveries(loss, N_MESSAGES, 1).map_or_else(String::new, |mean| {
         format!("{} to {}", fixed(mean.value - mean.half, 3), fixed(mean.value + mean.half, 3))
     });
@@ -121,15 +126,15 @@ fn figures(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
     // Mean processing times of a sixth, a third and two thirds of the visibility timeout.
     let slow = [1, 2, 4].map(|sixths| {
         let work = Tick(plan.hidden.0 * sixths / 6);
-        let (low, high) = sample_again(plan.hidden, work, N_MESSAGES, 1).interval95();
-        let exact = percent(handed_out_again(plan.hidden, work));
-        row(strings::two_at_once(work), vec![exact, format!("{} to {}", percent(low.up), percent(high.up))])
+        let (low, high) = sample_redeliveries(plan.hidden, work, N_MESSAGES, 1).interval95();
+        let exact = percent(redelivery_probability(plan.hidden, work));
+        row(strings::redelivery_label(work), vec![exact, format!("{} to {}", percent(low.up), percent(high.up))])
     });
     let rows = std::iter::once(row(strings::DELIVERIES, vec![fixed(deliveries(loss), 3), mean])).chain(slow);
-    table(strings::CHANCES, &head(&strings::CHANCES_HEAD), rows.collect())
+    table(strings::REDELIVERY, &head(&strings::REDELIVERY_HEAD), rows.collect())
 }
 
-fn settings(session: &Session<OnceConfig>) -> Html {
+fn settings_tab(session: &Session<OnceConfig>) -> Html {
     let keys = ["number", "error", "wait", "work", "keep", "tries", "crashes"];
     html! {
         <div class="panel">

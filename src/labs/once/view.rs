@@ -4,56 +4,56 @@
 use faultline_model::delivery_semantics::table;
 use yew::prelude::*;
 
-use super::controls::{kept, steps};
+use super::controls::{steps, verdicts};
 use super::settings::OnceConfig;
-use super::svg::drawing;
-use super::tabs::{self, HAPPENED_DRAWER, OnceVisit};
+use super::svg::render;
+use super::tabs::{self, EVENT_LOG_TAB, OnceTabProps};
 use super::{fingerprint, strings};
-use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::ui::lazy::{later, use_later};
-use crate::viz::primitives::Rows;
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::viz::primitives::RowSelection;
 
-later! { static DRAWERS: OnceVisit = once_below::once_drawers(tabs::drawers); }
+lazy_view! { static LAZY_TABS: OnceTabProps = once_below::once_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn OnceLab() -> Html {
     let session = use_session::<OnceConfig>();
-    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     let story = use_story(&session);
     let config = &session.config;
     let runs = use_memo(config.plan, table);
     // Animate the rows when they change, but not on the first render.
-    let opened = use_state(|| config.plan);
-    let on_choose = {
-        let (session, open) = (session.clone(), frame.open.clone());
+    let initial_plan = use_state(|| config.plan);
+    let on_select = {
+        let (session, open) = (session.clone(), layout.open.clone());
         Callback::from(move |row: usize| {
-            session.note(move |config| config.row = row as u8);
-            open.set(Some(HAPPENED_DRAWER));
+            session.update_view_state(move |config| config.row = row as u8);
+            open.set(Some(EVENT_LOG_TAB));
         })
     };
-    let chosen = frame.has_open(HAPPENED_DRAWER).then_some(usize::from(config.row));
-    let rows = Rows { chosen, on_choose: on_choose.clone() };
-    let visit = OnceVisit { session: session.clone(), runs: runs.clone(), on_choose, frame: frame.clone() };
+    let selected = layout.is_open(EVENT_LOG_TAB).then_some(usize::from(config.row));
+    let rows = RowSelection { selected, on_select: on_select.clone() };
+    let props = OnceTabProps { session: session.clone(), runs: runs.clone(), on_select, layout: layout.clone() };
     let stage = html! {
         <div key={format!("{:?}", config.plan.order)}
-            class={classes!("squared", (*opened != config.plan).then_some("changed"))}>
-            { drawing(&config.plan, &runs, frame.room.is_narrow, Some(&rows)) }
+            class={classes!("squared", (*initial_plan != config.plan).then_some("changed"))}>
+            { render(&config.plan, &runs, layout.viewport.is_narrow, Some(&rows)) }
         </div>
     };
-    let controls = html! { <>{ steps(&session) }{ kept(&config.plan, &runs) }</> };
-    let page = Page {
+    let controls = html! { <>{ steps(&session) }{ verdicts(&config.plan, &runs) }</> };
+    let page = PageSlots {
         class: "once simulated",
-        names: [strings::STAGE, strings::CONTROLS],
-        story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
+        aria_labels: [strings::STAGE, strings::CONTROLS],
+        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,
         controls,
-        below: drawers.of(&visit),
-        ..Page::default()
+        below: tabs.render(&props),
+        ..PageSlots::default()
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }

@@ -1,26 +1,26 @@
 //! Evaluates the conditions of the lab's challenges. Conditions on loads and requests apply to the selected strategy.
 
-use super::run::{Asked, Measure, PlacementRun};
+use super::run::{Measure, PlacementRun, QueryKind};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
-use crate::platform::query_values::choice_word;
+use crate::platform::query_values::choice_name;
 
 /// Evaluates one condition. Returns `None` if its name or value is invalid.
 pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
-    let outcome = run.outcome(config.shown);
+    let outcome = run.outcome(config.strategy);
     let number = || value.parse::<u32>().ok();
     let at_most = |measure: Measure| {
-        let (limit, times) = (number()? * 10, strings::most(run, outcome, measure).1);
-        Some((strings::goal_most(measure, limit, times), times <= limit))
+        let (limit, times) = (number()? * 10, strings::busiest_node(run, outcome, measure).1);
+        Some((strings::goal_max_load(measure, limit, times), times <= limit))
     };
-    let asked = |asked: Asked| {
-        let (limit, n) = (number()?, run.n_asked(outcome, asked) as u32);
-        Some((strings::goal_asked(run, asked, limit, n), n <= limit))
+    let asked = |asked: QueryKind| {
+        let (limit, n) = (number()?, run.n_nodes_queried(outcome, asked) as u32);
+        Some((strings::goal_fan_out(run, asked, limit, n), n <= limit))
     };
-    let (words, is_met) = match name {
-        "data" => (strings::goal_source(value), choice_word(config.source, SOURCES) == value),
-        "access" => (strings::goal_access(value), choice_word(config.access, ACCESSES) == value),
+    let (label, is_met) = match name {
+        "data" => (strings::goal_source(value), choice_name(config.source, SOURCES) == value),
+        "access" => (strings::goal_access(value), choice_name(config.access, ACCESSES) == value),
         "percent_min" => (strings::goal_percent(value), u32::from(config.percent) >= number()?),
         "nodes_min" => (strings::goal_nodes(value), u32::from(config.n_nodes) >= number()?),
         "sub_keys_max" => {
@@ -30,9 +30,9 @@ pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &Placem
         "data_hundredths_max" => at_most(Measure::Data)?,
         "reads_hundredths_max" => at_most(Measure::Reads)?,
         "writes_hundredths_max" => at_most(Measure::Writes)?,
-        "next_nodes_max" => asked(Asked::Next)?,
-        "group_nodes_max" => asked(Asked::Group)?,
+        "next_nodes_max" => asked(QueryKind::Next)?,
+        "group_nodes_max" => asked(QueryKind::Group)?,
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }

@@ -7,23 +7,23 @@ use super::strings;
 use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::session::Session;
 use crate::ui::slider::{Slider, slider};
-use crate::ui::widgets::{nothing, panel};
+use crate::ui::widgets::{panel, placeholder};
 
-type Placements = Session<PlacementConfig>;
+type PlacementSession = Session<PlacementConfig>;
 
 /// Step of the Zipf exponent slider, in hundredths.
 const ZIPF_STEP: u16 = 5;
 
 /// Renders the controls beside the visualisation.
-pub fn settings(session: &Placements) -> Html {
+pub fn settings(session: &PlacementSession) -> Html {
     html! {
         <div class="fields">
             { field(session, "show") }
             { field(session, "hot") }
             { field(session, "data") }
-            { if session.config.source == Source::Own { nothing() } else { field(session, "n") } }
+            { if session.config.source == Source::Own { placeholder() } else { field(session, "n") } }
             { field(session, "access") }
-            { spread(session) }
+            { skew_slider(session) }
             { field(session, "nodes") }
             { field(session, "shards") }
         </div>
@@ -32,10 +32,10 @@ pub fn settings(session: &Placements) -> Html {
 
 /// Renders the slider for the access pattern's skew. It is custom because it formats its value differently from the
 /// URL.
-fn spread(session: &Placements) -> Html {
+fn skew_slider(session: &PlacementSession) -> Html {
     let PlacementConfig { access, zipf, percent, .. } = session.config;
-    let (id, label, max, value, shown) = match access {
-        AccessKind::Uniform => return nothing(),
+    let (id, label, max, value, value_label) = match access {
+        AccessKind::Uniform => return placeholder(),
         AccessKind::Zipf => ("zipf", strings::ZIPF, ZIPF_MAX / ZIPF_STEP, zipf / ZIPF_STEP, show_zipf(&zipf)),
         AccessKind::Celebrity => ("percent", strings::CELEBRITY, 100, percent.into(), format!("{percent}\u{a0}%")),
     };
@@ -48,10 +48,14 @@ fn spread(session: &Placements) -> Html {
             });
         })
     };
-    slider(Slider { id, label, min: 0, max: max.into(), value: value.to_string(), shown }, &session.drag, on_slide)
+    slider(
+        Slider { id, label, min: 0, max: max.into(), value: value.to_string(), value_text: value_label },
+        &session.drag,
+        on_slide,
+    )
 }
 
 /// Renders the advanced settings.
-pub fn more(session: &Placements) -> Html {
+pub fn more(session: &PlacementSession) -> Html {
     panel("more", strings::MORE, vec![fields(session, "", &["weights", "seed"])])
 }

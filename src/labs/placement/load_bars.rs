@@ -2,7 +2,7 @@
 //!
 //! Measures with nearly the same distribution share one chart, to avoid redundant charts.
 
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::run::{Measure, PlacementRun, StrategyOutcome};
@@ -10,7 +10,7 @@ use super::strings;
 use super::view_model::busiest;
 
 /// Largest per-server difference at which two measures share a chart, in thousandths of an equal share.
-const ALIKE: u32 = 50;
+const MERGE_TOLERANCE: u32 = 50;
 /// Load from which a server is overloaded, in thousandths of its fair share.
 const HOT: u32 = 1_300;
 /// Minimum axis range in thousandths of an equal share, so that nearly even loads look even.
@@ -41,7 +41,7 @@ struct Chart {
 }
 
 /// Renders the charts: side by side, or stacked on a phone.
-pub fn shares(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) -> Html {
+pub fn render_bars(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) -> Html {
     let charts = charts(run, outcome);
     let (width, n) = (if is_narrow { 360 } else { 900 }, charts.len() as i32);
     let step = if is_narrow { width } else { (width + GAP) / n };
@@ -50,17 +50,17 @@ pub fn shares(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) ->
     let row = (BARS / run.nodes.n().max(1) as i32).clamp(ROW.0, if is_narrow { ROW_NARROW } else { ROW.1 });
     let height = HEAD + row * run.nodes.n() as i32 + FOOT;
     let most = charts.iter().flat_map(|chart| &chart.shares).copied().max().unwrap_or_default();
-    let frame = Frame { room: chart - NAMES, row, scale: most.max(SCALE_MIN) };
-    let place = |at: i32| if is_narrow { (0, at * height) } else { (left + at * step, 0) };
+    let geometry = Geometry { bar_width: chart - NAMES, row, scale: most.max(SCALE_MIN) };
+    let origin = |at: i32| if is_narrow { (0, at * height) } else { (left + at * step, 0) };
     let sentences: Vec<String> = charts.iter().map(|chart| chart.sentence(run, outcome)).collect();
-    let drawn = (0..).zip(&charts).map(|(at, chart)| {
-        let (x, y) = place(at);
-        html! { <g key={at} transform={format!("translate({x} {y})")}>{ frame.chart(run, outcome, chart) }</g> }
+    let rendered = (0..).zip(&charts).map(|(at, chart)| {
+        let (x, y) = origin(at);
+        html! { <g key={at} transform={format!("translate({x} {y})")}>{ geometry.chart(run, outcome, chart) }</g> }
     });
     let height = if is_narrow { height * n } else { height };
     html! {
         <svg class="shares" role="img" aria-label={sentences.join(" ")} viewBox={format!("0 0 {width} {height}")}>
-            { for drawn }
+            { for rendered }
         </svg>
     }
 }
@@ -70,7 +70,8 @@ fn charts(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<Chart> {
     let mut charts: Vec<Chart> = Vec::new();
     for measure in Measure::ALL {
         let shares = run.shares(outcome, measure);
-        let is_like = |chart: &&mut Chart| chart.shares.iter().zip(&shares).all(|(a, b)| a.abs_diff(*b) <= ALIKE);
+        let is_like =
+            |chart: &&mut Chart| chart.shares.iter().zip(&shares).all(|(a, b)| a.abs_diff(*b) <= MERGE_TOLERANCE);
         if let Some(chart) = charts.iter_mut().find(is_like) {
             chart.measures.push(measure);
             continue;
@@ -87,22 +88,22 @@ impl Chart {
         format!(
             "{}: {}.",
             strings::measures(&self.measures),
-            strings::share_said(run, outcome, self.measures[0], self.hot)
+            strings::load_summary(run, outcome, self.measures[0], self.hot)
         )
     }
 }
 
 /// Dimensions of a chart's bars.
-struct Frame {
+struct Geometry {
     /// Length of a bar at full scale.
-    room: i32,
+    bar_width: i32,
     row: i32,
     scale: u32,
 }
 
-impl Frame {
+impl Geometry {
     fn length(&self, share: u32) -> i32 {
-        (u64::from(share) * self.room as u64 / u64::from(self.scale)) as i32
+        (u64::from(share) * self.bar_width as u64 / u64::from(self.scale)) as i32
     }
 
     fn chart(&self, run: &PlacementRun, outcome: &StrategyOutcome, chart: &Chart) -> Html {
@@ -116,7 +117,7 @@ impl Frame {
         };
         let name = |node: usize| {
             let y = top(node) + self.row / 2 + 6;
-            html! { <text key={node} class="name" x="8" y={y.to_string()}>{ letters(node as u16) }</text> }
+            html! { <text key={node} class="name" x="8" y={y.to_string()}>{ node_label(node as u16) }</text> }
         };
         let is_named = |node: &usize| self.row >= NAMED || chart.hot == Some(*node);
         let fair =
@@ -128,7 +129,7 @@ impl Frame {
             <>
                 <text class="title" x="0" y="18">{ strings::measures(&chart.measures) }</text>
                 <text class={if chart.hot.is_some() { "said hot" } else { "said" }} x="0" y="42">
-                    { strings::share_said(run, outcome, chart.measures[0], chart.hot) }
+                    { strings::load_summary(run, outcome, chart.measures[0], chart.hot) }
                 </text>
                 { for chart.shares.iter().enumerate().map(bar) }
                 { for (0..run.fair.len()).filter(is_named).map(name) }
@@ -154,31 +155,31 @@ mod tests {
     #[component]
     fn Shares(props: &SharesProps) -> Html {
         let (config, _) = PlacementConfig::from_query("data=users&access=celebrity&hot=1&show=hash");
-        let run = PlacementRun::of(&config);
-        shares(&run, run.outcome(config.shown), props.is_narrow)
+        let run = PlacementRun::new(&config);
+        render_bars(&run, run.outcome(config.strategy), props.is_narrow)
     }
 
     #[test]
     fn three_charts_stand_side_by_side_or_below_each_other() {
-        let places = |is_narrow: bool| {
-            let drawn = render::<Shares>(SharesProps { is_narrow });
-            let places = drawn.split("translate(").skip(1).map(|rest| rest.split(')').next().unwrap_or_default());
-            places.map(str::to_owned).collect::<Vec<_>>()
+        let origins = |is_narrow: bool| {
+            let rendered = render::<Shares>(SharesProps { is_narrow });
+            let origins = rendered.split("translate(").skip(1).map(|rest| rest.split(')').next().unwrap_or_default());
+            origins.map(str::to_owned).collect::<Vec<_>>()
         };
-        assert_eq!(places(false), ["0 0", "312 0", "624 0"]);
-        assert_eq!(places(true), ["0 0", "0 250", "0 500"]);
+        assert_eq!(origins(false), ["0 0", "312 0", "624 0"]);
+        assert_eq!(origins(true), ["0 0", "0 250", "0 500"]);
     }
 
     fn share_lines(query: &str) -> Vec<String> {
         let (config, notes) = PlacementConfig::from_query(query);
         assert!(notes.is_empty(), "{notes:?}");
-        let run = PlacementRun::of(&config);
-        let outcome = run.outcome(config.shown);
+        let run = PlacementRun::new(&config);
+        let outcome = run.outcome(config.strategy);
         charts(&run, outcome).iter().map(|chart| chart.sentence(&run, outcome)).collect()
     }
 
     #[test]
-    fn what_loads_the_servers_alike_is_told_once() {
+    fn similar_measures_share_a_chart() {
         assert_eq!(
             share_lines("data=names&access=uniform&show=range"),
             ["Data, reads and writes: A has 1.5 times its fair share."]
@@ -190,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_read_that_asks_ten_times_is_more_work_and_no_larger_share() {
+    fn read_amplification_is_reported_as_work_not_skew() {
         assert_eq!(
             share_lines("data=users&access=celebrity&show=hash"),
             ["Data: about the same on every server.", "Reads and writes: D has 2.5 times its fair share."]

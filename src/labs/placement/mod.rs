@@ -21,11 +21,11 @@ mod tabs;
 mod view;
 mod view_model;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::PlacementRun;
 use settings::PlacementConfig;
 use yew::{Html, html};
@@ -33,15 +33,15 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::PLACEMENT;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(PlacementConfig::SETTINGS) }>(PlacementConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(PlacementConfig::SETTINGS) }>(PlacementConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::PlacementLab /> },
     report,
     canonical: |query| PlacementConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "hf1aje8"),
         ("data=sensors&n=20000&access=uniform&nodes=10&shards=64&seed=7", "9ad9n8c"),
         ("data=own&own=ann,30%0Abob%0A%22c,d%22,2%0Aann,1&nodes=3&shards=6&weights=2", "09s71mm"),
@@ -49,21 +49,21 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = placement_picture::placement_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = placement_picture::placement_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = PlacementConfig::from_query(&shown.query).0;
-    let run = PlacementRun::of(&config);
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = PlacementConfig::from_query(&props.query).0;
+    let run = PlacementRun::new(&config);
     // A URL that names a strategy shows only that one.
-    match shown.query.contains("show=") {
-        true => load_bars::shares(&run, run.outcome(config.shown), shown.room.is_narrow),
-        false => lanes::still_picture(&run, shown.room),
+    match props.query.contains("show=") {
+        true => load_bars::render_bars(&run, run.outcome(config.strategy), props.viewport.is_narrow),
+        false => lanes::render_static(&run, props.viewport),
     }
 }
 
 /// Sections that an embed can hide: each CSS class with its heading.
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::SETTINGS),
     ("details", strings::DETAILS),
     ("touches", strings::TOUCH),
@@ -74,11 +74,11 @@ const PARTS: &[Knob] = &[
     ("routing", strings::routing::TITLE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
     let (config, notes) = PlacementConfig::from_query(query);
-    let run = PlacementRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    let run = PlacementRun::new(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings: notes }
 }

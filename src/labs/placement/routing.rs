@@ -1,8 +1,8 @@
 //! The request routing panel: compares the three routing approaches on the same requests while shards move.
 
-use faultline_model::maths::routing::{calm_hops, stale_share};
+use faultline_model::maths::routing::{stale_share, steady_state_hops};
 use faultline_model::placement::routing::{
-    self, Count, DURATION_S, MOVES_FROM_S, MOVES_TO_S, OnWrongNode, Route, Routing, RoutingOutcome,
+    self, DURATION_S, MOVES_FROM_S, MOVES_TO_S, OnWrongNode, Route, Routing, RoutingOutcome, RoutingStats,
 };
 use yew::prelude::*;
 
@@ -21,15 +21,15 @@ const POINT_S: usize = 5;
 
 /// Settings and results of one routing approach.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Routed {
+pub struct RoutingRun {
     pub route: Route,
     pub settings: Routing,
     pub outcome: RoutingOutcome,
 }
 
-impl Routed {
+impl RoutingRun {
     /// Simulates all three approaches, in the order of [`ROUTES`].
-    pub fn all(config: &PlacementConfig) -> [Routed; 3] {
+    pub fn all(config: &PlacementConfig) -> [RoutingRun; 3] {
         let settings = Routing {
             n_nodes: u16::from(config.n_nodes).max(2),
             n_shards: config.n_shards as u16,
@@ -38,64 +38,64 @@ impl Routed {
         };
         ROUTES.map(|route| {
             let settings = Routing { route, ..settings };
-            Routed { route, settings, outcome: routing::run(&settings) }
+            RoutingRun { route, settings, outcome: routing::run(&settings) }
         })
     }
 
     /// Returns the closed-form mean hops while all routing tables are current.
-    pub fn calm_hops(&self) -> f64 {
-        calm_hops(self.route, self.settings.n_nodes)
+    pub fn predicted_hops(&self) -> f64 {
+        steady_state_hops(self.route, self.settings.n_nodes)
     }
 
     /// Returns the statistics from before any shard moved.
-    pub fn calm(&self) -> Count {
+    pub fn before_moves(&self) -> RoutingStats {
         self.outcome.between(0, MOVES_FROM_S)
     }
 
     /// Returns the statistics while shards move, skipping a ramp-up of one refresh interval (at most a minute).
-    pub fn moving(&self) -> Count {
+    pub fn during_moves(&self) -> RoutingStats {
         let ramp_s = u32::from(self.settings.refresh_s).min(MOVES_FROM_S);
         self.outcome.between(MOVES_FROM_S + ramp_s, MOVES_TO_S)
     }
 
     /// Returns the closed-form share of stale entries. It applies only if requests are forwarded and the refresh
     /// interval fits the ramp-up, and not to nodes' own tables, since nodes know of their own moves.
-    pub fn stale(&self) -> Option<f64> {
+    pub fn predicted_stale_share(&self) -> Option<f64> {
         let Routing { moves_per_min, n_shards, refresh_s, n_nodes, .. } = self.settings;
         let is_forwarded = self.settings.on_wrong_node == OnWrongNode::Forward && self.route != Route::AnyNode;
-        let is_known = is_forwarded && refresh_s > 0 && u32::from(refresh_s) <= MOVES_FROM_S;
-        is_known.then(|| stale_share(moves_per_min, n_shards, refresh_s, n_nodes))
+        let has_formula = is_forwarded && refresh_s > 0 && u32::from(refresh_s) <= MOVES_FROM_S;
+        has_formula.then(|| stale_share(moves_per_min, n_shards, refresh_s, n_nodes))
     }
 }
 
 /// Renders the panel.
-pub fn routes(shown: &PlacementState, is_narrow: bool) -> Html {
-    let all = Routed::all(shown.config());
-    let rows = all.iter().map(|routed| row(words::route(routed.route), words::cells(routed))).collect();
+pub fn routes(state: &PlacementState, is_narrow: bool) -> Html {
+    let all = RoutingRun::all(state.config());
+    let rows = all.iter().map(|run| row(words::route(run.route), words::cells(run))).collect();
     panel(
         "routing",
         words::TITLE,
         vec![
             hint(words::INTRO),
-            fields(&shown.session, "", &["rm", "rr", "rc", "rw"]),
+            fields(&state.session, "", &["rm", "rr", "rc", "rw"]),
             status(words::description(&all)),
             table(words::TITLE, &head(&words::HEAD), rows),
-            wrong(&all, is_narrow),
+            misrouted_chart(&all, is_narrow),
             hint(words::HINT),
         ],
     )
 }
 
 /// Charts the share of misrouted requests over time.
-fn wrong(all: &[Routed; 3], is_narrow: bool) -> Html {
-    let series = |routed: &Routed| {
-        let point = |(at, seconds): (usize, &[Count])| {
-            let n: u32 = seconds.iter().map(|count| count.n_requests).sum();
-            let n_wrong: u32 = seconds.iter().map(|count| count.n_wrong).sum();
+fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Html {
+    let series = |run: &RoutingRun| {
+        let point = |(at, seconds): (usize, &[RoutingStats])| {
+            let n: u32 = seconds.iter().map(|stats| stats.n_requests).sum();
+            let n_wrong: u32 = seconds.iter().map(|stats| stats.n_wrong).sum();
             ((at * POINT_S) as f64 / 60.0, f64::from(n_wrong) * 100.0 / f64::from(n.max(1)))
         };
-        let points = routed.outcome.seconds.chunks(POINT_S).enumerate().map(point).collect();
-        Series { name: words::route(routed.route).to_owned(), points, band: Vec::new() }
+        let points = run.outcome.seconds.chunks(POINT_S).enumerate().map(point).collect();
+        Series { name: words::route(run.route).to_owned(), points, band: Vec::new() }
     };
     let series: Vec<Series> = all.iter().map(series).collect();
     let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |most: f64, (_, y)| most.max(*y));
@@ -107,7 +107,7 @@ fn wrong(all: &[Routed; 3], is_narrow: bool) -> Html {
         y: axis(words::WRONG_SHARE, to, 1),
         series,
         markers: Vec::new(),
-        here: None,
+        cursor: None,
         is_narrow,
     })
 }
@@ -118,7 +118,7 @@ mod tests {
     use crate::lab_kit::setting::Config;
 
     #[test]
-    fn a_link_carries_what_differs() {
+    fn routing_settings_round_trip_and_omit_defaults() {
         let (config, notes) = PlacementConfig::from_query("rr=0&rm=600&rc=7&rw=error");
         assert_eq!((config.to_query().as_str(), notes.len()), ("rr=0&rm=600&rc=7&rw=error", 0));
         assert_eq!(PlacementConfig::from_query("rr=60&rw=forward").0.to_query(), "");
@@ -126,13 +126,13 @@ mod tests {
     }
 
     #[test]
-    fn the_closed_forms_stand_beside_what_was_counted() {
-        for routed in Routed::all(&PlacementConfig::from_query("shards=500&rr=10&rm=120&nodes=20&rc=1000").0) {
-            let (calm, counted) = (routed.calm_hops() * 1_000.0, f64::from(routed.calm().hops_milli()));
-            assert!((calm - counted).abs() < 15.0, "{:?}: {calm} and {counted}", routed.route);
-            let counted = f64::from(routed.moving().wrong_milli_percent());
-            let Some(stale) = routed.stale().map(|share| share * 100_000.0) else { continue };
-            assert!((stale - counted).abs() < stale / 5.0, "{:?}: {stale} and {counted}", routed.route);
+    fn closed_forms_match_the_simulation() {
+        for run in RoutingRun::all(&PlacementConfig::from_query("shards=500&rr=10&rm=120&nodes=20&rc=1000").0) {
+            let (predicted, counted) = (run.predicted_hops() * 1_000.0, f64::from(run.before_moves().hops_milli()));
+            assert!((predicted - counted).abs() < 15.0, "{:?}: {predicted} and {counted}", run.route);
+            let counted = f64::from(run.during_moves().wrong_milli_percent());
+            let Some(stale) = run.predicted_stale_share().map(|share| share * 100_000.0) else { continue };
+            assert!((stale - counted).abs() < stale / 5.0, "{:?}: {stale} and {counted}", run.route);
         }
     }
 }

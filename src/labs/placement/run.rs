@@ -5,17 +5,17 @@
 
 use std::rc::Rc;
 
-pub use faultline_jobs::placement_job::{Asked, N_NEXT, Placed};
-use faultline_jobs::placement_job::{Picked, PlacingTask, Work};
+pub use faultline_jobs::placement_job::{N_NEXT, PlacementResult, QueryKind};
+use faultline_jobs::placement_job::{PlacementJob, PlacementTask, SampledKey};
 use faultline_model::job;
-use faultline_model::placement::fan_out::Touched;
+use faultline_model::placement::fan_out::FanOut;
 use faultline_model::placement::load::{NodeLoad, ShardLoads};
 use faultline_model::placement::sizing;
 use faultline_model::placement::strategy::{Nodes, Strategy};
-use faultline_model::prng::{Fnv1a, short_name};
+use faultline_model::prng::{Fnv1a, base32_id};
 
 use super::key_import;
-use super::settings::{PlacementConfig, Sizes};
+use super::settings::{PlacementConfig, SizingInputs};
 use super::view_model::CELLS;
 
 /// A measure of a node's load.
@@ -40,14 +40,14 @@ pub struct StrategyOutcome {
 
 /// The results of all strategies on the configured nodes.
 pub struct PlacementRun {
-    pub placed: Rc<Placed>,
+    pub placed: Rc<PlacementResult>,
     pub nodes: Nodes,
     /// Each node's fair share by weight, in thousandths of an equal share.
     pub fair: Vec<u32>,
     /// The first and last displayed keys.
     pub ends: (String, String),
     /// The largest load under any strategy and measure, in thousandths of an equal share.
-    pub most: u32,
+    pub max_share: u32,
     pub outcomes: Vec<StrategyOutcome>,
     /// The outcomes without salting, if salting is enabled.
     pub unsalted: Option<Vec<StrategyOutcome>>,
@@ -58,7 +58,7 @@ impl Measure {
     pub const ALL: [Measure; 3] = [Measure::Data, Measure::Reads, Measure::Writes];
 
     /// Returns this measure of a node's load.
-    pub fn of(self, load: &NodeLoad) -> u64 {
+    pub fn value(self, load: &NodeLoad) -> u64 {
         match self {
             Measure::Data => load.own.bytes,
             Measure::Reads => load.reads_asked,
@@ -69,24 +69,25 @@ impl Measure {
 
 impl PlacementRun {
     /// Computes the whole run synchronously.
-    pub fn of(config: &PlacementConfig) -> PlacementRun {
-        PlacementRun::on(config, Rc::new(job::run(placing(config))))
+    pub fn new(config: &PlacementConfig) -> PlacementRun {
+        PlacementRun::from_placed(config, Rc::new(job::run(placement_job(config))))
     }
 
     /// Maps already placed shards to the configuration's nodes.
-    pub fn on(config: &PlacementConfig, placed: Rc<Placed>) -> PlacementRun {
+    pub fn from_placed(config: &PlacementConfig, placed: Rc<PlacementResult>) -> PlacementRun {
         let nodes = config.nodes();
         let equal = |weight: &u16| u64::from(*weight) * nodes.n() as u64 * 1_000 / nodes.weight();
         let fair = nodes.weights().iter().map(|weight| equal(weight) as u32).collect();
-        let end = |picked: Option<&Picked>| picked.map(|picked| key_import::shown(&picked.key)).unwrap_or_default();
-        let ends = (end(placed.drawn.first()), end(placed.drawn.last()));
+        let end =
+            |picked: Option<&SampledKey>| picked.map(|picked| key_import::display_key(&picked.key)).unwrap_or_default();
+        let ends = (end(placed.displayed.first()), end(placed.displayed.last()));
         let all =
-            |loads: &[ShardLoads]| loads.iter().map(|loads| StrategyOutcome::of(&placed, loads, &nodes)).collect();
+            |loads: &[ShardLoads]| loads.iter().map(|loads| StrategyOutcome::new(&placed, loads, &nodes)).collect();
         let (outcomes, unsalted) = (all(&placed.loads), (!placed.unsalted.is_empty()).then(|| all(&placed.unsalted)));
-        let mut run = PlacementRun { placed: placed.clone(), nodes, fair, ends, most: 0, outcomes, unsalted };
+        let mut run = PlacementRun { placed: placed.clone(), nodes, fair, ends, max_share: 0, outcomes, unsalted };
         for outcome in &run.outcomes {
             for measure in Measure::ALL {
-                run.most = run.shares(outcome, measure).into_iter().fold(run.most, u32::max);
+                run.max_share = run.shares(outcome, measure).into_iter().fold(run.max_share, u32::max);
             }
         }
         run
@@ -112,7 +113,7 @@ impl PlacementRun {
     /// Returns each node's load, in thousandths of an equal share.
     pub fn shares(&self, outcome: &StrategyOutcome, measure: Measure) -> Vec<u32> {
         let (n, total) = (self.nodes.n() as u128, u128::from(self.total(measure).max(1)));
-        let share = |node: &NodeLoad| (u128::from(measure.of(node)) * n * 1_000 / total) as u32;
+        let share = |node: &NodeLoad| (u128::from(measure.value(node)) * n * 1_000 / total) as u32;
         outcome.nodes.iter().map(share).collect()
     }
 
@@ -122,26 +123,26 @@ impl PlacementRun {
     }
 
     /// Returns the servers' total load in thousandths of the demand. It exceeds 1,000 if requests fan out.
-    pub fn work(&self, outcome: &StrategyOutcome, measure: Measure) -> u32 {
-        let done: u128 = outcome.nodes.iter().map(|node| u128::from(measure.of(node))).sum();
+    pub fn amplification(&self, outcome: &StrategyOutcome, measure: Measure) -> u32 {
+        let done: u128 = outcome.nodes.iter().map(|node| u128::from(measure.value(node))).sum();
         (done * 1_000 / u128::from(self.total(measure).max(1))) as u32
     }
 
     /// Returns a node's share of the total load relative to its fair share, in thousandths.
     pub fn skew(&self, outcome: &StrategyOutcome, measure: Measure, node: usize) -> u32 {
         let times = u64::from(self.times_fair(self.shares(outcome, measure)[node], node));
-        (times * 1_000 / u64::from(self.work(outcome, measure).max(1))) as u32
+        (times * 1_000 / u64::from(self.amplification(outcome, measure).max(1))) as u32
     }
 
     /// Returns the fan-out of a kind of request.
-    pub fn touched(&self, outcome: &StrategyOutcome, asked: Asked) -> &Touched {
-        let (_, touched) = &self.placed.touched[asked as usize];
-        &touched[outcome.strategy as usize]
+    pub fn fan_out(&self, outcome: &StrategyOutcome, kind: QueryKind) -> &FanOut {
+        let (_, fan_outs) = &self.placed.touched[kind as usize];
+        &fan_outs[outcome.strategy as usize]
     }
 
     /// Returns the number of nodes that a kind of request queries.
-    pub fn n_asked(&self, outcome: &StrategyOutcome, asked: Asked) -> usize {
-        self.touched(outcome, asked).n_nodes(&self.nodes)
+    pub fn n_nodes_queried(&self, outcome: &StrategyOutcome, kind: QueryKind) -> usize {
+        self.fan_out(outcome, kind).n_nodes(&self.nodes)
     }
 
     /// Returns the number of shards on a node.
@@ -160,46 +161,46 @@ impl PlacementRun {
                 [own.keys, own.bytes, own.reads, own.writes].into_iter().for_each(|number| hash.word(number));
             }
         }
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }
 
 impl StrategyOutcome {
-    fn of(placed: &Placed, loads: &ShardLoads, nodes: &Nodes) -> StrategyOutcome {
+    fn new(placed: &PlacementResult, loads: &ShardLoads, nodes: &Nodes) -> StrategyOutcome {
         let (placer, strategy) = (&placed.placer, loads.strategy);
         let mut owner = vec![0; placer.n_shards() as usize];
         for node in 0..nodes.n() {
             nodes.shards_of(node, placer.n_shards()).for_each(|shard| owner[shard as usize] = node as u16);
         }
-        let cell = |picked: &Picked| owner[placer.shard_of(strategy, picked.at, &picked.key) as usize];
-        StrategyOutcome { strategy, cells: placed.drawn.iter().map(cell).collect(), nodes: loads.on(nodes) }
+        let cell = |picked: &SampledKey| owner[placer.shard_of(strategy, picked.at, &picked.key) as usize];
+        StrategyOutcome { strategy, cells: placed.displayed.iter().map(cell).collect(), nodes: loads.per_node(nodes) }
     }
 }
 
 /// Returns the placement task: everything that the shards depend on, except imported keys.
-pub fn task(config: &PlacementConfig) -> PlacingTask {
+pub fn task(config: &PlacementConfig) -> PlacementTask {
     let (dataset, access, salting) = (config.dataset(), config.access(), config.salting());
-    PlacingTask { dataset, access, n_shards: config.n_shards, salting, n_drawn: CELLS }
+    PlacementTask { dataset, access, n_shards: config.n_shards, salting, n_displayed: CELLS }
 }
 
 /// Creates the job that places all keys.
-pub fn placing(config: &PlacementConfig) -> Work {
-    Work::new(task(config), key_import::of(config).map(|own| (own.keys.clone(), own.read.clone())))
+pub fn placement_job(config: &PlacementConfig) -> PlacementJob {
+    PlacementJob::new(task(config), key_import::lookup(config).map(|own| (own.keys.clone(), own.imported.clone())))
 }
 
 /// A row of the sizing table: a sharding policy and its results.
-pub struct Sizing {
+pub struct SizingRow {
     /// Whether the number of shards is fixed; otherwise shards split as they grow.
     pub is_fixed: bool,
     /// Whether the row is for the grown data.
     pub is_grown: bool,
-    pub sized: sizing::Sized,
+    pub sizes: sizing::ShardSizes,
 }
 
 /// Returns the sizing rows: the configured number of shards, ten times as many, and dynamic splitting, each now and
 /// after growth.
-pub fn sizings(config: &PlacementConfig) -> Vec<Sizing> {
-    let Sizes { gb, mb_s, overhead_mb } = config.sizes;
+pub fn sizing_rows(config: &PlacementConfig) -> Vec<SizingRow> {
+    let SizingInputs { gb, mb_s, overhead_mb } = config.sizes;
     let now = sizing::Sizing {
         bytes: u64::from(gb) * 1_000_000_000,
         n_nodes: config.n_nodes.into(),
@@ -208,11 +209,11 @@ pub fn sizings(config: &PlacementConfig) -> Vec<Sizing> {
     };
     let fixed = |is_grown, n_shards| {
         let data = if is_grown { now.grown() } else { now };
-        Sizing { is_fixed: true, is_grown, sized: data.fixed(n_shards) }
+        SizingRow { is_fixed: true, is_grown, sizes: data.fixed(n_shards) }
     };
     let split = |is_grown| {
         let data = if is_grown { now.grown() } else { now };
-        Sizing { is_fixed: false, is_grown, sized: data.dynamic(sizing::SPLIT_BYTES) }
+        SizingRow { is_fixed: false, is_grown, sizes: data.dynamic(sizing::SPLIT_BYTES) }
     };
     let n = config.n_shards;
     vec![fixed(false, n), fixed(true, n), fixed(false, 10 * n), fixed(true, 10 * n), split(false), split(true)]

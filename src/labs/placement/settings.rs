@@ -4,15 +4,16 @@ use faultline_model::decimal::Decimal;
 use faultline_model::placement::access::Access;
 use faultline_model::placement::dataset::{DataKind, Dataset};
 use faultline_model::placement::routing::{CLIENTS_MAX, MOVES_PER_MIN_MAX, OnWrongNode, REFRESH_S_MAX, Routing};
-use faultline_model::placement::salt::{Salting, Side};
+use faultline_model::placement::salt::{SaltPosition, Salting};
 use faultline_model::placement::strategy::{Nodes, Strategy};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Control, Count, FIELD, Seed, Setting, Text, Whole, keeps_trace, place, row,
+    ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
+    fingerprint_field, lens, row,
 };
-use crate::platform::query::shortened;
-use crate::platform::query_values::{Choices, parse_whole};
+use crate::platform::query::truncate;
+use crate::platform::query_values::{Choices, parse_integer};
 
 /// Maximum number of generated keys.
 const N_KEYS_MAX: u32 = 1_000_000;
@@ -38,15 +39,15 @@ const OVERHEAD_MB_MAX: u32 = 1_000;
 const WEIGHT_MAX: u32 = 100;
 
 pub const SOURCES: Choices<Source> = &[
-    ("posts", Source::Made(DataKind::Posts)),
-    ("users", Source::Made(DataKind::Users)),
-    ("names", Source::Made(DataKind::Names)),
-    ("sensors", Source::Made(DataKind::Sensors)),
+    ("posts", Source::Generated(DataKind::Posts)),
+    ("users", Source::Generated(DataKind::Users)),
+    ("names", Source::Generated(DataKind::Names)),
+    ("sensors", Source::Generated(DataKind::Sensors)),
     ("own", Source::Own),
 ];
 pub const ACCESSES: Choices<AccessKind> =
     &[("uniform", AccessKind::Uniform), ("zipf", AccessKind::Zipf), ("celebrity", AccessKind::Celebrity)];
-const SIDES: Choices<Side> = &[("behind", Side::Behind), ("front", Side::InFront)];
+const SIDES: Choices<SaltPosition> = &[("behind", SaltPosition::Behind), ("front", SaltPosition::InFront)];
 const STRATEGIES: Choices<Strategy> = &[
     ("range", Strategy::RangeFixed),
     ("adapted", Strategy::RangeAdapted),
@@ -55,7 +56,7 @@ const STRATEGIES: Choices<Strategy> = &[
     ("compound", Strategy::Compound),
 ];
 /// URL values for a node's response to a misrouted request.
-const WRONG: Choices<OnWrongNode> =
+const ON_WRONG_NODE: Choices<OnWrongNode> =
     &[("forward", OnWrongNode::Forward), ("redirect", OnWrongNode::Redirect), ("error", OnWrongNode::Error)];
 
 // Slider stops for ranges that are too large for steps of one.
@@ -73,7 +74,7 @@ const SALTS: Control = Control::Slider { min: SALTS_MIN as i32, max: SALTS_MAX a
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source {
     /// Generated from the seed.
-    Made(DataKind),
+    Generated(DataKind),
     /// Imported by the user.
     Own,
 }
@@ -91,9 +92,9 @@ pub enum AccessKind {
 pub struct PlacementConfig {
     pub source: Source,
     /// Text of the imported keys, if it is short enough for the URL.
-    pub own: String,
+    pub own_text: String,
     /// Fingerprint of imported keys that are not in the URL; otherwise empty.
-    pub own_name: String,
+    pub own_fingerprint: String,
     /// 1 to [`N_KEYS_MAX`].
     pub n_keys: u32,
     pub access: AccessKind,
@@ -112,10 +113,10 @@ pub struct PlacementConfig {
     /// Number of sub-keys per salted name.
     pub salts: u16,
     /// Position of the salt.
-    pub side: Side,
+    pub side: SaltPosition,
     /// The selected strategy.
-    pub shown: Strategy,
-    pub sizes: Sizes,
+    pub strategy: Strategy,
+    pub sizes: SizingInputs,
     /// Routing settings. Their nodes, shards and seed are overridden by the fields of this struct.
     pub routing: Routing,
     pub seed: u64,
@@ -125,7 +126,7 @@ pub struct PlacementConfig {
 
 /// Inputs of the shard sizing panel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Sizes {
+pub struct SizingInputs {
     /// Total data size, in GB.
     pub gb: u32,
     /// A node's spare transfer bandwidth, in MB per second.
@@ -137,9 +138,9 @@ pub struct Sizes {
 impl Default for PlacementConfig {
     fn default() -> Self {
         PlacementConfig {
-            source: Source::Made(DataKind::Posts),
-            own: String::new(),
-            own_name: String::new(),
+            source: Source::Generated(DataKind::Posts),
+            own_text: String::new(),
+            own_fingerprint: String::new(),
             n_keys: 20_000,
             access: AccessKind::Zipf,
             zipf: 90,
@@ -149,9 +150,9 @@ impl Default for PlacementConfig {
             n_shards: 48,
             n_hot: 0,
             salts: 10,
-            side: Side::Behind,
-            shown: Strategy::Hash,
-            sizes: Sizes { gb: 200, mb_s: 100, overhead_mb: 40 },
+            side: SaltPosition::Behind,
+            strategy: Strategy::Hash,
+            sizes: SizingInputs { gb: 200, mb_s: 100, overhead_mb: 40 },
             routing: Routing::DEFAULT,
             seed: 1,
             trace: None,
@@ -163,7 +164,7 @@ impl PlacementConfig {
     /// Returns the dataset to generate. Posts are the fallback for imported keys that are unavailable.
     pub fn dataset(&self) -> Dataset {
         let kind = match self.source {
-            Source::Made(kind) => kind,
+            Source::Generated(kind) => kind,
             Source::Own => DataKind::Posts,
         };
         Dataset { kind, n: self.n_keys, seed: self.seed }
@@ -191,12 +192,12 @@ impl PlacementConfig {
 
     /// Returns the placement job's cache key: the configuration with every setting that does not affect the shards
     /// reset.
-    pub fn placing(&self) -> PlacementConfig {
+    pub fn placement_key(&self) -> PlacementConfig {
         PlacementConfig {
             n_nodes: 1,
             weights: Vec::new(),
-            shown: Strategy::Hash,
-            sizes: Sizes { gb: 0, mb_s: 0, overhead_mb: 0 },
+            strategy: Strategy::Hash,
+            sizes: SizingInputs { gb: 0, mb_s: 0, overhead_mb: 0 },
             routing: Routing::DEFAULT,
             trace: None,
             ..self.clone()
@@ -207,77 +208,103 @@ impl PlacementConfig {
 impl Config for PlacementConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("data", strings::DATA, &Choice { place: place!(source), choices: SOURCES, name: strings::source }),
+        row("data", strings::DATA, &ChoiceSetting { lens: lens!(source), choices: SOURCES, name: strings::source }),
         row(
             "own",
             strings::OWN,
-            &Text { place: place!(own), parse: parse_own, show: String::clone, control: Control::Elsewhere },
+            &TextSetting {
+                lens: lens!(own_text),
+                parse: parse_own_text,
+                format: String::clone,
+                control: Control::Hidden,
+            },
         ),
         row(
             "keys",
             "",
-            &Text { place: place!(own_name), parse: parse_own_name, show: String::clone, control: Control::Elsewhere },
+            &TextSetting {
+                lens: lens!(own_fingerprint),
+                parse: parse_own_fingerprint,
+                format: String::clone,
+                control: Control::Hidden,
+            },
         ),
-        row("n", strings::N_KEYS, &Whole { place: place!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
-        row("access", strings::ACCESS, &Choice { place: place!(access), choices: ACCESSES, name: strings::access }),
+        row("n", strings::N_KEYS, &IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+        row(
+            "access",
+            strings::ACCESS,
+            &ChoiceSetting { lens: lens!(access), choices: ACCESSES, name: strings::access },
+        ),
         row(
             "zipf",
             strings::ZIPF,
-            &Text { place: place!(zipf), parse: parse_zipf, show: show_zipf, control: Control::Elsewhere },
+            &TextSetting { lens: lens!(zipf), parse: parse_zipf, format: show_zipf, control: Control::Hidden },
         ),
-        row("percent", strings::CELEBRITY, &Count { place: place!(percent), min: 0, max: |_| 100 }),
-        row("nodes", strings::NODES, &Count { place: place!(n_nodes), min: 1, max: |_| N_NODES_MAX }),
+        row("percent", strings::CELEBRITY, &SliderSetting { lens: lens!(percent), min: 0, max: |_| 100 }),
+        row("nodes", strings::NODES, &SliderSetting { lens: lens!(n_nodes), min: 1, max: |_| N_NODES_MAX }),
         row(
             "weights",
             strings::WEIGHTS,
-            &Text {
-                place: place!(weights),
+            &TextSetting {
+                lens: lens!(weights),
                 parse: parse_weights,
-                show: |weights| show_weights(weights),
-                control: FIELD,
+                format: |weights| show_weights(weights),
+                control: TEXT_FIELD,
             },
         )
         .hint(strings::WEIGHTS_HINT),
-        row("shards", strings::SHARDS, &Whole { place: place!(n_shards), min: 1, max: N_SHARDS_MAX, stops: SHARDS }),
-        row("hot", strings::N_HOT, &Count { place: place!(n_hot), min: 0, max: |_| N_HOT_MAX }),
+        row(
+            "shards",
+            strings::SHARDS,
+            &IntegerSetting { lens: lens!(n_shards), min: 1, max: N_SHARDS_MAX, stops: SHARDS },
+        ),
+        row("hot", strings::N_HOT, &SliderSetting { lens: lens!(n_hot), min: 0, max: |_| N_HOT_MAX }),
         row(
             "m",
             strings::SALTS,
-            &Text { place: place!(salts), parse: parse_salts, show: u16::to_string, control: SALTS },
+            &TextSetting { lens: lens!(salts), parse: parse_salts, format: u16::to_string, control: SALTS },
         ),
-        row("salt", strings::SIDE, &Choice { place: place!(side), choices: SIDES, name: strings::side }),
-        row("show", strings::STRATEGY, &Choice { place: place!(shown), choices: STRATEGIES, name: strings::strategy }),
-        row("gb", strings::GB, &Whole { place: place!(sizes.gb), min: 1, max: GB_MAX, stops: &[] }),
-        row("mbs", strings::MB_S, &Whole { place: place!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] }),
+        row("salt", strings::SIDE, &ChoiceSetting { lens: lens!(side), choices: SIDES, name: strings::side }),
+        row(
+            "show",
+            strings::STRATEGY,
+            &ChoiceSetting { lens: lens!(strategy), choices: STRATEGIES, name: strings::strategy },
+        ),
+        row("gb", strings::GB, &IntegerSetting { lens: lens!(sizes.gb), min: 1, max: GB_MAX, stops: &[] }),
+        row("mbs", strings::MB_S, &IntegerSetting { lens: lens!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] }),
         row(
             "overhead",
             strings::OVERHEAD,
-            &Whole { place: place!(sizes.overhead_mb), min: 0, max: OVERHEAD_MB_MAX, stops: &[] },
+            &IntegerSetting { lens: lens!(sizes.overhead_mb), min: 0, max: OVERHEAD_MB_MAX, stops: &[] },
         ),
-        row("seed", strings::SEED, &Seed { place: place!(seed) }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
         row(
             "rr",
             strings::routing::REFRESH,
-            &Whole { place: place!(routing.refresh_s), min: 0, max: REFRESH_S_MAX as u32, stops: REFRESHES_S },
+            &IntegerSetting { lens: lens!(routing.refresh_s), min: 0, max: REFRESH_S_MAX as u32, stops: REFRESHES_S },
         ),
         row(
             "rm",
             strings::routing::MOVES,
-            &Whole { place: place!(routing.moves_per_min), min: 0, max: MOVES_PER_MIN_MAX as u32, stops: MOVES },
+            &IntegerSetting { lens: lens!(routing.moves_per_min), min: 0, max: MOVES_PER_MIN_MAX as u32, stops: MOVES },
         ),
         row(
             "rc",
             strings::routing::CLIENTS,
-            &Whole { place: place!(routing.n_clients), min: 1, max: CLIENTS_MAX as u32, stops: CLIENTS },
+            &IntegerSetting { lens: lens!(routing.n_clients), min: 1, max: CLIENTS_MAX as u32, stops: CLIENTS },
         ),
         row(
             "rw",
             strings::routing::WRONG,
-            &Choice { place: place!(routing.on_wrong_node), choices: WRONG, name: strings::routing::on_wrong },
+            &ChoiceSetting {
+                lens: lens!(routing.on_wrong_node),
+                choices: ON_WRONG_NODE,
+                name: strings::routing::on_wrong,
+            },
         ),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 /// Formats a Zipf exponent as it appears in URLs and on the slider.
@@ -286,10 +313,10 @@ pub fn show_zipf(hundredths: &u16) -> String {
 }
 
 fn parse_zipf(text: &str) -> Result<u16, String> {
-    let wrong = || format!("expected an exponent from 0 to 2, such as 0.9, not `{}`", shortened(text));
-    let number: Decimal = text.trim().parse().map_err(|_| wrong())?;
+    let error = || format!("expected an exponent from 0 to 2, such as 0.9, not `{}`", truncate(text));
+    let number: Decimal = text.trim().parse().map_err(|_| error())?;
     let hundredths = u128::from(number.digits()) * 100 / number.unit();
-    u16::try_from(hundredths).ok().filter(|it| *it <= ZIPF_MAX).ok_or_else(wrong)
+    u16::try_from(hundredths).ok().filter(|it| *it <= ZIPF_MAX).ok_or_else(error)
 }
 
 /// Parses the weights of the first nodes, dropping trailing ones that equal 1.
@@ -307,8 +334,8 @@ fn parse_weights(text: &str) -> Result<Vec<u16>, String> {
 }
 
 fn parse_weight(text: &str) -> Result<u16, String> {
-    let weight = parse_whole(text, 1, WEIGHT_MAX).map_err(|_| {
-        format!("expected weights from 1 to {WEIGHT_MAX}, one per server, such as 1 1 2, not `{}`", shortened(text))
+    let weight = parse_integer(text, 1, WEIGHT_MAX).map_err(|_| {
+        format!("expected weights from 1 to {WEIGHT_MAX}, one per server, such as 1 1 2, not `{}`", truncate(text))
     })?;
     Ok(weight as u16)
 }
@@ -319,10 +346,10 @@ pub fn show_weights(weights: &[u16]) -> String {
 }
 
 fn parse_salts(text: &str) -> Result<u16, String> {
-    parse_whole(text, SALTS_MIN.into(), SALTS_MAX.into()).map(|n| n as u16)
+    parse_integer(text, SALTS_MIN.into(), SALTS_MAX.into()).map(|n| n as u16)
 }
 
-fn parse_own(text: &str) -> Result<String, String> {
+fn parse_own_text(text: &str) -> Result<String, String> {
     match text.len() {
         ..=OWN_BYTES_MAX => Ok(text.to_owned()),
         _ => Err(format!("a link carries keys of {OWN_BYTES_MAX} bytes at most, so open them as a file")),
@@ -330,10 +357,10 @@ fn parse_own(text: &str) -> Result<String, String> {
 }
 
 /// Parses the fingerprint of imported keys: seven lower-case letters and digits.
-fn parse_own_name(text: &str) -> Result<String, String> {
+fn parse_own_fingerprint(text: &str) -> Result<String, String> {
     let is_name = text.len() == 7 && text.bytes().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
-    let wrong = || format!("expected the fingerprint of a list of keys, such as k3x9h2a, not `{}`", shortened(text));
-    is_name.then(|| text.to_owned()).ok_or_else(wrong)
+    let error = || format!("expected the fingerprint of a list of keys, such as k3x9h2a, not `{}`", truncate(text));
+    is_name.then(|| text.to_owned()).ok_or_else(error)
 }
 
 #[cfg(test)]
@@ -345,7 +372,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<PlacementConfig>(
             "data=posts&n=10,000&access=celebrity&nodes=8&weights=1 2 1 1&show=hash&zipf=0.9",
             expect![[r#"
@@ -355,7 +382,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<PlacementConfig>(
             "data=cats&n=2M&access=x&zipf=3&percent=101&nodes=0&weights=1 0&shards=0&keys=A&color=red",
             expect![[r#"
@@ -374,21 +401,21 @@ mod tests {
     }
 
     #[test]
-    fn own_keys_travel_in_the_link_up_to_a_length() {
+    fn imported_keys_round_trip_in_the_url_up_to_a_limit() {
         let query = query::write(&[("data", "own".to_owned()), ("own", "key,reads\nann,3\n".to_owned())]);
-        let (config, notes) = PlacementConfig::from_query(&query);
-        assert_eq!((config.own.as_str(), config.to_query(), notes), ("key,reads\nann,3\n", query, vec![]));
+        let (config, warnings) = PlacementConfig::from_query(&query);
+        assert_eq!((config.own_text.as_str(), config.to_query(), warnings), ("key,reads\nann,3\n", query, vec![]));
         let long = query::write(&[("own", "x".repeat(OWN_BYTES_MAX + 1))]);
-        let (config, notes) = PlacementConfig::from_query(&long);
-        assert_eq!((config.own.as_str(), notes.len()), ("", 1));
+        let (config, warnings) = PlacementConfig::from_query(&long);
+        assert_eq!((config.own_text.as_str(), warnings.len()), ("", 1));
     }
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((data|own|keys|n|access|zipf|percent|nodes|weights|shards|hot|m|show|gb)=[a-z0-9%|>+. ,]{0,12}&?){0,6}"
         ) {
-            testing::survives_its_link::<PlacementConfig>(&query)?;
+            testing::assert_query_round_trip::<PlacementConfig>(&query)?;
         }
     }
 }

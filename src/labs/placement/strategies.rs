@@ -5,31 +5,31 @@ use yew::prelude::*;
 use super::lanes;
 use super::run::{Measure, StrategyOutcome};
 use super::strings;
-use super::tabs::PlacementVisit;
+use super::tabs::PlacementTabProps;
 use super::view::PlacementState;
 use super::view_model::Layout;
-use crate::lab_kit::layout::Frame;
-use crate::ui::widgets::{changing, hint};
+use crate::lab_kit::layout::LabLayout;
+use crate::ui::widgets::{dynamic_text, hint};
 
 /// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
-pub fn strategies(of: &PlacementVisit) -> Html {
-    let PlacementVisit { shown, frame: Frame { room, .. }, measure: (measure, _), .. } = of;
-    let (run, is_phone) = (&shown.run, room.is_narrow && !room.is_low);
-    let layout = match room.is_narrow {
+pub fn strategies(props: &PlacementTabProps) -> Html {
+    let PlacementTabProps { state, frame: LabLayout { viewport, .. }, measure: (measure, _), .. } = props;
+    let (run, is_phone) = (&state.run, viewport.is_narrow && !viewport.is_low);
+    let layout = match viewport.is_narrow {
         true if is_phone => Layout::NARROW,
         true => Layout::MIDDLE,
         false => Layout::WIDE,
     };
     let measures = if is_phone { vec![*measure] } else { Measure::ALL.to_vec() };
-    let row = |outcome: &StrategyOutcome| strategy(shown, outcome, &measures, &layout);
+    let row = |outcome: &StrategyOutcome| strategy_row(state, outcome, &measures, &layout);
     html! {
         <section aria-label={strings::STRATEGIES_LABEL}>
-            { measure_choice(of) }
-            { lanes::heads(run, &measures, &layout) }
+            { measure_choice(props) }
+            { lanes::headings(run, &measures, &layout) }
             <ul class="strategies">{ for run.outcomes.iter().map(row) }</ul>
             <p class="hottest">
-                <strong>{ strings::strategy(shown.config().shown) }</strong>{ ": " }
-                { changing(strings::hottest(run, &run.outcomes[shown.config().shown as usize])) }
+                <strong>{ strings::strategy(state.config().strategy) }</strong>{ ": " }
+                { dynamic_text(strings::hottest(run, &run.outcomes[state.config().strategy as usize])) }
             </p>
             <p class="ends" aria-hidden="true"><span>{ &run.ends.0 }</span><span>{ &run.ends.1 }</span></p>
             { hint(strings::STAGE_HINT) }
@@ -38,31 +38,31 @@ pub fn strategies(of: &PlacementVisit) -> Html {
 }
 
 /// Renders the buttons that select the measure for the main visualisation, and on a phone also for the lanes.
-fn measure_choice(PlacementVisit { measure: (now, setter), .. }: &PlacementVisit) -> Html {
-    let one = |which: Measure| {
+fn measure_choice(PlacementTabProps { measure: (selected, setter), .. }: &PlacementTabProps) -> Html {
+    let button = |which: Measure| {
         let setter = setter.clone();
         let onclick = Callback::from(move |_| setter.set(Some(which)));
         html! {
-            <button key={strings::measure(which)} type="button" {onclick} aria-pressed={(which == *now).to_string()}>
+            <button key={strings::measure(which)} type="button" {onclick} aria-pressed={(which == *selected).to_string()}>
                 { strings::measure(which) }
             </button>
         }
     };
-    html! { <div class="measures" role="group" aria-label={strings::MEASURES}>{ for Measure::ALL.map(one) }</div> }
+    html! { <div class="measures" role="group" aria-label={strings::MEASURES}>{ for Measure::ALL.map(button) }</div> }
 }
 
-fn strategy(shown: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
+fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
     let strategy = outcome.strategy;
-    let is_chosen = shown.config().shown == strategy;
-    let session = shown.session.clone();
-    let onclick = Callback::from(move |_| session.note(move |config| config.shown = strategy));
+    let is_chosen = state.config().strategy == strategy;
+    let session = state.session.clone();
+    let onclick = Callback::from(move |_| session.update_view_state(move |config| config.strategy = strategy));
     html! {
         <li key={strings::strategy(strategy)} class={classes!("strategy", is_chosen.then_some("chosen"))}>
             <p class="name">
                 <button type="button" {onclick} aria-pressed={is_chosen.to_string()}>{ strings::strategy(strategy) }</button>
                 <span class="gist">{ strings::gist(strategy) }</span>
             </p>
-            { lanes::lanes(&shown.run, outcome, measures, layout) }
+            { lanes::lanes(&state.run, outcome, measures, layout) }
         </li>
     }
 }

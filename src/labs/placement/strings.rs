@@ -3,17 +3,17 @@
 use faultline_model::ids::Endpoint;
 use faultline_model::placement::dataset::DataKind;
 use faultline_model::placement::key_import::ImportedKeys;
-use faultline_model::placement::ring::letters;
-use faultline_model::placement::salt::Side;
+use faultline_model::placement::ring::node_label;
+use faultline_model::placement::salt::SaltPosition;
 use faultline_model::placement::strategy::Strategy;
 use faultline_model::tick::Tick;
 
-use super::routing::Routed;
-use super::run::{Asked, Measure, N_NEXT, PlacementRun, Sizing, StrategyOutcome, sizings};
+use super::routing::RoutingRun;
+use super::run::{Measure, N_NEXT, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, show_weights, show_zipf};
 use super::view_model::busiest as busiest_of;
-use crate::ui::format::grouped;
-use crate::viz::strings::called;
+use crate::ui::format::format_thousands;
+use crate::viz::strings::display_name;
 
 pub const STAGE: &str = "What each server has to do";
 pub const STRATEGIES: &str = "Five strategies";
@@ -119,16 +119,16 @@ pub fn measures(all: &[Measure]) -> String {
 }
 
 /// Summarises a measure's distribution: amplified on all servers, skewed towards one, or about even.
-pub fn share_said(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure, hot: Option<usize>) -> String {
+pub fn load_summary(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure, hot: Option<usize>) -> String {
     let factor = |thousandths: u32| {
         let tenths = (thousandths + 50) / 100;
         if tenths.is_multiple_of(10) { (tenths / 10).to_string() } else { format!("{}.{}", tenths / 10, tenths % 10) }
     };
-    let work = run.work(outcome, measure);
-    let (node, most) = most(run, outcome, measure);
+    let work = run.amplification(outcome, measure);
+    let (node, most) = busiest_node(run, outcome, measure);
     match hot {
         _ if work > 1_050 => format!("{} times the work for the servers", factor(work)),
-        Some(_) => format!("{} has {} times its fair share", letters(node as u16), factor(most)),
+        Some(_) => format!("{} has {} times its fair share", node_label(node as u16), factor(most)),
         None if most > 1_100 => format!("at most {} times a fair share", factor(most)),
         None => "about the same on every server".to_owned(),
     }
@@ -137,15 +137,15 @@ pub fn share_said(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measur
 /// Returns the label of a key source.
 pub fn source(source: Source) -> &'static str {
     match source {
-        Source::Made(DataKind::Posts) => "posts: user and time",
-        Source::Made(DataKind::Users) => "user ids, in order of sign-up",
-        Source::Made(DataKind::Names) => "names, some letters more common",
-        Source::Made(DataKind::Sensors) => "sensor readings by time",
+        Source::Generated(DataKind::Posts) => "posts: user and time",
+        Source::Generated(DataKind::Users) => "user ids, in order of sign-up",
+        Source::Generated(DataKind::Names) => "names, some letters more common",
+        Source::Generated(DataKind::Sensors) => "sensor readings by time",
         Source::Own => "your own",
     }
 }
 
-fn things(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
+fn key_noun(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
     match run.placed.kind {
         Some(DataKind::Posts) if config.source == Source::Own => "posts, because the link’s own keys are missing",
         Some(DataKind::Posts) => "posts",
@@ -166,10 +166,10 @@ pub fn access(access: AccessKind) -> &'static str {
 }
 
 /// Formats a count with its noun: `1 node`, `2 nodes`.
-pub fn counted(n: u64, noun: &str) -> String {
+pub fn pluralise(n: u64, noun: &str) -> String {
     match n {
         1 => format!("1 {noun}"),
-        n => format!("{} {noun}s", grouped(n)),
+        n => format!("{} {noun}s", format_thousands(n)),
     }
 }
 
@@ -186,16 +186,16 @@ pub const FAIR_SHARE_LINES: [&str; 2] = ["A fair", "share"];
 pub const FOR_CLEO: &str = "for Cleo";
 
 /// Returns the legend entry for one of `n` circles.
-pub fn one_of(n: u32, of: Measure) -> String {
-    match of {
+pub fn circle_legend(n: u32, which: Measure) -> String {
+    match which {
         Measure::Data => format!("1/{n} of the data"),
-        _ => format!("1 of {n} {}", measure(of).to_lowercase()),
+        _ => format!("1 of {n} {}", measure(which).to_lowercase()),
     }
 }
 
 /// Returns Ana's speech bubble at an overloaded server.
-pub fn too_much(server: &str, of: Measure, is_hers: bool) -> [String; 2] {
-    match (of, is_hers) {
+pub fn overloaded_bubble(server: &str, which: Measure, is_due_to_celebrity: bool) -> [String; 2] {
+    match (which, is_due_to_celebrity) {
         (Measure::Data, _) => [format!("{server} has the most,"), "and is full first".to_owned()],
         (_, true) => ["I only wait", "because of her"].map(str::to_owned),
         (_, false) => [format!("{server} is too busy,"), "and I wait".to_owned()],
@@ -203,12 +203,12 @@ pub fn too_much(server: &str, of: Measure, is_hers: bool) -> [String; 2] {
 }
 
 /// Returns Ana's speech bubble for reading a name that is salted into `n` sub-keys.
-pub fn fetches(n: u16) -> [String; 2] {
+pub fn salted_read_bubble(n: u16) -> [String; 2] {
     ["For one read, I must".to_owned(), format!("fetch all {n} parts")]
 }
 
 /// Returns Ana's speech bubble for a next-n scan that queries `n_servers`.
-pub fn asks_for_next(n_servers: usize) -> [String; 2] {
+pub fn scan_bubble(n_servers: usize) -> [String; 2] {
     let rest = format!("for {N_NEXT} in a row");
     match n_servers {
         0 | 1 => ["I ask one server".to_owned(), rest],
@@ -217,10 +217,11 @@ pub fn asks_for_next(n_servers: usize) -> [String; 2] {
 }
 
 /// Returns the main visualisation's accessible description, from each server's load in thousandths of its fair share.
-pub fn crowd(of: Measure, thousandths: &[u32]) -> String {
-    let one = |(node, share): (usize, &u32)| format!("{} {}", called(Endpoint::Replica(node as u8)), times(*share));
+pub fn load_description(which: Measure, thousandths: &[u32]) -> String {
+    let one =
+        |(node, share): (usize, &u32)| format!("{} {}", display_name(Endpoint::Replica(node as u8)), times(*share));
     let all: Vec<String> = thousandths.iter().enumerate().map(one).collect();
-    format!("{} compared with a fair share: {}.", measure(of), all.join(", "))
+    format!("{} compared with a fair share: {}.", measure(which), all.join(", "))
 }
 
 /// Formats `part / whole` as a percentage with one decimal.
@@ -231,33 +232,33 @@ pub fn percent(part: u64, whole: u64) -> String {
 
 /// Returns the heading of the key marks.
 pub fn keys_in_order(run: &PlacementRun) -> String {
-    let (n_drawn, n) = (run.placed.drawn.len(), run.placed.n_keys);
+    let (n_drawn, n) = (run.placed.displayed.len(), run.placed.n_keys);
     match n_drawn == n {
-        true => format!("{} keys in order", grouped(n as u64)),
-        false => format!("{n_drawn} of {} keys, in order", grouped(n as u64)),
+        true => format!("{} keys in order", format_thousands(n as u64)),
+        false => format!("{n_drawn} of {} keys, in order", format_thousands(n as u64)),
     }
 }
 
 /// Returns the busiest node relative to its fair share, and its load in thousandths of that share.
-pub fn most(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> (usize, u32) {
+pub fn busiest_node(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> (usize, u32) {
     let shares = run.shares(outcome, measure);
     let node = busiest_of(&shares, &run.fair);
     (node, run.times_fair(shares[node], node))
 }
 
 /// Returns whether all nodes have the same multiple of their fair share.
-fn is_alike(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> bool {
+fn is_balanced(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> bool {
     let shares = run.shares(outcome, measure);
     let times = |node: usize| run.times_fair(shares[node], node);
     shares.len() > 1 && (1..shares.len()).all(|node| times(node) == times(0))
 }
 
 /// Returns the label above a column of bars.
-pub fn busiest(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
-    let (node, share) = most(run, outcome, measure);
-    match is_alike(run, outcome, measure) {
+pub fn busiest_label(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
+    let (node, share) = busiest_node(run, outcome, measure);
+    match is_balanced(run, outcome, measure) {
         true => format!("{} on all", times(share)),
-        false => format!("{} on {}", times(share), letters(node as u16)),
+        false => format!("{} on {}", times(share), node_label(node as u16)),
     }
 }
 
@@ -265,7 +266,7 @@ pub fn busiest(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) 
 pub fn outcome_sentence(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let part = |which: Measure| {
         let measure_name = measure(which).to_lowercase();
-        format!("{measure_name} {}", busiest(run, outcome, which).replacen("×", "× the fair share", 1))
+        format!("{measure_name} {}", busiest_label(run, outcome, which).replacen("×", "× the fair share", 1))
     };
     let parts: Vec<String> = Measure::ALL.map(part).into();
     format!("{}: {}", strategy(outcome.strategy), parts.join("; "))
@@ -285,7 +286,7 @@ pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let n_requests = u64::from(picked.reads) + u64::from(picked.writes);
     match n_requests * 100 >= all * HOT_PERCENT {
         true => {
-            let key = super::key_import::shown(&picked.key);
+            let key = super::key_import::display_key(&picked.key);
             format!("{shard}. The key {key} alone gets {}.", percent(n_requests, all))
         }
         false => format!("{shard}. No single key stands out."),
@@ -299,10 +300,11 @@ pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let fullest = (1..shards.len()).fold(0, fuller);
     let n_empty = shards.iter().filter(|shard| shard.keys == 0).count();
     let (share, mean) = (percent(shards[fullest].bytes, run.total(Measure::Data)), percent(1, shards.len() as u64));
-    let empty = if n_empty == 0 { String::new() } else { format!(" Empty shards: {}.", grouped(n_empty as u64)) };
+    let empty =
+        if n_empty == 0 { String::new() } else { format!(" Empty shards: {}.", format_thousands(n_empty as u64)) };
     format!(
         "The fullest of {} is number {fullest}, with {share} of the data. An even share is {mean}.{empty}",
-        counted(shards.len() as u64, "shard")
+        pluralise(shards.len() as u64, "shard")
     )
 }
 
@@ -310,8 +312,8 @@ pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
 pub fn node(run: &PlacementRun, at: usize) -> String {
     let weights = run.nodes.weights();
     match weights.iter().all(|weight| *weight == weights[0]) {
-        true => letters(at as u16),
-        false => format!("{}, weight {}", letters(at as u16), weights[at]),
+        true => node_label(at as u16),
+        false => format!("{}, weight {}", node_label(at as u16), weights[at]),
     }
 }
 
@@ -320,82 +322,82 @@ pub fn node_cells(run: &PlacementRun, outcome: &StrategyOutcome, at: usize) -> V
     let load = &outcome.nodes[at];
     let cell = |measure: Measure| {
         let share = run.shares(outcome, measure)[at];
-        format!("{} ({})", percent(measure.of(load), run.total(measure)), times(run.times_fair(share, at)))
+        format!("{} ({})", percent(measure.value(load), run.total(measure)), times(run.times_fair(share, at)))
     };
-    let mut cells = vec![grouped(run.n_shards_of(at).into()), grouped(load.own.keys)];
+    let mut cells = vec![format_thousands(run.n_shards_of(at).into()), format_thousands(load.own.keys)];
     cells.extend(Measure::ALL.map(cell));
     cells
 }
 
 /// Returns the number of nodes queried and the label, for each kind of request.
-pub fn asks(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<(String, &'static str)> {
-    let line = |asked: Asked| (run.n_asked(outcome, asked).to_string(), asked_short(run, asked));
-    Asked::ALL.map(line).into()
+pub fn fan_out_labels(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<(String, &'static str)> {
+    let line = |kind: QueryKind| (run.n_nodes_queried(outcome, kind).to_string(), request_short(run, kind));
+    QueryKind::ALL.map(line).into()
 }
 
 /// Returns the short label of a kind of request.
-fn asked_short(run: &PlacementRun, asked: Asked) -> &'static str {
-    match (asked, run.placed.kind) {
-        (Asked::Point, _) => "a key",
-        (Asked::Next, _) => "the next 100",
-        (Asked::Group, Some(DataKind::Posts)) => "a user’s week",
-        (Asked::Group, Some(DataKind::Sensors)) => "an hour",
-        (Asked::Group, Some(DataKind::Users)) => "1,000 ids",
-        (Asked::Group, Some(DataKind::Names)) => "two letters",
-        (Asked::Group, None) => "one prefix",
+fn request_short(run: &PlacementRun, kind: QueryKind) -> &'static str {
+    match (kind, run.placed.kind) {
+        (QueryKind::Point, _) => "a key",
+        (QueryKind::Next, _) => "the next 100",
+        (QueryKind::Group, Some(DataKind::Posts)) => "a user’s week",
+        (QueryKind::Group, Some(DataKind::Sensors)) => "an hour",
+        (QueryKind::Group, Some(DataKind::Users)) => "1,000 ids",
+        (QueryKind::Group, Some(DataKind::Names)) => "two letters",
+        (QueryKind::Group, None) => "one prefix",
     }
 }
 
 /// Returns the label of a kind of request, for column headings and sentences.
-pub fn asked(run: &PlacementRun, asked: Asked) -> &'static str {
-    match (asked, run.placed.kind) {
-        (Asked::Point, _) => "One key",
-        (Asked::Next, _) => "The next 100 keys",
-        (Asked::Group, Some(DataKind::Posts)) => "All posts of a user in a week",
-        (Asked::Group, Some(DataKind::Sensors)) => "All readings of an hour",
-        (Asked::Group, Some(DataKind::Users)) => "The ids of a thousand sign-ups in a row",
-        (Asked::Group, Some(DataKind::Names)) => "All names with the same first two letters",
-        (Asked::Group, None) => "All keys with the same prefix",
+pub fn request_name(run: &PlacementRun, request_name: QueryKind) -> &'static str {
+    match (request_name, run.placed.kind) {
+        (QueryKind::Point, _) => "One key",
+        (QueryKind::Next, _) => "The next 100 keys",
+        (QueryKind::Group, Some(DataKind::Posts)) => "All posts of a user in a week",
+        (QueryKind::Group, Some(DataKind::Sensors)) => "All readings of an hour",
+        (QueryKind::Group, Some(DataKind::Users)) => "The ids of a thousand sign-ups in a row",
+        (QueryKind::Group, Some(DataKind::Names)) => "All names with the same first two letters",
+        (QueryKind::Group, None) => "All keys with the same prefix",
     }
 }
 
 /// Returns a fan-out cell: the nodes queried, and then the shards and keys read.
-pub fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> (String, String) {
-    let touched = run.touched(outcome, asked);
-    let shards = counted(u64::from(touched.asked.end - touched.asked.start), "shard");
-    let nodes = counted(run.n_asked(outcome, asked) as u64, "server");
-    (nodes, format!("{shards}, {} read", counted(touched.n_read(), "key")))
+pub fn fan_out_cell(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) -> (String, String) {
+    let fan_out = run.fan_out(outcome, kind);
+    let shards = pluralise(u64::from(fan_out.asked.end - fan_out.asked.start), "shard");
+    let nodes = pluralise(run.n_nodes_queried(outcome, kind) as u64, "server");
+    (nodes, format!("{shards}, {} read", pluralise(fan_out.n_read(), "key")))
 }
 
 /// Describes the three example requests.
-pub fn touch_sentence(run: &PlacementRun) -> String {
-    let found = run.touched(&run.outcomes[0], Asked::Group).n_returned;
-    let request = asked(run, Asked::Group).to_lowercase();
-    let middle = super::key_import::shown(run.placed.middle());
+pub fn fan_out_sentence(run: &PlacementRun) -> String {
+    let found = run.fan_out(&run.outcomes[0], QueryKind::Group).n_returned;
+    let request = request_name(run, QueryKind::Group).to_lowercase();
+    let middle = super::key_import::display_key(run.placed.middle());
     format!(
         "The table compares three requests: the key {middle}, the next hundred keys from there, and {request} ({}).",
-        counted(found.into(), "key")
+        pluralise(found.into(), "key")
     )
 }
 
 /// Returns the report's line for a request's fan-out under a strategy.
-fn touched_line(run: &PlacementRun, outcome: &StrategyOutcome, which: Asked) -> String {
-    let touched = run.touched(outcome, which);
+fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, which: QueryKind) -> String {
+    let fan_out = run.fan_out(outcome, which);
     format!(
         "{} – {}: asks {} ({}), reads {}, gives {}",
-        asked(run, which),
+        request_name(run, which),
         strategy(outcome.strategy),
-        counted(run.n_asked(outcome, which) as u64, "server"),
-        counted(u64::from(touched.asked.end - touched.asked.start), "shard"),
-        counted(touched.n_read(), "key"),
-        grouped(touched.n_returned.into())
+        pluralise(run.n_nodes_queried(outcome, which) as u64, "server"),
+        pluralise(u64::from(fan_out.asked.end - fan_out.asked.start), "shard"),
+        pluralise(fan_out.n_read(), "key"),
+        format_thousands(fan_out.n_returned.into())
     )
 }
 
 /// Describes the shards and nodes, with the weights if they differ.
-fn on_nodes(run: &PlacementRun) -> String {
+fn cluster_line(run: &PlacementRun) -> String {
     let (n_shards, weights) = (run.placed.placer.n_shards(), run.nodes.weights());
-    let mut text = format!("{} on {}", counted(n_shards.into(), "shard"), counted(weights.len() as u64, "server"));
+    let mut text = format!("{} on {}", pluralise(n_shards.into(), "shard"), pluralise(weights.len() as u64, "server"));
     if weights.iter().any(|weight| *weight != weights[0]) {
         text.push_str(&format!(", weights {}", show_weights(weights)));
     }
@@ -411,18 +413,18 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
         AccessKind::Celebrity => format!("one celebrity has {} % of them", config.percent),
     };
     let mut lines = vec![
-        format!("Keys: {} {}, seed {}", grouped(n), things(run, config), config.seed),
+        format!("Keys: {} {}, seed {}", format_thousands(n), key_noun(run, config), config.seed),
         format!("Requests: {spread}"),
-        on_nodes(run),
+        cluster_line(run),
     ];
-    lines.extend(super::key_import::of(config).map(|own| own_rows(&own.read)));
+    lines.extend(super::key_import::lookup(config).map(|own| own_rows(&own.imported)));
     lines.extend(run.outcomes.iter().map(|outcome| outcome_sentence(run, outcome)));
     lines.extend(salt_line(run, config));
-    lines.extend(sizings(config).into_iter().map(|sizing| sizing_line(&sizing)));
-    for asked in Asked::ALL {
-        lines.extend(run.outcomes.iter().map(|outcome| touched_line(run, outcome, asked)));
+    lines.extend(sizing_rows(config).into_iter().map(|sizing| sizing_line(&sizing)));
+    for kind in QueryKind::ALL {
+        lines.extend(run.outcomes.iter().map(|outcome| fan_out_line(run, outcome, kind)));
     }
-    lines.extend(Routed::all(config).iter().map(routing::line));
+    lines.extend(RoutingRun::all(config).iter().map(routing::line));
     // Non-breaking spaces are for the page; documents and text search need plain ones.
     lines.join("\n").replace('\u{a0}', " ")
 }
@@ -436,7 +438,8 @@ pub fn own_elsewhere(name: &str) -> String {
 
 /// Describes the salted names and their cost to clients; `None` if nothing is salted.
 pub fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
-    let names: Vec<String> = run.placed.hot.iter().take(3).map(|hot| super::key_import::shown(&hot.name)).collect();
+    let names: Vec<String> =
+        run.placed.hot.iter().take(3).map(|hot| super::key_import::display_key(&hot.name)).collect();
     let n = run.placed.hot.len();
     (n > 0).then(|| {
         let more = if n > names.len() { format!(" and {} more", n - names.len()) } else { String::new() };
@@ -445,14 +448,14 @@ pub fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String>
             names.join(", "),
             config.salts,
             config.salts,
-            counted(n as u64, "name")
+            pluralise(n as u64, "name")
         ) + &salted_reads(run)
     })
 }
 
 /// Describes the read amplification from salting. It uses the hash strategy, but any except random placement would do.
 fn salted_reads(run: &PlacementRun) -> String {
-    let work = times(run.work(run.outcome(Strategy::Hash), Measure::Reads));
+    let work = times(run.amplification(run.outcome(Strategy::Hash), Measure::Reads));
     format!(". The servers answer {work} the reads that people send. A fair share is counted from what people send")
 }
 
@@ -478,10 +481,10 @@ pub fn merits(strategy: Strategy) -> &'static str {
 }
 
 /// Returns the label of a salt position.
-pub fn side(side: Side) -> &'static str {
+pub fn side(side: SaltPosition) -> &'static str {
     match side {
-        Side::Behind => "as a suffix: name#07",
-        Side::InFront => "as a prefix: 07#name",
+        SaltPosition::Behind => "as a suffix: name#07",
+        SaltPosition::InFront => "as a prefix: 07#name",
     }
 }
 
@@ -492,7 +495,7 @@ pub fn before_and_after(
     after: &StrategyOutcome,
     measure: Measure,
 ) -> String {
-    let [before, after] = [before, after].map(|outcome| times(most(run, outcome, measure).1));
+    let [before, after] = [before, after].map(|outcome| times(busiest_node(run, outcome, measure).1));
     format!("{before} → {after}")
 }
 
@@ -522,7 +525,7 @@ pub fn goal_sub_keys(max: &str, n: u32) -> String {
 }
 
 /// Describes the challenge goal for the maximum load, with the selected strategy's current value.
-pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
+pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> String {
     let measure_name = measure(which).to_lowercase();
     format!(
         "With the chosen strategy, no server has more than {} its fair share of the {measure_name} (now {})",
@@ -532,19 +535,20 @@ pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
 }
 
 /// Describes the challenge goal for fan-out, with the selected strategy's current value.
-pub fn goal_asked(run: &PlacementRun, which: Asked, limit: u32, now: u32) -> String {
-    let (request, nodes) = (asked(run, which).to_lowercase(), counted(limit.into(), "server"));
+pub fn goal_fan_out(run: &PlacementRun, which: QueryKind, limit: u32, now: u32) -> String {
+    let (request, nodes) = (request_name(run, which).to_lowercase(), pluralise(limit.into(), "server"));
     format!("With the chosen strategy, {request} come from at most {nodes} (now {now})")
 }
 
 /// Summarises an import: its rows, errors and duplicates.
-pub fn own_rows(read: &ImportedKeys) -> String {
-    let bad: Vec<String> = read.bad.iter().take(3).map(|bad| format!("; line {}: {}", bad.line, bad.fault)).collect();
+pub fn own_rows(imported: &ImportedKeys) -> String {
+    let bad: Vec<String> =
+        imported.bad.iter().take(3).map(|bad| format!("; line {}: {}", bad.line, bad.fault)).collect();
     format!(
         "Rows: {}, of which {} could not be used and {} had a key that came before{}",
-        grouped(read.n_rows.into()),
-        grouped(read.n_bad.into()),
-        grouped(read.n_duplicates.into()),
+        format_thousands(imported.n_rows.into()),
+        format_thousands(imported.n_bad.into()),
+        format_thousands(imported.n_duplicates.into()),
         bad.concat()
     )
 }
@@ -559,40 +563,40 @@ pub fn size(bytes: u64) -> String {
     };
     let hundredths = u128::from(bytes) * 100 / unit;
     match hundredths {
-        10_000.. => format!("{}\u{a0}{name}", grouped((hundredths / 100) as u64)),
+        10_000.. => format!("{}\u{a0}{name}", format_thousands((hundredths / 100) as u64)),
         _ => format!("{}.{:02}\u{a0}{name}", hundredths / 100, hundredths % 100),
     }
 }
 
 /// Formats a duration, rounding up to whole seconds from ten seconds on.
-fn span(time: Tick) -> String {
+fn duration(time: Tick) -> String {
     let second = Tick::SECOND.0;
     let rounded = if time.0 >= 10 * second { time.0.div_ceil(second) * second } else { time.0 };
     Tick(rounded).to_string()
 }
 
 /// Returns the label of a sizing row: its policy and data size.
-pub fn sizing_name(sizing: &Sizing) -> String {
+pub fn sizing_name(sizing: &SizingRow) -> String {
     let when = if sizing.is_grown { "× 100" } else { "now" };
     match sizing.is_fixed {
-        true => format!("{}, fixed; {when}", sizing.sized.n_shards),
+        true => format!("{}, fixed; {when}", sizing.sizes.n_shards),
         false => format!("split at 10 GB; {when}"),
     }
 }
 
 /// Returns the cells of a sizing row.
-pub fn sizing_cells(sizing: &Sizing) -> Vec<String> {
-    let sized = &sizing.sized;
+pub fn sizing_cells(sizing: &SizingRow) -> Vec<String> {
+    let sizes = &sizing.sizes;
     vec![
-        grouped(sized.n_shards),
-        size(sized.shard_bytes),
-        span(sized.move_time),
-        span(sized.recovery_time),
-        size(sized.node_memory),
+        format_thousands(sizes.n_shards),
+        size(sizes.shard_bytes),
+        duration(sizes.move_time),
+        duration(sizes.recovery_time),
+        size(sizes.node_memory),
     ]
 }
 
-fn sizing_line(sizing: &Sizing) -> String {
+fn sizing_line(sizing: &SizingRow) -> String {
     let cells = sizing_cells(sizing);
     format!(
         "Shards, {}: {} of {}, one moves in {}, a lost server is replaced in {}, {} of memory on a server",
@@ -609,8 +613,8 @@ fn sizing_line(sizing: &Sizing) -> String {
 pub mod routing {
     use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
 
-    use super::super::routing::Routed;
-    use crate::ui::format::{fixed, grouped};
+    use super::super::routing::RoutingRun;
+    use crate::ui::format::{fixed, format_thousands};
 
     pub const TITLE: &str = "Who knows where a shard is?";
     pub const INTRO: &str = "Requests need a table that says which server owns each shard. This table can be on every server, on two routers in front of them, or on every client. In this run of five minutes, shards move for two minutes. The tables are updated only every few seconds, so some requests reach a former owner. It knows the new owner. The servers, shards and seed are the ones above, and there are a hundred requests a second.";
@@ -656,53 +660,53 @@ pub mod routing {
         format!("{}\u{a0}%", fixed(f64::from(milli_percent) / 1_000.0, 1))
     }
 
-    fn stale(routed: &Routed) -> Option<String> {
-        routed.stale().map(|share| format!("{}\u{a0}%", fixed(share * 100.0, 1)))
+    fn stale(run: &RoutingRun) -> Option<String> {
+        run.predicted_stale_share().map(|share| format!("{}\u{a0}%", fixed(share * 100.0, 1)))
     }
 
     /// Returns a table row's cells for the columns of [`HEAD`].
-    pub fn cells(routed: &Routed) -> Vec<String> {
-        let (calm, moving) = (routed.calm(), routed.moving());
+    pub fn cells(run: &RoutingRun) -> Vec<String> {
+        let (before, moving) = (run.before_moves(), run.during_moves());
         vec![
-            hops(calm.hops_milli()),
-            fixed(routed.calm_hops(), 2),
+            hops(before.hops_milli()),
+            fixed(run.predicted_hops(), 2),
             hops(moving.hops_milli()),
             percent(moving.wrong_milli_percent()),
-            stale(routed).unwrap_or_else(|| "–".to_owned()),
-            grouped(routed.outcome.total.n_failed.into()),
-            format!("{}, {}", routed.settings.n_tables(), grouped(routed.outcome.n_table_reads.into())),
+            stale(run).unwrap_or_else(|| "–".to_owned()),
+            format_thousands(run.outcome.total.n_failed.into()),
+            format!("{}, {}", run.settings.n_tables(), format_thousands(run.outcome.n_table_reads.into())),
         ]
     }
 
     /// Compares the three routing approaches in a sentence.
-    pub fn description(all: &[Routed; 3]) -> String {
+    pub fn description(all: &[RoutingRun; 3]) -> String {
         let [any, tier, client] = all;
         format!(
             "{} shards move. Meanwhile, some requests reach a former owner first: {} if the clients have the table, {} with a routing tier, and {} if clients ask any server.",
-            grouped(client.outcome.n_moves.into()),
-            percent(client.moving().wrong_milli_percent()),
-            percent(tier.moving().wrong_milli_percent()),
-            percent(any.moving().wrong_milli_percent())
+            format_thousands(client.outcome.n_moves.into()),
+            percent(client.during_moves().wrong_milli_percent()),
+            percent(tier.during_moves().wrong_milli_percent()),
+            percent(any.during_moves().wrong_milli_percent())
         )
     }
 
     /// Returns the report's line for one routing approach.
-    pub fn line(routed: &Routed) -> String {
-        let (calm, moving) = (routed.calm(), routed.moving());
-        let closed = stale(routed).map(|stale| format!(" (formula {stale})")).unwrap_or_default();
-        let total = routed.outcome.total;
+    pub fn line(run: &RoutingRun) -> String {
+        let (before, moving) = (run.before_moves(), run.during_moves());
+        let predicted = stale(run).map(|stale| format!(" (formula {stale})")).unwrap_or_default();
+        let total = run.outcome.total;
         format!(
             "Routing, {}: {} hops at rest in the first {MOVES_FROM_S} s (formula {}), {} while shards move; {} wrong \
-             at first then{closed}; {} of {} requests failed; {} tables, read or told {} times",
-            route(routed.route).to_lowercase(),
-            hops(calm.hops_milli()),
-            fixed(routed.calm_hops(), 2),
+             at first then{predicted}; {} of {} requests failed; {} tables, read or told {} times",
+            route(run.route).to_lowercase(),
+            hops(before.hops_milli()),
+            fixed(run.predicted_hops(), 2),
             hops(moving.hops_milli()),
             percent(moving.wrong_milli_percent()),
-            grouped(total.n_failed.into()),
-            grouped(total.n_requests.into()),
-            routed.settings.n_tables(),
-            grouped(routed.outcome.n_table_reads.into())
+            format_thousands(total.n_failed.into()),
+            format_thousands(total.n_requests.into()),
+            run.settings.n_tables(),
+            format_thousands(run.outcome.n_table_reads.into())
         )
     }
 }

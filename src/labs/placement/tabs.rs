@@ -4,66 +4,68 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::controls::more;
-use super::key_import::own_keys;
-use super::panels::{details, hot_keys, sizing, touches};
+use super::key_import::import_panel;
+use super::panels::{details, fan_out, hot_keys, sizing};
 use super::routing::routes;
-use super::run::{Measure, Placed, task};
+use super::run::{Measure, PlacementResult, task};
 use super::settings::Source;
 use super::strategies::strategies;
 use super::strings;
 use super::view::PlacementState;
 use crate::lab_kit::challenges::challenges;
-use crate::lab_kit::layout::Frame;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, challenges_drawer, drawer, moving_drawer};
-use crate::platform::jobs::Offer;
-use crate::ui::widgets::once_running;
+use crate::lab_kit::tabs::{TabSet, challenges_tab, dynamic_tab, tab};
+use crate::platform::jobs::Offload;
+use crate::ui::widgets::client_only;
 
 /// Input of the lab's tabs.
 #[derive(Clone)]
-pub struct PlacementVisit {
-    pub shown: PlacementState,
+pub struct PlacementTabProps {
+    pub state: PlacementState,
     /// The measure shown in the visualisation, and its setter.
     pub measure: (Measure, UseStateSetter<Option<Measure>>),
-    pub frame: Frame,
+    pub frame: LabLayout,
     /// Handle for running the placement job in Web Workers. It is used here, to keep the worker code out of the lab's
     /// first chunk.
-    pub offer: Offer<Placed>,
+    pub offer: Offload<PlacementResult>,
 }
 
-static PANELS: Panels<PlacementVisit> = Panels {
-    drawers: &[
-        challenges_drawer(|of| marked(&of.shown)),
-        moving_drawer("drawer-strategies", strings::STRATEGIES, strategies),
-        drawer("drawer-details", strings::DETAILS, |of| figures(&of.shown)),
-        drawer("drawer-own", strings::OWN, |of| own(&of.shown)),
-        drawer("drawer-sizing", strings::SIZING, |of| sizing(&of.shown)),
-        drawer("drawer-routes", strings::routing::TITLE, |of| {
-            once_running(|| routes(&of.shown, of.frame.room.is_narrow))
+static TABS: TabSet<PlacementTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(|props| render_challenges(&props.state)),
+        dynamic_tab("drawer-strategies", strings::STRATEGIES, strategies),
+        tab("drawer-details", strings::DETAILS, |props| details_tab(&props.state)),
+        tab("drawer-own", strings::OWN, |props| import_tab(&props.state)),
+        tab("drawer-sizing", strings::SIZING, |props| sizing(&props.state)),
+        tab("drawer-routes", strings::routing::TITLE, |props| {
+            client_only(|| routes(&props.state, props.frame.viewport.is_narrow))
         }),
     ],
-    report: |of| strings::report(of.shown.config(), &of.shown.run),
+    report: |props| strings::report(props.state.config(), &props.state.run),
 };
 
 /// Renders the tabs.
-pub fn drawers(of: &PlacementVisit) -> Html {
-    let config = of.shown.config();
+pub fn render_tabs(props: &PlacementTabProps) -> Html {
+    let config = props.state.config();
     // Imported keys stay on the main thread, since they would have to be copied for every change.
     if config.source != Source::Own {
-        of.offer.whole(task(config));
+        props.offer.single(task(config));
     }
-    let stamp = format!("{} {}", of.shown.session.stamp(), of.shown.run.fingerprint());
-    of.frame.drawers(of, &PANELS, &stamp, |of| of.shown.config().to_signed_query(&of.shown.run.fingerprint()))
+    let stamp = format!("{} {}", props.state.session.memo_key(), props.state.run.fingerprint());
+    props.frame.render_tabs(props, &TABS, &stamp, |props| {
+        props.state.config().to_permalink_query(&props.state.run.fingerprint())
+    })
 }
 
-fn figures(shown: &PlacementState) -> Html {
-    html! { <div class="panels">{ details(shown) }{ touches(shown) }{ hot_keys(shown) }</div> }
+fn details_tab(state: &PlacementState) -> Html {
+    html! { <div class="panels">{ details(state) }{ fan_out(state) }{ hot_keys(state) }</div> }
 }
 
-fn own(shown: &PlacementState) -> Html {
-    once_running(|| html! { <div class="panels">{ own_keys(shown) }{ more(&shown.session) }</div> })
+fn import_tab(state: &PlacementState) -> Html {
+    client_only(|| html! { <div class="panels">{ import_panel(state) }{ more(&state.session) }</div> })
 }
 
-fn marked(shown: &PlacementState) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, shown.config(), &shown.run))
+fn render_challenges(state: &PlacementState) -> Html {
+    challenges(super::LAB.id, |name, value| condition(name, value, state.config(), &state.run))
 }

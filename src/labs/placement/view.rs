@@ -5,23 +5,27 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::controls::settings;
-use super::key_import::{is_missing, missing};
-use super::run::{self, Measure, Placed, PlacementRun, StrategyOutcome};
-use super::server_load::crowd;
+use super::key_import::{is_missing, missing_notice};
+use super::run::{self, Measure, PlacementResult, PlacementRun, StrategyOutcome};
+use super::server_load::render_servers;
 use super::settings::PlacementConfig;
 use super::strings;
-use super::tabs::{self, PlacementVisit};
+use super::tabs::{self, PlacementTabProps};
 use crate::lab_kit::controls::session_tools;
-use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::platform::jobs::{self, use_work};
-use crate::ui::lazy::{later, use_later};
-use crate::ui::widgets::{nothing, once_running};
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::platform::jobs::{self, use_job};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::widgets::{client_only, placeholder};
 
-const WORK: jobs::Words =
-    jobs::Words { doing: strings::WORKING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+const PROGRESS_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::WORKING,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::GO_ON,
+};
 
 /// State shared by the page's views.
 #[derive(Clone)]
@@ -37,61 +41,61 @@ impl PlacementState {
     }
 
     /// Returns the selected strategy's outcome.
-    pub fn chosen(&self) -> &StrategyOutcome {
-        self.run.outcome(self.config().shown)
+    pub fn selected(&self) -> &StrategyOutcome {
+        self.run.outcome(self.config().strategy)
     }
 }
 
-later! { static DRAWERS: PlacementVisit = placement_below::placement_drawers(tabs::drawers); }
+lazy_view! { static LAZY_TABS: PlacementTabProps = placement_below::placement_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
     let measure = use_state(|| None);
-    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let (frame, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     let story = use_story(&session);
-    let work = use_work(session.config.placing(), || Some(run::placing(&session.config)));
+    let work = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
     // Node changes apply immediately, even while a placement job is still running.
     let run = use_nodes(&session.config, work.output.clone());
-    let shown = run.map(|run| PlacementState { session: session.clone(), run });
-    let on_end = frame.opening(CHALLENGES_DRAWER);
-    let looked_at = measure.or_else(|| shown.as_ref().map(telling)).unwrap_or(Measure::Writes);
-    let picture = shown.as_ref().map(|shown| {
-        let config = shown.config();
-        html! { <div class="squared">{ crowd(config, &shown.run, shown.chosen(), looked_at, frame.room.is_narrow) }</div> }
+    let state = run.map(|run| PlacementState { session: session.clone(), run });
+    let on_end = frame.open_tab_callback(CHALLENGES_TAB);
+    let shown_measure = measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
+    let visualisation = state.as_ref().map(|state| {
+        let config = state.config();
+        html! { <div class="squared">{ render_servers(config, &state.run, state.selected(), shown_measure, frame.viewport.is_narrow) }</div> }
     });
-    let measure = (looked_at, measure.setter());
-    let below = |shown: PlacementState| {
-        drawers.of(&PlacementVisit { shown, measure, frame: frame.clone(), offer: work.offer.clone() })
+    let measure = (shown_measure, measure.setter());
+    let render_below = |state: PlacementState| {
+        tabs.render(&PlacementTabProps { state, measure, frame: frame.clone(), offer: work.offload.clone() })
     };
-    let stage = html! { <>{ picture.unwrap_or_else(nothing) }{ jobs::bar(&work.progress, &WORK) }</> };
+    let stage = html! { <>{ visualisation.unwrap_or_else(placeholder) }{ jobs::progress_bar(&work.progress, &PROGRESS_STRINGS) }</> };
     let controls = html! {
         <>
-            { once_running(|| settings(&session)) }
+            { client_only(|| settings(&session)) }
             <div class="tools">{ session_tools(&session, strings::RESET) }</div>
         </>
     };
-    let page = Page {
+    let page = PageSlots {
         class: "placement",
-        names: [strings::STAGE, strings::SETTINGS],
+        aria_labels: [strings::STAGE, strings::SETTINGS],
         story: story.view(&session, None, on_end),
-        fingerprint: Some(&|| shown.as_ref().map(|shown| shown.run.fingerprint()).unwrap_or_default()),
-        is_behind: !work.is_settled || is_missing(&session.config),
-        notice: shown.as_ref().map_or_else(nothing, missing),
+        fingerprint: Some(&|| state.as_ref().map(|state| state.run.fingerprint()).unwrap_or_default()),
+        is_stale: !work.is_settled || is_missing(&session.config),
+        notice: state.as_ref().map_or_else(placeholder, missing_notice),
         stage,
         controls,
-        below: shown.clone().map_or_else(nothing, below),
-        ..Page::default()
+        below: state.clone().map_or_else(placeholder, render_below),
+        ..PageSlots::default()
     };
     frame.view(&session, page)
 }
 
 /// Returns the more skewed of reads and writes under the selected strategy. With salting it is always writes, which
 /// salting is meant to spread.
-fn telling(shown: &PlacementState) -> Measure {
-    let most = |measure| shown.run.shares(shown.chosen(), measure).into_iter().max();
-    match shown.config().n_hot == 0 && most(Measure::Reads) > most(Measure::Writes) {
+fn default_measure(state: &PlacementState) -> Measure {
+    let most = |measure| state.run.shares(state.selected(), measure).into_iter().max();
+    match state.config().n_hot == 0 && most(Measure::Reads) > most(Measure::Writes) {
         true => Measure::Reads,
         false => Measure::Writes,
     }
@@ -99,10 +103,10 @@ fn telling(shown: &PlacementState) -> Measure {
 
 /// Maps the placed shards to the current nodes, memoised.
 #[hook]
-fn use_nodes(config: &PlacementConfig, placed: Option<Rc<Placed>>) -> Option<Rc<PlacementRun>> {
-    // The memoised run keeps its `Placed` alive, so its address cannot be reused and is safe as a key.
+fn use_nodes(config: &PlacementConfig, placed: Option<Rc<PlacementResult>>) -> Option<Rc<PlacementRun>> {
+    // The memoised run keeps its `PlacementResult` alive, so its address cannot be reused and is safe as a key.
     let address = placed.as_ref().map(|placed| Rc::as_ptr(placed) as usize);
     let config = config.clone();
     let key = (address, config.n_nodes, config.weights.clone());
-    (*use_memo(key, move |_| placed.map(|placed| Rc::new(PlacementRun::on(&config, placed))))).clone()
+    (*use_memo(key, move |_| placed.map(|placed| Rc::new(PlacementRun::from_placed(&config, placed))))).clone()
 }

@@ -32,16 +32,18 @@ pub struct Layout {
     /// Start of the first bar column, the width of each, and the distance between them.
     pub bars: (i32, i32, i32),
     /// Start of the fan-out labels, if there is space for them.
-    pub asks: Option<i32>,
+    pub fan_out_x: Option<i32>,
 }
 
 impl Layout {
     /// All three measures side by side.
-    pub const WIDE: Layout = Layout { width: 8_800, map: (280, 4_000), bars: (4_480, 880, 1_080), asks: Some(7_750) };
+    pub const WIDE: Layout =
+        Layout { width: 8_800, map: (280, 4_000), bars: (4_480, 880, 1_080), fan_out_x: Some(7_750) };
     /// All three measures, at the width of an iframe.
-    pub const MIDDLE: Layout = Layout { width: 6_160, map: (240, 2_000), bars: (2_400, 680, 890), asks: Some(5_090) };
+    pub const MIDDLE: Layout =
+        Layout { width: 6_160, map: (240, 2_000), bars: (2_400, 680, 890), fan_out_x: Some(5_090) };
     /// One measure at a time.
-    pub const NARROW: Layout = Layout { width: 3_600, map: (240, 2_100), bars: (2_500, 1_020, 0), asks: None };
+    pub const NARROW: Layout = Layout { width: 3_600, map: (240, 2_100), bars: (2_500, 1_020, 0), fan_out_x: None };
 }
 
 /// Input data for one strategy's lanes.
@@ -159,25 +161,30 @@ fn column(lanes: &Lanes, loads: &[u32], layout: &Layout, at: i32) -> ColumnVm {
     let mut fair = String::new();
     for (node, share) in lanes.fair.iter().enumerate() {
         let command = if fair.is_empty() { 'M' } else { 'L' };
-        let at = tenths(x + length(*share));
-        fair.push_str(&format!("{command}{at} {}V{}", tenths(top(node)), tenths(top(node) + lane)));
+        let at = format_tenths(x + length(*share));
+        fair.push_str(&format!("{command}{at} {}V{}", format_tenths(top(node)), format_tenths(top(node) + lane)));
     }
     ColumnVm { x, bars, busiest: hot, fair }
 }
 
 /// Builds the arrowhead of a clipped bar.
 fn arrow(x: i32, middle: i32, half: i32) -> String {
-    let (base, tip) = (tenths(x), tenths(x + 60));
-    format!("M{base} {}L{tip} {}L{base} {}z", tenths(middle - half), tenths(middle), tenths(middle + half))
+    let (base, tip) = (format_tenths(x), format_tenths(x + 60));
+    format!(
+        "M{base} {}L{tip} {}L{base} {}z",
+        format_tenths(middle - half),
+        format_tenths(middle),
+        format_tenths(middle + half)
+    )
 }
 
 fn rect(x: i32, y: i32, width: i32, height: i32) -> String {
-    let (width, height) = (tenths(width), tenths(height));
-    format!("M{} {}h{width}v{height}h-{width}z", tenths(x), tenths(y))
+    let (width, height) = (format_tenths(width), format_tenths(height));
+    format!("M{} {}h{width}v{height}h-{width}z", format_tenths(x), format_tenths(y))
 }
 
 /// Formats a length in tenths as a decimal.
-pub fn tenths(value: i32) -> String {
+pub fn format_tenths(value: i32) -> String {
     let sign = if value < 0 { "-" } else { "" };
     match value.abs() % 10 {
         0 => format!("{sign}{}", value.abs() / 10),
@@ -191,45 +198,45 @@ mod tests {
 
     const EVEN: [u32; 4] = [1_000; 4];
 
-    fn drawn(cells: &[u16], loads: &[u32]) -> LanesVm {
+    fn layout_of(cells: &[u16], loads: &[u32]) -> LanesVm {
         let fair = vec![1_000; loads.len()];
         lanes(&Lanes { cells, fair: &fair, loads: &[loads], scale: scale(4_000) }, &Layout::WIDE)
     }
 
     #[test]
     fn neighbours_on_the_same_node_are_one_mark() {
-        let n_marks = |cells: &[u16]| drawn(cells, &EVEN).marks.matches('M').count();
+        let n_marks = |cells: &[u16]| layout_of(cells, &EVEN).marks.matches('M').count();
         assert_eq!([n_marks(&[0, 0, 1, 1]), n_marks(&[0, 1, 0, 1]), n_marks(&[3; 9])], [2, 4, 1]);
     }
 
     #[test]
     fn the_last_mark_ends_where_the_keys_end() {
-        let vm = drawn(&[0, 1, 2], &EVEN);
+        let vm = layout_of(&[0, 1, 2], &EVEN);
         let (start, width) = Layout::WIDE.map;
         let last = vm.marks.rsplit('M').next().unwrap_or_default();
         let x = start + 2 * width / 3;
-        assert!(last.starts_with(&format!("{} ", tenths(x))), "{last}");
-        assert!(last.contains(&format!("h{}v", tenths(start + width - x))), "{last}");
+        assert!(last.starts_with(&format!("{} ", format_tenths(x))), "{last}");
+        assert!(last.contains(&format!("h{}v", format_tenths(start + width - x))), "{last}");
     }
 
     #[test]
-    fn a_bar_beyond_the_scale_is_cut_off_and_points_on() {
+    fn clipped_bars_get_an_arrowhead() {
         assert_eq!(scale(64_000), SCALE_MAX);
-        let vm = drawn(&[0], &[16_000, 0, 0, 0]);
+        let vm = layout_of(&[0], &[16_000, 0, 0, 0]);
         assert_eq!(vm.columns[0].busiest.matches('L').count(), 2);
-        assert_eq!(drawn(&[0], &[4_000, 0, 0, 0]).columns[0].busiest.matches('L').count(), 0);
+        assert_eq!(layout_of(&[0], &[4_000, 0, 0, 0]).columns[0].busiest.matches('L').count(), 0);
     }
 
     #[test]
-    fn the_busiest_is_the_one_above_its_own_share() {
+    fn busiest_is_relative_to_the_fair_share() {
         // A node with a much higher weight and slightly more load is not the busiest.
         assert_eq!(busiest(&[1_400, 1_000, 600], &[2_000, 500, 500]), 1);
         assert_eq!(busiest(&[1_000; 3], &[1_000; 3]), 0);
     }
 
     #[test]
-    fn many_nodes_share_the_room_and_only_the_ends_are_named() {
-        let names = |n: usize| drawn(&[0], &vec![1_000; n]).names.len();
+    fn many_nodes_get_thin_lanes_with_only_the_ends_labelled() {
+        let names = |n: usize| layout_of(&[0], &vec![1_000; n]).names.len();
         assert_eq!([names(1), names(6), names(7), names(64)], [1, 6, 7, 2]);
         assert_eq!([lane_height(6) * 6, lane_height(64) * 64], [660, 960]);
     }

@@ -12,19 +12,19 @@ use crate::lab_kit::challenges::Condition;
 pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun) -> Option<Condition> {
     let number: u16 = value.parse().ok()?;
     let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);
-    let is_within = |time: Tick| run.settles() && time <= limit;
-    let (words, is_met) = match name {
+    let is_within = |time: Tick| run.is_stable() && time <= limit;
+    let (label, is_met) = match name {
         "busy_min" => (strings::goal_busy(number), run.paced().busy_permille() >= u64::from(number) * 10),
         "servers_max" => (strings::goal_servers(number), config.n <= number),
         "service_min" => (strings::goal_service(limit), config.service >= limit),
         "slowness_min" => (strings::goal_slowness(number), config.slowness >= number),
         "slowest_max" => (strings::goal_slowest(limit, run.p99()), is_within(run.p99())),
         "page_max" => {
-            let page = run.outcome.times.quantile(median_of_slowest_ppm(config.calls.into()));
+            let page = run.outcome.times.quantile(median_of_slowest_ppm(config.fan_out.into()));
             (strings::goal_page(limit, page), is_within(page))
         }
-        "calls_min" => (strings::goal_calls(number), config.calls >= number),
+        "calls_min" => (strings::goal_calls(number), config.fan_out >= number),
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }

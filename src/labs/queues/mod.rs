@@ -13,11 +13,11 @@ mod strings;
 mod tabs;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::QueuesRun;
 use settings::QueuesConfig;
 use yew::{Html, html};
@@ -25,45 +25,45 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::QUEUES;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(QueuesConfig::SETTINGS) }>(QueuesConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(QueuesConfig::SETTINGS) }>(QueuesConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::QueuesLab /> },
     report,
     canonical: |query| QueuesConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "t3kszyn"),
         ("busy=95&n=10&line=turns&work=uneven&slow=2&seed=7", "5xjrr02"),
         ("busy=110&n=3&line=chance&work=even&s=10ms&requests=20000", "7ypnjk6"),
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = queues_picture::queues_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = queues_picture::queues_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = QueuesConfig::from_query(&shown.query).0;
-    view::drawn(&QueuesRun::of(&config), config.at, config.promise, shown.room.is_narrow)
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = QueuesConfig::from_query(&props.query).0;
+    view::render_queues(&QueuesRun::compute(&config), config.at, config.slo, props.viewport.is_narrow)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::BESIDE),
     ("by-load", strings::CURVE),
     ("times", strings::TIMES),
-    ("presence", strings::PRESENCE),
-    ("ways", strings::WAYS),
+    ("presence", strings::QUEUE_LENGTH),
+    ("ways", strings::ARRANGEMENTS),
     ("machines", strings::MACHINES),
     ("more", strings::SETTINGS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = QueuesConfig::from_query(query);
-    let run = QueuesRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.outcome.fingerprint_text(), notes }
+    let (config, warnings) = QueuesConfig::from_query(query);
+    let run = QueuesRun::compute(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.outcome.fingerprint_text(), warnings }
 }

@@ -1,25 +1,25 @@
 //! Charts and tables of the queueing lab. Each shows the closed form, if there is one, next to the simulation.
 
 use faultline_model::decimal::Decimal;
-use faultline_model::maths::queueing::closed;
+use faultline_model::maths::queueing::closed_form;
 use faultline_model::maths::throughput::scaled;
 use faultline_model::queueing::{SERVERS_MAX, Setup};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::{Curve, QueuesRun};
+use super::run::{LatencyCurve, QueuesRun};
 use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, once_running, panel, paragraph, status};
+use crate::ui::widgets::{client_only, hint, panel, paragraph, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// Number of points on a plotted curve.
 const N_POINTS: u32 = 60;
 /// Height of the latency axis in multiples of the service time, unless the current load needs more.
-const SERVICES_SHOWN: f64 = 10.0;
+const Y_AXIS_SERVICE_TIMES: f64 = 10.0;
 const MS: f64 = 1_000.0;
 
 fn axis(label: &str, to: f64, decimals: u32) -> Axis {
@@ -32,37 +32,37 @@ fn series(name: &str, points: Vec<(f64, f64)>) -> Series {
 
 /// Renders mean response time against utilisation: the closed form, the simulation with its confidence intervals, and
 /// the current load.
-pub fn by_load(run: &QueuesRun, curve: Option<&Curve>, is_narrow: bool) -> Html {
+pub fn by_load(run: &QueuesRun, curve: Option<&LatencyCurve>, is_narrow: bool) -> Html {
     let exact = |busy_percent: u16| {
-        let mean = closed(&Setup { busy_percent, ..run.setup }).ok()?.mean_us() / MS;
+        let mean = closed_form(&Setup { busy_percent, ..run.setup }).ok()?.mean_us() / MS;
         Some((f64::from(busy_percent), mean))
     };
     let formula: Vec<(f64, f64)> = (1..100).filter_map(exact).collect();
     let points = curve.map(|curve| curve.points.as_slice()).unwrap_or_default();
     let simulated = Series {
         name: strings::SIMULATED.to_owned(),
-        points: points.iter().map(|(busy, mean)| (f64::from(*busy), mean.value / MS)).collect(),
+        points: points.iter().map(|(utilisation, mean)| (f64::from(*utilisation), mean.value / MS)).collect(),
         band: points.iter().map(|(_, mean)| ((mean.value - mean.half) / MS, (mean.value + mean.half) / MS)).collect(),
     };
-    let own = if run.settles() { run.mean.value / MS * 1.15 } else { 0.0 };
-    let most = (run.setup.service.0 as f64 / MS * SERVICES_SHOWN).max(own);
-    let busy = run.paced().busy_permille() as f64 / 10.0;
+    let current = if run.is_stable() { run.mean.value / MS * 1.15 } else { 0.0 };
+    let y_max = (run.setup.service.0 as f64 / MS * Y_AXIS_SERVICE_TIMES).max(current);
+    let utilisation = run.paced().busy_permille() as f64 / 10.0;
     let formula = (!formula.is_empty()).then(|| series(strings::FORMULA, formula));
-    let drawn = Chart {
-        description: strings::curve_said(run),
+    let spec = Chart {
+        description: strings::curve_description(run),
         x: axis(strings::CURVE_X, 100.0, 0),
-        y: axis(strings::CURVE_Y, most, 1),
+        y: axis(strings::CURVE_Y, y_max, 1),
         series: formula.into_iter().chain([simulated]).collect(),
         markers: Vec::new(),
-        here: (busy <= 100.0).then_some(busy),
+        cursor: (utilisation <= 100.0).then_some(utilisation),
         is_narrow,
     };
-    html! { <section class="by-load" aria-label={strings::CURVE}>{ chart(&drawn) }</section> }
+    html! { <section class="by-load" aria-label={strings::CURVE}>{ chart(&spec) }</section> }
 }
 
 /// Renders the distribution of response times, as percentiles and as a tail plot.
-pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
-    let (times, closed) = (&run.outcome.times, run.closed.as_ref().ok());
+pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
+    let (times, closed) = (&run.outcome.times, run.closed_form.as_ref().ok());
     let line = |(ppm, name): (u32, &'static str)| {
         let exact = closed.and_then(|closed| closed.quantile(ppm));
         row(name, vec![strings::within(times.quantile(ppm)), exact.map_or_else(strings::no_formula, strings::within)])
@@ -73,7 +73,7 @@ pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let simulated = (0..=N_POINTS).map(at).map(|time| point(time, f64::from(times.slower_ppm(time)) / 1e6)).collect();
     let exact: Option<Vec<(f64, f64)>> =
         (0..=N_POINTS).map(at).map(|time| Some(point(time, closed?.slower(time)?))).collect();
-    let drawn = Chart {
+    let spec = Chart {
         description: strings::outcome(run).join(" "),
         x: axis(strings::TIMES_X, last as f64 / MS, 0),
         y: axis(strings::TIMES_Y, 100.0, 2),
@@ -83,71 +83,75 @@ pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
             .chain([series(strings::SIMULATED_PLAIN, simulated)])
             .collect(),
         markers: Vec::new(),
-        here: Some(config.promise.0 as f64 / MS).filter(|promise| *promise <= last as f64 / MS),
+        cursor: Some(config.slo.0 as f64 / MS).filter(|slo| *slo <= last as f64 / MS),
         is_narrow,
     };
     let table = table(strings::TIMES, &head(&strings::TIMES_COLUMNS), strings::PERCENTILES.map(line).to_vec());
-    panel("times", strings::TIMES, vec![table, chart(&drawn), paragraph(strings::page_said(config, run))])
+    panel("times", strings::TIMES, vec![table, chart(&spec), paragraph(strings::fan_out_summary(config, run))])
 }
 
 /// Renders the number of requests in the system over time.
-pub fn presence(run: &QueuesRun, is_narrow: bool) -> Html {
+pub fn queue_length(run: &QueuesRun, is_narrow: bool) -> Html {
     let seconds = |time: Tick| time.0 as f64 / Tick::SECOND.0 as f64;
     let points: Vec<(f64, f64)> = run.outcome.moments.iter().map(|(at, n)| (seconds(*at), f64::from(*n))).collect();
-    let most = points.iter().map(|(_, n)| *n).fold(1.0, f64::max);
-    let drawn = Chart {
-        description: strings::settles_sentence(run),
-        x: axis(strings::PRESENCE_X, points.last().map_or(1.0, |(at, _)| *at).max(0.001), 1),
-        y: axis(strings::PRESENCE_Y, most, 0),
-        series: vec![series(strings::PRESENCE_Y, points)],
+    let y_max = points.iter().map(|(_, n)| *n).fold(1.0, f64::max);
+    let spec = Chart {
+        description: strings::stability_sentence(run),
+        x: axis(strings::QUEUE_LENGTH_X, points.last().map_or(1.0, |(at, _)| *at).max(0.001), 1),
+        y: axis(strings::QUEUE_LENGTH_Y, y_max, 0),
+        series: vec![series(strings::QUEUE_LENGTH_Y, points)],
         markers: Vec::new(),
-        here: None,
+        cursor: None,
         is_narrow,
     };
     panel(
         "presence",
-        strings::PRESENCE,
-        vec![status(strings::settles_sentence(run)), chart(&drawn), hint(strings::PRESENCE_HINT)],
+        strings::QUEUE_LENGTH,
+        vec![status(strings::stability_sentence(run)), chart(&spec), hint(strings::QUEUE_LENGTH_HINT)],
     )
 }
 
 /// Renders the mean response time of three arrangements with the same load and total capacity.
-pub fn ways(run: &QueuesRun) -> Html {
+pub fn arrangements(run: &QueuesRun) -> Html {
     let n = run.setup.n_queues * run.setup.n_servers;
     let line =
         |(name, mean): (String, Option<f64>)| row(name, vec![mean.map_or_else(strings::no_formula, strings::time)]);
-    let rows = strings::ways_names(n).into_iter().zip(super::run::ways(&run.paced())).map(line).collect();
+    let rows =
+        strings::arrangement_names(n).into_iter().zip(super::run::arrangement_means(&run.paced())).map(line).collect();
     panel(
         "ways",
-        strings::WAYS,
-        vec![table(strings::WAYS, &head(&strings::WAYS_COLUMNS), rows), hint(strings::WAYS_HINT)],
+        strings::ARRANGEMENTS,
+        vec![
+            table(strings::ARRANGEMENTS, &head(&strings::ARRANGEMENTS_COLUMNS), rows),
+            hint(strings::ARRANGEMENTS_HINT),
+        ],
     )
 }
 
 /// Renders the universal scalability law: throughput against the number of machines that must coordinate.
-pub fn machines(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
+pub fn scalability(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
     let config = &session.config;
-    let work = |talk: Decimal| -> Vec<(f64, f64)> {
-        (1..=u32::from(SERVERS_MAX)).map(|n| (f64::from(n), scaled(n, config.serial, talk))).collect()
+    let work = |coherency: Decimal| -> Vec<(f64, f64)> {
+        (1..=u32::from(SERVERS_MAX)).map(|n| (f64::from(n), scaled(n, config.serial, coherency))).collect()
     };
-    let (with, without) = (work(config.talk), work(Decimal::ZERO));
-    let most = without.iter().map(|(_, work)| *work).fold(1.0, f64::max);
-    let drawn = Chart {
-        description: strings::machines_said(config),
+    let (with, without) = (work(config.coherency), work(Decimal::ZERO));
+    let y_max = without.iter().map(|(_, work)| *work).fold(1.0, f64::max);
+    let spec = Chart {
+        description: strings::scalability_summary(config),
         x: Axis { from: 1.0, ..axis(strings::MACHINES_X, f64::from(SERVERS_MAX), 0) },
-        y: axis(strings::MACHINES_Y, most, 2),
-        series: vec![series(strings::WITH_TALK, with), series(strings::WITHOUT_TALK, without)],
+        y: axis(strings::MACHINES_Y, y_max, 2),
+        series: vec![series(strings::WITH_COHERENCY, with), series(strings::WITHOUT_COHERENCY, without)],
         markers: Vec::new(),
-        here: Some(f64::from(config.n)),
+        cursor: Some(f64::from(config.n)),
         is_narrow,
     };
     panel(
         "machines",
         strings::MACHINES,
         vec![
-            status(strings::machines_said(config)),
-            chart(&drawn),
-            once_running(|| fields(session, "inline", &["serial", "talk"])),
+            status(strings::scalability_summary(config)),
+            chart(&spec),
+            client_only(|| fields(session, "inline", &["serial", "talk"])),
             hint(strings::MACHINES_HINT),
         ],
     )

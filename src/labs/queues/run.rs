@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use faultline_model::job::{self, Job};
 use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::queueing::{Closed, Unknown, closed, closed_paced, mean_response};
-use faultline_model::queueing::{Paced, QueueOutcome, Rule, Setup, Simulation};
+use faultline_model::maths::queueing::{ClosedForm, NoClosedForm, closed_form, closed_form_paced, mean_response};
+use faultline_model::queueing::{BalancingPolicy, Paced, QueueOutcome, Setup, Simulation};
 use faultline_model::tick::Tick;
 
 use super::settings::QueuesConfig;
-use crate::lab_kit::last_result::Newest;
+use crate::lab_kit::last_result::LastResult;
 
 /// The 99th percentile, as a quantile in millionths.
 pub const P99: u32 = 990_000;
@@ -25,31 +25,31 @@ pub struct QueuesRun {
     /// Explicit arrival rate in requests per second. `None` derives it from the setup.
     pub per_s: Option<u32>,
     pub outcome: QueueOutcome,
-    pub closed: Result<Closed, Unknown>,
+    pub closed_form: Result<ClosedForm, NoClosedForm>,
     /// Mean response time in microseconds.
     pub mean: Mean,
 }
 
 /// Resumable job that computes a [`QueuesRun`].
-pub struct Working {
+pub struct QueuesJob {
     paced: Paced,
     simulation: Simulation,
 }
 
-impl Working {
-    pub fn new(paced: Paced) -> Working {
-        Working { paced, simulation: Simulation::paced(&paced) }
+impl QueuesJob {
+    pub fn new(paced: Paced) -> QueuesJob {
+        QueuesJob { paced, simulation: Simulation::paced(&paced) }
     }
 }
 
-impl Job for Working {
+impl Job for QueuesJob {
     type Output = QueuesRun;
 
     fn advance(&mut self, units: u32) -> Option<QueuesRun> {
         let outcome = self.simulation.advance(units)?;
         let mean = mean_of(&outcome);
         let Paced { setup, per_s } = self.paced;
-        Some(QueuesRun { setup, per_s, closed: closed_paced(&self.paced), mean, outcome })
+        Some(QueuesRun { setup, per_s, closed_form: closed_form_paced(&self.paced), mean, outcome })
     }
 
     fn done_permille(&self) -> u16 {
@@ -63,13 +63,13 @@ fn mean_of(outcome: &QueueOutcome) -> Mean {
 }
 
 thread_local! {
-    static NEWEST: Newest<Paced, QueuesRun> = const { Newest::none() };
+    static LAST_RESULT: LastResult<Paced, QueuesRun> = const { LastResult::new() };
 }
 
 impl QueuesRun {
     /// Runs the job to completion. The last result is cached because playback requests it on every animation frame.
-    pub fn of(config: &QueuesConfig) -> Rc<QueuesRun> {
-        NEWEST.with(|newest| newest.of(&config.paced(), |paced| job::run(Working::new(*paced))))
+    pub fn compute(config: &QueuesConfig) -> Rc<QueuesRun> {
+        LAST_RESULT.with(|cache| cache.get_or_compute(&config.paced(), |paced| job::run(QueuesJob::new(*paced))))
     }
 
     /// Returns the setup together with its arrival rate.
@@ -78,8 +78,8 @@ impl QueuesRun {
     }
 
     /// Returns whether the system is stable, meaning that no queue grows without bound.
-    pub fn settles(&self) -> bool {
-        self.paced().settles()
+    pub fn is_stable(&self) -> bool {
+        self.paced().is_stable()
     }
 
     /// Returns the 99th percentile of the response time.
@@ -89,65 +89,65 @@ impl QueuesRun {
 
     /// Returns the highest utilisation, in whole per cent, at which the 99th percentile is within `slo`. Returns `None`
     /// if there is no closed form.
-    pub fn load_within(&self, promise: Tick) -> Option<u16> {
-        let is_kept = |busy_percent: &u16| {
-            let closed = closed(&Setup { busy_percent: *busy_percent, ..self.setup }).ok();
-            closed.and_then(|closed| closed.slower(promise)).is_some_and(|slower| slower <= 0.01)
+    pub fn max_utilisation(&self, slo: Tick) -> Option<u16> {
+        let meets_slo = |busy_percent: &u16| {
+            let closed = closed_form(&Setup { busy_percent: *busy_percent, ..self.setup }).ok();
+            closed.and_then(|closed| closed.slower(slo)).is_some_and(|slower| slower <= 0.01)
         };
-        closed(&Setup { busy_percent: 1, ..self.setup }).ok()?.slower(promise)?;
-        Some((1..100).take_while(is_kept).last().unwrap_or_default())
+        closed_form(&Setup { busy_percent: 1, ..self.setup }).ok()?.slower(slo)?;
+        Some((1..100).take_while(meets_slo).last().unwrap_or_default())
     }
 }
 
 /// Returns the closed-form mean response time in microseconds of three arrangements with the same load and total
 /// capacity: a queue per server, one shared queue, and one server as fast as all together.
-pub fn ways(&Paced { setup, per_s }: &Paced) -> [Option<f64>; 3] {
+pub fn arrangement_means(&Paced { setup, per_s }: &Paced) -> [Option<f64>; 3] {
     let n = setup.n_queues * setup.n_servers;
-    let like = Setup { slowness: 1, rule: Rule::Random, ..setup };
+    let base = Setup { slowness: 1, rule: BalancingPolicy::Random, ..setup };
     let fast = Tick((setup.service.0 / u64::from(n)).max(1));
-    let ways = [
-        Setup { n_queues: n, n_servers: 1, ..like },
-        Setup { n_queues: 1, n_servers: n, ..like },
-        Setup { n_queues: 1, n_servers: 1, service: fast, ..like },
+    let setups = [
+        Setup { n_queues: n, n_servers: 1, ..base },
+        Setup { n_queues: 1, n_servers: n, ..base },
+        Setup { n_queues: 1, n_servers: 1, service: fast, ..base },
     ];
-    ways.map(|setup| closed_paced(&Paced { setup, per_s }).ok().map(|closed| closed.mean_us()))
+    setups.map(|setup| closed_form_paced(&Paced { setup, per_s }).ok().map(|closed| closed.mean_us()))
 }
 
 /// Mean response time, with its confidence interval, at several utilisations.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Curve {
+pub struct LatencyCurve {
     pub points: Vec<(u16, Mean)>,
 }
 
 /// Resumable job that samples a [`LatencyCurve`].
-pub struct Sampling {
+pub struct CurveJob {
     setup: Setup,
-    present: Option<Simulation>,
-    found: Vec<(u16, Mean)>,
+    current: Option<Simulation>,
+    points: Vec<(u16, Mean)>,
     n_done: usize,
 }
 
-impl Sampling {
+impl CurveJob {
     /// Creates the job. It ignores the setup's own utilisation.
-    pub fn new(setup: Setup) -> Sampling {
+    pub fn new(setup: Setup) -> CurveJob {
         let setup = Setup { n_requests: setup.n_requests.min(SAMPLED_MAX), ..setup };
-        Sampling { setup, present: None, found: Vec::new(), n_done: 0 }
+        CurveJob { setup, current: None, points: Vec::new(), n_done: 0 }
     }
 }
 
-impl Job for Sampling {
-    type Output = Curve;
+impl Job for CurveJob {
+    type Output = LatencyCurve;
 
-    fn advance(&mut self, units: u32) -> Option<Curve> {
+    fn advance(&mut self, units: u32) -> Option<LatencyCurve> {
         let Some(&busy_percent) = LOADS.get(self.n_done) else {
-            return Some(Curve { points: std::mem::take(&mut self.found) });
+            return Some(LatencyCurve { points: std::mem::take(&mut self.points) });
         };
         let setup = Setup { busy_percent, ..self.setup };
-        let simulation = self.present.get_or_insert_with(|| Simulation::new(&setup));
+        let simulation = self.current.get_or_insert_with(|| Simulation::new(&setup));
         if let Some(outcome) = simulation.advance(units) {
             // An unstable system has no mean.
-            self.found.extend(setup.settles().then(|| (busy_percent, mean_of(&outcome))));
-            (self.present, self.n_done) = (None, self.n_done + 1);
+            self.points.extend(setup.is_stable().then(|| (busy_percent, mean_of(&outcome))));
+            (self.current, self.n_done) = (None, self.n_done + 1);
         }
         None
     }
@@ -162,21 +162,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_sampled_curve_lies_on_its_formula() {
+    fn sampled_curve_matches_the_closed_form() {
         let setup = QueuesConfig { n: 3, ..QueuesConfig::default() }.setup();
-        let curve = job::run(Sampling::new(setup));
+        let curve = job::run(CurveJob::new(setup));
         assert_eq!(curve.points.len(), LOADS.len());
         for (busy_percent, mean) in curve.points {
-            let exact = closed(&Setup { busy_percent, ..setup }).expect("Erlang").mean_us();
+            let exact = closed_form(&Setup { busy_percent, ..setup }).expect("Erlang").mean_us();
             assert!((mean.value - exact).abs() < 2.0 * mean.half, "{busy_percent} %: {mean:?} against {exact}");
         }
     }
 
     #[test]
-    fn a_promise_holds_up_to_the_load_at_which_its_percentile_is_reached() {
+    fn max_utilisation_is_where_p99_reaches_the_slo() {
         // For M/M/1, p99 = ln 100 · S/(1 − ρ), so a limit of one second allows ρ up to 1 − 0.46.
-        let run = QueuesRun::of(&QueuesConfig::default());
-        assert_eq!(run.load_within(Tick::SECOND), Some(53));
-        assert_eq!(run.load_within(Tick::MILLISECOND), Some(0));
+        let run = QueuesRun::compute(&QueuesConfig::default());
+        assert_eq!(run.max_utilisation(Tick::SECOND), Some(53));
+        assert_eq!(run.max_utilisation(Tick::MILLISECOND), Some(0));
     }
 }

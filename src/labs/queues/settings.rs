@@ -1,30 +1,36 @@
 //! Settings of the queueing lab and their query-string encoding.
 
 use faultline_model::decimal::Decimal;
-use faultline_model::queueing::{Paced, Rule, SERVERS_MAX, Setup, Work};
+use faultline_model::queueing::{BalancingPolicy, Paced, SERVERS_MAX, ServiceTimeDist, Setup};
 use faultline_model::tick::Tick;
 
 use super::strings;
 use crate::lab_kit::service_inputs::{
-    self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms,
+    self, LOAD_RANGE, NumberInput, PerSecond, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS,
+    from_ms, to_ms,
 };
-use crate::lab_kit::setting::{Choice, Config, Percent, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
-use crate::platform::query::Fields;
-use crate::platform::query_values::{Choices, ours};
+use crate::lab_kit::setting::{
+    ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, PercentSetting, SeedSetting, Setting,
+    fingerprint_field, lens, row,
+};
+use crate::platform::query::QueryParams;
+use crate::platform::query_values::{Choices, parse_builtin};
 
 /// How requests are queued for multiple servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Line {
+pub enum Queueing {
     /// One queue shared by all servers.
-    One,
+    Shared,
     /// A queue per server, chosen by round robin.
-    Turns,
+    RoundRobin,
     /// A queue per server, chosen at random.
-    Chance,
+    Random,
 }
 
-const LINES: Choices<Line> = &[("one", Line::One), ("turns", Line::Turns), ("chance", Line::Chance)];
-const WORKS: Choices<Work> = &[("even", Work::Even), ("random", Work::Random), ("uneven", Work::Uneven)];
+const QUEUEINGS: Choices<Queueing> =
+    &[("one", Queueing::Shared), ("turns", Queueing::RoundRobin), ("chance", Queueing::Random)];
+const SERVICE_TIME_DISTS: Choices<ServiceTimeDist> =
+    &[("even", ServiceTimeDist::Even), ("random", ServiceTimeDist::Random), ("uneven", ServiceTimeDist::Uneven)];
 
 /// Slider stops.
 const BUSY: &[u32] = &[
@@ -46,21 +52,21 @@ pub struct QueuesConfig {
     /// Arrival rate in requests per second, if the user entered one.
     pub per_s: Option<u32>,
     pub n: u16,
-    pub line: Line,
+    pub queueing: Queueing,
     /// Distribution of service times.
-    pub work: Work,
+    pub work: ServiceTimeDist,
     /// Mean service time of a request.
     pub service: Tick,
     /// Service-time multiplier of the one slow server.
     pub slowness: u16,
     /// Latency objective (SLO) for the 99th percentile.
-    pub promise: Tick,
+    pub slo: Tick,
     /// Fan-out: the number of requests that a page needs.
-    pub calls: u16,
+    pub fan_out: u16,
     /// Contention in the universal scalability law: the serial share of the work, in per cent.
     pub serial: Decimal,
     /// Coherency cost per pair of machines in the same law, in per cent.
-    pub talk: Decimal,
+    pub coherency: Decimal,
     pub n_requests: u32,
     pub seed: u64,
     /// Playhead position, measured from the end of the warm-up. It does not affect the run.
@@ -75,14 +81,14 @@ impl Default for QueuesConfig {
             busy: BUSY_DEFAULT,
             per_s: None,
             n: 1,
-            line: Line::One,
-            work: Work::Random,
+            queueing: Queueing::Shared,
+            work: ServiceTimeDist::Random,
             service: Tick(100_000),
             slowness: 1,
-            promise: Tick::SECOND,
-            calls: 10,
-            serial: ours("5"),
-            talk: ours("0.1"),
+            slo: Tick::SECOND,
+            fan_out: 10,
+            serial: parse_builtin("5"),
+            coherency: parse_builtin("0.1"),
             n_requests: 100_000,
             seed: 1,
             at: Tick(6 * Tick::SECOND.0),
@@ -94,11 +100,11 @@ impl Default for QueuesConfig {
 impl QueuesConfig {
     /// Returns the model's setup.
     pub fn setup(&self) -> Setup {
-        let (n_queues, n_servers) = if self.line == Line::One { (1, self.n) } else { (self.n, 1) };
+        let (n_queues, n_servers) = if self.queueing == Queueing::Shared { (1, self.n) } else { (self.n, 1) };
         Setup {
             n_queues,
             n_servers,
-            rule: if self.line == Line::Turns { Rule::Turns } else { Rule::Random },
+            rule: if self.queueing == Queueing::RoundRobin { BalancingPolicy::Turns } else { BalancingPolicy::Random },
             busy_percent: self.busy,
             work: self.work,
             service: self.service,
@@ -115,87 +121,97 @@ impl QueuesConfig {
     }
 }
 
-const BUSY_PLACE: Place<QueuesConfig, u16> =
-    Place { get: |of| of.busy, set: |of, busy| (of.busy, of.per_s) = (busy, None) };
-const PER_S: Place<QueuesConfig, Option<u32>> =
-    Place { get: |of| of.per_s, set: |of, per_s| (of.busy, of.per_s) = (BUSY_DEFAULT, per_s) };
+const BUSY_PLACE: Lens<QueuesConfig, u16> =
+    Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
+const PER_S: Lens<QueuesConfig, Option<u32>> =
+    Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
 
-const NUMBERS: Numbers<QueuesConfig> = Numbers {
+const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
     sentence: &[
-        Piece::Asks(Number {
+        SentencePart::Input(NumberInput {
             key: "load",
-            range: LOADS,
-            get: |of| of.per_s.unwrap_or_default(),
-            set: |of, load| (PER_S.set)(of, Some(load)),
+            range: LOAD_RANGE,
+            get: |config| config.per_s.unwrap_or_default(),
+            set: |config, load| (PER_S.set)(config, Some(load)),
         }),
-        Piece::Says(" requests a second reach "),
-        Piece::Asks(Number {
+        SentencePart::Text(" requests a second reach "),
+        SentencePart::Input(NumberInput {
             key: "n",
             range: [1, SERVERS_MAX as u32],
-            get: |of| of.n.into(),
-            set: |of, n| of.n = n as u16,
+            get: |config| config.n.into(),
+            set: |config, n| config.n = n as u16,
         }),
-        Piece::Says(" servers. Each request takes "),
-        Piece::Asks(Number {
+        SentencePart::Text(" servers. Each request takes "),
+        SentencePart::Input(NumberInput {
             key: "s",
-            range: WORKS_MS,
-            get: |of| to_ms(of.service),
-            set: |of, ms| of.service = of_ms(ms),
+            range: SERVICE_TIME_RANGE_MS,
+            get: |config| to_ms(config.service),
+            set: |config, ms| config.service = from_ms(ms),
         }),
-        Piece::Says(" ms of work, and callers wait "),
-        Piece::Asks(Number {
+        SentencePart::Text(" ms of work, and callers wait "),
+        SentencePart::Input(NumberInput {
             key: "promise",
-            range: TIMEOUTS_MS,
-            get: |of| to_ms(of.promise),
-            set: |of, ms| of.promise = of_ms(ms),
+            range: TIMEOUT_RANGE_MS,
+            get: |config| to_ms(config.slo),
+            set: |config, ms| config.slo = from_ms(ms),
         }),
-        Piece::Says(" ms."),
+        SentencePart::Text(" ms."),
     ],
-    is_on: |of| of.per_s.is_some(),
-    begin: |of| (PER_S.set)(of, Some(service_inputs::load_of(of.busy, of.n.into(), of.service))),
-    result: |of| service_inputs::busy(of.per_s.unwrap_or_default(), of.n.into(), of.service),
-    instead_of: &["busy", "n"],
-    with: &[],
+    is_active: |config| config.per_s.is_some(),
+    activate: |config| {
+        (PER_S.set)(config, Some(service_inputs::load_for_utilisation(config.busy, config.n.into(), config.service)))
+    },
+    result: |config| service_inputs::utilisation(config.per_s.unwrap_or_default(), config.n.into(), config.service),
+    replaces: &["busy", "n"],
+    extra_keys: &[],
 };
 
 impl Config for QueuesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("busy", strings::BUSY, &Whole { place: BUSY_PLACE, min: 5, max: 120, stops: BUSY }),
-        row("load", strings::LOAD, &PerSecond { place: PER_S }),
-        row("n", strings::SERVERS, &Whole { place: place!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
-        row("line", strings::LINE, &Choice { place: place!(line), choices: LINES, name: strings::line }),
-        row("work", strings::WORK, &Choice { place: place!(work), choices: WORKS, name: strings::work }),
+        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_PLACE, min: 5, max: 120, stops: BUSY }),
+        row("load", strings::LOAD, &PerSecond { lens: PER_S }),
+        row("n", strings::SERVERS, &IntegerSetting { lens: lens!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
+        row(
+            "line",
+            strings::QUEUEING,
+            &ChoiceSetting { lens: lens!(queueing), choices: QUEUEINGS, name: strings::queueing },
+        ),
+        row(
+            "work",
+            strings::WORK,
+            &ChoiceSetting { lens: lens!(work), choices: SERVICE_TIME_DISTS, name: strings::work },
+        ),
         row(
             "s",
             strings::SERVICE,
-            &Span { place: place!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
+            &DurationSetting { lens: lens!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
         ),
-        row("slow", strings::SLOWNESS, &Whole { place: place!(slowness), min: 1, max: 10, stops: SLOWNESS }),
+        row("slow", strings::SLOWNESS, &IntegerSetting { lens: lens!(slowness), min: 1, max: 10, stops: SLOWNESS }),
         row(
             "promise",
-            strings::PROMISE,
-            &Span { place: place!(promise), min: Tick::MILLISECOND, max: Tick(10 * Tick::MINUTE.0) },
+            strings::SLO,
+            &DurationSetting { lens: lens!(slo), min: Tick::MILLISECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
-        row("calls", strings::CALLS, &Whole { place: place!(calls), min: 1, max: 1_000, stops: CALLS }),
-        row("serial", strings::SERIAL, &Percent { place: place!(serial) }),
-        row("talk", strings::TALK, &Percent { place: place!(talk) }),
+        row("calls", strings::FAN_OUT, &IntegerSetting { lens: lens!(fan_out), min: 1, max: 1_000, stops: CALLS }),
+        row("serial", strings::SERIAL, &PercentSetting { lens: lens!(serial) }),
+        row("talk", strings::COHERENCY, &PercentSetting { lens: lens!(coherency) }),
         row(
             "requests",
             strings::REQUESTS,
-            &Whole { place: place!(n_requests), min: 10_000, max: 1_000_000, stops: REQUESTS },
+            &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 1_000_000, stops: REQUESTS },
         ),
-        row("seed", strings::SEED, &Seed { place: place!(seed) }),
-        row("at", "", &Span { place: place!(at), min: Tick::ZERO, max: AT_MAX }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        row("at", "", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 
-    const NUMBERS: Option<&'static Numbers<Self>> = Some(&NUMBERS);
+    const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
 
-    fn rename(fields: &mut Fields) {
-        service_inputs::rename(fields, &[("servers", "n"), ("work", "s"), ("timeout", "promise")]);
+    fn apply_aliases(fields: &mut QueryParams) {
+        service_inputs::apply_key_aliases(fields, &[("servers", "n"), ("work", "s"), ("timeout", "promise")]);
     }
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 #[cfg(test)]
@@ -206,7 +222,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<QueuesConfig>(
             "n=10&busy=80&line=turns&s=0.1s&requests=1M&at=2s",
             expect![[r#"
@@ -216,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn somebodys_own_numbers_have_the_same_names_as_in_other_labs() {
+    fn service_inputs_use_the_same_keys_as_other_labs() {
         testing::check::<QueuesConfig>(
             "load=300/s&servers=8&work=40ms&timeout=300ms&busy=90",
             expect![[r#"
@@ -233,17 +249,17 @@ mod tests {
     }
 
     #[test]
-    fn they_say_how_busy_the_servers_are() {
+    fn service_inputs_determine_utilisation() {
         let (config, _) = QueuesConfig::from_query("load=300&servers=8&work=40ms");
-        assert_eq!((config.paced().busy_permille(), config.paced().settles()), (1_500, false));
-        let (begun, _) = QueuesConfig::from_query("busy=75&n=16&s=40ms");
-        let mut own = begun.clone();
-        (NUMBERS.begin)(&mut own);
-        assert_eq!((own.per_s, own.paced().busy_permille()), (Some(300), begun.paced().busy_permille()));
+        assert_eq!((config.paced().busy_permille(), config.paced().is_stable()), (1_500, false));
+        let (initial, _) = QueuesConfig::from_query("busy=75&n=16&s=40ms");
+        let mut converted = initial.clone();
+        (SERVICE_INPUTS.activate)(&mut converted);
+        assert_eq!((converted.per_s, converted.paced().busy_permille()), (Some(300), initial.paced().busy_permille()));
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<QueuesConfig>(
             "n=0&busy=200&line=two&s=0ms&slow=11&serial=x&requests=5&at=never",
             expect![[r#"
@@ -261,10 +277,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((busy|load|n|servers|line|work|s|slow|promise|calls|serial|talk|requests|seed|at|trace)=[a-z0-9%. ]{0,9}&?){0,5}",
         ) {
-            testing::survives_its_link::<QueuesConfig>(&query)?;
+            testing::assert_query_round_trip::<QueuesConfig>(&query)?;
         }
     }
 }

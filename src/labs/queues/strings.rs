@@ -2,30 +2,30 @@
 
 use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::estimates::slowest_of;
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::maths::queueing::median_of_slowest_ppm;
 use faultline_model::maths::throughput::{best_number, scaled};
-use faultline_model::queueing::{Rule, SERVERS_MAX, Work};
+use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist};
 use faultline_model::tick::Tick;
 
-use super::run::{P99, QueuesRun, ways};
-use super::settings::{Line, QueuesConfig};
-use crate::ui::format::{fixed, grouped, significant};
-use crate::viz::verdicts::{Standing, VerdictLine};
+use super::run::{P99, QueuesRun, arrangement_means};
+use super::settings::{Queueing, QueuesConfig};
+use crate::ui::format::{fixed, format_thousands, significant};
+use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const STAGE: &str = "The queue and its servers";
 pub const BESIDE: &str = "Story and controls";
 pub const BUSY: &str = "Servers are busy, in percent of the time";
 pub const LOAD: &str = "Requests a second";
 pub const SERVERS: &str = "Servers";
-pub const LINE: &str = "They queue";
+pub const QUEUEING: &str = "They queue";
 pub const WORK: &str = "Work of a request";
 pub const SERVICE: &str = "Time that a request needs by itself";
 pub const SLOWNESS: &str = "One server takes so many times as long";
-pub const PROMISE: &str = "Promise for 99 of 100 requests";
-pub const CALLS: &str = "Requests that a page needs";
+pub const SLO: &str = "Promise for 99 of 100 requests";
+pub const FAN_OUT: &str = "Requests that a page needs";
 pub const SERIAL: &str = "Work that one machine does at a time, in percent";
-pub const TALK: &str = "Cost of agreeing for each pair of machines, in percent";
+pub const COHERENCY: &str = "Cost of agreeing for each pair of machines, in percent";
 pub const REQUESTS: &str = "Requests to simulate";
 pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Settings";
@@ -34,7 +34,7 @@ pub const RESET: &str = "Start over";
 pub const DOING: &str = "Simulating the requests …";
 pub const STOPPED: &str = "Stopped. You still see the run before.";
 pub const STOP: &str = "Stop";
-pub const GO_ON: &str = "Go on";
+pub const RESUME: &str = "Go on";
 
 pub const CURVE: &str = "Response time by load";
 pub const CURVE_X: &str = "Servers busy, % of the time";
@@ -47,36 +47,37 @@ pub const TIMES: &str = "Who waits how long";
 pub const TIMES_COLUMNS: [&str; 3] = ["Requests answered", "Simulated", "Formula"];
 pub const TIMES_X: &str = "Time, ms";
 pub const TIMES_Y: &str = "Requests that take longer, %";
-pub const PRESENCE: &str = "The queue over time";
-pub const PRESENCE_X: &str = "Time, s";
-pub const PRESENCE_Y: &str = "Requests in the service";
-pub const PRESENCE_HINT: &str = "The first tenth of the requests fills the queue and is not counted.";
+pub const QUEUE_LENGTH: &str = "The queue over time";
+pub const QUEUE_LENGTH_X: &str = "Time, s";
+pub const QUEUE_LENGTH_Y: &str = "Requests in the service";
+pub const QUEUE_LENGTH_HINT: &str = "The first tenth of the requests fills the queue and is not counted.";
 
-pub const WAYS: &str = "The same power in other ways";
-pub const WAYS_COLUMNS: [&str; 2] = ["Servers", "Response time on average"];
-pub const WAYS_HINT: &str = "The same requests arrive, and all servers together can do the same. These are formulae.";
+pub const ARRANGEMENTS: &str = "The same power in other ways";
+pub const ARRANGEMENTS_COLUMNS: [&str; 2] = ["Servers", "Response time on average"];
+pub const ARRANGEMENTS_HINT: &str =
+    "The same requests arrive, and all servers together can do the same. These are formulae.";
 
 pub const MACHINES: &str = "More machines, less work";
 pub const MACHINES_X: &str = "Machines";
 pub const MACHINES_Y: &str = "Work done, compared with one machine";
-pub const WITH_TALK: &str = "they must agree";
-pub const WITHOUT_TALK: &str = "nobody needs to agree";
+pub const WITH_COHERENCY: &str = "they must agree";
+pub const WITHOUT_COHERENCY: &str = "nobody needs to agree";
 pub const MACHINES_HINT: &str = "This is a formula, the universal scalability law (Gunther, 1993). The queues above \
     leave out what machines lose by agreeing.";
 
-pub fn line(line: Line) -> &'static str {
-    match line {
-        Line::One => "in one queue for all servers",
-        Line::Turns => "at each server, by turns",
-        Line::Chance => "at each server, by chance",
+pub fn queueing(queueing: Queueing) -> &'static str {
+    match queueing {
+        Queueing::Shared => "in one queue for all servers",
+        Queueing::RoundRobin => "at each server, by turns",
+        Queueing::Random => "at each server, by chance",
     }
 }
 
-pub fn work(work: Work) -> &'static str {
+pub fn work(work: ServiceTimeDist) -> &'static str {
     match work {
-        Work::Even => "always the same",
-        Work::Random => "random",
-        Work::Uneven => "very uneven: a few need very much",
+        ServiceTimeDist::Even => "always the same",
+        ServiceTimeDist::Random => "random",
+        ServiceTimeDist::Uneven => "very uneven: a few need very much",
     }
 }
 
@@ -107,7 +108,7 @@ fn percent(share: f64) -> String {
 
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(run: &QueuesRun) -> (String, &'static str) {
-    match run.settles() {
+    match run.is_stable() {
         true => (time(run.mean.value), "on average"),
         false => ("Too long".to_owned(), "and growing"),
     }
@@ -115,7 +116,7 @@ pub fn ana(run: &QueuesRun) -> (String, &'static str) {
 
 /// Summarises a run as a headline figure and a follow-up sentence.
 pub fn outcome(run: &QueuesRun) -> [String; 2] {
-    if !run.settles() {
+    if !run.is_stable() {
         return ["The queue grows without end.".to_owned(), "A server gets more than it can do.".to_owned()];
     }
     [
@@ -124,13 +125,13 @@ pub fn outcome(run: &QueuesRun) -> [String; 2] {
     ]
 }
 
-pub fn curve_said(run: &QueuesRun) -> String {
-    format!("{CURVE}. At {} % busy: {}", busy(run), outcome(run)[0])
+pub fn curve_description(run: &QueuesRun) -> String {
+    format!("{CURVE}. At {} % busy: {}", utilisation(run), outcome(run)[0])
 }
 
 /// Formats the utilisation in per cent. It keeps one decimal, because the user's own figures rarely give a whole
 /// number.
-fn busy(run: &QueuesRun) -> String {
+fn utilisation(run: &QueuesRun) -> String {
     fixed(run.paced().busy_permille() as f64 / 10.0, 1).trim_end_matches(".0").to_owned()
 }
 
@@ -149,7 +150,7 @@ fn interval(mean: Mean) -> String {
     format!("{} to {}", ms((mean.value - mean.half).max(0.0)), ms(mean.value + mean.half))
 }
 
-pub fn ways_names(n: u16) -> [String; 3] {
+pub fn arrangement_names(n: u16) -> [String; 3] {
     if n == 1 {
         return ["1 server with a queue", "1 server with one queue", "1 server"].map(str::to_owned);
     }
@@ -165,10 +166,10 @@ pub fn no_formula() -> String {
 }
 
 /// Describes throughput under the universal scalability law, and the number of machines that maximises it.
-pub fn machines_said(config: &QueuesConfig) -> String {
-    let QueuesConfig { serial, talk, .. } = *config;
-    let work = |n: u16| fixed(scaled(n.into(), serial, talk), 2);
-    let best = best_number(serial, talk, SERVERS_MAX.into()) as u16;
+pub fn scalability_summary(config: &QueuesConfig) -> String {
+    let QueuesConfig { serial, coherency, .. } = *config;
+    let work = |n: u16| fixed(scaled(n.into(), serial, coherency), 2);
+    let best = best_number(serial, coherency, SERVERS_MAX.into()) as u16;
     let now = match config.n {
         1 => "1 machine does its own work".to_owned(),
         n => format!("{n} machines do {} times the work of one", work(n)),
@@ -180,11 +181,12 @@ pub fn machines_said(config: &QueuesConfig) -> String {
 }
 
 /// Describes the tail-latency amplification of a page that fans out to several requests.
-pub fn page_said(config: &QueuesConfig, run: &QueuesRun) -> String {
-    let calls = u32::from(config.calls);
-    let hit = slowest_of(Chance::from_up(0.01), calls);
+pub fn fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
+    let calls = u32::from(config.fan_out);
+    let hit = slowest_of(Probability::from_up(0.01), calls);
     let half = run.outcome.times.quantile(median_of_slowest_ppm(calls));
-    let requests = if calls == 1 { "1 request".to_owned() } else { format!("{} requests", grouped(calls.into())) };
+    let requests =
+        if calls == 1 { "1 request".to_owned() } else { format!("{} requests", format_thousands(calls.into())) };
     format!(
         "A page that needs {requests} meets one of the slowest 1 % in {} % of the cases. Half of the pages take more than {}.",
         hit.percent(),
@@ -196,27 +198,26 @@ pub fn page_said(config: &QueuesConfig, run: &QueuesRun) -> String {
 
 pub const AGREES: &str = "The simulation agrees with the formula";
 pub const IN_TIME: &str = "99 of 100 requests are answered in time";
-pub const SETTLES: &str = "The queue settles";
+pub const STABLE: &str = "The queue settles";
 
 /// Returns a verdict for each guarantee.
 pub fn verdicts(config: &QueuesConfig, run: &QueuesRun) -> Vec<VerdictLine> {
-    let line =
-        |name: &str, standing, sentence| VerdictLine { name: name.to_owned(), standing, sentence, show_at: None };
-    let kept = |is_kept: bool| if is_kept { Standing::Kept } else { Standing::Broken };
-    let (agrees, why) = agreement(run);
+    let line = |name: &str, status, sentence| VerdictLine { name: name.to_owned(), status, sentence, show_at: None };
+    let status_of = |holds: bool| if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
+    let (agrees, reason) = agreement(run);
     vec![
-        line(SETTLES, kept(run.settles()), settles_sentence(run)),
-        line(IN_TIME, kept(is_in_time(config, run)), in_time_sentence(config, run)),
-        line(AGREES, agrees, why),
+        line(STABLE, status_of(run.is_stable()), stability_sentence(run)),
+        line(IN_TIME, status_of(meets_slo(config, run)), in_time_sentence(config, run)),
+        line(AGREES, agrees, reason),
     ]
 }
 
-pub fn is_in_time(config: &QueuesConfig, run: &QueuesRun) -> bool {
-    run.settles() && run.p99() <= config.promise
+pub fn meets_slo(config: &QueuesConfig, run: &QueuesRun) -> bool {
+    run.is_stable() && run.p99() <= config.slo
 }
 
-pub fn settles_sentence(run: &QueuesRun) -> String {
-    match run.settles() {
+pub fn stability_sentence(run: &QueuesRun) -> String {
+    match run.is_stable() {
         true => "Every server can do more than it gets.".to_owned(),
         false if run.paced().busy_permille() < 1_000 => {
             "All servers together could do it. But one of them gets more than it can do.".to_owned()
@@ -226,13 +227,13 @@ pub fn settles_sentence(run: &QueuesRun) -> String {
 }
 
 fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
-    let promise = config.promise;
-    let limit = match run.load_within(promise) {
+    let slo = config.slo;
+    let limit = match run.max_utilisation(slo) {
         None => String::new(),
-        Some(0) => format!(" {promise} is too short at any load."),
-        Some(load) => format!(" {promise} can be kept up to {load} % busy."),
+        Some(0) => format!(" {slo} is too short at any load."),
+        Some(load) => format!(" {slo} can be kept up to {load} % busy."),
     };
-    match run.settles() {
+    match run.is_stable() {
         true => format!("99 of 100 take at most {}.{limit}", time(run.p99().0 as f64)),
         false => format!("The longer it runs, the longer they take.{limit}"),
     }
@@ -240,25 +241,25 @@ fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
 
 /// Compares the closed form with the simulation. It tolerates twice the confidence interval, because about 5 % of seeds
 /// fall just outside it.
-fn agreement(run: &QueuesRun) -> (Standing, String) {
+fn agreement(run: &QueuesRun) -> (VerdictStatus, String) {
     let Mean { value, half, .. } = run.mean;
-    let closed = match &run.closed {
+    let closed = match &run.closed_form {
         Ok(closed) => closed.mean_us(),
-        Err(why) => return (Standing::NotTested, format!("No formula: {why}.")),
+        Err(reason) => return (VerdictStatus::NotTested, format!("No formula: {reason}.")),
     };
-    let off = (closed - value).abs();
-    let place = match () {
-        () if off <= half => "inside",
-        () if off <= 2.0 * half => "just outside, as for about 5 seeds in 100",
+    let difference = (closed - value).abs();
+    let position = match () {
+        () if difference <= half => "inside",
+        () if difference <= 2.0 * half => "just outside, as for about 5 seeds in 100",
         () => "outside",
     };
     let sentence = format!(
-        "The formula says {} on average. The simulation says {}, with 95 % certainty {}: the formula lies {place}.",
+        "The formula says {} on average. The simulation says {}, with 95 % certainty {}: the formula lies {position}.",
         ms(closed),
         ms(value),
         interval(run.mean),
     );
-    (if off <= 2.0 * half { Standing::Kept } else { Standing::Broken }, sentence)
+    (if difference <= 2.0 * half { VerdictStatus::Holds } else { VerdictStatus::Violated }, sentence)
 }
 
 // --- Report
@@ -268,16 +269,17 @@ pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
     let mut lines = vec![setup_line(run)];
     lines.extend(simulated_lines(run));
     lines.extend(formula_lines(run));
-    lines.push(format!("The queue {}", if run.settles() { "settles" } else { "grows without end" }));
-    let kept = if is_in_time(config, run) { "kept" } else { "broken" };
-    lines.push(format!("Promise, 99 of 100 requests within {}: {kept}", tick_ms(config.promise)));
-    lines.push(page_said(config, run));
+    lines.push(format!("The queue {}", if run.is_stable() { "settles" } else { "grows without end" }));
+    let verdict = if meets_slo(config, run) { "kept" } else { "broken" };
+    lines.push(format!("Promise, 99 of 100 requests within {}: {verdict}", tick_ms(config.slo)));
+    lines.push(fan_out_summary(config, run));
     let n = config.n;
     if n > 1 {
-        let way = |(name, mean): (String, Option<f64>)| format!("{name}: {}", mean.map_or_else(no_formula, ms));
-        let ways: Vec<String> = ways_names(n).into_iter().zip(ways(&run.paced())).map(way).collect();
-        lines.push(format!("The same power. {}", ways.join("; ")));
-        lines.push(format!("If they must agree: {}", machines_said(config)));
+        let arrangement = |(name, mean): (String, Option<f64>)| format!("{name}: {}", mean.map_or_else(no_formula, ms));
+        let arrangements: Vec<String> =
+            arrangement_names(n).into_iter().zip(arrangement_means(&run.paced())).map(arrangement).collect();
+        lines.push(format!("The same power. {}", arrangements.join("; ")));
+        lines.push(format!("If they must agree: {}", scalability_summary(config)));
     }
     lines.join("\n") + "\n"
 }
@@ -287,14 +289,14 @@ fn setup_line(run: &QueuesRun) -> String {
     let n = setup.n_queues * setup.n_servers;
     let queues = match (setup.n_queues, setup.rule) {
         (1, _) => "one queue",
-        (_, Rule::Turns) => "a queue each, by turns",
+        (_, BalancingPolicy::Turns) => "a queue each, by turns",
         (_, _) => "a queue each, by chance",
     };
     let slow = if setup.slowness > 1 { format!(", one takes {} times as long", setup.slowness) } else { String::new() };
     format!(
         "{}, {} % busy, {queues}{slow}; work: {}, {} on average",
         servers(n),
-        busy(run),
+        utilisation(run),
         work(setup.work),
         tick_ms(setup.service),
     )
@@ -309,7 +311,7 @@ fn simulated_lines(run: &QueuesRun) -> Vec<String> {
             "Simulated: {} on average (95 % interval {}), {} requests",
             ms(run.mean.value),
             interval(run.mean),
-            grouped(run.setup.n_requests.into())
+            format_thousands(run.setup.n_requests.into())
         ),
         format!("Simulated: {}", PERCENTILES.map(percentile).join(", ")),
         format!("Simulated: {} have to wait", percent(waited)),
@@ -317,9 +319,9 @@ fn simulated_lines(run: &QueuesRun) -> Vec<String> {
 }
 
 fn formula_lines(run: &QueuesRun) -> Vec<String> {
-    let closed = match &run.closed {
+    let closed = match &run.closed_form {
         Ok(closed) => closed,
-        Err(why) => return vec![format!("Formula: none, {why}")],
+        Err(reason) => return vec![format!("Formula: none, {reason}")],
     };
     let percentile = |(ppm, name): (u32, &str)| Some(format!("{name} within {}", tick_ms(closed.quantile(ppm)?)));
     let percentiles: Option<Vec<String>> = PERCENTILES.into_iter().map(percentile).collect();

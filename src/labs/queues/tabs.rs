@@ -3,49 +3,50 @@
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::panels::{machines, presence, times, ways};
+use super::panels::{arrangements, latency_distribution, queue_length, scalability};
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
-use crate::lab_kit::queue_page::QueueVisit;
+use crate::lab_kit::queue_page::QueueTabProps;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::viz::verdicts::folded_verdicts;
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::viz::verdicts::collapsible_verdicts;
 
 /// Props of the lazy-loaded views.
-pub type QueuesVisit = QueueVisit<QueuesConfig, QueuesRun>;
+pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;
 
 /// Renders the collapsible verdict summary.
-pub fn promises(of: &QueuesVisit) -> Html {
-    folded_verdicts(&strings::verdicts(&of.session.config, &of.run), &of.playhead)
+pub fn guarantees(props: &QueuesTabProps) -> Html {
+    collapsible_verdicts(&strings::verdicts(&props.session.config, &props.run), &props.playhead)
 }
 
-static PANELS: Panels<QueuesVisit> = Panels {
-    drawers: &[
-        challenges_drawer(|of| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config, &of.run))
+static TABS: TabSet<QueuesTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
         }),
-        drawer("drawer-times", strings::TIMES, waits),
-        drawer("drawer-ways", strings::WAYS, |of| ways(&of.run)),
-        drawer("drawer-machines", strings::MACHINES, |of| machines(&of.session, of.frame.room.is_narrow)),
-        drawer(SETTINGS_DRAWER, strings::SETTINGS, |of| {
-            of.settings(
+        tab("drawer-times", strings::TIMES, latency_tab),
+        tab("drawer-ways", strings::ARRANGEMENTS, |props| arrangements(&props.run)),
+        tab("drawer-machines", strings::MACHINES, |props| scalability(&props.session, props.layout.viewport.is_narrow)),
+        tab(SETTINGS_TAB, strings::SETTINGS, |props| {
+            props.settings(
                 strings::SETTINGS,
                 &["work", "s", "slow", "promise", "calls", "requests", "seed"],
                 strings::RESET,
             )
         }),
     ],
-    report: |of| strings::report(&of.session.config, &of.run),
+    report: |props| strings::report(&props.session.config, &props.run),
 };
 
-pub fn drawers(of: &QueuesVisit) -> Html {
-    of.frame
-        .drawers(of, &PANELS, &of.stamp(), |of| of.session.config.to_signed_query(&of.run.outcome.fingerprint_text()))
+pub fn render_tabs(props: &QueuesTabProps) -> Html {
+    props.layout.render_tabs(props, &TABS, &props.stamp(), |props| {
+        props.session.config.to_permalink_query(&props.run.outcome.fingerprint_text())
+    })
 }
 
-fn waits(of: &QueuesVisit) -> Html {
-    let (config, run, is_narrow) = (&of.session.config, &of.run, of.frame.room.is_narrow);
-    html! { <div class="panels">{ times(config, run, is_narrow) }{ presence(run, is_narrow) }</div> }
+fn latency_tab(props: &QueuesTabProps) -> Html {
+    let (config, run, is_narrow) = (&props.session.config, &props.run, props.layout.viewport.is_narrow);
+    html! { <div class="panels">{ latency_distribution(config, run, is_narrow) }{ queue_length(run, is_narrow) }</div> }
 }

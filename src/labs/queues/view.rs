@@ -8,43 +8,47 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::panels::by_load;
-use super::run::{QueuesRun, Sampling, Working};
+use super::run::{CurveJob, QueuesJob, QueuesRun};
 use super::settings::QueuesConfig;
 use super::strings;
-use super::tabs::{self, QueuesVisit};
-use crate::lab_kit::queue_page::{QueuePicture, use_stage};
-use crate::platform::browser::IS_LIVE;
-use crate::platform::jobs::{self, use_work};
-use crate::ui::lazy::later;
-use crate::viz::avatar::Mood;
-use crate::viz::queue::{Queue, queue};
+use super::tabs::{self, QueuesTabProps};
+use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
+use crate::platform::browser::IS_BROWSER;
+use crate::platform::jobs::{self, use_job};
+use crate::ui::lazy::lazy_view;
+use crate::viz::avatar::Expression;
+use crate::viz::queue::{QueueView, queue};
 
-const WORK: jobs::Words =
-    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::DOING,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::RESUME,
+};
 
-later! { static PROMISES: QueuesVisit = queues_below::queues_promises(tabs::promises); }
-later! { static DRAWERS: QueuesVisit = queues_below::queues_drawers(tabs::drawers); }
+lazy_view! { static GUARANTEES: QueuesTabProps = queues_below::queues_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: QueuesTabProps = queues_below::queues_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn QueuesLab() -> Html {
-    let stage = use_stage([strings::STAGE, strings::BESIDE], &PROMISES, &DRAWERS);
-    let QueuesConfig { at, promise, .. } = stage.session.config;
-    let (paced, is_narrow) = (stage.session.config.paced(), stage.frame.room.is_narrow);
-    let work = use_work(paced, || Some(Working::new(paced)));
+    let stage = use_queue_page([strings::STAGE, strings::BESIDE], &GUARANTEES, &LAZY_TABS);
+    let QueuesConfig { at, slo, .. } = stage.session.config;
+    let (paced, is_narrow) = (stage.session.config.paced(), stage.layout.viewport.is_narrow);
+    let work = use_job(paced, || Some(QueuesJob::new(paced)));
     let setup = paced.setup;
-    let curve = use_work(Setup { busy_percent: 0, ..setup }, || IS_LIVE.then(|| Sampling::new(setup)));
-    let bar = jobs::bar(&work.progress, &WORK);
+    let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
+    let bar = jobs::progress_bar(&work.progress, &JOB_STRINGS);
     let Some(run) = work.output.clone() else { return stage.waiting(bar) };
     let draw = {
         let run = run.clone();
-        Callback::from(move |now| drawn(&run, now, promise, is_narrow))
+        Callback::from(move |now| render_queues(&run, now, slo, is_narrow))
     };
-    stage.view(QueuePicture {
+    stage.view(QueuePageSpec {
         run: run.clone(),
         setup: &run.setup,
         name: Rc::as_ptr(&run) as usize,
-        look: format!("{promise} {is_narrow}"),
+        look: format!("{slo} {is_narrow}"),
         at,
         draw,
         outcome: strings::outcome(&run),
@@ -57,15 +61,15 @@ pub fn QueuesLab() -> Html {
 }
 
 /// Renders the queues at time `at`.
-pub fn drawn(run: &QueuesRun, at: Tick, promise: Tick, is_narrow: bool) -> Html {
-    let is_good = run.settles() && run.p99() <= promise;
-    queue(&Queue {
+pub fn render_queues(run: &QueuesRun, at: Tick, slo: Tick, is_narrow: bool) -> Html {
+    let is_good = run.is_stable() && run.p99() <= slo;
+    queue(&QueueView {
         setup: &run.setup,
         outcome: &run.outcome,
         at,
-        promise,
-        mood: if is_good { Mood::Good } else { Mood::Bad },
-        says: strings::ana(run),
+        latency_target: slo,
+        expression: if is_good { Expression::Good } else { Expression::Bad },
+        speech: strings::ana(run),
         description: strings::outcome(run).join(" "),
         is_narrow,
     })

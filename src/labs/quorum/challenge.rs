@@ -4,7 +4,7 @@ use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::wars::Evaluated;
 
-use super::run::Exact;
+use super::run::ClosedForm;
 use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
@@ -12,42 +12,42 @@ use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::counterexample::goal;
 
 /// The state that a condition is checked against.
-pub struct State<'a> {
+pub struct ChallengeState<'a> {
     pub config: &'a QuorumConfig,
-    pub exact: &'a Exact,
+    pub exact: &'a ClosedForm,
     pub experiment: &'a Experiment,
     /// `None` until all trials have been sampled.
     pub sampled: Option<&'a Evaluated>,
 }
 
 /// Evaluates one condition, or returns `None` if it is unknown.
-pub fn condition(name: &str, value: &str, state: &State) -> Option<Condition> {
-    let State { config, exact, experiment, sampled } = *state;
+pub fn condition(name: &str, value: &str, state: &ChallengeState) -> Option<Condition> {
+    let ChallengeState { config, exact, experiment, sampled } = *state;
     let count = || value.parse::<u8>().ok();
-    let (words, is_met) = match name {
+    let (text, is_met) = match name {
         "n_max" => (strings::goal_n(value), config.n <= count()?),
         "reads_survive" => (strings::goal_reads_survive(value), exact.crashes.0 >= count()?),
         "writes_survive" => (strings::goal_writes_survive(value), exact.crashes.1 >= count()?),
         "read_p99_ms_max" => {
             let ms = sampled.map(|sampled| sampled.read_ms(990).value_ms);
-            (strings::goal_read_ms(value, ms), ms.is_some_and(|ms| strings::said_ms(ms) <= number(value)))
+            (strings::goal_read_ms(value, ms), ms.is_some_and(|ms| strings::displayed_ms(ms) <= number(value)))
         }
         "write_p99_ms_max" => {
             let ms = sampled.map(|sampled| sampled.write_ms(990).value_ms);
-            (strings::goal_write_ms(value, ms), ms.is_some_and(|ms| strings::said_ms(ms) <= number(value)))
+            (strings::goal_write_ms(value, ms), ms.is_some_and(|ms| strings::displayed_ms(ms) <= number(value)))
         }
         "current_at_once_min" => {
             let share = sampled.map(|sampled| sampled.consistent_at(0.0).value());
-            let is_met = share.is_some_and(|share| strings::said_share(share) >= number(value));
+            let is_met = share.is_some_and(|share| strings::displayed_percent(share) >= number(value));
             (strings::goal_current(value, share), is_met)
         }
         "latency" => (strings::goal_latency(value), config.latency.to_string() == value),
-        "no_stale_read" => (strings::GOAL_NO_STALE.to_owned(), !experiment.breaks(Property::NoStaleRead)),
-        "no_lost_write" => (strings::GOAL_NO_LOST.to_owned(), !experiment.breaks(Property::NoAckedWriteLost)),
-        "linearizable" => (strings::GOAL_LINEARIZABLE.to_owned(), !experiment.breaks(Property::Linearizable)),
+        "no_stale_read" => (strings::GOAL_NO_STALE.to_owned(), !experiment.violates(Property::NoStaleRead)),
+        "no_lost_write" => (strings::GOAL_NO_LOST.to_owned(), !experiment.violates(Property::NoAckedWriteLost)),
+        "linearizable" => (strings::GOAL_LINEARIZABLE.to_owned(), !experiment.violates(Property::Linearizable)),
         _ => return goal::condition(name, value, config, experiment),
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text, is_met })
 }
 
 /// Parses a condition's number. Invalid text gives NaN, so the condition is never met.

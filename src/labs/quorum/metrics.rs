@@ -3,22 +3,22 @@
 use faultline_model::maths::wars::{Evaluated, Quantile, published};
 use yew::prelude::*;
 
-use super::run::{AGES, Exact, looked_at};
+use super::run::{ClosedForm, K_VALUES, availability_samples};
 use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::session::Session;
 use crate::ui::table::{Row, head, row, table};
-use crate::ui::widgets::{hint, nothing, panel, paragraph};
+use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 
 /// Renders the availability of reads and writes, in closed form and sampled.
-pub fn availability(session: &Session<QuorumConfig>, exact: &Exact) -> Html {
+pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html {
     let config = &session.config;
-    let sampled = looked_at(config);
-    let line = |name, crashes, chance, sampled| {
-        row(name, vec![strings::crashes(crashes), strings::percent(chance), strings::sampled_share(sampled)])
+    let sampled = availability_samples(config);
+    let line = |name, crashes, probability, sampled| {
+        row(name, vec![strings::crashes(crashes), strings::percent(probability), strings::sampled_share(sampled)])
     };
-    let columns = head(&[strings::OPERATIONS, strings::CRASHES, strings::EXACT, strings::LOOKED_AT]);
+    let columns = head(&[strings::OPERATIONS, strings::CRASHES, strings::EXACT, strings::SAMPLED_AVAILABILITY]);
     let rows = vec![
         line(strings::READS, exact.crashes.0, exact.availability.0, sampled.0),
         line(strings::WRITES, exact.crashes.1, exact.availability.1, sampled.1),
@@ -31,19 +31,26 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &Exact) -> Html {
 }
 
 /// Renders staleness: the t-visibility curve, a field for t, and the closed form for k-staleness.
-pub fn staleness(session: &Session<QuorumConfig>, exact: &Exact, sampled: Option<&Evaluated>, is_narrow: bool) -> Html {
+pub fn staleness(
+    session: &Session<QuorumConfig>,
+    exact: &ClosedForm,
+    sampled: Option<&Evaluated>,
+    is_narrow: bool,
+) -> Html {
     let config = &session.config;
-    let chances = match sampled {
+    let curve_view = match sampled {
         Some(sampled) => freshness(config, sampled, is_narrow),
         None => paragraph(strings::SAMPLING),
     };
-    let versions =
-        AGES.iter().zip(&exact.within).map(|(k, chance)| row(k.to_string(), vec![strings::percent(*chance)]));
+    let versions = K_VALUES
+        .iter()
+        .zip(&exact.within)
+        .map(|(k, probability)| row(k.to_string(), vec![strings::percent(*probability)]));
     panel(
         "staleness",
         strings::STALENESS,
         vec![
-            chances,
+            curve_view,
             field(session, "t"),
             hint(strings::WARS_HINT),
             table(strings::VERSIONS, &head(&["k", strings::VERSIONS]), versions.collect()),
@@ -53,21 +60,21 @@ pub fn staleness(session: &Session<QuorumConfig>, exact: &Exact, sampled: Option
 }
 
 fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Html {
-    let known = published(config.latency, config.n, config.r, config.w);
+    let reference = published(config.latency, config.n, config.r, config.w);
     let lines: Vec<Row> =
         strings::freshness(config, sampled).into_iter().map(|(name, value)| row(name, vec![value])).collect();
-    let published = match &known {
-        Some(known) => html! {
+    let published = match &reference {
+        Some(reference) => html! {
             <div>
-                { table(strings::PUBLISHED, &[], vec![row(strings::PUBLISHED, vec![strings::published_sentence(known)])]) }
+                { table(strings::PUBLISHED, &[], vec![row(strings::PUBLISHED, vec![strings::published_sentence(reference)])]) }
                 { hint(strings::published_hint(config.latency)) }
             </div>
         },
-        None => nothing(),
+        None => placeholder(),
     };
     html! {
         <div>
-            { super::staleness_curve::curve(config, sampled, known.as_ref(), is_narrow) }
+            { super::staleness_curve::curve(config, sampled, reference.as_ref(), is_narrow) }
             { table(strings::SAMPLED, &[], lines) }
             { published }
             { hint(strings::latency_remark(config.latency)) }
@@ -80,8 +87,8 @@ pub fn latencies(sampled: Option<&Evaluated>) -> Html {
     let Some(sampled) = sampled else {
         return panel("latencies", strings::LATENCIES, vec![paragraph(strings::SAMPLING)]);
     };
-    let line = |name, of: &dyn Fn(u16) -> Quantile| {
-        row(name, strings::QUANTILES.map(|(per_mille, _)| strings::ms(of(per_mille).value_ms)).to_vec())
+    let line = |name, quantile: &dyn Fn(u16) -> Quantile| {
+        row(name, strings::QUANTILES.map(|(per_mille, _)| strings::ms(quantile(per_mille).value_ms)).to_vec())
     };
     let columns: Vec<&'static str> =
         std::iter::once(strings::OPERATIONS).chain(strings::QUANTILES.map(|(_, name)| name)).collect();

@@ -17,27 +17,27 @@ mod strings;
 mod tabs;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::QuorumConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::QUORUM;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(QuorumConfig::SETTINGS) }>(QuorumConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(QuorumConfig::SETTINGS) }>(QuorumConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::QuorumLab /> },
     report,
     canonical: |query| QuorumConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "x9hb6s6"),
         (
             "spares=1&hints=on&lat=2ms&do=0+write+c0+r0+x=1;20+partition+r0+r3+|+r1+r2;21+write+c0+r0+x=2;60+read+c1+r1+x;70+heal",
@@ -50,40 +50,40 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = quorum_picture::quorum_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = quorum_picture::quorum_still(render_static); }
 
 /// Renders a scenario without interaction.
-fn still(shown: &PictureQuery) -> Html {
-    crate::lab_kit::live::still::<QuorumConfig>(shown)
-        .unwrap_or_else(|| view::picture(&QuorumConfig::from_query(&shown.query).0, shown.room.picture()))
+fn render_static(request: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<QuorumConfig>(request)
+        .unwrap_or_else(|| view::static_view(&QuorumConfig::from_query(&request.query).0, request.viewport.full_size()))
 }
 
 /// The sections that an embedding page can hide: CSS class and heading.
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
     ("beside", strings::SIZES),
-    ("deeds-of-lab", labels::DEEDS),
-    ("through-time", labels::THROUGH_TIME),
+    ("deeds-of-lab", labels::ACTIONS),
+    ("through-time", labels::SPACE_TIME),
     ("log-panel", labels::LOG),
-    ("held", labels::HELD),
+    ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
     ("staleness", strings::STALENESS),
     ("latencies", strings::LATENCIES),
     ("availability-of", strings::AVAILABILITY),
-    ("replication", strings::HOW),
+    ("replication", strings::REPLICATION),
     ("network", strings::NETWORK),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::report_on::<QuorumConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::live_report::<QuorumConfig>(query) {
         return report;
     }
-    let (config, notes) = QuorumConfig::from_query(query);
+    let (config, warnings) = QuorumConfig::from_query(query);
     let experiment = run::experiment(&config);
-    run::draw(&config, u32::MAX);
-    let text = strings::report(&config, &run::Exact::of(&config), &experiment, run::sampled(&config).as_ref());
-    Report { text, fingerprint: experiment.recording.fingerprint(), notes }
+    run::sample_more(&config, u32::MAX);
+    let text = strings::report(&config, &run::ClosedForm::new(&config), &experiment, run::sampled(&config).as_ref());
+    Report { text, fingerprint: experiment.recording.fingerprint(), warnings }
 }

@@ -3,10 +3,10 @@
 use faultline_model::ids::Endpoint;
 use yew::prelude::*;
 
-use super::run::Exact;
+use super::run::ClosedForm;
 use super::settings::QuorumConfig;
 use super::strings;
-use crate::viz::strings::called;
+use crate::viz::strings::display_name;
 
 /// Distance between replicas, and the x coordinate of the first.
 const STEP: i32 = 46;
@@ -14,7 +14,7 @@ const FIRST: i32 = 34;
 const ROW: i32 = 52;
 
 /// Renders N replicas in a row, with the first W written and the last R read.
-pub fn overlap(config: &QuorumConfig, exact: &Exact) -> Html {
+pub fn overlap(config: &QuorumConfig, exact: &ClosedForm) -> Html {
     let QuorumConfig { n, r, w, .. } = *config;
     let x = |replica: u8| FIRST + STEP * i32::from(replica);
     let width = x(n - 1) + FIRST;
@@ -30,7 +30,7 @@ pub fn overlap(config: &QuorumConfig, exact: &Exact) -> Html {
         html! {
             <g key={i} {class} transform={format!("translate({} {ROW})", x(i))}>
                 <circle r="15" />
-                <text dy="5">{ called(Endpoint::Replica(i)) }</text>
+                <text dy="5">{ display_name(Endpoint::Replica(i)) }</text>
             </g>
         }
     };

@@ -4,9 +4,9 @@ use std::cell::RefCell;
 
 use faultline_model::block_diagram::Spec;
 use faultline_model::checks::Property;
-use faultline_model::counterexample::Question;
+use faultline_model::counterexample::SearchSpec;
 use faultline_model::maths::confidence::Share;
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::maths::quorum::{availability, min_overlap, n_crashes_survived, sampled_availability};
 use faultline_model::maths::staleness::within_k;
 use faultline_model::maths::wars::{Evaluated, Samples};
@@ -16,58 +16,59 @@ use super::settings::QuorumConfig;
 use crate::lab_kit::sim::Experiment;
 
 /// The values of k for which k-staleness is shown.
-pub const AGES: [u8; 5] = [1, 2, 3, 5, 10];
+pub const K_VALUES: [u8; 5] = [1, 2, 3, 5, 10];
 /// Number of samples for the sampled availability.
-pub const N_LOOKS: u32 = 20_000;
+pub const N_AVAILABILITY_SAMPLES: u32 = 20_000;
 /// Number of WARS trials.
 pub const N_TRIALS: u32 = 100_000;
 
 /// The closed-form results for N, R and W.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Exact {
+pub struct ClosedForm {
     /// Minimum number of replicas that a read and a write quorum share.
     pub overlap: u8,
     /// Number of crashes that reads and writes survive.
     pub crashes: (u8, u8),
     /// Availability of reads and of writes.
-    pub availability: (Chance, Chance),
+    pub availability: (Probability, Probability),
     /// Probability of reading one of the last k versions, for each of [`K_VALUES`].
-    pub within: [Chance; AGES.len()],
+    pub within: [Probability; K_VALUES.len()],
 }
 
-impl Exact {
-    pub fn of(config: &QuorumConfig) -> Exact {
+impl ClosedForm {
+    pub fn new(config: &QuorumConfig) -> ClosedForm {
         let QuorumConfig { n, r, w, .. } = *config;
-        let node = node(config);
-        Exact {
+        let node = node_availability(config);
+        ClosedForm {
             overlap: min_overlap(n, r, w),
             crashes: (n_crashes_survived(n, r), n_crashes_survived(n, w)),
             availability: (availability(n, r, node), availability(n, w, node)),
-            within: AGES.map(|k| within_k(n, r, w, k)),
+            within: K_VALUES.map(|k| within_k(n, r, w, k)),
         }
     }
 }
 
 /// Returns the availability of one replica.
-pub fn node(config: &QuorumConfig) -> Chance {
-    Spec::percent(config.node).map_or(Chance::UP, |spec| Chance::of(&spec))
+pub fn node_availability(config: &QuorumConfig) -> Probability {
+    Spec::percent(config.node).map_or(Probability::UP, |spec| Probability::from_spec(&spec))
 }
 
 /// Returns the sampled availability of reads and of writes.
-pub fn looked_at(config: &QuorumConfig) -> (Share, Share) {
-    let of = |k| sampled_availability(config.n, k, node(config), N_LOOKS, config.script.seed);
-    (of(config.r), of(config.w))
+pub fn availability_samples(config: &QuorumConfig) -> (Share, Share) {
+    let sample =
+        |k| sampled_availability(config.n, k, node_availability(config), N_AVAILABILITY_SAMPLES, config.scenario.seed);
+    (sample(config.r), sample(config.w))
 }
 
 /// Simulates the cluster.
 pub fn experiment(config: &QuorumConfig) -> Experiment {
-    let is_united = config.conflicts == Conflicts::Merge;
-    Experiment::of(&config.protocol(), &config.setup(), config.n).united(is_united)
+    let merges = config.conflicts == Conflicts::Merge;
+    Experiment::simulate(&config.protocol(), &config.setup(), config.n).with_merging(merges)
 }
 
 /// Returns the counterexample search for a property under these settings.
-pub fn question(config: &QuorumConfig, property: Property) -> Question<Leaderless> {
-    Question::new(config.protocol(), config.setup(), config.n, property)
+pub fn search_spec(config: &QuorumConfig, property: Property) -> SearchSpec<Leaderless> {
+    SearchSpec::new(config.protocol(), config.setup(), config.n, property)
 }
 
 thread_local! {
@@ -77,7 +78,7 @@ thread_local! {
 
 /// Samples more trials, and returns whether all are done. `budget_draws` counts random numbers; tens of thousands take
 /// a few milliseconds.
-pub fn draw(config: &QuorumConfig, budget_draws: u32) -> bool {
+pub fn sample_more(config: &QuorumConfig, budget_draws: u32) -> bool {
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).grow(config.n, N_TRIALS, budget_draws))
 }
 
@@ -87,7 +88,7 @@ pub fn sampled(config: &QuorumConfig) -> Option<Evaluated> {
 }
 
 /// Returns whether all trials for this N have been sampled.
-pub fn is_drawn(config: &QuorumConfig) -> bool {
+pub fn is_fully_sampled(config: &QuorumConfig) -> bool {
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).n_trials(config.n) >= N_TRIALS)
 }
 
@@ -99,32 +100,32 @@ pub fn consistent_anywhere(config: &QuorumConfig, same: &Evaluated) -> Option<f6
 }
 
 /// Evaluates the trials, or returns `None` until all have been sampled.
-pub fn sampled_whole(config: &QuorumConfig) -> Option<Evaluated> {
-    is_drawn(config).then(|| sampled(config)).flatten()
+pub fn sampled_if_complete(config: &QuorumConfig) -> Option<Evaluated> {
+    is_fully_sampled(config).then(|| sampled(config)).flatten()
 }
 
 fn samples_of<'a>(samples: &'a mut Option<Samples>, config: &QuorumConfig) -> &'a mut Samples {
-    let is_other = samples.as_ref().is_some_and(|samples| !samples.is_of(config.latency, config.script.seed));
+    let is_other = samples.as_ref().is_some_and(|samples| !samples.is_of(config.latency, config.scenario.seed));
     if is_other {
         *samples = None;
     }
-    samples.get_or_insert_with(|| Samples::new(config.latency, config.script.seed))
+    samples.get_or_insert_with(|| Samples::new(config.latency, config.scenario.seed))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab_kit::sim::counterexample::testing::{broken, least};
+    use crate::lab_kit::sim::counterexample::testing::{check_shortest_run_cards, violated_properties};
 
     #[test]
-    fn what_cards_call_the_least_is_what_the_search_finds() {
+    fn shortest_run_cards_match_the_search() {
         let cards = [("least-stale-read", Property::NoStaleRead), ("least-two-copies", Property::Linearizable)];
-        least::<QuorumConfig, _>(&cards, question);
+        check_shortest_run_cards::<QuorumConfig, _>(&cards, search_spec);
     }
 
     #[test]
-    fn what_is_found_breaks_the_promise_in_the_lab() {
-        let all = broken::<QuorumConfig, _>("r=1&w=1", question, experiment);
+    fn counterexamples_violate_their_property_on_replay() {
+        let all = violated_properties::<QuorumConfig, _>("r=1&w=1", search_spec, experiment);
         assert_eq!(
             all,
             [
@@ -136,7 +137,7 @@ mod tests {
             ]
         );
         for query in ["", "n=5&r=2&w=2", "spares=1&hints=on", "repair=async&conflicts=siblings&lat=exp 5ms&loss=5"] {
-            assert!(!broken::<QuorumConfig, _>(query, question, experiment).is_empty(), "{query}");
+            assert!(!violated_properties::<QuorumConfig, _>(query, search_spec, experiment).is_empty(), "{query}");
         }
     }
 }

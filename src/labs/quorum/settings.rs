@@ -9,12 +9,13 @@ use faultline_model::world::Setup;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Control, Count, FIELD, OFF_ON, Percent, Place, Setting, Span, Switch, Text, keeps_trace, place, row,
+    BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
+    TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Script, Scripted};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use crate::platform::query_values::{
-    Choices, millionths, n_clients, ours, parse_latency, parse_sync, show_sync, steps_pair,
+    Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_sync, steps_param,
 };
 
 /// Maximum replication factor N.
@@ -38,31 +39,31 @@ const LATENCIES: Control = Control::Examples {
     label: strings::OWN_LATENCY_LABEL,
 };
 /// Setting N also clamps R and W.
-const N: Place<QuorumConfig, u8> = Place { get: |of| of.n, set: |of, n| *of = of.with_n(n) };
-const W: Place<QuorumConfig, u8> = Place {
-    get: |of| of.w,
-    set: |of, w| {
-        of.w = w;
-        of.wished.w = 0;
+const N: Lens<QuorumConfig, u8> = Lens { get: |config| config.n, set: |config, n| *config = config.with_n(n) };
+const W: Lens<QuorumConfig, u8> = Lens {
+    get: |config| config.w,
+    set: |config, w| {
+        config.w = w;
+        config.preferred.w = 0;
     },
 };
-const R: Place<QuorumConfig, u8> = Place {
-    get: |of| of.r,
-    set: |of, r| {
-        of.r = r;
-        of.wished.r = 0;
+const R: Lens<QuorumConfig, u8> = Lens {
+    get: |config| config.r,
+    set: |config, r| {
+        config.r = r;
+        config.preferred.r = 0;
     },
 };
 
 /// The quorum sizes chosen before N was reduced, or 0 if the current size was chosen since. They are not part of the
 /// URL or the run, so all values compare equal.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Wished {
+pub struct PreferredQuorums {
     r: u8,
     w: u8,
 }
 
-impl PartialEq for Wished {
+impl PartialEq for PreferredQuorums {
     fn eq(&self, _: &Self) -> bool {
         true
     }
@@ -77,7 +78,7 @@ pub struct QuorumConfig {
     pub r: u8,
     /// 1 to `n`.
     pub w: u8,
-    pub wished: Wished,
+    pub preferred: PreferredQuorums,
     pub latency: Latency,
     pub repair: Repair,
     pub conflicts: Conflicts,
@@ -96,7 +97,7 @@ pub struct QuorumConfig {
     pub node: Decimal,
     /// The time t from a write to the read whose staleness is shown.
     pub after: Tick,
-    pub script: Script,
+    pub scenario: Scenario,
 }
 
 impl Default for QuorumConfig {
@@ -105,7 +106,7 @@ impl Default for QuorumConfig {
             n: 3,
             r: 2,
             w: 2,
-            wished: Wished::default(),
+            preferred: PreferredQuorums::default(),
             latency: Latency::Uniform { min: Tick(2_000), max: Tick(8_000) },
             repair: Repair::Off,
             conflicts: Conflicts::LastWriteWins,
@@ -116,9 +117,9 @@ impl Default for QuorumConfig {
             loss: Decimal::default(),
             duplication: Decimal::default(),
             is_fifo: false,
-            node: ours("99"),
+            node: parse_builtin("99"),
             after: Tick(5_000),
-            script: Script::of(STEPS),
+            scenario: Scenario::from_steps(STEPS),
         }
     }
 }
@@ -149,34 +150,34 @@ impl QuorumConfig {
         // Give anti-entropy and hinted handoff time to take effect.
         let settle = self.sync.map_or(0, |period| 6 * period.0).max(if self.has_hints { 60_000 } else { 10_000 });
         Setup {
-            seed: self.script.seed,
+            seed: self.scenario.seed,
             n_replicas: self.n_replicas(),
-            n_clients: n_clients(&self.script.steps, 3),
+            n_clients: n_clients(&self.scenario.steps, 3),
             network,
             patience: Tick(2 * self.timeout.0),
             settle: Tick(settle),
-            steps: self.script.steps.clone(),
+            steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
     }
 
     /// Returns the configuration with another N. R and W are clamped to it, and restored when it grows again.
     pub fn with_n(&self, n: u8) -> Self {
-        let Wished { r, w } = self.wished;
-        let wished = Wished { r: r.max(self.r), w: w.max(self.w) };
-        QuorumConfig { n, r: wished.r.min(n), w: wished.w.min(n), wished, ..self.clone() }
+        let PreferredQuorums { r, w } = self.preferred;
+        let preferred = PreferredQuorums { r: r.max(self.r), w: w.max(self.w) };
+        QuorumConfig { n, r: preferred.r.min(n), w: preferred.w.min(n), preferred, ..self.clone() }
     }
 }
 
-impl Scripted for QuorumConfig {
-    const LIVING: &'static str = "live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=";
+impl SimConfig for QuorumConfig {
+    const LIVE_QUERY: &'static str = "live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=";
 
-    fn script(&self) -> &Script {
-        &self.script
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
-    fn script_mut(&mut self) -> &mut Script {
-        &mut self.script
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        &mut self.scenario
     }
 
     fn n_replicas(&self) -> u8 {
@@ -184,8 +185,8 @@ impl Scripted for QuorumConfig {
     }
 
     /// A custom run opens at its end, and the default run while messages are in flight.
-    fn opening(&self, end: Tick) -> Tick {
-        let is_default = steps_pair(&self.script.steps, STEPS).is_none();
+    fn default_playhead(&self, end: Tick) -> Tick {
+        let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
         if is_default { Tick(35_000) } else { end }
     }
 }
@@ -193,55 +194,55 @@ impl Scripted for QuorumConfig {
 impl Config for QuorumConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::until(),
-        row("n", strings::N_LABEL, &Count { place: N, min: 1, max: |_| N_MAX }),
-        row("w", strings::W_LABEL, &Count { place: W, min: 1, max: |of| of.n }),
-        row("r", strings::R_LABEL, &Count { place: R, min: 1, max: |of| of.n }),
+        live_params::live_setting(),
+        row("n", strings::N_LABEL, &SliderSetting { lens: N, min: 1, max: |_| N_MAX }),
+        row("w", strings::W_LABEL, &SliderSetting { lens: W, min: 1, max: |config| config.n }),
+        row("r", strings::R_LABEL, &SliderSetting { lens: R, min: 1, max: |config| config.n }),
         row(
             "lat",
             strings::LATENCY_LABEL,
-            &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: LATENCIES },
+            &TextSetting { lens: lens!(latency), parse: parse_latency, format: Latency::to_string, control: LATENCIES },
         )
         .hint(strings::LATENCY_HINT),
         row(
             "repair",
             strings::REPAIR_LABEL,
-            &Choice { place: place!(repair), choices: REPAIRS, name: strings::repair_name },
+            &ChoiceSetting { lens: lens!(repair), choices: REPAIRS, name: strings::repair_name },
         ),
         row(
             "conflicts",
             strings::CONFLICTS_LABEL,
-            &Choice { place: place!(conflicts), choices: CONFLICTS, name: strings::conflicts_name },
+            &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: strings::conflicts_name },
         ),
         row(
             "hints",
             strings::HINTS_LABEL,
-            &Choice { place: place!(has_hints), choices: OFF_ON, name: strings::switch_name },
+            &ChoiceSetting { lens: lens!(has_hints), choices: OFF_ON, name: strings::switch_name },
         ),
-        row("spares", strings::SPARES_LABEL, &Count { place: place!(spares), min: 0, max: |_| SPARES_MAX }),
+        row("spares", strings::SPARES_LABEL, &SliderSetting { lens: lens!(spares), min: 0, max: |_| SPARES_MAX }),
         row(
             "sync",
             strings::SYNC_LABEL,
-            &Text { place: place!(sync), parse: parse_sync, show: show_sync, control: FIELD },
+            &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: TEXT_FIELD },
         )
         .hint(strings::SYNC_HINT),
         row(
             "timeout",
             strings::TIMEOUT_LABEL,
-            &Span { place: place!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX },
+            &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX },
         ),
-        row("loss", strings::LOSS_LABEL, &Percent { place: place!(loss) }),
-        row("dup", strings::DUPLICATION_LABEL, &Percent { place: place!(duplication) }),
-        row("fifo", strings::FIFO_LABEL, &Switch { place: place!(is_fifo), is_inverted: true }),
-        row("node", strings::NODE_LABEL, &Percent { place: place!(node) }),
-        row("t", strings::AFTER_LABEL, &Span { place: place!(after), min: Tick::ZERO, max: AFTER_MAX }),
+        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }),
+        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }),
+        row("fifo", strings::FIFO_LABEL, &BoolSetting { lens: lens!(is_fifo), is_inverted: true }),
+        row("node", strings::NODE_LABEL, &PercentSetting { lens: lens!(node) }),
+        row("t", strings::AFTER_LABEL, &DurationSetting { lens: lens!(after), min: Tick::ZERO, max: AFTER_MAX }),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),
-        live_params::changes(),
+        live_params::changes_setting(),
     ];
 
-    keeps_trace!(script.trace);
+    fingerprint_field!(scenario.trace);
 }
 
 #[cfg(test)]
@@ -253,7 +254,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<QuorumConfig>(
             "n=3&r=1&w=2&lat=2ms..8ms&repair=off&t=5ms&do=0 crash r2; 1 write x=7",
             expect![[r#"
@@ -263,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<QuorumConfig>(
             "n=12&r=4&w=0&lat=fast&repair=maybe&spares=9&sync=1ms&timeout=0s&loss=101&t=-1&at=x&do=1 explode r2;2 read x&color=red",
             expect![[r#"
@@ -285,30 +286,30 @@ mod tests {
     }
 
     #[test]
-    fn in_the_story_a_read_is_stale_as_soon_as_the_quorums_need_not_meet() {
+    fn the_storys_read_is_stale_exactly_when_quorums_do_not_overlap() {
         let last = crate::content::story(super::super::LAB.id).and_then(<[_]>::last).expect("a story has steps");
         for latency in ["2ms..8ms", "5ms", "exp 5ms", "lnkd-ssd", "lnkd-disk"] {
             for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
                 let query = format!("r={r}&w={w}&lat={latency}&{}", last.scenario);
-                let config = QuorumConfig::from_query(&crate::platform::query::from_readable(&query)).0;
-                let is_stale = super::super::run::experiment(&config).breaks(Property::NoStaleRead);
+                let config = QuorumConfig::from_query(&crate::platform::query::encode_query(&query)).0;
+                let is_stale = super::super::run::experiment(&config).violates(Property::NoStaleRead);
                 assert_eq!(is_stale, r + w <= 3, "{query}");
             }
         }
     }
 
     #[test]
-    fn fewer_replicas_take_the_quorums_along() {
+    fn reducing_n_clamps_the_quorums() {
         let config = QuorumConfig { n: 5, r: 4, w: 5, ..QuorumConfig::default() }.with_n(3);
         assert_eq!((config.n, config.r, config.w), (3, 3, 3));
     }
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((n|r|w|lat|repair|conflicts|hints|spares|sync|timeout|loss|dup|fifo|node|t|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
         ) {
-            testing::survives_its_link::<QuorumConfig>(&query)?;
+            testing::assert_query_round_trip::<QuorumConfig>(&query)?;
         }
     }
 }

@@ -15,7 +15,7 @@ const N_POINTS: u16 = 49;
 const SPAN_MIN_MS: f64 = 5.0;
 
 /// Renders the chart for these trials.
-pub fn curve(config: &QuorumConfig, sampled: &Evaluated, known: Option<&Published>, is_narrow: bool) -> Html {
+pub fn curve(config: &QuorumConfig, sampled: &Evaluated, published: Option<&Published>, is_narrow: bool) -> Html {
     let after_ms = config.after.0 as f64 / 1000.0;
     let late_ms = sampled.t_visible(999).value_ms * 1.25;
     // Ignore a t far beyond the curve's end, which would flatten it.
@@ -32,7 +32,7 @@ pub fn curve(config: &QuorumConfig, sampled: &Evaluated, known: Option<&Publishe
             .collect(),
         points: points.iter().map(|point| (point.t_ms, percent(point.consistent.value().up))).collect(),
     };
-    let drawn = Chart {
+    let spec = Chart {
         description: format!("{}: {}.", strings::CURVE, strings::sampled_share(sampled.consistent_at(0.0))),
         x: Axis { label: strings::CURVE_X.to_owned(), from: 0.0, to: to_ms, is_log: false, decimals: 2 },
         // Start at the multiple of ten below the lowest value, because the interesting part is near the top.
@@ -44,15 +44,15 @@ pub fn curve(config: &QuorumConfig, sampled: &Evaluated, known: Option<&Publishe
             decimals: 2,
         },
         series: vec![series],
-        markers: known.map(markers).unwrap_or_default(),
-        here: (after_ms <= to_ms).then_some(after_ms),
+        markers: published.map(markers).unwrap_or_default(),
+        cursor: (after_ms <= to_ms).then_some(after_ms),
         is_narrow,
     };
-    chart(&drawn)
+    chart(&spec)
 }
 
-fn markers(known: &Published) -> Vec<Marker> {
+fn markers(published: &Published) -> Vec<Marker> {
     let number = |decimal: Decimal| decimal.digits() as f64 / decimal.unit() as f64;
     let marker = |x, y| Marker { x, y, name: strings::PUBLISHED_SHORT.to_owned() };
-    vec![marker(0.0, number(known.consistent_at_0_percent)), marker(number(known.t_999_ms), 99.9)]
+    vec![marker(0.0, number(published.consistent_at_0_percent)), marker(number(published.t_999_ms), 99.9)]
 }

@@ -2,14 +2,14 @@
 
 use faultline_model::maths::confidence::Share;
 use faultline_model::maths::latency::Latency;
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
 use faultline_model::protocols::leaderless::{Conflicts, Repair};
 
-use super::run::{AGES, Exact, consistent_anywhere};
+use super::run::{ClosedForm, K_VALUES, consistent_anywhere};
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::{Experiment, strings};
-use crate::ui::format::{fixed, grouped, rounded};
+use crate::ui::format::{fixed, format_thousands, rounded};
 
 pub const STAGE: &str = "The cluster";
 pub const WRITE: &str = "Write x";
@@ -22,7 +22,7 @@ pub const SIZES: &str = "Quorums";
 pub const N_LABEL: &str = "Copies of the data (N)";
 pub const R_LABEL: &str = "Replies a read needs (R)";
 pub const W_LABEL: &str = "Confirmations a write needs (W)";
-pub const HOW: &str = "Replication";
+pub const REPLICATION: &str = "Replication";
 pub const REPAIR_LABEL: &str = "Read repair";
 pub const CONFLICTS_LABEL: &str = "Conflicting values";
 pub const HINTS_LABEL: &str = "Hinted handoff";
@@ -42,7 +42,7 @@ pub const AVAILABILITY: &str = "Crashes and availability";
 pub const NODE_LABEL: &str = "Availability of one server, in percent";
 pub const CRASHES: &str = "Survives";
 pub const EXACT: &str = "Available";
-pub const LOOKED_AT: &str = "Sampled";
+pub const SAMPLED_AVAILABILITY: &str = "Sampled";
 pub const OPERATIONS: &str = "Operations";
 pub const READS: &str = "Reads";
 pub const WRITES: &str = "Writes";
@@ -108,7 +108,7 @@ pub fn sizes(config: &QuorumConfig) -> String {
 }
 
 /// Describes the overlap that R and W guarantee, for the report.
-pub fn overlap(config: &QuorumConfig, exact: &Exact) -> String {
+pub fn overlap(config: &QuorumConfig, exact: &ClosedForm) -> String {
     let QuorumConfig { n, r, w, .. } = config;
     match exact.overlap {
         0 => format!(
@@ -119,7 +119,7 @@ pub fn overlap(config: &QuorumConfig, exact: &Exact) -> String {
 }
 
 /// Describes the overlap that R and W guarantee, for the page.
-pub fn overlap_label(config: &QuorumConfig, exact: &Exact) -> String {
+pub fn overlap_label(config: &QuorumConfig, exact: &ClosedForm) -> String {
     let QuorumConfig { n, r, w, .. } = config;
     let sum = r + w;
     match exact.overlap {
@@ -131,19 +131,19 @@ pub fn overlap_label(config: &QuorumConfig, exact: &Exact) -> String {
 }
 
 /// Formats a probability as a percentage.
-pub fn percent(chance: Chance) -> String {
-    format!("{}\u{a0}%", chance.percent())
+pub fn percent(probability: Probability) -> String {
+    format!("{}\u{a0}%", probability.percent())
 }
 
 /// Formats a probability as a percentage with two decimals.
-pub fn share(chance: Chance) -> String {
-    format!("{}\u{a0}%", fixed(chance.up * 100.0, 2))
+pub fn share(probability: Probability) -> String {
+    format!("{}\u{a0}%", fixed(probability.up * 100.0, 2))
 }
 
 /// Formats a sampled share with its confidence interval and sample size.
 pub fn sampled_share(sampled: Share) -> String {
     let (low, high) = sampled.interval95();
-    let n = grouped(sampled.trials.into());
+    let n = format_thousands(sampled.trials.into());
     if sampled.hits == sampled.trials {
         return format!("100\u{a0}% (at least {}, {n} trials)", percent(low));
     }
@@ -161,13 +161,13 @@ fn places(ms: f64) -> u32 {
 }
 
 /// Rounds as [`ms`] does, so that challenges are checked against the displayed value.
-pub fn said_ms(ms: f64) -> f64 {
+pub fn displayed_ms(ms: f64) -> f64 {
     rounded(ms, places(ms))
 }
 
 /// Returns the percentage that [`share`] displays.
-pub fn said_share(chance: Chance) -> f64 {
-    rounded(chance.up * 100.0, 2)
+pub fn displayed_percent(probability: Probability) -> f64 {
+    rounded(probability.up * 100.0, 2)
 }
 
 /// Formats a number of crashes.
@@ -179,9 +179,9 @@ pub fn crashes(n: u8) -> String {
     }
 }
 
-fn within(exact: &Exact) -> String {
-    let one = |(k, chance): (&u8, &Chance)| format!("k={k} {}", percent(*chance));
-    AGES.iter().zip(&exact.within).map(one).collect::<Vec<_>>().join(", ")
+fn within(exact: &ClosedForm) -> String {
+    let one = |(k, probability): (&u8, &Probability)| format!("k={k} {}", percent(*probability));
+    K_VALUES.iter().zip(&exact.within).map(one).collect::<Vec<_>>().join(", ")
 }
 
 /// Formats the time after which 99.9 % of reads are consistent, with its interval.
@@ -237,20 +237,25 @@ pub fn freshness(config: &QuorumConfig, sampled: &Evaluated) -> Vec<(String, Str
 
 /// Formats the sampled results as report lines.
 pub fn sampled_lines(config: &QuorumConfig, sampled: &Evaluated) -> Vec<String> {
-    let quantiles = |of: &dyn Fn(u16) -> Quantile| {
-        QUANTILES.map(|(per_mille, name)| format!("{name} {}", ms(of(per_mille).value_ms))).join(", ")
+    let quantiles = |quantile: &dyn Fn(u16) -> Quantile| {
+        QUANTILES.map(|(per_mille, name)| format!("{name} {}", ms(quantile(per_mille).value_ms))).join(", ")
     };
     let mut lines =
         freshness(config, sampled).into_iter().map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>();
     lines.push(format!("Write latency: {}", quantiles(&|per_mille| sampled.write_ms(per_mille))));
     lines.push(format!("Read latency: {}", quantiles(&|per_mille| sampled.read_ms(per_mille))));
-    let known = published(config.latency, config.n, config.r, config.w);
-    lines.extend(known.map(|known| format!("Published: {}", published_sentence(&known))));
+    let reference = published(config.latency, config.n, config.r, config.w);
+    lines.extend(reference.map(|reference| format!("Published: {}", published_sentence(&reference))));
     lines
 }
 
 /// Formats the result as plain text. The tests also check cards' evidence against it.
-pub fn report(config: &QuorumConfig, exact: &Exact, experiment: &Experiment, sampled: Option<&Evaluated>) -> String {
+pub fn report(
+    config: &QuorumConfig,
+    exact: &ClosedForm,
+    experiment: &Experiment,
+    sampled: Option<&Evaluated>,
+) -> String {
     let mut lines = vec![
         format!("Replicas: {}", sizes(config)),
         format!("Overlap: {}", overlap(config, exact)),
@@ -292,7 +297,7 @@ pub fn goal_write_ms(max: &str, now: Option<f64>) -> String {
     format!("99\u{a0}% of writes take at most {max}\u{a0}ms{}", so_far(now.map(ms)))
 }
 
-pub fn goal_current(min: &str, now: Option<Chance>) -> String {
+pub fn goal_current(min: &str, now: Option<Probability>) -> String {
     format!("At least {min}\u{a0}% of reads right after a write are current{}", so_far(now.map(share)))
 }
 

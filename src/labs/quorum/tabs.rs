@@ -7,59 +7,59 @@ use faultline_model::maths::wars::Evaluated;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::challenge::{State, condition};
+use super::challenge::{ChallengeState, condition};
 use super::controls::{network, replication};
 use super::metrics::{availability, latencies, staleness};
 use super::overlap::overlap;
-use super::run::{self, Exact};
+use super::run::{self, ClosedForm};
 use super::sampling::use_samples;
 use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::sim::counterexample::goal::challenges;
-use crate::lab_kit::sim::counterexample::{Quest, breakable_promises, search};
-use crate::lab_kit::sim::replay::Scene;
+use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
+use crate::lab_kit::sim::replay::ReplayPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::platform::query_values::ours;
-use crate::ui::lazy::later;
-use crate::ui::widgets::{nothing, panel};
-use crate::viz::cluster::controls::{Offer, Offers};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::lazy::lazy_view;
+use crate::ui::widgets::{panel, placeholder};
+use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
 
-later! { static SEARCH: Quest<QuorumConfig> = quorum_search::quorum_search(look); }
+lazy_view! { static SEARCH: SearchRequest<QuorumConfig> = quorum_search::quorum_search(search_view); }
 
 /// Renders the collapsible verdicts, with counterexample search.
-pub fn promises(scene: &Scene<QuorumConfig>) -> Html {
-    breakable_promises(scene, &SEARCH)
+pub fn guarantees(page: &ReplayPage<QuorumConfig>) -> Html {
+    searchable_verdicts(page, &SEARCH)
 }
 
 /// Searches for a run that violates the requested property.
-fn look(quest: &Quest<QuorumConfig>) -> Html {
-    search(quest, run::question(quest.scene.config(), quest.property))
+fn search_view(request: &SearchRequest<QuorumConfig>) -> Html {
+    search(request, run::search_spec(request.page.config(), request.property))
 }
 
-static PANELS: Panels<Figures> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        drawer("drawer-figures", strings::STALENESS, panels),
-        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
+static TABS: TabSet<QuorumTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        tab("drawer-figures", strings::STALENESS, metrics_tab),
+        tab(SETTINGS_TAB, labels::SETTINGS, settings_tab),
     ],
-    report: |Figures { scene, exact, .. }| {
-        strings::report(scene.config(), exact, &scene.systems[0].experiment, run::sampled(scene.config()).as_ref())
+    report: |QuorumTabProps { page, exact, .. }| {
+        strings::report(page.config(), exact, &page.systems[0].experiment, run::sampled(page.config()).as_ref())
     },
 };
 
 /// Renders the tabs.
-pub fn drawers(scene: &Scene<QuorumConfig>) -> Html {
-    html! { <Drawers scene={scene.clone()} /> }
+pub fn render_tabs(page: &ReplayPage<QuorumConfig>) -> Html {
+    html! { <Tabs page={page.clone()} /> }
 }
 
 #[derive(Properties)]
-struct DrawersProps {
-    scene: Scene<QuorumConfig>,
+struct TabsProps {
+    page: ReplayPage<QuorumConfig>,
 }
 
 /// Never equal, because the tabs follow the playhead.
-impl PartialEq for DrawersProps {
+impl PartialEq for TabsProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
@@ -67,32 +67,32 @@ impl PartialEq for DrawersProps {
 
 /// Inputs of the tabs.
 #[derive(Clone)]
-struct Figures {
-    scene: Scene<QuorumConfig>,
-    exact: Rc<Exact>,
+struct QuorumTabProps {
+    page: ReplayPage<QuorumConfig>,
+    exact: Rc<ClosedForm>,
     sampled: Option<Rc<Evaluated>>,
 }
 
 /// The tabs. They keep their old memoisation key until the new samples are evaluated, so metrics from different
 /// settings never appear together.
 #[component]
-fn Drawers(DrawersProps { scene }: &DrawersProps) -> Html {
-    let sampled = use_samples(scene.config(), scene.frame.open.is_some());
-    let stamp = use_mut_ref(String::new);
-    if sampled.is_settled || stamp.borrow().is_empty() {
-        *stamp.borrow_mut() = format!("{} {}", scene.session.stamp(), sampled.evaluated.is_some());
+fn Tabs(TabsProps { page }: &TabsProps) -> Html {
+    let sampled = use_samples(page.config(), page.layout.open.is_some());
+    let memo_key = use_mut_ref(String::new);
+    if sampled.is_current || memo_key.borrow().is_empty() {
+        *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());
     }
-    let stamp = stamp.borrow().clone();
-    let exact = Rc::new(Exact::of(scene.config()));
-    let figures = Figures { scene: scene.clone(), exact, sampled: sampled.evaluated };
-    scene.drawers_of(figures, &PANELS, &stamp)
+    let memo_key = memo_key.borrow().clone();
+    let exact = Rc::new(ClosedForm::new(page.config()));
+    let props = QuorumTabProps { page: page.clone(), exact, sampled: sampled.evaluated };
+    page.tabs_with_key(props, &TABS, &memo_key)
 }
 
-fn panels(Figures { scene, exact, sampled }: &Figures) -> Html {
-    let (session, sampled) = (&scene.session, sampled.as_deref());
+fn metrics_tab(QuorumTabProps { page, exact, sampled }: &QuorumTabProps) -> Html {
+    let (session, sampled) = (&page.session, sampled.as_deref());
     html! {
         <div class="panels">
-            <div class="column">{ staleness(session, exact, sampled, scene.frame.room.is_narrow) }</div>
+            <div class="column">{ staleness(session, exact, sampled, page.layout.viewport.is_narrow) }</div>
             <div class="column">
                 { panel("overlaps", strings::OVERLAP, vec![overlap(&session.config, exact)]) }
                 { latencies(sampled) }
@@ -102,29 +102,29 @@ fn panels(Figures { scene, exact, sampled }: &Figures) -> Html {
     }
 }
 
-fn settings(Figures { scene, .. }: &Figures) -> Html {
-    html! { <div class="panels">{ replication(&scene.session) }{ network(&scene.session) }</div> }
+fn settings_tab(QuorumTabProps { page, .. }: &QuorumTabProps) -> Html {
+    html! { <div class="panels">{ replication(&page.session) }{ network(&page.session) }</div> }
 }
 
-fn marked(Figures { scene, exact, sampled }: &Figures) -> Html {
+fn render_challenges(QuorumTabProps { page, exact, sampled }: &QuorumTabProps) -> Html {
     let (exact, sampled) = (exact.clone(), sampled.clone());
-    challenges(scene, &SEARCH, move |scene, name, value| {
-        let experiment = &scene.systems[0].experiment;
-        let state = State { config: scene.config(), exact: &exact, experiment, sampled: sampled.as_deref() };
+    challenges(page, &SEARCH, move |page, name, value| {
+        let experiment = &page.systems[0].experiment;
+        let state = ChallengeState { config: page.config(), exact: &exact, experiment, sampled: sampled.as_deref() };
         condition(name, value, &state)
     })
 }
 
 /// Renders the action menu for the playhead.
-pub fn deeds(scene: &Scene<QuorumConfig>) -> Html {
-    let key = ours("x");
-    let asks = [
-        Offer { label: strings::WRITE, key, action: None },
-        Offer { label: strings::READ, key, action: Some(Command::Read) },
+pub fn action_menu(page: &ReplayPage<QuorumConfig>) -> Html {
+    let key = parse_builtin("x");
+    let buttons = [
+        ClientOpButton { label: strings::WRITE, key, action: None },
+        ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    scene.deeds(
-        &Offers { asks: &asks, slow: Tick(20_000), skew_us: Some(-50_000) },
-        scene.frame.room.picture(),
-        nothing(),
+    page.action_menu(
+        &MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: Some(-50_000) },
+        page.layout.viewport.full_size(),
+        placeholder(),
     )
 }

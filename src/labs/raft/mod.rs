@@ -16,27 +16,27 @@ mod tabs;
 mod trials;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::RaftConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::RAFT;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(RaftConfig::SETTINGS) }>(RaftConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(RaftConfig::SETTINGS) }>(RaftConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::RaftLab /> },
     report,
     canonical: |query| RaftConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "2ffbps9"),
         ("servers=5", "eexg78y"),
         ("newest=off", "hfed2nf"),
@@ -46,36 +46,36 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = raft_picture::raft_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = raft_picture::raft_still(render_static); }
 
 /// Renders a scenario as a static visualisation.
-fn still(shown: &PictureQuery) -> Html {
-    crate::lab_kit::live::still::<RaftConfig>(shown)
-        .unwrap_or_else(|| view::still(&RaftConfig::from_query(&shown.query).0, shown.room))
+fn render_static(request: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<RaftConfig>(request)
+        .unwrap_or_else(|| view::render_static(&RaftConfig::from_query(&request.query).0, request.viewport))
 }
 
 /// The sections that an embed can hide, each with its CSS class and heading.
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
     ("beside", strings::RULES),
-    ("deeds-of-lab", labels::DEEDS),
+    ("deeds-of-lab", labels::ACTIONS),
     ("trials", strings::TRIALS),
     ("elections", strings::ELECTIONS),
     ("network", strings::NETWORK),
-    ("through-time", labels::THROUGH_TIME),
+    ("through-time", labels::SPACE_TIME),
     ("log-panel", labels::LOG),
-    ("held", labels::HELD),
+    ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::report_on::<RaftConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::live_report::<RaftConfig>(query) {
         return report;
     }
-    let (config, notes) = RaftConfig::from_query(query);
+    let (config, warnings) = RaftConfig::from_query(query);
     let experiment = run::experiment(&config);
-    Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), notes }
+    Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), warnings }
 }

@@ -3,26 +3,27 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::raft::{Raft, Rule, Rules, trials};
+use faultline_model::protocols::raft::{Raft, SafetyRule, SafetyRules, trials};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Count, FIELD, Percent, Place, Setting, Span, Switch, Text, keeps_trace, place, row,
+    BoolSetting, ChoiceSetting, Config, DurationSetting, Lens, PercentSetting, Setting, SliderSetting, TEXT_FIELD,
+    TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Script, Scripted};
-use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_pair};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_param};
 
 const SERVERS_MAX: u8 = 7;
-const PATIENCE: Tick = Tick(500_000);
+const CLIENT_TIMEOUT: Tick = Tick(500_000);
 /// The default scenario: the leader crashes, and a server with an outdated log campaigns first.
 pub const STEPS: &str = "0 write c0 r0 x=1;20 write c0 r0 x=2;45 partition r0 | r2;50 write c0 r0 x=3;70 crash r0;\
                          80 stand r2;120 stand r1";
 
 /// Minimum and maximum heartbeat interval. The maximum also bounds the election timeout settings.
-const TIMES: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
+const HEARTBEAT_RANGE: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
 
 const BYSTANDER: Choices<Option<u8>> = &[("none", None), ("r0", Some(0)), ("r1", Some(1)), ("r2", Some(2))];
 
@@ -31,34 +32,34 @@ const BYSTANDER: Choices<Option<u8>> = &[("none", None), ("r0", Some(0)), ("r1",
 pub struct RaftConfig {
     /// 3 to [`SERVERS_MAX`].
     pub servers: u8,
-    pub rules: Rules,
+    pub rules: SafetyRules,
     pub has_pre_vote: bool,
     /// A server whose election timer never starts an election.
     pub bystander: Option<u8>,
     pub heartbeat: Tick,
     /// Minimum election timeout.
-    pub wait: Tick,
+    pub election_timeout: Tick,
     /// Maximum random extension of the election timeout.
-    pub spread: Tick,
+    pub election_jitter: Tick,
     pub latency: Latency,
     /// Message loss in per cent.
     pub loss: Decimal,
-    pub script: Script,
+    pub scenario: Scenario,
 }
 
 impl Default for RaftConfig {
     fn default() -> Self {
         RaftConfig {
             servers: 3,
-            rules: Rules::ALL,
+            rules: SafetyRules::ALL,
             has_pre_vote: false,
             bystander: None,
             heartbeat: Tick(50_000),
-            wait: Tick(150_000),
-            spread: Tick(150_000),
+            election_timeout: Tick(150_000),
+            election_jitter: Tick(150_000),
             latency: Latency::Uniform { min: Tick(1_000), max: Tick(10_000) },
             loss: Decimal::default(),
-            script: Script::of(STEPS),
+            scenario: Scenario::from_steps(STEPS),
         }
     }
 }
@@ -69,7 +70,7 @@ impl RaftConfig {
         Raft {
             n: self.servers,
             heartbeat: self.heartbeat,
-            timeout: (self.wait, self.wait + self.spread),
+            timeout: (self.election_timeout, self.election_timeout + self.election_jitter),
             rules: self.rules,
             has_pre_vote: self.has_pre_vote,
             bystander: self.bystander,
@@ -77,9 +78,9 @@ impl RaftConfig {
     }
 
     /// Returns the setup for the fault-injection trials, which supply their own steps.
-    pub fn for_trials(&self) -> Setup {
-        let script = Script { seed: 0, steps: trials::steps(0, self.servers), ..Script::of("") };
-        Setup { steps: Vec::new(), ..RaftConfig { script, ..self.clone() }.setup() }
+    pub fn trials_setup(&self) -> Setup {
+        let script = Scenario { seed: 0, steps: trials::steps(0, self.servers), ..Scenario::from_steps("") };
+        Setup { steps: Vec::new(), ..RaftConfig { scenario: script, ..self.clone() }.setup() }
     }
 
     /// Returns the simulator setup, including the scenario's steps.
@@ -87,29 +88,29 @@ impl RaftConfig {
         let network =
             NetworkSetup { latency: self.latency, loss_ppm: millionths(self.loss), ..NetworkSetup::default() };
         Setup {
-            seed: self.script.seed,
+            seed: self.scenario.seed,
             n_replicas: self.servers,
-            n_clients: n_clients(&self.script.steps, 2),
+            n_clients: n_clients(&self.scenario.steps, 2),
             network,
-            patience: PATIENCE,
+            patience: CLIENT_TIMEOUT,
             routing: Routing::Own,
             // Leave time for an election after the last step, and for its consequences.
-            settle: self.wait + self.spread + Tick(100_000),
-            steps: self.script.steps.clone(),
+            settle: self.election_timeout + self.election_jitter + Tick(100_000),
+            steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
     }
 }
 
-impl Scripted for RaftConfig {
-    const LIVING: &'static str = "live=156ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=";
+impl SimConfig for RaftConfig {
+    const LIVE_QUERY: &'static str = "live=156ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=";
 
-    fn script(&self) -> &Script {
-        &self.script
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
-    fn script_mut(&mut self) -> &mut Script {
-        &mut self.script
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        &mut self.scenario
     }
 
     fn n_replicas(&self) -> u8 {
@@ -118,8 +119,8 @@ impl Scripted for RaftConfig {
 
     /// Opens a custom run at its end, and the default run just after the write is committed and before its leader
     /// crashes.
-    fn opening(&self, end: Tick) -> Tick {
-        let is_default = steps_pair(&self.script.steps, STEPS).is_none();
+    fn default_playhead(&self, end: Tick) -> Tick {
+        let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
         if is_default { Tick(69_000) } else { end }
     }
 }
@@ -130,10 +131,10 @@ macro_rules! rule {
         row(
             $key,
             $label,
-            &Switch {
-                place: Place {
-                    get: |of: &Self| of.rules.has(Rule::$rule),
-                    set: |of: &mut Self, is_on| of.rules = of.rules.with(Rule::$rule, is_on),
+            &BoolSetting {
+                lens: Lens {
+                    get: |config: &Self| config.rules.has(SafetyRule::$rule),
+                    set: |config: &mut Self, is_on| config.rules = config.rules.with(SafetyRule::$rule, is_on),
                 },
                 is_inverted: false,
             },
@@ -144,38 +145,55 @@ macro_rules! rule {
 impl Config for RaftConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::until(),
-        rule!("newest", strings::NEWEST, NewestLog),
-        rule!("first", strings::FIRST, CommitFirst),
-        rule!("log", strings::LOG, KeepLog),
-        rule!("vote", strings::VOTE, KeepVote),
-        rule!("match", strings::MATCH, Matching),
-        rule!("majority", strings::MAJORITY, Majority),
-        rule!("own", strings::OWN, OwnTerm),
-        row("servers", strings::SERVERS, &Count { place: place!(servers), min: 3, max: |_| SERVERS_MAX }),
-        row("prevote", strings::PRE_VOTE, &Switch { place: place!(has_pre_vote), is_inverted: false }),
+        live_params::live_setting(),
+        rule!("newest", strings::RULE_NEWEST_LOG, NewestLog),
+        rule!("first", strings::RULE_COMMIT_FIRST, CommitFirst),
+        rule!("log", strings::RULE_KEEP_LOG, KeepLog),
+        rule!("vote", strings::RULE_KEEP_VOTE, KeepVote),
+        rule!("match", strings::RULE_MATCHING, Matching),
+        rule!("majority", strings::RULE_MAJORITY, Majority),
+        rule!("own", strings::RULE_OWN_TERM, OwnTerm),
+        row("servers", strings::SERVERS, &SliderSetting { lens: lens!(servers), min: 3, max: |_| SERVERS_MAX }),
+        row("prevote", strings::PRE_VOTE, &BoolSetting { lens: lens!(has_pre_vote), is_inverted: false }),
         row(
             "never",
             strings::BYSTANDER,
-            &Choice { place: place!(bystander), choices: BYSTANDER, name: strings::bystander },
+            &ChoiceSetting { lens: lens!(bystander), choices: BYSTANDER, name: strings::bystander },
         ),
-        row("beat", strings::HEARTBEAT, &Span { place: place!(heartbeat), min: TIMES.0, max: TIMES.1 }),
-        row("wait", strings::WAIT, &Span { place: place!(wait), min: Tick(10_000), max: TIMES.1 }),
-        row("spread", strings::SPREAD, &Span { place: place!(spread), min: Tick::ZERO, max: TIMES.1 }),
+        row(
+            "beat",
+            strings::HEARTBEAT,
+            &DurationSetting { lens: lens!(heartbeat), min: HEARTBEAT_RANGE.0, max: HEARTBEAT_RANGE.1 },
+        ),
+        row(
+            "wait",
+            strings::ELECTION_TIMEOUT,
+            &DurationSetting { lens: lens!(election_timeout), min: Tick(10_000), max: HEARTBEAT_RANGE.1 },
+        ),
+        row(
+            "spread",
+            strings::ELECTION_JITTER,
+            &DurationSetting { lens: lens!(election_jitter), min: Tick::ZERO, max: HEARTBEAT_RANGE.1 },
+        ),
         row(
             "lat",
             strings::LATENCY,
-            &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
+            &TextSetting {
+                lens: lens!(latency),
+                parse: parse_latency,
+                format: Latency::to_string,
+                control: TEXT_FIELD,
+            },
         )
         .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &Percent { place: place!(loss) }),
+        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),
-        live_params::changes(),
+        live_params::changes_setting(),
     ];
 
-    keeps_trace!(script.trace);
+    fingerprint_field!(scenario.trace);
 }
 
 #[cfg(test)]
@@ -186,7 +204,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<RaftConfig>(
             "newest=off&vote=on&servers=3&wait=150ms&do=1 stand r1",
             expect![[r#"
@@ -197,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<RaftConfig>(
             "newest=maybe&servers=2&never=r9&wait=1ms&spread=1h&lat=slow&do=1 elect r0",
             expect![[r#"
@@ -214,10 +232,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((newest|first|log|vote|match|majority|own|servers|prevote|never|beat|wait|spread|lat|loss|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
         ) {
-            testing::survives_its_link::<RaftConfig>(&query)?;
+            testing::assert_query_round_trip::<RaftConfig>(&query)?;
         }
     }
 }

@@ -2,34 +2,34 @@
 
 use faultline_model::ids::Endpoint;
 use faultline_model::maths::confidence::Share;
-use faultline_model::maths::election::{first_is_alone, kth_answer};
+use faultline_model::maths::election::{kth_answer, uncontested_probability};
 use faultline_model::maths::latency::{Latency, Leg};
 use faultline_model::tick::Tick;
 
-use super::run::Elections;
+use super::run::ElectionStats;
 use super::settings::RaftConfig;
-use super::snapshot::{Moment, Person, Server};
+use super::snapshot::{ClientView, Server, Snapshot};
 use crate::lab_kit::sim::{Experiment, strings};
-use crate::platform::jobs::Words;
+use crate::platform::jobs::ProgressStrings;
 use crate::ui::format::fixed;
-use crate::viz::strings::called;
+use crate::viz::strings::display_name;
 
 pub const STAGE: &str = "The servers and their logs";
 pub const RULES: &str = "The rules";
-pub const NEWEST: &str = "Only the newest log may lead";
-pub const FIRST: &str = "First copy, then say “saved”";
-pub const LOG: &str = "A crash doesn’t erase the log";
-pub const VOTE: &str = "A crash doesn’t erase the vote";
-pub const MATCH: &str = "Check the entry before";
-pub const MAJORITY: &str = "It takes a majority";
-pub const OWN: &str = "Count copies only of the leader’s own term";
+pub const RULE_NEWEST_LOG: &str = "Only the newest log may lead";
+pub const RULE_COMMIT_FIRST: &str = "First copy, then say “saved”";
+pub const RULE_KEEP_LOG: &str = "A crash doesn’t erase the log";
+pub const RULE_KEEP_VOTE: &str = "A crash doesn’t erase the vote";
+pub const RULE_MATCHING: &str = "Check the entry before";
+pub const RULE_MAJORITY: &str = "It takes a majority";
+pub const RULE_OWN_TERM: &str = "Count copies only of the leader’s own term";
 
 pub const ELECTIONS: &str = "Elections";
 pub const PRE_VOTE: &str = "First ask if you could win (pre-vote)";
 pub const BYSTANDER: &str = "Never stands for election";
 pub const HEARTBEAT: &str = "The leader sends a heartbeat every";
-pub const WAIT: &str = "A follower waits for a leader at least";
-pub const SPREAD: &str = "It waits longer by chance, at most";
+pub const ELECTION_TIMEOUT: &str = "A follower waits for a leader at least";
+pub const ELECTION_JITTER: &str = "It waits longer by chance, at most";
 
 pub const NETWORK: &str = "Servers and network";
 pub const SERVERS: &str = "Servers";
@@ -39,21 +39,23 @@ pub const LOSS: &str = "Messages lost, in percent";
 
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
-pub const STAND: &str = "Start an election here";
+pub const START_ELECTION: &str = "Start an election here";
 
 pub const TRIALS: &str = "A thousand runs";
-pub const TRYING: &str = "Trying it in 1,000 runs …";
-pub const EACH_RUN: &str = "In each run, every server keeps failing: it works for about 0.3 s, then it is down or cut off for about 0.6 s. With fewer failures, fewer runs lose something.";
+pub const TRIALS_RUNNING: &str = "Trying it in 1,000 runs …";
+pub const TRIALS_HINT: &str = "In each run, every server keeps failing: it works for about 0.3 s, then it is down or cut off for about 0.6 s. With fewer failures, fewer runs lose something.";
 pub const OPEN_LOST: &str = "Watch one that lost";
-pub const WORK: Words =
-    Words { doing: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", go_on: "Go on" };
+pub const WORK: ProgressStrings =
+    ProgressStrings {
+        running: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", resume: "Go on"
+    };
 
 // Servers' speech bubbles.
-pub const WONDERS: &str = "Could I win?";
-pub const STANDS: &str = "Vote for me?";
+pub const PRE_VOTE_REQUEST: &str = "Could I win?";
+pub const VOTE_REQUEST: &str = "Vote for me?";
 pub const OLD_TERM: &str = "No. Too late.";
 pub const HAS_VOTED: &str = "No. I have voted.";
-pub const HAS_MORE: &str = "No. I have more.";
+pub const HAS_NEWER_LOG: &str = "No. I have more.";
 pub const HEARS_LEADER: &str = "No. We have a leader.";
 pub const LEADS: &str = "leads";
 
@@ -65,16 +67,16 @@ pub const GOT: &str = "Got";
 pub const NO_ANSWER: &str = "No answer:";
 pub const IS_GONE: &str = "it is gone";
 
-pub fn votes(candidate: u8) -> String {
-    format!("Yes, {}.", letter(candidate))
+pub fn vote_granted(candidate: u8) -> String {
+    format!("Yes, {}.", server_name(candidate))
 }
 
-pub fn letter(server: u8) -> String {
-    called(Endpoint::Replica(server))
+pub fn server_name(server: u8) -> String {
+    display_name(Endpoint::Replica(server))
 }
 
-pub fn name(client: u8) -> String {
-    called(Endpoint::Client(client))
+pub fn client_name(client: u8) -> String {
+    display_name(Endpoint::Client(client))
 }
 
 pub fn term(term: u16) -> String {
@@ -82,11 +84,11 @@ pub fn term(term: u16) -> String {
 }
 
 /// Returns a short label for the servers from which one is partitioned.
-pub fn cut_from(others: &[u8], n_others: usize) -> String {
+pub fn partition_label(others: &[u8], n_others: usize) -> String {
     match others {
         _ if others.len() == n_others => "cut off".to_owned(),
-        [one] => format!("cut: {}", letter(*one)),
-        [one, other] => format!("cut: {}, {}", letter(*one), letter(*other)),
+        [one] => format!("cut: {}", server_name(*one)),
+        [one, other] => format!("cut: {}, {}", server_name(*one), server_name(*other)),
         several => format!("cut: {} of {n_others}", several.len()),
     }
 }
@@ -101,35 +103,36 @@ pub fn bystander(server: Option<u8>) -> &'static str {
 }
 
 /// Describes a server: `A leads in term 1, holds 1, 2, 3`.
-pub fn server(at: usize, server: &Server) -> String {
-    let name = letter(at as u8);
-    let is = match (server.is_up, server.leads) {
+pub fn describe_server(at: usize, describe_server: &Server) -> String {
+    let name = server_name(at as u8);
+    let status = match (describe_server.is_up, describe_server.leads) {
         (false, _) => "is down".to_owned(),
-        (true, true) => format!("leads in term {}", server.term),
-        (true, false) => format!("is in term {}", server.term),
+        (true, true) => format!("leads in term {}", describe_server.term),
+        (true, false) => format!("is in term {}", describe_server.term),
     };
-    let held: Vec<&str> = server.log.iter().map(|card| card.text.as_str()).collect();
-    let held = if held.is_empty() { "nothing".to_owned() } else { held.join(", ") };
-    let cut: Vec<String> = server.cut_from.iter().map(|other| letter(*other)).collect();
-    let cut = if cut.is_empty() { String::new() } else { format!(", is cut off from {}", cut.join(", ")) };
-    let says = server.says.as_ref().map(|says| format!(", and says “{says}”")).unwrap_or_default();
-    format!("{name} {is}{cut}, holds {held}{says}")
+    let entries: Vec<&str> = describe_server.log.iter().map(|card| card.text.as_str()).collect();
+    let entries = if entries.is_empty() { "nothing".to_owned() } else { entries.join(", ") };
+    let partitioned: Vec<String> = describe_server.partitioned_from.iter().map(|other| server_name(*other)).collect();
+    let partitioned =
+        if partitioned.is_empty() { String::new() } else { format!(", is cut off from {}", partitioned.join(", ")) };
+    let speech = describe_server.speech.as_ref().map(|speech| format!(", and says “{speech}”")).unwrap_or_default();
+    format!("{name} {status}{partitioned}, holds {entries}{speech}")
 }
 
 /// Describes a client: `Ana: Saved 3, it is gone`.
-pub fn person(person: &Person) -> String {
-    let gone = if person.is_gone { format!(", {IS_GONE}") } else { String::new() };
-    match &person.says {
-        Some((verb, value)) => format!("{}: {verb} {value}{gone}", name(person.client)),
-        None => name(person.client),
+pub fn describe_client(describe_client: &ClientView) -> String {
+    let loss = if describe_client.has_lost_write { format!(", {IS_GONE}") } else { String::new() };
+    match &describe_client.speech {
+        Some((verb, value)) => format!("{}: {verb} {value}{loss}", client_name(describe_client.client)),
+        None => client_name(describe_client.client),
     }
 }
 
 /// Returns the visualisation's text alternative for screen readers.
-pub fn picture(moment: &Moment) -> String {
-    let servers = moment.servers.iter().enumerate().map(|(at, one)| server(at, one));
-    let people = moment.people.iter().filter(|person| person.says.is_some()).map(person);
-    servers.chain(people).collect::<Vec<_>>().join(". ") + "."
+pub fn describe_snapshot(snapshot: &Snapshot) -> String {
+    let servers = snapshot.servers.iter().enumerate().map(|(at, one)| describe_server(at, one));
+    let clients = snapshot.clients.iter().filter(|person| person.speech.is_some()).map(describe_client);
+    servers.chain(clients).collect::<Vec<_>>().join(". ") + "."
 }
 
 /// Summarises the trials with a 95% confidence interval: `Confirmed writes were lost in 64 % of 1,000 runs (61 to 67
@@ -139,7 +142,7 @@ pub fn lost_runs(share: Share) -> String {
         return "Nothing confirmed was lost in 1,000 runs".to_owned();
     }
     let (low, high) = share.interval95();
-    let [value, low, high] = [share.value(), low, high].map(|chance| percent(chance.up));
+    let [value, low, high] = [share.value(), low, high].map(|probability| percent(probability.up));
     format!("Confirmed writes were lost in {value} % of 1,000 runs ({low} to {high} %)")
 }
 
@@ -150,7 +153,7 @@ fn percent(share: f64) -> String {
 }
 
 /// Describes the expected commit latency from the closed form, assuming exponential round-trip times.
-pub fn commit_takes(config: &RaftConfig) -> String {
+pub fn commit_latency_hint(config: &RaftConfig) -> String {
     let n = config.servers;
     let round = 2.0 * config.latency.mean_ms(Leg::Write, false);
     let [majority, all] = [n / 2, n - 1].map(|k| fixed(kth_answer(round, k, n - 1), 1));
@@ -163,26 +166,26 @@ pub fn commit_takes(config: &RaftConfig) -> String {
 }
 
 /// Describes the probability that the first election has a single candidate.
-pub fn first_try(config: &RaftConfig) -> String {
-    let question = match config.latency {
-        Latency::Constant(way) => way,
+pub fn split_vote_hint(config: &RaftConfig) -> String {
+    let one_way = match config.latency {
+        Latency::Constant(latency) => latency,
         Latency::Uniform { min, max } => Tick((min.0 + max.0) / 2),
         _ => return String::new(),
     };
-    let chance = first_is_alone(question.0 as f64, config.spread.0 as f64, config.servers - 1);
+    let probability = uncontested_probability(one_way.0 as f64, config.election_jitter.0 as f64, config.servers - 1);
     format!(
         "If the leader crashes, the first follower to stand is alone in about {} % of cases.",
-        fixed(chance * 100.0, 0)
+        fixed(probability * 100.0, 0)
     )
 }
 
 /// Returns the run's plain-text report, against which cited evidence is checked.
 pub fn report(config: &RaftConfig, experiment: &Experiment) -> String {
-    let Elections { n_won, without_leader, .. } = Elections::of(config, experiment);
+    let ElectionStats { n_won, without_leader, .. } = ElectionStats::new(config, experiment);
     let mut lines = vec![format!("Servers: {}", config.servers)];
     lines.extend(strings::outcome(experiment));
     lines.push(format!("Elections won: {n_won}"));
-    lines.push(format!("Without a working leader: {}", strings::span(without_leader)));
+    lines.push(format!("Without a working leader: {}", strings::duration(without_leader)));
     lines.extend(strings::log(experiment));
     lines.join("\n")
 }
@@ -191,7 +194,7 @@ pub fn report(config: &RaftConfig, experiment: &Experiment) -> String {
 
 pub const GOAL_LOST: &str = "Confirmed writes lost";
 pub const GOAL_ELECTIONS: &str = "Elections won";
-pub const GOAL_WITHOUT: &str = "Without a leader that reaches a majority, in ms";
+pub const GOAL_LEADERLESS: &str = "Without a leader that reaches a majority, in ms";
 pub const GOAL_WRITES: &str = "Writes confirmed";
 /// Labels the condition that only this safety rule is disabled.
 pub fn goal_missing(label: &str) -> String {

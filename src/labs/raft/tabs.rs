@@ -7,54 +7,54 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::RaftConfig;
-use super::snapshot::{Moment, Server};
+use super::snapshot::{Server, Snapshot};
 use super::svg::layout;
-use super::trials::Runs;
+use super::trials::TrialsPanel;
 use super::{run, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::sim::counterexample::{Quest, breakable_promises, search};
+use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::panels;
-use crate::lab_kit::sim::replay::Scene;
-use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::replay::ReplayPage;
+use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::platform::query_values::ours;
-use crate::ui::lazy::later;
-use crate::ui::widgets::{button, hint, nothing, once_running, panel};
-use crate::viz::cluster::controls::{Offer, Offers, Selected};
-use crate::viz::cluster::place_in;
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::lazy::lazy_view;
+use crate::ui::widgets::{button, client_only, hint, panel, placeholder};
+use crate::viz::cluster::controls::{ClientOpButton, MenuOptions, Selection};
+use crate::viz::cluster::selection_position_in;
 
-type RaftScene = Scene<RaftConfig>;
+type RaftScene = ReplayPage<RaftConfig>;
 
-later! { static SEARCH: Quest<RaftConfig> = raft_search::raft_search(look); }
+lazy_view! { static SEARCH: SearchRequest<RaftConfig> = raft_search::raft_search(render_search); }
 
 /// Renders the guarantees, each with a button that searches for a counterexample.
-pub fn promises(scene: &RaftScene) -> Html {
-    run::judge(&scene.systems[0].experiment);
-    breakable_promises(scene, &SEARCH)
+pub fn guarantees(scene: &RaftScene) -> Html {
+    run::check(&scene.systems[0].experiment);
+    searchable_verdicts(scene, &SEARCH)
 }
 
 /// Renders the counterexample search.
-fn look(quest: &Quest<RaftConfig>) -> Html {
-    search(quest, run::question(quest.scene.config(), quest.property))
+fn render_search(request: &SearchRequest<RaftConfig>) -> Html {
+    search(request, run::search_spec(request.page.config(), request.property))
 }
 
 /// Renders the fault-injection trials.
 pub fn trials(scene: &RaftScene) -> Html {
     let session = scene.session.clone();
-    once_running(|| html! { <Runs {session} /> })
+    client_only(|| html! { <TrialsPanel {session} /> })
 }
 
-static PANELS: Panels<RaftScene> = Panels {
-    drawers: &[challenges_drawer(marked), drawer(SETTINGS_DRAWER, labels::SETTINGS, settings)],
+static TABS: TabSet<RaftScene> = TabSet {
+    tabs: &[challenges_tab(render_challenges), tab(SETTINGS_TAB, labels::SETTINGS, settings)],
     report: |scene| strings::report(scene.config(), &scene.systems[0].experiment),
 };
 
 /// Renders the lab's tabs.
-pub fn drawers(scene: &RaftScene) -> Html {
-    run::judge(&scene.systems[0].experiment);
-    scene.drawers(scene.clone(), &PANELS)
+pub fn render_tabs(scene: &RaftScene) -> Html {
+    run::check(&scene.systems[0].experiment);
+    scene.tabs(scene.clone(), &TABS)
 }
 
 /// Renders the tab of advanced settings.
@@ -63,52 +63,52 @@ fn settings(scene: &RaftScene) -> Html {
     let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "never", "own"]);
     html! {
         <div class="panels">
-            { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::first_try(scene.config()))]) }
+            { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(scene.config()))]) }
             { panel("network", strings::NETWORK, vec![
-                fields(session, "", &["servers", "lat", "loss", "seed"]), hint(strings::commit_takes(scene.config())),
+                fields(session, "", &["servers", "lat", "loss", "seed"]), hint(strings::commit_latency_hint(scene.config())),
             ]) }
         </div>
     }
 }
 
-fn marked(scene: &RaftScene) -> Html {
+fn render_challenges(scene: &RaftScene) -> Html {
     let (config, experiment) = (scene.config(), &scene.systems[0].experiment);
     challenges(super::LAB.id, |name, value| condition(name, value, config, experiment))
 }
 
 /// Renders the menu of actions on the selection at the playhead.
-pub fn deeds(scene: &RaftScene) -> Html {
-    let key = ours("x");
-    let asks = [
-        Offer { label: strings::WRITE, key, action: None },
-        Offer { label: strings::READ, key, action: Some(Command::Read) },
+pub fn action_menu(scene: &RaftScene) -> Html {
+    let key = parse_builtin("x");
+    let buttons = [
+        ClientOpButton { label: strings::WRITE, key, action: None },
+        ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    let offers = Offers { asks: &asks, slow: Tick(20_000), skew_us: None };
+    let offers = MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: None };
     let (system, at) = (&scene.systems[0], scene.playhead.at);
-    let chosen = scene.desk(system).selected();
-    if chosen.is_none() && scene.desk(system).cut().is_none() {
-        return nothing();
+    let selected = scene.controls(system).selected();
+    if selected.is_none() && scene.controls(system).partition().is_none() {
+        return placeholder();
     }
-    let moment = Moment::at(scene.config(), at);
-    let layout = layout(&moment, scene.frame.room.is_narrow);
-    let may_stand = |replica: u8| moment.servers.get(usize::from(replica)).is_some_and(Server::may_stand);
-    let stand = match chosen {
-        Some(Selected::Replica(replica)) if may_stand(replica) => stand(scene, replica),
-        _ => nothing(),
+    let snapshot = Snapshot::at(scene.config(), at);
+    let layout = layout(&snapshot, scene.layout.viewport.is_narrow);
+    let can_campaign = |replica: u8| snapshot.servers.get(usize::from(replica)).is_some_and(Server::can_campaign);
+    let extra_button = match selected {
+        Some(Selection::Replica(replica)) if can_campaign(replica) => election_button(scene, replica),
+        _ => placeholder(),
     };
-    scene.deeds_at(&offers, &|chosen| place_in(&layout, &system.film, chosen, at), stand)
+    scene.action_menu_at(&offers, &|selected| selection_position_in(&layout, &system.index, selected, at), extra_button)
 }
 
 /// Renders the button that fires a server's election timer.
-fn stand(scene: &RaftScene, replica: u8) -> Html {
+fn election_button(scene: &RaftScene, replica: u8) -> Html {
     let (session, playhead) = (scene.session.clone(), scene.playhead.clone());
     let onclick = Callback::from(move |_| {
         let playhead = playhead.clone();
         session.change(false, move |config| {
-            let script = config.script_mut();
+            let script = config.scenario_mut();
             script.steps = panels::forked(&script.steps, &playhead, Action::Stand(replica));
             script.at = Some(playhead.at);
         });
     });
-    html! { <div class="deeds">{ button(strings::STAND, onclick) }</div> }
+    html! { <div class="deeds">{ button(strings::START_ELECTION, onclick) }</div> }
 }

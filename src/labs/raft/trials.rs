@@ -11,21 +11,21 @@ use yew::prelude::*;
 use super::settings::RaftConfig;
 use super::strings;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::scenario::Scripted;
-use crate::platform::jobs::{self, use_work};
-use crate::ui::widgets::{button, changing, hint};
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::platform::jobs::{self, use_job};
+use crate::ui::widgets::{button, dynamic_text, hint};
 
 /// Marks per row. `STEP` is the distance between marks.
 const COLUMNS: u32 = 100;
 const STEP: u32 = 8;
 
 #[derive(Properties)]
-pub struct RunsProps {
+pub struct TrialsPanelProps {
     pub session: Session<RaftConfig>,
 }
 
 /// Compares only the configuration, because the trials do not depend on the rest of the session.
-impl PartialEq for RunsProps {
+impl PartialEq for TrialsPanelProps {
     fn eq(&self, other: &Self) -> bool {
         self.session.config == other.session.config
     }
@@ -33,24 +33,24 @@ impl PartialEq for RunsProps {
 
 /// Runs the trials for the current settings, ignoring the scenario's steps. A button opens a run that lost a write.
 #[component]
-pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
+pub fn TrialsPanel(TrialsPanelProps { session }: &TrialsPanelProps) -> Html {
     let config = &session.config;
-    let (protocol, setup) = (config.protocol(), config.for_trials());
-    let work = use_work((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
-    work.offer.shared(move |n_workers| RaftRuns::shared(protocol, &setup, n_workers), |lost| lost.concat());
+    let (protocol, setup) = (config.protocol(), config.trials_setup());
+    let work = use_job((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
+    work.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
     let lost = work.output.clone().unwrap_or_default();
     let verdict = match &work.output {
         Some(lost) if work.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
-        _ => strings::TRYING.to_owned(),
+        _ => strings::TRIALS_RUNNING.to_owned(),
     };
-    let next = next(&lost, config);
+    let next = next_losing_seed(&lost, config);
     let onclick = {
         let session = session.clone();
         Callback::from(move |_: MouseEvent| {
             let Some(seed) = next else { return };
             session.change(false, move |config| {
                 let steps = steps(seed, config.servers);
-                let script = config.script_mut();
+                let script = config.scenario_mut();
                 (script.seed, script.steps, script.at) = (seed.into(), steps, None);
             });
         })
@@ -58,21 +58,21 @@ pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
     html! {
         <section class="trials" aria-label={strings::TRIALS}>
             <p class={classes!("trials-said", (!lost.is_empty()).then_some("lost"))}>
-                <strong role="status">{ changing(verdict) }</strong>
+                <strong role="status">{ dynamic_text(verdict) }</strong>
                 if next.is_some() { { button(strings::OPEN_LOST, onclick) } }
             </p>
             { marks(&lost) }
-            { hint(strings::EACH_RUN) }
-            { jobs::bar(&work.progress, &strings::WORK) }
+            { hint(strings::TRIALS_HINT) }
+            { jobs::progress_bar(&work.progress, &strings::WORK) }
         </section>
     }
 }
 
 /// Returns the seed of the next losing run after the one shown, wrapping around.
-fn next(lost: &Rc<Vec<u32>>, config: &RaftConfig) -> Option<u32> {
-    let shown = config.script().seed;
-    let is_shown = u32::try_from(shown).is_ok_and(|seed| steps(seed, config.servers) == config.script().steps);
-    let later = lost.iter().find(|seed| is_shown && u64::from(**seed) > shown);
+fn next_losing_seed(lost: &Rc<Vec<u32>>, config: &RaftConfig) -> Option<u32> {
+    let current = config.scenario().seed;
+    let is_shown = u32::try_from(current).is_ok_and(|seed| steps(seed, config.servers) == config.scenario().steps);
+    let later = lost.iter().find(|seed| is_shown && u64::from(**seed) > current);
     later.or(lost.first()).copied()
 }
 

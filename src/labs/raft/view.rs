@@ -3,77 +3,85 @@
 use yew::prelude::*;
 
 use super::settings::RaftConfig;
-use super::snapshot::Moment;
-use super::svg::{layout, picture};
+use super::snapshot::Snapshot;
+use super::svg::{layout, render};
 use super::tabs;
 use super::{run, strings};
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::layout::Page;
+use crate::lab_kit::layout::PageSlots;
 use crate::lab_kit::live;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::held_at;
 use crate::lab_kit::sim::message_styles::RAFT;
-use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
-use crate::lab_kit::sim::scenario::Scripted;
-use crate::ui::lazy::{later, use_later};
-use crate::ui::viewport::Room;
-use crate::viz::cluster::controls::Desk;
-use crate::viz::cluster::{Cluster, animated};
+use crate::lab_kit::sim::replay::{ReplayPage, ReplayProps, System, use_lab_mode, use_replay_page};
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::sim::stored_at;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::viewport::Viewport;
+use crate::viz::cluster::controls::ClusterControls;
+use crate::viz::cluster::{ClusterView, animated};
 use crate::viz::playback::controls::caption;
 
-type RaftScene = Scene<RaftConfig>;
+type RaftScene = ReplayPage<RaftConfig>;
 
-later! { static DEEDS: RaftScene = raft_below::raft_deeds(tabs::deeds); }
-later! { static PROMISES: RaftScene = raft_below::raft_promises(tabs::promises); }
-later! { static TRIALS: RaftScene = raft_below::raft_trials(tabs::trials); }
-later! { static DRAWERS: RaftScene = raft_below::raft_drawers(tabs::drawers); }
+lazy_view! { static ACTION_MENU: RaftScene = raft_below::raft_deeds(tabs::action_menu); }
+lazy_view! { static GUARANTEES: RaftScene = raft_below::raft_promises(tabs::guarantees); }
+lazy_view! { static TRIALS: RaftScene = raft_below::raft_trials(tabs::trials); }
+lazy_view! { static LAZY_TABS: RaftScene = raft_below::raft_drawers(tabs::render_tabs); }
 
 /// The safety rules shown beside the visualisation. The own-term rule is left out, because it matters only in a case
 /// that takes four terms.
 const RULES: &[&str] = &["newest", "first", "log", "vote", "match", "majority"];
 
-later! { static LIVING: Session<RaftConfig> = raft_living::raft_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<RaftConfig> = raft_living::raft_living(live::page); }
 
 /// The Raft lab, in replay mode or live mode.
 #[component]
 pub fn RaftLab() -> Html {
-    use_run(&LIVING, |session| html! { <Staged {session} /> })
+    use_lab_mode(&LIVE_VIEW, |session| html! { <ReplayView {session} /> })
 }
 
 #[component]
-fn Staged(Visit { session }: &Visit<RaftConfig>) -> Html {
+fn ReplayView(ReplayProps { session }: &ReplayProps<RaftConfig>) -> Html {
     let config = &session.config;
     let systems = use_memo((config.protocol(), config.setup()), {
         let config = config.clone();
         move |_| vec![system(config)]
     });
-    let scene = use_scene(session, systems);
-    let (deeds, promises) = (use_later(&DEEDS), use_later(&PROMISES));
-    let (trials, drawers) = (use_later(&TRIALS), use_later(&DRAWERS));
-    let chosen = scene.still("beside", |scene| fields(&scene.session, "rules", RULES));
-    scene.view(Page {
+    let scene = use_replay_page(session, systems);
+    let (action_menu, guarantees) = (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&GUARANTEES));
+    let (trials, tabs) = (use_lazy_idle(&TRIALS), use_lazy_idle(&LAZY_TABS));
+    let rule_switches = scene.memo("beside", |scene| fields(&scene.session, "rules", RULES));
+    scene.view(PageSlots {
         class: "simulated raft",
-        names: [strings::STAGE, strings::RULES],
-        stage: stage(&scene, deeds.of(&scene)),
-        under: trials.of(&scene),
-        controls: html! { <>{ chosen }{ promises.of(&scene) }</> },
-        below: drawers.of(&scene),
-        ..Page::default()
+        aria_labels: [strings::STAGE, strings::RULES],
+        stage: stage(&scene, action_menu.render(&scene)),
+        under: trials.render(&scene),
+        controls: html! { <>{ rule_switches }{ guarantees.render(&scene) }</> },
+        below: tabs.render(&scene),
+        ..PageSlots::default()
     })
 }
 
 /// Renders the visualisation with its animated messages, click selection and the selection's action menu.
 fn stage(scene: &RaftScene, menu: Html) -> Html {
     let (playhead, system) = (&scene.playhead, &scene.systems[0]);
-    let (desk, is_tall) = (scene.desk(system), scene.frame.room.is_narrow);
-    let moment = Moment::at(scene.config(), playhead.at);
-    let layout = layout(&moment, is_tall);
-    let System { film, kinds, sites, name, .. } = system;
-    let cluster = Cluster { film, kinds, holdings: &[], size: layout.size, wrong: &[], sites: *sites, label: name };
+    let (desk, is_tall) = (scene.controls(system), scene.layout.viewport.is_narrow);
+    let snapshot = Snapshot::at(scene.config(), playhead.at);
+    let layout = layout(&snapshot, is_tall);
+    let System { index: film, styles: kinds, sites, name, .. } = system;
+    let cluster = ClusterView {
+        index: film,
+        styles: kinds,
+        holdings: &[],
+        size: layout.size,
+        violating: &[],
+        sites: *sites,
+        label: name,
+    };
     html! {
         <>
             <div class="with-menu">
-                { animated(&cluster, &layout, playhead, &desk, picture(&moment, is_tall, &desk)) }
+                { animated(&cluster, &layout, playhead, &desk, render(&snapshot, is_tall, &desk)) }
                 { menu }
             </div>
             { caption(playhead, film) }
@@ -82,16 +90,16 @@ fn stage(scene: &RaftScene, menu: Html) -> Html {
 }
 
 fn system(config: RaftConfig) -> System {
-    let experiment = run::unjudged(&config);
+    let experiment = run::unchecked(&config);
     let (protocol, setup) = (config.protocol(), config.setup());
-    System::with(super::LAB.title, experiment, RAFT, std::rc::Rc::new(move |at| held_at(&protocol, &setup, at)))
+    System::new(super::LAB.title, experiment, RAFT, std::rc::Rc::new(move |at| stored_at(&protocol, &setup, at)))
 }
 
 /// Renders a scenario as a static visualisation.
-pub fn still(config: &RaftConfig, room: Room) -> Html {
-    let at = match config.script().at {
+pub fn render_static(config: &RaftConfig, viewport: Viewport) -> Html {
+    let at = match config.scenario().at {
         Some(at) => at,
-        None => config.shown_at(run::unjudged(config).recording.end()),
+        None => config.initial_playhead(run::unchecked(config).recording.end()),
     };
-    picture(&Moment::at(config, at), room.is_narrow, &Desk::default())
+    render(&Snapshot::at(config, at), viewport.is_narrow, &ClusterControls::default())
 }

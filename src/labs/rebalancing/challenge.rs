@@ -9,42 +9,43 @@ use super::run::RebalancingRun;
 use super::settings::{KINDS, RebalancingConfig, parse_node};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
-use crate::platform::query_values::choice_word;
-use crate::ui::format::grouped;
+use crate::platform::query_values::choice_name;
+use crate::ui::format::format_thousands;
 
 /// Evaluates one challenge condition for the selected scheme. Returns `None` if its name is unknown or its value is
 /// invalid.
 pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &RebalancingRun) -> Option<Condition> {
-    let side = run.side(config.kind);
-    let (stages, end) = (side.stages(), side.end());
-    let is_done = side.outcome.is_ok() && !stages.is_empty();
-    let most = |of: fn(&Stage) -> u64| stages.iter().map(of).max().unwrap_or_default();
-    let (words, is_met) = match name {
-        "scheme" => (strings::goal_scheme(value), choice_word(config.kind, KINDS) == value),
+    let result = run.result(config.kind);
+    let (stages, end) = (result.stages(), result.end());
+    let is_done = result.outcome.is_ok() && !stages.is_empty();
+    let max_of = |metric: fn(&Stage) -> u64| stages.iter().map(metric).max().unwrap_or_default();
+    let (label, is_met) = match name {
+        "scheme" => (strings::goal_scheme(value), choice_name(config.kind, KINDS) == value),
         "nodes_min" => {
             let n = end.map_or(0, |state| state.nodes.len());
             (strings::goal_nodes(value, n), n >= value.parse().ok()?)
         }
         "moved_max" => {
-            let moved = most(|stage| stage.moved_ppm().into());
+            let moved = max_of(|stage| stage.moved_ppm().into());
             let is_met = is_done && moved <= scaled(value, 10_000)?;
             (strings::goal_moved(value, &strings::percent(moved as u32, 1)), is_met)
         }
         "fullest_max" => {
             let fullest = end.map_or(0, |state| state.evenness.max_permille);
             let is_met = is_done && u64::from(fullest) <= scaled(value, 1_000)?;
-            (strings::goal_fullest(value, &strings::times(fullest)), is_met)
+            (strings::goal_fullest(value, &strings::format_factor(fullest)), is_met)
         }
         "seconds_max" => {
-            let longest = Tick(most(|stage| stage.duration.0));
+            let longest = Tick(max_of(|stage| stage.duration.0));
             let is_met = is_done && longest.0 <= scaled(value, 1_000_000)?;
             (strings::goal_seconds(value, &longest.to_string()), is_met)
         }
         "table_max" => {
             let units = |state: &State| state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();
-            let cost = end.map(|state| Cost::of(config.scheme(config.kind), units(state), state.n_shards).n_entries);
+            let cost =
+                end.map(|state| Cost::for_scheme(config.scheme(config.kind), units(state), state.n_shards).n_entries);
             let n = cost.unwrap_or(u32::MAX);
-            (strings::goal_table(value, &grouped(n.into())), is_done && n <= value.parse().ok()?)
+            (strings::goal_table(value, &format_thousands(n.into())), is_done && n <= value.parse().ok()?)
         }
         "gone" => {
             let node = parse_node(value).ok()?;
@@ -55,7 +56,7 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
         "gb_min" => (strings::goal_gb(value), config.gb >= value.parse().ok()?),
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }
 
 /// Parses a decimal as a whole number of units of 1/`parts`.

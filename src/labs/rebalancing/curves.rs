@@ -11,17 +11,17 @@ use crate::ui::widgets::{hint, panel};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// Renders the share of keys that move when one node joins, against the cluster size.
-pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
+pub fn moved_chart(curves: Option<&Curves>, is_narrow: bool) -> Html {
     let Some(curves) = curves.filter(|curves| !curves.moved.is_empty()) else {
         return panel("moved-curve", strings::MOVED_CURVE, vec![hint(strings::SAMPLING)]);
     };
-    let sampled = |which: usize, name: &str| Series {
+    let sampled = |scheme: usize, name: &str| Series {
         name: name.to_owned(),
-        points: curves.moved.iter().map(|(n, of)| (f64::from(*n), of[which].moved.value * 100.0)).collect(),
+        points: curves.moved.iter().map(|(n, samples)| (f64::from(*n), samples[scheme].moved.value * 100.0)).collect(),
         band: curves
             .moved
             .iter()
-            .map(|(_, of)| of[which].moved)
+            .map(|(_, samples)| samples[scheme].moved)
             .map(|moved| ((moved.value - moved.half).max(0.0) * 100.0, (moved.value + moved.half).min(1.0) * 100.0))
             .collect(),
     };
@@ -31,8 +31,8 @@ pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
         band: Vec::new(),
     };
     let last = curves.moved.last().map_or(100.0, |(n, _)| f64::from(*n));
-    let drawn = Chart {
-        description: strings::MOVED_CURVE_SAID.to_owned(),
+    let spec = Chart {
+        description: strings::MOVED_CURVE_DESCRIPTION.to_owned(),
         x: Axis { label: strings::MOVED_X.to_owned(), from: 1.0, to: last, is_log: true, decimals: 0 },
         y: Axis { label: strings::MOVED_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 2 },
         series: vec![
@@ -42,25 +42,25 @@ pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
             closed(strings::RING_CLOSED, |n| 1.0 / (n + 1.0)),
         ],
         markers: Vec::new(),
-        here: None,
+        cursor: None,
         is_narrow,
     };
-    panel("moved-curve", strings::MOVED_CURVE, vec![chart(&drawn), hint(strings::CURVE_HINT)])
+    panel("moved-curve", strings::MOVED_CURVE, vec![chart(&spec), hint(strings::CURVE_HINT)])
 }
 
 /// Renders the load imbalance of a hash ring against its number of virtual nodes.
-pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool) -> Html {
-    let Some(curves) = curves.filter(|curves| !curves.even.is_empty()) else {
+pub fn balance_chart(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool) -> Html {
+    let Some(curves) = curves.filter(|curves| !curves.balance.is_empty()) else {
         return panel("even-curve", strings::EVEN_CURVE, vec![hint(strings::SAMPLING)]);
     };
     let n = u32::from(curves.n_nodes);
-    let points = |value: &dyn Fn(u16, &faultline_model::maths::placement::Sampled) -> f64| -> Vec<(f64, f64)> {
-        curves.even.iter().map(|(v, sampled)| (f64::from(*v), value(*v, sampled))).collect()
+    let points = |value: &dyn Fn(u16, &faultline_model::maths::placement::PlacementSample) -> f64| -> Vec<(f64, f64)> {
+        curves.balance.iter().map(|(v, sampled)| (f64::from(*v), value(*v, sampled))).collect()
     };
     let sampled = Series {
         name: strings::EVEN_SAMPLED.to_owned(),
         points: points(&|_, sampled| sampled.cv_before_rms.0),
-        band: curves.even.iter().map(|(_, sampled)| (sampled.cv_before_rms.1, sampled.cv_before_rms.2)).collect(),
+        band: curves.balance.iter().map(|(_, sampled)| (sampled.cv_before_rms.1, sampled.cv_before_rms.2)).collect(),
     };
     let closed = Series {
         name: strings::EVEN_CLOSED.to_owned(),
@@ -71,35 +71,35 @@ pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool
         band: Vec::new(),
     };
     let highest = sampled.band.iter().map(|(_, high)| *high).fold(1.0, f64::max);
-    let drawn = Chart {
-        description: strings::even_said(
+    let spec = Chart {
+        description: strings::balance_description(
             curves.n_nodes,
-            curves.even.first().map_or(0.0, |(_, first)| first.cv_before_rms.0),
+            curves.balance.first().map_or(0.0, |(_, first)| first.cv_before_rms.0),
         ),
         x: Axis { label: strings::EVEN_X.to_owned(), from: 1.0, to: 256.0, is_log: true, decimals: 0 },
         y: Axis { label: strings::EVEN_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 3 },
         series: vec![sampled, closed],
         markers: Vec::new(),
-        here: Some(f64::from(config.vnodes)),
+        cursor: Some(f64::from(config.vnodes)),
         is_narrow,
     };
     let largest = ring_max_share(n) * f64::from(n);
     panel(
         "even-curve",
         strings::EVEN_CURVE,
-        vec![chart(&drawn), hint(strings::even_hint(curves.n_nodes, largest)), hint(strings::CURVE_HINT)],
+        vec![chart(&spec), hint(strings::balance_hint(curves.n_nodes, largest)), hint(strings::CURVE_HINT)],
     )
 }
 
 /// Renders the effect of the current change for several numbers of tokens per node.
-pub fn tokens(config: &RebalancingConfig, curves: Option<&Curves>) -> Html {
+pub fn tokens_table(config: &RebalancingConfig, curves: Option<&Curves>) -> Html {
     let rows = curves.map(|curves| curves.tokens.as_slice()).unwrap_or_default().iter().filter_map(|(v, outcome)| {
         let (stage, after) = (outcome.stages.get(config.at)?, outcome.states.get(config.at + 1)?);
         let cells = vec![
             strings::percent(stage.moved_ppm(), 1),
-            strings::times(after.evenness.max_permille),
+            strings::format_factor(after.evenness.max_permille),
             strings::cv(after.evenness.cv_ppm),
-            strings::partners(stage),
+            strings::senders_and_receivers(stage),
         ];
         Some(row(v.to_string(), cells))
     });

@@ -22,11 +22,11 @@ mod tabs;
 mod view;
 mod view_model;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use run::RebalancingRun;
 use settings::RebalancingConfig;
 use yew::{Html, html};
@@ -34,15 +34,15 @@ use yew::{Html, html};
 const LAB: Lab = content::rows::REBALANCING;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(RebalancingConfig::SETTINGS) }>(RebalancingConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(RebalancingConfig::SETTINGS) }>(RebalancingConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::RebalancingLab /> },
     report,
     canonical: |query| RebalancingConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "vj6xwg9"),
         ("scheme=mod&n=10&v=100&keys=100000&do=add;+fail+n3;+grow+2;+remove+n0", "d6171ts"),
         (
@@ -52,21 +52,21 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = rebalancing_picture::rebalancing_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = rebalancing_picture::rebalancing_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    view::still_picture(&RebalancingConfig::from_query(&shown.query).0)
+fn render_static(props: &StaticViewProps) -> Html {
+    view::static_view(&RebalancingConfig::from_query(&props.query).0)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::SETTINGS),
-    ("deeds", strings::DEEDS),
+    ("deeds", strings::ACTIONS),
     ("changes", strings::CHANGES_LIST),
     ("compared", strings::COMPARED),
     ("asked", strings::KEY),
-    ("figures", strings::FIGURES),
+    ("figures", strings::METRICS),
     ("loads", strings::LOADS),
     ("more", strings::MORE),
     ("clients", strings::CLIENTS_TITLE),
@@ -76,11 +76,11 @@ const PARTS: &[Knob] = &[
     ("overload", strings::overload::TITLE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = RebalancingConfig::from_query(query);
-    let run = RebalancingRun::of(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    let (config, warnings) = RebalancingConfig::from_query(query);
+    let run = RebalancingRun::compute(&config);
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

@@ -1,41 +1,42 @@
 //! Panels of the rebalancing lab: the comparison of schemes, their metrics, ten example clients and the load per node.
 
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use super::run::{self, CLIENTS, RebalancingRun, Side};
-use super::settings::{KINDS, Kind, RebalancingConfig};
+use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
+use super::settings::{KINDS, RebalancingConfig, SchemeKind};
 use super::strings;
-use crate::ui::format::{fixed, grouped};
+use crate::ui::format::{fixed, format_thousands};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, status};
 
 /// Renders the metrics of all schemes, with their closed forms and lookup costs.
-pub fn figures(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
-    let side_row = |(_, kind): &(&str, Kind)| {
-        let side = run.side(*kind);
-        let closed = run::closed(config, side, config.at);
+pub fn metrics(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
+    let scheme_row = |(_, kind): &(&str, SchemeKind)| {
+        let result = run.result(*kind);
+        let closed_form = run::closed_form(config, result, config.at);
         let none = || strings::NONE.to_owned();
-        let moved =
-            closed.and_then(|closed| closed.moved).map_or_else(none, |share| strings::percent(strings::ppm(share), 2));
-        let cv = side.stage(config.at).map_or_else(none, |(_, _, after)| strings::cv(after.evenness.cv_ppm));
-        let closed_cv = closed.and_then(|closed| closed.cv_after).map_or_else(none, |cv| fixed(cv, 3));
-        let needs = side.end().map_or_else(none, |state| strings::look_up(config, *kind, state));
-        let between = strings::between_old(side, config.at);
-        let cells = vec![strings::moved_short(side, config.at), moved, between, cv, closed_cv, needs];
+        let moved = closed_form
+            .and_then(|closed_form| closed_form.moved)
+            .map_or_else(none, |share| strings::percent(strings::ppm(share), 2));
+        let cv = result.stage(config.at).map_or_else(none, |(_, _, after)| strings::cv(after.evenness.cv_ppm));
+        let closed_cv = closed_form.and_then(|closed_form| closed_form.cv_after).map_or_else(none, |cv| fixed(cv, 3));
+        let lookup_cost = result.end().map_or_else(none, |state| strings::lookup_cost(config, *kind, state));
+        let between = strings::between_old(result, config.at);
+        let cells = vec![strings::moved_short(result, config.at), moved, between, cv, closed_cv, lookup_cost];
         Row { class: if *kind == config.kind { "here" } else { "" }, ..row(strings::scheme(*kind), cells) }
     };
-    let rows = KINDS.iter().map(side_row).collect();
+    let rows = KINDS.iter().map(scheme_row).collect();
     panel(
         "figures whole",
-        strings::FIGURES,
-        vec![table(strings::FIGURES, &head(&strings::FIGURES_HEAD), rows), hint(strings::FIGURES_HINT)],
+        strings::METRICS,
+        vec![table(strings::METRICS, &head(&strings::METRICS_HEAD), rows), hint(strings::METRICS_HINT)],
     )
 }
 
 /// Renders the owners of ten example clients under hash mod N and under consistent hashing.
 pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
-    let owners = [Kind::ModN, Kind::Ring].map(|kind| run::clients(config, run.side(kind)));
+    let owners = [SchemeKind::ModN, SchemeKind::Ring].map(|kind| run::clients(config, run.result(kind)));
     let [Some(by_mod), Some(by_ring)] = owners else {
         return panel("clients", strings::CLIENTS_TITLE, vec![hint(strings::NOTHING_CHANGES)]);
     };
@@ -55,19 +56,19 @@ pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
 }
 
 /// Renders each node's load under the selected scheme, and the transfers between nodes.
-pub fn loads(side: &Side, at: usize) -> Html {
-    let Some((_, stage, _)) = side.stage(at) else {
+pub fn loads(result: &SchemeResult, at: usize) -> Html {
+    let Some((_, stage, _)) = result.stage(at) else {
         return panel("loads", strings::LOADS, vec![hint(strings::NOTHING_CHANGES)]);
     };
-    let count = |n: Option<u32>| n.map_or_else(|| strings::NONE.to_owned(), |n| grouped(n.into()));
+    let count = |n: Option<u32>| n.map_or_else(|| strings::NONE.to_owned(), |n| format_thousands(n.into()));
     let load = stage.loads.iter().take(strings::LOADS_MAX).map(|load| {
-        let moved = [load.n_sent, load.n_received].map(|n| grouped(n.into()));
+        let moved = [load.n_sent, load.n_received].map(|n| format_thousands(n.into()));
         let cells = [count(load.n_before), count(load.n_after)].into_iter().chain(moved).collect();
-        row(letters(load.node.id), cells)
+        row(node_label(load.node.id), cells)
     });
     let flow = stage.flows.iter().map(|flow| {
-        let from = flow.from.map_or_else(|| strings::BACKUP.to_owned(), letters);
-        row(from, vec![letters(flow.to), grouped(flow.n_keys.into())])
+        let from = flow.from.map_or_else(|| strings::BACKUP.to_owned(), node_label);
+        row(from, vec![node_label(flow.to), format_thousands(flow.n_keys.into())])
     });
     panel(
         "loads",
@@ -87,27 +88,27 @@ pub fn loads(side: &Side, at: usize) -> Html {
 }
 
 /// Renders the compact comparison beside the visualisation. Each scheme has a bar and a button that selects it.
-pub fn compared(config: &RebalancingConfig, run: &RebalancingRun, on_choose: &Callback<Kind>) -> Html {
+pub fn comparison(config: &RebalancingConfig, run: &RebalancingRun, on_select: &Callback<SchemeKind>) -> Html {
     let at = config.at;
-    let side_row = |(_, kind): &(&str, Kind)| {
-        let (side, kind) = (run.side(*kind), *kind);
+    let scheme_row = |(_, kind): &(&str, SchemeKind)| {
+        let (result, kind) = (run.result(*kind), *kind);
         let onclick = {
-            let on_choose = on_choose.clone();
-            Callback::from(move |_: MouseEvent| on_choose.emit(kind))
+            let on_select = on_select.clone();
+            Callback::from(move |_: MouseEvent| on_select.emit(kind))
         };
-        let is_drawn = (kind == config.kind).to_string();
+        let is_selected = (kind == config.kind).to_string();
         let name = html! {
-            <button type="button" {onclick} aria-pressed={is_drawn}>{ strings::scheme_short(kind) }</button>
+            <button type="button" {onclick} aria-pressed={is_selected}>{ strings::scheme_short(kind) }</button>
         };
-        let moved = html! { <>{ share(side, at) }{ strings::moved_short(side, at) }</> };
+        let moved = html! { <>{ moved_bar(result, at) }{ strings::moved_short(result, at) }</> };
         let cells =
-            vec![moved, text(strings::fullest_short(&run.config, side, at)), text(strings::time_short(side, at))];
+            vec![moved, text(strings::fullest_short(&run.config, result, at)), text(strings::time_short(result, at))];
         Row { class: "", name, cells }
     };
     let columns = head(&[strings::SCHEME_COLUMN, strings::MOVED, strings::FULLEST, strings::TIME]);
     html! {
         <div class="compared">
-            { table(strings::COMPARED, &columns, KINDS.iter().map(side_row).collect()) }
+            { table(strings::COMPARED, &columns, KINDS.iter().map(scheme_row).collect()) }
             { hint(strings::BAR_HINT) }
             { strings::fewer_keys(&run.config, run).map(hint).unwrap_or_default() }
         </div>
@@ -115,15 +116,16 @@ pub fn compared(config: &RebalancingConfig, run: &RebalancingRun, on_choose: &Ca
 }
 
 /// Renders the share of moved keys as a bar, with a mark at the minimum that an even distribution requires.
-fn share(side: &Side, at: usize) -> Html {
-    let (moved, least) =
-        side.stage(at).map_or((0, 0), |(before, stage, after)| (stage.moved_ppm(), run::least_ppm(before, after)));
+fn moved_bar(result: &SchemeResult, at: usize) -> Html {
+    let (moved, minimum) = result
+        .stage(at)
+        .map_or((0, 0), |(before, stage, after)| (stage.moved_ppm(), run::min_moved_ppm(before, after)));
     let percent = |ppm: u32| fixed(f64::from(ppm) / 10_000.0, 1);
     html! {
         <svg class="share" viewBox="-1 0 102 12" preserveAspectRatio="none" aria-hidden="true">
             <rect class="room" x="0" y="1" width="100" height="10" />
             <rect class="part" x="0" y="1" width={percent(moved)} height="10" />
-            <rect class="least" x={percent(least)} y="0" width="1.6" height="12" />
+            <rect class="least" x={percent(minimum)} y="0" width="1.6" height="12" />
         </svg>
     }
 }

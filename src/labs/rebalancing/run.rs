@@ -1,16 +1,16 @@
 //! Runs every partitioning scheme on the same keys and cluster changes, as one resumable job.
 
 use faultline_model::job::{self, Job};
-use faultline_model::maths::{self, placement::Closed};
+use faultline_model::maths::{self, placement::ClosedForm};
 use faultline_model::placement::hash;
 use faultline_model::placement::rebalance::{
-    Fault, Placement, Plan, RebalanceOutcome, Scheme, Setup, Stage, State, plan,
+    Placement, Plan, PlanError, RebalanceOutcome, Scheme, Setup, Stage, State, plan,
 };
 use faultline_model::placement::ring::Node;
-use faultline_model::prng::{Fnv1a, short_name};
+use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::tick::Tick;
 
-use super::settings::{KINDS, Kind, RebalancingConfig};
+use super::settings::{KINDS, RebalancingConfig, SchemeKind};
 
 /// Cap on the number of scores that rendezvous hashing computes, one per key and node. Above it, only some of the keys
 /// are placed, and the page says so.
@@ -25,74 +25,77 @@ pub const CLIENTS: [&str; 10] = ["ann", "bob", "cat", "dan", "eve", "fay", "gil"
 pub struct RebalancingRun {
     /// The configuration that produced this run.
     pub config: RebalancingConfig,
-    pub sides: Vec<Side>,
+    pub results: Vec<SchemeResult>,
 }
 
 /// Result of one partitioning scheme.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Side {
-    pub kind: Kind,
+pub struct SchemeResult {
+    pub kind: SchemeKind,
     /// Number of keys placed. It is less than configured only for rendezvous hashing on many nodes.
     pub n_keys: u32,
     /// Data size per key, in bytes.
     pub key_bytes: u64,
-    pub outcome: Result<RebalanceOutcome, Fault>,
+    pub outcome: Result<RebalanceOutcome, PlanError>,
 }
 
 /// Job that runs the schemes one after another, so that only one holds up to a million keys in memory at a time.
-pub struct Compare {
+pub struct ComparisonJob {
     config: RebalancingConfig,
-    todo: std::vec::IntoIter<Kind>,
-    present: Option<(Scaled, Kind, Plan)>,
-    sides: Vec<Side>,
+    todo: std::vec::IntoIter<SchemeKind>,
+    current: Option<(ScaledSetup, SchemeKind, Plan)>,
+    results: Vec<SchemeResult>,
 }
 
 impl RebalancingRun {
     /// Runs the job to completion.
-    pub fn of(config: &RebalancingConfig) -> RebalancingRun {
-        job::run(Compare::new(config))
+    pub fn compute(config: &RebalancingConfig) -> RebalancingRun {
+        job::run(ComparisonJob::new(config))
     }
 
     /// Assembles a run from the separately computed outcomes of its [`setups`].
-    pub fn joined(config: &RebalancingConfig, outcomes: Vec<Result<RebalanceOutcome, Fault>>) -> RebalancingRun {
-        let mut compare = Compare::new(config);
+    pub fn from_outcomes(
+        config: &RebalancingConfig,
+        outcomes: Vec<Result<RebalanceOutcome, PlanError>>,
+    ) -> RebalancingRun {
+        let mut comparison = ComparisonJob::new(config);
         for ((_, kind), outcome) in KINDS.iter().zip(outcomes) {
-            compare.finish(*kind, &setup(config, *kind), outcome);
+            comparison.finish(*kind, &setup(config, *kind), outcome);
         }
-        RebalancingRun { config: compare.config, sides: compare.sides }
+        RebalancingRun { config: comparison.config, results: comparison.results }
     }
 
     /// Returns the run's configuration, with the display-only settings taken from the current configuration.
-    pub fn shown_as(&self, now: &RebalancingConfig) -> RebalancingConfig {
-        let at = self.config.changes.len().saturating_sub(1).min(now.at);
+    pub fn display_config(&self, current_config: &RebalancingConfig) -> RebalancingConfig {
+        let at = self.config.changes.len().saturating_sub(1).min(current_config.at);
         RebalancingConfig {
-            kind: now.kind,
+            kind: current_config.kind,
             at,
-            key: now.key.clone(),
-            node: now.node,
-            overload: now.overload,
+            key: current_config.key.clone(),
+            node: current_config.node,
+            overload: current_config.overload,
             ..self.config.clone()
         }
     }
 
     /// Returns the result of one scheme.
-    pub fn side(&self, kind: Kind) -> &Side {
+    pub fn result(&self, kind: SchemeKind) -> &SchemeResult {
         let at = KINDS.iter().position(|(_, other)| *other == kind).unwrap_or_default();
-        &self.sides[at]
+        &self.results[at]
     }
 
     /// Returns a short hash of the key movements under all schemes.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
-        for side in &self.sides {
-            let name = side.outcome.as_ref().map_or_else(|_| "-".to_owned(), RebalanceOutcome::fingerprint);
+        for result in &self.results {
+            let name = result.outcome.as_ref().map_or_else(|_| "-".to_owned(), RebalanceOutcome::fingerprint);
             hash.bytes(name.as_bytes());
         }
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }
 
-impl Side {
+impl SchemeResult {
     /// Returns the change at index `at`, with the states before and after it.
     pub fn stage(&self, at: usize) -> Option<(&State, &Stage, &State)> {
         let outcome = self.outcome.as_ref().ok()?;
@@ -110,57 +113,57 @@ impl Side {
     }
 }
 
-impl Compare {
-    pub fn new(config: &RebalancingConfig) -> Compare {
-        let kinds: Vec<Kind> = KINDS.iter().map(|(_, kind)| *kind).collect();
-        Compare {
+impl ComparisonJob {
+    pub fn new(config: &RebalancingConfig) -> ComparisonJob {
+        let kinds: Vec<SchemeKind> = KINDS.iter().map(|(_, kind)| *kind).collect();
+        ComparisonJob {
             config: config.scenario(),
             todo: kinds.into_iter(),
-            present: None,
-            sides: Vec::with_capacity(KINDS.len()),
+            current: None,
+            results: Vec::with_capacity(KINDS.len()),
         }
     }
 
-    fn finish(&mut self, kind: Kind, of: &Scaled, mut outcome: Result<RebalanceOutcome, Fault>) {
+    fn finish(&mut self, kind: SchemeKind, scaled: &ScaledSetup, mut outcome: Result<RebalanceOutcome, PlanError>) {
         for stage in outcome.iter_mut().flat_map(|outcome| &mut outcome.stages) {
-            stage.duration = Tick(stage.duration.0 * of.scale);
+            stage.duration = Tick(stage.duration.0 * scaled.scale);
         }
-        let key_bytes = u64::from(of.setup.key_bytes) * of.scale;
-        self.sides.push(Side { kind, n_keys: of.setup.n_keys, key_bytes, outcome });
+        let key_bytes = u64::from(scaled.setup.key_bytes) * scaled.scale;
+        self.results.push(SchemeResult { kind, n_keys: scaled.setup.n_keys, key_bytes, outcome });
     }
 }
 
-impl Job for Compare {
+impl Job for ComparisonJob {
     type Output = RebalancingRun;
 
     fn advance(&mut self, units: u32) -> Option<RebalancingRun> {
-        if let Some((of, kind, mut plan)) = self.present.take() {
+        if let Some((scaled, kind, mut plan)) = self.current.take() {
             match plan.advance(units) {
-                Some(outcome) => self.finish(kind, &of, Ok(outcome)),
-                None => self.present = Some((of, kind, plan)),
+                Some(outcome) => self.finish(kind, &scaled, Ok(outcome)),
+                None => self.current = Some((scaled, kind, plan)),
             }
             return None;
         }
         let Some(kind) = self.todo.next() else {
-            return Some(RebalancingRun { config: self.config.clone(), sides: std::mem::take(&mut self.sides) });
+            return Some(RebalancingRun { config: self.config.clone(), results: std::mem::take(&mut self.results) });
         };
-        let of = setup(&self.config, kind);
-        match plan(&of.setup) {
-            Ok(plan) => self.present = Some((of, kind, plan)),
-            Err(fault) => self.finish(kind, &of, Err(fault)),
+        let scaled = setup(&self.config, kind);
+        match plan(&scaled.setup) {
+            Ok(plan) => self.current = Some((scaled, kind, plan)),
+            Err(error) => self.finish(kind, &scaled, Err(error)),
         }
         None
     }
 
     fn done_permille(&self) -> u16 {
-        let present = self.present.as_ref().map_or(0, |(_, _, plan)| plan.done_permille());
-        (self.sides.len() * 1_000 / KINDS.len()) as u16 + present / KINDS.len() as u16
+        let current = self.current.as_ref().map_or(0, |(_, _, plan)| plan.done_permille());
+        (self.results.len() * 1_000 / KINDS.len()) as u16 + current / KINDS.len() as u16
     }
 }
 
 /// A setup whose key size is divided by `scale`, because a few keys holding a lot of data would overflow its `u32`
 /// size.
-pub struct Scaled {
+pub struct ScaledSetup {
     pub setup: Setup,
     scale: u64,
 }
@@ -171,10 +174,10 @@ pub fn setups(config: &RebalancingConfig) -> Vec<Setup> {
 }
 
 /// Returns the setup for one scheme.
-pub fn setup(config: &RebalancingConfig, kind: Kind) -> Scaled {
+pub fn setup(config: &RebalancingConfig, kind: SchemeKind) -> ScaledSetup {
     let nodes = config.nodes();
     let n_keys = match kind {
-        Kind::Rendezvous => {
+        SchemeKind::Rendezvous => {
             let scores = nodes.len() as u64 * (config.changes.len() as u64 + 1);
             let max = (SCORES_MAX / scores.max(1)).max(SCORED_KEYS_MIN.into());
             config.n_keys.min(max.min(u32::MAX.into()) as u32)
@@ -197,16 +200,16 @@ pub fn setup(config: &RebalancingConfig, kind: Kind) -> Scaled {
         seed: config.seed,
         first_key: 0,
     };
-    Scaled { setup, scale }
+    ScaledSetup { setup, scale }
 }
 
 /// Returns the placements before and after a change, for looking up keys that the run did not track. Returns `None` if
 /// the scheme rejected the scenario, or for dynamic partitioning, whose shards depend on the data.
-pub fn placements(config: &RebalancingConfig, side: &Side, at: usize) -> Option<[Placement; 2]> {
-    let outcome = side.outcome.as_ref().ok().filter(|_| side.kind != Kind::Dynamic)?;
-    let scheme = config.scheme(side.kind);
-    let is_made_anew = !matches!(scheme, Scheme::Fixed { .. } | Scheme::PerNode { .. });
-    let from = if is_made_anew { at } else { 0 };
+pub fn placements(config: &RebalancingConfig, result: &SchemeResult, at: usize) -> Option<[Placement; 2]> {
+    let outcome = result.outcome.as_ref().ok().filter(|_| result.kind != SchemeKind::Dynamic)?;
+    let scheme = config.scheme(result.kind);
+    let is_stateless = !matches!(scheme, Scheme::Fixed { .. } | Scheme::PerNode { .. });
+    let from = if is_stateless { at } else { 0 };
     let mut before = Placement::new(scheme, &nodes(outcome.states.get(from)?), 0, config.seed);
     for state in outcome.states.get(from + 1..=at)? {
         before.on_nodes(scheme, &nodes(state), config.seed);
@@ -219,49 +222,49 @@ pub fn placements(config: &RebalancingConfig, side: &Side, at: usize) -> Option<
 }
 
 /// Returns a key's owner before and after a change.
-pub fn owners_of(key: &str, side: &Side, at: usize, placements: Option<&[Placement; 2]>) -> Option<[u16; 2]> {
-    let hash = hash::of(key.as_bytes());
+pub fn owners_of(key: &str, result: &SchemeResult, at: usize, placements: Option<&[Placement; 2]>) -> Option<[u16; 2]> {
+    let hash = hash::hash_key(key.as_bytes());
     if let Some(placements) = placements {
         return Some([placements[0].owner(hash), placements[1].owner(hash)]);
     }
-    let (before, _, after) = side.stage(at)?;
+    let (before, _, after) = result.stage(at)?;
     Some([before.owner(hash)?, after.owner(hash)?])
 }
 
 // --- Closed forms
 
 /// Returns the minimum share of keys, in millionths, that any scheme must move to restore an even distribution.
-pub fn least_ppm(before: &State, after: &State) -> u32 {
-    let (was, is) = (units(before), units(after));
+pub fn min_moved_ppm(before: &State, after: &State) -> u32 {
+    let (weight_before, weight_after) = (total_weight(before), total_weight(after));
     // Sum the share that each node loses. The gains add up to the same amount, so the losses alone suffice.
-    let fair = |node: &Node, all: u64| u64::from(node.weight) * 1_000_000_000 / all;
+    let fair = |node: &Node, total: u64| u64::from(node.weight) * 1_000_000_000 / total;
     let lost = before.nodes.iter().map(|(node, _)| {
         let stays = after.nodes.iter().any(|(other, _)| other.id == node.id);
-        fair(node, was).saturating_sub(if stays { fair(node, is) } else { 0 })
+        fair(node, weight_before).saturating_sub(if stays { fair(node, weight_after) } else { 0 })
     });
     (lost.sum::<u64>().div_ceil(1_000)) as u32
 }
 
 /// Returns the closed forms for a change, if there are any.
-pub fn closed(config: &RebalancingConfig, side: &Side, at: usize) -> Option<Closed> {
-    let (before, stage, after) = side.stage(at)?;
+pub fn closed_form(config: &RebalancingConfig, result: &SchemeResult, at: usize) -> Option<ClosedForm> {
+    let (before, stage, after) = result.stage(at)?;
     let keys = after.n_keys;
-    Some(maths::placement::closed(config.scheme(side.kind), &nodes(before), &nodes(after), stage.change, keys))
+    Some(maths::placement::closed_form(config.scheme(result.kind), &nodes(before), &nodes(after), stage.change, keys))
 }
 
 pub fn nodes(state: &State) -> Vec<Node> {
     state.nodes.iter().map(|(node, _)| *node).collect()
 }
 
-fn units(state: &State) -> u64 {
+fn total_weight(state: &State) -> u64 {
     state.nodes.iter().map(|(node, _)| u64::from(node.weight)).sum()
 }
 
 /// Returns the owner of each of the [`CLIENTS`] before and after the selected change.
-pub fn clients(config: &RebalancingConfig, side: &Side) -> Option<Vec<[u16; 2]>> {
-    side.stage(config.at)?;
-    let placements = placements(config, side, config.at)?;
-    CLIENTS.iter().map(|name| owners_of(name, side, config.at, Some(&placements))).collect()
+pub fn clients(config: &RebalancingConfig, result: &SchemeResult) -> Option<Vec<[u16; 2]>> {
+    result.stage(config.at)?;
+    let placements = placements(config, result, config.at)?;
+    CLIENTS.iter().map(|name| owners_of(name, result, config.at, Some(&placements))).collect()
 }
 
 #[cfg(test)]
@@ -270,20 +273,20 @@ mod tests {
     use crate::lab_kit::setting::Config;
 
     #[test]
-    fn schemes_that_are_worked_out_apart_give_the_same_run() {
+    fn separately_computed_schemes_give_the_same_run() {
         let config = RebalancingConfig::from_query("n=4&keys=100&gb=1000000&scheme=jump&do=add;remove+n1").0;
         let outcomes = setups(&config).iter().map(|setup| plan(setup).map(job::run)).collect();
-        assert_eq!(RebalancingRun::joined(&config, outcomes), RebalancingRun::of(&config));
+        assert_eq!(RebalancingRun::from_outcomes(&config, outcomes), RebalancingRun::compute(&config));
     }
 
     #[test]
-    fn few_keys_may_weigh_any_amount() {
-        let run = |query: &str| RebalancingRun::of(&RebalancingConfig::from_query(query).0);
+    fn a_few_keys_can_hold_any_amount_of_data() {
+        let run = |query: &str| RebalancingRun::compute(&RebalancingConfig::from_query(query).0);
         let (light, heavy) = (run("n=4&keys=100&gb=100&do=add"), run("n=4&keys=100&gb=1000000&do=add"));
-        for kind in [Kind::ModN, Kind::Ring, Kind::Jump] {
+        for kind in [SchemeKind::ModN, SchemeKind::Ring, SchemeKind::Jump] {
             let moved = |run: &RebalancingRun| {
-                let (_, stage, _) = run.side(kind).stage(0).expect("a change");
-                (u128::from(stage.n_moved) * u128::from(run.side(kind).key_bytes), u128::from(stage.duration.0))
+                let (_, stage, _) = run.result(kind).stage(0).expect("a change");
+                (u128::from(stage.n_moved) * u128::from(run.result(kind).key_bytes), u128::from(stage.duration.0))
             };
             let ((little, short), (much, long)) = (moved(&light), moved(&heavy));
             // Ten thousand times the data, up to rounding of the key size.
@@ -293,13 +296,13 @@ mod tests {
     }
 
     #[test]
-    fn every_scheme_agrees_with_its_closed_form_within_chance() {
+    fn schemes_match_their_closed_forms_within_sampling_error() {
         let config = RebalancingConfig::from_query("n=10&v=100&keys=100000&do=add").0;
-        let run = RebalancingRun::of(&config);
-        for kind in [Kind::ModN, Kind::Rendezvous, Kind::Jump] {
-            let side = run.side(kind);
-            let (_, stage, _) = side.stage(0).expect("a change");
-            let share = closed(&config, side, 0).and_then(|closed| closed.moved).expect("a formula");
+        let run = RebalancingRun::compute(&config);
+        for kind in [SchemeKind::ModN, SchemeKind::Rendezvous, SchemeKind::Jump] {
+            let result = run.result(kind);
+            let (_, stage, _) = result.stage(0).expect("a change");
+            let share = closed_form(&config, result, 0).and_then(|closed| closed.moved).expect("a formula");
             // Allow five standard deviations of a sampled proportion.
             let deviation = (share * (1.0 - share) / f64::from(stage.n_kept)).sqrt();
             let measured = f64::from(stage.n_moved) / f64::from(stage.n_kept);

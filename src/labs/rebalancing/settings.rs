@@ -1,6 +1,8 @@
 //! Settings of the rebalancing lab and their query-string encoding.
 
-use faultline_model::placement::overload::{NODES_MAX as OVERLOADED_MAX, NODES_MIN, Order, Overload, Trouble};
+use faultline_model::placement::overload::{
+    Incident, NODES_MAX as OVERLOADED_MAX, NODES_MIN, OperatorAction, Overload,
+};
 use faultline_model::placement::rebalance::{
     CHANGES_MAX, Change, SHARDS_MAX, Scheme, nodes_after, parse_changes, write_changes,
 };
@@ -8,9 +10,10 @@ use faultline_model::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Control, Count, FIELD, Place, Seed, Setting, Text, Value, Whole, keeps_trace, place, row,
+    ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SettingValue, SliderSetting,
+    TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
 };
-use crate::platform::query::shortened;
+use crate::platform::query::truncate;
 use crate::platform::query_values::Choices;
 
 /// Maximum initial number of nodes.
@@ -28,19 +31,20 @@ const KEY_CHARS_MAX: usize = 40;
 const KEY_FIELD: Control = Control::Text { chars_max: KEY_CHARS_MAX as u32 };
 
 /// Partitioning schemes with their names in the query string.
-pub const KINDS: Choices<Kind> = &[
-    ("mod", Kind::ModN),
-    ("fixed", Kind::Fixed),
-    ("dynamic", Kind::Dynamic),
-    ("per-node", Kind::PerNode),
-    ("ring", Kind::Ring),
-    ("rendezvous", Kind::Rendezvous),
-    ("jump", Kind::Jump),
+pub const KINDS: Choices<SchemeKind> = &[
+    ("mod", SchemeKind::ModN),
+    ("fixed", SchemeKind::Fixed),
+    ("dynamic", SchemeKind::Dynamic),
+    ("per-node", SchemeKind::PerNode),
+    ("ring", SchemeKind::Ring),
+    ("rendezvous", SchemeKind::Rendezvous),
+    ("jump", SchemeKind::Jump),
 ];
 /// Incidents in the overload panel.
-const TROUBLES: Choices<Trouble> = &[("hot", Trouble::Hot), ("surge", Trouble::Surge), ("crash", Trouble::Crash)];
+const INCIDENTS: Choices<Incident> = &[("hot", Incident::Hot), ("surge", Incident::Surge), ("crash", Incident::Crash)];
 /// The operator's responses to a slow node in the overload panel.
-const ORDERS: Choices<Order> = &[("wait", Order::Wait), ("shed", Order::Shed), ("add", Order::AddNode)];
+const OPERATOR_ACTIONS: Choices<OperatorAction> =
+    &[("wait", OperatorAction::Wait), ("shed", OperatorAction::Shed), ("add", OperatorAction::AddNode)];
 
 // Slider stops.
 const NODES: &[u32] =
@@ -60,14 +64,14 @@ const SIZES_MB: &[u32] = &[10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_00
 const AFTERS_MIN: &[u32] = &[0, 1, 2, 3, 5, 10, 15, 20, 25, 30, 40];
 
 /// Lens for the number of nodes. Removing a node also removes its weight.
-const N: Place<RebalancingConfig, u16> = Place { get: |of| of.n, set: RebalancingConfig::set_n };
+const N: Lens<RebalancingConfig, u16> = Lens { get: |config| config.n, set: RebalancingConfig::set_n };
 /// Lens for the selected change, which URLs number from 1.
-const AT: Place<RebalancingConfig, u8> =
-    Place { get: |of| of.at as u8 + 1, set: |of, nth| of.at = usize::from(nth) - 1 };
+const AT: Lens<RebalancingConfig, u8> =
+    Lens { get: |config| config.at as u8 + 1, set: |config, nth| config.at = usize::from(nth) - 1 };
 
 /// A partitioning scheme without its parameters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum SchemeKind {
     ModN,
     Fixed,
     Dynamic,
@@ -80,7 +84,7 @@ pub enum Kind {
 #[derive(Debug, Clone, PartialEq)]
 pub struct RebalancingConfig {
     /// The scheme shown in the visualisation. All schemes are compared.
-    pub kind: Kind,
+    pub kind: SchemeKind,
     /// Initial number of nodes, from 1 to [`N_NODES_MAX`].
     pub n: u16,
     /// Nodes whose weight is not 1, sorted by id.
@@ -116,7 +120,7 @@ pub struct RebalancingConfig {
 impl Default for RebalancingConfig {
     fn default() -> Self {
         RebalancingConfig {
-            kind: Kind::Ring,
+            kind: SchemeKind::Ring,
             n: 5,
             weights: Vec::new(),
             vnodes: 8,
@@ -145,15 +149,15 @@ impl RebalancingConfig {
     }
 
     /// Returns a scheme with its configured parameters.
-    pub fn scheme(&self, kind: Kind) -> Scheme {
+    pub fn scheme(&self, kind: SchemeKind) -> Scheme {
         match kind {
-            Kind::ModN => Scheme::ModN,
-            Kind::Fixed => Scheme::Fixed { shards: self.shards },
-            Kind::Dynamic => Scheme::Dynamic { split_mb: self.split_gb * 1_000 },
-            Kind::PerNode => Scheme::PerNode { shards: self.per_node },
-            Kind::Ring => Scheme::Ring { vnodes: self.vnodes },
-            Kind::Rendezvous => Scheme::Rendezvous,
-            Kind::Jump => Scheme::Jump,
+            SchemeKind::ModN => Scheme::ModN,
+            SchemeKind::Fixed => Scheme::Fixed { shards: self.shards },
+            SchemeKind::Dynamic => Scheme::Dynamic { split_mb: self.split_gb * 1_000 },
+            SchemeKind::PerNode => Scheme::PerNode { shards: self.per_node },
+            SchemeKind::Ring => Scheme::Ring { vnodes: self.vnodes },
+            SchemeKind::Rendezvous => Scheme::Rendezvous,
+            SchemeKind::Jump => Scheme::Jump,
         }
     }
 
@@ -161,7 +165,7 @@ impl RebalancingConfig {
     pub fn scenario(&self) -> Self {
         let overload = Overload::DEFAULT;
         RebalancingConfig {
-            kind: Kind::Ring,
+            kind: SchemeKind::Ring,
             at: 0,
             key: String::new(),
             node: 0,
@@ -191,14 +195,14 @@ impl RebalancingConfig {
     pub fn set_changes(&mut self, changes: Vec<Change>) {
         self.at = changes.len().saturating_sub(1);
         self.changes = changes;
-        let left = self.left();
-        if !left.contains(&self.node) {
-            self.node = left.first().copied().unwrap_or_default();
+        let remaining = self.remaining_nodes();
+        if !remaining.contains(&self.node) {
+            self.node = remaining.first().copied().unwrap_or_default();
         }
     }
 
     /// Returns the ids of the nodes that remain after all changes.
-    pub fn left(&self) -> Vec<u16> {
+    pub fn remaining_nodes(&self) -> Vec<u16> {
         nodes_after(&self.nodes(), &self.changes).iter().map(|node| node.id).collect()
     }
 }
@@ -206,45 +210,49 @@ impl RebalancingConfig {
 impl Config for RebalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("scheme", strings::SCHEME, &Choice { place: place!(kind), choices: KINDS, name: strings::scheme }),
-        row("n", strings::NODES, &Whole { place: N, min: 1, max: N_NODES_MAX, stops: NODES }),
+        row("scheme", strings::SCHEME, &ChoiceSetting { lens: lens!(kind), choices: KINDS, name: strings::scheme }),
+        row("n", strings::NODES, &IntegerSetting { lens: N, min: 1, max: N_NODES_MAX, stops: NODES }),
         row("w", strings::WEIGHTS, &Weights).hint(strings::WEIGHTS_HINT),
-        row("v", strings::VNODES, &Whole { place: place!(vnodes), min: 1, max: VNODES_MAX as u32, stops: VNODES }),
-        row("shards", strings::SHARDS, &Whole { place: place!(shards), min: 1, max: SHARDS_MAX, stops: SHARDS }),
-        row("split", strings::SPLIT, &Whole { place: place!(split_gb), min: 1, max: SPLIT_GB_MAX, stops: &[] })
+        row(
+            "v",
+            strings::VNODES,
+            &IntegerSetting { lens: lens!(vnodes), min: 1, max: VNODES_MAX as u32, stops: VNODES },
+        ),
+        row("shards", strings::SHARDS, &IntegerSetting { lens: lens!(shards), min: 1, max: SHARDS_MAX, stops: SHARDS }),
+        row("split", strings::SPLIT, &IntegerSetting { lens: lens!(split_gb), min: 1, max: SPLIT_GB_MAX, stops: &[] })
             .hint(strings::SPLIT_HINT),
         row(
             "per",
             strings::PER_NODE,
-            &Whole { place: place!(per_node), min: 1, max: VNODES_MAX as u32, stops: VNODES },
+            &IntegerSetting { lens: lens!(per_node), min: 1, max: VNODES_MAX as u32, stops: VNODES },
         ),
-        row("keys", strings::KEYS, &Whole { place: place!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
-        row("gb", strings::GB, &Whole { place: place!(gb), min: 1, max: GB_MAX, stops: &[] }),
-        row("mbs", strings::MBS, &Whole { place: place!(mbs), min: 1, max: MBS_MAX, stops: &[] })
+        row("keys", strings::KEYS, &IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+        row("gb", strings::GB, &IntegerSetting { lens: lens!(gb), min: 1, max: GB_MAX, stops: &[] }),
+        row("mbs", strings::MBS, &IntegerSetting { lens: lens!(mbs), min: 1, max: MBS_MAX, stops: &[] })
             .hint(strings::MBS_HINT),
         row("do", strings::CHANGES, &Changes).hint(strings::CHANGES_HINT),
-        row("seed", strings::SEED, &Seed { place: place!(seed) }),
-        row("at", strings::CHANGES_LIST, &Count { place: AT, min: 1, max: |of| of.changes.len().max(1) as u8 }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }),
+        row("at", strings::CHANGES_LIST, &SliderSetting { lens: AT, min: 1, max: |of| of.changes.len().max(1) as u8 }),
         row(
             "key",
             strings::KEY,
-            &Text { place: place!(key), parse: parse_key, show: String::clone, control: KEY_FIELD },
+            &TextSetting { lens: lens!(key), parse: parse_key, format: String::clone, control: KEY_FIELD },
         ),
         row(
             "node",
             strings::NODE,
-            &Text { place: place!(node), parse: parse_node, show: show_node, control: Control::Elsewhere },
+            &TextSetting { lens: lens!(node), parse: parse_node, format: format_node, control: Control::Hidden },
         ),
         row(
             "o",
-            strings::overload::TROUBLE,
-            &Choice { place: place!(overload.trouble), choices: TROUBLES, name: strings::overload::trouble },
+            strings::overload::INCIDENT,
+            &ChoiceSetting { lens: lens!(overload.trouble), choices: INCIDENTS, name: strings::overload::incident },
         ),
         row(
             "on",
             strings::overload::NODES,
-            &Whole {
-                place: place!(overload.n_nodes),
+            &IntegerSetting {
+                lens: lens!(overload.n_nodes),
                 min: NODES_MIN as u32,
                 max: OVERLOADED_MAX as u32,
                 stops: OVERLOADED,
@@ -253,52 +261,56 @@ impl Config for RebalancingConfig {
         row(
             "ol",
             strings::overload::LOAD,
-            &Whole { place: place!(overload.load_percent), min: 1, max: 100, stops: LOADS },
+            &IntegerSetting { lens: lens!(overload.load_percent), min: 1, max: 100, stops: LOADS },
         ),
         row(
             "ox",
             strings::overload::EXTRA,
-            &Whole { place: place!(overload.extra_percent), min: 0, max: 300, stops: EXTRAS },
+            &IntegerSetting { lens: lens!(overload.extra_percent), min: 0, max: 300, stops: EXTRAS },
         ),
         row(
             "om",
             strings::overload::MINUTES,
-            &Whole { place: place!(overload.extra_min), min: 1, max: 30, stops: MINUTES },
+            &IntegerSetting { lens: lens!(overload.extra_min), min: 1, max: 30, stops: MINUTES },
         ),
         row(
             "ot",
             strings::overload::TIMEOUT,
-            &Whole { place: place!(overload.timeout_s), min: 1, max: 60, stops: TIMEOUTS_S },
+            &IntegerSetting { lens: lens!(overload.timeout_s), min: 1, max: 60, stops: TIMEOUTS_S },
         ),
         row(
             "oh",
             strings::overload::THROTTLE,
-            &Whole { place: place!(overload.throttle_percent), min: 1, max: 90, stops: THROTTLES },
+            &IntegerSetting { lens: lens!(overload.throttle_percent), min: 1, max: 90, stops: THROTTLES },
         ),
         row(
             "os",
             strings::overload::SHARD_MB,
-            &Whole { place: place!(overload.shard_mb), min: 1, max: 60_000, stops: SIZES_MB },
+            &IntegerSetting { lens: lens!(overload.shard_mb), min: 1, max: 60_000, stops: SIZES_MB },
         ),
         row(
             "oa",
             strings::overload::AFTER,
-            &Whole { place: place!(overload.after_min), min: 0, max: 40, stops: AFTERS_MIN },
+            &IntegerSetting { lens: lens!(overload.after_min), min: 0, max: 40, stops: AFTERS_MIN },
         ),
         row(
             "oo",
-            strings::overload::ORDER,
-            &Choice { place: place!(overload.order), choices: ORDERS, name: strings::overload::order },
+            strings::overload::OPERATOR_ACTION,
+            &ChoiceSetting {
+                lens: lens!(overload.order),
+                choices: OPERATOR_ACTIONS,
+                name: strings::overload::operator_action,
+            },
         ),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 /// Codec for the cluster changes, separated by semicolons. Reading them selects the last one.
 struct Changes;
 
-impl Value<RebalancingConfig> for Changes {
+impl SettingValue<RebalancingConfig> for Changes {
     fn read(&self, config: &mut RebalancingConfig, text: &str) -> Result<(), String> {
         config.set_changes(parse_changes(text).map_err(|error| error.to_string())?);
         Ok(())
@@ -313,16 +325,16 @@ impl Value<RebalancingConfig> for Changes {
     }
 
     /// Reports each invalid change and keeps the others.
-    fn take(&self, config: &mut RebalancingConfig, text: &str, note: &mut dyn FnMut(String)) {
+    fn read_lenient(&self, config: &mut RebalancingConfig, text: &str, warn: &mut dyn FnMut(String)) {
         let mut changes = Vec::new();
         for part in text.split([';', '\n']).map(str::trim).filter(|part| !part.is_empty()) {
             match parse_changes(part) {
                 Ok(_) if changes.len() == CHANGES_MAX => {
-                    note(format!("there can be {CHANGES_MAX} changes at most; the others are left out"));
+                    warn(format!("there can be {CHANGES_MAX} changes at most; the others are left out"));
                     break;
                 }
                 Ok(parsed) => changes.extend(parsed),
-                Err(why) => note(format!("`{}`: {why}; left out", shortened(part))),
+                Err(error) => warn(format!("`{}`: {error}; left out", truncate(part))),
             }
         }
         config.set_changes(changes);
@@ -332,41 +344,41 @@ impl Value<RebalancingConfig> for Changes {
 /// Codec for node weights: `n0=2 n3=4`. Unlisted nodes have weight 1.
 struct Weights;
 
-impl Value<RebalancingConfig> for Weights {
+impl SettingValue<RebalancingConfig> for Weights {
     fn read(&self, config: &mut RebalancingConfig, text: &str) -> Result<(), String> {
         let weights = parse_weights(text)?;
-        if let Some(why) = stranger(&weights, config.n) {
-            return Err(why);
+        if let Some(error) = unknown_node(&weights, config.n) {
+            return Err(error);
         }
         config.weights = weights;
         Ok(())
     }
 
     fn write(&self, config: &RebalancingConfig) -> String {
-        show_weights(&config.weights)
+        format_weights(&config.weights)
     }
 
     fn control(&self, _: &RebalancingConfig) -> Control {
-        FIELD
+        TEXT_FIELD
     }
 
     /// Reports the weight of an unknown node and keeps the others.
-    fn take(&self, config: &mut RebalancingConfig, text: &str, note: &mut dyn FnMut(String)) {
+    fn read_lenient(&self, config: &mut RebalancingConfig, text: &str, warn: &mut dyn FnMut(String)) {
         match parse_weights(text) {
             Ok(mut weights) => {
-                if let Some(why) = stranger(&weights, config.n) {
-                    note(format!("{why}; its weight is left out"));
+                if let Some(error) = unknown_node(&weights, config.n) {
+                    warn(format!("{error}; its weight is left out"));
                     weights.retain(|node| node.id < config.n);
                 }
                 config.weights = weights;
             }
-            Err(why) => note(format!("{why}; all have the weight 1 instead")),
+            Err(error) => warn(format!("{error}; all have the weight 1 instead")),
         }
     }
 }
 
 /// Returns an error message if a weight refers to a node that does not exist.
-fn stranger(weights: &[Node], n: u16) -> Option<String> {
+fn unknown_node(weights: &[Node], n: u16) -> Option<String> {
     let node = weights.iter().find(|node| node.id >= n)?;
     Some(format!("there is no n{} among {n} servers", node.id))
 }
@@ -374,11 +386,11 @@ fn stranger(weights: &[Node], n: u16) -> Option<String> {
 /// Parses a node's name, such as `n2`.
 pub fn parse_node(text: &str) -> Result<u16, String> {
     let number = text.trim().strip_prefix('n').unwrap_or(text.trim()).parse().ok();
-    number.ok_or_else(|| format!("expected a server such as n2, not `{}`", shortened(text)))
+    number.ok_or_else(|| format!("expected a server such as n2, not `{}`", truncate(text)))
 }
 
 /// Formats a node's name: `n3`.
-fn show_node(node: &u16) -> String {
+fn format_node(node: &u16) -> String {
     format!("n{node}")
 }
 
@@ -394,10 +406,11 @@ fn parse_key(text: &str) -> Result<String, String> {
 fn parse_weights(text: &str) -> Result<Vec<Node>, String> {
     let mut weights: Vec<Node> = Vec::new();
     for part in text.split([' ', ',']).filter(|part| !part.is_empty()) {
-        let fault = || format!("expected weights from 1 to {WEIGHT_MAX}, such as n0=2 n3=4, not `{}`", shortened(part));
-        let (node, weight) = part.split_once('=').ok_or_else(fault)?;
-        let id = parse_node(node).ok().filter(|id| usize::from(*id) < NODES_MAX).ok_or_else(fault)?;
-        let weight = weight.parse().ok().filter(|weight| (1..=WEIGHT_MAX).contains(weight)).ok_or_else(fault)?;
+        let invalid =
+            || format!("expected weights from 1 to {WEIGHT_MAX}, such as n0=2 n3=4, not `{}`", truncate(part));
+        let (node, weight) = part.split_once('=').ok_or_else(invalid)?;
+        let id = parse_node(node).ok().filter(|id| usize::from(*id) < NODES_MAX).ok_or_else(invalid)?;
+        let weight = weight.parse().ok().filter(|weight| (1..=WEIGHT_MAX).contains(weight)).ok_or_else(invalid)?;
         if weights.iter().any(|node| node.id == id) {
             return Err(format!("n{id} has two weights; one is enough"));
         }
@@ -409,7 +422,7 @@ fn parse_weights(text: &str) -> Result<Vec<Node>, String> {
 }
 
 /// Formats node weights: `n0=2 n3=4`.
-fn show_weights(weights: &[Node]) -> String {
+fn format_weights(weights: &[Node]) -> String {
     weights.iter().map(|node| format!("n{}={}", node.id, node.weight)).collect::<Vec<_>>().join(" ")
 }
 
@@ -421,7 +434,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<RebalancingConfig>(
             "n=5&v=8&scheme=mod&keys=1M&w=n3=4, n0=2 n1=1&do=add; fail n3",
             expect![[r#"
@@ -431,7 +444,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<RebalancingConfig>(
             "n=0&v=1000&w=n9=2&keys=2M&do=add;explode;remove n1&at=7&node=x&scheme=md5&colour=red",
             expect![[r#"
@@ -449,7 +462,7 @@ mod tests {
     }
 
     #[test]
-    fn a_weight_needs_its_node() {
+    fn weights_must_refer_to_existing_nodes() {
         let mut config = RebalancingConfig::default();
         assert_eq!(Weights.read(&mut config, "n4=2 n5=3"), Err("there is no n5 among 5 servers".to_owned()));
         assert_eq!(Weights.read(&mut config, "n4=2 n1=3"), Ok(()));
@@ -459,10 +472,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((scheme|n|w|v|shards|do|at|key|node|seed|o|ol|oo|trace)=[a-z0-9%;. =]{0,12}&?){0,5}",
         ) {
-            testing::survives_its_link::<RebalancingConfig>(&query)?;
+            testing::assert_query_round_trip::<RebalancingConfig>(&query)?;
         }
     }
 }

@@ -1,17 +1,17 @@
 //! UI strings and text report of the rebalancing lab.
 
-use faultline_model::maths::placement::Closed;
+use faultline_model::maths::placement::ClosedForm;
 use faultline_model::placement::hash;
 use faultline_model::placement::rebalance::{Change, Cost, Load, MigrationSource, Stage, State, write_changes};
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use faultline_model::tick::Tick;
 
-use super::overload::Both;
-use super::run::{self, CLIENTS, RebalancingRun, Side};
-use super::settings::{Kind, RebalancingConfig};
-use super::view_model::Drawn;
-use crate::ui::format::{fixed, grouped};
-use crate::viz::shard_grid::MapCaption;
+use super::overload::OverloadRuns;
+use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
+use super::settings::{RebalancingConfig, SchemeKind};
+use super::view_model::Detail;
+use crate::ui::format::{fixed, format_thousands};
+use crate::viz::shard_grid::GridCaption;
 
 pub const STAGE: &str = "What moves";
 pub const SETTINGS: &str = "Settings";
@@ -34,7 +34,7 @@ pub const WEIGHTS_HINT: &str = "Here, server A is n0, B is n1, and so on. With n
 pub const SEED: &str = "Seed";
 pub const MORE: &str = "Data, bandwidth, weights, seed";
 
-pub const DEEDS: &str = "Change the cluster";
+pub const ACTIONS: &str = "Change the cluster";
 pub const ADD: &str = "Add a server";
 pub const NODE: &str = "Server";
 pub const REMOVE: &str = "Remove it";
@@ -55,10 +55,10 @@ pub const BAR_HINT: &str = "The mark on each bar is the ideal: what must move to
 pub const DOING: &str = "Placing the keys …";
 pub const STOPPED: &str = "Stopped. You still see the results of the old settings.";
 pub const STOP: &str = "Stop";
-pub const GO_ON: &str = "Continue";
+pub const RESUME: &str = "Continue";
 
-pub const FIGURES: &str = "Measured and by formula";
-pub const FIGURES_HEAD: [&str; 7] = [
+pub const METRICS: &str = "Measured and by formula";
+pub const METRICS_HEAD: [&str; 7] = [
     "Scheme",
     "Keys that move",
     "By formula",
@@ -79,12 +79,12 @@ pub const NOTHING_CHANGES: &str = "Nothing has changed yet. Add a server.";
 pub const NONE: &str = "–";
 pub const BACKUP: &str = "a backup";
 pub const SCHEME_COLUMN: &str = "Scheme";
-pub const FIGURES_HINT: &str = "A formula gives the average over all possible tokens and keys. This cluster is one random draw, so it differs a little. The formula is exact for hash mod N, for ⌊S/N⌋ shards, and where nothing moves. The coefficient of variation is √((N − 1)/(NV + 1)) on a ring, and √((N − 1)/keys) for keys that are placed one by one.";
+pub const METRICS_HINT: &str = "A formula gives the average over all possible tokens and keys. This cluster is one random draw, so it differs a little. The formula is exact for hash mod N, for ⌊S/N⌋ shards, and where nothing moves. The coefficient of variation is √((N − 1)/(NV + 1)) on a ring, and √((N − 1)/keys) for keys that are placed one by one.";
 
 pub const SAMPLING: &str =
     "This appears a moment after you change the settings. It needs at least one change of the cluster.";
 pub const MOVED_CURVE: &str = "How much moves when a server joins";
-pub const MOVED_CURVE_SAID: &str = "The share of keys that move when one more server joins, by the number of servers before. With hash mod N, nearly all keys move in a large cluster. On a ring, nearly none do.";
+pub const MOVED_CURVE_DESCRIPTION: &str = "The share of keys that move when one more server joins, by the number of servers before. With hash mod N, nearly all keys move in a large cluster. On a ring, nearly none do.";
 pub const MOVED_X: &str = "Servers before";
 pub const MOVED_Y: &str = "Keys that move, %";
 pub const MOD_SAMPLED: &str = "Hash mod N, sampled";
@@ -104,7 +104,7 @@ pub const TOKENS_HEAD: [&str; 5] =
 pub const TOKENS_HINT: &str = "In the first paper on consistent hashing (1997), each server has one token. Then chance decides how much of the ring each server gets. A new server takes keys from only one other server, and a failed server leaves all its keys to only one. That is why databases give each server many tokens, or use a table of shards.";
 
 /// Describes the load-balance chart for screen readers.
-pub fn even_said(n_nodes: u16, first: f64) -> String {
+pub fn balance_description(n_nodes: u16, first: f64) -> String {
     format!(
         "The coefficient of variation of the loads of {n_nodes} servers on a ring, by virtual nodes per server. It is {} with one, and falls with the square root of their number.",
         fixed(first, 3)
@@ -112,7 +112,7 @@ pub fn even_said(n_nodes: u16, first: f64) -> String {
 }
 
 /// Returns the hint below the load-balance chart.
-pub fn even_hint(n_nodes: u16, largest: f64) -> String {
+pub fn balance_hint(n_nodes: u16, largest: f64) -> String {
     format!(
         "These are {n_nodes} servers. With one token each, the fullest has {} times its fair share on average: 1 + 1/2 + … + 1/{n_nodes}.",
         fixed(largest, 2)
@@ -120,8 +120,8 @@ pub fn even_hint(n_nodes: u16, largest: f64) -> String {
 }
 
 /// Formats how many nodes send keys and how many receive them during a change.
-pub fn partners(stage: &Stage) -> String {
-    let count = |of: fn(&Load) -> u32| stage.loads.iter().filter(|load| of(load) > 0).count();
+pub fn senders_and_receivers(stage: &Stage) -> String {
+    let count = |metric: fn(&Load) -> u32| stage.loads.iter().filter(|load| metric(load) > 0).count();
     let (from, to) = (count(|load| load.n_sent), count(|load| load.n_received));
     match stage.n_flows {
         0 => "none".to_owned(),
@@ -130,33 +130,33 @@ pub fn partners(stage: &Stage) -> String {
 }
 
 /// Returns the name of a partitioning scheme.
-pub fn scheme(kind: Kind) -> &'static str {
+pub fn scheme(kind: SchemeKind) -> &'static str {
     match kind {
-        Kind::ModN => "Hash mod N",
-        Kind::Fixed => "Fixed number of shards",
-        Kind::Dynamic => "Dynamic shards",
-        Kind::PerNode => "Shards per server",
-        Kind::Ring => "Consistent hashing",
-        Kind::Rendezvous => "Rendezvous hashing",
-        Kind::Jump => "Jump hashing",
+        SchemeKind::ModN => "Hash mod N",
+        SchemeKind::Fixed => "Fixed number of shards",
+        SchemeKind::Dynamic => "Dynamic shards",
+        SchemeKind::PerNode => "Shards per server",
+        SchemeKind::Ring => "Consistent hashing",
+        SchemeKind::Rendezvous => "Rendezvous hashing",
+        SchemeKind::Jump => "Jump hashing",
     }
 }
 
 /// Returns the short name of a partitioning scheme.
-pub fn scheme_short(kind: Kind) -> &'static str {
+pub fn scheme_short(kind: SchemeKind) -> &'static str {
     match kind {
-        Kind::Fixed => "Fixed shards",
-        Kind::Ring => "Ring",
-        Kind::Rendezvous => "Rendezvous",
+        SchemeKind::Fixed => "Fixed shards",
+        SchemeKind::Ring => "Ring",
+        SchemeKind::Rendezvous => "Rendezvous",
         kind => scheme(kind),
     }
 }
 
 /// Explains why a scheme has no parameter.
-pub fn no_setting(kind: Kind) -> &'static str {
+pub fn no_setting(kind: SchemeKind) -> &'static str {
     match kind {
-        Kind::ModN => "The server is the remainder of hash ÷ N. There is nothing to set.",
-        Kind::Rendezvous => {
+        SchemeKind::ModN => "The server is the remainder of hash ÷ N. There is nothing to set.",
+        SchemeKind::Rendezvous => {
             "Each server gets a score for the key, and the highest score wins. There is nothing to set."
         }
         _ => "The hash alone gives the server’s number. There is nothing to set, and only the last server can leave.",
@@ -185,7 +185,7 @@ pub fn bytes(bytes: u64) -> String {
 }
 
 /// Formats thousandths as a factor.
-pub fn times(permille: u32) -> String {
+pub fn format_factor(permille: u32) -> String {
     format!("{}\u{a0}×", fixed(f64::from(permille) / 1_000.0, 2))
 }
 
@@ -195,8 +195,8 @@ pub fn cv(ppm: u32) -> String {
 }
 
 /// Formats the share of keys that a scheme moves, or says that it does not support the change.
-pub fn moved_short(side: &Side, at: usize) -> String {
-    match (side.stage(at), &side.outcome) {
+pub fn moved_short(result: &SchemeResult, at: usize) -> String {
+    match (result.stage(at), &result.outcome) {
         (Some((_, stage, _)), _) => percent(stage.moved_ppm(), 1),
         (None, Err(_)) => "not possible".to_owned(),
         (None, Ok(_)) => NONE.to_owned(),
@@ -205,30 +205,30 @@ pub fn moved_short(side: &Side, at: usize) -> String {
 
 /// Formats the load of the fullest node relative to its fair share. Omits it if the scheme placed fewer keys than the
 /// others, since sampling noise alone would then skew the comparison.
-pub fn fullest_short(config: &RebalancingConfig, side: &Side, at: usize) -> String {
-    match side.stage(at) {
+pub fn fullest_short(config: &RebalancingConfig, result: &SchemeResult, at: usize) -> String {
+    match result.stage(at) {
         None => NONE.to_owned(),
-        Some(_) if side.n_keys < config.n_keys => "not compared".to_owned(),
-        Some((_, _, after)) => times(after.evenness.max_permille),
+        Some(_) if result.n_keys < config.n_keys => "not compared".to_owned(),
+        Some((_, _, after)) => format_factor(after.evenness.max_permille),
     }
 }
 
 /// Explains why a scheme's fullest node is not compared. Returns `None` if all schemes placed all keys.
 pub fn fewer_keys(config: &RebalancingConfig, run: &RebalancingRun) -> Option<String> {
-    let side = run.sides.iter().find(|side| side.outcome.is_ok() && side.n_keys < config.n_keys)?;
+    let result = run.results.iter().find(|result| result.outcome.is_ok() && result.n_keys < config.n_keys)?;
     Some(format!(
         "{} needs a score for each key on each server, so only {} keys are placed here. With so few keys, chance makes the servers less even than under the other schemes.",
-        scheme(side.kind),
-        grouped(side.n_keys.into())
+        scheme(result.kind),
+        format_thousands(result.n_keys.into())
     ))
 }
 
-pub fn time_short(side: &Side, at: usize) -> String {
-    side.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| brief(stage.duration))
+pub fn time_short(result: &SchemeResult, at: usize) -> String {
+    result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| format_duration(stage.duration))
 }
 
 /// Formats a duration with at most two units.
-fn brief(span: Tick) -> String {
+fn format_duration(span: Tick) -> String {
     let units = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];
     match units.iter().position(|(unit, _)| span >= *unit) {
         None => span.to_string(),
@@ -244,59 +244,59 @@ fn brief(span: Tick) -> String {
 }
 
 /// Formats the share of keys that move between nodes that exist both before and after the change.
-pub fn between_old(side: &Side, at: usize) -> String {
+pub fn between_old(result: &SchemeResult, at: usize) -> String {
     let share = |stage: &Stage| u64::from(stage.n_between_old) * 1_000_000 / u64::from(stage.n_kept.max(1));
-    side.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| percent(share(stage) as u32, 1))
+    result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| percent(share(stage) as u32, 1))
 }
 
 /// Returns the caption that explains the visualisation.
-pub fn drawn(drawn: Drawn) -> String {
-    match drawn {
-        Drawn::Arcs => {
+pub fn caption(caption: Detail) -> String {
+    match caption {
+        Detail::Arcs => {
             "The inner ring is before the change, and the outer ring is after it. The marks between them show what moves. The dots are keys. Each key belongs to the next token clockwise."
                 .to_owned()
         }
-        Drawn::Parts { n, of } => format!(
+        Detail::Segments { n, total } => format!(
             "The inner ring is before the change, and the outer ring is after it. There are {} tokens, which is too many to draw. So each of {n} parts shows the server that owns most of it, and very thin pieces are left out.",
-            grouped(of.into())
+            format_thousands(total.into())
         ),
-        Drawn::Shards => {
+        Detail::Shards => {
             "Each cell is a shard, in the row of the server that has it now. A shard with a frame has moved. Its pattern and letter show the server it came from."
                 .to_owned()
         }
-        Drawn::SomeShards { n, of } => format!(
+        Detail::SomeShards { n, total } => format!(
             "Each cell is a shard, in the row of the server that has it now. The picture shows {n} of {} shards. A shard with a frame has moved. Its pattern and letter show the server it came from.",
-            grouped(of.into())
+            format_thousands(total.into())
         ),
-        Drawn::Keys { n, of } => format!(
+        Detail::Keys { n, total } => format!(
             "Each cell is a key, in the row of the server that has it now. The picture shows the first {n} of {} keys. A key with a frame has moved. Its pattern and letter show the server it came from.",
-            grouped(of.into())
+            format_thousands(total.into())
         ),
     }
 }
 
 /// Returns the lines in the centre of the ring: the share of keys that move, and the minimum.
-pub fn middle(side: &Side, at: usize) -> Vec<String> {
-    let Some((before, _, after)) = side.stage(at) else { return Vec::new() };
-    let least = percent(run::least_ppm(before, after), 1);
-    vec![moved_short(side, at), "of the keys move".to_owned(), format!("fair shares need {least}")]
+pub fn ring_centre(result: &SchemeResult, at: usize) -> Vec<String> {
+    let Some((before, _, after)) = result.stage(at) else { return Vec::new() };
+    let minimum = percent(run::min_moved_ppm(before, after), 1);
+    vec![moved_short(result, at), "of the keys move".to_owned(), format!("fair shares need {minimum}")]
 }
 
 /// Returns the caption below the cell grid, for static renderings that have no other explanation.
-pub fn below(side: &Side, at: usize, drawn: Drawn) -> Option<MapCaption> {
-    let (before, stage, after) = side.stage(at)?;
-    let least = percent(run::least_ppm(before, after), 1);
-    let moved = if stage.moved_ppm() == 0 { "None".to_owned() } else { moved_short(side, at) };
-    let thing = if matches!(drawn, Drawn::Keys { .. }) { "key" } else { "shard" };
-    Some(MapCaption {
-        total: format!("{moved} of the keys move. Fair shares need {least}."),
-        from_a: format!("a {thing} that was on server A before"),
-        moved: format!("a {thing} that has moved"),
+pub fn grid_caption(result: &SchemeResult, at: usize, detail: Detail) -> Option<GridCaption> {
+    let (before, stage, after) = result.stage(at)?;
+    let minimum = percent(run::min_moved_ppm(before, after), 1);
+    let moved = if stage.moved_ppm() == 0 { "None".to_owned() } else { moved_short(result, at) };
+    let unit = if matches!(detail, Detail::Keys { .. }) { "key" } else { "shard" };
+    Some(GridCaption {
+        total: format!("{moved} of the keys move. Fair shares need {minimum}."),
+        from_a: format!("a {unit} that was on server A before"),
+        moved: format!("a {unit} that has moved"),
     })
 }
 
 /// Says how many of the sample photos a change moves.
-pub fn photos(kind: Kind, n_moved: usize, n: usize) -> String {
+pub fn photos(kind: SchemeKind, n_moved: usize, n: usize) -> String {
     format!("{}: {n_moved} of {n} photos must move.", scheme(kind))
 }
 
@@ -309,10 +309,10 @@ pub fn must_move(n_moved: usize, n: usize) -> [String; 2] {
 }
 
 /// Says in a few words how a scheme assigns a photo to a server.
-pub fn how(kind: Kind) -> &'static str {
+pub fn assignment(kind: SchemeKind) -> &'static str {
     match kind {
-        Kind::ModN => "by number",
-        Kind::Ring => "on a ring",
+        SchemeKind::ModN => "by number",
+        SchemeKind::Ring => "on a ring",
         kind => scheme(kind),
     }
 }
@@ -328,78 +328,83 @@ pub fn servers(n: u64) -> String {
 }
 
 /// Formats the modulo calculation of the worked example.
-pub fn divided(photo: u64, n: u64) -> String {
+pub fn modulo(photo: u64, n: u64) -> String {
     format!("{photo} ÷ {n} leaves {}", photo % n.max(1))
 }
 
 /// Formats a change as a numbered heading: `2. Server D fails`.
-pub fn nth(at: usize, change: Change) -> String {
-    format!("{}. {}", at + 1, happens(change))
+pub fn change_heading(at: usize, change: Change) -> String {
+    format!("{}. {}", at + 1, describe_change(change))
 }
 
 /// Summarises a change and its cost under one scheme, as a headline figure and a follow-up sentence.
-pub fn outcome(side: &Side, at: usize) -> [String; 2] {
-    match (side.stage(at), &side.outcome) {
+pub fn outcome(result: &SchemeResult, at: usize) -> [String; 2] {
+    match (result.stage(at), &result.outcome) {
         (Some((before, stage, after)), _) => {
-            let (moved, all) = (percent(stage.moved_ppm(), 1), grouped(stage.n_kept.into()));
-            let figure = format!("{}: {moved} of {all} keys move.", happens(stage.change));
-            let least = match run::least_ppm(before, after) {
+            let (moved, all) = (percent(stage.moved_ppm(), 1), format_thousands(stage.n_kept.into()));
+            let figure = format!("{}: {moved} of {all} keys move.", describe_change(stage.change));
+            let minimum = match run::min_moved_ppm(before, after) {
                 0 => String::new(),
-                least => format!("For fair shares, {} have to move. ", percent(least, 1)),
+                minimum => format!("For fair shares, {} have to move. ", percent(minimum, 1)),
             };
-            [figure, least + &meanwhile(stage.meanwhile)]
+            [figure, minimum + &migration_source(stage.meanwhile)]
         }
-        (None, Err(fault)) => [format!("{} cannot do this: {fault}.", scheme(side.kind)), String::new()],
+        (None, Err(error)) => [format!("{} cannot do this: {error}.", scheme(result.kind)), String::new()],
         (None, Ok(_)) => [NOTHING_CHANGES.to_owned(), String::new()],
     }
 }
 
-fn happens(change: Change) -> String {
+fn describe_change(change: Change) -> String {
     let factor = |tenths: u32| fixed(f64::from(tenths) / 10.0, u32::from(!tenths.is_multiple_of(10)));
     match change {
         Change::Add { n: 1, weight: 1 } => "A server joins".to_owned(),
         Change::Add { n: 1, weight } => format!("A server of weight {weight} joins"),
         Change::Add { n, weight: 1 } => format!("{n} servers join"),
         Change::Add { n, weight } => format!("{n} servers of weight {weight} join"),
-        Change::Remove(node) => format!("Server {} leaves", letters(node)),
-        Change::Fail(node) => format!("Server {} fails", letters(node)),
+        Change::Remove(node) => format!("Server {} leaves", node_label(node)),
+        Change::Fail(node) => format!("Server {} fails", node_label(node)),
         Change::Grow { factor_tenths } => format!("The data grows to {} times its size", factor(factor_tenths)),
         Change::Shrink { factor_tenths } => format!("The data shrinks to 1/{} of its size", factor(factor_tenths)),
     }
 }
 
 /// Says which node serves the keys during a migration.
-pub fn meanwhile(of: MigrationSource) -> String {
-    match of {
+pub fn migration_source(source: MigrationSource) -> String {
+    match source {
         MigrationSource::Nobody => "Nothing has to move.".to_owned(),
         MigrationSource::OldOwner => "Until a key has arrived, its old server still serves it.".to_owned(),
         MigrationSource::CopiesOf(node) => {
-            format!("Server {} is gone. Other servers that hold copies of its keys serve and send them.", letters(node))
+            format!(
+                "Server {} is gone. Other servers that hold copies of its keys serve and send them.",
+                node_label(node)
+            )
         }
         MigrationSource::BackupOf(node) => {
-            format!("Server {} is gone. Its data comes from a backup.", letters(node))
+            format!("Server {} is gone. Its data comes from a backup.", node_label(node))
         }
     }
 }
 
 /// Explains which node owns a key, and why.
-pub fn key_said(kind: Kind, key: &str, owners: Option<[u16; 2]>) -> String {
+pub fn explain_owner(kind: SchemeKind, key: &str, owners: Option<[u16; 2]>) -> String {
     let Some([before, after]) = owners else { return String::new() };
-    let why = match kind {
-        Kind::ModN => "that is the remainder of hash ÷ N",
-        Kind::Fixed => "the table gives its shard to that server",
-        Kind::Dynamic => "its hash lies in a shard of that server",
-        Kind::PerNode => "its hash lies in a shard of that server",
-        Kind::Ring => "that server has the next token clockwise",
-        Kind::Rendezvous => "that server has the highest score",
-        Kind::Jump => "its hash jumps to that server",
+    let reason = match kind {
+        SchemeKind::ModN => "that is the remainder of hash ÷ N",
+        SchemeKind::Fixed => "the table gives its shard to that server",
+        SchemeKind::Dynamic => "its hash lies in a shard of that server",
+        SchemeKind::PerNode => "its hash lies in a shard of that server",
+        SchemeKind::Ring => "that server has the next token clockwise",
+        SchemeKind::Rendezvous => "that server has the highest score",
+        SchemeKind::Jump => "its hash jumps to that server",
     };
-    let hash = hash::of(key.as_bytes()) >> 32;
+    let hash = hash::hash_key(key.as_bytes()) >> 32;
     let is_same = before == after;
-    let [before, after] = [before, after].map(letters);
+    let [before, after] = [before, after].map(node_label);
     match is_same {
-        true => format!("{key} (hash {hash:08x} …) stays on server {after}, because {why}."),
-        false => format!("{key} (hash {hash:08x} …) moves from server {before} to server {after}, because {why} now."),
+        true => format!("{key} (hash {hash:08x} …) stays on server {after}, because {reason}."),
+        false => {
+            format!("{key} (hash {hash:08x} …) moves from server {before} to server {after}, because {reason} now.")
+        }
     }
 }
 
@@ -408,30 +413,32 @@ pub fn loads_hint(stage: &Stage) -> String {
     let n = stage.loads.len();
     let left_out =
         if n > LOADS_MAX { format!("These are the first {LOADS_MAX} of {n} servers. ") } else { String::new() };
-    format!("{left_out}{}", meanwhile(stage.meanwhile))
+    format!("{left_out}{}", migration_source(stage.meanwhile))
 }
 
 /// Returns the hint above the list of transfers, which says whether the list is truncated.
 pub fn flows_hint(stage: &Stage) -> String {
     let n = stage.n_flows;
     match stage.flows.len() as u32 {
-        shown if shown < n => format!("These are the {shown} largest of {} transfers.", grouped(n.into())),
+        n_listed if n_listed < n => {
+            format!("These are the {n_listed} largest of {} transfers.", format_thousands(n.into()))
+        }
         _ => format!("{n} transfers, the largest first."),
     }
 }
 
 /// Describes the cost of a key lookup: hashes, comparisons and table size.
-pub fn look_up(config: &RebalancingConfig, kind: Kind, state: &State) -> String {
+pub fn lookup_cost(config: &RebalancingConfig, kind: SchemeKind, state: &State) -> String {
     let units = state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();
-    let cost = Cost::of(config.scheme(kind), units, state.n_shards);
+    let cost = Cost::for_scheme(config.scheme(kind), units, state.n_shards);
     let hashes =
         fixed(f64::from(cost.n_hashes_hundredths) / 100.0, u32::from(!cost.n_hashes_hundredths.is_multiple_of(100)));
     let compared = match cost.n_comparisons {
         0 => String::new(),
-        n => format!(", {} comparisons", grouped(n.into())),
+        n => format!(", {} comparisons", format_thousands(n.into())),
     };
     let s = if hashes == "1" { "hash" } else { "hashes" };
-    format!("{hashes} {s}{compared}, a table of {} entries", grouped(cost.n_entries.into()))
+    format!("{hashes} {s}{compared}, a table of {} entries", format_thousands(cost.n_entries.into()))
 }
 
 /// Says how many of the example clients change servers under hash mod N and under consistent hashing.
@@ -448,8 +455,8 @@ pub fn clients(n_moved: [usize; 2]) -> String {
 /// Formats a client's server before and after the change.
 pub fn client(owners: [u16; 2]) -> String {
     match owners[0] == owners[1] {
-        true => letters(owners[0]),
-        false => format!("{} → {} ✗", letters(owners[0]), letters(owners[1])),
+        true => node_label(owners[0]),
+        false => format!("{} → {} ✗", node_label(owners[0]), node_label(owners[1])),
     }
 }
 
@@ -461,98 +468,110 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
         format!(
             "Cluster: {} servers, {} keys, {}, {} MB/s each, seed {}",
             config.n,
-            grouped(config.n_keys.into()),
+            format_thousands(config.n_keys.into()),
             bytes(u64::from(config.gb) * 1_000_000_000),
-            grouped(config.mbs.into()),
+            format_thousands(config.mbs.into()),
             config.seed
         ),
         format!("Changes: {}", write_changes(&config.changes)),
     ];
-    run.sides.iter().for_each(|side| side_lines(config, side, &mut lines));
+    run.results.iter().for_each(|result| scheme_lines(config, result, &mut lines));
     let at = config.at;
-    let side = run.side(config.kind);
+    let result = run.result(config.kind);
     lines.push(format!("Shown: {}", scheme(config.kind)));
-    if let Some((_, stage, _)) = side.stage(at) {
-        lines.push(meanwhile(stage.meanwhile));
+    if let Some((_, stage, _)) = result.stage(at) {
+        lines.push(migration_source(stage.meanwhile));
         lines.extend(stage.loads.iter().take(LOADS_MAX).map(|load| {
-            let share = |n: Option<u32>| n.map_or("not there".to_owned(), |n| format!("{} keys", grouped(n.into())));
-            format!("Server {}: {} before, {} after", letters(load.node.id), share(load.n_before), share(load.n_after))
+            let share =
+                |n: Option<u32>| n.map_or("not there".to_owned(), |n| format!("{} keys", format_thousands(n.into())));
+            format!(
+                "Server {}: {} before, {} after",
+                node_label(load.node.id),
+                share(load.n_before),
+                share(load.n_after)
+            )
         }));
     }
-    let placements = run::placements(config, side, at);
-    lines.push(key_said(config.kind, &config.key, run::owners_of(&config.key, side, at, placements.as_ref())));
+    let placements = run::placements(config, result, at);
+    lines.push(explain_owner(config.kind, &config.key, run::owners_of(&config.key, result, at, placements.as_ref())));
     lines.extend(client_lines(config, run));
-    lines.extend(overload::lines(&Both::of(&config.overload())));
+    lines.extend(overload::lines(&OverloadRuns::compute(&config.overload())));
     // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
 }
 
-fn side_lines(config: &RebalancingConfig, side: &Side, lines: &mut Vec<String>) {
-    let name = scheme(side.kind);
-    let outcome = match &side.outcome {
+fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut Vec<String>) {
+    let name = scheme(result.kind);
+    let outcome = match &result.outcome {
         Ok(outcome) => outcome,
-        Err(fault) => return lines.push(format!("{name}: not possible, {fault}")),
+        Err(error) => return lines.push(format!("{name}: not possible, {error}")),
     };
-    if side.n_keys < config.n_keys {
+    if result.n_keys < config.n_keys {
         lines.push(format!(
             "{name}: {} of the keys, too few to compare how even the servers are",
-            grouped(side.n_keys.into())
+            format_thousands(result.n_keys.into())
         ));
     }
     for (at, stage) in outcome.stages.iter().enumerate() {
         let (before, after) = (&outcome.states[at], &outcome.states[at + 1]);
-        let closed = run::closed(config, side, at);
-        let name =
-            if outcome.stages.len() > 1 { format!("{name}, {}", nth(at, stage.change)) } else { name.to_owned() };
-        lines.push(format!("{name}: {}", moved_sentence(closed, stage, before, after)));
+        let closed_form = run::closed_form(config, result, at);
+        let name = if outcome.stages.len() > 1 {
+            format!("{name}, {}", change_heading(at, stage.change))
+        } else {
+            name.to_owned()
+        };
+        lines.push(format!("{name}: {}", moved_sentence(closed_form, stage, before, after)));
         if stage.n_between_old > 0 {
-            lines.push(format!("{name}: {} of the keys move between servers that stay", between_old(side, at)));
+            lines.push(format!("{name}: {} of the keys move between servers that stay", between_old(result, at)));
         }
-        lines.push(format!("{name}: {}", transfer_sentence(side, stage)));
-        lines.push(format!("{name}: {}", evenness_sentence(closed.and_then(|closed| closed.cv_after), after)));
+        lines.push(format!("{name}: {}", transfer_sentence(result, stage)));
+        lines.push(format!(
+            "{name}: {}",
+            evenness_sentence(closed_form.and_then(|closed_form| closed_form.cv_after), after)
+        ));
     }
     let Some(state) = outcome.states.last() else { return };
     if outcome.stages.is_empty() {
         lines.push(format!("{name}: {}", evenness_sentence(None, state)));
     }
-    lines.push(format!("{name}: a look-up needs {}", look_up(config, side.kind, state)));
+    lines.push(format!("{name}: a look-up needs {}", lookup_cost(config, result.kind, state)));
     if state.n_shards > 0 {
-        lines.push(format!("{name}: {} shards in the end", grouped(state.n_shards.into())));
+        lines.push(format!("{name}: {} shards in the end", format_thousands(state.n_shards.into())));
     }
 }
 
 /// Formats the moved share: `90.9 % of the keys move (formula 90.91 %, even spread 9.09 %)`.
-fn moved_sentence(closed: Option<Closed>, stage: &Stage, before: &State, after: &State) -> String {
-    let closed = closed.and_then(|closed| closed.moved);
-    let closed = closed.map(|share| format!("formula {}, ", percent(ppm(share), 2))).unwrap_or_default();
-    let least = percent(run::least_ppm(before, after), 2);
-    format!("{} of the keys move ({closed}even spread {least})", percent(stage.moved_ppm(), 1))
+fn moved_sentence(closed_form: Option<ClosedForm>, stage: &Stage, before: &State, after: &State) -> String {
+    let closed_form = closed_form.and_then(|closed_form| closed_form.moved);
+    let closed_form = closed_form.map(|share| format!("formula {}, ", percent(ppm(share), 2))).unwrap_or_default();
+    let minimum = percent(run::min_moved_ppm(before, after), 2);
+    format!("{} of the keys move ({closed_form}even spread {minimum})", percent(stage.moved_ppm(), 1))
 }
 
-fn transfer_sentence(side: &Side, stage: &Stage) -> String {
-    let data = bytes(u64::from(stage.n_moved) * side.key_bytes);
+fn transfer_sentence(result: &SchemeResult, stage: &Stage) -> String {
+    let data = bytes(u64::from(stage.n_moved) * result.key_bytes);
     match stage.busiest {
         Some((node, is_sending)) => {
-            let way = if is_sending { "out of" } else { "into" };
-            format!("{data} move in {}, the busiest link is the one {way} {}", stage.duration, letters(node))
+            let direction = if is_sending { "out of" } else { "into" };
+            format!("{data} move in {}, the busiest link is the one {direction} {}", stage.duration, node_label(node))
         }
         None => "no data move".to_owned(),
     }
 }
 
 fn evenness_sentence(closed_cv: Option<f64>, state: &State) -> String {
-    let closed = closed_cv.map(|closed| format!(" (formula {})", fixed(closed, 3))).unwrap_or_default();
+    let closed_form = closed_cv.map(|closed_form| format!(" (formula {})", fixed(closed_form, 3))).unwrap_or_default();
     let even = state.evenness;
     format!(
-        "the fullest server has {} its fair share, the emptiest {}, coefficient of variation {}{closed}",
-        times(even.max_permille),
-        times(even.min_permille),
+        "the fullest server has {} its fair share, the emptiest {}, coefficient of variation {}{closed_form}",
+        format_factor(even.max_permille),
+        format_factor(even.min_permille),
         cv(even.cv_ppm)
     )
 }
 
 fn client_lines(config: &RebalancingConfig, run: &RebalancingRun) -> Vec<String> {
-    let owners = [Kind::ModN, Kind::Ring].map(|kind| run::clients(config, run.side(kind)));
+    let owners = [SchemeKind::ModN, SchemeKind::Ring].map(|kind| run::clients(config, run.result(kind)));
     let [Some(by_mod), Some(by_ring)] = owners else { return Vec::new() };
     let moved = |owners: &[[u16; 2]]| owners.iter().filter(|owners| owners[0] != owners[1]).count();
     let mut lines = vec![clients([moved(&by_mod), moved(&by_ring)])];
@@ -589,7 +608,7 @@ pub fn goal_table(max: &str, now: &str) -> String {
 }
 
 pub fn goal_gone(node: u16) -> String {
-    format!("Server {} is gone at the end", letters(node))
+    format!("Server {} is gone at the end", node_label(node))
 }
 
 pub fn goal_mbs(max: &str) -> String {
@@ -602,26 +621,26 @@ pub fn goal_gb(min: &str) -> String {
 
 /// UI strings of the overload panel.
 pub mod overload {
-    use faultline_model::placement::overload::{Decider, Order, OverloadOutcome, Trouble};
+    use faultline_model::placement::overload::{Decider, Incident, OperatorAction, OverloadOutcome};
 
-    use super::super::overload::{Both, DECIDERS};
-    use crate::ui::format::{fixed, grouped};
+    use super::super::overload::{DECIDERS, OverloadRuns};
+    use crate::ui::format::{fixed, format_thousands};
 
     pub const TITLE: &str = "Who should move shards: the cluster or a human?";
     pub const INTRO: &str = "A detector declares a server dead if it answers too late. It cannot tell a slow server from a dead one. You see the same trouble twice. On one side, the cluster immediately moves the shards of such a server. On the other, an alarm wakes a human, who looks and decides. Nothing is scripted: each second follows from the one before.";
-    pub const TROUBLE: &str = "What goes wrong after two minutes";
+    pub const INCIDENT: &str = "What goes wrong after two minutes";
     pub const LOAD: &str = "Load before the trouble, % of the capacity";
     pub const EXTRA: &str = "Extra requests during the trouble, %";
     pub const THROTTLE: &str = "Capacity that a transfer uses, %";
     pub const TIMEOUT: &str = "Time-out of the detector, s";
     pub const AFTER: &str = "Time until the human looks, min";
-    pub const ORDER: &str = "What the human does with a slow server";
+    pub const OPERATOR_ACTION: &str = "What the human does with a slow server";
     pub const MORE: &str = "Servers, duration, shard size";
     pub const NODES: &str = "Servers, with ten shards each";
     pub const MINUTES: &str = "Duration of the extra requests, min";
     pub const SHARD_MB: &str = "Size of a shard, MB";
-    pub const SUMS: &str = "Results";
-    pub const SUMS_HEAD: [&str; 6] = [
+    pub const TOTALS: &str = "Results";
+    pub const TOTALS_HEAD: [&str; 6] = [
         "Who decides",
         "Failed requests",
         "Late answers",
@@ -633,19 +652,19 @@ pub mod overload {
     pub const FAILING: &str = "Failed requests, %";
     pub const LANES_HINT: &str = "Each lane is a server, and the numbers below are minutes. The dashed line is the start of the trouble. A thin line means that all is well. A slightly higher mark means that the server sends or receives a shard. Half height means that its answers take longer than a second. Full height means that it is declared dead, and dark that it really is dead. A server can answer 1,000 requests a second, or move 100 MB a second. Clients give up after ten seconds.";
 
-    pub fn trouble(trouble: Trouble) -> &'static str {
-        match trouble {
-            Trouble::Hot => "The keys of server A become popular",
-            Trouble::Surge => "All keys become popular",
-            Trouble::Crash => "Server A crashes",
+    pub fn incident(incident: Incident) -> &'static str {
+        match incident {
+            Incident::Hot => "The keys of server A become popular",
+            Incident::Surge => "All keys become popular",
+            Incident::Crash => "Server A crashes",
         }
     }
 
-    pub fn order(order: Order) -> &'static str {
-        match order {
-            Order::Wait => "leave it alone",
-            Order::Shed => "make it refuse extra requests",
-            Order::AddNode => "add a server",
+    pub fn operator_action(operator_action: OperatorAction) -> &'static str {
+        match operator_action {
+            OperatorAction::Wait => "leave it alone",
+            OperatorAction::Shed => "make it refuse extra requests",
+            OperatorAction::AddNode => "add a server",
         }
     }
 
@@ -662,7 +681,7 @@ pub mod overload {
     }
 
     /// Returns a row of [`TOTALS_HEAD`] without its first cell.
-    pub fn sums(outcome: &OverloadOutcome) -> Vec<String> {
+    pub fn totals(outcome: &OverloadOutcome) -> Vec<String> {
         vec![
             percent(outcome.failed_permille()),
             percent(outcome.late_permille()),
@@ -673,8 +692,8 @@ pub mod overload {
     }
 
     /// Compares the failure rates under automatic and manual rebalancing.
-    pub fn description(both: &Both) -> String {
-        let [cluster, human] = &both.0;
+    pub fn description(runs: &OverloadRuns) -> String {
+        let [cluster, human] = &runs.0;
         let better = match (cluster.n_failed, human.n_failed) {
             (cluster, human) if cluster > human => "Here the human does better.",
             (cluster, human) if cluster < human => "Here the cluster does better.",
@@ -706,7 +725,7 @@ pub mod overload {
     }
 
     /// Returns the panel's lines in the text report.
-    pub fn lines(both: &Both) -> Vec<String> {
+    pub fn lines(runs: &OverloadRuns) -> Vec<String> {
         let line = |(decider, outcome): (&Decider, &OverloadOutcome)| {
             let last = match outcome.last_failure_s() {
                 Some(second) => format!("the last request failed after {} min", second / 60),
@@ -716,7 +735,7 @@ pub mod overload {
                 "Overload, {}: {} of {} requests failed, {} were answered late; at most {} declared dead at once, false alarms: {}; {} transfers; longest wait {}\u{a0}s; {last}",
                 if *decider == Decider::Cluster { "the cluster decides" } else { "a human decides" },
                 percent(outcome.failed_permille()),
-                grouped(outcome.n_asked),
+                format_thousands(outcome.n_asked),
                 percent(outcome.late_permille()),
                 outcome.n_suspected_max,
                 outcome.n_false_alarms,
@@ -724,6 +743,6 @@ pub mod overload {
                 outcome.wait_max_ms() / 1_000
             )
         };
-        DECIDERS.iter().zip(&both.0).map(line).collect()
+        DECIDERS.iter().zip(&runs.0).map(line).collect()
     }
 }

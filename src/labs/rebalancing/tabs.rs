@@ -6,94 +6,97 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::controls::more;
-use super::curves::{even, moved, tokens};
-use super::overload::{Both, overloaded};
-use super::panels::{clients, figures, loads};
+use super::curves::{balance_chart, moved_chart, tokens_table};
+use super::overload::{OverloadRuns, overload_panel};
+use super::panels::{clients, loads, metrics};
 use super::run::{RebalancingRun, setups};
 use super::sampling::Curves;
 use super::settings::RebalancingConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::Frame;
+use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::platform::jobs::Offer;
-use crate::ui::memo::Still;
-use crate::ui::widgets::{once_running, panel};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::platform::jobs::Offload;
+use crate::ui::memo::Memo;
+use crate::ui::widgets::{client_only, panel};
 
-type Rebalancing = Session<RebalancingConfig>;
+type RebalancingSession = Session<RebalancingConfig>;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
-pub struct RebalancingVisit {
-    pub session: Rebalancing,
+pub struct RebalancingTabProps {
+    pub session: RebalancingSession,
     /// Configuration of the displayed run, which may lag behind the session's.
-    pub shown: RebalancingConfig,
+    pub displayed: RebalancingConfig,
     pub run: Rc<RebalancingRun>,
     pub curves: Option<Rc<Curves>>,
-    pub frame: Frame,
+    pub layout: LabLayout,
     /// Handle for offloading the current run to Web Workers. It is used in this chunk, so that the initial load has no
     /// worker code.
-    pub offer: Offer<RebalancingRun>,
+    pub offer: Offload<RebalancingRun>,
 }
 
-static PANELS: Panels<RebalancingVisit> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        drawer("drawer-figures", strings::FIGURES, compared_figures),
-        drawer("drawer-even", strings::EVEN_CURVE, evenness),
-        drawer("drawer-overload", strings::overload::TITLE, |of| {
-            once_running(|| overload(&of.session, of.frame.room.is_narrow))
+static TABS: TabSet<RebalancingTabProps> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        tab("drawer-figures", strings::METRICS, metrics_tab),
+        tab("drawer-even", strings::EVEN_CURVE, balance_tab),
+        tab("drawer-overload", strings::overload::TITLE, |props| {
+            client_only(|| overload_tab(&props.session, props.layout.viewport.is_narrow))
         }),
-        drawer(SETTINGS_DRAWER, strings::MORE, |of| {
-            once_running(|| panel("more", strings::MORE, vec![field(&of.session, "do"), more(&of.session)]))
+        tab(SETTINGS_TAB, strings::MORE, |props| {
+            client_only(|| panel("more", strings::MORE, vec![field(&props.session, "do"), more(&props.session)]))
         }),
     ],
-    report: |of| strings::report(&of.shown, &of.run),
+    report: |props| strings::report(&props.displayed, &props.run),
 };
 
-pub fn drawers(of: &RebalancingVisit) -> Html {
-    let (config, same) = (of.session.config.clone(), of.session.config.clone());
-    of.offer.shared(move |_| setups(&config), move |outcomes| RebalancingRun::joined(&same, outcomes));
+pub fn render_tabs(props: &RebalancingTabProps) -> Html {
+    let (config, config_for_join) = (props.session.config.clone(), props.session.config.clone());
+    props
+        .offer
+        .parallel(move |_| setups(&config), move |outcomes| RebalancingRun::from_outcomes(&config_for_join, outcomes));
     // Addresses can identify the results, since two results that are alive at once never share one.
-    let curves = of.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
-    let stamp = format!("{} {curves} {}", of.shown.to_query(), Rc::as_ptr(&of.run) as usize);
-    of.frame.drawers(of, &PANELS, &stamp, |of| of.shown.to_signed_query(&of.run.fingerprint()))
+    let curves = props.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
+    let stamp = format!("{} {curves} {}", props.displayed.to_query(), Rc::as_ptr(&props.run) as usize);
+    props.layout.render_tabs(props, &TABS, &stamp, |props| props.displayed.to_permalink_query(&props.run.fingerprint()))
 }
 
-fn marked(RebalancingVisit { shown, run, .. }: &RebalancingVisit) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, shown, run))
+fn render_challenges(RebalancingTabProps { displayed, run, .. }: &RebalancingTabProps) -> Html {
+    challenges(super::LAB.id, |name, value| condition(name, value, displayed, run))
 }
 
-fn compared_figures(RebalancingVisit { shown, run, .. }: &RebalancingVisit) -> Html {
+fn metrics_tab(RebalancingTabProps { displayed, run, .. }: &RebalancingTabProps) -> Html {
     html! {
         <div class="panels">
-            { figures(shown, run) }
-            { loads(run.side(shown.kind), shown.at) }
-            { clients(shown, run) }
+            { metrics(displayed, run) }
+            { loads(run.result(displayed.kind), displayed.at) }
+            { clients(displayed, run) }
         </div>
     }
 }
 
-fn evenness(RebalancingVisit { shown, curves, frame, .. }: &RebalancingVisit) -> Html {
+fn balance_tab(RebalancingTabProps { displayed, curves, layout, .. }: &RebalancingTabProps) -> Html {
     let curves = curves.as_deref();
     html! {
         <div class="panels">
-            { once_running(|| tokens(shown, curves)) }
-            { once_running(|| moved(curves, frame.room.is_narrow)) }
-            { once_running(|| even(shown, curves, frame.room.is_narrow)) }
+            { client_only(|| tokens_table(displayed, curves)) }
+            { client_only(|| moved_chart(curves, layout.viewport.is_narrow)) }
+            { client_only(|| balance_chart(displayed, curves, layout.viewport.is_narrow)) }
         </div>
     }
 }
 
 /// Renders the overload panel. It has a separate simulation, so it is memoised on its own settings.
-fn overload(session: &Rebalancing, is_narrow: bool) -> Html {
+fn overload_tab(session: &RebalancingSession, is_narrow: bool) -> Html {
     let RebalancingConfig { overload, seed, .. } = session.config;
-    let alone = RebalancingConfig { overload, seed, ..RebalancingConfig::default() };
-    let stamp = format!("{} {is_narrow}", alone.to_query());
+    let isolated = RebalancingConfig { overload, seed, ..RebalancingConfig::default() };
+    let stamp = format!("{} {is_narrow}", isolated.to_query());
     let session = session.clone();
-    let view = Callback::from(move |()| overloaded(&session, &Both::of(&alone.overload()), is_narrow));
-    html! { <Still {stamp} {view} /> }
+    let view =
+        Callback::from(move |()| overload_panel(&session, &OverloadRuns::compute(&isolated.overload()), is_narrow));
+    html! { <Memo memo_key={stamp} {view} /> }
 }

@@ -5,199 +5,224 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::controls::{deeds, settings};
-use super::key_moves::photos;
-use super::panels::compared;
-use super::run::{self, Compare, RebalancingRun};
+use super::controls::{action_menu, settings};
+use super::key_moves::render;
+use super::panels::comparison;
+use super::run::{self, ComparisonJob, RebalancingRun};
 use super::sampling::use_curves;
-use super::settings::{Kind, RebalancingConfig};
+use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
-use super::tabs::{self, RebalancingVisit};
-use super::view_model::{PictureVm, Shape, picture};
+use super::tabs::{self, RebalancingTabProps};
+use super::view_model::{Shape, ViewModel, view_model};
 use crate::lab_kit::controls::field;
-use crate::lab_kit::layout::{Page, unfinished, use_first_picture, use_frame};
+use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerendered_view};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::platform::jobs::{self, Work, use_work};
-use crate::ui::lazy::{later, use_later};
-use crate::ui::widgets::{nothing, once_running};
-use crate::viz::hash_ring::{Ring, ring};
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::platform::jobs::{self, JobState, use_job};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::widgets::{client_only, placeholder};
+use crate::viz::hash_ring::{RingView, ring};
 use crate::viz::shard_grid;
 
 /// UI strings of the progress bar.
-const WORK: jobs::Words =
-    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::DOING,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::RESUME,
+};
 
-type Rebalancing = Session<RebalancingConfig>;
+type RebalancingSession = Session<RebalancingConfig>;
 
-later! { static DRAWERS: RebalancingVisit = rebalancing_below::rebalancing_drawers(tabs::drawers); }
+lazy_view! { static LAZY_TABS: RebalancingTabProps = rebalancing_below::rebalancing_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn RebalancingLab() -> Html {
     let session = use_session::<RebalancingConfig>();
     let config = &session.config;
-    let work = use_work(config.scenario(), || Some(Compare::new(config)));
+    let work = use_job(config.scenario(), || Some(ComparisonJob::new(config)));
     let curves = use_curves(config);
     let story = use_story(&session);
-    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     // Until the new run finishes, keep displaying the old one with its own configuration.
-    let shown = work.output.as_ref().map(|run| if work.is_settled { config.clone() } else { run.shown_as(config) });
-    let both = work.output.clone().zip(shown);
-    let cause = both.as_ref().map(|(run, of)| (Rc::as_ptr(run) as usize, of.kind, of.at, of.key.clone()));
-    let scene = use_memo(cause, |_| both.as_ref().map(|(run, shown)| Scene::of(shown, run)));
-    let first = use_first_picture();
-    let story = story.view(&session, None, frame.opening(CHALLENGES_DRAWER));
-    let page = Page { class: "rebalancing", names: [strings::STAGE, strings::SETTINGS], story, ..Page::default() };
-    let (Some((run, shown)), Some(scene)) = (both, &*scene) else {
-        return frame.view(&session, Page { stage: unfinished(first, jobs::bar(&work.progress, &WORK)), ..page });
+    let displayed =
+        work.output.as_ref().map(|run| if work.is_settled { config.clone() } else { run.display_config(config) });
+    let run_and_config = work.output.clone().zip(displayed);
+    let memo_key = run_and_config
+        .as_ref()
+        .map(|(run, settings)| (Rc::as_ptr(run) as usize, settings.kind, settings.at, settings.key.clone()));
+    let view = use_memo(memo_key, |_| run_and_config.as_ref().map(|(run, displayed)| ChangeView::new(displayed, run)));
+    let first = use_prerendered_view();
+    let story = story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB));
+    let page = PageSlots {
+        class: "rebalancing",
+        aria_labels: [strings::STAGE, strings::SETTINGS],
+        story,
+        ..PageSlots::default()
     };
-    let visit = RebalancingVisit {
+    let (Some((run, displayed)), Some(view)) = (run_and_config, &*view) else {
+        return layout.view(
+            &session,
+            PageSlots { stage: pending_stage(first, jobs::progress_bar(&work.progress, &JOB_STRINGS)), ..page },
+        );
+    };
+    let props = RebalancingTabProps {
         session: session.clone(),
-        shown: shown.clone(),
+        displayed: displayed.clone(),
         run: run.clone(),
         curves: curves.output.clone(),
-        frame: frame.clone(),
-        offer: work.offer.clone(),
+        layout: layout.clone(),
+        offer: work.offload.clone(),
     };
-    let stage = stage(&session, &shown, &run, scene, &work, frame.room.is_narrow);
+    let stage = main_panel(&session, &displayed, &run, view, &work, layout.viewport.is_narrow);
     let controls = settings(&session);
-    let page = Page {
+    let page = PageSlots {
         fingerprint: Some(&|| run.fingerprint()),
-        is_behind: !work.is_settled,
+        is_stale: !work.is_settled,
         stage,
         controls,
-        below: drawers.of(&visit),
+        below: tabs.render(&props),
         ..page
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }
 
 /// Renders the moved keys, their description and the action buttons.
-fn stage(
-    session: &Rebalancing,
-    shown: &RebalancingConfig,
+fn main_panel(
+    session: &RebalancingSession,
+    displayed: &RebalancingConfig,
     run: &RebalancingRun,
-    scene: &Scene,
-    work: &Work<RebalancingRun>,
+    view: &ChangeView,
+    work: &JobState<RebalancingRun>,
     is_narrow: bool,
 ) -> Html {
-    let on_choose = {
+    let on_select = {
         let session = session.clone();
-        Callback::from(move |kind: Kind| session.note(move |config| config.kind = kind))
+        Callback::from(move |kind: SchemeKind| session.update_view_state(move |config| config.kind = kind))
     };
-    let [figure, rest] = strings::outcome(run.side(shown.kind), shown.at);
+    let [figure, rest] = strings::outcome(run.result(displayed.kind), displayed.at);
     html! {
         <>
-            { photos(shown, run, is_narrow) }
+            { render(displayed, run, is_narrow) }
             <div class={classes!("scene", (!work.is_settled && work.progress.is_slow).then_some("stale"))}>
-                { drawn(session, shown, run, scene) }
+                { change_figure(session, displayed, run, view) }
                 <div class="told">
                     <p role="status"><strong>{ figure }</strong>{ " " }{ rest }</p>
-                    { jobs::bar(&work.progress, &WORK) }
-                    { deeds(session) }
-                    { changes(session, shown) }
-                    { compared(shown, run, &on_choose) }
+                    { jobs::progress_bar(&work.progress, &JOB_STRINGS) }
+                    { action_menu(session) }
+                    { changes(session, displayed) }
+                    { comparison(displayed, run, &on_select) }
                 </div>
-                { asked(session, shown, scene.owners) }
+                { key_lookup(session, displayed, view.owners) }
             </div>
         </>
     }
 }
 
 /// Renders the visualisation with its caption.
-fn drawn(session: &Rebalancing, shown: &RebalancingConfig, run: &RebalancingRun, scene: &Scene) -> Html {
-    let vm = scene.picture.as_ref();
+fn change_figure(
+    session: &RebalancingSession,
+    displayed: &RebalancingConfig,
+    run: &RebalancingRun,
+    view: &ChangeView,
+) -> Html {
+    let vm = view.view_model.as_ref();
     let on_select = {
         let session = session.clone();
-        Callback::from(move |name: String| session.note(move |config| config.key = name))
+        Callback::from(move |name: String| session.update_view_state(move |config| config.key = name))
     };
-    let caption = vm.map(|vm| strings::drawn(vm.drawn)).unwrap_or_default();
+    let caption = vm.map(|vm| strings::caption(vm.detail)).unwrap_or_default();
     html! {
         <figure class="drawn">
-            { vm.map_or_else(nothing, |vm| shape(shown, run, vm, Some(&on_select))) }
+            { vm.map_or_else(placeholder, |vm| shape(displayed, run, vm, Some(&on_select))) }
             <figcaption>{ caption }</figcaption>
         </figure>
     }
 }
 
 /// Renders the key lookup: the input field and the explanation of the key's owner.
-fn asked(session: &Rebalancing, shown: &RebalancingConfig, owners: Option<[u16; 2]>) -> Html {
+fn key_lookup(session: &RebalancingSession, displayed: &RebalancingConfig, owners: Option<[u16; 2]>) -> Html {
     html! {
         <div class="asked">
-            { once_running(|| field(session, "key")) }
-            <p role="status">{ strings::key_said(shown.kind, &shown.key, owners) }</p>
+            { client_only(|| field(session, "key")) }
+            <p role="status">{ strings::explain_owner(displayed.kind, &displayed.key, owners) }</p>
         </div>
     }
 }
 
 /// The view model and the owners of the looked-up key. Memoised, because both are expensive with many tokens.
-struct Scene {
+struct ChangeView {
     owners: Option<[u16; 2]>,
-    picture: Option<PictureVm>,
+    view_model: Option<ViewModel>,
 }
 
-impl Scene {
-    fn of(shown: &RebalancingConfig, run: &RebalancingRun) -> Scene {
-        let side = run.side(shown.kind);
-        let owners = run::owners_of(&shown.key, side, shown.at, run::placements(shown, side, shown.at).as_ref());
-        Scene { owners, picture: picture(side, shown.at, &shown.key, owners) }
+impl ChangeView {
+    fn new(displayed: &RebalancingConfig, run: &RebalancingRun) -> ChangeView {
+        let result = run.result(displayed.kind);
+        let owners = run::owners_of(
+            &displayed.key,
+            result,
+            displayed.at,
+            run::placements(displayed, result, displayed.at).as_ref(),
+        );
+        ChangeView { owners, view_model: view_model(result, displayed.at, &displayed.key, owners) }
     }
 }
 
 fn shape(
-    shown: &RebalancingConfig,
+    displayed: &RebalancingConfig,
     run: &RebalancingRun,
-    vm: &PictureVm,
+    vm: &ViewModel,
     on_select: Option<&Callback<String>>,
 ) -> Html {
-    let side = run.side(shown.kind);
-    let label = format!("{} {}", strings::outcome(side, shown.at).join(" "), strings::drawn(vm.drawn));
+    let result = run.result(displayed.kind);
+    let label = format!("{} {}", strings::outcome(result, displayed.at).join(" "), strings::caption(vm.detail));
     match &vm.shape {
         Shape::Cells(cells) => {
             // On the lab's own page, the text beside the visualisation replaces this caption.
-            let below = on_select.is_none().then(|| strings::below(side, shown.at, vm.drawn)).flatten();
-            shard_grid::picture(cells, label, below.as_ref())
+            let below = on_select.is_none().then(|| strings::grid_caption(result, displayed.at, vm.detail)).flatten();
+            shard_grid::render(cells, label, below.as_ref())
         }
         Shape::Ring(vm, names) => {
-            let middle = strings::middle(side, shown.at);
-            let drawn = Ring { vm, label, middle: &middle, keys: names, selected: Some(0) };
+            let middle = strings::ring_centre(result, displayed.at);
+            let ring_view = RingView { vm, label, middle: &middle, keys: names, selected: Some(0) };
             let on_select = on_select.map(|on_select| {
                 let (on_select, names) = (on_select.clone(), names.clone());
                 Callback::from(move |at: usize| on_select.emit(names[at].clone()))
             });
-            ring(&drawn, on_select.as_ref())
+            ring(&ring_view, on_select.as_ref())
         }
     }
 }
 
 /// Renders the list of changes, from which the user selects one.
-fn changes(session: &Rebalancing, shown: &RebalancingConfig) -> Html {
+fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html {
     let entry = |(at, change): (usize, &faultline_model::placement::rebalance::Change)| {
         let session = session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.note(move |config| config.at = at));
-        let is_drawn = (at == shown.at).to_string();
+        let onclick = Callback::from(move |_: MouseEvent| session.update_view_state(move |config| config.at = at));
+        let is_selected = (at == displayed.at).to_string();
         html! {
-            <li key={at}><button type="button" {onclick} aria-pressed={is_drawn}>{ strings::nth(at, *change) }</button></li>
+            <li key={at}><button type="button" {onclick} aria-pressed={is_selected}>{ strings::change_heading(at, *change) }</button></li>
         }
     };
-    let is_alone = shown.changes.len() < 2;
+    let is_single = displayed.changes.len() < 2;
     html! {
-        <ol class="changes" hidden={is_alone} aria-label={strings::CHANGES_LIST}>
-            { for shown.changes.iter().enumerate().map(entry) }
+        <ol class="changes" hidden={is_single} aria-label={strings::CHANGES_LIST}>
+            { for displayed.changes.iter().enumerate().map(entry) }
         </ol>
     }
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn still_picture(config: &RebalancingConfig) -> Html {
-    let run = RebalancingRun::of(config);
-    let side = run.side(config.kind);
-    match Scene::of(config, &run).picture {
+pub fn static_view(config: &RebalancingConfig) -> Html {
+    let run = RebalancingRun::compute(config);
+    let result = run.result(config.kind);
+    match ChangeView::new(config, &run).view_model {
         Some(vm) => shape(config, &run, &vm, None),
         None => {
-            let [label, _] = strings::outcome(side, config.at);
+            let [label, _] = strings::outcome(result, config.at);
             html! { <svg role="img" aria-label={label} viewBox="0 0 1 1"></svg> }
         }
     }

@@ -11,26 +11,26 @@ mod settings;
 mod strings;
 mod svg;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::LogConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::REPLICATION_LOG;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(LogConfig::SETTINGS) }>(LogConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(LogConfig::SETTINGS) }>(LogConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <panels::ReplicationLogLab /> },
     report,
     canonical: |query| LogConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("log=values", "qwr0mh8"),
         ("log=ids&script=insert+author=ann;insert+author=bob;delete+where+likes%3C5;insert+author=cy", "kj8vkew"),
         ("log=upgrade&followers=1", "0vz1a0p"),
@@ -40,18 +40,19 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = replication_log_picture::replication_log_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = replication_log_picture::replication_log_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    svg::drawing(&run::outcome(&LogConfig::from_query(&shown.query).0), shown.room.is_narrow)
+fn render_static(props: &StaticViewProps) -> Html {
+    svg::render(&run::outcome(&LogConfig::from_query(&props.query).0), props.viewport.is_narrow)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[("beside", strings::SETTINGS), ("twin", strings::TWIN), labs::PREDICTIONS, labs::TAKE];
+const HIDEABLE: &[EmbedOption] =
+    &[("beside", strings::SETTINGS), ("twin", strings::TEXT_VIEW), labs::PREDICTIONS, labs::SHARE];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = LogConfig::from_query(query);
+    let (config, warnings) = LogConfig::from_query(query);
     let outcome = run::outcome(&config);
-    Report { text: strings::report(&config, &outcome), fingerprint: run::fingerprint(&outcome), notes }
+    Report { text: strings::report(&config, &outcome), fingerprint: run::fingerprint(&outcome), warnings }
 }

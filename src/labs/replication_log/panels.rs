@@ -7,38 +7,38 @@ use faultline_model::replication_log::{BadLine, Column, Difference, ReplayOutcom
 use yew::prelude::*;
 
 use super::settings::LogConfig;
-use super::svg::drawing;
+use super::svg::render;
 use super::{run, strings};
 use crate::lab_kit::controls::{field, session_tools};
-use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::{PREDICTIONS_DRAWER, Panels, drawer};
-use crate::platform::query_values::ours;
+use crate::lab_kit::tabs::{PREDICTIONS_TAB, TabSet, tab};
+use crate::platform::query_values::parse_builtin;
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::text_field::{Given, Read, TextField, sentence};
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::select;
 
-static PANELS: Panels<LogConfig> = Panels {
-    drawers: &[drawer(
+static TABS: TabSet<LogConfig> = TabSet {
+    tabs: &[tab(
         "drawer-twin",
-        strings::TWIN,
-        |of| html! { <div class="panels">{ twin(&run::outcome(of)) }</div> },
+        strings::TEXT_VIEW,
+        |config| html! { <div class="panels">{ text_view(&run::outcome(config)) }</div> },
     )],
-    report: |of| strings::report(of, &run::outcome(of)),
+    report: |config| strings::report(config, &run::outcome(config)),
 };
 
 /// The lab's root component.
 #[component]
 pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
-    let (frame, story) = (use_frame(super::LAB.id), use_story(&session));
+    let (layout, story) = (use_layout(super::LAB.id), use_story(&session));
     let outcome = run::outcome(&session.config);
-    let link = |config: &LogConfig| config.to_signed_query(&run::fingerprint(&run::outcome(config)));
+    let permalink = |config: &LogConfig| config.to_permalink_query(&run::fingerprint(&run::outcome(config)));
     let stage = html! {
         <>
-            <div class="squared">{ drawing(&outcome, frame.room.is_narrow) }</div>
+            <div class="squared">{ render(&outcome, layout.viewport.is_narrow) }</div>
             { lines(strings::differences(&outcome)) }
         </>
     };
@@ -48,29 +48,29 @@ pub fn ReplicationLogLab() -> Html {
             <div class="tools">{ session_tools(&session, strings::RESET) }</div>
         </>
     };
-    let page = Page {
+    let page = PageSlots {
         class: "replication-log",
-        names: [strings::STAGE, strings::SETTINGS],
-        story: story.view(&session, None, frame.opening(PREDICTIONS_DRAWER)),
+        aria_labels: [strings::STAGE, strings::SETTINGS],
+        story: story.view(&session, None, layout.open_tab_callback(PREDICTIONS_TAB)),
         fingerprint: Some(&|| run::fingerprint(&outcome)),
         stage,
         controls,
-        below: frame.drawers(&session.config, &PANELS, &session.stamp(), link),
-        ..Page::default()
+        below: layout.render_tabs(&session.config, &TABS, &session.memo_key(), permalink),
+        ..PageSlots::default()
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }
 
 /// Renders the contents of the visualisation as accessible lists and tables.
-fn twin(outcome: &ReplayOutcome) -> Html {
+fn text_view(outcome: &ReplayOutcome) -> Html {
     html! {
-        <section class="panel twin" aria-label={strings::TWIN}>
-            <h2>{ strings::TWIN }</h2>
+        <section class="panel twin" aria-label={strings::TEXT_VIEW}>
+            <h2>{ strings::TEXT_VIEW }</h2>
             <div class="log-and-tables">
                 { log(outcome) }
                 <div class="tables">
-                    { table_of(strings::LEADER, 0, &outcome.leader, outcome) }
-                    { for (1..).zip(&outcome.followers).map(|(n, own)| table_of(&strings::follower(n), n, own, outcome)) }
+                    { replica_table(strings::LEADER, 0, &outcome.leader, outcome) }
+                    { for (1..).zip(&outcome.followers).map(|(n, own)| replica_table(&strings::follower(n), n, own, outcome)) }
                 </div>
             </div>
         </section>
@@ -78,26 +78,27 @@ fn twin(outcome: &ReplayOutcome) -> Html {
 }
 
 fn settings(session: &Session<LogConfig>) -> Html {
-    let on_give = on_statements(session);
-    let read: Read = Rc::new(|text| text.parse().map(|script| show_lines(&script)).map_err(sentence::<BadLine>));
+    let on_input = on_statements(session);
+    let read: Validator =
+        Rc::new(|text| text.parse().map(|script| format_script(&script)).map_err(error_sentence::<BadLine>));
     html! {
         <div>
             <div class="fields">
-                { named(session, on_give.reform(|text| Given { text, is_gesture: false })) }
+                { script_selector(session, on_input.reform(|text| InputValue { text, is_gesture: false })) }
                 { field(session, "log") }
                 { field(session, "followers") }
             </div>
             <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
-                value={show_lines(&session.config.statements)} {read} {on_give} is_long=true chars_max=2000 />
+                value={format_script(&session.config.statements)} validate={read} {on_input} is_multiline=true chars_max=2000 />
             { field(session, "seed") }
         </div>
     }
 }
 
 /// Returns the callback that sets the script, from either the list of examples or the text field.
-fn on_statements(session: &Session<LogConfig>) -> Callback<Given> {
+fn on_statements(session: &Session<LogConfig>) -> Callback<InputValue> {
     let session = session.clone();
-    Callback::from(move |Given { text, is_gesture }| {
+    Callback::from(move |InputValue { text, is_gesture }| {
         if let Ok(script) = text.parse() {
             session.change(is_gesture, move |config| config.statements = script);
         }
@@ -105,21 +106,23 @@ fn on_statements(session: &Session<LogConfig>) -> Callback<Given> {
 }
 
 /// Renders the selector of example scripts.
-fn named(session: &Session<LogConfig>, on_select: Callback<String>) -> Html {
-    let now = session.config.statements.to_string();
-    let mut options: Vec<(String, String)> =
-        strings::SCRIPTS.iter().map(|(name, text)| (ours::<Script>(text).to_string(), (*name).to_owned())).collect();
-    if !options.iter().any(|(text, _)| *text == now) {
-        options.push((now.clone(), strings::OWN_SCRIPT.to_owned()));
+fn script_selector(session: &Session<LogConfig>, on_select: Callback<String>) -> Html {
+    let current = session.config.statements.to_string();
+    let mut options: Vec<(String, String)> = strings::SCRIPTS
+        .iter()
+        .map(|(name, text)| (parse_builtin::<Script>(text).to_string(), (*name).to_owned()))
+        .collect();
+    if !options.iter().any(|(text, _)| *text == current) {
+        options.push((current.clone(), strings::OWN_SCRIPT.to_owned()));
     }
-    select(strings::SCRIPT_LABEL, options, &now, on_select)
+    select(strings::SCRIPT_LABEL, options, &current, on_select)
 }
 
 fn log(outcome: &ReplayOutcome) -> Html {
     let lines = outcome.log.iter().enumerate();
     html! {
-        <div class="written" role="region" tabindex="0" aria-label={strings::WRITTEN}>
-            <h3>{ strings::WRITTEN }</h3>
+        <div class="written" role="region" tabindex="0" aria-label={strings::LOG}>
+            <h3>{ strings::LOG }</h3>
             if outcome.log.is_empty() {
                 <p>{ strings::EMPTY }</p>
             } else {
@@ -131,24 +134,24 @@ fn log(outcome: &ReplayOutcome) -> Html {
 }
 
 /// Renders a replica's table, marking the cells that differ from the leader's.
-fn table_of(name: &str, replica: u8, own: &Table, outcome: &ReplayOutcome) -> Html {
-    let differs = |row: u8, column: Column| {
-        let is_it = |found: &&Difference| (found.replica, found.row, found.column) == (replica, row, column);
-        outcome.differences.iter().find(is_it)
+fn replica_table(name: &str, replica: u8, data: &Table, outcome: &ReplayOutcome) -> Html {
+    let find_difference = |row: u8, column: Column| {
+        let is_match = |found: &&Difference| (found.replica, found.row, found.column) == (replica, row, column);
+        outcome.differences.iter().find(is_match)
     };
     let row = |row: &faultline_model::replication_log::Row| {
         let cell = |column: Column| {
-            let shown = row.cell(column).to_string();
-            match differs(row.id, column) {
-                Some(_) => html! { <span class="differs">{ "≠ " }{ shown }</span> },
-                None => text(shown),
+            let value = row.cell(column).to_string();
+            match find_difference(row.id, column) {
+                Some(_) => html! { <span class="differs">{ "≠ " }{ value }</span> },
+                None => text(value),
             }
         };
         let [id, rest @ ..] = Column::ALL;
         Row { class: "", name: cell(id), cells: rest.map(cell).to_vec() }
     };
     let columns = head(&Column::ALL.map(Column::name));
-    html! { <div key={replica}><h3>{ name }</h3>{ table(name, &columns, own.rows().iter().map(row).collect()) }</div> }
+    html! { <div key={replica}><h3>{ name }</h3>{ table(name, &columns, data.rows().iter().map(row).collect()) }</div> }
 }
 
 fn lines(lines: Vec<String>) -> Html {
@@ -159,6 +162,6 @@ fn lines(lines: Vec<String>) -> Html {
     }
 }
 
-fn show_lines(script: &Script) -> String {
+fn format_script(script: &Script) -> String {
     script.to_string().replace(';', "\n")
 }

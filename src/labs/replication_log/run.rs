@@ -1,6 +1,6 @@
 //! Runs the replication-log model and fingerprints its result.
 
-use faultline_model::prng::{Fnv1a, short_name};
+use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::replication_log::{Column, ReplayOutcome, Row, run};
 
 use super::settings::LogConfig;
@@ -22,7 +22,7 @@ pub fn fingerprint(outcome: &ReplayOutcome) -> String {
         line("");
         table.rows().iter().for_each(|row| line(&cells(row)));
     }
-    short_name(hash.value())
+    base32_id(hash.value())
 }
 
 fn cells(row: &Row) -> String {

@@ -3,27 +3,29 @@
 use faultline_model::replication_log::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
 
 use super::strings;
-use crate::lab_kit::setting::{Choice, Config, Control, Count, Seed, Setting, Value, keeps_trace, place, row};
-use crate::platform::query::shortened;
-use crate::platform::query_values::{Choices, ours};
+use crate::lab_kit::setting::{
+    ChoiceSetting, Config, Control, SeedSetting, Setting, SettingValue, SliderSetting, fingerprint_field, lens, row,
+};
+use crate::platform::query::truncate;
+use crate::platform::query_values::{Choices, parse_builtin};
 
 /// Maximum number of followers. A third would show nothing new.
 const FOLLOWERS_MAX: u8 = 2;
 /// The default script.
 pub const STATEMENTS: &str = "insert author=ann at=NOW();insert author=bob;update likes=likes+1 where author=ann";
 
-const LOGS: Choices<Written> = &[
-    ("statement", Written::Statement),
-    ("values", Written::Values),
-    ("ids", Written::ValuesAndIds),
-    ("row", Written::Row),
-    ("wal", Written::WriteAhead),
-    ("upgrade", Written::WriteAheadUpgrade),
+const LOG_FORMATS: Choices<LogFormat> = &[
+    ("statement", LogFormat::Statement),
+    ("values", LogFormat::Values),
+    ("ids", LogFormat::ValuesAndIds),
+    ("row", LogFormat::Row),
+    ("wal", LogFormat::WriteAhead),
+    ("upgrade", LogFormat::WriteAheadUpgrade),
 ];
 
 /// Format of the replication log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Written {
+pub enum LogFormat {
     Statement,
     /// Statements, with `NOW()` and `RANDOM()` replaced by their values.
     Values,
@@ -39,7 +41,7 @@ pub enum Written {
 pub struct LogConfig {
     /// Number of followers: 1 or 2.
     pub followers: u8,
-    pub written: Written,
+    pub format: LogFormat,
     pub statements: Script,
     /// Seed of each replica's clock and RNG.
     pub seed: u64,
@@ -49,43 +51,57 @@ pub struct LogConfig {
 
 impl Default for LogConfig {
     fn default() -> Self {
-        LogConfig { followers: 2, written: Written::Statement, statements: ours(STATEMENTS), seed: 1, trace: None }
+        LogConfig {
+            followers: 2,
+            format: LogFormat::Statement,
+            statements: parse_builtin(STATEMENTS),
+            seed: 1,
+            trace: None,
+        }
     }
 }
 
 impl LogConfig {
     /// Returns the model's settings for running the script.
     pub fn setting(&self) -> replication_log::Setting {
-        let kind = match self.written {
-            Written::Statement => LogKind::Statement(Substitutes::Nothing),
-            Written::Values => LogKind::Statement(Substitutes::Calls),
-            Written::ValuesAndIds => LogKind::Statement(Substitutes::CallsAndIds),
-            Written::Row => LogKind::Row,
-            Written::WriteAhead | Written::WriteAheadUpgrade => LogKind::WriteAhead,
+        let kind = match self.format {
+            LogFormat::Statement => LogKind::Statement(Substitutes::Nothing),
+            LogFormat::Values => LogKind::Statement(Substitutes::Calls),
+            LogFormat::ValuesAndIds => LogKind::Statement(Substitutes::CallsAndIds),
+            LogFormat::Row => LogKind::Row,
+            LogFormat::WriteAhead | LogFormat::WriteAheadUpgrade => LogKind::WriteAhead,
         };
-        let is_later = self.written == Written::WriteAheadUpgrade;
-        let follower_version = STORAGE_VERSION + u8::from(is_later);
-        let usual = replication_log::Setting::new(kind, self.seed);
-        replication_log::Setting { n_followers: self.followers, follower_version, ..usual }
+        let is_upgraded = self.format == LogFormat::WriteAheadUpgrade;
+        let follower_version = STORAGE_VERSION + u8::from(is_upgraded);
+        let defaults = replication_log::Setting::new(kind, self.seed);
+        replication_log::Setting { n_followers: self.followers, follower_version, ..defaults }
     }
 }
 
 impl Config for LogConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("followers", strings::FOLLOWERS_LABEL, &Count { place: place!(followers), min: 1, max: |_| FOLLOWERS_MAX }),
-        row("log", strings::WRITTEN_LABEL, &Choice { place: place!(written), choices: LOGS, name: strings::written }),
+        row(
+            "followers",
+            strings::FOLLOWERS_LABEL,
+            &SliderSetting { lens: lens!(followers), min: 1, max: |_| FOLLOWERS_MAX },
+        ),
+        row(
+            "log",
+            strings::FORMAT_LABEL,
+            &ChoiceSetting { lens: lens!(format), choices: LOG_FORMATS, name: strings::log_format },
+        ),
         row("script", strings::SCRIPT_LABEL, &Statements),
-        row("seed", strings::SEED_LABEL, &Seed { place: place!(seed) }),
+        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 /// Codec for the script that the leader executes.
 struct Statements;
 
-impl Value<LogConfig> for Statements {
+impl SettingValue<LogConfig> for Statements {
     fn read(&self, config: &mut LogConfig, text: &str) -> Result<(), String> {
         config.statements = text.parse().map_err(|bad: BadLine| bad.to_string())?;
         Ok(())
@@ -96,15 +112,15 @@ impl Value<LogConfig> for Statements {
     }
 
     fn control(&self, _: &LogConfig) -> Control {
-        Control::Elsewhere
+        Control::Hidden
     }
 
     /// Reports each invalid line and keeps the others.
-    fn take(&self, config: &mut LogConfig, text: &str, note: &mut dyn FnMut(String)) {
+    fn read_lenient(&self, config: &mut LogConfig, text: &str, warn: &mut dyn FnMut(String)) {
         let (statements, bad) = parse_script(text);
         config.statements = statements;
-        let describe = |bad: &BadLine| format!("line {}, `{}`: {}", bad.line, shortened(&bad.text), bad.error);
-        bad.iter().map(describe).for_each(note);
+        let describe = |bad: &BadLine| format!("line {}, `{}`: {}", bad.line, truncate(&bad.text), bad.error);
+        bad.iter().map(describe).for_each(warn);
     }
 }
 
@@ -116,7 +132,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<LogConfig>(
             "followers=2&log=row&seed=1&script=insert author=ann",
             expect![[r#"
@@ -127,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<LogConfig>(
             "followers=3&log=tree&script=drop;insert author=bob&seed=x&lag=5ms",
             expect![[r#"
@@ -142,10 +158,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((followers|log|script|seed|trace)=[a-z0-9 .;:=-]{0,20}&?){0,8}"
         ) {
-            testing::survives_its_link::<LogConfig>(&query)?;
+            testing::assert_query_round_trip::<LogConfig>(&query)?;
         }
     }
 }

@@ -1,21 +1,21 @@
 //! UI strings and text report of the replication log lab.
 
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use faultline_model::replication_log::{Cause, Cell as Value, Difference, LogLine, ReplayOutcome};
 
-use super::settings::{LogConfig, Written};
+use super::settings::{LogConfig, LogFormat};
 
 pub const SETTINGS: &str = "Script and log";
 pub const STAGE: &str = "The log and the tables";
-pub const TWIN: &str = "The log and the tables in full";
+pub const TEXT_VIEW: &str = "The log and the tables in full";
 pub const FOLLOWERS_LABEL: &str = "Followers";
 pub const SCRIPT_LABEL: &str = "Script for the leader";
-pub const WRITTEN_LABEL: &str = "What the leader logs";
+pub const FORMAT_LABEL: &str = "What the leader logs";
 pub const STATEMENTS_LABEL: &str = "Script as text, one line per second";
 pub const STATEMENTS_NOTATION: &str =
     "insert author=ann at=NOW(); update likes=likes+1 where id=1; delete; T1: …; commit T1";
 pub const OWN_SCRIPT: &str = "your own script";
-pub const WRITTEN: &str = "The log";
+pub const LOG: &str = "The log";
 pub const LEADER: &str = "Leader A";
 pub const SEED_LABEL: &str = "Seed for the servers’ clocks and random numbers";
 /// Name of the client. This and the following labels appear in the visualisation.
@@ -50,36 +50,36 @@ pub const SCRIPTS: [(&str, &str); 8] = [
     ("a time inside transactions", "T1: insert author=ann at=NOW();T2: insert author=bob at=NOW();commit T2;commit T1"),
 ];
 
-pub fn written(written: Written) -> &'static str {
-    match written {
-        Written::Statement => "the statements",
-        Written::Values => "statements, with the values of NOW() and RANDOM()",
-        Written::ValuesAndIds => "statements, with those values and the ids",
-        Written::Row => "the rows that changed (logical log)",
-        Written::WriteAhead => "the bytes of its pages (write-ahead log)",
-        Written::WriteAheadUpgrade => "the same, but the followers have a newer version",
+pub fn log_format(log_format: LogFormat) -> &'static str {
+    match log_format {
+        LogFormat::Statement => "the statements",
+        LogFormat::Values => "statements, with the values of NOW() and RANDOM()",
+        LogFormat::ValuesAndIds => "statements, with those values and the ids",
+        LogFormat::Row => "the rows that changed (logical log)",
+        LogFormat::WriteAhead => "the bytes of its pages (write-ahead log)",
+        LogFormat::WriteAheadUpgrade => "the same, but the followers have a newer version",
     }
 }
 
 pub fn follower(n: u8) -> String {
-    format!("Follower {}", letters(n.into()))
+    format!("Follower {}", node_label(n.into()))
 }
 
 /// Returns the letter that names a replica. The leader is replica 0.
 pub fn letter(replica: u8) -> String {
-    letters(replica.into())
+    node_label(replica.into())
 }
 
 /// Truncates text to at most `max_chars` characters, including the ellipsis.
-pub fn shortened(text: &str, letters: usize) -> String {
-    match text.chars().count() > letters {
-        true => text.chars().take(letters.saturating_sub(1)).chain(['…']).collect(),
+pub fn ellipsise(text: &str, max_chars: usize) -> String {
+    match text.chars().count() > max_chars {
+        true => text.chars().take(max_chars.saturating_sub(1)).chain(['…']).collect(),
         false => text.to_owned(),
     }
 }
 
 /// Describes the visualisation for screen readers.
-pub fn picture(outcome: &ReplayOutcome) -> String {
+pub fn describe(outcome: &ReplayOutcome) -> String {
     let (n, followers) = (outcome.log.len(), outcome.followers.len());
     format!(
         "A leader's table, its log of {n} entries, and the tables of {followers} followers. {}",
@@ -114,16 +114,16 @@ pub fn differences(outcome: &ReplayOutcome) -> Vec<String> {
     lines
 }
 
-fn difference(found: &Difference) -> String {
-    let Difference { replica, row, column, .. } = found;
+fn difference(diff: &Difference) -> String {
+    let Difference { replica, row, column, .. } = diff;
     let value = |cell: Option<Value>| cell.map_or_else(|| "no such row".to_owned(), |cell| cell.to_string());
-    let (own, leader) = (value(found.follower), value(found.leader));
-    let causes: Vec<&str> = found.causes.iter().map(|cause| because(*cause)).collect();
+    let (actual, leader) = (value(diff.follower), value(diff.leader));
+    let causes: Vec<&str> = diff.causes.iter().map(|cause| describe_cause(*cause)).collect();
     let (follower, column) = (self::follower(*replica), column.name());
-    format!("{follower}, row {row}, {column}: {own} instead of {leader}, because {}", causes.join(" and "))
+    format!("{follower}, row {row}, {column}: {actual} instead of {leader}, because {}", causes.join(" and "))
 }
 
-fn because(cause: Cause) -> &'static str {
+fn describe_cause(cause: Cause) -> &'static str {
     match cause {
         Cause::Clock => "it asked its own clock",
         Cause::Random => "it drew its own number",
@@ -135,7 +135,7 @@ fn because(cause: Cause) -> &'static str {
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &LogConfig, outcome: &ReplayOutcome) -> String {
-    let mut lines = vec![format!("What the leader logs: {}", written(config.written))];
+    let mut lines = vec![format!("What the leader logs: {}", log_format(config.format))];
     lines.extend(outcome.log.iter().map(|line| format!("  {}", log_line(line))));
     lines.extend(differences(outcome));
     lines.join("\n")

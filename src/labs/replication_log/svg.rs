@@ -5,9 +5,9 @@ use faultline_model::replication_log::{Column, ReplayOutcome, Table};
 use yew::prelude::*;
 
 use super::strings;
-use crate::ui::widgets::{by_key, nothing};
-use crate::viz::avatar::{Mood, Speaker, person, says};
-use crate::viz::primitives::{machine_of_lines, text};
+use crate::ui::widgets::{by_key, placeholder};
+use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
+use crate::viz::primitives::{machine_with_overshoot, text};
 
 /// Maximum number of log entries drawn. `ROWS_MAX` is the same for table rows. The text view lists them all.
 const LINES_MAX: usize = 3;
@@ -16,39 +16,43 @@ const ROWS_MAX: usize = 4;
 const COLUMNS: [i32; 4] = [12, 30, 24, 34];
 
 /// Dimensions of one layout, in SVG units.
-struct Frame {
+struct Geometry {
     is_tall: bool,
     width: i32,
     /// Width of a replica's box.
     server: i32,
     /// Font sizes of a replica's name, its table and its log.
-    letters: [i32; 3],
+    font_sizes: [i32; 3],
 }
 
-const WIDE: Frame = Frame { is_tall: false, width: 900, server: 270, letters: [30, 20, 15] };
-const TALL: Frame = Frame { is_tall: true, width: 358, server: 174, letters: [20, 14, 12] };
+const WIDE: Geometry = Geometry { is_tall: false, width: 900, server: 270, font_sizes: [30, 20, 15] };
+const TALL: Geometry = Geometry { is_tall: true, width: 358, server: 174, font_sizes: [20, 14, 12] };
 
 /// Renders the leader, its log and the followers' tables.
-pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
-    let frame = if is_narrow { &TALL } else { &WIDE };
+pub fn render(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
+    let geometry = if is_narrow { &TALL } else { &WIDE };
     let n = outcome.followers.len() as i32;
-    let each = frame.height(outcome);
+    let box_height = geometry.height(outcome);
     // The minimum height leaves space for Ana.
-    let all = n * (each + 22);
-    let height = if is_narrow { 2 * each + 76 } else { (all + 26).max(300) };
-    let leader = if is_narrow { [frame.width - 8 - 226 / 2, 8 + each / 2] } else { [340, height / 2] };
+    let followers_height = n * (box_height + 22);
+    let height = if is_narrow { 2 * box_height + 76 } else { (followers_height + 26).max(300) };
+    let leader = if is_narrow { [geometry.width - 8 - 226 / 2, 8 + box_height / 2] } else { [340, height / 2] };
     let follower = |nth: i32| match is_narrow {
-        true => [if n == 1 { frame.width / 2 } else { 4 + 87 + nth * 176 }, height - each / 2 - 8],
-        false => [frame.width - 8 - frame.server / 2, (height - all + 22 + each) / 2 + nth * (each + 22)],
+        true => [if n == 1 { geometry.width / 2 } else { 4 + 87 + nth * 176 }, height - box_height / 2 - 8],
+        false => [
+            geometry.width - 8 - geometry.server / 2,
+            (height - followers_height + 22 + box_height) / 2 + nth * (box_height + 22),
+        ],
     };
-    let way = |nth: i32| {
+    let link = |nth: i32| {
         let [[x, y], [to_x, to_y]] = [leader, follower(nth)];
         match is_narrow {
-            true => format!("M{x} {}V{}H{to_x}V{}", y + each / 2, y + each / 2 + 34, to_y - each / 2),
+            true => format!("M{x} {}V{}H{to_x}V{}", y + box_height / 2, y + box_height / 2 + 34, to_y - box_height / 2),
             false => format!("M{} {y}H{}V{to_y}H{}", x + 135, (x + to_x) / 2, to_x - 135),
         }
     };
-    let copy = |(nth, table): (i32, &Table)| frame.server(outcome, nth as u8 + 1, table, follower(nth), each);
+    let replica =
+        |(nth, table): (i32, &Table)| geometry.server(outcome, nth as u8 + 1, table, follower(nth), box_height);
     let (agree, verdict) = match outcome.differences.is_empty() && !outcome.is_unreadable {
         true => ("agree", strings::AGREE),
         false => ("differ", strings::DIFFER),
@@ -56,21 +60,21 @@ pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
     let (size, below) = if is_narrow { (14, 20) } else { (24, 38) };
     let class = if outcome.is_unreadable { "cable" } else { "trail write" };
     html! {
-        <svg class="people-picture log-picture" role="img" aria-label={strings::picture(outcome)}
-            viewBox={format!("0 0 {} {height}", frame.width)}>
-            <path {class} d={(0..n).map(way).collect::<String>()} />
-            { frame.ana(outcome, leader) }
-            { frame.server(outcome, 0, &outcome.leader, leader, each) }
-            { by_key((0..).zip(&outcome.followers).map(copy)) }
-            { text(agree, [if is_narrow { 62 } else { leader[0] }, leader[1] + each / 2 + below], size, verdict) }
+        <svg class="people-picture log-picture" role="img" aria-label={strings::describe(outcome)}
+            viewBox={format!("0 0 {} {height}", geometry.width)}>
+            <path {class} d={(0..n).map(link).collect::<String>()} />
+            { geometry.ana(outcome, leader) }
+            { geometry.server(outcome, 0, &outcome.leader, leader, box_height) }
+            { by_key((0..).zip(&outcome.followers).map(replica)) }
+            { text(agree, [if is_narrow { 62 } else { leader[0] }, leader[1] + box_height / 2 + below], size, verdict) }
         </svg>
     }
 }
 
-impl Frame {
+impl Geometry {
     /// Returns the height of every replica's box, which fits the largest table.
     fn height(&self, outcome: &ReplayOutcome) -> i32 {
-        let [name, row, line] = self.letters;
+        let [name, row, line] = self.font_sizes;
         let tables = std::iter::once(&outcome.leader).chain(&outcome.followers);
         let n_rows = tables.map(|table| table.rows().len()).max().unwrap_or_default();
         let n_lines = outcome.log.len().clamp(1, LINES_MAX) as i32;
@@ -80,29 +84,29 @@ impl Frame {
 
     /// Renders a replica with its latest log entries and its table. The leader is replica 0.
     fn server(&self, outcome: &ReplayOutcome, replica: u8, table: &Table, [x, y]: [i32; 2], height: i32) -> Html {
-        let Frame { is_tall, letters: [name, row, line], .. } = *self;
+        let Geometry { is_tall, font_sizes: [name, row, line], .. } = *self;
         let width = if is_tall && replica == 0 { 226 } else { self.server };
         let (left, top) = (x - width / 2, y - height / 2);
-        let (inner, room) = (left + 8, width - 16);
+        let (inner, inner_width) = (left + 8, width - 16);
         let n_lines = outcome.log.len().min(LINES_MAX);
-        let paper = [top + name * 3 / 2, n_lines.max(1) as i32 * line * 3 / 2 + 10];
-        let written = outcome.log[outcome.log.len() - n_lines..].iter().enumerate().map(|(nth, line_of_log)| {
+        let log_area = [top + name * 3 / 2, n_lines.max(1) as i32 * line * 3 / 2 + 10];
+        let entries = outcome.log[outcome.log.len() - n_lines..].iter().enumerate().map(|(nth, log_entry)| {
             // A character is about half as wide as it is high.
-            let entry = strings::shortened(&strings::log_line(line_of_log), (room * 2 / line - 1) as usize);
+            let entry = strings::ellipsise(&strings::log_line(log_entry), (inner_width * 2 / line - 1) as usize);
             html! {
                 <g key={nth}>
-                    { text("start", [inner + 6, paper[0] + line * (3 * nth as i32 + 3) / 2], line, entry) }
+                    { text("start", [inner + 6, log_area[0] + line * (3 * nth as i32 + 3) / 2], line, entry) }
                 </g>
             }
         });
         let role = if replica == 0 { strings::LEADS } else { strings::FOLLOWS };
-        let first = paper[0] + paper[1] + row * 3 / 2;
+        let first = log_area[0] + log_area[1] + row * 3 / 2;
         let column = |nth: usize| {
             let before: i32 = COLUMNS[..nth].iter().sum();
-            inner + (before * 2 + COLUMNS[nth]) * room / 200
+            inner + (before * 2 + COLUMNS[nth]) * inner_width / 200
         };
-        let head = Column::ALL.into_iter().enumerate().map(|(nth, of)| {
-            html! { <g key={nth}>{ text("soft", [column(nth), first], line, of.name()) }</g> }
+        let head = Column::ALL.into_iter().enumerate().map(|(nth, col)| {
+            html! { <g key={nth}>{ text("soft", [column(nth), first], line, col.name()) }</g> }
         });
         let differs = |id: u8, column: Column| {
             outcome.differences.iter().any(|it| (it.replica, it.row, it.column) == (replica, id, column))
@@ -110,29 +114,33 @@ impl Frame {
         let n_more = table.rows().len().saturating_sub(ROWS_MAX);
         let rows = table.rows().iter().take(ROWS_MAX).enumerate().map(|(at, record)| {
             let y = first + (at as i32 + 1) * row * 8 / 5;
-            let cell = |(nth, of): (usize, Column)| {
-                let is_other = differs(record.id, of);
-                let wide = COLUMNS[nth] * room / 100 - 4;
-                let ground =
-                    format!("M{} {}h{wide}v{}h-{wide}z", column(nth) - wide / 2, y - row * 11 / 10, row * 3 / 2);
+            let cell = |(nth, col): (usize, Column)| {
+                let is_different = differs(record.id, col);
+                let cell_width = COLUMNS[nth] * inner_width / 100 - 4;
+                let background = format!(
+                    "M{} {}h{cell_width}v{}h-{cell_width}z",
+                    column(nth) - cell_width / 2,
+                    y - row * 11 / 10,
+                    row * 3 / 2
+                );
                 html! {
-                    <g key={nth} class={if is_other { "differs" } else { "" }}>
-                        <path class="ground" d={if is_other { ground } else { String::new() }} />
-                        { text("", [column(nth), y], row, strings::shortened(&record.cell(of).to_string(), 8)) }
+                    <g key={nth} class={if is_different { "differs" } else { "" }}>
+                        <path class="ground" d={if is_different { background } else { String::new() }} />
+                        { text("", [column(nth), y], row, strings::ellipsise(&record.cell(col).to_string(), 8)) }
                     </g>
                 }
             };
             html! { <g key={at}>{ for Column::ALL.into_iter().enumerate().map(cell) }</g> }
         });
         let more = if n_more > 0 { strings::more(n_more) } else { String::new() };
-        let paper_path = format!("M{inner} {}h{room}v{}h-{room}z", paper[0], paper[1]);
+        let log_path = format!("M{inner} {}h{inner_width}v{}h-{inner_width}z", log_area[0], log_area[1]);
         html! {
             <g key={replica} class="server">
-                { machine_of_lines([x, y], [width, height], if is_tall { 2 } else { 4 }) }
+                { machine_with_overshoot([x, y], [width, height], if is_tall { 2 } else { 4 }) }
                 { text("start name", [left + 12, top + name * 11 / 10], name, strings::letter(replica)) }
                 { text("start soft", [left + 16 + name, top + name * 11 / 10], row, role) }
-                <path class="paper" d={paper_path} />
-                { by_key(written) }
+                <path class="paper" d={log_path} />
+                { by_key(entries) }
                 { by_key(head) }
                 { by_key(rows) }
                 { text("soft", [x, top + height - 10], line, more) }
@@ -143,22 +151,22 @@ impl Frame {
     /// Renders Ana and her request to the leader.
     fn ana(&self, outcome: &ReplayOutcome, [leader, y]: [i32; 2]) -> Html {
         if outcome.log.is_empty() {
-            return nothing();
+            return placeholder();
         }
         let post = || [AttrValue::from(strings::POST), AttrValue::default()];
         match self.is_tall {
             true => html! {
                 <>
                     <path class="trail write" d={format!("M90 {y}H{}", leader - 113)} />
-                    { person(0, [54, y + 16], "0.8", Mood::Good) }
-                    { says([54, y - 41], [84, 28], Speaker::Below, Mood::Good, 14, post()) }
+                    { avatar(0, [54, y + 16], "0.8", Expression::Good) }
+                    { speech_bubble([54, y - 41], [84, 28], SpeakerSide::Below, Expression::Good, 14, post()) }
                 </>
             },
             false => html! {
                 <>
                     <path class="trail write" d={format!("M140 {y}H{}", leader - 135)} />
-                    { person(0, [84, y], "1.12", Mood::Good) }
-                    { says([84, y - 90], [116, 40], Speaker::Below, Mood::Good, 19, post()) }
+                    { avatar(0, [84, y], "1.12", Expression::Good) }
+                    { speech_bubble([84, y - 90], [116, 40], SpeakerSide::Below, Expression::Good, 19, post()) }
                     { text("", [84, y + 78], 19, strings::ANA) }
                 </>
             },

@@ -16,29 +16,29 @@ mod tabs;
 mod view;
 mod view_model;
 
-use faultline_model::prng::{Fnv1a, short_name};
-use faultline_model::storage::power_cut::{self, Cut, Plan};
+use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_model::storage::power_cut::{self, CrashPoint, Plan};
 use yew::{Html, html};
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::SavedConfig;
 
 const LAB: Lab = content::rows::SAVED;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(SavedConfig::SETTINGS) }>(SavedConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(SavedConfig::SETTINGS) }>(SavedConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::SavedLab /> },
     report,
     canonical: |query| SavedConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "eykx19h"),
         ("order=pages-forcepages-saved", "byn5c7t"),
         ("order=log-saved-forcelog-pages-forcepages-clear&checksum=off&row=1", "mypjzc5"),
@@ -48,49 +48,49 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = saved_picture::saved_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = saved_picture::saved_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    let config = SavedConfig::from_query(&shown.query).0;
+fn render_static(props: &StaticViewProps) -> Html {
+    let config = SavedConfig::from_query(&props.query).0;
     let plan = config.plan();
-    svg::drawing(&plan, &cuts(&plan, config.has_cut), shown.room.is_narrow, None)
+    svg::render(&plan, &cuts(&plan, config.has_cut), props.viewport.is_narrow, None)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::CONTROLS),
     ("program", strings::STEPS),
     ("listed", strings::DISKS),
-    ("figures", strings::FIGURES),
+    ("figures", strings::METRICS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 /// Returns a power cut after each step, or none if power cuts are disabled.
-fn cuts(plan: &Plan, has_cut: bool) -> Vec<Cut> {
+fn cuts(plan: &Plan, has_cut: bool) -> Vec<CrashPoint> {
     if has_cut { power_cut::cuts(plan) } else { Vec::new() }
 }
 
 fn report(query: &str) -> Report {
-    let (config, notes) = SavedConfig::from_query(query);
+    let (config, warnings) = SavedConfig::from_query(query);
     let plan = config.plan();
     let cuts = cuts(&plan, config.has_cut);
-    Report { text: strings::report(&config, &cuts), fingerprint: fingerprint(&plan, &cuts), notes }
+    Report { text: strings::report(&config, &cuts), fingerprint: fingerprint(&plan, &cuts), warnings }
 }
 
 /// Returns a short hash of all possible disk states and their recovery results.
-fn fingerprint(plan: &Plan, cuts: &[Cut]) -> String {
+fn fingerprint(plan: &Plan, cuts: &[CrashPoint]) -> String {
     let mut hash = Fnv1a::default();
     for cut in cuts {
         hash.word(cut.after as u64);
         for disk in &cut.disks {
-            hash.word(disk.fate(plan) as u64);
+            hash.word(disk.recovery_result(plan) as u64);
             for page in disk.recovered(plan) {
                 hash.word(page as u64);
             }
         }
     }
-    short_name(hash.mixed())
+    base32_id(hash.finalize())
 }

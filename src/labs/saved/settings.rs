@@ -1,33 +1,35 @@
 //! Settings of the crash recovery lab and their query-string encoding.
 
-use faultline_model::storage::power_cut::{Force, PAGES_MAX, Plan};
+use faultline_model::storage::power_cut::{FsyncMode, PAGES_MAX, Plan};
 use faultline_model::tick::Tick;
 
-use super::step_order::Order;
+use super::step_order::StepOrder;
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Control, Count, Setting, Span, Switch, Text, Whole, keeps_trace, place, row,
+    BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Setting, SliderSetting, TextSetting,
+    fingerprint_field, lens, row,
 };
 use crate::platform::query_values::Choices;
 
-const FORCES: Choices<Force> = &[("works", Force::Works), ("fails", Force::FailsOnce), ("lies", Force::Lies)];
+const FORCES: Choices<FsyncMode> =
+    &[("works", FsyncMode::Works), ("fails", FsyncMode::FailsOnce), ("lies", FsyncMode::Lies)];
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct SavedConfig {
-    pub order: Order,
+    pub order: StepOrder,
     /// Whether power cuts are simulated.
     pub has_cut: bool,
     pub n_pages: u8,
     pub has_checksum: bool,
-    pub force: Force,
+    pub force: FsyncMode,
     /// Number of changes per forced write (group commit).
-    pub together: u32,
+    pub group_size: u32,
     /// Duration of a forced write (fsync).
-    pub takes: Tick,
+    pub force_time: Tick,
     /// Changes per second under periodic flushing. Used only by the metrics tab.
     pub rate: u32,
     /// Interval between periodic flushes.
-    pub every: Tick,
+    pub flush_interval: Tick,
     /// Duration of a checkpoint. Used only by the metrics tab.
     pub checkpoint: Tick,
     /// Mean time between failures. Used only by the metrics tab.
@@ -41,15 +43,15 @@ pub struct SavedConfig {
 impl Default for SavedConfig {
     fn default() -> Self {
         SavedConfig {
-            order: Order::default(),
+            order: StepOrder::default(),
             has_cut: true,
             n_pages: 3,
             has_checksum: true,
-            force: Force::Works,
-            together: 1,
-            takes: Tick(5 * Tick::MILLISECOND.0),
+            force: FsyncMode::Works,
+            group_size: 1,
+            force_time: Tick(5 * Tick::MILLISECOND.0),
             rate: 100,
-            every: Tick::SECOND,
+            flush_interval: Tick::SECOND,
             checkpoint: Tick(30 * Tick::SECOND.0),
             mtbf: Tick::DAY,
             row: 0,
@@ -72,40 +74,58 @@ impl Config for SavedConfig {
         row(
             "order",
             strings::ORDER_LABEL,
-            &Text { place: place!(order), parse: Order::parse, show: Order::show, control: Control::Elsewhere },
+            &TextSetting {
+                lens: lens!(order),
+                parse: StepOrder::parse,
+                format: StepOrder::format,
+                control: Control::Hidden,
+            },
         ),
-        row("cut", strings::CUT_LABEL, &Switch { place: place!(has_cut), is_inverted: false }),
-        row("pages", strings::PAGES_LABEL, &Count { place: place!(n_pages), min: 1, max: |_| PAGES_MAX })
+        row("cut", strings::CUT_LABEL, &BoolSetting { lens: lens!(has_cut), is_inverted: false }),
+        row("pages", strings::PAGES_LABEL, &SliderSetting { lens: lens!(n_pages), min: 1, max: |_| PAGES_MAX })
             .hint(strings::PAGES_HINT),
-        row("checksum", strings::CHECKSUM_LABEL, &Switch { place: place!(has_checksum), is_inverted: false }),
-        row("force", strings::FORCE_LABEL, &Choice { place: place!(force), choices: FORCES, name: strings::force }),
+        row("checksum", strings::CHECKSUM_LABEL, &BoolSetting { lens: lens!(has_checksum), is_inverted: false }),
+        row(
+            "force",
+            strings::FORCE_LABEL,
+            &ChoiceSetting { lens: lens!(force), choices: FORCES, name: strings::force },
+        ),
         row(
             "together",
-            strings::TOGETHER_LABEL,
-            &Whole { place: place!(together), min: 1, max: 1_000, stops: &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000] },
+            strings::GROUP_SIZE_LABEL,
+            &IntegerSetting {
+                lens: lens!(group_size),
+                min: 1,
+                max: 1_000,
+                stops: &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000],
+            },
         ),
-        row("takes", strings::TAKES_LABEL, &Span { place: place!(takes), min: Tick(10), max: Tick::SECOND }),
+        row(
+            "takes",
+            strings::FORCE_TIME_LABEL,
+            &DurationSetting { lens: lens!(force_time), min: Tick(10), max: Tick::SECOND },
+        ),
         row(
             "rate",
             strings::RATE_LABEL,
-            &Whole { place: place!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
+            &IntegerSetting { lens: lens!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
         ),
         row(
             "every",
-            strings::EVERY_LABEL,
-            &Span { place: place!(every), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
+            strings::FLUSH_INTERVAL_LABEL,
+            &DurationSetting { lens: lens!(flush_interval), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
         )
-        .hint(strings::EVERY_HINT),
+        .hint(strings::FLUSH_INTERVAL_HINT),
         row(
             "checkpoint",
             strings::CHECKPOINT_LABEL,
-            &Span { place: place!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
+            &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
-        row("failure", strings::MTBF_LABEL, &Span { place: place!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
-        row("row", "", &Count { place: place!(row), min: 0, max: |_| 5 }),
+        row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
+        row("row", "", &SliderSetting { lens: lens!(row), min: 0, max: |_| 5 }),
     ];
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
 #[cfg(test)]
@@ -116,7 +136,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_what_differs_and_bad_values_are_named() {
+    fn query_is_canonicalised_and_invalid_values_are_reported() {
         testing::check::<SavedConfig>(
             "order=pages-forcepages-saved&pages=3&force=works&row=2",
             expect![[r#"
@@ -142,11 +162,11 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((order|cut|pages|checksum|force|together|takes|rate|every|checkpoint|failure|row|trace)=\
                 ((log|pages|clear|end|saved|forcelog)-?){0,4}[a-z0-9]{0,5}&?){0,8}"
         ) {
-            testing::survives_its_link::<SavedConfig>(&query)?;
+            testing::assert_query_round_trip::<SavedConfig>(&query)?;
         }
     }
 }

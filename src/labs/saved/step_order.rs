@@ -3,8 +3,8 @@
 use faultline_model::storage::power_cut::Step;
 
 use super::strings;
-use crate::platform::query::shortened;
-use crate::platform::query_values::{Choices, choice_word, parse_choice};
+use crate::platform::query::truncate;
+use crate::platform::query_values::{Choices, choice_name, parse_choice};
 use crate::study::shuffle::moved;
 
 /// Steps with their names in the query string, in the safe order.
@@ -21,30 +21,30 @@ const END: &str = "end";
 
 /// An ordering of all steps, split into executed and omitted ones.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Order {
+pub struct StepOrder {
     /// The executed steps. Never empty.
     pub steps: Vec<Step>,
     /// The omitted steps, in display order.
-    left_out: Vec<Step>,
+    omitted: Vec<Step>,
 }
 
-impl Default for Order {
+impl Default for StepOrder {
     fn default() -> Self {
-        Order { steps: STEPS.iter().map(|(_, step)| *step).collect(), left_out: Vec::new() }
+        StepOrder { steps: STEPS.iter().map(|(_, step)| *step).collect(), omitted: Vec::new() }
     }
 }
 
-impl Order {
+impl StepOrder {
     /// Parses an order such as `pages-forcepages-saved`. Steps that are not named are omitted.
     ///
     /// # Errors
     /// Returns a message if a step is unknown or repeated, or if no step is executed.
-    pub fn parse(text: &str) -> Result<Order, String> {
+    pub fn parse(text: &str) -> Result<StepOrder, String> {
         let (mut steps, mut n_done) = (Vec::new(), None);
-        for word in text.split('-').map(str::trim) {
-            match parse_choice(word, STEPS) {
+        for name in text.split('-').map(str::trim) {
+            match parse_choice(name, STEPS) {
                 Ok(step) if !steps.contains(&step) => steps.push(step),
-                Err(_) if word == END && n_done.is_none() => n_done = Some(steps.len()),
+                Err(_) if name == END && n_done.is_none() => n_done = Some(steps.len()),
                 _ => return Err(expected(text)),
             }
         }
@@ -53,59 +53,59 @@ impl Order {
             return Err(expected(text));
         }
         let missing: Vec<Step> = STEPS.iter().map(|(_, step)| *step).filter(|step| !steps.contains(step)).collect();
-        let left_out = steps.split_off(n_done).into_iter().chain(missing).collect();
-        Ok(Order { steps, left_out })
+        let omitted = steps.split_off(n_done).into_iter().chain(missing).collect();
+        Ok(StepOrder { steps, omitted })
     }
 
     /// Formats the order as [`StepOrder::parse`] reads it.
-    pub fn show(&self) -> String {
-        let words = |steps: &[Step]| steps.iter().map(|step| choice_word(*step, STEPS)).collect::<Vec<_>>().join("-");
-        let done = words(&self.steps);
-        if self.left_out.is_sorted() { done } else { format!("{done}-{END}-{}", words(&self.left_out)) }
+    pub fn format(&self) -> String {
+        let join = |steps: &[Step]| steps.iter().map(|step| choice_name(*step, STEPS)).collect::<Vec<_>>().join("-");
+        let done = join(&self.steps);
+        if self.omitted.is_sorted() { done } else { format!("{done}-{END}-{}", join(&self.omitted)) }
     }
 
     /// Returns all steps in display order, with `None` between the executed and the omitted ones.
-    pub fn listed(&self) -> Vec<Option<Step>> {
-        let [done, left_out] = [&self.steps, &self.left_out].map(|steps| steps.iter().copied().map(Some));
-        done.chain([None]).chain(left_out).collect()
+    pub fn to_list(&self) -> Vec<Option<Step>> {
+        let [done, omitted] = [&self.steps, &self.omitted].map(|steps| steps.iter().copied().map(Some));
+        done.chain([None]).chain(omitted).collect()
     }
 
     /// Returns the order after moving a list entry from one index to another. Ignores a move that would leave no
     /// executed step.
-    pub fn moved(&self, by: [usize; 2]) -> Order {
-        let places: Vec<usize> = (0..=STEPS.len()).collect();
-        let listed = self.listed();
-        let listed: Vec<Option<Step>> = moved(&places, by).into_iter().map(|place| listed[place]).collect();
+    pub fn moved(&self, by: [usize; 2]) -> StepOrder {
+        let positions: Vec<usize> = (0..=STEPS.len()).collect();
+        let listed = self.to_list();
+        let listed: Vec<Option<Step>> = moved(&positions, by).into_iter().map(|position| listed[position]).collect();
         let mut parts = listed.split(Option::is_none).map(|part| part.iter().copied().flatten().collect::<Vec<_>>());
         match (parts.next(), parts.next()) {
-            (Some(steps), Some(left_out)) if !steps.is_empty() => Order { steps, left_out },
+            (Some(steps), Some(omitted)) if !steps.is_empty() => StepOrder { steps, omitted },
             _ => self.clone(),
         }
     }
 
-    fn place(&self, is_meant: impl Fn(&Step) -> bool) -> Option<usize> {
-        self.steps.iter().position(is_meant)
+    fn position(&self, predicate: impl Fn(&Step) -> bool) -> Option<usize> {
+        self.steps.iter().position(predicate)
     }
 
     /// Returns the number of forced writes before the acknowledgement, or `None` if there is no acknowledgement.
-    pub fn n_forces_before_told(&self) -> Option<u32> {
-        let tell_at = self.place(|step| *step == Step::Tell)?;
-        Some(self.steps[..tell_at].iter().filter(|step| is_force(step)).count() as u32)
+    pub fn n_forces_before_ack(&self) -> Option<u32> {
+        let ack_at = self.position(|step| *step == Step::Tell)?;
+        Some(self.steps[..ack_at].iter().filter(|step| is_force(step)).count() as u32)
     }
 
     /// Returns whether the change is acknowledged before anything is forced to disk.
-    pub fn is_told_early(&self) -> bool {
-        self.n_forces_before_told() == Some(0)
+    pub fn acks_early(&self) -> bool {
+        self.n_forces_before_ack() == Some(0)
     }
 
     /// Returns the order with the acknowledgement just before or just after the first forced write.
-    pub fn with_told(&self, is_early: bool) -> Order {
+    pub fn with_ack(&self, is_early: bool) -> StepOrder {
         let mut order = self.clone();
         order.steps.retain(|step| *step != Step::Tell);
-        order.left_out.retain(|step| *step != Step::Tell);
-        let first_force = order.place(is_force).unwrap_or(order.steps.len());
-        let place = if is_early { first_force } else { first_force + 1 };
-        order.steps.insert(place.min(order.steps.len()), Step::Tell);
+        order.omitted.retain(|step| *step != Step::Tell);
+        let first_force = order.position(is_force).unwrap_or(order.steps.len());
+        let position = if is_early { first_force } else { first_force + 1 };
+        order.steps.insert(position.min(order.steps.len()), Step::Tell);
         order
     }
 }
@@ -115,13 +115,13 @@ fn is_force(step: &Step) -> bool {
 }
 
 fn expected(text: &str) -> String {
-    let all: Vec<&str> = STEPS.iter().map(|(word, _)| *word).collect();
+    let all: Vec<&str> = STEPS.iter().map(|(name, _)| *name).collect();
     let all = all.join(", ");
-    format!("expected some of {all}, each once, such as `pages-forcepages-saved`, not `{}`", shortened(text))
+    format!("expected some of {all}, each once, such as `pages-forcepages-saved`, not `{}`", truncate(text))
 }
 
 /// Formats steps as a comma-separated list.
-pub fn in_a_line(steps: &[Step]) -> String {
+pub fn format_steps(steps: &[Step]) -> String {
     steps.iter().map(|step| strings::step(*step)).collect::<Vec<_>>().join(", ")
 }
 
@@ -129,12 +129,12 @@ pub fn in_a_line(steps: &[Step]) -> String {
 mod tests {
     use super::*;
 
-    fn order(text: &str) -> Order {
-        Order::parse(text).unwrap_or_else(|why| panic!("{why}"))
+    fn order(text: &str) -> StepOrder {
+        StepOrder::parse(text).unwrap_or_else(|error| panic!("{error}"))
     }
 
     #[test]
-    fn a_step_that_is_moved_below_the_end_is_left_out_and_comes_back() {
+    fn moving_a_step_across_the_end_marker_omits_or_restores_it() {
         let table = [
             ("pages-forcepages-saved", [2, 3], "pages-forcepages-end-saved-log-forcelog-clear"),
             ("pages-forcepages-saved", [4, 3], "pages-forcepages-saved-log"),
@@ -144,19 +144,19 @@ mod tests {
             ("log-pages", [0, 1], "pages-log"),
         ];
         for (before, by, after) in table {
-            assert_eq!(order(before).moved(by).show(), after, "{before} {by:?}");
-            assert_eq!(order(after).show(), after);
+            assert_eq!(order(before).moved(by).format(), after, "{before} {by:?}");
+            assert_eq!(order(after).format(), after);
         }
     }
 
     #[test]
-    fn saved_is_said_just_before_the_first_force_or_just_after_it() {
-        let logged = Order::default();
-        let early = logged.with_told(true);
-        assert_eq!(early.show(), "log-saved-forcelog-pages-forcepages-clear");
-        assert_eq!((early.is_told_early(), logged.is_told_early()), (true, false));
-        assert_eq!(early.with_told(false), logged);
-        assert_eq!(order("log-pages").with_told(false).show(), "log-pages-saved");
-        assert_eq!(order("log-pages").n_forces_before_told(), None);
+    fn ack_goes_just_before_or_after_the_first_force() {
+        let logged = StepOrder::default();
+        let early = logged.with_ack(true);
+        assert_eq!(early.format(), "log-saved-forcelog-pages-forcepages-clear");
+        assert_eq!((early.acks_early(), logged.acks_early()), (true, false));
+        assert_eq!(early.with_ack(false), logged);
+        assert_eq!(order("log-pages").with_ack(false).format(), "log-pages-saved");
+        assert_eq!(order("log-pages").n_forces_before_ack(), None);
     }
 }

@@ -3,17 +3,17 @@
 //! Solid cards are completed steps, a jagged line marks the power cut, and the steps it prevented are hatched. Then
 //! follow all possible disk states and the worst result for Ana. Red only repeats what the adjacent text says.
 
-use faultline_model::storage::power_cut::{Cut, Page, Plan, Step};
+use faultline_model::storage::power_cut::{CrashPoint, Page, Plan, Step};
 use yew::prelude::*;
 
 use super::disks::disks;
 use super::strings;
-use super::view_model::{Found, found, found_without_cut, worst};
-use crate::viz::avatar::{Mood, face};
-use crate::viz::primitives::{Rows, machine, pressable, tear, text};
+use super::view_model::{RecoveredDisk, recover, without_power_cut, worst};
+use crate::viz::avatar::{Expression, face};
+use crate::viz::primitives::{RowSelection, crash_mark, machine, selectable_row, text};
 
 /// Dimensions of one layout, in SVG units.
-struct Frame {
+struct Geometry {
     width: i32,
     height: i32,
     /// Height of the header. `pitch` is the maximum distance between rows.
@@ -26,13 +26,13 @@ struct Frame {
     /// X coordinate of Ana's centre. If she does not fit, the outcome goes below the disks.
     ana: Option<i32>,
     /// Left edge of the outcome.
-    finding: i32,
+    outcome_x: i32,
     /// Font sizes of headings and notes, and of the outcome.
-    letters: [i32; 2],
+    font_sizes: [i32; 2],
     heads: [&'static str; 3],
 }
 
-const WIDE: Frame = Frame {
+const WIDE: Geometry = Geometry {
     width: 900,
     height: 584,
     head: 44,
@@ -40,11 +40,11 @@ const WIDE: Frame = Frame {
     program: [27, 284, 66],
     disks: [346, 250],
     ana: Some(652),
-    finding: 698,
-    letters: [17, 18],
+    outcome_x: 698,
+    font_sizes: [17, 18],
     heads: ["The power fails", "Each possible disk, restarted", "What Ana finds"],
 };
-const NARROW: Frame = Frame {
+const NARROW: Geometry = Geometry {
     width: 390,
     height: 424,
     head: 28,
@@ -52,8 +52,8 @@ const NARROW: Frame = Frame {
     program: [9, 150, 40],
     disks: [182, 200],
     ana: None,
-    finding: 182,
-    letters: [13, 14],
+    outcome_x: 182,
+    font_sizes: [13, 14],
     heads: ["The power fails", "Each disk, restarted", ""],
 };
 
@@ -62,28 +62,32 @@ const NARROW: Frame = Frame {
 struct Row<'a> {
     cut: Option<usize>,
     note: &'static str,
-    found: &'a [Found],
+    recovered: &'a [RecoveredDisk],
 }
 
 /// Renders the table of power cuts. Rows are clickable if `rows` is given.
-pub fn drawing(plan: &Plan, cuts: &[Cut], is_narrow: bool, rows: Option<&Rows>) -> Html {
-    let frame = if is_narrow { &NARROW } else { &WIDE };
-    let Frame { width, height, head, pitch, program, disks, finding, letters, heads, .. } = *frame;
-    let heads = heads.into_iter().zip([program[0], disks[0], finding]).filter(|(name, _)| !name.is_empty());
-    let heads = heads.map(|(name, x)| text("start soft", [x, head - 10], letters[0], name));
+pub fn render(plan: &Plan, cuts: &[CrashPoint], is_narrow: bool, rows: Option<&RowSelection>) -> Html {
+    let geometry = if is_narrow { &NARROW } else { &WIDE };
+    let Geometry { width, height, head, pitch, program, disks, outcome_x, font_sizes, heads, .. } = *geometry;
+    let heads = heads.into_iter().zip([program[0], disks[0], outcome_x]).filter(|(name, _)| !name.is_empty());
+    let heads = heads.map(|(name, x)| text("start soft", [x, head - 10], font_sizes[0], name));
     let pitch = pitch.min((height - head) / cuts.len().max(1) as i32);
-    let row = |(at, cut): (usize, &Cut)| {
+    let row = |(at, cut): (usize, &CrashPoint)| {
         let top = head + pitch * at as i32;
-        let found = found(plan, &cut.disks);
-        let parts =
-            frame.row(plan, &Row { cut: Some(at + 1), note: strings::step(cut.after), found: &found }, top, pitch);
-        pressable(at, rows, strings::line(plan, cut), [[3, top], [width - 6, pitch - 2]], parts)
+        let recovered = recover(plan, &cut.disks);
+        let content = geometry.row(
+            plan,
+            &Row { cut: Some(at + 1), note: strings::step(cut.after), recovered: &recovered },
+            top,
+            pitch,
+        );
+        selectable_row(at, rows, strings::line(plan, cut), [[3, top], [width - 6, pitch - 2]], content)
     };
     html! {
         <svg class="people-picture crash-picture" role={if rows.is_some() { "group" } else { "img" }}
-            aria-label={strings::picture(plan, cuts)} viewBox={format!("0 0 {width} {height}")}>
+            aria-label={strings::describe(plan, cuts)} viewBox={format!("0 0 {width} {height}")}>
             if cuts.is_empty() {
-                { frame.calm(plan) }
+                { geometry.without_power_cut(plan) }
             } else {
                 { for heads }
                 { for cuts.iter().enumerate().map(row) }
@@ -92,12 +96,12 @@ pub fn drawing(plan: &Plan, cuts: &[Cut], is_narrow: bool, rows: Option<&Rows>) 
     }
 }
 
-impl Frame {
+impl Geometry {
     fn row(&self, plan: &Plan, row: &Row, top: i32, pitch: i32) -> Html {
-        let [note, _] = self.letters;
+        let [note, _] = self.font_sizes;
         let y = top + (pitch - note - 4) / 2;
-        let [x, room, step_max] = self.program;
-        let step = step_max.min(room / plan.steps.len() as i32);
+        let [x, max_width, step_max] = self.program;
+        let step = step_max.min(max_width / plan.steps.len() as i32);
         let size = [step * plan.steps.len() as i32, step * 21 / 20];
         let height = pitch - note - if self.ana.is_some() { 12 } else { 20 };
         html! {
@@ -106,26 +110,32 @@ impl Frame {
                 { program(plan, row.cut, [x, y], size) }
                 { text("start soft", [x, y + size[1] / 2 + note + 2], note, row.note) }
                 <g class="later">
-                    { disks(row.found, [self.disks[0], y], [self.disks[1], height]) }
-                    { self.finding(row.found, y, height) }
+                    { disks(row.recovered, [self.disks[0], y], [self.disks[1], height]) }
+                    { self.outcome(row.recovered, y, height) }
                 </g>
             </>
         }
     }
 
     /// Renders the outcome for Ana, with the pages of the worst disk if a guarantee is violated.
-    fn finding(&self, found: &[Found], y: i32, height: i32) -> Html {
-        let [_, letter] = self.letters;
-        let worst = worst(found);
-        let (class, mood) = if worst.is_some() { ("start bad", Mood::Bad) } else { ("start good", Mood::Good) };
+    fn outcome(&self, recovered: &[RecoveredDisk], y: i32, height: i32) -> Html {
+        let [_, font_size] = self.font_sizes;
+        let worst = worst(recovered);
+        let (class, mood) =
+            if worst.is_some() { ("start bad", Expression::Bad) } else { ("start good", Expression::Good) };
         let outcome_at = |y: i32| {
-            text(class, [self.finding, y], letter, strings::outcome(&mut found.iter().map(|found| found.fate)))
+            text(
+                class,
+                [self.outcome_x, y],
+                font_size,
+                strings::outcome(&mut recovered.iter().map(|recovered| recovered.result)),
+            )
         };
-        let Some(ana) = self.ana else { return outcome_at(y + height / 2 + letter + 4) };
+        let Some(ana) = self.ana else { return outcome_at(y + height / 2 + font_size + 4) };
         let size = 40.min(height * 5 / 9);
         let page = |(at, page): (i32, &Page)| {
-            let place = [self.finding + size / 2 + at * (size + 6), y - size * 5 / 8];
-            html! { <g key={at}>{ page_card(*page, place, size) }</g> }
+            let position = [self.outcome_x + size / 2 + at * (size + 6), y - size * 5 / 8];
+            html! { <g key={at}>{ page_card(*page, position, size) }</g> }
         };
         html! {
             <>
@@ -133,34 +143,34 @@ impl Frame {
                     <g transform={format!("scale(.{})", height.min(80))}>{ face(0, mood) }</g>
                 </g>
                 { for (0..).zip(worst.map_or(&[][..], |worst| &worst.pages)).map(page) }
-                { outcome_at(if worst.is_some() { y + letter * 4 / 3 } else { y + letter / 3 }) }
+                { outcome_at(if worst.is_some() { y + font_size * 4 / 3 } else { y + font_size / 3 }) }
             </>
         }
     }
 
     /// Renders the single row without a power cut, and the legend of the steps.
-    fn calm(&self, plan: &Plan) -> Html {
-        let mut shown: Vec<Step> = Vec::new();
+    fn without_power_cut(&self, plan: &Plan) -> Html {
+        let mut legend_steps: Vec<Step> = Vec::new();
         for step in &plan.steps {
-            if !shown.iter().any(|other| strings::meaning(*other) == strings::meaning(*step)) {
-                shown.push(*step);
+            if !legend_steps.iter().any(|other| strings::legend(*other) == strings::legend(*step)) {
+                legend_steps.push(*step);
             }
         }
-        let across = self.width / shown.len() as i32;
-        let part = |(at, step): (i32, &Step)| {
+        let across = self.width / legend_steps.len() as i32;
+        let entry = |(at, step): (i32, &Step)| {
             let middle = across * at + across / 2;
-            let (place, label_at, size, class) = match self.ana {
+            let (position, label_at, size, class) = match self.ana {
                 Some(_) => ([middle, 350], [middle, 420], 72, ""),
                 None => ([44, 170 + 50 * at], [82, 175 + 50 * at], 38, "start"),
             };
-            let label = text(class, label_at, self.letters[1], strings::meaning(*step));
-            html! { <g key={at}>{ icon(*step, place, size, true) }{ label }</g> }
+            let label = text(class, label_at, self.font_sizes[1], strings::legend(*step));
+            html! { <g key={at}>{ icon(*step, position, size, true) }{ label }</g> }
         };
-        let row = Row { cut: None, note: strings::CALM, found: &[found_without_cut(plan)] };
+        let row = Row { cut: None, note: strings::NO_POWER_CUT, recovered: &[without_power_cut(plan)] };
         html! {
             <>
                 { self.row(plan, &row, self.head, self.pitch) }
-                <g class="meaning">{ for (0..).zip(&shown).map(part) }</g>
+                <g class="meaning">{ for (0..).zip(&legend_steps).map(entry) }</g>
             </>
         }
     }
@@ -170,36 +180,36 @@ impl Frame {
 fn program(plan: &Plan, cut: Option<usize>, [x, y]: [i32; 2], size: [i32; 2]) -> Html {
     let step = size[0] / plan.steps.len() as i32;
     let card = |(at, instruction): (usize, &Step)| {
-        let place = [x + step * at as i32 + step / 2, y];
-        html! { <g key={at}>{ icon(*instruction, place, step * 7 / 10, cut.is_none_or(|cut| at < cut)) }</g> }
+        let position = [x + step * at as i32 + step / 2, y];
+        html! { <g key={at}>{ icon(*instruction, position, step * 7 / 10, cut.is_none_or(|cut| at < cut)) }</g> }
     };
     // A power cut after the last step is drawn at the right edge.
-    let torn = cut.map(|cut| tear([x + step * cut as i32, y], [x + size[0], size[1]]));
+    let crash_mark = cut.map(|cut| crash_mark([x + step * cut as i32, y], [x + size[0], size[1]]));
     html! {
         <g class="server">
             { machine([x + size[0] / 2, y], size) }
             { for plan.steps.iter().enumerate().map(card) }
-            { torn.unwrap_or_default() }
+            { crash_mark.unwrap_or_default() }
         </g>
     }
 }
 
 /// Renders a step's icon of the given size, centred on a point. The acknowledgement is round.
 fn icon(step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
-    let part = |percent: i32| size * percent / 100;
+    let scaled = |percent: i32| size * percent / 100;
     let card = |class: &'static str| {
         let [at, size] = [-size / 2, size].map(|n| n.to_string());
         html! { <rect {class} x={at.clone()} y={at} width={size.clone()} height={size} rx="3" /> }
     };
-    let drawn = |points: &[(char, i32, i32)]| -> String {
-        points.iter().map(|(letter, x, y)| format!("{letter}{} {}", part(*x), part(*y))).collect()
+    let path = |points: &[(char, i32, i32)]| -> String {
+        points.iter().map(|(font_size, x, y)| format!("{font_size}{} {}", scaled(*x), scaled(*y))).collect()
     };
     let lines = match step {
         Step::Log => {
-            drawn(&[('M', -26, -20), ('L', 26, -20), ('M', -26, 0), ('L', 26, 0), ('M', -26, 20), ('L', 8, 20)])
+            path(&[('M', -26, -20), ('L', 26, -20), ('M', -26, 0), ('L', 26, 0), ('M', -26, 20), ('L', 8, 20)])
         }
         // An arrow pointing down to the disk.
-        Step::ForceLog | Step::ForcePages => drawn(&[
+        Step::ForceLog | Step::ForcePages => path(&[
             ('M', 0, -28),
             ('L', 0, 12),
             ('M', -15, -3),
@@ -208,20 +218,20 @@ fn icon(step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
             ('M', -26, 28),
             ('L', 26, 28),
         ]),
-        Step::Clear => drawn(&[('M', -20, -20), ('L', 20, 20), ('M', 20, -20), ('L', -20, 20)]),
-        Step::Tell => drawn(&[('M', -19, 2), ('L', -5, 16), ('L', 21, -15)]),
+        Step::Clear => path(&[('M', -20, -20), ('L', 20, 20), ('M', 20, -20), ('L', -20, 20)]),
+        Step::Tell => path(&[('M', -19, 2), ('L', -5, 16), ('L', 21, -15)]),
         Step::Pages => String::new(),
     };
-    let (class, shown) = match step {
+    let (class, symbol) = match step {
         _ if !is_done => ("", card("free")),
-        Step::Tell => ("word saved", html! { <><circle r={part(46).to_string()} /><path d={lines} /></> }),
+        Step::Tell => ("word saved", html! { <><circle r={scaled(46).to_string()} /><path d={lines} /></> }),
         Step::Pages => {
-            let letter = part(55).max(13);
-            ("value", html! { <>{ card("") }{ text("", [0, letter * 7 / 20], letter, "2") }</> })
+            let font_size = scaled(55).max(13);
+            ("value", html! { <>{ card("") }{ text("", [0, font_size * 7 / 20], font_size, "2") }</> })
         }
         _ => ("value", html! { <>{ card("") }<path class="written" d={lines} /></> }),
     };
-    html! { <g {class} transform={format!("translate({x} {y})")}>{ shown }</g> }
+    html! { <g {class} transform={format!("translate({x} {y})")}>{ symbol }</g> }
 }
 
 /// Renders a page after recovery.

@@ -1,86 +1,86 @@
 //! Page component of the crash recovery lab: the table of power cuts, with the story and verdicts beside it and the
 //! tabs below.
 
-use faultline_model::storage::power_cut::{Cut, Plan};
+use faultline_model::storage::power_cut::{CrashPoint, Plan};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::settings::SavedConfig;
-use super::svg::drawing;
-use super::tabs::{self, DISKS_DRAWER, SavedVisit};
+use super::svg::render;
+use super::tabs::{self, DISKS_TAB, SavedTabProps};
 use super::{cuts, fingerprint, strings};
-use crate::lab_kit::controls::marking;
-use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_DRAWER;
-use crate::ui::lazy::{later, use_later};
-use crate::viz::primitives::{Rows, promises};
+use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::viz::primitives::{RowSelection, guarantee_list};
 
-later! { static DRAWERS: SavedVisit = saved_below::saved_drawers(tabs::drawers); }
+lazy_view! { static LAZY_TABS: SavedTabProps = saved_below::saved_drawers(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn SavedLab() -> Html {
     let session = use_session::<SavedConfig>();
-    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     let story = use_story(&session);
     let config = &session.config;
-    let shown: (Plan, bool) = (config.plan(), config.has_cut);
-    let cuts = use_memo(shown.clone(), |(plan, has_cut)| -> Vec<Cut> { cuts(plan, *has_cut) });
+    let inputs: (Plan, bool) = (config.plan(), config.has_cut);
+    let cuts = use_memo(inputs.clone(), |(plan, has_cut)| -> Vec<CrashPoint> { cuts(plan, *has_cut) });
     // Animate the rows when they change, but not on the first render.
-    let run = fingerprint(&shown.0, &cuts);
-    let opened = use_state(|| run.clone());
-    let on_choose = {
-        let (session, open) = (session.clone(), frame.open.clone());
+    let run_id = fingerprint(&inputs.0, &cuts);
+    let initial_run = use_state(|| run_id.clone());
+    let on_select = {
+        let (session, open) = (session.clone(), layout.open.clone());
         Callback::from(move |row: usize| {
-            session.note(move |config| config.row = row as u8);
-            open.set(Some(DISKS_DRAWER));
+            session.update_view_state(move |config| config.row = row as u8);
+            open.set(Some(DISKS_TAB));
         })
     };
-    let chosen = frame.has_open(DISKS_DRAWER).then_some(usize::from(config.row));
-    let rows = (!cuts.is_empty()).then(|| Rows { chosen, on_choose: on_choose.clone() });
-    let plan = &shown.0;
-    let visit = SavedVisit { session: session.clone(), cuts: cuts.clone(), on_choose, frame: frame.clone() };
+    let selected = layout.is_open(DISKS_TAB).then_some(usize::from(config.row));
+    let rows = (!cuts.is_empty()).then(|| RowSelection { selected, on_select: on_select.clone() });
+    let plan = &inputs.0;
+    let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), on_select, layout: layout.clone() };
     let stage = html! {
-        <div key={run.clone()} class={classes!("squared", (*opened != run).then_some("changed"))}>
-            { drawing(plan, &cuts, frame.room.is_narrow, rows.as_ref()) }
+        <div key={run_id.clone()} class={classes!("squared", (*initial_run != run_id).then_some("changed"))}>
+            { render(plan, &cuts, layout.viewport.is_narrow, rows.as_ref()) }
         </div>
     };
     let controls = html! {
         <>
-            <div class="fields" role="group" aria-label={strings::ORDER_LABEL}>{ early(&session) }</div>
-            { promises(strings::promises(plan, &cuts)) }
+            <div class="fields" role="group" aria-label={strings::ORDER_LABEL}>{ ack_early_checkbox(&session) }</div>
+            { guarantee_list(strings::guarantees(plan, &cuts)) }
         </>
     };
-    let page = Page {
+    let page = PageSlots {
         class: "saved simulated",
-        names: [strings::STAGE, strings::CONTROLS],
-        story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
-        fingerprint: Some(&|| run.clone()),
+        aria_labels: [strings::STAGE, strings::CONTROLS],
+        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
+        fingerprint: Some(&|| run_id.clone()),
         stage,
         controls,
-        below: drawers.of(&visit),
-        ..Page::default()
+        below: tabs.render(&props),
+        ..PageSlots::default()
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }
 
 /// Renders the checkbox that moves the acknowledgement before the first forced write.
-fn early(session: &Session<SavedConfig>) -> Html {
+fn ack_early_checkbox(session: &Session<SavedConfig>) -> Html {
     let onchange = {
         let session = session.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let is_early = field.checked();
-            session.change(false, move |config| config.order = config.order.with_told(is_early));
+            session.change(false, move |config| config.order = config.order.with_ack(is_early));
         })
     };
     html! {
-        <div class={marking(session, "order")}>
+        <div class={wrapper_classes(session, "order")}>
             <label class="field check">
-                <input type="checkbox" checked={session.config.order.is_told_early()} {onchange} />
-                <span>{ strings::EARLY }</span>
+                <input type="checkbox" checked={session.config.order.acks_early()} {onchange} />
+                <span>{ strings::ACK_EARLY }</span>
             </label>
         </div>
     }

@@ -7,47 +7,47 @@ use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
-use super::run::{self, Cost, n_leader_crashes};
+use super::run::{self, FailoverCost, n_leader_crashes};
 use super::settings::LeaderConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal;
-use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::{Experiment, strings as labels};
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<Condition> {
-    if let Some(property) = promise(name) {
-        let is_met = !experiment.breaks(property) && value == "kept";
-        return Some(Condition { words: labels::property(property).to_owned(), is_met });
+    if let Some(property) = parse_property(name) {
+        let is_met = !experiment.violates(property) && value == "kept";
+        return Some(Condition { text: labels::property(property).to_owned(), is_met });
     }
-    if let Some(broken) = goal::condition(name, value, config, experiment) {
-        return Some(broken);
+    if let Some(violation) = goal::condition(name, value, config, experiment) {
+        return Some(violation);
     }
     if name == "any_crash" {
         let losing = losing_crash(config, experiment);
-        return Some(Condition { words: strings::goal_any_crash(losing), is_met: losing.is_none() });
+        return Some(Condition { text: strings::goal_any_crash(losing), is_met: losing.is_none() });
     }
     if name == "reads_not" {
-        return Some(Condition { words: strings::GOAL_NOT_LEADER.to_owned(), is_met: config.reads != Reads::Leader });
+        return Some(Condition { text: strings::GOAL_NOT_LEADER.to_owned(), is_met: config.reads != Reads::Leader });
     }
     if name == "lag" || name == "lat" || name == "service" {
-        let (words, now) = match name {
+        let (text, actual) = match name {
             "lag" => (strings::LAG_LABEL, config.lag.to_string()),
             "lat" => (strings::LATENCY_LABEL, config.latency.to_string()),
             _ => (strings::SERVICE_LABEL, config.service.compact()),
         };
-        return Some(Condition { words: labels::goal(words, "", value, &now), is_met: now == value });
+        return Some(Condition { text: labels::goal(text, "", value, &actual), is_met: actual == value });
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
         None => (name.strip_suffix("_min")?, false),
     };
-    let (label, now, shown) = counted(subject, config, experiment)?;
-    let goal = if subject.ends_with("_ms") { us(value)? } else { value.parse().ok()? };
+    let (label, actual, formatted) = measure(subject, config, experiment)?;
+    let goal = if subject.ends_with("_ms") { parse_ms_as_us(value)? } else { value.parse().ok()? };
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
-    let is_met = if is_max { now <= goal } else { now >= goal };
-    Some(Condition { words: labels::goal(label, relation, value, &shown), is_met })
+    let is_met = if is_max { actual <= goal } else { actual >= goal };
+    Some(Condition { text: labels::goal(label, relation, value, &formatted), is_met })
 }
 
 /// Finds a replica and a time, just after a response to a client, at which one more permanent crash would lose an
@@ -55,18 +55,18 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
 fn losing_crash(config: &LeaderConfig, experiment: &Experiment) -> Option<(u8, Tick)> {
     let answers =
         experiment.recording.operations().iter().filter(|it| it.outcome.is_done()).filter_map(|it| it.returned);
-    let moments: Vec<Tick> = answers.map(|at| at + Tick(1)).collect();
-    let crashes = (0..config.n_replicas()).flat_map(|replica| moments.iter().map(move |at| (replica, *at)));
+    let times: Vec<Tick> = answers.map(|at| at + Tick(1)).collect();
+    let crashes = (0..config.n_replicas()).flat_map(|replica| times.iter().map(move |at| (replica, *at)));
     crashes.into_iter().find(|(replica, at)| {
         let mut config = config.clone();
-        let steps = &mut config.script.steps;
+        let steps = &mut config.scenario.steps;
         steps.retain(|step| step.at < *at || step.deed != Action::Restart(*replica));
         steps.push(Step::once(*at, Action::Crash(*replica)));
-        run::experiment(&config).loses_for_good()
+        run::experiment(&config).loses_write_without_restart()
     })
 }
 
-fn promise(name: &str) -> Option<Property> {
+fn parse_property(name: &str) -> Option<Property> {
     Some(match name {
         "nothing_lost" => Property::NoAckedWriteLost,
         "read_your_writes" => Property::ReadYourWrites,
@@ -77,13 +77,13 @@ fn promise(name: &str) -> Option<Property> {
 }
 
 /// Returns the label of the quantity that `subject` names, its value (a count or microseconds) and that value as text.
-fn counted(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<(&'static str, u64, String)> {
+fn measure(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<(&'static str, u64, String)> {
     let recording = &*experiment.recording;
-    let cost = Cost::of(config, experiment, recording.end());
+    let cost = FailoverCost::measure(config, experiment, recording.end());
     let count = |label, n: usize| Some((label, n as u64, n.to_string()));
     let time = |label, span: Option<Tick>| {
-        let shown = span.map_or_else(|| strings::NONE.to_owned(), labels::span);
-        Some((label, span.map_or(u64::MAX, |span| span.0), shown))
+        let formatted = span.map_or_else(|| strings::NONE.to_owned(), labels::duration);
+        Some((label, span.map_or(u64::MAX, |span| span.0), formatted))
     };
     match subject {
         "leader_crashes" => count(strings::GOAL_CRASHES, n_leader_crashes(recording)),
@@ -105,7 +105,7 @@ fn n_done(recording: &dyn Recording, is_write: bool) -> usize {
 }
 
 /// Parses decimal milliseconds into microseconds.
-fn us(text: &str) -> Option<u64> {
+fn parse_ms_as_us(text: &str) -> Option<u64> {
     let number: Decimal = text.parse().ok()?;
     u64::try_from(u128::from(number.digits()) * 1_000 / number.unit()).ok()
 }
@@ -117,27 +117,27 @@ mod tests {
     use crate::lab_kit::setting::Config;
 
     /// Returns the conditions of a challenge that are unmet after applying `settings` to its start.
-    fn open(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
+    fn unmet_conditions(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
         let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
         let is_kept = |part: &&str| !settings.iter().any(|(key, _)| part.starts_with(&format!("{key}=")));
         let kept: Vec<&str> = challenge.start.split('&').filter(is_kept).collect();
         let settings: String = settings.iter().map(|(key, value)| format!("&{key}={value}")).collect();
         let query = kept.join("&") + &settings;
-        let config = LeaderConfig::from_query(&crate::platform::query::from_readable(&query)).0;
+        let config = LeaderConfig::from_query(&crate::platform::query::encode_query(&query)).0;
         let experiment = run::experiment(&config);
-        let marked = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &experiment));
-        marked.flatten().filter(|it| !it.is_met).map(|it| it.words).collect()
+        let conditions = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &experiment));
+        conditions.flatten().filter(|it| !it.is_met).map(|it| it.text).collect()
     }
 
     #[test]
-    fn only_two_followers_that_hold_a_write_lose_nothing_and_are_quick() {
-        let n_open = ["0", "1", "2", "3", "4"].map(|acks| open("nothing-lost", &[("acks", acks)]).len());
-        assert_eq!(n_open, [2, 2, 0, 2, 2]);
+    fn only_two_synchronous_followers_are_both_durable_and_fast() {
+        let n_unmet = ["0", "1", "2", "3", "4"].map(|acks| unmet_conditions("nothing-lost", &[("acks", acks)]).len());
+        assert_eq!(n_unmet, [2, 2, 0, 2, 2]);
     }
 
     #[test]
-    fn the_other_challenges_can_be_won() {
-        assert_eq!(open("the-right-time-out", &[("timeout", "30ms")]), [""; 0]);
-        assert_eq!(open("promises-without-waiting", &[("reads", "own"), ("ask", "own")]), [""; 0]);
+    fn the_other_challenges_have_solutions() {
+        assert_eq!(unmet_conditions("the-right-time-out", &[("timeout", "30ms")]), [""; 0]);
+        assert_eq!(unmet_conditions("promises-without-waiting", &[("reads", "own"), ("ask", "own")]), [""; 0]);
     }
 }

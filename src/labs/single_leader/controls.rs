@@ -8,25 +8,25 @@ use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::ui::widgets::panel;
 
-type Leaders = Session<LeaderConfig>;
+type LeaderSession = Session<LeaderConfig>;
 
 /// Renders the sliders for the number of followers and of synchronous followers.
-pub fn sizes(session: &Leaders) -> Html {
+pub fn main_controls(session: &LeaderSession) -> Html {
     fields(session, "sizes", &["followers", "acks"])
 }
 
 /// Renders the settings for replication lag and read routing.
-pub fn reading(session: &Leaders) -> Html {
+pub fn read_settings(session: &LeaderSession) -> Html {
     panel("reading", strings::READING, vec![fields(session, "", &["reads", "ask", "lag", "apply"])])
 }
 
 /// Renders the settings for failure detection and failover.
-pub fn replacing(session: &Leaders) -> Html {
+pub fn failover_settings(session: &LeaderSession) -> Html {
     let keys = ["failover", "ping", "timeout", "majority", "fencing", "standby", "service"];
-    panel("replacing", strings::REPLACING, vec![fields(session, "", &keys)])
+    panel("replacing", strings::FAILOVER_PANEL, vec![fields(session, "", &keys)])
 }
 
 /// Renders the network settings and the seed.
-pub fn network(session: &Leaders) -> Html {
+pub fn network(session: &LeaderSession) -> Html {
     panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
 }

@@ -4,7 +4,7 @@ use faultline_model::scenario::write_steps;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::{Cost, Variant, compared};
+use super::run::{FailoverCost, Variant, compare_variants};
 use super::settings::LeaderConfig;
 use super::strings;
 use crate::lab_kit::sim::{Experiment, strings as labels};
@@ -16,20 +16,20 @@ use crate::ui::widgets::{hint, panel};
 
 /// Renders the failover comparison.
 pub fn failover_panel(config: &LeaderConfig, experiment: &Experiment) -> Html {
-    let line = |(variant, cost): (Variant, Cost)| {
+    let line = |(variant, cost): (Variant, FailoverCost)| {
         let cells = vec![
-            labels::span(cost.without_leader),
+            labels::duration(cost.without_leader),
             cost.n_failovers.to_string(),
             cost.n_writes_lost.to_string(),
             cost.n_writes_unanswered.to_string(),
             strings::median(cost.writes),
         ];
-        Row { class: if variant == Variant::AsSet { "chosen" } else { "" }, ..row(strings::variant(variant), cells) }
+        Row { class: if variant == Variant::Current { "chosen" } else { "" }, ..row(strings::variant(variant), cells) }
     };
-    let rows = compared(config, experiment).into_iter().map(line).collect();
+    let rows = compare_variants(config, experiment).into_iter().map(line).collect();
     let columns = head(&strings::COST_COLUMNS);
     let families = Route::lab("families");
-    let steps = write_steps(&config.script.steps);
+    let steps = write_steps(&config.scenario.steps);
     let query = query::write(&[("between", Tick::ZERO.compact()), ("do", steps)]);
     let elsewhere = html! { <p><Link to={families} {query}>{ strings::ACTIVE_ACTIVE }</Link></p> };
     panel("costs", strings::COSTS, vec![table(strings::COSTS, &columns, rows), hint(strings::COSTS_HINT), elsewhere])

@@ -13,62 +13,62 @@ use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::table::{Row, table, text};
 use crate::ui::widgets::{hint, panel};
-use crate::viz::strings::called;
+use crate::viz::strings::display_name;
 
 /// Maximum number of log indices shown. The latest ones are kept.
 const SHOWN_MAX: usize = 12;
 
 /// Status of a log entry on one replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Stage {
+pub enum EntryStatus {
     /// Applied, and so visible to reads.
     Applied,
     /// Stored, but not yet visible to reads.
-    Held,
+    Stored,
     /// Stored earlier and then discarded.
     Discarded,
 }
 
 /// A log entry as shown in the table.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Cell {
+pub struct EntryView {
     /// The write, such as `x=1`.
     pub text: String,
     pub term: u16,
-    pub stage: Stage,
+    pub status: EntryStatus,
     /// Whether the write was acknowledged to its client.
-    pub is_told: bool,
+    pub is_acked: bool,
 }
 
 /// Log entries by replica and position, starting with log index 1. A position holds its current entry, if any, followed
 /// by those discarded there.
-pub type Logs = Vec<Vec<Vec<Cell>>>;
+pub type ReplicaLogs = Vec<Vec<Vec<EntryView>>>;
 
 /// Returns all replicas' logs at time `at`.
-pub fn logs(config: &LeaderConfig, at: Tick) -> Logs {
+pub fn logs(config: &LeaderConfig, at: Tick) -> ReplicaLogs {
     let run = run_until(&config.protocol(), &config.setup(), at);
     let replicas = (0..).zip(&run.replicas);
     let log = |(id, (replica, _)): (u8, &(Replica, bool))| {
-        let mut cells: Vec<Vec<Cell>> = replica
+        let mut cells: Vec<Vec<EntryView>> = replica
             .entries()
             .map(|(entry, is_applied)| {
-                let stage = if is_applied { Stage::Applied } else { Stage::Held };
-                vec![cell(entry, stage, &run)]
+                let status = if is_applied { EntryStatus::Applied } else { EntryStatus::Stored };
+                vec![cell(entry, status, &run)]
             })
             .collect();
         for (index, entry) in discarded(&run, id) {
             while cells.len() < index {
                 cells.push(Vec::new());
             }
-            cells[index - 1].push(cell(entry, Stage::Discarded, &run));
+            cells[index - 1].push(cell(entry, EntryStatus::Discarded, &run));
         }
         cells
     };
     replicas.map(log).collect()
 }
 
-fn cell(entry: &Entry, stage: Stage, run: &Run<SingleLeader>) -> Cell {
-    let is_told = |op: OpId| {
+fn cell(entry: &Entry, status: EntryStatus, run: &Run<SingleLeader>) -> EntryView {
+    let is_acked = |op: OpId| {
         let operation = run.trace.operations.get(op.0 as usize);
         operation.is_some_and(|operation| operation.outcome.is_answer())
     };
@@ -76,7 +76,7 @@ fn cell(entry: &Entry, stage: Stage, run: &Run<SingleLeader>) -> Cell {
         Some(value) => format!("{}={value}", entry.key),
         None => format!("{} unchanged", entry.key),
     };
-    Cell { text, term: entry.term.number, stage, is_told: is_told(entry.op) }
+    EntryView { text, term: entry.term.number, status, is_acked: is_acked(entry.op) }
 }
 
 /// Returns the entries that a replica has discarded, with their 1-based log indices.
@@ -97,27 +97,27 @@ pub fn log_panel(config: &LeaderConfig, at: Tick) -> Html {
     let first = n.saturating_sub(SHOWN_MAX);
     let indices = (first..n).map(|at| text((at + 1).to_string()));
     let columns: Vec<Html> = std::iter::once(text(strings::INDEX)).chain(indices).collect();
-    let row = |(id, log): (u8, &Vec<Vec<Cell>>)| {
+    let row = |(id, log): (u8, &Vec<Vec<EntryView>>)| {
         let cells = (first..n).map(|at| log.get(at).map_or_else(Html::default, |cells| entry(cells)));
-        Row { class: "", name: text(called(Endpoint::Replica(id))), cells: cells.collect() }
+        Row { class: "", name: text(display_name(Endpoint::Replica(id))), cells: cells.collect() }
     };
     let rows = (0..).zip(&logs).map(row).collect();
     let explanation = if n == 0 { strings::NO_ENTRY } else { strings::LOGS_HINT };
     let elsewhere = html! {
-        <p>{ strings::WHAT_STANDS }<Link to={Route::lab("replication_log")}>{ strings::REPLICATION_LOG }</Link>{ "." }</p>
+        <p>{ strings::LOG_FORMATS_HINT }<Link to={Route::lab("replication_log")}>{ strings::REPLICATION_LOG }</Link>{ "." }</p>
     };
     panel("logs", strings::LOGS, vec![table(strings::LOGS, &columns, rows), hint(explanation), elsewhere])
 }
 
-fn entry(cells: &[Cell]) -> Html {
-    let one = |(at, cell): (usize, &Cell)| {
-        let class = match cell.stage {
-            Stage::Applied => "entry applied",
-            Stage::Held => "entry stored",
-            Stage::Discarded => "entry discarded",
+fn entry(cells: &[EntryView]) -> Html {
+    let one = |(at, cell): (usize, &EntryView)| {
+        let class = match cell.status {
+            EntryStatus::Applied => "entry applied",
+            EntryStatus::Stored => "entry stored",
+            EntryStatus::Discarded => "entry discarded",
         };
         html! {
-            <span key={at} class={classes!(class, cell.is_told.then_some("told"))}>
+            <span key={at} class={classes!(class, cell.is_acked.then_some("told"))}>
                 <b>{ &cell.text }</b>
                 <small>{ strings::entry(cell) }</small>
             </span>

@@ -17,27 +17,27 @@ mod strings;
 mod tabs;
 mod view;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::LeaderConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::SINGLE_LEADER;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(LeaderConfig::SETTINGS) }>(LeaderConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(LeaderConfig::SETTINGS) }>(LeaderConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::SingleLeaderLab /> },
     report,
     canonical: |query| LeaderConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "d28kzrv"),
         (
             "lag=0ms&majority=off&fencing=off&do=1+write+c0+r0+x=1;5+partition+r0+c0+|+r1+r2+c1+c2;60+write+c0+r0+x=2;62+write+c1+r1+x=3;70+heal",
@@ -50,38 +50,38 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = single_leader_picture::single_leader_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = single_leader_picture::single_leader_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    crate::lab_kit::live::still::<LeaderConfig>(shown)
-        .unwrap_or_else(|| view::picture(&LeaderConfig::from_query(&shown.query).0, shown.room.picture()))
+fn render_static(props: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<LeaderConfig>(props)
+        .unwrap_or_else(|| view::static_view(&LeaderConfig::from_query(&props.query).0, props.viewport.full_size()))
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
-    ("beside", strings::SIZES),
-    ("deeds-of-lab", labels::DEEDS),
+    ("beside", strings::MAIN_CONTROLS),
+    ("deeds-of-lab", labels::ACTIONS),
     ("logs", strings::LOGS),
     ("reading", strings::READING),
     ("network", strings::NETWORK),
-    ("replacing", strings::REPLACING),
+    ("replacing", strings::FAILOVER_PANEL),
     ("costs", strings::COSTS),
-    ("through-time", labels::THROUGH_TIME),
+    ("through-time", labels::SPACE_TIME),
     ("log-panel", labels::LOG),
-    ("held", labels::HELD),
+    ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::report_on::<LeaderConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::live_report::<LeaderConfig>(query) {
         return report;
     }
-    let (config, notes) = LeaderConfig::from_query(query);
+    let (config, warnings) = LeaderConfig::from_query(query);
     let experiment = run::experiment(&config);
-    Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), notes }
+    Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), warnings }
 }

@@ -9,15 +9,16 @@ use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Choice, Config, Count, FIELD, OFF_ON, Percent, Place, Setting, Span, Text, keeps_trace, place, row,
+    ChoiceSetting, Config, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting, TEXT_FIELD,
+    TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
-use crate::lab_kit::sim::scenario::{self, Script, Scripted};
-use crate::platform::query::{self, Fields};
-use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, parse_span, steps_pair};
+use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
+use crate::platform::query::{self, QueryParams};
+use crate::platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
 const FOLLOWERS_MAX: u8 = 5;
-pub const PATIENCE: Tick = Tick(100_000);
+pub const CLIENT_TIMEOUT: Tick = Tick(100_000);
 /// The default scenario: a stale read, a fresh read and a leader crash.
 pub const STEPS: &str = "0 write c0 x=1;30 write c0 x=2;36 read c1 x;60 read c2 x;80 crash r0;150 write c1 x=3;\
                          180 restart r0;240 read c0 x";
@@ -25,20 +26,20 @@ pub const STEPS: &str = "0 write c0 x=1;30 write c0 x=2;36 read c1 x;60 read c2 
 const RETRY: Tick = Tick(30_000);
 
 /// Range of the ping interval, the failover timeout and the standby's start-up time.
-const SPAN: (Tick, Tick) = (Tick::MILLISECOND, Tick(10_000_000));
+const DURATION_RANGE: (Tick, Tick) = (Tick::MILLISECOND, Tick(10_000_000));
 /// Maximum service time of a write at the leader.
 const SERVICE_MAX: Tick = Tick(1_000_000);
 
 const APPLY: Choices<Apply> = &[("log", Apply::InOrder), ("key", Apply::PerKey)];
 const READS: Choices<Reads> =
     &[("any", Reads::Any), ("leader", Reads::Leader), ("own", Reads::OwnFromLeader), ("wait", Reads::WaitForVersion)];
-const ASK: Choices<Routing> = &[("own", Routing::Own), ("stay", Routing::Sticky), ("turn", Routing::Rotate)];
+const ROUTINGS: Choices<Routing> = &[("own", Routing::Own), ("stay", Routing::Sticky), ("turn", Routing::Rotate)];
 
 /// Query keys that belong to the replication log lab but still appear in old URLs of this one.
-const MOVED: [&str; 2] = ["log", "script"];
+const MOVED_KEYS: [&str; 2] = ["log", "script"];
 /// Lens for the number of followers. It also caps `acks` at that number.
-const FOLLOWERS: Place<LeaderConfig, u8> =
-    Place { get: |of| of.followers, set: |of, followers| *of = of.with_followers(followers) };
+const FOLLOWERS: Lens<LeaderConfig, u8> =
+    Lens { get: |config| config.followers, set: |config, followers| *config = config.with_followers(followers) };
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct LeaderConfig {
@@ -50,7 +51,7 @@ pub struct LeaderConfig {
     pub lag: Latency,
     pub apply: Apply,
     pub reads: Reads,
-    pub ask: Routing,
+    pub routing: Routing,
     pub has_failover: bool,
     pub failover: Failover,
     /// Service time of a write at the leader.
@@ -60,7 +61,7 @@ pub struct LeaderConfig {
     pub loss: Decimal,
     /// Message duplication in per cent.
     pub duplication: Decimal,
-    pub script: Script,
+    pub scenario: Scenario,
 }
 
 impl Default for LeaderConfig {
@@ -71,7 +72,7 @@ impl Default for LeaderConfig {
             lag: Latency::Constant(Tick(10_000)),
             apply: Apply::InOrder,
             reads: Reads::Any,
-            ask: Routing::Own,
+            routing: Routing::Own,
             has_failover: true,
             failover: Failover {
                 ping: Tick(20_000),
@@ -84,7 +85,7 @@ impl Default for LeaderConfig {
             latency: Latency::Constant(Tick(2_000)),
             loss: Decimal::default(),
             duplication: Decimal::default(),
-            script: Script::of(STEPS),
+            scenario: Scenario::from_steps(STEPS),
         }
     }
 }
@@ -113,17 +114,17 @@ impl LeaderConfig {
             ..NetworkSetup::default()
         };
         let Failover { ping, timeout, startup, .. } = self.failover;
-        let watch = if self.has_failover { ping.0 + timeout.0 + startup.0 } else { 0 };
+        let failover_time = if self.has_failover { ping.0 + timeout.0 + startup.0 } else { 0 };
         Setup {
-            seed: self.script.seed,
+            seed: self.scenario.seed,
             n_replicas: self.n_replicas(),
-            n_clients: n_clients(&self.script.steps, 3),
+            n_clients: n_clients(&self.scenario.steps, 3),
             network,
-            patience: PATIENCE,
-            routing: self.ask,
+            patience: CLIENT_TIMEOUT,
+            routing: self.routing,
             // Allow for one more round of retransmission and failover.
-            settle: Tick(40_000 + watch),
-            steps: self.script.steps.clone(),
+            settle: Tick(40_000 + failover_time),
+            steps: self.scenario.steps.clone(),
             ..Setup::default()
         }
     }
@@ -134,15 +135,15 @@ impl LeaderConfig {
     }
 }
 
-impl Scripted for LeaderConfig {
-    const LIVING: &'static str = "live=156ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=";
+impl SimConfig for LeaderConfig {
+    const LIVE_QUERY: &'static str = "live=156ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=";
 
-    fn script(&self) -> &Script {
-        &self.script
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
     }
 
-    fn script_mut(&mut self) -> &mut Script {
-        &mut self.script
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        &mut self.scenario
     }
 
     fn n_replicas(&self) -> u8 {
@@ -151,8 +152,8 @@ impl Scripted for LeaderConfig {
 
     /// Starts the playhead at the end of a custom scenario. In the default one, starts it when a write is acknowledged
     /// but still replicating.
-    fn opening(&self, end: Tick) -> Tick {
-        let is_default = steps_pair(&self.script.steps, STEPS).is_none();
+    fn default_playhead(&self, end: Tick) -> Tick {
+        let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
         if is_default { Tick(32_000) } else { end }
     }
 }
@@ -160,67 +161,93 @@ impl Scripted for LeaderConfig {
 impl Config for LeaderConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::until(),
-        row("followers", strings::FOLLOWERS_LABEL, &Count { place: FOLLOWERS, min: 1, max: |_| FOLLOWERS_MAX }),
-        row("acks", strings::ACKS_LABEL, &Count { place: place!(acks), min: 0, max: |of| of.followers }),
+        live_params::live_setting(),
+        row("followers", strings::FOLLOWERS_LABEL, &SliderSetting { lens: FOLLOWERS, min: 1, max: |_| FOLLOWERS_MAX }),
+        row("acks", strings::ACKS_LABEL, &SliderSetting { lens: lens!(acks), min: 0, max: |config| config.followers }),
         row(
             "lag",
             strings::LAG_LABEL,
-            &Text { place: place!(lag), parse: parse_latency, show: Latency::to_string, control: FIELD },
+            &TextSetting { lens: lens!(lag), parse: parse_latency, format: Latency::to_string, control: TEXT_FIELD },
         )
         .hint(strings::LAG_HINT),
-        row("apply", strings::APPLY_LABEL, &Choice { place: place!(apply), choices: APPLY, name: strings::apply }),
-        row("reads", strings::READS_LABEL, &Choice { place: place!(reads), choices: READS, name: strings::reads }),
-        row("ask", strings::ASK_LABEL, &Choice { place: place!(ask), choices: ASK, name: strings::ask }),
+        row("apply", strings::APPLY_LABEL, &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: strings::apply }),
+        row("reads", strings::READS_LABEL, &ChoiceSetting { lens: lens!(reads), choices: READS, name: strings::reads }),
+        row(
+            "ask",
+            strings::ROUTING_LABEL,
+            &ChoiceSetting { lens: lens!(routing), choices: ROUTINGS, name: strings::routing },
+        ),
         row(
             "failover",
             strings::FAILOVER_LABEL,
-            &Choice { place: place!(has_failover), choices: OFF_ON, name: strings::failover },
+            &ChoiceSetting { lens: lens!(has_failover), choices: OFF_ON, name: strings::failover },
         ),
-        row("ping", strings::PING_LABEL, &Span { place: place!(failover.ping), min: SPAN.0, max: SPAN.1 }),
-        row("timeout", strings::TIMEOUT_LABEL, &Span { place: place!(failover.timeout), min: SPAN.0, max: SPAN.1 }),
+        row(
+            "ping",
+            strings::PING_LABEL,
+            &DurationSetting { lens: lens!(failover.ping), min: DURATION_RANGE.0, max: DURATION_RANGE.1 },
+        ),
+        row(
+            "timeout",
+            strings::TIMEOUT_LABEL,
+            &DurationSetting { lens: lens!(failover.timeout), min: DURATION_RANGE.0, max: DURATION_RANGE.1 },
+        ),
         row(
             "majority",
             strings::MAJORITY_LABEL,
-            &Choice { place: place!(failover.majority), choices: OFF_ON, name: strings::majority },
+            &ChoiceSetting { lens: lens!(failover.majority), choices: OFF_ON, name: strings::majority },
         ),
         row(
             "fencing",
             strings::FENCING_LABEL,
-            &Choice { place: place!(failover.fencing), choices: OFF_ON, name: strings::fencing },
+            &ChoiceSetting { lens: lens!(failover.fencing), choices: OFF_ON, name: strings::fencing },
         ),
         row(
             "standby",
             strings::STANDBY_LABEL,
-            &Text { place: place!(failover.startup), parse: parse_standby, show: show_standby, control: FIELD },
+            &TextSetting {
+                lens: lens!(failover.startup),
+                parse: parse_standby,
+                format: format_standby,
+                control: TEXT_FIELD,
+            },
         )
         .hint(strings::STANDBY_HINT),
-        row("service", strings::SERVICE_LABEL, &Span { place: place!(service), min: Tick::ZERO, max: SERVICE_MAX }),
+        row(
+            "service",
+            strings::SERVICE_LABEL,
+            &DurationSetting { lens: lens!(service), min: Tick::ZERO, max: SERVICE_MAX },
+        ),
         row(
             "lat",
             strings::LATENCY_LABEL,
-            &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
+            &TextSetting {
+                lens: lens!(latency),
+                parse: parse_latency,
+                format: Latency::to_string,
+                control: TEXT_FIELD,
+            },
         )
         .hint(strings::LAG_HINT),
-        row("loss", strings::LOSS_LABEL, &Percent { place: place!(loss) }),
-        row("dup", strings::DUPLICATION_LABEL, &Percent { place: place!(duplication) }),
+        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }),
+        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),
-        live_params::changes(),
+        live_params::changes_setting(),
     ];
 
-    keeps_trace!(script.trace);
+    fingerprint_field!(scenario.trace);
 
     /// Warns about keys that belong to the replication log lab, and gives the equivalent URL there.
-    fn note_moved(fields: &mut Fields) {
-        let moved = MOVED.map(|key| (key, fields.take_text(key)));
-        let there: Vec<_> = moved.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
-        if let Some((key, _)) = there.first() {
-            let link = query::write(&there);
+    fn warn_about_moved_keys(fields: &mut QueryParams) {
+        let moved = MOVED_KEYS.map(|key| (key, fields.take_text(key)));
+        let pairs: Vec<_> = moved.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
+        if let Some((key, _)) = pairs.first() {
+            let query = query::write(&pairs);
             let message =
-                format!("the log has a lab of its own now, with these settings: labs/replication_log/?{link}");
-            fields.note(key, message);
+                format!("the log has a lab of its own now, with these settings: labs/replication_log/?{query}");
+            fields.warn(key, message);
         }
     }
 }
@@ -232,12 +259,12 @@ const HOT: &str = "hot";
 fn parse_standby(text: &str) -> Result<Tick, String> {
     match text.trim() {
         HOT => Ok(Tick::ZERO),
-        text => parse_span(text, SPAN.0, SPAN.1),
+        text => parse_duration_in(text, DURATION_RANGE.0, DURATION_RANGE.1),
     }
 }
 
 /// Formats a standby's start-up time.
-fn show_standby(startup: &Tick) -> String {
+fn format_standby(startup: &Tick) -> String {
     if *startup == Tick::ZERO { HOT.to_owned() } else { startup.compact() }
 }
 
@@ -249,7 +276,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<LeaderConfig>(
             "followers=2&acks=1&lag=10ms&standby=hot&service=0ms&ping=20ms&do=1 crash r0",
             expect![[r#"
@@ -260,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<LeaderConfig>(
             "followers=7&acks=3&lag=slow&apply=no&reads=maybe&ask=me&failover=perhaps&ping=0s&timeout=1h&standby=warm&\
              service=5&loss=101&do=1 explode r2;2 read c0 x&log=tree&script=drop;insert author=bob&color=red",
@@ -284,17 +311,17 @@ mod tests {
     }
 
     #[test]
-    fn fewer_followers_take_the_acknowledgements_along() {
+    fn reducing_followers_caps_acks() {
         let config = LeaderConfig { followers: 4, acks: 4, ..LeaderConfig::default() }.with_followers(2);
         assert_eq!((config.followers, config.acks), (2, 2));
     }
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((followers|acks|lag|apply|reads|ask|failover|ping|timeout|majority|fencing|standby|service|lat|loss|dup|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
         ) {
-            testing::survives_its_link::<LeaderConfig>(&query)?;
+            testing::assert_query_round_trip::<LeaderConfig>(&query)?;
         }
     }
 }

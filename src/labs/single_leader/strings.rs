@@ -5,29 +5,29 @@ use faultline_model::protocols::single_leader::{Apply, Reads};
 use faultline_model::tick::Tick;
 use faultline_model::world::Routing;
 
-use super::logs::{Cell, Stage};
-use super::run::{Cost, Variant, compared, exact_write};
+use super::logs::{EntryStatus, EntryView};
+use super::run::{FailoverCost, Variant, closed_form_write_latency, compare_variants};
 use super::settings::LeaderConfig;
 use crate::lab_kit::sim::client_stats::Latencies;
 use crate::lab_kit::sim::{Experiment, strings};
-use crate::viz::strings::called;
+use crate::viz::strings::display_name;
 
 pub const STAGE: &str = "The cluster";
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
 
-pub const SIZES: &str = "Leader and followers";
+pub const MAIN_CONTROLS: &str = "Leader and followers";
 pub const FOLLOWERS_LABEL: &str = "Followers";
 pub const ACKS_LABEL: &str = "Followers that must confirm a write";
 
 pub const READING: &str = "Reading from followers";
 pub const READS_LABEL: &str = "Reads are answered by";
-pub const ASK_LABEL: &str = "Clients ask";
+pub const ROUTING_LABEL: &str = "Clients ask";
 pub const LAG_LABEL: &str = "Delay before a follower applies an entry";
 pub const LAG_HINT: &str = "10ms, 5ms..40ms (uniform), exp 10ms (exponential)";
 pub const APPLY_LABEL: &str = "Followers apply entries";
 
-pub const REPLACING: &str = "Replacing the leader";
+pub const FAILOVER_PANEL: &str = "Replacing the leader";
 pub const FAILOVER_LABEL: &str = "Failover";
 pub const PING_LABEL: &str = "Followers ping the leader every";
 pub const TIMEOUT_LABEL: &str = "Followers suspect the leader after";
@@ -47,7 +47,7 @@ pub const INDEX: &str = "Entry";
 pub const NO_ENTRY: &str = "The logs are still empty.";
 pub const LOGS_HINT: &str = "The logs at the time shown. “Stored” means that the server has the entry but does not show it to readers yet. “Confirmed” means that the client was told “done”.";
 
-pub const WHAT_STANDS: &str = "An entry can hold a statement, rows or bytes. Compare them in the lab on ";
+pub const LOG_FORMATS_HINT: &str = "An entry can hold a statement, rows or bytes. Compare them in the lab on ";
 pub const REPLICATION_LOG: &str = "the replication log";
 
 pub const COSTS: &str = "What a failover costs";
@@ -66,8 +66,8 @@ pub fn reads(reads: Reads) -> &'static str {
     }
 }
 
-pub fn ask(ask: Routing) -> &'static str {
-    match ask {
+pub fn routing(routing: Routing) -> &'static str {
+    match routing {
         Routing::Own => "their own server",
         Routing::Sticky => "their own server, until it fails",
         Routing::Rotate => "one server after the other",
@@ -94,15 +94,16 @@ pub fn fencing(is_on: bool) -> &'static str {
 }
 
 /// Describes what an acknowledgement guarantees under the current settings.
-pub fn acknowledged(config: &LeaderConfig) -> String {
+pub fn ack_guarantee(config: &LeaderConfig) -> String {
     let (acks, n) = (config.acks, config.followers);
-    let (name, promise) = match acks {
+    let (name, guarantee) = match acks {
         0 => ("Asynchronous", "the leader has it".to_owned()),
         acks if acks == n => ("Synchronous to all", format!("the leader and {} have it", followers(n))),
         acks => ("Semi-synchronous", format!("the leader and {acks} of {n} followers have it")),
     };
-    let takes = exact_write(config).map(|span| format!(", after {} if nothing delays it", strings::span(span)));
-    format!("{name}: “done” means that {promise}{}.", takes.unwrap_or_default())
+    let latency = closed_form_write_latency(config)
+        .map(|span| format!(", after {} if nothing delays it", strings::duration(span)));
+    format!("{name}: “done” means that {guarantee}{}.", latency.unwrap_or_default())
 }
 
 fn followers(n: u8) -> String {
@@ -110,55 +111,55 @@ fn followers(n: u8) -> String {
 }
 
 /// Describes the status of a log entry: `term 1, stored, ✓ confirmed`.
-pub fn entry(cell: &Cell) -> String {
-    let stage = match cell.stage {
-        Stage::Applied => "applied",
-        Stage::Held => "stored",
-        Stage::Discarded => "✗ discarded",
+pub fn entry(cell: &EntryView) -> String {
+    let status = match cell.status {
+        EntryStatus::Applied => "applied",
+        EntryStatus::Stored => "stored",
+        EntryStatus::Discarded => "✗ discarded",
     };
-    let confirmed = if cell.is_told { ", ✓ confirmed" } else { "" };
-    format!("term {}, {stage}{confirmed}", cell.term)
+    let confirmed = if cell.is_acked { ", ✓ confirmed" } else { "" };
+    format!("term {}, {status}{confirmed}", cell.term)
 }
 
 pub fn variant(variant: Variant) -> &'static str {
     match variant {
-        Variant::AsSet => "your settings",
-        Variant::Hot => "hot standby",
-        Variant::Cold => "cold standby (60 ms)",
+        Variant::Current => "your settings",
+        Variant::HotStandby => "hot standby",
+        Variant::ColdStandby => "cold standby (60 ms)",
         Variant::Asynchronous => "asynchronous",
-        Variant::OneFollower => "one synchronous follower",
+        Variant::SemiSynchronous => "one synchronous follower",
         Variant::NoFailover => "no failover",
     }
 }
 
 /// Formats the median latency.
 pub fn median(latencies: Option<Latencies>) -> String {
-    latencies.map_or(NONE.to_owned(), |latencies| strings::span(latencies.median))
+    latencies.map_or(NONE.to_owned(), |latencies| strings::duration(latencies.median))
 }
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &LeaderConfig, experiment: &Experiment) -> String {
-    let own = Cost::of(config, experiment, experiment.recording.end());
+    let current = FailoverCost::measure(config, experiment, experiment.recording.end());
     let mut lines =
-        vec![format!("Followers: {}, acknowledging {}", config.followers, config.acks), acknowledged(config)];
+        vec![format!("Followers: {}, acknowledging {}", config.followers, config.acks), ack_guarantee(config)];
     lines.extend(strings::outcome(experiment));
-    lines.push(format!("Failovers: {}", own.n_failovers));
-    lines.push(format!("Without a working leader: {}", strings::span(own.without_leader)));
-    lines.push(format!("Writes without an answer: {}", own.n_writes_unanswered));
-    lines.push(format!("Median write: {}", median(own.writes)));
+    lines.push(format!("Failovers: {}", current.n_failovers));
+    lines.push(format!("Without a working leader: {}", strings::duration(current.without_leader)));
+    lines.push(format!("Writes without an answer: {}", current.n_writes_unanswered));
+    lines.push(format!("Median write: {}", median(current.writes)));
     lines.push("The same steps:".to_owned());
-    lines.extend(compared(config, experiment).into_iter().map(|(of, cost)| cost_line(of, &cost)));
+    lines.extend(compare_variants(config, experiment).into_iter().map(|(kind, cost)| cost_line(kind, &cost)));
     lines.extend(strings::log(experiment));
     lines.join("\n")
 }
 
-fn cost_line(of: Variant, cost: &Cost) -> String {
-    let Cost { n_failovers, n_writes_lost, n_writes_unanswered, .. } = cost;
+fn cost_line(kind: Variant, cost: &FailoverCost) -> String {
+    let FailoverCost { n_failovers, n_writes_lost, n_writes_unanswered, .. } = cost;
     format!(
         "  {}: without a working leader {}, failovers {n_failovers}, writes lost {n_writes_lost}, without an answer \
          {n_writes_unanswered}, median write {}",
-        variant(of),
-        strings::span(cost.without_leader),
+        variant(kind),
+        strings::duration(cost.without_leader),
         median(cost.writes)
     )
 }
@@ -173,8 +174,8 @@ pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
         Some((replica, at)) => {
             format!(
                 "{goal} (now one is lost if {} crashes at {})",
-                called(Endpoint::Replica(replica)),
-                strings::span(at)
+                display_name(Endpoint::Replica(replica)),
+                strings::duration(at)
             )
         }
         None => goal.to_owned(),

@@ -5,79 +5,79 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::controls::{network, reading, replacing};
+use super::controls::{failover_settings, network, read_settings};
 use super::failover::failover_panel;
 use super::logs::log_panel;
 use super::settings::LeaderConfig;
 use super::{run, strings};
 use crate::lab_kit::sim::counterexample::goal::challenges;
-use crate::lab_kit::sim::counterexample::{Quest, breakable_promises, search};
-use crate::lab_kit::sim::replay::Scene;
+use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
+use crate::lab_kit::sim::replay::ReplayPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, moving_drawer};
-use crate::platform::query_values::ours;
-use crate::ui::lazy::later;
-use crate::ui::widgets::{nothing, once_running};
-use crate::viz::cluster::controls::{Offer, Offers};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, dynamic_tab, tab};
+use crate::platform::query_values::parse_builtin;
+use crate::ui::lazy::lazy_view;
+use crate::ui::widgets::{client_only, placeholder};
+use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
 
-type LeaderScene = Scene<LeaderConfig>;
+type LeaderPage = ReplayPage<LeaderConfig>;
 
-later! { static SEARCH: Quest<LeaderConfig> = single_leader_search::single_leader_search(look); }
+lazy_view! { static SEARCH: SearchRequest<LeaderConfig> = single_leader_search::single_leader_search(find_counterexample); }
 
 /// Renders the verdict summary, with a counterexample search for each guarantee.
-pub fn promises(scene: &LeaderScene) -> Html {
-    run::judge(&scene.systems[0].experiment);
-    breakable_promises(scene, &SEARCH)
+pub fn guarantees(page: &LeaderPage) -> Html {
+    run::check(&page.systems[0].experiment);
+    searchable_verdicts(page, &SEARCH)
 }
 
 /// Searches for a counterexample to a guarantee.
-fn look(quest: &Quest<LeaderConfig>) -> Html {
-    search(quest, run::question(quest.scene.config(), quest.property))
+fn find_counterexample(request: &SearchRequest<LeaderConfig>) -> Html {
+    search(request, run::search_spec(request.page.config(), request.property))
 }
 
-static PANELS: Panels<LeaderScene> = Panels {
-    drawers: &[
-        challenges_drawer(marked),
-        moving_drawer("drawer-logs", strings::LOGS, |scene| {
-            once_running(|| log_panel(scene.config(), scene.playhead.at))
-        }),
-        drawer("drawer-costs", strings::COSTS, |scene| once_running(|| costs(scene))),
-        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
+static TABS: TabSet<LeaderPage> = TabSet {
+    tabs: &[
+        challenges_tab(render_challenges),
+        dynamic_tab("drawer-logs", strings::LOGS, |page| client_only(|| log_panel(page.config(), page.playhead.at))),
+        tab("drawer-costs", strings::COSTS, |page| client_only(|| failover_tab(page))),
+        tab(SETTINGS_TAB, labels::SETTINGS, settings_tab),
     ],
-    report: |scene| strings::report(scene.config(), &scene.systems[0].experiment),
+    report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };
 
-pub fn drawers(scene: &LeaderScene) -> Html {
-    run::judge(&scene.systems[0].experiment);
-    scene.drawers(scene.clone(), &PANELS)
+pub fn render_tabs(page: &LeaderPage) -> Html {
+    run::check(&page.systems[0].experiment);
+    page.tabs(page.clone(), &TABS)
 }
 
 /// Renders the less common settings.
-fn settings(scene: &LeaderScene) -> Html {
+fn settings_tab(page: &LeaderPage) -> Html {
     html! {
         <div class="panels">
-            <div class="column">{ reading(&scene.session) }{ network(&scene.session) }</div>
-            <div class="column">{ replacing(&scene.session) }</div>
+            <div class="column">{ read_settings(&page.session) }{ network(&page.session) }</div>
+            <div class="column">{ failover_settings(&page.session) }</div>
         </div>
     }
 }
 
-fn costs(scene: &LeaderScene) -> Html {
-    failover_panel(scene.config(), &scene.systems[0].experiment)
+fn failover_tab(page: &LeaderPage) -> Html {
+    failover_panel(page.config(), &page.systems[0].experiment)
 }
 
-fn marked(scene: &LeaderScene) -> Html {
-    challenges(scene, &SEARCH, |scene, name, value| {
-        condition(name, value, scene.config(), &scene.systems[0].experiment)
-    })
+fn render_challenges(page: &LeaderPage) -> Html {
+    challenges(page, &SEARCH, |page, name, value| condition(name, value, page.config(), &page.systems[0].experiment))
 }
 
 /// Renders the menu of actions on the cluster at the playhead.
-pub fn deeds(scene: &LeaderScene) -> Html {
-    let key = ours("x");
-    let asks = [
-        Offer { label: strings::WRITE, key, action: None },
-        Offer { label: strings::READ, key, action: Some(Command::Read) },
+pub fn action_menu(page: &LeaderPage) -> Html {
+    let key = parse_builtin("x");
+    let operations = [
+        ClientOpButton { label: strings::WRITE, key, action: None },
+        ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    scene.deeds(&Offers { asks: &asks, slow: Tick(20_000), skew_us: None }, scene.frame.room.picture(), nothing())
+    page.action_menu(
+        &MenuOptions { operations: &operations, slow: Tick(20_000), skew_us: None },
+        page.layout.viewport.full_size(),
+        placeholder(),
+    )
 }

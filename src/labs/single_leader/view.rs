@@ -2,98 +2,100 @@
 
 use yew::prelude::*;
 
-use super::controls::sizes;
+use super::controls::main_controls;
 use super::settings::LeaderConfig;
 use super::tabs;
 use super::{run, strings};
-use crate::lab_kit::layout::Page;
+use crate::lab_kit::layout::PageSlots;
 use crate::lab_kit::live;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::sim::held_at;
 use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
-use crate::lab_kit::sim::panels::held_lines;
-use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
-use crate::lab_kit::sim::scenario::Scripted;
-use crate::ui::lazy::{later, use_later};
+use crate::lab_kit::sim::panels::stored_lines;
+use crate::lab_kit::sim::replay::{ReplayPage, ReplayProps, System, use_lab_mode, use_replay_page};
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::sim::stored_at;
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::hint;
 use crate::viz::cluster::layout::Size;
-use crate::viz::cluster::{Cluster, still_cluster};
-use crate::viz::playback::trace_index::Film;
+use crate::viz::cluster::{ClusterView, static_cluster};
+use crate::viz::playback::trace_index::TraceIndex;
 
-type LeaderScene = Scene<LeaderConfig>;
+type LeaderPage = ReplayPage<LeaderConfig>;
 
-later! { static DEEDS: LeaderScene = single_leader_below::single_leader_deeds(tabs::deeds); }
-later! { static PROMISES: LeaderScene = single_leader_below::single_leader_promises(tabs::promises); }
-later! { static DRAWERS: LeaderScene = single_leader_below::single_leader_drawers(tabs::drawers); }
+lazy_view! { static ACTION_MENU: LeaderPage = single_leader_below::single_leader_deeds(tabs::action_menu); }
+lazy_view! { static GUARANTEES: LeaderPage = single_leader_below::single_leader_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: LeaderPage = single_leader_below::single_leader_drawers(tabs::render_tabs); }
 
-later! { static LIVING: Session<LeaderConfig> = single_leader_living::single_leader_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<LeaderConfig> = single_leader_living::single_leader_living(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn SingleLeaderLab() -> Html {
-    use_run(&LIVING, |session| html! { <Staged {session} /> })
+    use_lab_mode(&LIVE_VIEW, |session| html! { <ReplayView {session} /> })
 }
 
 #[component]
-fn Staged(Visit { session }: &Visit<LeaderConfig>) -> Html {
+fn ReplayView(ReplayProps { session }: &ReplayProps<LeaderConfig>) -> Html {
     let config = &session.config;
     let systems = use_memo((config.protocol(), config.setup()), {
         let config = config.clone();
         move |_| vec![system(config)]
     });
-    let scene = use_scene(session, systems);
-    let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
-    let held = held_lines(&(scene.systems[0].held_at)(scene.playhead.at));
+    let page = use_replay_page(session, systems);
+    let (action_menu, guarantees, tabs) =
+        (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let values = stored_lines(&(page.systems[0].stored_at)(page.playhead.at));
     // Run the checks first, because the visualisation marks the violations they find.
-    let promises = promises.of(&scene);
-    let picture = scene.picture(&scene.systems[0], &held, scene.frame.room.picture(), deeds.of(&scene));
-    let chosen = scene.still("beside", chosen);
-    scene.view(Page {
+    let guarantees = guarantees.render(&page);
+    let picture =
+        page.cluster_view(&page.systems[0], &values, page.layout.viewport.full_size(), action_menu.render(&page));
+    let controls = page.memo("beside", side_panel);
+    page.view(PageSlots {
         class: "simulated single-leader",
-        names: [strings::STAGE, strings::SIZES],
+        aria_labels: [strings::STAGE, strings::MAIN_CONTROLS],
         stage: picture,
-        controls: html! { <>{ chosen }{ promises }</> },
-        below: drawers.of(&scene),
-        ..Page::default()
+        controls: html! { <>{ controls }{ guarantees }</> },
+        below: tabs.render(&page),
+        ..PageSlots::default()
     })
 }
 
 /// Renders the main controls and the guarantee that they imply.
-fn chosen(scene: &LeaderScene) -> Html {
+fn side_panel(page: &LeaderPage) -> Html {
     html! {
         <>
-            { sizes(&scene.session) }
-            { hint(strings::acknowledged(scene.config())) }
+            { main_controls(&page.session) }
+            { hint(strings::ack_guarantee(page.config())) }
         </>
     }
 }
 
 fn system(config: LeaderConfig) -> System {
-    let experiment = run::unjudged(&config);
+    let experiment = run::unchecked(&config);
     let (protocol, setup) = (config.protocol(), config.setup());
-    System::with(
+    System::new(
         super::LAB.title,
         experiment,
         SINGLE_LEADER,
-        std::rc::Rc::new(move |at| held_at(&protocol, &setup, at)),
+        std::rc::Rc::new(move |at| stored_at(&protocol, &setup, at)),
     )
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn picture(config: &LeaderConfig, size: Size) -> Html {
+pub fn static_view(config: &LeaderConfig, size: Size) -> Html {
     let experiment = run::experiment(config);
     experiment.verdicts();
-    let film = Film::of(experiment.recording.clone());
-    let at = config.shown_at(film.end());
-    let held = held_lines(&held_at(&config.protocol(), &config.setup(), at));
-    let picture = Cluster {
-        film: &film,
-        kinds: SINGLE_LEADER,
-        holdings: &held,
+    let index = TraceIndex::new(experiment.recording.clone());
+    let at = config.initial_playhead(index.end());
+    let values = stored_lines(&stored_at(&config.protocol(), &config.setup(), at));
+    let picture = ClusterView {
+        index: &index,
+        styles: SINGLE_LEADER,
+        holdings: &values,
         size,
-        wrong: &experiment.wrong(),
+        violating: &experiment.violating_ops(),
         sites: None,
         label: super::LAB.title,
     };
-    still_cluster(&picture, at)
+    static_cluster(&picture, at)
 }

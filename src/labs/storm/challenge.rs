@@ -1,6 +1,6 @@
 //! Challenge conditions of the retry storm lab.
 
-use faultline_model::retry_storm::{Recovery, ServiceOutcome, Settings, Trouble};
+use faultline_model::retry_storm::{Incident, Recovery, ServiceOutcome, Settings};
 use faultline_model::tick::parse_duration;
 
 use super::strings;
@@ -9,14 +9,14 @@ use crate::lab_kit::challenges::Condition;
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &ServiceOutcome) -> Option<Condition> {
     let seconds = || parse_duration(&format!("{value}s")).ok();
-    let (words, is_met) = match name {
+    let (label, is_met) = match name {
         "back_max" => {
             let is_met = match outcome.recovery {
                 Recovery::After(after) => after <= seconds()?,
                 Recovery::NeverDown => true,
                 Recovery::StillDown => false,
             };
-            (strings::goal_back(value, outcome.recovery), is_met)
+            (strings::goal_recovery(value, outcome.recovery), is_met)
         }
         "refused_max" => {
             let n = outcome.sum(|slot| slot.n_refused) + outcome.sum(|slot| slot.n_cut_off);
@@ -24,14 +24,14 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
         }
         "load_min" => (strings::goal_load(value), settings.asked_per_s >= value.parse().ok()?),
         "tries_min" => (strings::goal_tries(value), settings.n_tries >= value.parse().ok()?),
-        "lasts_max" => (strings::goal_lasts(value, settings.trouble_for), settings.trouble_for <= seconds()?),
+        "lasts_max" => (strings::goal_duration(value, settings.trouble_for), settings.trouble_for <= seconds()?),
         "stopped_min" => {
-            let is_stopped = settings.trouble == Trouble::Stopped && settings.trouble_end() < settings.end;
+            let is_stopped = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
             (strings::goal_stopped(value), is_stopped && settings.trouble_for >= seconds()?)
         }
         "capacity_max" => (strings::goal_capacity(value), settings.capacity_per_s <= value.parse().ok()?),
         "down" => (strings::GOAL_DOWN.to_owned(), outcome.recovery == Recovery::StillDown),
         _ => return None,
     };
-    Some(Condition { words, is_met })
+    Some(Condition { text: label, is_met })
 }

@@ -3,96 +3,96 @@
 
 use faultline_model::job::Job;
 use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::storm::telling_end;
-use faultline_model::retry_storm::contention::{Effort, Rest, update};
-use faultline_model::retry_storm::{Breaker, Order, Pause, Recovery, ServiceJob, Settings};
+use faultline_model::maths::storm::conclusive_end;
+use faultline_model::retry_storm::contention::{BackoffStrategy, Effort, update};
+use faultline_model::retry_storm::{Breaker, QueueDiscipline, Recovery, RetryBackoff, ServiceJob, Settings};
 use faultline_model::tick::Tick;
 
 /// Number of runs per mitigation or backoff strategy.
 const N_RUNS: u32 = 10;
 /// Maximum length of a run in this lab.
-const LONGEST: Tick = Tick(900 * Tick::SECOND.0);
+const RUN_LENGTH_MAX: Tick = Tick(900 * Tick::SECOND.0);
 
 /// A change of settings that may end a retry storm.
-pub struct Cure {
+pub struct Mitigation {
     pub name: &'static str,
-    change: fn(&mut Settings),
+    apply: fn(&mut Settings),
 }
 
 /// The baseline, followed by the mitigations from most to least effective.
-pub const CURES: [Cure; 9] = [
-    Cure { name: "No cure", change: |_| {} },
-    Cure { name: "At most 100 requests wait", change: |of| of.queue_max = Some(100) },
-    Cure { name: "The newest request is next", change: |of| of.order = Order::NewestFirst },
-    Cure { name: "Skip requests that nobody waits for", change: |of| of.drops_expired = true },
-    Cure { name: "A circuit breaker (Polly)", change: |of| of.breaker = Some(Breaker::Polly) },
-    Cure { name: "No retries", change: |of| of.n_tries = 1 },
-    Cure { name: "5 retries for each 100 requests", change: |of| of.budget_percent = Some(5) },
-    Cure { name: "10 retries for each 100 requests", change: |of| of.budget_percent = Some(10) },
-    Cure { name: "Random pauses (jitter)", change: |of| of.pause = Pause::Jitter },
+pub const MITIGATIONS: [Mitigation; 9] = [
+    Mitigation { name: "No cure", apply: |_| {} },
+    Mitigation { name: "At most 100 requests wait", apply: |settings| settings.queue_max = Some(100) },
+    Mitigation { name: "The newest request is next", apply: |settings| settings.order = QueueDiscipline::NewestFirst },
+    Mitigation { name: "Skip requests that nobody waits for", apply: |settings| settings.drops_expired = true },
+    Mitigation { name: "A circuit breaker (Polly)", apply: |settings| settings.breaker = Some(Breaker::Polly) },
+    Mitigation { name: "No retries", apply: |settings| settings.n_tries = 1 },
+    Mitigation { name: "5 retries for each 100 requests", apply: |settings| settings.budget_percent = Some(5) },
+    Mitigation { name: "10 retries for each 100 requests", apply: |settings| settings.budget_percent = Some(10) },
+    Mitigation { name: "Random pauses (jitter)", apply: |settings| settings.pause = RetryBackoff::Jitter },
 ];
 
-impl Cure {
+impl Mitigation {
     /// Returns the settings with only this mitigation enabled, and a run long enough to show its effect.
-    pub fn alone(&self, of: &Settings) -> Settings {
+    pub fn apply_alone(&self, base: &Settings) -> Settings {
         let mut settings = Settings {
-            pause: Pause::None,
+            pause: RetryBackoff::None,
             budget_percent: None,
             queue_max: None,
-            order: Order::OldestFirst,
+            order: QueueDiscipline::OldestFirst,
             drops_expired: false,
             breaker: None,
-            ..*of
+            ..*base
         };
-        (self.change)(&mut settings);
-        Settings { end: telling_end(&settings).min(LONGEST), ..settings }
+        (self.apply)(&mut settings);
+        Settings { end: conclusive_end(&settings).min(RUN_LENGTH_MAX), ..settings }
     }
 }
 
 /// Aggregated results of the runs with one mitigation.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Tally {
+pub struct TrialResult {
     pub settings: Settings,
     pub n_runs: u32,
     /// Number of runs in which the service recovered.
-    pub n_back: u32,
+    pub n_recovered: u32,
     /// Mean recovery time of those runs, in seconds.
-    pub after: Option<Mean>,
+    pub recovery_time: Option<Mean>,
 }
 
-impl Tally {
+impl TrialResult {
     /// Returns a sort key that puts the best result first: the number of runs that did not recover, then the mean
     /// recovery time in milliseconds.
     pub fn rank(&self) -> (u32, u64) {
-        (self.n_runs - self.n_back, self.after.map_or(0, |mean| (mean.value * 1_000.0) as u64))
+        (self.n_runs - self.n_recovered, self.recovery_time.map_or(0, |mean| (mean.value * 1_000.0) as u64))
     }
 }
 
 /// Resumable job that tries all [`MITIGATIONS`].
-pub struct Trials {
+pub struct TrialsJob {
     base: Settings,
-    tallies: Vec<Tally>,
+    results: Vec<TrialResult>,
     /// Number of finished runs with the current mitigation. `after_s` has their recovery times in seconds.
     n_done: u32,
     after_s: Vec<f64>,
     run: Option<ServiceJob>,
 }
 
-impl Trials {
-    pub fn new(base: &Settings) -> Trials {
-        Trials { base: *base, tallies: Vec::new(), n_done: 0, after_s: Vec::new(), run: None }
+impl TrialsJob {
+    pub fn new(base: &Settings) -> TrialsJob {
+        TrialsJob { base: *base, results: Vec::new(), n_done: 0, after_s: Vec::new(), run: None }
     }
 
     fn settings(&self) -> Settings {
         let seed = self.base.seed.wrapping_add(self.n_done.into());
-        CURES[self.tallies.len()].alone(&Settings { seed, ..self.base })
+        MITIGATIONS[self.results.len()].apply_alone(&Settings { seed, ..self.base })
     }
 }
 
-impl Job for Trials {
-    type Output = Vec<Tally>;
+impl Job for TrialsJob {
+    type Output = Vec<TrialResult>;
 
-    fn advance(&mut self, units: u32) -> Option<Vec<Tally>> {
+    fn advance(&mut self, units: u32) -> Option<Vec<TrialResult>> {
         let settings = self.settings();
         let outcome = self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
         self.run = None;
@@ -106,19 +106,19 @@ impl Job for Trials {
             return None;
         }
         let after_s = std::mem::take(&mut self.after_s);
-        let tally = Tally {
+        let result = TrialResult {
             settings,
             n_runs: std::mem::take(&mut self.n_done),
-            n_back: after_s.len() as u32,
-            after: Mean::of(after_s.into_iter()),
+            n_recovered: after_s.len() as u32,
+            recovery_time: Mean::from_samples(after_s.into_iter()),
         };
-        self.tallies.push(tally);
-        (self.tallies.len() == CURES.len()).then(|| std::mem::take(&mut self.tallies))
+        self.results.push(result);
+        (self.results.len() == MITIGATIONS.len()).then(|| std::mem::take(&mut self.results))
     }
 
     fn done_permille(&self) -> u16 {
-        let n_done = self.tallies.len() as u32 * N_RUNS + self.n_done;
-        (n_done * 1_000 / (CURES.len() as u32 * N_RUNS)) as u16
+        let n_done = self.results.len() as u32 * N_RUNS + self.n_done;
+        (n_done * 1_000 / (MITIGATIONS.len() as u32 * N_RUNS)) as u16
     }
 }
 
@@ -127,11 +127,11 @@ const N_CLIENTS: u16 = 100;
 
 /// Returns, for each backoff strategy, the mean number of writes sent and the mean seconds until all clients succeed,
 /// over [`N_RUNS`] runs.
-pub fn crowds() -> [(Rest, [Option<Mean>; 2]); 4] {
-    Rest::ALL.map(|rest| {
-        let efforts: Vec<Effort> = (0..N_RUNS).map(|seed| update(N_CLIENTS, rest, seed.into())).collect();
-        let mean = |of: fn(&Effort) -> f64| Mean::of(efforts.iter().map(of));
-        (rest, [mean(|effort| effort.n_writes.into()), mean(|effort| effort.until.0 as f64 / 1e6)])
+pub fn contention_results() -> [(BackoffStrategy, [Option<Mean>; 2]); 4] {
+    BackoffStrategy::ALL.map(|backoff| {
+        let costs: Vec<Effort> = (0..N_RUNS).map(|seed| update(N_CLIENTS, backoff, seed.into())).collect();
+        let mean = |metric: fn(&Effort) -> f64| Mean::from_samples(costs.iter().map(metric));
+        (backoff, [mean(|cost| cost.n_writes.into()), mean(|cost| cost.until.0 as f64 / 1e6)])
     })
 }
 
@@ -141,18 +141,19 @@ mod tests {
     use faultline_model::job;
 
     #[test]
-    fn a_short_queue_helps_every_time_and_pauses_never_do() {
+    fn a_bounded_queue_always_recovers_and_jitter_never_does() {
         // Any mitigation in the base settings is removed first.
-        let tallies = job::run(Trials::new(&Settings { queue_max: Some(30), ..Settings::DEFAULT }));
-        let back = |name: &str| {
-            let at = CURES.iter().position(|cure| cure.name == name).expect("a cure");
-            tallies[at].n_back
+        let results = job::run(TrialsJob::new(&Settings { queue_max: Some(30), ..Settings::DEFAULT }));
+        let n_recovered = |name: &str| {
+            let at = MITIGATIONS.iter().position(|mitigation| mitigation.name == name).expect("a mitigation");
+            results[at].n_recovered
         };
         let named = ["No cure", "At most 100 requests wait", "No retries", "Random pauses (jitter)"];
-        assert_eq!(named.map(back), [0, N_RUNS, N_RUNS, 0]);
+        assert_eq!(named.map(n_recovered), [0, N_RUNS, N_RUNS, 0]);
         // A retry budget recovers the service, given enough time.
-        let budget = CURES.iter().position(|cure| cure.name.starts_with("5 retries")).expect("a cure");
-        let [headline, more] = crate::labs::storm::strings::tally(&tallies[budget]);
-        assert!(tallies[budget].n_back == N_RUNS && more.contains("formula: 448"), "{headline}, {more}");
+        let budget =
+            MITIGATIONS.iter().position(|mitigation| mitigation.name.starts_with("5 retries")).expect("a mitigation");
+        let [headline, more] = crate::labs::storm::strings::trial_result(&results[budget]);
+        assert!(results[budget].n_recovered == N_RUNS && more.contains("formula: 448"), "{headline}, {more}");
     }
 }

@@ -16,46 +16,46 @@ mod tabs;
 mod view;
 mod view_model;
 
-use super::{Exhibit, PictureQuery, Report};
+use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::timeline_page;
-use crate::labs::{self, Knob};
-use crate::ui::lazy::later;
+use crate::labs::{self, EmbedOption};
+use crate::ui::lazy::lazy_view;
 use settings::StormConfig;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::STORM;
 
 /// The lab's descriptor.
-pub const EXHIBIT: Exhibit = Exhibit {
+pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    keys: &lockable::<_, { n_lockable(StormConfig::SETTINGS) }>(StormConfig::SETTINGS),
-    parts: PARTS,
+    lockable: &lockable::<_, { n_lockable(StormConfig::SETTINGS) }>(StormConfig::SETTINGS),
+    hideable: HIDEABLE,
     view: || html! { <view::StormLab /> },
     report,
     canonical: |query| StormConfig::from_query(query).0.to_query(),
-    picture: still,
-    promised: &[
+    static_view: render_static,
+    pinned_links: &[
         ("", "6362hzr"),
         ("load=140&tries=4&pause=jitter&budget=20&order=newest&run=200s", "abxwaxp"),
         ("breaker=polly&trouble=shard&for=60s&servers=5&forget=on&random=off&seed=7", "9v4009z"),
     ],
 };
 
-later! { pub static PICTURE: PictureQuery = storm_picture::storm_still(still); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = storm_picture::storm_still(render_static); }
 
 /// Renders the static visualisation for a query.
-fn still(shown: &PictureQuery) -> Html {
-    view::still_picture(&StormConfig::from_query(&shown.query).0, shown.room)
+fn render_static(props: &StaticViewProps) -> Html {
+    view::static_view(&StormConfig::from_query(&props.query).0, props.viewport)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
-const PARTS: &[Knob] = &[
+const HIDEABLE: &[EmbedOption] = &[
     labs::TIMELINE,
     ("beside", timeline_page::SETTINGS),
-    ("cures", strings::CURES),
-    ("crowd", strings::CROWD),
+    ("cures", strings::MITIGATIONS),
+    ("crowd", strings::CONTENTION),
     ("results", timeline_page::RESULTS),
     ("log-panel", timeline_page::LOG),
     ("callers", strings::CALLERS),
@@ -63,11 +63,11 @@ const PARTS: &[Knob] = &[
     ("trouble-settings", strings::OUTAGE_TITLE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
-    labs::TAKE,
+    labs::SHARE,
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = StormConfig::from_query(query);
+    let (config, warnings) = StormConfig::from_query(query);
     let outcome = run::outcome(&config.run);
-    Report { text: strings::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), notes }
+    Report { text: strings::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), warnings }
 }

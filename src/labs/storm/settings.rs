@@ -1,26 +1,30 @@
 //! Settings of the retry storm lab and their query-string encoding.
 
-use faultline_model::retry_storm::{Breaker, Order, Pause, Settings, Trouble};
+use faultline_model::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBackoff, Settings};
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::lab_kit::service_inputs::{Number, Numbers, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
-use crate::lab_kit::setting::{
-    Choice, Config, Control, Count, FIELD, Place, Seed, Setting, Switch, Text, Value, Whole, keeps_trace, place, row,
+use crate::lab_kit::service_inputs::{
+    NumberInput, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms, to_ms,
 };
-use crate::platform::query_values::{Choices, parse_span};
+use crate::lab_kit::setting::{
+    BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SettingValue,
+    SliderSetting, TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
+};
+use crate::platform::query_values::{Choices, parse_duration_in};
 
 /// Maximum arrival rate in requests per second. It also limits the capacity, unless that is derived from the service
 /// time.
 const PER_S_MAX: u32 = 2_000;
 const SERVERS_MAX: u8 = 100;
 /// Initial service time when the user starts entering their own figures.
-const WORK_FIRST: Tick = of_ms(40);
+const INITIAL_SERVICE_TIME: Tick = from_ms(40);
 
 const TRIES_MAX: u8 = 4;
 
 /// Backoff strategies with their names in the query string.
-const PAUSES: Choices<Pause> = &[("none", Pause::None), ("doubling", Pause::Doubling), ("jitter", Pause::Jitter)];
+const BACKOFFS: Choices<RetryBackoff> =
+    &[("none", RetryBackoff::None), ("doubling", RetryBackoff::Doubling), ("jitter", RetryBackoff::Jitter)];
 /// Retry budgets, in retries per 100 first attempts.
 const BUDGETS: Choices<Option<u8>> = &[
     ("off", None),
@@ -42,7 +46,8 @@ pub const QUEUES: Choices<Option<u32>> = &[
     ("10", Some(10)),
     ("1", Some(1)),
 ];
-pub const ORDERS: Choices<Order> = &[("oldest", Order::OldestFirst), ("newest", Order::NewestFirst)];
+pub const DISCIPLINES: Choices<QueueDiscipline> =
+    &[("oldest", QueueDiscipline::OldestFirst), ("newest", QueueDiscipline::NewestFirst)];
 pub const BREAKERS: Choices<Option<Breaker>> = &[
     ("off", None),
     ("resilience4j", Some(Breaker::Resilience4j)),
@@ -50,8 +55,8 @@ pub const BREAKERS: Choices<Option<Breaker>> = &[
     ("hystrix", Some(Breaker::Hystrix)),
     ("gobreaker", Some(Breaker::Gobreaker)),
 ];
-const TROUBLES: Choices<Trouble> =
-    &[("stop", Trouble::Stopped), ("slow", Trouble::Slow), ("shard", Trouble::Shard), ("down", Trouble::Down)];
+const INCIDENTS: Choices<Incident> =
+    &[("stop", Incident::Stopped), ("slow", Incident::Slow), ("shard", Incident::Shard), ("down", Incident::Down)];
 
 // Slider stops.
 const LOADS: &[u32] = &[
@@ -63,7 +68,7 @@ const CAPACITIES: &[u32] = &[10, 50, 100, 200, 300, 400, 500, 600, 800, 1_000, 2
 pub struct StormConfig {
     pub run: Settings,
     /// Mean service time, if the user entered their own figures. The capacity is then derived from it.
-    pub work: Option<Tick>,
+    pub service_time: Option<Tick>,
     /// Initial playhead position. `None` means the end of the run.
     pub at: Option<Tick>,
     /// Fingerprint of the run at the time its URL was shared.
@@ -72,174 +77,206 @@ pub struct StormConfig {
 
 impl Default for StormConfig {
     fn default() -> Self {
-        StormConfig { run: Settings::DEFAULT, work: None, at: None, trace: None }
+        StormConfig { run: Settings::DEFAULT, service_time: None, at: None, trace: None }
     }
 }
 
 impl StormConfig {
     /// Returns the initial playhead position.
-    pub fn shown_at(&self) -> Tick {
+    pub fn initial_time(&self) -> Tick {
         self.at.unwrap_or(self.run.end).min(self.run.end)
     }
 
     /// Sets the service time and derives the capacity from it. `None` restores the default capacity.
-    fn set_work(&mut self, work: Option<Tick>) {
-        self.work = work;
-        self.run.capacity_per_s = match work {
-            Some(work) => strings::service(&self.run, work).capacity_of_run(),
+    fn set_service_time(&mut self, service_time: Option<Tick>) {
+        self.service_time = service_time;
+        self.run.capacity_per_s = match service_time {
+            Some(service_time) => strings::service(&self.run, service_time).capacity_of_run(),
             None => Settings::DEFAULT.capacity_per_s,
         };
     }
 }
 
-const CAPACITY: Place<StormConfig, u32> = Place {
-    get: |of| if of.work.is_some() { Settings::DEFAULT.capacity_per_s } else { of.run.capacity_per_s },
-    set: |of, capacity| (of.run.capacity_per_s, of.work) = (capacity, None),
+const CAPACITY: Lens<StormConfig, u32> = Lens {
+    get: |config| {
+        if config.service_time.is_some() { Settings::DEFAULT.capacity_per_s } else { config.run.capacity_per_s }
+    },
+    set: |config, capacity| (config.run.capacity_per_s, config.service_time) = (capacity, None),
 };
-const SERVERS: Place<StormConfig, u8> = Place {
-    get: |of| of.run.n_servers,
-    set: |of, n| {
-        of.run.n_servers = n;
-        if of.work.is_some() {
-            of.set_work(of.work);
+const SERVERS: Lens<StormConfig, u8> = Lens {
+    get: |config| config.run.n_servers,
+    set: |config, n| {
+        config.run.n_servers = n;
+        if config.service_time.is_some() {
+            config.set_service_time(config.service_time);
         }
     },
 };
-const WORK: Place<StormConfig, Option<Tick>> = Place { get: |of| of.work, set: StormConfig::set_work };
+const SERVICE_TIME: Lens<StormConfig, Option<Tick>> =
+    Lens { get: |config| config.service_time, set: StormConfig::set_service_time };
 
-const NUMBERS: Numbers<StormConfig> = Numbers {
+const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
     sentence: &[
-        Piece::Asks(Number {
+        SentencePart::Input(NumberInput {
             key: "load",
             range: [1, PER_S_MAX],
-            get: |of| of.run.asked_per_s,
-            set: |of, load| of.run.asked_per_s = load,
+            get: |config| config.run.asked_per_s,
+            set: |config, load| config.run.asked_per_s = load,
         }),
-        Piece::Says(" requests a second reach "),
-        Piece::Asks(Number {
+        SentencePart::Text(" requests a second reach "),
+        SentencePart::Input(NumberInput {
             key: "servers",
             range: [1, SERVERS_MAX as u32],
-            get: |of| of.run.n_servers.into(),
-            set: |of, n| (SERVERS.set)(of, n as u8),
+            get: |config| config.run.n_servers.into(),
+            set: |config, n| (SERVERS.set)(config, n as u8),
         }),
-        Piece::Says(" servers. Each request takes "),
-        Piece::Asks(Number {
+        SentencePart::Text(" servers. Each request takes "),
+        SentencePart::Input(NumberInput {
             key: "work",
-            range: WORKS_MS,
-            get: |of| to_ms(of.work.unwrap_or_default()),
-            set: |of, ms| of.set_work(Some(of_ms(ms))),
+            range: SERVICE_TIME_RANGE_MS,
+            get: |config| to_ms(config.service_time.unwrap_or_default()),
+            set: |config, ms| config.set_service_time(Some(from_ms(ms))),
         }),
-        Piece::Says(" ms of work. Callers wait "),
-        Piece::Asks(Number {
+        SentencePart::Text(" ms of work. Callers wait "),
+        SentencePart::Input(NumberInput {
             key: "timeout",
-            range: TIMEOUTS_MS,
-            get: |of| to_ms(of.run.timeout),
-            set: |of, ms| of.run.timeout = of_ms(ms),
+            range: TIMEOUT_RANGE_MS,
+            get: |config| to_ms(config.run.timeout),
+            set: |config, ms| config.run.timeout = from_ms(ms),
         }),
-        Piece::Says(" ms and try "),
-        Piece::Asks(Number {
+        SentencePart::Text(" ms and try "),
+        SentencePart::Input(NumberInput {
             key: "tries",
             range: [1, TRIES_MAX as u32],
-            get: |of| of.run.n_tries.into(),
-            set: |of, n| of.run.n_tries = n as u8,
+            get: |config| config.run.n_tries.into(),
+            set: |config, n| config.run.n_tries = n as u8,
         }),
-        Piece::Says(" times."),
+        SentencePart::Text(" times."),
     ],
-    is_on: |of| of.work.is_some(),
-    begin: |of| {
+    is_active: |config| config.service_time.is_some(),
+    activate: |config| {
         // Choose enough servers to preserve the current capacity.
-        let servers = u64::from(of.run.capacity_per_s) * WORK_FIRST.0 / Tick::SECOND.0;
-        of.run.n_servers = servers.clamp(1, SERVERS_MAX.into()) as u8;
-        of.set_work(Some(WORK_FIRST));
+        let servers = u64::from(config.run.capacity_per_s) * INITIAL_SERVICE_TIME.0 / Tick::SECOND.0;
+        config.run.n_servers = servers.clamp(1, SERVERS_MAX.into()) as u8;
+        config.set_service_time(Some(INITIAL_SERVICE_TIME));
     },
-    result: |of| strings::follows(&of.run, of.work.unwrap_or(WORK_FIRST)),
-    instead_of: &["load"],
-    with: &["budget"],
+    result: |config| strings::derived_metrics(&config.run, config.service_time.unwrap_or(INITIAL_SERVICE_TIME)),
+    replaces: &["load"],
+    extra_keys: &["budget"],
 };
 
 impl Config for StormConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("load", strings::LOAD, &Whole { place: place!(run.asked_per_s), min: 1, max: PER_S_MAX, stops: LOADS }),
-        row("random", strings::RANDOM, &Switch { place: place!(run.is_random), is_inverted: false }),
+        row(
+            "load",
+            strings::LOAD,
+            &IntegerSetting { lens: lens!(run.asked_per_s), min: 1, max: PER_S_MAX, stops: LOADS },
+        ),
+        row("random", strings::RANDOM, &BoolSetting { lens: lens!(run.is_random), is_inverted: false }),
         row(
             "timeout",
             strings::TIMEOUT,
-            &Seconds { place: place!(run.timeout), min: of_ms(TIMEOUTS_MS[0]), max_s: 30, is_typed: true },
+            &Seconds { place: lens!(run.timeout), min: from_ms(TIMEOUT_RANGE_MS[0]), max_s: 30, is_typed: true },
         ),
-        row("tries", strings::TRIES, &Count { place: place!(run.n_tries), min: 1, max: |_| TRIES_MAX }),
-        row("pause", strings::PAUSE, &Choice { place: place!(run.pause), choices: PAUSES, name: strings::pause }),
+        row("tries", strings::TRIES, &SliderSetting { lens: lens!(run.n_tries), min: 1, max: |_| TRIES_MAX }),
+        row(
+            "pause",
+            strings::BACKOFF,
+            &ChoiceSetting { lens: lens!(run.pause), choices: BACKOFFS, name: strings::backoff },
+        ),
         row(
             "budget",
             strings::BUDGET,
-            &Choice { place: place!(run.budget_percent), choices: BUDGETS, name: strings::budget },
+            &ChoiceSetting { lens: lens!(run.budget_percent), choices: BUDGETS, name: strings::budget },
         )
         .hint(strings::BUDGET_HINT),
-        row("queue", strings::QUEUE, &Choice { place: place!(run.queue_max), choices: QUEUES, name: strings::queue }),
-        row("order", strings::ORDER, &Choice { place: place!(run.order), choices: ORDERS, name: strings::order }),
-        row("forget", strings::FORGET, &Switch { place: place!(run.drops_expired), is_inverted: false }),
+        row(
+            "queue",
+            strings::QUEUE,
+            &ChoiceSetting { lens: lens!(run.queue_max), choices: QUEUES, name: strings::queue },
+        ),
+        row(
+            "order",
+            strings::DISCIPLINE,
+            &ChoiceSetting { lens: lens!(run.order), choices: DISCIPLINES, name: strings::discipline },
+        ),
+        row("forget", strings::DROP_EXPIRED, &BoolSetting { lens: lens!(run.drops_expired), is_inverted: false }),
         row(
             "breaker",
             strings::BREAKER,
-            &Choice { place: place!(run.breaker), choices: BREAKERS, name: strings::breaker },
+            &ChoiceSetting { lens: lens!(run.breaker), choices: BREAKERS, name: strings::breaker },
         ),
-        row("capacity", strings::CAPACITY, &Whole { place: CAPACITY, min: 1, max: PER_S_MAX, stops: CAPACITIES }),
-        row("servers", strings::SERVERS, &Count { place: SERVERS, min: 1, max: |_| SERVERS_MAX }),
-        row("work", strings::WORK, &Text { place: WORK, parse: parse_work, show: show_work, control: FIELD }),
-        row("vary", strings::VARY, &Switch { place: place!(run.is_work_random), is_inverted: false }),
+        row(
+            "capacity",
+            strings::CAPACITY,
+            &IntegerSetting { lens: CAPACITY, min: 1, max: PER_S_MAX, stops: CAPACITIES },
+        ),
+        row("servers", strings::SERVERS, &SliderSetting { lens: SERVERS, min: 1, max: |_| SERVERS_MAX }),
+        row(
+            "work",
+            strings::SERVICE_TIME,
+            &TextSetting {
+                lens: SERVICE_TIME,
+                parse: parse_service_time,
+                format: format_service_time,
+                control: TEXT_FIELD,
+            },
+        ),
+        row("vary", strings::VARY, &BoolSetting { lens: lens!(run.is_work_random), is_inverted: false }),
         row(
             "trouble",
-            strings::TROUBLE,
-            &Choice { place: place!(run.trouble), choices: TROUBLES, name: strings::trouble },
+            strings::INCIDENT,
+            &ChoiceSetting { lens: lens!(run.trouble), choices: INCIDENTS, name: strings::incident },
         ),
         row(
             "for",
-            strings::LASTS,
-            &Seconds { place: place!(run.trouble_for), min: Tick::ZERO, max_s: 60, is_typed: false },
+            strings::DURATION,
+            &Seconds { place: lens!(run.trouble_for), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
         row(
             "from",
-            strings::BEGINS,
-            &Seconds { place: place!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
+            strings::START,
+            &Seconds { place: lens!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
         row(
             "run",
             strings::RUN,
-            &Seconds { place: place!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false },
+            &Seconds { place: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false },
         ),
-        row("seed", strings::SEED, &Seed { place: place!(run.seed) }),
+        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
         row("at", "", &Seconds { place: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
     ];
 
-    const NUMBERS: Option<&'static Numbers<Self>> = Some(&NUMBERS);
+    const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
 
-    keeps_trace!(trace);
+    fingerprint_field!(trace);
 }
 
-fn parse_work(text: &str) -> Result<Option<Tick>, String> {
-    parse_span(text, of_ms(WORKS_MS[0]), of_ms(WORKS_MS[1])).map(Some)
+fn parse_service_time(text: &str) -> Result<Option<Tick>, String> {
+    parse_duration_in(text, from_ms(SERVICE_TIME_RANGE_MS[0]), from_ms(SERVICE_TIME_RANGE_MS[1])).map(Some)
 }
 
-fn show_work(work: &Option<Tick>) -> String {
-    work.map(Tick::compact).unwrap_or_default()
+fn format_service_time(service_time: &Option<Tick>) -> String {
+    service_time.map(Tick::compact).unwrap_or_default()
 }
 
 /// Lens for the playhead position.
-pub const AT: Place<StormConfig, Tick> =
-    Place { get: StormConfig::shown_at, set: |of, at| of.at = Some(at).filter(|at| *at < of.run.end) };
+pub const AT: Lens<StormConfig, Tick> =
+    Lens { get: StormConfig::initial_time, set: |config, at| config.at = Some(at).filter(|at| *at < config.run.end) };
 
 /// Codec for a duration whose slider moves in whole seconds. URLs and text fields may contain fractions.
 struct Seconds {
-    place: Place<StormConfig, Tick>,
+    place: Lens<StormConfig, Tick>,
     min: Tick,
     max_s: u16,
     /// Whether fractions of a second matter, in which case the control is a text field.
     is_typed: bool,
 }
 
-impl Value<StormConfig> for Seconds {
+impl SettingValue<StormConfig> for Seconds {
     fn read(&self, config: &mut StormConfig, text: &str) -> Result<(), String> {
-        let span = parse_span(text, self.min, Tick(u64::from(self.max_s) * Tick::SECOND.0))?;
+        let span = parse_duration_in(text, self.min, Tick(u64::from(self.max_s) * Tick::SECOND.0))?;
         (self.place.set)(config, span);
         Ok(())
     }
@@ -250,7 +287,7 @@ impl Value<StormConfig> for Seconds {
 
     fn control(&self, _: &StormConfig) -> Control {
         if self.is_typed {
-            return FIELD;
+            return TEXT_FIELD;
         }
         Control::Slider { min: self.min.0.div_ceil(Tick::SECOND.0) as i32, max: self.max_s.into(), unit: "s" }
     }
@@ -264,7 +301,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_link_says_only_what_differs_from_the_default() {
+    fn query_omits_default_values() {
         testing::check::<StormConfig>(
             "load=280&queue=100&for=1100ms&run=120s&at=40s",
             expect![[r#"
@@ -274,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn somebodys_own_numbers_say_what_the_servers_can_answer() {
+    fn service_inputs_determine_the_capacity() {
         testing::check::<StormConfig>(
             "load=300&servers=16&work=40ms&timeout=300ms&tries=3&capacity=90",
             expect![[r#"
@@ -283,13 +320,13 @@ mod tests {
         );
         let capacity = |query| StormConfig::from_query(query).0.run.capacity_per_s;
         assert_eq!(["servers=16&work=40ms", "work=40ms", "work=40ms&servers=100"].map(capacity), [400, 25, 2_500]);
-        let mut own = StormConfig::default();
-        (NUMBERS.begin)(&mut own);
-        assert_eq!((own.run.n_servers, own.run.capacity_per_s), (12, 300));
+        let mut converted = StormConfig::default();
+        (SERVICE_INPUTS.activate)(&mut converted);
+        assert_eq!((converted.run.n_servers, converted.run.capacity_per_s), (12, 300));
     }
 
     #[test]
-    fn bad_values_are_named_with_what_was_used_instead() {
+    fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<StormConfig>(
             "load=0&tries=9&queue=7&breaker=fuse&for=2min&colour=red",
             expect![[r#"
@@ -305,10 +342,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_query_gives_a_configuration_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((load|servers|work|capacity|timeout|tries|pause|budget|queue|breaker|for|from|run|at|seed|trace)=[a-z0-9%;. ]{0,9}&?){0,5}",
         ) {
-            testing::survives_its_link::<StormConfig>(&query)?;
+            testing::assert_query_round_trip::<StormConfig>(&query)?;
         }
     }
 }

@@ -2,37 +2,37 @@
 
 use faultline_model::maths::capacity::Service;
 use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::storm::{self, Closed};
-use faultline_model::retry_storm::contention::Rest;
+use faultline_model::maths::storm::{self, ClosedForm};
+use faultline_model::retry_storm::contention::BackoffStrategy;
 use faultline_model::retry_storm::{
-    Breaker, EventKind, Order, Pause, Recovery, SLOT, ServiceOutcome, Settings, Slot, Trouble,
+    Breaker, EventKind, Incident, QueueDiscipline, Recovery, RetryBackoff, SLOT, ServiceOutcome, Settings, Slot,
 };
 use faultline_model::tick::Tick;
 
-use super::mitigations::Tally;
-use super::view_model::Server;
-use crate::lab_kit::service_inputs::{Follows, headroom};
-use crate::ui::format::{fixed, grouped};
-use crate::viz::verdicts::{Standing, VerdictLine};
+use super::mitigations::TrialResult;
+use super::view_model::ServerState;
+use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
+use crate::ui::format::{fixed, format_thousands};
+use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const LOAD: &str = "People who ask, each second";
 pub const RANDOM: &str = "They come at random times";
 pub const TIMEOUT: &str = "They wait for an answer (time-out)";
 pub const TRIES: &str = "Tries, with the first one";
-pub const PAUSE: &str = "Pause before the next try";
+pub const BACKOFF: &str = "Pause before the next try";
 pub const BUDGET: &str = "Retries for each 100 first tries (retry budget)";
 pub const BUDGET_HINT: &str = "Nobody retries once the budget is used up.";
 pub const QUEUE: &str = "Requests that may wait";
-pub const ORDER: &str = "Who is next";
-pub const FORGET: &str = "Skip requests that nobody waits for";
+pub const DISCIPLINE: &str = "Who is next";
+pub const DROP_EXPIRED: &str = "Skip requests that nobody waits for";
 pub const BREAKER: &str = "Circuit breaker, with its defaults";
 pub const CAPACITY: &str = "Requests answered a second, at most";
 pub const SERVERS: &str = "Servers";
-pub const WORK: &str = "Work of a request";
+pub const SERVICE_TIME: &str = "Work of a request";
 pub const VARY: &str = "Some requests are more work than others";
-pub const TROUBLE: &str = "What goes wrong";
-pub const LASTS: &str = "It lasts";
-pub const BEGINS: &str = "It begins after";
+pub const INCIDENT: &str = "What goes wrong";
+pub const DURATION: &str = "It lasts";
+pub const START: &str = "It begins after";
 pub const RUN: &str = "Length of the run";
 pub const SEED: &str = "Seed";
 
@@ -42,44 +42,44 @@ pub const OUTAGE_TITLE: &str = "The trouble";
 pub const DOING: &str = "Working out the run …";
 pub const STOPPED: &str = "Stopped. You see the run before.";
 pub const STOP: &str = "Stop";
-pub const GO_ON: &str = "Go on";
+pub const RESUME: &str = "Go on";
 
 // Labels in the visualisation.
 pub const PER_SECOND: &str = "Requests a second";
 pub const IN_TIME: &str = "answered in time";
 pub const OUTAGE: &str = "outage";
-pub const TROUBLED: &str = "trouble";
+pub const DEGRADED: &str = "trouble";
 pub const SENT: &str = "sent";
-pub const NOBODY: &str = "no answers";
-pub const WELL: &str = "all is well";
+pub const NO_ANSWERS: &str = "no answers";
+pub const HEALTHY: &str = "all is well";
 pub const OPEN: &str = "breaker open";
 pub const HATCHED: &str = "Nobody waits for the hatched ones any more";
 
 pub const RESULTS_HEAD: [&str; 2] = ["Of this run", "Result"];
-pub const CURES: &str = "Other cures";
-pub const CURES_HINT: &str = "The same trouble with one cure at a time, the best one first. There are ten runs of each, which differ only in their luck. The time is a mean with its 95 % interval.";
-pub const CURES_HEAD: [&str; 2] = ["Cure", "Back after"];
-pub const CURES_DOING: &str = "Trying ten runs of each …";
+pub const MITIGATIONS: &str = "Other cures";
+pub const MITIGATIONS_HINT: &str = "The same trouble with one cure at a time, the best one first. There are ten runs of each, which differ only in their luck. The time is a mean with its 95 % interval.";
+pub const MITIGATIONS_HEAD: [&str; 2] = ["Cure", "Back after"];
+pub const MITIGATIONS_PROGRESS: &str = "Trying ten runs of each …";
 pub const NO_FORMULA: &str = "no formula";
 pub const TRY_IT: &str = "Try it";
-pub const CROWD: &str = "When do random pauses help?";
-pub const CROWD_HINT: &str = "They help a crowd that does not grow. Here 100 clients update the same row at the same moment, and each tries again until it has succeeded. In a retry storm new people keep coming, so pauses only delay the retries.";
-pub const CROWD_HEAD: [&str; 3] = ["Pause before the next try", "Writes sent", "Seconds until all are done"];
+pub const CONTENTION: &str = "When do random pauses help?";
+pub const CONTENTION_HINT: &str = "They help a crowd that does not grow. Here 100 clients update the same row at the same moment, and each tries again until it has succeeded. In a retry storm new people keep coming, so pauses only delay the retries.";
+pub const CONTENTION_HEAD: [&str; 3] = ["Pause before the next try", "Writes sent", "Seconds until all are done"];
 
-pub fn pause(pause: Pause) -> &'static str {
-    match pause {
-        Pause::None => "none",
-        Pause::Doubling => "1 s, then twice as long each time",
-        Pause::Jitter => "the same, but random (jitter)",
+pub fn backoff(backoff: RetryBackoff) -> &'static str {
+    match backoff {
+        RetryBackoff::None => "none",
+        RetryBackoff::Doubling => "1 s, then twice as long each time",
+        RetryBackoff::Jitter => "the same, but random (jitter)",
     }
 }
 
-pub fn rest(rest: Rest) -> &'static str {
-    match rest {
-        Rest::None => "none",
-        Rest::Doubling => "10 ms, then twice as long each time",
-        Rest::Jitter => "the same, but random (full jitter)",
-        Rest::Decorrelated => "random, up to 3 times the last one (decorrelated jitter)",
+pub fn contention_backoff(contention_backoff: BackoffStrategy) -> &'static str {
+    match contention_backoff {
+        BackoffStrategy::None => "none",
+        BackoffStrategy::Doubling => "10 ms, then twice as long each time",
+        BackoffStrategy::Jitter => "the same, but random (full jitter)",
+        BackoffStrategy::Decorrelated => "random, up to 3 times the last one (decorrelated jitter)",
     }
 }
 
@@ -108,10 +108,10 @@ pub fn queue(max: Option<u32>) -> &'static str {
     }
 }
 
-pub fn order(order: Order) -> &'static str {
-    match order {
-        Order::OldestFirst => "the oldest request",
-        Order::NewestFirst => "the newest request",
+pub fn discipline(discipline: QueueDiscipline) -> &'static str {
+    match discipline {
+        QueueDiscipline::OldestFirst => "the oldest request",
+        QueueDiscipline::NewestFirst => "the newest request",
     }
 }
 
@@ -125,12 +125,12 @@ pub fn breaker(breaker: Option<Breaker>) -> &'static str {
     }
 }
 
-pub fn trouble(trouble: Trouble) -> &'static str {
-    match trouble {
-        Trouble::Stopped => "The service stops, requests wait",
-        Trouble::Slow => "Everything takes twice as long",
-        Trouble::Shard => "One shard in ten fails",
-        Trouble::Down => "The service refuses everything",
+pub fn incident(incident: Incident) -> &'static str {
+    match incident {
+        Incident::Stopped => "The service stops, requests wait",
+        Incident::Slow => "Everything takes twice as long",
+        Incident::Shard => "One shard in ten fails",
+        Incident::Down => "The service refuses everything",
     }
 }
 
@@ -157,58 +157,58 @@ fn times(permille: u32) -> String {
 }
 
 /// Returns the caption below the server.
-pub fn server(server: Server, capacity_per_s: u32) -> String {
+pub fn server(server: ServerState, capacity_per_s: u32) -> String {
     let caption = match server {
-        Server::Well => return format!("up to {} a second", grouped(capacity_per_s.into())),
-        Server::Wasting => "works for nobody",
-        Server::Troubled(Trouble::Stopped) => "down",
-        Server::Troubled(Trouble::Slow) => "half as fast",
-        Server::Troubled(Trouble::Shard) => "one shard fails",
-        Server::Troubled(Trouble::Down) => "refuses everybody",
+        ServerState::Healthy => return format!("up to {} a second", format_thousands(capacity_per_s.into())),
+        ServerState::Wasting => "works for nobody",
+        ServerState::Impaired(Incident::Stopped) => "down",
+        ServerState::Impaired(Incident::Slow) => "half as fast",
+        ServerState::Impaired(Incident::Shard) => "one shard fails",
+        ServerState::Impaired(Incident::Down) => "refuses everybody",
     };
     caption.to_owned()
 }
 
 /// Returns the legend that says how many requests a card represents.
 pub fn unit(unit: u32) -> String {
-    if unit == 1 { "is 1 request".to_owned() } else { format!("is {} requests", grouped(unit.into())) }
+    if unit == 1 { "is 1 request".to_owned() } else { format!("is {} requests", format_thousands(unit.into())) }
 }
 
 /// Says how many queued requests are not drawn.
 pub fn more(n: u32) -> String {
-    format!("and {} more", grouped(n.into()))
+    format!("and {} more", format_thousands(n.into()))
 }
 
 /// Describes the visualisation at one instant for screen readers.
-pub fn moment(settings: &Settings, server: Server, slot: &Slot, [sent, answered]: [u32; 2]) -> String {
+pub fn describe(settings: &Settings, server: ServerState, slot: &Slot, [sent, answered]: [u32; 2]) -> String {
     let stale = slot.n_waiting - slot.n_alive;
     format!(
         "The service {}. Each second {} people ask, {} requests are sent and {} are answered in time. {} requests wait, \
          and nobody waits for {} of them any more.",
         match server {
-            Server::Well => "works",
-            Server::Wasting => "works for nobody",
-            Server::Troubled(Trouble::Stopped) => "is down",
-            Server::Troubled(Trouble::Slow) => "is half as fast",
-            Server::Troubled(Trouble::Shard) => "works, but one shard fails",
-            Server::Troubled(Trouble::Down) => "refuses everybody",
+            ServerState::Healthy => "works",
+            ServerState::Wasting => "works for nobody",
+            ServerState::Impaired(Incident::Stopped) => "is down",
+            ServerState::Impaired(Incident::Slow) => "is half as fast",
+            ServerState::Impaired(Incident::Shard) => "works, but one shard fails",
+            ServerState::Impaired(Incident::Down) => "refuses everybody",
         },
-        grouped(settings.asked_per_s.into()),
-        grouped(sent.into()),
-        grouped(answered.into()),
-        grouped(slot.n_waiting.into()),
-        grouped(stale.into())
+        format_thousands(settings.asked_per_s.into()),
+        format_thousands(sent.into()),
+        format_thousands(answered.into()),
+        format_thousands(slot.n_waiting.into()),
+        format_thousands(stale.into())
     )
 }
 
 // --- The user's own figures
 
 /// Builds the capacity model from a run's servers and clients and the given service time.
-pub fn service(settings: &Settings, work: Tick) -> Service {
+pub fn service(settings: &Settings, service_time: Tick) -> Service {
     Service {
         load: settings.asked_per_s,
         servers: settings.n_servers.into(),
-        work,
+        work: service_time,
         timeout: settings.timeout,
         tries: settings.n_tries,
         hits_percent: 0,
@@ -217,14 +217,18 @@ pub fn service(settings: &Settings, work: Tick) -> Service {
 }
 
 /// Describes the servers' capacity, and their load when every request is retried.
-pub fn follows(settings: &Settings, work: Tick) -> Follows {
-    let service = service(settings, work);
-    let figure = format!("The servers can answer {} a second.", grouped(service.capacity()));
-    if !service.holds() {
-        return Follows { figure, is_bad: true, rest: headroom(&service) };
+pub fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetrics {
+    let service = service(settings, service_time);
+    let figure = format!("The servers can answer {} a second.", format_thousands(service.capacity()));
+    if !service.is_stable() {
+        return DerivedMetrics { headline: figure, is_bad: true, detail: headroom(&service) };
     }
     let sent = fixed(storm::load_in_storm(settings), 0).parse().unwrap_or_default();
-    Follows { figure, is_bad: false, rest: format!("While all requests fail, they get {}.", grouped(sent)) }
+    DerivedMetrics {
+        headline: figure,
+        is_bad: false,
+        detail: format!("While all requests fail, they get {}.", format_thousands(sent)),
+    }
 }
 
 // --- Verdicts and the report
@@ -234,7 +238,7 @@ const WASTE_MAX: u32 = 100;
 /// Highest acceptable load amplification, in attempts per 1,000 requests.
 const LOAD_MAX: u32 = 1_200;
 /// A recovery within this time after the incident counts as immediate.
-pub const SOON: Tick = Tick(5_000_000);
+pub const RECOVERY_TIME_MAX: Tick = Tick(5_000_000);
 
 /// Describes when the service recovered.
 fn recovered(recovery: Recovery) -> String {
@@ -249,23 +253,23 @@ fn recovered(recovery: Recovery) -> String {
 /// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
-    let is_back = match outcome.recovery {
+    let has_recovered = match outcome.recovery {
         Recovery::NeverDown => true,
-        Recovery::After(after) => after <= SOON,
+        Recovery::After(after) => after <= RECOVERY_TIME_MAX,
         Recovery::StillDown => false,
     };
-    let end = settings.trouble_end();
-    let line = |name: &str, is_kept: bool, sentence: String| VerdictLine {
+    let end = settings.incident_end();
+    let line = |name: &str, holds: bool, sentence: String| VerdictLine {
         name: name.to_owned(),
-        standing: if is_kept { Standing::Kept } else { Standing::Broken },
+        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
         sentence,
-        show_at: (!is_kept && end < settings.end).then_some(end),
+        show_at: (!holds && end < settings.end).then_some(end),
     };
     let stopped = stopped_permille(settings, outcome);
     let mut lines = vec![
         line(
             "When the trouble ends, people get answers again",
-            is_back,
+            has_recovered,
             format!("Recovered: {}.", recovered(outcome.recovery)),
         ),
         line(
@@ -279,8 +283,8 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
             format!("People sent {} requests for each one that they wanted answered.", times(load)),
         ),
     ];
-    if end >= settings.end && is_back {
-        lines[0].standing = Standing::NotTested;
+    if end >= settings.end && has_recovered {
+        lines[0].status = VerdictStatus::NotTested;
     }
     if settings.breaker.is_some() {
         lines.push(line(
@@ -289,7 +293,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
             format!("It stopped {} of all calls while the service worked.", percent(stopped)),
         ));
     }
-    lines.sort_by_key(|line| line.standing != Standing::Broken);
+    lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
     lines
 }
 
@@ -298,8 +302,8 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
 fn stopped_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
     let is_down = |at: usize| {
         let at = Tick(at as u64 * SLOT.0);
-        let is_troubled = at >= settings.trouble_at && at < settings.trouble_end();
-        is_troubled && matches!(settings.trouble, Trouble::Stopped | Trouble::Down)
+        let is_in_incident = at >= settings.trouble_at && at < settings.incident_end();
+        is_in_incident && matches!(settings.trouble, Incident::Stopped | Incident::Down)
     };
     let slots = outcome.slots.iter().enumerate().filter(|(at, _)| !is_down(*at));
     let stopped: u64 = slots.map(|(_, slot)| u64::from(slot.n_cut_off)).sum();
@@ -308,7 +312,7 @@ fn stopped_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
 
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
-    let sum = |count| grouped(outcome.sum(count));
+    let sum = |count| format_thousands(outcome.sum(count));
     let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
     let first = opened.next().map(|event| event.at);
     let breaker = match (settings.breaker, first) {
@@ -328,7 +332,7 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
         ("Requests refused by the service", sum(|slot| slot.n_refused)),
         ("Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
         ("Circuit breaker", breaker),
-        ("Closed form, recovered", closed(settings)),
+        ("Closed form, recovered", closed_form(settings)),
         (
             "Closed form, shortest outage that starts a storm",
             format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
@@ -338,12 +342,12 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
 }
 
 /// Formats the closed-form recovery time.
-pub fn closed(settings: &Settings) -> String {
-    match storm::closed(settings) {
+pub fn closed_form(settings: &Settings) -> String {
+    match storm::closed_form(settings) {
         None => NO_FORMULA.to_owned(),
-        Some(Closed::Harmless) => "the outage is too short".to_owned(),
-        Some(Closed::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),
-        Some(Closed::Never) => "never".to_owned(),
+        Some(ClosedForm::Harmless) => "the outage is too short".to_owned(),
+        Some(ClosedForm::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),
+        Some(ClosedForm::Never) => "never".to_owned(),
     }
 }
 
@@ -357,27 +361,29 @@ pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
 
 /// Formats the recovery time under a mitigation, and its details: confidence interval, number of recovered runs and
 /// closed form.
-pub fn tally(tally: &Tally) -> [String; 2] {
-    let watched = Tick(tally.settings.end.0.saturating_sub(tally.settings.trouble_end().0));
-    let (formula, n_back) = (storm::closed(&tally.settings), tally.n_back);
-    let [back, luck] = match tally.after {
-        _ if n_back == 0 && formula == Some(Closed::Never) => ["never".to_owned(), String::new()],
-        _ if n_back == 0 => [format!("not within {}", time(watched)), String::new()],
+pub fn trial_result(trial_result: &TrialResult) -> [String; 2] {
+    let observed = Tick(trial_result.settings.end.0.saturating_sub(trial_result.settings.incident_end().0));
+    let (formula, n_recovered) = (storm::closed_form(&trial_result.settings), trial_result.n_recovered);
+    let [headline, margin] = match trial_result.recovery_time {
+        _ if n_recovered == 0 && formula == Some(ClosedForm::Never) => ["never".to_owned(), String::new()],
+        _ if n_recovered == 0 => [format!("not within {}", time(observed)), String::new()],
         Some(mean) if mean.value < 0.5 => ["at once".to_owned(), String::new()],
         Some(mean) => [format!("{} s", fixed(mean.value, 0)), format!("± {} s", fixed(mean.half, 0))],
         None => ["once".to_owned(), String::new()],
     };
-    let some = (n_back > 0 && n_back < tally.n_runs).then(|| format!("in {n_back} of {} runs", tally.n_runs));
+    let some = (n_recovered > 0 && n_recovered < trial_result.n_runs)
+        .then(|| format!("in {n_recovered} of {} runs", trial_result.n_runs));
     let formula = match formula {
-        Some(Closed::Back(after)) => Some(format!("formula: {} s", fixed(after.0 as f64 / 1e6, 0))),
+        Some(ClosedForm::Back(after)) => Some(format!("formula: {} s", fixed(after.0 as f64 / 1e6, 0))),
         _ => None,
     };
-    let rest: Vec<String> = [Some(luck).filter(|luck| !luck.is_empty()), some, formula].into_iter().flatten().collect();
-    [back, rest.join(", ")].map(|text| text.replace(" s", "\u{a0}s"))
+    let rest: Vec<String> =
+        [Some(margin).filter(|margin| !margin.is_empty()), some, formula].into_iter().flatten().collect();
+    [headline, rest.join(", ")].map(|text| text.replace(" s", "\u{a0}s"))
 }
 
 /// Formats a row of the contention table: writes sent and seconds taken.
-pub fn efforts([writes, seconds]: [Option<Mean>; 2]) -> Vec<String> {
+pub fn contention_cells([writes, seconds]: [Option<Mean>; 2]) -> Vec<String> {
     vec![mean(writes, 0), mean(seconds, 1)]
 }
 
@@ -390,12 +396,12 @@ fn mean(mean: Option<Mean>, decimals: u32) -> String {
 
 // --- Challenge conditions
 
-pub fn goal_back(max: &str, now: Recovery) -> String {
-    format!("People get answers again at most {max} s after the trouble (now {})", recovered(now))
+pub fn goal_recovery(max: &str, actual: Recovery) -> String {
+    format!("People get answers again at most {max} s after the trouble (now {})", recovered(actual))
 }
 
-pub fn goal_refused(max: &str, now: u64) -> String {
-    format!("At most {max} requests are refused (now {})", grouped(now))
+pub fn goal_refused(max: &str, actual: u64) -> String {
+    format!("At most {max} requests are refused (now {})", format_thousands(actual))
 }
 
 pub fn goal_load(min: &str) -> String {
@@ -406,8 +412,8 @@ pub fn goal_tries(min: &str) -> String {
     format!("Everybody has at least {min} tries")
 }
 
-pub fn goal_lasts(max: &str, now: Tick) -> String {
-    format!("The trouble lasts at most {max} s (now {})", time(now))
+pub fn goal_duration(max: &str, actual: Tick) -> String {
+    format!("The trouble lasts at most {max} s (now {})", time(actual))
 }
 
 pub const GOAL_DOWN: &str = "The service is still down at the end";

@@ -3,59 +3,59 @@
 
 use std::rc::Rc;
 
-use faultline_model::retry_storm::{ServiceOutcome, Settings, Trouble};
+use faultline_model::retry_storm::{Incident, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::strings;
-use super::view_model::{Curves, Layout, Moment, Server, TALL, WIDE, curves, moment};
+use super::view_model::{Curves, Layout, ServerState, Snapshot, TALL, WIDE, curves, snapshot};
 use crate::viz::avatar::ana;
 use crate::viz::playback::Playhead;
-use crate::viz::playback::reveal::{moved, reached, set};
-use crate::viz::primitives::{machine_of_lines, squares, text};
+use crate::viz::playback::reveal::{reveal, set_attribute, translate};
+use crate::viz::primitives::{machine_with_overshoot, squares, text};
 
 /// Renderer for one run. Holds everything that does not depend on the playhead.
-pub struct Drawing {
+pub struct StormRenderer {
     settings: Settings,
     outcome: Rc<ServiceOutcome>,
     layout: &'static Layout,
     curves: Curves,
 }
 
-impl Drawing {
-    pub fn new(settings: &Settings, outcome: &Rc<ServiceOutcome>, is_narrow: bool) -> Drawing {
+impl StormRenderer {
+    pub fn new(settings: &Settings, outcome: &Rc<ServiceOutcome>, is_narrow: bool) -> StormRenderer {
         let layout = if is_narrow { &TALL } else { &WIDE };
         let curves = curves(settings, outcome, layout);
-        Drawing { settings: *settings, outcome: outcome.clone(), layout, curves }
+        StormRenderer { settings: *settings, outcome: outcome.clone(), layout, curves }
     }
 
     /// Renders the run at time `at`. `playhead` animates it from there.
-    pub fn at(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
-        let Drawing { settings, outcome, layout, .. } = self;
-        let moment = moment(settings, outcome, at, layout);
+    pub fn render(&self, render: Tick, playhead: Option<&Playhead>) -> Html {
+        let StormRenderer { settings, outcome, layout, .. } = self;
+        let snapshot = snapshot(settings, outcome, render, layout);
         let flow = NodeRef::default();
         if let Some(playhead) = playhead {
-            follow(playhead, &flow, moment.road[1]);
+            animate_flow(playhead, &flow, snapshot.in_flight[1]);
         }
         html! {
-            <svg class="people-picture storm-picture" role="img" aria-label={moment.description.clone()}
+            <svg class="people-picture storm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {} {}", layout.width, layout.height)}>
-                { self.way(&moment, come(at, moment.road[1]), flow) }
-                { self.queue(&moment) }
-                { self.server(&moment) }
-                { ana(self.layout.is_tall, moment.mood, moment.says.map(AttrValue::from)) }
-                { self.chart(at, playhead) }
+                { self.in_flight(&snapshot, flow_offset(render, snapshot.in_flight[1]), flow) }
+                { self.queue(&snapshot) }
+                { self.server(&snapshot) }
+                { ana(self.layout.is_tall, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
+                { self.chart(render, playhead) }
             </svg>
         }
     }
 
     /// Renders the network link and the requests in flight.
-    fn way(&self, moment: &Moment, come: i32, flow: NodeRef) -> Html {
+    fn in_flight(&self, snapshot: &Snapshot, offset: i32, flow: NodeRef) -> Html {
         let Layout { port, top, rows, pitch, card, is_tall, server, .. } = *self.layout;
-        let [end, gap] = moment.road;
+        let [end, gap] = snapshot.in_flight;
         let middle = top + rows * pitch / 2;
-        let reaches = moment.cards.is_empty() && is_tall;
-        let cable = match (is_tall, reaches) {
+        let reaches_server = snapshot.cards.is_empty() && is_tall;
+        let link = match (is_tall, reaches_server) {
             (false, _) => format!("M{port} {middle}H{}", server[0] - server[2] / 2),
             (true, true) => format!("M{port} 104V{middle}H{end}V{}", server[1] + server[3] / 2),
             (true, false) => format!("M{port} 104V{middle}H{end}"),
@@ -65,62 +65,62 @@ impl Drawing {
         let (height, view) = (card + 2, format!("0 0 {length} {}", card + 2));
         html! {
             <g>
-                <path class="cable" d={cable} />
+                <path class="cable" d={link} />
                 <svg x={port.to_string()} y={(middle - height / 2).to_string()} width={length.to_string()}
                     height={height.to_string()} viewBox={view}>
-                    <path ref={flow} class="fresh" d={squares(&mut cards, card)} transform={moved(come, 0)} />
+                    <path ref={flow} class="fresh" d={squares(&mut cards, card)} transform={translate(offset, 0)} />
                 </svg>
             </g>
         }
     }
 
     /// Renders the queue. A card is solid while its clients are waiting, and hatched once they have timed out.
-    fn queue(&self, moment: &Moment) -> Html {
+    fn queue(&self, snapshot: &Snapshot) -> Html {
         let Layout { card, is_tall, .. } = *self.layout;
-        let of = |is_stale: bool| {
-            let cards = moment.cards.iter().filter(move |(_, _, stale)| *stale == is_stale);
+        let corners = |is_stale: bool| {
+            let cards = snapshot.cards.iter().filter(move |(_, _, stale)| *stale == is_stale);
             cards.map(|(x, y, _)| corner([*x, *y], card)).collect::<Vec<_>>()
         };
-        let (fresh, stale) = (of(false), of(true));
-        let (key, unit_x, small) = if is_tall { ([102, 93], 115, 14) } else { ([236, 26], 254, 16) };
+        let (fresh, stale) = (corners(false), corners(true));
+        let (legend, unit_x, small) = if is_tall { ([102, 93], 115, 14) } else { ([236, 26], 254, 16) };
         let (note_at, note) = if is_tall { ([16, 269], 15) } else { ([228, 298], 18) };
-        let says_hatched = if stale.len() > 14 { strings::HATCHED } else { "" };
-        let more = if moment.n_more > 0 { strings::more(moment.n_more) } else { String::new() };
+        let hatch_note = if stale.len() > 14 { strings::HATCHED } else { "" };
+        let more = if snapshot.n_more > 0 { strings::more(snapshot.n_more) } else { String::new() };
         let more_at = if is_tall { [374, 288] } else { [682, 32] };
         html! {
             <g>
                 <path class="stale" d={squares(&mut stale.iter().copied(), card)} />
                 <path class="hatch" d={hatches(&stale, card)} />
                 <path class="fresh" d={squares(&mut fresh.into_iter(), card)} />
-                <path class="fresh" d={squares(&mut std::iter::once(corner(key, card)), card)} />
-                { text("start soft", [unit_x, key[1] + 6], small, strings::unit(moment.unit)) }
+                <path class="fresh" d={squares(&mut std::iter::once(corner(legend, card)), card)} />
+                { text("start soft", [unit_x, legend[1] + 6], small, strings::unit(snapshot.unit)) }
                 { text("end soft", more_at, small, more) }
-                { text("start bad", note_at, note, says_hatched) }
+                { text("start bad", note_at, note, hatch_note) }
             </g>
         }
     }
 
-    fn server(&self, moment: &Moment) -> Html {
+    fn server(&self, snapshot: &Snapshot) -> Html {
         let Layout { server: [x, y, width, height], is_tall, .. } = *self.layout;
-        let is_down = matches!(moment.server, Server::Troubled(Trouble::Stopped | Trouble::Down));
+        let is_down = matches!(snapshot.server, ServerState::Impaired(Incident::Stopped | Incident::Down));
         let (busy, name, size) =
             if is_tall { ([x + 20, y], [x - 24, y + 8], 34) } else { ([x, y + 16], [x, y - 28], 50) };
         let busy_corner = corner(busy, size);
         let (work, class) =
-            if moment.server == Server::Wasting { (vec![busy_corner], "stale") } else { (Vec::new(), "fresh") };
-        let shown = (!is_down).then_some(busy_corner);
-        let crack = format!("{} scale({})", moved(busy[0], busy[1]), if is_tall { "0.9" } else { "1.5" });
-        let is_well = moment.server == Server::Well;
+            if snapshot.server == ServerState::Wasting { (vec![busy_corner], "stale") } else { (Vec::new(), "fresh") };
+        let work_card = (!is_down).then_some(busy_corner);
+        let crack = format!("{} scale({})", translate(busy[0], busy[1]), if is_tall { "0.9" } else { "1.5" });
+        let is_healthy = snapshot.server == ServerState::Healthy;
         let (over, below, name_size, size_below) = if is_tall { (3, 19, 24, 14) } else { (4, 27, 27, 18) };
-        let caption = strings::server(moment.server, self.settings.capacity_per_s);
+        let caption = strings::server(snapshot.server, self.settings.capacity_per_s);
         html! {
             <>
                 <g class={if is_down { "server down" } else { "server" }}>
-                    { machine_of_lines([x, y], [width, height], over) }
+                    { machine_with_overshoot([x, y], [width, height], over) }
                     { text("name", name, name_size, "A") }
-                    { text(if is_well { "soft" } else { "bad" }, [x, y + height / 2 + below], size_below, caption) }
+                    { text(if is_healthy { "soft" } else { "bad" }, [x, y + height / 2 + below], size_below, caption) }
                 </g>
-                <path {class} d={squares(&mut shown.into_iter(), size)} />
+                <path {class} d={squares(&mut work_card.into_iter(), size)} />
                 <path class="hatch" d={hatches(&work, size)} />
                 if is_down {
                     <g class="crack" transform={crack}>
@@ -135,9 +135,9 @@ impl Drawing {
 
     fn chart(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
         let Layout { chart: [left, right, top, bottom], is_tall, .. } = *self.layout;
-        let Curves { levels, times, asked_y, .. } = &self.curves;
+        let Curves { levels, times, demand_y, .. } = &self.curves;
         let size = if is_tall { 13 } else { 16 };
-        let [lines, now] = reached(playhead, [at, self.settings.end], self.layout.chart, self.lines(size));
+        let [lines, now] = reveal(playhead, [at, self.settings.end], self.layout.chart, self.lines(size));
         let level = |(value, y): &(String, i32)| {
             html! { <key={*y}>{ text("end soft", [left - 8, y + 5], size, value.clone()) }</> }
         };
@@ -148,7 +148,7 @@ impl Drawing {
         html! {
             <g class="over-time">
                 { text("start soft", [left, top - 16], size, title) }
-                <path class="asked" d={format!("M{left} {asked_y}H{right}")} />
+                <path class="asked" d={format!("M{left} {demand_y}H{right}")} />
                 <path class="axis" d={format!("M{left} {bottom}H{right}")} />
                 { lines }
                 { for levels.iter().map(level) }
@@ -160,7 +160,7 @@ impl Drawing {
 
     fn lines(&self, size: i32) -> Html {
         let Layout { chart: [.., bottom], .. } = *self.layout;
-        let Curves { answered_area, missing, sent, answered, trouble, open, notes, .. } = &self.curves;
+        let Curves { answered_area, missing, sent, answered, incident, breaker_open: open, notes, .. } = &self.curves;
         let spans = |spans: &[[i32; 2]], y: i32| -> String {
             spans.iter().map(|[from, to]| format!("M{from} {y}H{to}")).collect()
         };
@@ -173,7 +173,7 @@ impl Drawing {
                 <path class="missing" d={missing.clone()} />
                 <path class="sent" d={sent.clone()} />
                 <path class="answered" d={answered.clone()} />
-                <path class="trouble" d={spans(trouble.as_slice(), bottom + 5)} />
+                <path class="trouble" d={spans(incident.as_slice(), bottom + 5)} />
                 <path class="breaker-open" d={spans(open, bottom + 12)} />
                 { for notes.iter().enumerate().map(note) }
             </>
@@ -182,34 +182,34 @@ impl Drawing {
 }
 
 /// Moves the in-flight requests on every animation frame.
-fn follow(playhead: &Playhead, flow: &NodeRef, gap: i32) {
+fn animate_flow(playhead: &Playhead, flow: &NodeRef, gap: i32) {
     let flow = flow.clone();
-    playhead.watch(move |at, is_still| {
+    playhead.on_frame(move |at, is_still| {
         if !is_still {
-            set(&flow, "transform", &moved(come(at, gap), 0));
+            set_attribute(&flow, "transform", &translate(flow_offset(at, gap), 0));
         }
     });
 }
 
 /// Returns the offset of the in-flight requests at time `at`, modulo the gap between them.
-fn come(at: Tick, gap: i32) -> i32 {
+fn flow_offset(at: Tick, gap: i32) -> i32 {
     (at.0 / 1_000 * 40 / 1_000 % gap.max(1) as u64) as i32
 }
 
 /// Returns the top left corner of a square with the given centre.
 fn corner(middle: [i32; 2], size: i32) -> [i32; 2] {
-    middle.map(|place| place - size / 2)
+    middle.map(|coordinate| coordinate - size / 2)
 }
 
 /// Returns a path that hatches the squares at `corners`.
 fn hatches(corners: &[[i32; 2]], size: i32) -> String {
-    let part = size / 3;
+    let third = size / 3;
     let strokes = corners.iter().map(|[left, top]| {
         let bottom = top + size;
         format!(
-            "M{left} {}l{part}-{part}M{left} {bottom}l{size}-{size}M{} {bottom}l{part}-{part}",
-            bottom - size + part,
-            left + size - part
+            "M{left} {}l{third}-{third}M{left} {bottom}l{size}-{size}M{} {bottom}l{third}-{third}",
+            bottom - size + third,
+            left + size - third
         )
     });
     strokes.collect()

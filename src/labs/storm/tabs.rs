@@ -6,24 +6,28 @@ use faultline_model::retry_storm::{ServiceOutcome, Settings};
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::mitigations::{CURES, Trials, crowds};
+use super::mitigations::{MITIGATIONS, TrialsJob, contention_results};
 use super::settings::StormConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
-use crate::lab_kit::timeline_page::{FilmVisit, LOG, RESULTS, SETTINGS};
-use crate::platform::jobs::{self, use_work};
+use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::timeline_page::{LOG, RESULTS, SETTINGS, TimelineTabProps};
+use crate::platform::jobs::{self, use_job};
 use crate::ui::table::{Row, head, row, table};
-use crate::ui::widgets::{button, hint, once_running, panel};
-use crate::viz::verdicts::folded_verdicts;
+use crate::ui::widgets::{button, client_only, hint, panel};
+use crate::viz::verdicts::collapsible_verdicts;
 
 /// Id of the mitigations tab, which opens at the end of the story.
-pub const CURES_DRAWER: &str = "drawer-cures";
+pub const MITIGATIONS_TAB: &str = "drawer-cures";
 
-const WORK: jobs::Words =
-    jobs::Words { doing: strings::CURES_DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::MITIGATIONS_PROGRESS,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::RESUME,
+};
 
 /// A run together with its session.
 #[derive(Clone)]
@@ -35,48 +39,48 @@ pub struct StormRun {
 }
 
 /// Props of the lazy-loaded views.
-pub type StormVisit = FilmVisit<StormRun>;
+pub type StormTabProps = TimelineTabProps<StormRun>;
 
 /// Renders the collapsible verdict summary.
-pub fn promises(of: &StormVisit) -> Html {
-    of.still(|StormVisit { run, stage }| {
-        folded_verdicts(&strings::verdicts(&run.settings, &run.outcome), &stage.playhead)
+pub fn guarantees(props: &StormTabProps) -> Html {
+    props.memo(|StormTabProps { run, page: stage }| {
+        collapsible_verdicts(&strings::verdicts(&run.settings, &run.outcome), &stage.playhead)
     })
 }
 
-static PANELS: Panels<StormVisit> = Panels {
-    drawers: &[
-        drawer(CURES_DRAWER, strings::CURES, cures),
-        challenges_drawer(marked),
-        drawer("drawer-results", RESULTS, results),
-        drawer("drawer-log", LOG, |of| of.stage.log(strings::time)),
-        drawer(SETTINGS_DRAWER, SETTINGS, |of| once_running(|| settings(&of.run.session))),
+static TABS: TabSet<StormTabProps> = TabSet {
+    tabs: &[
+        tab(MITIGATIONS_TAB, strings::MITIGATIONS, mitigations_tab),
+        challenges_tab(render_challenges),
+        tab("drawer-results", RESULTS, results_tab),
+        tab("drawer-log", LOG, |props| props.page.log(strings::time)),
+        tab(SETTINGS_TAB, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
-    report: |of| strings::report(&of.run.settings, &of.run.outcome),
+    report: |props| strings::report(&props.run.settings, &props.run.outcome),
 };
 
-pub fn drawers(of: &StormVisit) -> Html {
-    of.drawers(&PANELS)
+pub fn render_tabs(props: &StormTabProps) -> Html {
+    props.render_tabs(&TABS)
 }
 
-fn cures(StormVisit { run, stage }: &StormVisit) -> Html {
-    let is_open = stage.frame.has_open(CURES_DRAWER);
-    once_running(|| html! { <Cures session={run.session.clone()} base={run.settings} {is_open} /> })
+fn mitigations_tab(StormTabProps { run, page: stage }: &StormTabProps) -> Html {
+    let is_open = stage.layout.is_open(MITIGATIONS_TAB);
+    client_only(|| html! { <Mitigations session={run.session.clone()} base={run.settings} {is_open} /> })
 }
 
-fn marked(StormVisit { run, .. }: &StormVisit) -> Html {
+fn render_challenges(StormTabProps { run, .. }: &StormTabProps) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &run.settings, &run.outcome))
 }
 
-fn results(StormVisit { run, .. }: &StormVisit) -> Html {
+fn results_tab(StormTabProps { run, .. }: &StormTabProps) -> Html {
     let rows = strings::results(&run.settings, &run.outcome).into_iter().map(|[name, result]| row(name, vec![result]));
     panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect())])
 }
 
-fn settings(session: &Session<StormConfig>) -> Html {
+fn settings_tab(session: &Session<StormConfig>) -> Html {
     let all = |keys: &[&str]| vec![fields(session, "", keys)];
     // If the user entered a service time, the capacity is derived from it.
-    let capacity = if session.config.work.is_some() { "work" } else { "capacity" };
+    let capacity = if session.config.service_time.is_some() { "work" } else { "capacity" };
     let callers = all(&["timeout", "tries", "pause", "budget", "breaker", "random"]);
     html! {
         <div class="panels">
@@ -90,7 +94,7 @@ fn settings(session: &Session<StormConfig>) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct CuresProps {
+struct MitigationsProps {
     session: Session<StormConfig>,
     base: Settings,
     /// Whether the tab is open. The trials only run if it is.
@@ -99,34 +103,38 @@ struct CuresProps {
 
 /// Table of mitigations, best first, each with a button that applies it.
 #[component]
-fn Cures(CuresProps { session, base, is_open }: &CuresProps) -> Html {
-    let work = use_work((*base, *is_open), || is_open.then(|| Trials::new(base)));
-    let crowd = use_memo(*is_open, |is_open| crowd(*is_open));
-    let row = |(cure, tally): (&'static super::mitigations::Cure, &super::mitigations::Tally)| {
+fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -> Html {
+    let work = use_job((*base, *is_open), || is_open.then(|| TrialsJob::new(base)));
+    let contention = use_memo(*is_open, |is_open| contention_panel(*is_open));
+    let row = |(mitigation, result): (&'static super::mitigations::Mitigation, &super::mitigations::TrialResult)| {
         let session = session.clone();
         let on_try = Callback::from(move |_| {
-            session.change(false, |config| (config.run, config.at) = (cure.alone(&config.run), None));
+            session.change(false, |config| (config.run, config.at) = (mitigation.apply_alone(&config.run), None));
         });
-        let name = html! { <>{ cure.name }{ " " }{ button(strings::TRY_IT, on_try) }</> };
-        let [back, more] = strings::tally(tally);
-        let back = html! { <><strong>{ back }</strong>{ " " }<span class="soft">{ more }</span></> };
-        Row { class: "", name, cells: vec![back] }
+        let name = html! { <>{ mitigation.name }{ " " }{ button(strings::TRY_IT, on_try) }</> };
+        let [recovery, more] = strings::trial_result(result);
+        let recovery = html! { <><strong>{ recovery }</strong>{ " " }<span class="soft">{ more }</span></> };
+        Row { class: "", name, cells: vec![recovery] }
     };
-    let mut tried: Vec<_> = work.output.iter().flat_map(|tallies| CURES.iter().zip(tallies.iter())).collect();
-    tried.sort_by_key(|(_, tally)| tally.rank());
-    let rows = tried.into_iter().map(row).collect();
-    let parts = vec![
-        hint(strings::CURES_HINT),
-        jobs::bar(&work.progress, &WORK),
-        table(strings::CURES, &head(&strings::CURES_HEAD), rows),
+    let mut ranked: Vec<_> = work.output.iter().flat_map(|results| MITIGATIONS.iter().zip(results.iter())).collect();
+    ranked.sort_by_key(|(_, result)| result.rank());
+    let rows = ranked.into_iter().map(row).collect();
+    let children = vec![
+        hint(strings::MITIGATIONS_HINT),
+        jobs::progress_bar(&work.progress, &JOB_STRINGS),
+        table(strings::MITIGATIONS, &head(&strings::MITIGATIONS_HEAD), rows),
     ];
-    html! { <>{ panel("cures", strings::CURES, parts) }{ (*crowd).clone() }</> }
+    html! { <>{ panel("cures", strings::MITIGATIONS, children) }{ (*contention).clone() }</> }
 }
 
 /// Renders the effect of backoff on a fixed set of contending clients. The table is empty unless `should_run`.
-fn crowd(is_run: bool) -> Html {
-    let found = is_run.then(crowds).into_iter().flatten();
-    let rows = found.map(|(rest, means)| row(strings::rest(rest), strings::efforts(means)));
-    let parts = vec![hint(strings::CROWD_HINT), table(strings::CROWD, &head(&strings::CROWD_HEAD), rows.collect())];
-    panel("crowd", strings::CROWD, parts)
+fn contention_panel(should_run: bool) -> Html {
+    let samples = should_run.then(contention_results).into_iter().flatten();
+    let rows =
+        samples.map(|(backoff, means)| row(strings::contention_backoff(backoff), strings::contention_cells(means)));
+    let children = vec![
+        hint(strings::CONTENTION_HINT),
+        table(strings::CONTENTION, &head(&strings::CONTENTION_HEAD), rows.collect()),
+    ];
+    panel("crowd", strings::CONTENTION, children)
 }

@@ -5,41 +5,48 @@ use std::rc::Rc;
 use faultline_model::retry_storm::{ServiceJob, ServiceOutcome, Settings};
 use yew::prelude::*;
 
-use super::run::{film, outcome};
+use super::run::{outcome, trace_index};
 use super::settings::{AT, StormConfig};
 use super::strings;
-use super::svg::Drawing;
-use super::tabs::{self, StormVisit};
+use super::svg::StormRenderer;
+use super::tabs::{self, StormTabProps};
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::timeline_page::{FilmParts, Plan, use_stage};
-use crate::platform::jobs::{self, use_work};
-use crate::ui::lazy::{later, use_later};
-use crate::ui::viewport::{Room, use_room};
-use crate::viz::playback::trace_index::Film;
+use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
+use crate::platform::jobs::{self, use_job};
+use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::viewport::{Viewport, use_viewport};
+use crate::viz::playback::trace_index::TraceIndex;
 
-static PLAN: Plan<StormConfig> =
-    Plan { class: "simulated storm", at: AT, chosen: &["queue", "load"], on_end: tabs::CURES_DRAWER };
+static PAGE_SPEC: TimelinePageSpec<StormConfig> =
+    TimelinePageSpec { class: "simulated storm", at: AT, chosen: &["queue", "load"], on_end: tabs::MITIGATIONS_TAB };
 
-const WORK: jobs::Words =
-    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
+    running: strings::DOING,
+    stopped: strings::STOPPED,
+    stop: strings::STOP,
+    resume: strings::RESUME,
+};
 
-later! { static PROMISES: StormVisit = storm_below::storm_promises(tabs::promises); }
-later! { static DRAWERS: StormVisit = storm_below::storm_drawers(tabs::drawers); }
+lazy_view! { static GUARANTEES: StormTabProps = storm_below::storm_promises(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: StormTabProps = storm_below::storm_drawers(tabs::render_tabs); }
 
 /// The lab's root component. Owns the settings and the job that computes their run.
 #[component]
 pub fn StormLab() -> Html {
     let session = use_session::<StormConfig>();
     let run = session.config.run;
-    let work = use_work(run, || Some(WithSettings(run, ServiceJob::new(&run))));
-    let room = use_room();
+    let work = use_job(run, || Some(StormJob(run, ServiceJob::new(&run))));
+    let viewport = use_viewport();
     // The memoised value keeps the outcome alive, so no other outcome can reuse its address.
-    let made = work.output.as_ref().map(|made| Rc::as_ptr(&made.1) as usize);
-    let shown =
-        use_memo((made, room.is_narrow), |_| work.output.as_deref().map(|made| Rc::new(DrawnStorm::of(made, room))));
-    let progress = jobs::bar(&work.progress, &WORK);
-    match &*shown {
-        Some(shown) => html! { <Page {session} shown={shown.clone()} {progress} is_settled={work.is_settled} /> },
+    let finished = work.output.as_ref().map(|finished| Rc::as_ptr(&finished.1) as usize);
+    let prepared = use_memo((finished, viewport.is_narrow), |_| {
+        work.output.as_deref().map(|finished| Rc::new(PreparedRun::new(finished, viewport)))
+    });
+    let progress = jobs::progress_bar(&work.progress, &JOB_STRINGS);
+    match &*prepared {
+        Some(prepared) => {
+            html! { <Page {session} prepared={prepared.clone()} {progress} is_settled={work.is_settled} /> }
+        }
         None => html! { <div class="simulated storm">{ progress }</div> },
     }
 }
@@ -47,7 +54,7 @@ pub fn StormLab() -> Html {
 #[derive(Properties, PartialEq)]
 struct PageProps {
     session: Session<StormConfig>,
-    shown: Rc<DrawnStorm>,
+    prepared: Rc<PreparedRun>,
     progress: Html,
     /// Whether `prepared` is the run of the current settings.
     is_settled: bool,
@@ -55,29 +62,30 @@ struct PageProps {
 
 /// The page for a finished run. It mounts only once there is a run, because the story starts playback immediately.
 #[component]
-fn Page(PageProps { session, shown, progress, is_settled }: &PageProps) -> Html {
-    let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
-    let stage = use_stage(session, &shown.film, &PLAN);
+fn Page(PageProps { session, prepared, progress, is_settled }: &PageProps) -> Html {
+    let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let stage = use_timeline_page(session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &stage.playhead;
     // Show the verdicts only once it is clear whether the service has recovered.
-    let judged_at = (shown.settings.trouble_end() + strings::SOON).min(shown.settings.end);
-    let run = tabs::StormRun { session: session.clone(), settings: shown.settings, outcome: shown.outcome.clone() };
-    let visit = StormVisit { run, stage: stage.clone() };
-    let parts = FilmParts {
-        picture: shown.drawing.at(playhead.at, Some(playhead)),
+    let verdict_at = (prepared.settings.incident_end() + strings::RECOVERY_TIME_MAX).min(prepared.settings.end);
+    let run =
+        tabs::StormRun { session: session.clone(), settings: prepared.settings, outcome: prepared.outcome.clone() };
+    let props = StormTabProps { run, page: stage.clone() };
+    let parts = TimelineSlots {
+        picture: prepared.renderer.render(playhead.at, Some(playhead)),
         work: progress.clone(),
         is_settled: *is_settled,
-        promises: promises.of(&visit),
-        is_judged: playhead.at >= judged_at,
-        drawers: drawers.of(&visit),
+        guarantees: guarantees.render(&props),
+        is_checked: playhead.at >= verdict_at,
+        tabs: tabs.render(&props),
     };
-    stage.view(&visit.run.session, &PLAN, parts)
+    stage.view(&props.run.session, &PAGE_SPEC, parts)
 }
 
 /// Job that returns its settings together with its outcome.
-struct WithSettings(Settings, ServiceJob);
+struct StormJob(Settings, ServiceJob);
 
-impl faultline_model::job::Job for WithSettings {
+impl faultline_model::job::Job for StormJob {
     type Output = (Settings, Rc<ServiceOutcome>);
 
     fn advance(&mut self, units: u32) -> Option<Self::Output> {
@@ -90,32 +98,32 @@ impl faultline_model::job::Job for WithSettings {
 }
 
 /// A run with everything derived from it for rendering.
-pub struct DrawnStorm {
+pub struct PreparedRun {
     settings: Settings,
     outcome: Rc<ServiceOutcome>,
-    film: Rc<Film>,
-    drawing: Drawing,
+    trace_index: Rc<TraceIndex>,
+    renderer: StormRenderer,
 }
 
 /// Compares by identity, not by value.
-impl PartialEq for DrawnStorm {
-    fn eq(&self, other: &DrawnStorm) -> bool {
+impl PartialEq for PreparedRun {
+    fn eq(&self, other: &PreparedRun) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-impl DrawnStorm {
-    fn of((settings, outcome): &(Settings, Rc<ServiceOutcome>), room: Room) -> DrawnStorm {
-        DrawnStorm {
+impl PreparedRun {
+    fn new((settings, outcome): &(Settings, Rc<ServiceOutcome>), viewport: Viewport) -> PreparedRun {
+        PreparedRun {
             settings: *settings,
             outcome: outcome.clone(),
-            film: film(outcome, settings.end),
-            drawing: Drawing::new(settings, outcome, room.is_narrow),
+            trace_index: trace_index(outcome, settings.end),
+            renderer: StormRenderer::new(settings, outcome, viewport.is_narrow),
         }
     }
 }
 
 /// Renders the static visualisation for a configuration.
-pub fn still_picture(config: &StormConfig, room: Room) -> Html {
-    Drawing::new(&config.run, &outcome(&config.run), room.is_narrow).at(config.shown_at(), None)
+pub fn static_view(config: &StormConfig, viewport: Viewport) -> Html {
+    StormRenderer::new(&config.run, &outcome(&config.run), viewport.is_narrow).render(config.initial_time(), None)
 }

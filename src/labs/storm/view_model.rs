@@ -4,12 +4,12 @@
 //! whole run, and the page reveals it up to the playhead.
 
 use faultline_model::retry_storm::{
-    EventKind, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot, Trouble,
+    EventKind, Incident, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot,
 };
 use faultline_model::tick::Tick;
 
 use super::strings;
-use crate::viz::avatar::Mood;
+use crate::viz::avatar::Expression;
 use crate::viz::playback::reveal::x_of;
 
 /// Positions of the visualisation's elements, in SVG units. There is one layout for wide viewports and one for phones.
@@ -66,17 +66,17 @@ pub const TALL: Layout = Layout {
 
 /// State of the service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Server {
-    Well,
+pub enum ServerState {
+    Healthy,
     /// Affected by the incident.
-    Troubled(Trouble),
+    Impaired(Incident),
     /// Mostly working on requests whose clients have timed out.
     Wasting,
 }
 
 /// State of a run at one instant.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct Snapshot {
     /// Centre of each card in the queue, and whether its requests have expired.
     pub cards: Vec<(i32, i32, bool)>,
     /// Number of requests per card.
@@ -84,66 +84,66 @@ pub struct Moment {
     /// Number of queued requests that do not fit.
     pub n_more: u32,
     /// In-flight requests: the x coordinate at which their link ends, and the gap between them.
-    pub road: [i32; 2],
-    pub server: Server,
-    pub mood: Mood,
+    pub in_flight: [i32; 2],
+    pub server: ServerState,
+    pub mood: Expression,
     /// The two lines of Ana's speech bubble: the result of her request and her reaction.
-    pub says: [&'static str; 2],
+    pub speech: [&'static str; 2],
     /// Text alternative for screen readers.
     pub description: String,
 }
 
 /// Sums a counter over the second before `at`.
-fn around(outcome: &ServiceOutcome, at: Tick, count: fn(&Slot) -> u32) -> u32 {
+fn sum_last_second(outcome: &ServiceOutcome, at: Tick, count: fn(&Slot) -> u32) -> u32 {
     let slot = (at.0 / SLOT.0) as usize;
     let from = slot.saturating_sub(SLOTS_IN_SECOND);
     outcome.slots.iter().take(slot.max(1)).skip(from).map(count).sum()
 }
 
 /// Returns the incident in progress at time `at`, if any.
-fn trouble(settings: &Settings, at: Tick) -> Option<Trouble> {
-    (at >= settings.trouble_at && at < settings.trouble_end()).then_some(settings.trouble)
+fn incident_at(settings: &Settings, at: Tick) -> Option<Incident> {
+    (at >= settings.trouble_at && at < settings.incident_end()).then_some(settings.trouble)
 }
 
 /// Returns the largest power of ten that is at most `n`, and at least 1.
-fn round_part(n: u32) -> u32 {
+fn floor_power_of_ten(n: u32) -> u32 {
     10_u32.pow(n.max(1).ilog10())
 }
 
 /// Computes the state of the run at time `at`.
-pub fn moment(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout: &Layout) -> Moment {
+pub fn snapshot(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout: &Layout) -> Snapshot {
     let slot = outcome.slots.get((at.0 / SLOT.0) as usize).or(outcome.slots.last()).copied().unwrap_or_default();
-    let sum = |count: fn(&Slot) -> u32| around(outcome, at, count);
+    let sum = |count: fn(&Slot) -> u32| sum_last_second(outcome, at, count);
     let (sent, answered) = (sum(|slot| slot.n_sent), sum(|slot| slot.n_answered));
     let refused = sum(|slot| slot.n_refused + slot.n_cut_off);
-    let unit = round_part(settings.asked_per_s);
+    let unit = floor_power_of_ten(settings.asked_per_s);
     let n_cards = slot.n_waiting.div_ceil(unit) as i32;
     let n_drawn = n_cards.min(layout.columns * layout.rows);
     let n_fresh = (slot.n_alive.div_ceil(unit) as i32).min(n_drawn);
     let wasted = sum(|slot| slot.wasted.0 as u32);
-    let server = match trouble(settings, at) {
-        Some(trouble) => Server::Troubled(trouble),
-        None if wasted * 2 > sum(|slot| slot.worked.0 as u32) => Server::Wasting,
-        None => Server::Well,
+    let server = match incident_at(settings, at) {
+        Some(incident) => ServerState::Impaired(incident),
+        None if wasted * 2 > sum(|slot| slot.worked.0 as u32) => ServerState::Wasting,
+        None => ServerState::Healthy,
     };
-    let is_first = at < settings.trouble_at + settings.timeout && at >= settings.trouble_at;
-    let (mood, says) = match () {
-        () if sent == 0 && refused == 0 => (Mood::Calm, ["Hello?", ""]),
-        () if answered * 2 > sum(|slot| slot.n_asked) => (Mood::Good, ["Answered", ""]),
-        () if refused * 2 > sent => (Mood::Bad, ["Refused", "at once"]),
-        () if is_first => (Mood::Calm, ["Hello?", ""]),
-        () if settings.n_tries > 1 => (Mood::Bad, ["No answer", "asks again"]),
-        () => (Mood::Bad, ["No answer", "gives up"]),
+    let is_before_timeout = at < settings.trouble_at + settings.timeout && at >= settings.trouble_at;
+    let (mood, speech) = match () {
+        () if sent == 0 && refused == 0 => (Expression::Calm, ["Hello?", ""]),
+        () if answered * 2 > sum(|slot| slot.n_asked) => (Expression::Good, ["Answered", ""]),
+        () if refused * 2 > sent => (Expression::Bad, ["Refused", "at once"]),
+        () if is_before_timeout => (Expression::Calm, ["Hello?", ""]),
+        () if settings.n_tries > 1 => (Expression::Bad, ["No answer", "asks again"]),
+        () => (Expression::Bad, ["No answer", "gives up"]),
     };
-    Moment {
+    Snapshot {
         cards: (0..n_drawn).map(|nth| card(nth, n_drawn, n_fresh, layout)).collect(),
         unit,
         n_more: slot.n_waiting.saturating_sub(n_drawn as u32 * unit),
-        road: road(settings, n_drawn, sent, layout),
+        in_flight: in_flight_geometry(settings, n_drawn, sent, layout),
         server,
         mood,
-        says,
-        description: strings::moment(settings, server, &slot, [sent, answered]),
+        speech,
+        description: strings::describe(settings, server, &slot, [sent, answered]),
     }
 }
 
@@ -159,15 +159,15 @@ fn card(nth: i32, n: i32, n_fresh: i32, layout: &Layout) -> (i32, i32, bool) {
 }
 
 /// Returns the end of the link and the gap between in-flight requests. The gap shrinks as retries amplify the load.
-fn road(settings: &Settings, n_cards: i32, sent: u32, layout: &Layout) -> [i32; 2] {
+fn in_flight_geometry(settings: &Settings, n_cards: i32, sent: u32, layout: &Layout) -> [i32; 2] {
     let Layout { pitch, rows, head, port, server, is_tall, .. } = *layout;
     let end = match (n_cards, is_tall) {
         (0, false) => server[0] - server[2] / 2,
         (0, true) => server[0],
         (n, _) => head - (n - 1) / rows * pitch - pitch / 2 - 2,
     };
-    let apart = 76 * i64::from(settings.asked_per_s) / i64::from(sent.max(1));
-    [end.max(port), (apart as i32).clamp(pitch, 152)]
+    let gap = 76 * i64::from(settings.asked_per_s) / i64::from(sent.max(1));
+    [end.max(port), (gap as i32).clamp(pitch, 152)]
 }
 
 /// Precomputed paths and labels of the chart.
@@ -183,13 +183,13 @@ pub struct Curves {
     pub levels: Vec<(String, i32)>,
     pub times: Vec<(String, i32)>,
     /// X range of the incident.
-    pub trouble: Option<[i32; 2]>,
+    pub incident: Option<[i32; 2]>,
     /// X ranges during which the circuit breaker is open.
-    pub open: Vec<[i32; 2]>,
+    pub breaker_open: Vec<[i32; 2]>,
     /// Labels inside the chart: text, x, y and whether it marks a failure.
     pub notes: Vec<(&'static str, i32, i32, bool)>,
     /// Y coordinate of the request rate without retries.
-    pub asked_y: i32,
+    pub demand_y: i32,
 }
 
 /// Horizontal distance between the points of a line.
@@ -210,46 +210,46 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     };
     let points = |count: fn(&Slot) -> u32| (0..=n_points).map(|nth| mean(nth, count)).collect::<Vec<u32>>();
     let (sent, answered) = (points(|slot| slot.n_sent), points(|slot| slot.n_answered));
-    let most = sent.iter().copied().max().unwrap_or_default().max(settings.asked_per_s);
-    let y = |value: u32| bottom - (i64::from(bottom - top) * i64::from(value) / i64::from(most)) as i32;
+    let y_max = sent.iter().copied().max().unwrap_or_default().max(settings.asked_per_s);
+    let y = |value: u32| bottom - (i64::from(bottom - top) * i64::from(value) / i64::from(y_max)) as i32;
     let line = |values: &[u32]| {
         let points = values.iter().zip(0..).map(|(value, nth)| format!("{} {}", left + nth * STEP, y(*value)));
         points.collect::<Vec<_>>().join(" ")
     };
-    let asked_y = y(settings.asked_per_s);
-    let missing = answered.iter().zip(0..).filter(|(value, nth)| nth % 2 == 1 && y(**value) > asked_y + 6);
-    let missing = missing.map(|(value, nth)| format!("M{} {asked_y}V{}", left + nth * STEP, y(*value)));
+    let demand_y = y(settings.asked_per_s);
+    let missing = answered.iter().zip(0..).filter(|(value, nth)| nth % 2 == 1 && y(**value) > demand_y + 6);
+    let missing = missing.map(|(value, nth)| format!("M{} {demand_y}V{}", left + nth * STEP, y(*value)));
     let end_x = left + n_points * STEP;
-    let has_storm = y(most) < asked_y - 14;
-    let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), asked_y)];
+    let has_storm = y(y_max) < demand_y - 14;
+    let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), demand_y)];
     // Add a tick at the fully amplified load, if the run reaches it.
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
-    levels.extend((has_storm && storm <= most).then(|| (storm.to_string(), y(storm))));
+    levels.extend((has_storm && storm <= y_max).then(|| (storm.to_string(), y(storm))));
     Curves {
         answered_area: format!("M{left} {bottom}L{}L{end_x} {bottom}z", line(&answered)),
         missing: missing.collect(),
         sent: format!("M{}", line(&sent)),
         answered: format!("M{}", line(&answered)),
         levels,
-        times: times(settings, layout),
-        trouble: (settings.trouble_for > Tick::ZERO && settings.trouble_at < settings.end).then(|| {
-            [x(settings.trouble_at), x(settings.trouble_end().min(settings.end)).max(x(settings.trouble_at) + 2)]
+        times: time_ticks(settings, layout),
+        incident: (settings.trouble_for > Tick::ZERO && settings.trouble_at < settings.end).then(|| {
+            [x(settings.trouble_at), x(settings.incident_end().min(settings.end)).max(x(settings.trouble_at) + 2)]
         }),
-        open: open(settings, outcome).into_iter().map(|span| span.map(x)).collect(),
-        notes: notes(settings, outcome, layout, (asked_y, has_storm)),
-        asked_y,
+        breaker_open: breaker_open_intervals(settings, outcome).into_iter().map(|span| span.map(x)).collect(),
+        notes: notes(settings, outcome, layout, (demand_y, has_storm)),
+        demand_y,
     }
 }
 
 /// Returns time-axis ticks for both ends of the run and of the incident, skipping any that would overlap.
-fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
+fn time_ticks(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
-    let room = if layout.is_tall { 36 } else { 44 };
-    let all = [settings.end, settings.trouble_at, settings.trouble_end(), Tick::ZERO];
+    let min_gap = if layout.is_tall { 36 } else { 44 };
+    let all = [settings.end, settings.trouble_at, settings.incident_end(), Tick::ZERO];
     for at in all.into_iter().filter(|at| *at <= settings.end) {
         let x = x_of(at, settings.end, [left, right]);
-        if times.iter().all(|(_, other)| (x - other).abs() >= room) {
+        if times.iter().all(|(_, other)| (x - other).abs() >= min_gap) {
             times.push((strings::time(at), x));
         }
     }
@@ -257,7 +257,7 @@ fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
 }
 
 /// Returns the intervals during which the circuit breaker was open or half-open.
-fn open(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[Tick; 2]> {
+fn breaker_open_intervals(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[Tick; 2]> {
     let mut spans: Vec<[Tick; 2]> = Vec::new();
     let mut since = None;
     for event in &outcome.events {
@@ -276,37 +276,37 @@ fn notes(
     settings: &Settings,
     outcome: &ServiceOutcome,
     layout: &Layout,
-    (asked_y, has_storm): (i32, bool),
+    (demand_y, has_storm): (i32, bool),
 ) -> Vec<(&'static str, i32, i32, bool)> {
     let [left, right, top, bottom] = layout.chart;
     let x = |at| x_of(at, settings.end, [left, right]);
-    let (begin, end) = (x(settings.trouble_at.min(settings.end)), x(settings.trouble_end().min(settings.end)));
-    let middle = (asked_y + bottom) / 2 + 5;
-    let letter = if layout.is_tall { 7 } else { 8 };
+    let (begin, end) = (x(settings.trouble_at.min(settings.end)), x(settings.incident_end().min(settings.end)));
+    let middle = (demand_y + bottom) / 2 + 5;
+    let char_width = if layout.is_tall { 7 } else { 8 };
     let mut notes = Vec::new();
     let mut put = |text: &'static str, from: i32, to: i32, y: i32, is_bad: bool| {
-        if to - from > text.len() as i32 * letter + 8 {
+        if to - from > text.len() as i32 * char_width + 8 {
             notes.push((text, (from + to) / 2, y, is_bad));
         }
     };
     put(strings::IN_TIME, left, begin, middle, false);
-    let outage = if settings.trouble == Trouble::Stopped { strings::OUTAGE } else { strings::TROUBLED };
+    let outage = if settings.trouble == Incident::Stopped { strings::OUTAGE } else { strings::DEGRADED };
     put(outage, begin, end, middle, true);
     if has_storm {
-        put(strings::SENT, begin, end, (top + asked_y) / 2 + 10, false);
+        put(strings::SENT, begin, end, (top + demand_y) / 2 + 10, false);
     }
-    let longest = open(settings, outcome).into_iter().max_by_key(|[from, to]| to.0 - from.0);
+    let longest = breaker_open_intervals(settings, outcome).into_iter().max_by_key(|[from, to]| to.0 - from.0);
     if let Some([from, to]) = longest {
         put(strings::OPEN, x(from), x(to), bottom - 9, false);
     }
     match outcome.recovery {
-        Recovery::StillDown => put(strings::NOBODY, end, right, middle, true),
+        Recovery::StillDown => put(strings::NO_ANSWERS, end, right, middle, true),
         Recovery::After(after) => {
-            let back = x((settings.trouble_end() + after).min(settings.end));
-            put(strings::WELL, back, right, middle, false);
-            put(strings::NOBODY, end, back, middle, true);
+            let recovery_x = x((settings.incident_end() + after).min(settings.end));
+            put(strings::HEALTHY, recovery_x, right, middle, false);
+            put(strings::NO_ANSWERS, end, recovery_x, middle, true);
         }
-        Recovery::NeverDown => put(strings::WELL, end, right, middle, false),
+        Recovery::NeverDown => put(strings::HEALTHY, end, right, middle, false),
     }
     notes
 }
@@ -318,30 +318,30 @@ mod tests {
 
     const AFTER: Tick = Tick(50_000_000);
 
-    fn at(settings: &Settings, at: Tick) -> Moment {
-        moment(settings, &run::outcome(settings), at, &WIDE)
+    fn at(settings: &Settings, at: Tick) -> Snapshot {
+        snapshot(settings, &run::outcome(settings), at, &WIDE)
     }
 
     #[test]
-    fn after_the_outage_the_server_works_for_nobody_unless_the_queue_is_short() {
+    fn work_is_wasted_after_the_outage_unless_the_queue_is_bounded() {
         let storm = at(&Settings::DEFAULT, AFTER);
-        assert_eq!((storm.server, storm.mood, storm.unit), (Server::Wasting, Mood::Bad, 100));
+        assert_eq!((storm.server, storm.mood, storm.unit), (ServerState::Wasting, Expression::Bad, 100));
         let n_stale = storm.cards.iter().filter(|(_, _, is_stale)| *is_stale).count();
         assert!(n_stale > 100 && n_stale < storm.cards.len(), "{n_stale} of {}", storm.cards.len());
         let short = at(&Settings { queue_max: Some(100), ..Settings::DEFAULT }, AFTER);
-        assert_eq!((short.server, short.mood, short.says[0]), (Server::Well, Mood::Good, "Answered"));
+        assert_eq!((short.server, short.mood, short.speech[0]), (ServerState::Healthy, Expression::Good, "Answered"));
         assert!(short.cards.len() <= 1);
     }
 
     #[test]
-    fn requests_stand_closer_when_everybody_asks_twice() {
-        let calm = at(&Settings::DEFAULT, Tick(10_000_000)).road[1];
-        let storm = at(&Settings::DEFAULT, Tick(28_000_000)).road[1];
+    fn in_flight_requests_are_denser_during_retries() {
+        let calm = at(&Settings::DEFAULT, Tick(10_000_000)).in_flight[1];
+        let storm = at(&Settings::DEFAULT, Tick(28_000_000)).in_flight[1];
         assert!((60..95).contains(&calm) && (30..48).contains(&storm), "{calm} and {storm}");
     }
 
     #[test]
-    fn the_chart_stays_within_its_frame_whatever_the_settings() {
+    fn chart_stays_within_its_bounds_for_all_settings() {
         for settings in [
             Settings::DEFAULT,
             Settings { asked_per_s: 1, end: Tick(10_000_000), ..Settings::DEFAULT },

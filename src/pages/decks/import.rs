@@ -5,49 +5,49 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::file_import::{self, Doubt, Reading, Unread};
-use crate::study::decks::{self, BYTES_MAX, DecksHandle, Fault, OwnDeck, Read, Shelf, TITLE_MAX};
+use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
+use crate::study::decks::{self, BYTES_MAX, DeckCollection, DecksHandle, ImportError, ParsedDeck, TITLE_MAX, UserDeck};
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{button, hint, message, nothing};
+use crate::ui::widgets::{button, hint, message, placeholder};
 
 /// A file or pasted text to import.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Source {
+pub struct ImportSource {
     /// Name of the source in messages.
-    called: String,
+    display_name: String,
     /// File name, which also names the deck unless the text has a title.
-    file: String,
+    file_name: String,
     blob: Blob,
     /// The paste area and the deck name field. Both are cleared after an import without errors.
     fields: [NodeRef; 2],
 }
 
-impl Source {
-    pub fn file(file: File) -> Source {
-        let name = file.name();
-        Source { called: name.clone(), file: name, blob: file.into(), fields: Default::default() }
+impl ImportSource {
+    pub fn from_file(from_file: File) -> ImportSource {
+        let name = from_file.name();
+        ImportSource { display_name: name.clone(), file_name: name, blob: from_file.into(), fields: Default::default() }
     }
 }
 
 /// Result of the last import.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Opened {
+pub struct ImportOutcome {
     message: String,
-    faults: Vec<Fault>,
-    n_faults: usize,
+    errors: Vec<ImportError>,
+    n_errors: usize,
     /// Notes about content that was deliberately skipped.
     notes: Vec<String>,
     /// Set if the source is ambiguous and the user has to choose an interpretation.
-    doubt: Option<(Source, Doubt)>,
+    ambiguity: Option<(ImportSource, Ambiguity)>,
     /// The imported deck, if its name is taken and the user has to choose between replacing and keeping both.
-    rival: Option<OwnDeck>,
+    conflict: Option<UserDeck>,
     fields: [NodeRef; 2],
 }
 
-impl Opened {
+impl ImportOutcome {
     /// Clears the paste fields, unless their text has errors to fix.
-    fn finish(&self) {
-        if self.n_faults > 0 {
+    fn clear_fields(&self) {
+        if self.n_errors > 0 {
             return;
         }
         let [text, name] = &self.fields;
@@ -62,9 +62,9 @@ impl Opened {
 const REPLACED: &str = "replaced, with what you know of its cards";
 
 /// Builds the message for a replaced deck, including how many cards are new.
-fn told_replaced(deck: &OwnDeck, shelf: &Shelf) -> String {
+fn replaced_message(deck: &UserDeck, collection: &DeckCollection) -> String {
     let summary = deck_sentence(deck, REPLACED);
-    match shelf.deck(&deck.id).map_or(0, |known| decks::n_new(deck, known)) {
+    match collection.deck(&deck.id).map_or(0, |existing| decks::n_new(deck, existing)) {
         0 => summary,
         1 => format!("{summary} 1 is new to you."),
         n => format!("{summary} {n} are new to you."),
@@ -72,64 +72,71 @@ fn told_replaced(deck: &OwnDeck, shelf: &Shelf) -> String {
 }
 
 /// Parses `source` asynchronously, stores the deck and reports the outcome.
-pub fn open(source: Source, reading: Reading, decks: DecksHandle, opened: UseStateSetter<Opened>) {
+pub fn import_deck(
+    source: ImportSource,
+    options: ImportOptions,
+    decks: DecksHandle,
+    opened: UseStateSetter<ImportOutcome>,
+) {
     spawn_local(async move {
-        let called = &source.called;
-        let outcome = match read(&source, reading).await {
-            Ok(read) => take(&source, read, &decks),
-            Err(Unread::Fault(why)) => {
-                Opened { message: format!("{called} was not opened. {why}"), ..Opened::default() }
+        let display_name = &source.display_name;
+        let outcome = match parse_source(&source, options).await {
+            Ok(parsed) => store_deck(&source, parsed, &decks),
+            Err(ImportBlocked::Invalid(error)) => {
+                ImportOutcome { message: format!("{display_name} was not opened. {error}"), ..ImportOutcome::default() }
             }
-            Err(Unread::Doubt(doubt)) => {
-                let message = format!("{called} can be read in more than one way.");
-                Opened { message, doubt: Some((source, doubt)), ..Opened::default() }
+            Err(ImportBlocked::Ambiguous(ambiguity)) => {
+                let message = format!("{display_name} can be read in more than one way.");
+                ImportOutcome { message, ambiguity: Some((source, ambiguity)), ..ImportOutcome::default() }
             }
         };
         opened.set(outcome);
     });
 }
 
-async fn read(source: &Source, reading: Reading) -> Result<Read, Unread> {
+async fn parse_source(source: &ImportSource, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     // UTF-16 text takes twice as many bytes.
     if source.blob.size() > 2.0 * BYTES_MAX as f64 {
-        return Err(Unread::Fault("It is larger than 1 MB. Put its cards into several files."));
+        return Err(ImportBlocked::Invalid("It is larger than 1 MB. Put its cards into several files."));
     }
-    let readers = file_import::readers().await?;
-    let bytes = file_import::bytes_of(&(readers.sheets)(source.blob.clone()).await).await?;
-    decks::read(&source.file, &(readers.text)(&bytes, reading)?, reading)
+    let readers = file_import::load_importers().await?;
+    let bytes = file_import::read_bytes(&(readers.all_sheets)(source.blob.clone()).await).await?;
+    decks::parse(&source.file_name, &(readers.text)(&bytes, options)?, options)
 }
 
 /// Stores the parsed deck, unless it is empty or conflicts with an existing deck.
-fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
-    let (faults, n_faults, n, notes) = (read.faults.clone(), read.n_faults, read.cards.len(), read.notes.clone());
-    let has_title = read.title.is_some();
-    let mut deck = read.into_deck(&source.file, browser::moment().at);
-    let known = decks.shelf.deck(&deck.id);
+fn store_deck(source: &ImportSource, parsed: ParsedDeck, decks: &DecksHandle) -> ImportOutcome {
+    let (errors, n_errors, n, notes) =
+        (parsed.errors.clone(), parsed.n_errors, parsed.cards.len(), parsed.notes.clone());
+    let has_title = parsed.title.is_some();
+    let mut deck = parsed.into_deck(&source.file_name, browser::local_time().at);
+    let existing = decks.collection.deck(&deck.id);
     let fields = source.fields.clone();
-    let opened = |message, rival| Opened { message, faults, n_faults, notes, rival, doubt: None, fields };
-    if let Some(known) = known {
-        decks::recognise(&mut deck, known);
+    let opened =
+        |message, conflict| ImportOutcome { message, errors, n_errors, notes, conflict, ambiguity: None, fields };
+    if let Some(existing) = existing {
+        decks::reuse_ids(&mut deck, existing);
         // CSV has no place for a title, so keep the existing one.
         if !has_title {
-            deck.title.clone_from(&known.title);
+            deck.title.clone_from(&existing.title);
         }
     }
     if n == 0 {
-        let message = format!("{} has no card that could be read; nothing has changed.", source.called);
+        let message = format!("{} has no card that could be read; nothing has changed.", source.display_name);
         return opened(message, None);
     }
-    if let Some(known) = known.filter(|known| known.cards != deck.cards) {
-        let message = format!("You already have a deck of this name. {}", deck_sentence(known, "is unchanged"));
+    if let Some(existing) = existing.filter(|existing| existing.cards != deck.cards) {
+        let message = format!("You already have a deck of this name. {}", deck_sentence(existing, "is unchanged"));
         return opened(message, Some(deck));
     }
-    let opened = opened(deck_sentence(&deck, if known.is_some() { REPLACED } else { "opened" }), None);
+    let opened = opened(deck_sentence(&deck, if existing.is_some() { REPLACED } else { "opened" }), None);
     decks.put(deck);
-    opened.finish();
+    opened.clear_fields();
     opened
 }
 
 /// Formats a deck's title, what happened to it and its card count.
-fn deck_sentence(deck: &OwnDeck, verb: &str) -> String {
+fn deck_sentence(deck: &UserDeck, verb: &str) -> String {
     match deck.cards.len() {
         1 => format!("“{}” {verb}: 1 card.", deck.title),
         n => format!("“{}” {verb}: {n} cards.", deck.title),
@@ -137,14 +144,14 @@ fn deck_sentence(deck: &OwnDeck, verb: &str) -> String {
 }
 
 /// Renders the file picker and the paste area.
-pub fn opening(decks: &DecksHandle, opened: &UseStateSetter<Opened>, fields: &[NodeRef; 2]) -> Html {
+pub fn import_form(decks: &DecksHandle, opened: &UseStateSetter<ImportOutcome>, fields: &[NodeRef; 2]) -> Html {
     let [text, name] = fields;
     let on_file = {
         let (decks, opened) = (decks.clone(), opened.clone());
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                open(Source::file(file), Reading::default(), decks.clone(), opened.clone());
+                import_deck(ImportSource::from_file(file), ImportOptions::default(), decks.clone(), opened.clone());
             }
             field.set_value("");
         })
@@ -155,11 +162,12 @@ pub fn opening(decks: &DecksHandle, opened: &UseStateSetter<Opened>, fields: &[N
             let [text, name] = &fields;
             let text = text.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             let name = name.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            if let Some(blob) = browser::blob_of(&text) {
+            if let Some(blob) = browser::text_blob(&text) {
                 // Add an extension, or the text after the name's last dot would be taken for one.
                 let file = if name.trim().is_empty() { name } else { format!("{name}.txt") };
-                let source = Source { called: "The text".to_owned(), file, blob, fields: fields.clone() };
-                open(source, Reading::default(), decks.clone(), opened.clone());
+                let source =
+                    ImportSource { display_name: "The text".to_owned(), file_name: file, blob, fields: fields.clone() };
+                import_deck(source, ImportOptions::default(), decks.clone(), opened.clone());
             }
         })
     };
@@ -194,56 +202,57 @@ pub fn opening(decks: &DecksHandle, opened: &UseStateSetter<Opened>, fields: &[N
 }
 
 /// Renders the outcome of the last import, with its errors.
-pub fn account(opened: &Opened, decks: &DecksHandle, setter: &UseStateSetter<Opened>) -> Html {
-    let doubt = opened.doubt.as_ref().map_or_else(nothing, |(source, doubt)| {
+pub fn import_report(opened: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
+    let ambiguity = opened.ambiguity.as_ref().map_or_else(placeholder, |(source, ambiguity)| {
         let (source, decks, setter) = (source.clone(), decks.clone(), setter.clone());
-        doubt.view(&Callback::from(move |reading| open(source.clone(), reading, decks.clone(), setter.clone())))
+        ambiguity
+            .view(&Callback::from(move |options| import_deck(source.clone(), options, decks.clone(), setter.clone())))
     });
-    let fault = |fault: &Fault| {
-        let place = format!("{}:{}", fault.place.line, fault.place.column);
-        Row { class: "", name: text(place), cells: vec![message(&fault.what)] }
+    let error = |error: &ImportError| {
+        let position = format!("{}:{}", error.position.line, error.position.column);
+        Row { class: "", name: text(position), cells: vec![message(&error.message)] }
     };
-    let n_more = opened.n_faults - opened.faults.len();
+    let n_more = opened.n_errors - opened.errors.len();
     html! {
         <div>
-            <p class="message" role="status">{ &opened.message }{ match opened.n_faults {
+            <p class="message" role="status">{ &opened.message }{ match opened.n_errors {
                 0 => String::new(),
                 1 => " One thing could not be used as it stands.".to_owned(),
                 n => format!(" {n} things could not be used as they stand."),
             } }</p>
             { for opened.notes.iter().map(|note| html! { <p class="hint">{ message(note) }</p> }) }
-            { doubt }
-            { rivals(opened, decks, setter) }
-            if opened.faults.is_empty() {
-                { nothing() }
+            { ambiguity }
+            { conflict_prompt(opened, decks, setter) }
+            if opened.errors.is_empty() {
+                { placeholder() }
             } else {
                 { table("What could not be used", &head(&["Line:column", "What, and what would be right"]),
-                    opened.faults.iter().map(fault).collect()) }
+                    opened.errors.iter().map(error).collect()) }
             }
-            { if n_more > 0 { hint(format!("and {n_more} more")) } else { nothing() } }
+            { if n_more > 0 { hint(format!("and {n_more} more")) } else { placeholder() } }
         </div>
     }
 }
 
 /// Asks whether to replace the existing deck or keep both.
-fn rivals(opened: &Opened, decks: &DecksHandle, set: &UseStateSetter<Opened>) -> Html {
-    let Some(rival) = &opened.rival else { return nothing() };
-    let put = |name: &'static str, deck: OwnDeck, message: String| {
+fn conflict_prompt(opened: &ImportOutcome, decks: &DecksHandle, set: &UseStateSetter<ImportOutcome>) -> Html {
+    let Some(conflict) = &opened.conflict else { return placeholder() };
+    let put = |name: &'static str, deck: UserDeck, message: String| {
         let (decks, set) = (decks.clone(), set.clone());
-        let next = Opened { message, rival: None, ..opened.clone() };
+        let next = ImportOutcome { message, conflict: None, ..opened.clone() };
         let onclick = Callback::from(move |_| {
             decks.put(deck.clone());
-            next.finish();
+            next.clear_fields();
             set.set(next.clone());
         });
         button(name, onclick)
     };
-    let beside = decks.shelf.beside(rival);
-    let message = deck_sentence(&beside, "opened");
+    let renamed = decks.collection.with_unique_id(conflict);
+    let message = deck_sentence(&renamed, "opened");
     html! {
         <p class="actions">
-            { put("Replace it", rival.clone(), told_replaced(rival, &decks.shelf)) }
-            { put("Keep both", beside, message) }
+            { put("Replace it", conflict.clone(), replaced_message(conflict, &decks.collection)) }
+            { put("Keep both", renamed, message) }
         </p>
     }
 }

@@ -7,32 +7,32 @@ mod import;
 
 use yew::prelude::*;
 
-use crate::content::{self, Pack};
+use crate::content::{self, TextBundle};
 use crate::platform::browser;
 use crate::platform::browser::storage::StorageError;
-use crate::platform::file_import::{self, Reading};
-use crate::platform::loader::{Loading, use_loading};
+use crate::platform::file_import::{self, ImportOptions};
+use crate::platform::loader::{LoadState, use_text_bundles};
 use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;
 use crate::study::decks::import::toml;
-use crate::study::decks::{DecksHandle, OwnDeck, Status, csv, deck_of, use_deck_keeper};
-use crate::ui::format::grouped;
+use crate::study::decks::{DecksHandle, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
+use crate::ui::format::format_thousands;
 use crate::ui::notice::notice;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, nothing, once_running, select};
+use crate::ui::widgets::{button, client_only, placeholder, select};
 use editor::DeckEditor;
-use import::{Opened, Source, account, open, opening};
+use import::{ImportOutcome, ImportSource, import_deck, import_form, import_report};
 
-const TOML_KIND: &str = "application/toml";
-const CSV_KIND: &str = "text/csv";
+const TOML_MIME: &str = "application/toml";
+const CSV_MIME: &str = "text/csv";
 /// Starter deck with one card of each kind.
 const TEMPLATE_TOML: &str = include_str!("../../study/decks/template.toml");
 const TEMPLATE_CSV: &str = include_str!("../../study/decks/template.csv");
 
 /// The action in progress on one of the decks.
 #[derive(Debug, Clone, Default, PartialEq)]
-enum Turn {
+enum DeckAction {
     #[default]
     None,
     /// Waiting for a second click to confirm removal of the deck with this id.
@@ -42,22 +42,22 @@ enum Turn {
 
 #[component]
 pub fn DecksPage() -> Html {
-    let decks = use_deck_keeper();
-    let opened = use_state(Opened::default);
+    let decks = use_decks();
+    let opened = use_state(ImportOutcome::default);
     let pasted = [use_node_ref(), use_node_ref()];
-    let turn = use_state(Turn::default);
-    let chosen = use_state(|| content::open_topics().next());
-    let loading = use_loading(chosen.iter().map(|topic| Pack::Cards(topic)).collect());
+    let action = use_state(DeckAction::default);
+    let chosen = use_state(|| content::published_topics().next());
+    let loading = use_text_bundles(chosen.iter().map(|topic| TextBundle::Cards(topic)).collect());
     let on_drop = {
         let (decks, opened) = (decks.clone(), opened.setter());
         Callback::from(move |event: DragEvent| {
             if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
                 event.prevent_default();
-                open(Source::file(file), Reading::default(), decks.clone(), opened.clone());
+                import_deck(ImportSource::from_file(file), ImportOptions::default(), decks.clone(), opened.clone());
             }
         })
     };
-    file_import::use_readers_ahead();
+    file_import::use_prefetch_importers();
     let on_over = Callback::from(|event: DragEvent| event.prevent_default());
     html! {
         <div class="page decks" ondragover={on_over} ondrop={on_drop}>
@@ -66,92 +66,92 @@ pub fn DecksPage() -> Html {
                 { "Questions that you or your teacher wrote, from a file, beside those of the site: to study, to sit an exam, \
                    to export. They stay in this browser and are sent nowhere." }
             </p>
-            { once_running(|| html! {
+            { client_only(|| html! {
                 <div>
                     { status_notice(&decks.status) }
-                    { opening(&decks, &opened.setter(), &pasted) }
-                    { account(&opened, &decks, &opened.setter()) }
-                    { shelf(&decks, &turn) }
+                    { import_form(&decks, &opened.setter(), &pasted) }
+                    { import_report(&opened, &decks, &opened.setter()) }
+                    { deck_list(&decks, &action) }
                 </div>
             }) }
             <h2>{ "Write a deck" }</h2>
             { how_to() }
-            { once_running(|| templates(*chosen, &chosen.setter(), &loading)) }
+            { client_only(|| templates(*chosen, &chosen.setter(), &loading)) }
         </div>
     }
 }
 
 /// Renders a notice about deck storage, if needed. Blocked storage and corrupt cards are reported above the page
 /// instead.
-fn status_notice(status: &Status) -> Html {
+fn status_notice(status: &StorageStatus) -> Html {
     match status {
-        Status::OnlyThisPage(StorageError::Full) => notice(
+        StorageStatus::MemoryOnly(StorageError::Full) => notice(
             "The browser's storage is full",
             html! { <p>{ "What you opened last lasts until you close the page. Remove a deck to make room; keep the files." }</p> },
         ),
-        Status::Beside(_) => notice(
+        StorageStatus::NewerVersion(_) => notice(
             "A newer Faultline saved your decks",
             html! { <p>{ "They were left as they are, and new decks are saved beside them. Reload the page to get the newer version." }</p> },
         ),
-        _ => nothing(),
+        _ => placeholder(),
     }
 }
 
 /// Lists the stored decks.
-fn shelf(decks: &DecksHandle, turn: &UseStateHandle<Turn>) -> Html {
-    if decks.shelf.decks().is_empty() {
+fn deck_list(decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
+    if decks.collection.decks().is_empty() {
         return html! { <p>{ "There is no deck of yours in this browser yet." }</p> };
     }
-    let entry = |deck: &OwnDeck| html! { <li key={deck.id.clone()}>{ deck_view(deck, decks, turn) }</li> };
-    html! { <ul class="shelf">{ for decks.shelf.decks().iter().map(entry) }</ul> }
+    let entry = |deck: &UserDeck| html! { <li key={deck.id.clone()}>{ deck_view(deck, decks, action) }</li> };
+    html! { <ul class="shelf">{ for decks.collection.decks().iter().map(entry) }</ul> }
 }
 
-fn deck_view(deck: &OwnDeck, decks: &DecksHandle, turn: &UseStateHandle<Turn>) -> Html {
+fn deck_view(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
     let n = deck.cards.len();
-    let actions = if **turn == Turn::Editing(deck.id.clone()) {
-        let turn = turn.setter();
+    let actions = if **action == DeckAction::Editing(deck.id.clone()) {
+        let action = action.setter();
         let on_close = Callback::from(move |()| {
-            turn.set(Turn::None);
+            action.set(DeckAction::None);
             browser::focus("h1");
         });
         html! { <DeckEditor decks={decks.clone()} deck={deck.clone()} {on_close} /> }
     } else {
-        actions(deck, decks, turn)
+        actions(deck, decks, action)
     };
     html! {
         <section aria-label={deck.title.clone()}>
             <h2>{ &deck.title }</h2>
-            <p class="soft">{ if n == 1 { "1 card".to_owned() } else { format!("{} cards", grouped(n as u64)) } }</p>
+            <p class="soft">{ if n == 1 { "1 card".to_owned() } else { format!("{} cards", format_thousands(n as u64)) } }</p>
             { actions }
         </section>
     }
 }
 
-fn actions(deck: &OwnDeck, decks: &DecksHandle, turn: &UseStateHandle<Turn>) -> Html {
-    let save = |ending: &'static str, kind: &'static str, write: fn(&OwnDeck) -> String| {
-        let name = format!("Save “{}” as {}", deck.title, ending.to_ascii_uppercase());
+fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
+    let save = |extension: &'static str, mime: &'static str, write: fn(&UserDeck) -> String| {
+        let name = format!("Save “{}” as {}", deck.title, extension.to_ascii_uppercase());
         let deck = deck.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            let _ = browser::save_file(&format!("{}.{ending}", deck.id), kind, &write(&deck));
+            let _ = browser::save_file(&format!("{}.{extension}", deck.id), mime, &write(&deck));
         });
-        html! { <button type="button" {onclick} aria-label={name}>{ ending.to_ascii_uppercase() }</button> }
+        html! { <button type="button" {onclick} aria-label={name}>{ extension.to_ascii_uppercase() }</button> }
     };
     let on_edit = {
-        let (turn, id) = (turn.setter(), deck.id.clone());
-        Callback::from(move |_| turn.set(Turn::Editing(id.clone())))
+        let (action, id) = (action.setter(), deck.id.clone());
+        Callback::from(move |_| action.set(DeckAction::Editing(id.clone())))
     };
-    let is_doomed = **turn == Turn::Removing(deck.id.clone());
+    let is_confirming = **action == DeckAction::Removing(deck.id.clone());
     let on_remove = {
-        let (decks, turn, id) = (decks.clone(), turn.setter(), deck.id.clone());
+        let (decks, action, id) = (decks.clone(), action.setter(), deck.id.clone());
         Callback::from(move |_: MouseEvent| {
-            if is_doomed {
+            if is_confirming {
                 decks.remove(&id);
                 browser::focus("h1");
             }
-            turn.set(if is_doomed { Turn::None } else { Turn::Removing(id.clone()) });
+            action.set(if is_confirming { DeckAction::None } else { DeckAction::Removing(id.clone()) });
         })
     };
-    let query = |key: &str| query::write(&[(key, deck.topic())]);
+    let query = |key: &str| query::write(&[(key, deck.topic_id())]);
     html! {
         <p class="transfer">
             <Link to={Route::Study} query={query("topic")}>{ "Study" }</Link>
@@ -159,10 +159,10 @@ fn actions(deck: &OwnDeck, decks: &DecksHandle, turn: &UseStateHandle<Turn>) -> 
             <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
             <Link to={Route::Teachers} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
             { button("Edit", on_edit) }
-            { save("toml", TOML_KIND, toml::write) }
-            { save("csv", CSV_KIND, |deck| csv::for_spreadsheets(&deck.cards)) }
-            <button type="button" class={if is_doomed { "danger" } else { "" }} onclick={on_remove}>
-                { if is_doomed { "Yes, remove it" } else { "Remove" } }
+            { save("toml", TOML_MIME, toml::write) }
+            { save("csv", CSV_MIME, |deck| csv::for_spreadsheets(&deck.cards)) }
+            <button type="button" class={if is_confirming { "danger" } else { "" }} onclick={on_remove}>
+                { if is_confirming { "Yes, remove it" } else { "Remove" } }
             </button>
         </p>
     }
@@ -202,36 +202,40 @@ fn how_to() -> Html {
 fn templates(
     chosen: Option<&'static content::Topic>,
     choose: &UseStateSetter<Option<&'static content::Topic>>,
-    loading: &Loading,
+    loading: &LoadState,
 ) -> Html {
-    let save = |name: &'static str, file: &'static str, kind: &'static str, text: &'static str| {
+    let save = |name: &'static str, file: &'static str, mime: &'static str, text: &'static str| {
         let onclick = Callback::from(move |_: MouseEvent| {
-            let _ = browser::save_file(file, kind, text);
+            let _ = browser::save_file(file, mime, text);
         });
         html! { <button type="button" {onclick}>{ name }</button> }
     };
-    let options = content::open_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
+    let options = content::published_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
     let on_select = {
         let choose = choose.clone();
         Callback::from(move |id: String| choose.set(content::topic(&id)))
     };
-    let texts = chosen.and_then(|topic| Some((topic, Pack::Cards(topic).texts()?)));
+    let texts = chosen.and_then(|topic| Some((topic, TextBundle::Cards(topic).texts()?)));
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some((topic, texts)) = texts {
-            let _ = browser::save_file(&format!("{}.toml", topic.id), TOML_KIND, &toml::write(&deck_of(topic, texts)));
+            let _ = browser::save_file(
+                &format!("{}.toml", topic.id),
+                TOML_MIME,
+                &toml::write(&topic_to_deck(topic, texts)),
+            );
         }
     });
     html! {
         <div>
             <p class="transfer">
-                { save("A template in TOML", "deck.toml", TOML_KIND, TEMPLATE_TOML) }
-                { save("A template in CSV", "deck.csv", CSV_KIND, TEMPLATE_CSV) }
+                { save("A template in TOML", "deck.toml", TOML_MIME, TEMPLATE_TOML) }
+                { save("A template in CSV", "deck.csv", CSV_MIME, TEMPLATE_CSV) }
             </p>
             <div class="transfer">
                 { select("Or the cards of", options.collect(), chosen.map_or("", |topic| topic.id), on_select) }
                 <button type="button" {onclick} disabled={texts.is_none()}>{ "Save them as TOML" }</button>
             </div>
-            { if texts.is_none() { loading.view() } else { nothing() } }
+            { if texts.is_none() { loading.view() } else { placeholder() } }
         </div>
     }
 }
@@ -242,10 +246,10 @@ mod tests {
     use crate::study::decks;
 
     #[test]
-    fn the_templates_are_decks_without_a_fault() {
+    fn templates_import_without_errors() {
         for (name, text) in [("deck.toml", TEMPLATE_TOML), ("deck.csv", TEMPLATE_CSV)] {
-            let read = decks::read(name, text, Reading::default()).expect("it is clear");
-            assert_eq!(read.faults, [], "{name}");
+            let read = decks::parse(name, text, ImportOptions::default()).expect("the template is unambiguous");
+            assert_eq!(read.errors, [], "{name}");
             assert!(read.cards.len() >= 3, "{name}");
         }
     }

@@ -3,92 +3,92 @@
 //! Values from the query are escaped for their context: HTML attribute, URL or Markdown. No snippet contains a blank
 //! line, because that would end an HTML block in Markdown.
 
-use super::{Embedding, Framed};
+use super::{EmbedConfig, EmbedContent};
 use crate::content::Lab;
 
 /// Renders the `<faultline-lab>` custom element, which resizes to fit its content. It falls back to a link until the
 /// script has loaded, or if scripts are off.
-pub fn element(embedding: &Embedding, root: &str) -> String {
+pub fn element(config: &EmbedConfig, root: &str) -> String {
     format!(
         "{}\n<faultline-lab {}>\n  <a href=\"{}\">{}</a>\n</faultline-lab>\n",
         script(root),
-        attributes(embedding),
-        escaped(&page_address(embedding, root)),
-        escaped(&title(embedding)),
+        attributes(config),
+        escape_html(&page_url(config, root)),
+        escape_html(&title(config)),
     )
 }
 
 /// Renders the `<script>` tag that defines the custom element. A page needs it only once.
 pub fn script(root: &str) -> String {
-    format!("<script src=\"{}embed.js\" async></script>", escaped(root))
+    format!("<script src=\"{}embed.js\" async></script>", escape_html(root))
 }
 
 /// Formats the element's attributes: content, scenario and display options.
-fn attributes(embedding: &Embedding) -> String {
-    let first = match &embedding.framed {
-        Framed::Lab { lab, .. } => ("lab", lab.id.to_owned()),
-        Framed::Card { topic, .. } => ("topic", topic.id.to_owned()),
+fn attributes(config: &EmbedConfig) -> String {
+    let first = match &config.content {
+        EmbedContent::Lab { lab, .. } => ("lab", lab.id.to_owned()),
+        EmbedContent::Card { topic, .. } => ("topic", topic.id.to_owned()),
     };
     let mut pairs: Vec<(&str, String)> = vec![first];
-    pairs.extend(embedding.scenario().iter().map(|(key, value)| (key.as_str(), value.clone())));
-    pairs.extend(embedding.named().map(|(key, value)| (key, value.to_owned())));
-    pairs.extend(embedding.settings().map(|(key, value)| (key as &str, value)));
-    pairs.push(("height", embedding.height.to_string()));
-    let pairs: Vec<String> = pairs.iter().map(|(key, value)| format!("{key}=\"{}\"", escaped(value))).collect();
+    pairs.extend(config.scenario().iter().map(|(key, value)| (key.as_str(), value.clone())));
+    pairs.extend(config.content_param().map(|(key, value)| (key, value.to_owned())));
+    pairs.extend(config.settings().map(|(key, value)| (key as &str, value)));
+    pairs.push(("height", config.height.to_string()));
+    let pairs: Vec<String> = pairs.iter().map(|(key, value)| format!("{key}=\"{}\"", escape_html(value))).collect();
     pairs.join(" ")
 }
 
 /// Renders a plain iframe of fixed height.
-pub fn frame(embedding: &Embedding, root: &str) -> String {
+pub fn iframe(config: &EmbedConfig, root: &str) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{}\" loading=\"lazy\" \
          allow=\"clipboard-write; fullscreen\"></iframe>\n",
-        escaped(&frame_address(embedding, root)),
-        escaped(&title(embedding)),
-        embedding.height,
+        escape_html(&iframe_url(config, root)),
+        escape_html(&title(config)),
+        config.height,
     )
 }
 
 /// Renders a Markdown link, for sites that do not allow iframes.
-pub fn markdown(embedding: &Embedding, root: &str) -> String {
+pub fn markdown(config: &EmbedConfig, root: &str) -> String {
     // Parentheses would end the URL, and square brackets the link text.
-    let address = page_address(embedding, root).replace('(', "%28").replace(')', "%29");
-    let title = title(embedding).replace('[', "\\[").replace(']', "\\]");
-    format!("[{title}]({address})\n")
+    let url = page_url(config, root).replace('(', "%28").replace(')', "%29");
+    let title = title(config).replace('[', "\\[").replace(']', "\\]");
+    format!("[{title}]({url})\n")
 }
 
 /// Returns the URL of the standalone page.
-pub fn page_address(embedding: &Embedding, root: &str) -> String {
-    let query = embedding.page_query();
-    let mark = if query.is_empty() { "" } else { "?" };
-    format!("{root}{}{mark}{}", embedding.route().path(), strict(&query))
+pub fn page_url(config: &EmbedConfig, root: &str) -> String {
+    let query = config.page_query();
+    let separator = if query.is_empty() { "" } else { "?" };
+    format!("{root}{}{separator}{}", config.route().path(), encode_strict(&query))
 }
 
 /// Returns the URL for the iframe's `src`.
-pub fn frame_address(embedding: &Embedding, root: &str) -> String {
-    format!("{root}{}?{}", embedding.route().path(), strict(&embedding.frame_query()))
+pub fn iframe_url(config: &EmbedConfig, root: &str) -> String {
+    format!("{root}{}?{}", config.route().path(), encode_strict(&config.iframe_query()))
 }
 
 /// Returns the URL of a lab's oEmbed file. It exists only if the site was built with its public URL.
-pub fn oembed_address(lab: &Lab, site: &str) -> String {
+pub fn oembed_url(lab: &Lab, site: &str) -> String {
     format!("{site}oembed/{}.json", lab.id)
 }
 
 /// Returns the iframe's title.
-pub fn title(embedding: &Embedding) -> String {
-    match &embedding.framed {
-        Framed::Lab { lab, .. } => format!("{}: {}", lab.title, lab.question),
-        Framed::Card { topic, .. } => format!("A question on {}", topic.title),
+pub fn title(config: &EmbedConfig) -> String {
+    match &config.content {
+        EmbedContent::Lab { lab, .. } => format!("{}: {}", lab.title, lab.question),
+        EmbedContent::Card { topic, .. } => format!("A question on {}", topic.title),
     }
 }
 
 /// Percent-encodes characters that browsers tolerate in a URL but other software rejects.
-fn strict(query: &str) -> String {
+fn encode_strict(query: &str) -> String {
     query.replace('|', "%7C").replace('\\', "%5C").replace('^', "%5E").replace('{', "%7B").replace('}', "%7D")
 }
 
 /// Escapes text for a double-quoted HTML attribute or element content.
-pub fn escaped(text: &str) -> String {
+pub fn escape_html(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -112,12 +112,12 @@ mod tests {
 
     const ROOT: &str = "https://example.org/faultline/";
 
-    fn of(query: &str) -> Embedding {
-        Embedding::from_query(query).0
+    fn parse(query: &str) -> EmbedConfig {
+        EmbedConfig::from_query(query).0
     }
 
-    fn check(query: &str, write: fn(&Embedding, &str) -> String, expect: Expect) {
-        expect.assert_eq(&write(&of(query), ROOT));
+    fn check(query: &str, write: fn(&EmbedConfig, &str) -> String, expect: Expect) {
+        expect.assert_eq(&write(&parse(query), ROOT));
     }
 
     #[test]
@@ -135,10 +135,10 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_carries_all_in_its_address() {
+    fn an_iframe_carries_everything_in_its_url() {
         check(
             "lab=availability&d=a+99%25+|+b+99%25&look=dark",
-            frame,
+            iframe,
             expect![[r#"
                 <iframe src="https://example.org/faultline/labs/availability/?embed=1&amp;d=a+99%25+%7C+b+99%25&amp;theme=dark" title="Availability: How often is a system down, if its parts fail now and then?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
             "#]],
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_of_markdown_ends_where_it_should() {
+    fn markdown_link_escapes_parentheses() {
         check(
             "lab=availability&d=a+99%25+>+(b+99%25)",
             markdown,
@@ -158,18 +158,18 @@ mod tests {
 
     proptest! {
         #[test]
-        fn nothing_of_a_link_leaves_its_place(value in "\\PC{0,40}|[<>\"'&\\n()\\[\\]`|]{0,20}") {
+        fn query_values_cannot_escape_their_context(value in "\\PC{0,40}|[<>\"'&\\n()\\[\\]`|]{0,20}") {
             let query = crate::platform::query::write(&[("lab", "placement".to_owned()), ("own", value.clone()), ("aim", value)]);
-            let embedding = of(&query);
-            for text in [element(&embedding, ROOT), frame(&embedding, ROOT)] {
+            let config = parse(&query);
+            for text in [element(&config, ROOT), iframe(&config, ROOT)] {
                 let tags = text.matches('<').count();
                 prop_assert_eq!(tags, text.matches('>').count(), "{}", text);
                 prop_assert_eq!(tags, if text.starts_with("<iframe") { 2 } else { 6 }, "{}", text);
                 prop_assert!(!text.contains("\n\n"), "{}", text);
             }
-            let link = markdown(&embedding, ROOT);
-            let address = link.split_once("](").map_or("", |(_, address)| address);
-            prop_assert_eq!(address.find(['(', ')', '\n', ' ']), Some(address.len() - 2), "{}", link);
+            let link = markdown(&config, ROOT);
+            let url = link.split_once("](").map_or("", |(_, url)| url);
+            prop_assert_eq!(url.find(['(', ')', '\n', ' ']), Some(url.len() - 2), "{}", link);
         }
     }
 }

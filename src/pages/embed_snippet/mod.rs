@@ -12,14 +12,14 @@ pub mod markup;
 pub mod platforms;
 
 use crate::content::{self, Challenge, Lab, Topic};
-use crate::labs::{self, Knob};
-use crate::platform::query::{self, Fields, Note};
-use crate::platform::query_values::{Choices, choice_word, take_choice};
+use crate::labs::{self, EmbedOption};
+use crate::platform::query::{self, QueryParams, QueryWarning};
+use crate::platform::query_values::{Choices, choice_name, take_choice};
 use crate::platform::route::Route;
-use platforms::Place;
+use platforms::HostPlatform;
 
 /// Minimum and maximum iframe height, in pixels.
-pub const HEIGHT: (u32, u32) = (200, 2_000);
+pub const HEIGHT_RANGE: (u32, u32) = (200, 2_000);
 /// Default iframe height, in pixels.
 const HEIGHT_DEFAULT: u32 = 640;
 /// The lab embedded when the query names none.
@@ -32,15 +32,15 @@ const KEYS: [&str; 10] = ["lab", "card", "preset", "locked", "hidden", "look", "
 const FRAME_KEYS: [&str; 12] =
     ["embed", "theme", "lang", "lock", "hide", "motion", "goal", "preset", "card", "store", "course", "fit"];
 /// Keys of a lab URL that are passed through but are not lockable settings.
-const CARRIED: [&str; 3] = ["at", "keys", "trace"];
+const PASS_THROUGH_KEYS: [&str; 3] = ["at", "keys", "trace"];
 
 /// Elements that can be hidden in every lab. They are listed before the lab's own.
-const SHARED_PARTS: [Knob; 3] =
+const SHARED_HIDEABLE: [EmbedOption; 3] =
     [("title", "Title and question"), ("panels", "All below the picture"), ("open", "The link to the whole page")];
 
 /// Colour theme of an embed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Look {
+pub enum Theme {
     /// Follows the user's system preference.
     Auto,
     Light,
@@ -50,12 +50,12 @@ pub enum Look {
 }
 
 /// The themes, with their values in the query string.
-pub const LOOKS: Choices<Look> =
-    &[("auto", Look::Auto), ("light", Look::Light), ("dark", Look::Dark), ("projector", Look::Projector)];
+pub const THEMES: Choices<Theme> =
+    &[("auto", Theme::Auto), ("light", Theme::Light), ("dark", Theme::Dark), ("projector", Theme::Projector)];
 
 /// The lab or card that an embed shows.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Framed {
+pub enum EmbedContent {
     Lab {
         lab: &'static Lab,
         /// Id of a prediction preset, or empty. A preset brings its own scenario.
@@ -71,115 +71,116 @@ pub enum Framed {
 
 /// An embed's content and display options.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Embedding {
-    pub framed: Framed,
+pub struct EmbedConfig {
+    pub content: EmbedContent,
     /// Keys of the settings that users cannot change.
     pub locked: Vec<&'static str>,
     /// Names of the hidden elements.
     pub hidden: Vec<&'static str>,
-    pub look: Look,
+    pub theme: Theme,
     /// Whether autoplay and animation are off.
-    pub is_still: bool,
+    pub is_motion_off: bool,
     /// Whether answers may be saved in localStorage.
-    pub is_kept: bool,
+    pub allows_storage: bool,
     /// Goal conditions that the embed tracks, as `name:value,…`, or empty.
     pub goal: String,
     /// Minimum height in pixels, within [`HEIGHT_RANGE`].
     pub height: u32,
     /// The platform that the snippet is for.
-    pub place: Place,
+    pub platform: HostPlatform,
 }
 
-impl Default for Embedding {
+impl Default for EmbedConfig {
     fn default() -> Self {
-        Self::of_lab(content::lab(LAB_DEFAULT).unwrap_or(&content::LABS[0]))
+        Self::for_lab(content::lab(LAB_DEFAULT).unwrap_or(&content::LABS[0]))
     }
 }
 
-impl Embedding {
+impl EmbedConfig {
     /// Creates a config for a lab in its default state.
-    pub fn of_lab(lab: &'static Lab) -> Embedding {
-        Self::of(Framed::Lab { lab, preset: String::new(), scenario: Vec::new() })
+    pub fn for_lab(lab: &'static Lab) -> EmbedConfig {
+        Self::new(EmbedContent::Lab { lab, preset: String::new(), scenario: Vec::new() })
     }
 
     /// Creates a config for a single card.
-    pub fn of_card(topic: &'static Topic, id: &'static str) -> Embedding {
-        Embedding { height: 420, ..Self::of(Framed::Card { topic, id }) }
+    pub fn for_card(topic: &'static Topic, id: &'static str) -> EmbedConfig {
+        EmbedConfig { height: 420, ..Self::new(EmbedContent::Card { topic, id }) }
     }
 
-    fn of(framed: Framed) -> Embedding {
-        Embedding {
-            framed,
+    fn new(content: EmbedContent) -> EmbedConfig {
+        EmbedConfig {
+            content,
             locked: Vec::new(),
             hidden: Vec::new(),
-            look: Look::Auto,
-            is_still: false,
-            is_kept: false,
+            theme: Theme::Auto,
+            is_motion_off: false,
+            allows_storage: false,
             goal: String::new(),
             height: HEIGHT_DEFAULT,
-            place: Place::Html,
+            platform: HostPlatform::Html,
         }
     }
 
     /// Returns the embedded lab, or `None` for a card.
     pub fn lab(&self) -> Option<&'static Lab> {
-        match self.framed {
-            Framed::Lab { lab, .. } => Some(lab),
-            Framed::Card { .. } => None,
+        match self.content {
+            EmbedContent::Lab { lab, .. } => Some(lab),
+            EmbedContent::Card { .. } => None,
         }
     }
 
     /// Returns the lab's lockable settings.
-    pub fn keys(&self) -> &'static [Knob] {
-        self.lab().and_then(|lab| labs::knobs(lab.id)).map_or(&[], |knobs| knobs.keys)
+    pub fn lockable(&self) -> &'static [EmbedOption] {
+        self.lab().and_then(|lab| labs::embed_options(lab.id)).map_or(&[], |options| options.lockable)
     }
 
     /// Returns the elements of the lab's page that can be hidden.
-    pub fn parts(&self) -> Vec<Knob> {
-        let own = self.lab().and_then(|lab| labs::knobs(lab.id));
-        own.map_or(Vec::new(), |knobs| [&SHARED_PARTS, knobs.parts].concat())
+    pub fn hideable(&self) -> Vec<EmbedOption> {
+        let own = self.lab().and_then(|lab| labs::embed_options(lab.id));
+        own.map_or(Vec::new(), |options| [&SHARED_HIDEABLE, options.hideable].concat())
     }
 
     /// Parses the builder's query. Never fails: invalid values become warnings.
-    pub fn from_query(query: &str) -> (Embedding, Vec<Note>) {
-        let mut fields = Fields::parse(query);
-        let card = fields.take_known("card", card, |name| format!("there is no card `{name}`; a lab is shown instead"));
+    pub fn from_query(query: &str) -> (EmbedConfig, Vec<QueryWarning>) {
+        let mut fields = QueryParams::parse(query);
+        let card =
+            fields.take_known("card", find_card, |name| format!("there is no card `{name}`; a lab is shown instead"));
         let lab = fields.take_known("lab", content::lab, |name| format!("there is no lab `{name}`"));
-        let mut embedding = match card {
-            Some((topic, id)) => Self::of_card(topic, id),
-            None => lab.map_or_else(Self::default, Self::of_lab),
+        let mut config = match card {
+            Some((topic, id)) => Self::for_card(topic, id),
+            None => lab.map_or_else(Self::default, Self::for_lab),
         };
-        embedding.look = take_choice(&mut fields, "look", Look::Auto, LOOKS);
-        embedding.is_still = take_choice(&mut fields, "still", false, &[("no", false), ("yes", true)]);
-        embedding.is_kept = take_choice(&mut fields, "kept", false, &[("no", false), ("yes", true)]);
-        embedding.height = fields.take("height", embedding.height, parse_height);
-        embedding.place = take_choice(&mut fields, "place", Place::Html, platforms::PLACES);
-        if embedding.lab().is_some() {
-            embedding.goal = fields.take_text("aim").unwrap_or_default();
-            embedding.locked = take_names(&mut fields, "locked", embedding.keys());
-            embedding.hidden = take_names(&mut fields, "hidden", &embedding.parts());
-            embedding.take_scenario(&mut fields);
+        config.theme = take_choice(&mut fields, "look", Theme::Auto, THEMES);
+        config.is_motion_off = take_choice(&mut fields, "still", false, &[("no", false), ("yes", true)]);
+        config.allows_storage = take_choice(&mut fields, "kept", false, &[("no", false), ("yes", true)]);
+        config.height = fields.take("height", config.height, parse_height);
+        config.platform = take_choice(&mut fields, "place", HostPlatform::Html, platforms::PLATFORMS);
+        if config.lab().is_some() {
+            config.goal = fields.take_text("aim").unwrap_or_default();
+            config.locked = take_names(&mut fields, "locked", config.lockable());
+            config.hidden = take_names(&mut fields, "hidden", &config.hideable());
+            config.take_scenario(&mut fields);
         }
-        (embedding, fields.finish(&KEYS))
+        (config, fields.finish(&KEYS))
     }
 
     /// Sets the goal to a challenge's conditions. A lab still in its default state also gets the challenge's starting
     /// scenario.
-    pub fn aim_at(&mut self, challenge: &Challenge) {
-        self.goal = goal_of(challenge);
+    pub fn set_challenge(&mut self, challenge: &Challenge) {
+        self.goal = goal_param(challenge);
         let is_plain = self.page_query().is_empty();
-        if let Framed::Lab { scenario, .. } = &mut self.framed
+        if let EmbedContent::Lab { scenario, .. } = &mut self.content
             && is_plain
         {
             let keys: Vec<&str> = lab_keys(challenge.lab).collect();
-            *scenario = Fields::parse(&query::from_readable(challenge.start)).take_all(&keys);
+            *scenario = QueryParams::parse(&query::encode_query(challenge.start)).take_all(&keys);
         }
     }
 
     /// Consumes the preset and the parameters that the lab recognises.
-    fn take_scenario(&mut self, fields: &mut Fields) {
+    fn take_scenario(&mut self, fields: &mut QueryParams) {
         let keys: Vec<&str> = self.lab().map_or(Vec::new(), |lab| lab_keys(lab.id).collect());
-        if let Framed::Lab { preset, scenario, .. } = &mut self.framed {
+        if let EmbedContent::Lab { preset, scenario, .. } = &mut self.content {
             *preset = fields.take_text("preset").unwrap_or_default();
             *scenario = fields.take_all(&keys);
         }
@@ -188,12 +189,12 @@ impl Embedding {
     /// Serialises the config as the builder's query.
     pub fn to_query(&self) -> String {
         let mut pairs: Vec<(&str, String)> = Vec::new();
-        let (usual, preset) = match &self.framed {
-            Framed::Card { topic, id } => {
+        let (default_height, preset) = match &self.content {
+            EmbedContent::Card { topic, id } => {
                 pairs.push(("card", (*id).to_owned()));
-                (Self::of_card(topic, id).height, "")
+                (Self::for_card(topic, id).height, "")
             }
-            Framed::Lab { lab, preset, scenario } => {
+            EmbedContent::Lab { lab, preset, scenario } => {
                 pairs.push(("lab", lab.id.to_owned()));
                 pairs.extend(scenario.iter().map(|(key, value)| (key.as_str(), value.clone())));
                 (HEIGHT_DEFAULT, preset.as_str())
@@ -203,14 +204,15 @@ impl Embedding {
             ("preset", preset.to_owned()),
             ("locked", self.locked.join(",")),
             ("hidden", self.hidden.join(",")),
-            ("look", self.look_word().to_owned()),
-            ("still", if self.is_still { "yes" } else { "" }.to_owned()),
-            ("kept", if self.is_kept { "yes" } else { "" }.to_owned()),
+            ("look", self.theme_value().to_owned()),
+            ("still", if self.is_motion_off { "yes" } else { "" }.to_owned()),
+            ("kept", if self.allows_storage { "yes" } else { "" }.to_owned()),
             ("aim", self.goal.clone()),
-            ("height", if self.height == usual { String::new() } else { self.height.to_string() }),
+            ("height", if self.height == default_height { String::new() } else { self.height.to_string() }),
             (
                 "place",
-                if self.place == Place::Html { "" } else { choice_word(self.place, platforms::PLACES) }.to_owned(),
+                if self.platform == HostPlatform::Html { "" } else { choice_name(self.platform, platforms::PLATFORMS) }
+                    .to_owned(),
             ),
         ];
         pairs.extend(rest.into_iter().filter(|(_, value)| !value.is_empty()));
@@ -218,23 +220,23 @@ impl Embedding {
     }
 
     /// Returns the theme's query value, or an empty string for the default.
-    fn look_word(&self) -> &'static str {
-        if self.look == Look::Auto { "" } else { choice_word(self.look, LOOKS) }
+    fn theme_value(&self) -> &'static str {
+        if self.theme == Theme::Auto { "" } else { choice_name(self.theme, THEMES) }
     }
 
     /// Returns the lab's query parameters. They are empty if a preset is selected.
     fn scenario(&self) -> &[(String, String)] {
-        match &self.framed {
-            Framed::Lab { scenario, preset, .. } if preset.is_empty() => scenario,
+        match &self.content {
+            EmbedContent::Lab { scenario, preset, .. } if preset.is_empty() => scenario,
             _ => &[],
         }
     }
 
     /// Returns the route of the embedded page.
     pub fn route(&self) -> Route {
-        match self.framed {
-            Framed::Lab { lab, .. } => Route::Lab(lab),
-            Framed::Card { topic, .. } => Route::TopicCards(topic),
+        match self.content {
+            EmbedContent::Lab { lab, .. } => Route::Lab(lab),
+            EmbedContent::Card { topic, .. } => Route::TopicCards(topic),
         }
     }
 
@@ -242,12 +244,12 @@ impl Embedding {
     pub fn page_query(&self) -> String {
         let mut pairs: Vec<(&str, String)> =
             self.scenario().iter().map(|(key, value)| (key.as_str(), value.clone())).collect();
-        pairs.extend(self.named().map(|(key, value)| (key, value.to_owned())));
+        pairs.extend(self.content_param().map(|(key, value)| (key, value.to_owned())));
         query::write(&pairs)
     }
 
     /// Returns the query of the iframe's URL.
-    pub fn frame_query(&self) -> String {
+    pub fn iframe_query(&self) -> String {
         let page = self.page_query();
         let settings = query::write(&self.settings().collect::<Vec<_>>());
         let parts = ["embed=1".to_owned(), page, settings];
@@ -255,10 +257,10 @@ impl Embedding {
     }
 
     /// Yields the `preset` or `card` parameter, if there is one.
-    fn named(&self) -> impl Iterator<Item = (&'static str, &str)> {
-        let named = match &self.framed {
-            Framed::Lab { preset, .. } => ("preset", preset.as_str()),
-            Framed::Card { id, .. } => ("card", *id),
+    fn content_param(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        let named = match &self.content {
+            EmbedContent::Lab { preset, .. } => ("preset", preset.as_str()),
+            EmbedContent::Card { id, .. } => ("card", *id),
         };
         Some(named).into_iter().filter(|(_, value)| !value.is_empty())
     }
@@ -266,12 +268,12 @@ impl Embedding {
     /// Yields the embed options that differ from their defaults, as iframe URL parameters.
     fn settings(&self) -> impl Iterator<Item = (&'static str, String)> {
         let all = [
-            ("theme", self.look_word().to_owned()),
+            ("theme", self.theme_value().to_owned()),
             ("lock", self.locked.join(",")),
             ("hide", self.hidden.join(",")),
             ("goal", self.goal.clone()),
-            ("motion", if self.is_still { "off" } else { "" }.to_owned()),
-            ("store", if self.is_kept { "1" } else { "" }.to_owned()),
+            ("motion", if self.is_motion_off { "off" } else { "" }.to_owned()),
+            ("store", if self.allows_storage { "1" } else { "" }.to_owned()),
         ];
         all.into_iter().filter(|(_, value)| !value.is_empty())
     }
@@ -280,36 +282,36 @@ impl Embedding {
     ///
     /// # Errors
     /// Returns a message describing the expected URL.
-    pub fn from_address(text: &str) -> Result<Embedding, String> {
-        let address = text.trim().split('#').next().unwrap_or_default();
-        let (path, query) = address.split_once('?').unwrap_or((address, ""));
+    pub fn from_url(text: &str) -> Result<EmbedConfig, String> {
+        let url = text.trim().split('#').next().unwrap_or_default();
+        let (path, query) = url.split_once('?').unwrap_or((url, ""));
         let query = if query.len() > query::QUERY_MAX { "" } else { query };
-        let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty() && *part != "index.html").collect();
-        let mut fields = Fields::parse(query);
-        let mut embedding = match parts[..] {
-            [.., "labs", id] => content::lab(id).map(Self::of_lab),
+        let segments: Vec<&str> = path.split('/').filter(|part| !part.is_empty() && *part != "index.html").collect();
+        let mut fields = QueryParams::parse(query);
+        let mut config = match segments[..] {
+            [.., "labs", id] => content::lab(id).map(Self::for_lab),
             [.., "cards", _] => {
-                fields.take_text("card").and_then(|id| card(&id)).map(|(topic, id)| Self::of_card(topic, id))
+                fields.take_text("card").and_then(|id| find_card(&id)).map(|(topic, id)| Self::for_card(topic, id))
             }
             _ => None,
         }
         .ok_or("expected the address of a lab, such as …/labs/quorum/?n=3, or of a card")?;
-        embedding.look = take_choice(&mut fields, "theme", Look::Auto, LOOKS);
-        embedding.is_still = fields.take_text("motion").is_some_and(|motion| motion == "off");
-        embedding.is_kept = fields.take_text("store").is_some_and(|store| store == "1");
-        if embedding.lab().is_some() {
-            embedding.locked = take_names(&mut fields, "lock", embedding.keys());
-            embedding.hidden = take_names(&mut fields, "hide", &embedding.parts());
-            embedding.goal = fields.take_text("goal").unwrap_or_default();
-            embedding.take_scenario(&mut fields);
+        config.theme = take_choice(&mut fields, "theme", Theme::Auto, THEMES);
+        config.is_motion_off = fields.take_text("motion").is_some_and(|motion| motion == "off");
+        config.allows_storage = fields.take_text("store").is_some_and(|store| store == "1");
+        if config.lab().is_some() {
+            config.locked = take_names(&mut fields, "lock", config.lockable());
+            config.hidden = take_names(&mut fields, "hide", &config.hideable());
+            config.goal = fields.take_text("goal").unwrap_or_default();
+            config.take_scenario(&mut fields);
         }
-        Ok(embedding)
+        Ok(config)
     }
 }
 
 /// Formats a challenge's conditions as a `goal=` value. Commas separate conditions, so a condition with a list of
 /// values becomes one condition per value.
-pub fn goal_of(challenge: &Challenge) -> String {
+pub fn goal_param(challenge: &Challenge) -> String {
     let each =
         challenge.conditions.iter().flat_map(|(name, value)| value.split(',').map(move |one| (name, one.trim())));
     each.map(|(name, value)| format!("{name}:{value}")).collect::<Vec<_>>().join(",")
@@ -317,25 +319,25 @@ pub fn goal_of(challenge: &Challenge) -> String {
 
 /// Returns every query key that a lab accepts.
 fn lab_keys(lab: &str) -> impl Iterator<Item = &'static str> {
-    let own = labs::knobs(lab).map_or(&[][..], |knobs| knobs.keys);
-    own.iter().map(|(key, _)| *key).chain(CARRIED)
+    let own = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+    own.iter().map(|(key, _)| *key).chain(PASS_THROUGH_KEYS)
 }
 
 /// Looks up a card and its published topic.
-fn card(id: &str) -> Option<(&'static Topic, &'static str)> {
-    let topic = content::topic_of_card(id).filter(|topic| topic.is_open)?;
+fn find_card(id: &str) -> Option<(&'static Topic, &'static str)> {
+    let topic = content::topic_of_card(id).filter(|topic| topic.is_published)?;
     let id = content::card_ids(topic.id).iter().find(|known| **known == id)?;
     Some((topic, id))
 }
 
 /// Consumes a comma-separated list of names and returns them in the order of `known`. Unknown names become warnings.
-fn take_names(fields: &mut Fields, key: &str, known: &[Knob]) -> Vec<&'static str> {
+fn take_names(fields: &mut QueryParams, key: &str, known: &[EmbedOption]) -> Vec<&'static str> {
     let text = fields.take_text(key).unwrap_or_default();
-    let asked: Vec<&str> = text.split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
-    for name in asked.iter().filter(|name| !known.iter().any(|(known, _)| known == *name)) {
-        fields.note(key, format!("the lab has no `{}`; it was left out", query::shortened(name)));
+    let requested: Vec<&str> = text.split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
+    for name in requested.iter().filter(|name| !known.iter().any(|(known, _)| known == *name)) {
+        fields.warn(key, format!("the lab has no `{}`; it was left out", query::truncate(name)));
     }
-    known.iter().map(|(name, _)| *name).filter(|name| asked.contains(name)).collect()
+    known.iter().map(|(name, _)| *name).filter(|name| requested.contains(name)).collect()
 }
 
 /// Parses a height in pixels.
@@ -343,11 +345,11 @@ fn take_names(fields: &mut Fields, key: &str, known: &[Knob]) -> Vec<&'static st
 /// # Errors
 /// Returns a message with the valid range.
 pub fn parse_height(text: &str) -> Result<u32, String> {
-    let (min, max) = HEIGHT;
+    let (min, max) = HEIGHT_RANGE;
     let height = text.trim().trim_end_matches("px").trim_end().parse().ok();
     height
         .filter(|height| (min..=max).contains(height))
-        .ok_or_else(|| format!("expected a height from {min} to {max} pixels, not `{}`", query::shortened(text)))
+        .ok_or_else(|| format!("expected a height from {min} to {max} pixels, not `{}`", query::truncate(text)))
 }
 
 #[cfg(test)]
@@ -357,13 +359,13 @@ mod tests {
     use proptest::prelude::*;
 
     fn check(query: &str, expect: Expect) {
-        let (embedding, notes) = Embedding::from_query(query);
-        let notes: Vec<String> = notes.iter().map(|note| format!("\n{note}")).collect();
-        expect.assert_eq(&format!("{}\n{}{}\n", embedding.to_query(), embedding.frame_query(), notes.concat()));
+        let (config, warnings) = EmbedConfig::from_query(query);
+        let warnings: Vec<String> = warnings.iter().map(|note| format!("\n{note}")).collect();
+        expect.assert_eq(&format!("{}\n{}{}\n", config.to_query(), config.iframe_query(), warnings.concat()));
     }
 
     #[test]
-    fn a_labs_own_link_is_what_stands_in_the_frame() {
+    fn lab_params_are_passed_to_the_iframe() {
         check(
             "lab=quorum&n=5&do=0+crash+r1&at=5ms",
             expect![[r#"
@@ -374,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_chosen_stands_in_the_frames_address() {
+    fn options_appear_in_the_iframe_url() {
         check(
             "lab=quorum&locked=r,n&hidden=take,challenges&look=projector&still=yes&aim=n_max:5&height=900",
             expect![[r#"
@@ -385,7 +387,7 @@ mod tests {
     }
 
     #[test]
-    fn a_preset_has_a_scenario_of_its_own_and_a_card_none() {
+    fn presets_and_cards_omit_scenario_params() {
         check(
             "lab=quorum&preset=p&n=5",
             expect![[r#"
@@ -403,7 +405,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_used_is_named() {
+    fn invalid_values_are_reported() {
         check(
             "lab=cluster&locked=n,x&hidden=everything&look=pink&height=9&colour=red",
             expect![[r#"
@@ -420,36 +422,36 @@ mod tests {
     }
 
     #[test]
-    fn an_address_that_is_pasted_becomes_what_it_shows() {
-        let check = |address: &str, query: &str| {
-            let embedding = Embedding::from_address(address);
-            assert_eq!(embedding.map(|embedding| embedding.to_query()), Ok(query.to_owned()), "{address}");
+    fn pasted_urls_are_parsed_into_a_config() {
+        let check = |url: &str, query: &str| {
+            let config = EmbedConfig::from_url(url);
+            assert_eq!(config.map(|config| config.to_query()), Ok(query.to_owned()), "{url}");
         };
         check("https://x.example/a/labs/quorum/?n=5&trace=abc#x", "lab=quorum&n=5&trace=abc");
         check(" /labs/cap ", "lab=cap");
         check("labs/cap/index.html?embed=1&theme=dark&lock=nodes&side=ap", "lab=cap&side=ap&locked=nodes&look=dark");
         for bad in ["", "quorum", "https://x.example/labs/", "https://x.example/labs/x/", "cards/quorums/"] {
-            assert!(Embedding::from_address(bad).is_err(), "{bad}");
+            assert!(EmbedConfig::from_url(bad).is_err(), "{bad}");
         }
     }
 
     #[test]
-    fn a_challenge_is_a_goal_from_where_it_starts() {
+    fn a_challenge_sets_the_goal_and_starting_scenario() {
         let challenges = || content::LABS.iter().flat_map(|lab| content::challenges_of(lab.id));
         for challenge in challenges() {
-            let mut embedding = Embedding::of_lab(content::lab(challenge.lab).expect("a lab"));
-            embedding.aim_at(challenge);
-            assert_eq!(embedding.page_query(), query::from_readable(challenge.start), "{}", challenge.id);
+            let mut config = EmbedConfig::for_lab(content::lab(challenge.lab).expect("a lab"));
+            config.set_challenge(challenge);
+            assert_eq!(config.page_query(), query::encode_query(challenge.start), "{}", challenge.id);
             let is_condition = |text: &str| text.split(':').filter(|part| !part.is_empty()).count() == 2;
-            assert!(embedding.goal.split(',').all(is_condition), "{}: {}", challenge.id, embedding.goal);
+            assert!(config.goal.split(',').all(is_condition), "{}: {}", challenge.id, config.goal);
         }
         assert!(challenges().count() > 10);
     }
 
     #[test]
-    fn no_lab_has_a_part_called_like_one_of_every_lab() {
+    fn hideable_names_do_not_clash_with_the_shared_ones() {
         for lab in content::LABS {
-            let parts = Embedding::of_lab(lab).parts();
+            let parts = EmbedConfig::for_lab(lab).hideable();
             for (name, label) in &parts {
                 let n = parts.iter().filter(|other| other.0 == *name || other.1 == *label).count();
                 assert_eq!(n, 1, "{}: {name}", lab.id);
@@ -458,7 +460,7 @@ mod tests {
     }
 
     #[test]
-    fn no_lab_has_a_setting_with_a_name_that_means_something_else_here() {
+    fn lab_keys_do_not_clash_with_embed_keys() {
         for lab in content::LABS {
             for key in lab_keys(lab.id) {
                 assert!(!KEYS.contains(&key) && !FRAME_KEYS.contains(&key), "{}: {key}", lab.id);
@@ -468,25 +470,25 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_link_gives_an_embedding_that_survives_its_link(
+        fn any_query_round_trips(
             query in "((lab|card|preset|locked|hidden|look|still|aim|height|n|do)=[a-z0-9%+,<\"&]{0,12}&?){0,6}"
         ) {
-            let (embedding, _) = Embedding::from_query(&query);
-            let (again, notes) = Embedding::from_query(&embedding.to_query());
-            prop_assert_eq!(again, embedding);
-            prop_assert_eq!(notes, vec![]);
+            let (config, _) = EmbedConfig::from_query(&query);
+            let (reparsed, warnings) = EmbedConfig::from_query(&config.to_query());
+            prop_assert_eq!(reparsed, config);
+            prop_assert_eq!(warnings, vec![]);
         }
 
         #[test]
-        fn a_frames_address_is_read_back(query in "lab=(quorum|cap)&(n=[0-9]&)?(locked=(n|nodes|seed)&)?(look=dark&)?(still=yes)?") {
-            let (embedding, _) = Embedding::from_query(&query);
-            let address = format!("https://x.example/{}?{}", embedding.route().path(), embedding.frame_query());
-            prop_assert_eq!(Embedding::from_address(&address), Ok(embedding));
+        fn iframe_url_round_trips(query in "lab=(quorum|cap)&(n=[0-9]&)?(locked=(n|nodes|seed)&)?(look=dark&)?(still=yes)?") {
+            let (config, _) = EmbedConfig::from_query(&query);
+            let url = format!("https://x.example/{}?{}", config.route().path(), config.iframe_query());
+            prop_assert_eq!(EmbedConfig::from_url(&url), Ok(config));
         }
 
         #[test]
         fn any_pasted_text_is_read_without_a_panic(text in "\\PC{0,80}") {
-            let _ = Embedding::from_address(&text);
+            let _ = EmbedConfig::from_url(&text);
         }
     }
 }

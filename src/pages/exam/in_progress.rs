@@ -3,33 +3,35 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::storage::SittingHandle;
+use super::storage::AttemptHandle;
 use crate::content::Inline;
 use crate::pages::topic_checkboxes::checkbox;
-use crate::study::exam::{Answer, Ask, Blueprint, Given, Item, Paper, Said, Sitting, of_time};
-use crate::study::practice::Asked;
+use crate::study::exam::{
+    Answer, AnswerText, Attempt, ExamConfig, ExamQuestion, QuestionKind, QuestionSet, Response, format_duration,
+};
+use crate::study::practice::NumericQuestion;
 use crate::study::shuffle::moved;
-use crate::ui::flashcard::ordering::movable;
-use crate::ui::flashcard::shortcuts::{Key, pressed};
+use crate::ui::flashcard::ordering::sortable_list;
+use crate::ui::flashcard::shortcuts::{Shortcut, shortcut_for};
 use crate::ui::notice::notice;
 use crate::ui::rich_text::definition;
-use crate::ui::widgets::nothing;
+use crate::ui::widgets::placeholder;
 
 /// Renders the current question, the timer and the navigation. `attempt` must match `questions`.
-pub fn desk(blueprint: &Blueprint, paper: &Paper, sitting: &Sitting, handle: &SittingHandle) -> Html {
-    let left_ms = sitting.clock.left_ms(blueprint.limit_ms());
-    let Some((item, answer)) = paper.items.get(sitting.at).zip(sitting.answers.get(sitting.at)) else {
+pub fn exam_view(config: &ExamConfig, questions: &QuestionSet, attempt: &Attempt, handle: &AttemptHandle) -> Html {
+    let left_ms = attempt.clock.left_ms(config.limit_ms());
+    let Some((item, answer)) = questions.items.get(attempt.at).zip(attempt.answers.get(attempt.at)) else {
         return html! { <p>{ "These topics have no questions that a page can mark." }</p> };
     };
-    let place = format!("Question {} of {} · {}", sitting.at + 1, paper.items.len(), item.topic.title);
-    let (asked, at, next) = (item.ask.clone(), sitting.at, (sitting.at + 1).min(paper.items.len() - 1));
-    let for_keys = handle.clone();
+    let place = format!("Question {} of {} · {}", attempt.at + 1, questions.items.len(), item.topic.title);
+    let (kind, at, next) = (item.kind.clone(), attempt.at, (attempt.at + 1).min(questions.items.len() - 1));
+    let key_handle = handle.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        match (pressed(&event), &asked) {
-            (Some(Key::Digit(place)), Ask::Choice(order)) if place < order.len() => {
-                give(&for_keys, at, Given::Choice(order[place]));
+        match (shortcut_for(&event), &kind) {
+            (Some(Shortcut::Digit(place)), QuestionKind::Choice(order)) if place < order.len() => {
+                set_response(&key_handle, at, Response::Choice(order[place]));
             }
-            (Some(Key::Go), _) => for_keys.change(move |sitting| sitting.at = next),
+            (Some(Shortcut::Continue), _) => key_handle.update(move |attempt| attempt.at = next),
             _ => return,
         }
         event.prevent_default();
@@ -37,59 +39,59 @@ pub fn desk(blueprint: &Blueprint, paper: &Paper, sitting: &Sitting, handle: &Si
     html! {
         <div class="session">
             <div class="exam-head">
-                <p class="time-left" role="timer" aria-live="off">{ format!("{} left", clock_face(left_ms)) }</p>
-                <p>{ format!("{} of {} answered", sitting.n_answered(), paper.items.len()) }</p>
+                <p class="time-left" role="timer" aria-live="off">{ format!("{} left", format_countdown(left_ms)) }</p>
+                <p>{ format!("{} of {} answered", attempt.n_answered(), questions.items.len()) }</p>
             </div>
-            <p class="hidden-name" role="status">{ warning(left_ms, blueprint.minutes) }</p>
-            { not_kept(handle) }
+            <p class="hidden-name" role="status">{ time_warning(left_ms, config.minutes) }</p>
+            { storage_warning(handle) }
             <article class="card" key={item.card.id.clone()} aria-label={place.clone()} {onkeydown}>
                 <p class="card-place">{ place }</p>
                 <h2 class="prompt" tabindex="-1">{ definition(&item.text(&item.card.prompt)) }</h2>
-                { question(item, answer, sitting.at, handle) }
-                { flag(answer, sitting.at, handle) }
+                { answer_input(item, answer, attempt.at, handle) }
+                { flag(answer, attempt.at, handle) }
             </article>
-            { moves(paper.items.len(), sitting.at, handle) }
+            { prev_next_buttons(questions.items.len(), attempt.at, handle) }
             <p class="keys">{ "Keys: 1 to 4 choose, Enter goes on." }</p>
-            { overview(sitting, handle) }
-            { hand_in(sitting, handle) }
+            { overview(attempt, handle) }
+            { submit_section(attempt, handle) }
         </div>
     }
 }
 
-fn not_kept(handle: &SittingHandle) -> Html {
-    if handle.is_kept {
-        return nothing();
+fn storage_warning(handle: &AttemptHandle) -> Html {
+    if handle.is_persisted {
+        return placeholder();
     }
-    let why = html! { <p>{ "Do not close or reload this page before you have handed in." }</p> };
-    notice("This browser keeps nothing here, or has no room", why)
+    let body = html! { <p>{ "Do not close or reload this page before you have handed in." }</p> };
+    notice("This browser keeps nothing here, or has no room", body)
 }
 
 /// Renders the input for a question's kind.
-fn question(item: &Item, answer: &Answer, at: usize, handle: &SittingHandle) -> Html {
-    match &item.ask {
-        Ask::Choice(order) => choice(item, order, answer, at, handle),
-        Ask::Order(first) => {
-            let order = match &answer.given {
-                Some(Given::Order(order)) => order,
+fn answer_input(item: &ExamQuestion, answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
+    match &item.kind {
+        QuestionKind::Choice(order) => choice(item, order, answer, at, handle),
+        QuestionKind::Order(first) => {
+            let order = match &answer.response {
+                Some(Response::Order(order)) => order,
                 _ => first,
             };
             steps(item, order, at, handle)
         }
-        Ask::Number(asked) => number(asked, answer, at, handle),
+        QuestionKind::Number(numeric) => number(numeric, answer, at, handle),
     }
 }
 
-fn choice(item: &Item, order: &[usize], answer: &Answer, at: usize, handle: &SittingHandle) -> Html {
-    let offered = item.offered();
-    let option = |(place, text): (&usize, &Said)| {
+fn choice(item: &ExamQuestion, order: &[usize], answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
+    let options = item.options();
+    let option = |(place, text): (&usize, &AnswerText)| {
         let (place, handle) = (*place, handle.clone());
-        let is_chosen = answer.given == Some(Given::Choice(place));
-        let onchange = Callback::from(move |_: Event| give(&handle, at, Given::Choice(place)));
+        let is_chosen = answer.response == Some(Response::Choice(place));
+        let onchange = Callback::from(move |_: Event| set_response(&handle, at, Response::Choice(place)));
         html! {
             <li key={place}>
                 <label class={classes!("choice", is_chosen.then_some("chosen"))}>
                     <input type="radio" name="answer" checked={is_chosen} {onchange} />
-                    <span>{ shown_answer(text) }</span>
+                    <span>{ answer_view(text) }</span>
                 </label>
             </li>
         }
@@ -97,27 +99,27 @@ fn choice(item: &Item, order: &[usize], answer: &Answer, at: usize, handle: &Sit
     html! {
         <fieldset class="answers">
             <legend class="hidden-name">{ "Your answer" }</legend>
-            <ul class="choices">{ for order.iter().zip(&offered).map(option) }</ul>
+            <ul class="choices">{ for order.iter().zip(&options).map(option) }</ul>
         </fieldset>
     }
 }
 
 /// Renders the numeric input. The hint shows how the text was parsed, not whether it is correct.
-fn number(asked: &Asked, answer: &Answer, at: usize, handle: &SittingHandle) -> Html {
-    let typed = answer.given.as_ref().and_then(Given::text).unwrap_or_default();
-    let read = match asked.read(typed) {
+fn number(numeric: &NumericQuestion, answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
+    let typed = answer.response.as_ref().and_then(Response::text).unwrap_or_default();
+    let read = match numeric.interpret(typed) {
         _ if typed.is_empty() => "A number with its unit, such as 43 min 50 s, 99.9 % or 7.".to_owned(),
         Ok(read) => format!("Read as {read}."),
-        Err(why) => why,
+        Err(body) => body,
     };
     let handle = handle.clone();
     // Save on every keystroke: time may run out before the field loses focus.
     let oninput = Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        let given = Given::typed(&field.value());
-        handle.change(move |sitting| {
-            if let Some(answer) = sitting.answers.get_mut(at) {
-                answer.given = given;
+        let given = Response::from_input(&field.value());
+        handle.update(move |attempt| {
+            if let Some(answer) = attempt.answers.get_mut(at) {
+                answer.response = given;
             }
         });
     });
@@ -132,59 +134,59 @@ fn number(asked: &Asked, answer: &Answer, at: usize, handle: &SittingHandle) -> 
 }
 
 /// Renders the steps in their current order. Moving a step counts as answering.
-fn steps(item: &Item, order: &[usize], at: usize, handle: &SittingHandle) -> Html {
+fn steps(item: &ExamQuestion, order: &[usize], at: usize, handle: &AttemptHandle) -> Html {
     let texts: Vec<&[Inline]> = order.iter().map(|step| item.step(*step)).collect();
     let (order, handle) = (order.to_vec(), handle.clone());
-    let on_move = Callback::from(move |by| give(&handle, at, Given::Order(moved(&order, by))));
+    let on_move = Callback::from(move |by| set_response(&handle, at, Response::Order(moved(&order, by))));
     html! {
         <div>
-            { movable(&texts, &on_move) }
+            { sortable_list(&texts, &on_move) }
             <p class="hint">{ "It counts as answered once you have moved a step." }</p>
         </div>
     }
 }
 
 /// Renders an answer's text.
-pub fn shown_answer(wording: &Said) -> Html {
+pub fn answer_view(answer: &AnswerText) -> Html {
     let step = |step: &&'static [Inline]| html! { <li>{ definition(step) }</li> };
-    match wording {
-        Said::Text(text) => definition(text),
-        Said::Plain(text) => html! { {text} },
-        Said::Steps(steps) => html! { <ol>{ for steps.iter().map(step) }</ol> },
+    match answer {
+        AnswerText::Text(text) => definition(text),
+        AnswerText::Plain(text) => html! { {text} },
+        AnswerText::Steps(steps) => html! { <ol>{ for steps.iter().map(step) }</ol> },
     }
 }
 
-fn give(handle: &SittingHandle, at: usize, given: Given) {
-    handle.change(move |sitting| {
-        if let Some(answer) = sitting.answers.get_mut(at) {
-            answer.given = Some(given);
+fn set_response(handle: &AttemptHandle, at: usize, given: Response) {
+    handle.update(move |attempt| {
+        if let Some(answer) = attempt.answers.get_mut(at) {
+            answer.response = Some(given);
         }
     });
 }
 
-fn flag(answer: &Answer, at: usize, handle: &SittingHandle) -> Html {
+fn flag(answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
     let handle = handle.clone();
     checkbox("flag", "Come back to this one".to_owned(), answer.is_flagged, move |is_on| {
-        handle.change(move |sitting| {
-            if let Some(answer) = sitting.answers.get_mut(at) {
+        handle.update(move |attempt| {
+            if let Some(answer) = attempt.answers.get_mut(at) {
                 answer.is_flagged = is_on;
             }
         });
     })
 }
 
-fn go(handle: &SittingHandle, to: usize) -> Callback<MouseEvent> {
+fn go_to(handle: &AttemptHandle, to: usize) -> Callback<MouseEvent> {
     let handle = handle.clone();
     Callback::from(move |_| {
-        handle.change(move |sitting| sitting.at = to);
+        handle.update(move |attempt| attempt.at = to);
     })
 }
 
-fn moves(n: usize, at: usize, handle: &SittingHandle) -> Html {
+fn prev_next_buttons(n: usize, at: usize, handle: &AttemptHandle) -> Html {
     html! {
         <p class="session-moves">
-            <button type="button" onclick={go(handle, at.saturating_sub(1))} disabled={at == 0}>{ "Previous" }</button>
-            <button type="button" class="primary" onclick={go(handle, (at + 1).min(n - 1))} disabled={at + 1 == n}>
+            <button type="button" onclick={go_to(handle, at.saturating_sub(1))} disabled={at == 0}>{ "Previous" }</button>
+            <button type="button" class="primary" onclick={go_to(handle, (at + 1).min(n - 1))} disabled={at + 1 == n}>
                 { "Next" }
             </button>
         </p>
@@ -192,47 +194,47 @@ fn moves(n: usize, at: usize, handle: &SittingHandle) -> Html {
 }
 
 /// Renders a numbered button for each question, showing whether it is answered or flagged.
-fn overview(sitting: &Sitting, handle: &SittingHandle) -> Html {
+fn overview(attempt: &Attempt, handle: &AttemptHandle) -> Html {
     let entry = |(at, answer): (usize, &Answer)| {
-        let is_answered = answer.given.is_some();
+        let is_answered = answer.response.is_some();
         let state = match (is_answered, answer.is_flagged) {
             (true, true) => ", answered, to come back to",
             (true, false) => ", answered",
             (false, true) => ", not answered, to come back to",
             (false, false) => ", not answered",
         };
-        let sign = if answer.is_flagged {
+        let symbol = if answer.is_flagged {
             "⚑"
         } else if is_answered {
             "✓"
         } else {
             ""
         };
-        let current = (at == sitting.at).then_some("step");
+        let current = (at == attempt.at).then_some("step");
         html! {
             <li key={at}>
-                <button type="button" onclick={go(handle, at)} aria-current={current}
+                <button type="button" onclick={go_to(handle, at)} aria-current={current}
                     class={classes!(is_answered.then_some("answered"))} aria-label={format!("Question {}{state}", at + 1)}>
-                    { at + 1 }<span class="sign" aria-hidden="true">{ sign }</span>
+                    { at + 1 }<span class="sign" aria-hidden="true">{ symbol }</span>
                 </button>
             </li>
         }
     };
     html! {
         <nav aria-label="Questions">
-            <ol class="exam-overview">{ for sitting.answers.iter().enumerate().map(entry) }</ol>
+            <ol class="exam-overview">{ for attempt.answers.iter().enumerate().map(entry) }</ol>
         </nav>
     }
 }
 
 /// Renders the submit section, which asks for confirmation and counts unanswered and flagged questions.
-fn hand_in(sitting: &Sitting, handle: &SittingHandle) -> Html {
+fn submit_section(attempt: &Attempt, handle: &AttemptHandle) -> Html {
     let handle = handle.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        handle.hand_in();
+        handle.submit();
     });
-    let n_open = sitting.answers.len() - sitting.n_answered();
-    let n_flagged = sitting.answers.iter().filter(|answer| answer.is_flagged).count();
+    let n_open = attempt.answers.len() - attempt.n_answered();
+    let n_flagged = attempt.answers.iter().filter(|answer| answer.is_flagged).count();
     let open = match n_open {
         0 => "Every question has an answer.".to_owned(),
         1 => "One question has no answer yet.".to_owned(),
@@ -249,15 +251,16 @@ fn hand_in(sitting: &Sitting, handle: &SittingHandle) -> Html {
 }
 
 /// Formats the remaining time as `12:05`.
-fn clock_face(left_ms: u64) -> String {
+fn format_countdown(left_ms: u64) -> String {
     let seconds = left_ms.div_ceil(1_000);
     format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 
 /// Returns the screen reader announcement at five minutes and at one minute left, if the exam is longer than that.
-fn warning(left_ms: u64, minutes: u8) -> String {
-    let passed = [1_u8, 5].into_iter().find(|mark| *mark < minutes && left_ms <= u64::from(*mark) * 60_000);
-    passed.map_or_else(String::new, |mark| format!("{} left", of_time(u64::from(mark) * 60_000)))
+fn time_warning(left_ms: u64, minutes: u8) -> String {
+    let passed =
+        [1_u8, 5].into_iter().find(|threshold| *threshold < minutes && left_ms <= u64::from(*threshold) * 60_000);
+    passed.map_or_else(String::new, |threshold| format!("{} left", format_duration(u64::from(threshold) * 60_000)))
 }
 
 #[cfg(test)]
@@ -265,14 +268,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_clock_shows_what_is_left() {
+    fn countdown_rounds_up_to_whole_seconds() {
         for (left_ms, face) in [(0, "0:00"), (1, "0:01"), (59_001, "1:00"), (725_000, "12:05"), (7_200_000, "120:00")] {
-            assert_eq!(clock_face(left_ms), face);
+            assert_eq!(format_countdown(left_ms), face);
         }
     }
 
     #[test]
-    fn the_time_is_said_twice_and_not_before_it_is_short() {
+    fn time_is_announced_at_five_minutes_and_at_one() {
         for (left_ms, minutes, expected) in [
             (900_000, 20, ""),
             (300_001, 20, ""),
@@ -283,7 +286,7 @@ mod tests {
             (300_000, 5, ""),
             (60_000, 1, ""),
         ] {
-            assert_eq!(warning(left_ms, minutes), expected, "{left_ms} of {minutes}");
+            assert_eq!(time_warning(left_ms, minutes), expected, "{left_ms} of {minutes}");
         }
     }
 }

@@ -2,39 +2,44 @@
 
 use yew::prelude::*;
 
-use super::setup::Start;
-use crate::platform::query::Note;
-use crate::ui::format::counted;
-use crate::ui::notice::link_notes;
-use crate::ui::widgets::{button, changing, once_running};
+use super::setup::ExamSetup;
+use crate::platform::query::QueryWarning;
+use crate::ui::format::pluralise;
+use crate::ui::notice::query_warnings;
+use crate::ui::widgets::{button, client_only, dynamic_text};
 
 /// Renders the landing page. Setting `is_shared` to false opens the setup form.
-pub fn door(start: &Start, notes: &[Note], loading: Html, is_set: UseStateSetter<bool>) -> Html {
-    let n = start.n_questions();
-    let minutes = start.blueprint.minutes;
-    let topics: Vec<&str> = start.blueprint.topics.iter().map(|topic| topic.title).collect();
+pub fn landing_page(
+    setup: &ExamSetup,
+    warnings: &[QueryWarning],
+    loading: Html,
+    is_shared: UseStateSetter<bool>,
+) -> Html {
+    let n = setup.n_questions();
+    let minutes = setup.config.minutes;
+    let topics: Vec<&str> = setup.config.topics.iter().map(|topic| topic.title).collect();
     let begin = html! {
         <p>
-            <button type="button" class="primary" onclick={start.on_begin()} disabled={n.unwrap_or(0) == 0}>
+            <button type="button" class="primary" onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
                 { "Begin" }
             </button>
         </p>
     };
     html! {
         <div class="exam-door">
-            { link_notes(notes) }
-            { start.other() }
+            { query_warnings(warnings) }
+            { setup.other_attempt_notice() }
             {
                 match n {
                     None => loading,
                     Some(0) => html! { <p class="lead">{ "This link asks no questions that a page can mark." }</p> },
                     Some(n) => html! {
-                        <p class="lead">{ changing(format!("{}, {}", counted(n, "question"), counted(minutes.into(), "minute"))) }</p>
+                        <p class="lead">{ dynamic_text(format!("{}, {}", pluralise(n, "question"), pluralise(minutes.into(), "minute"))) }</p>
                     },
                 }
             }
-            <p>{ changing(about(&topics)) }</p>
-            { once_running(|| begin) }
+            <p>{ dynamic_text(topics_sentence(&topics)) }</p>
+            { client_only(|| begin) }
             <ul class="prose">
                 <li>{ "The time begins with the first question. It goes on while the page is closed." }</li>
                 <li>{ "Go back and forth as you like. You see what was right once you hand in." }</li>
@@ -46,14 +51,14 @@ pub fn door(start: &Start, notes: &[Note], loading: Html, is_set: UseStateSetter
                        them on. Those who read the program of this page can find them, too. So it is good for practice, and \
                        for an exam that somebody watches. It is no fair way to grade people at home." }
                 </p>
-                <p>{ button("Change this exam", Callback::from(move |_| is_set.set(false))) }</p>
+                <p>{ button("Change this exam", Callback::from(move |_| is_shared.set(false))) }</p>
             </details>
         </div>
     }
 }
 
 /// Describes the exam's topics. More than four are counted rather than listed.
-fn about(topics: &[&str]) -> String {
+fn topics_sentence(topics: &[&str]) -> String {
     match topics {
         [] => String::new(),
         [only] => format!("About {only}."),
@@ -75,7 +80,7 @@ mod tests {
             (&["A", "B", "C", "D"], "About A, B, C and D."),
             (&["A", "B", "C", "D", "E"], "About 5 topics."),
         ] {
-            assert_eq!(about(topics), expected);
+            assert_eq!(topics_sentence(topics), expected);
         }
     }
 }

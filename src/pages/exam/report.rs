@@ -4,25 +4,25 @@ use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::in_progress::shown_answer;
+use super::in_progress::answer_view;
 use super::setup::exam_link;
-use super::storage::SittingHandle;
-use crate::content::note_on;
+use super::storage::AttemptHandle;
+use crate::content::feedback_for;
 use crate::platform::browser;
 use crate::platform::navigation::Site;
 use crate::platform::route::Route;
-use crate::study::exam::class_results::NAME;
-use crate::study::exam::{Blueprint, Item, Mark, Report};
+use crate::study::exam::class_results::NAME_PREFIX;
+use crate::study::exam::{ExamConfig, ExamQuestion, Grade, Report};
 use crate::ui::evidence_link::evidence_link;
 use crate::ui::rich_text::definition;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, nothing, once_running};
+use crate::ui::widgets::{client_only, hint, placeholder};
 
 /// DOM id of the student name input.
 const NAME_FIELD: &str = "exam-name";
 
 /// Renders the report of a submitted attempt.
-pub fn report(site: &Site, blueprint: &Blueprint, report: &Report, handle: &SittingHandle) -> Html {
+pub fn report(site: &Site, config: &ExamConfig, report: &Report, handle: &AttemptHandle) -> Html {
     let (n_right, n) = report.score();
     let percent = (100 * n_right + n / 2).checked_div(n).unwrap_or_default();
     let topics = report.by_topic().into_iter();
@@ -34,21 +34,21 @@ pub fn report(site: &Site, blueprint: &Blueprint, report: &Report, handle: &Sitt
                 { format!(" in {}", report.time()) }
             </p>
             <p class="soft">{ report.conditions() }</p>
-            { once_running(|| exam_link(site, blueprint)) }
-            { once_running(|| actions(site, blueprint, report, handle)) }
+            { client_only(|| exam_link(site, config)) }
+            { client_only(|| actions(site, config, report, handle)) }
             { table("Score by topic", &head(&["Topic", "Right"]), topics) }
-            <ol class="marked">{ for report.items().map(|(item, mark)| marked(item, mark)) }</ol>
+            <ol class="marked">{ for report.items().map(|(item, grade)| graded_question(item, grade)) }</ol>
         </div>
     }
 }
 
-fn actions(site: &Site, blueprint: &Blueprint, report: &Report, handle: &SittingHandle) -> Html {
-    let text = report.text(&browser::absolute(&site.href(&Route::Exam, &site.location.query)));
+fn actions(site: &Site, config: &ExamConfig, report: &Report, handle: &AttemptHandle) -> Html {
+    let text = report.text(&browser::absolute_url(&site.href(&Route::Exam, &site.location.query)));
     let on_copy = Callback::from(move |event: MouseEvent| {
         let text = text.clone();
         let button: web_sys::HtmlElement = event.target_unchecked_into();
         spawn_local(async move {
-            let copy_status = match browser::copy(&(named() + &text)).await {
+            let copy_status = match browser::copy(&(name_line() + &text)).await {
                 Ok(()) => "Copied",
                 Err(()) => "The browser did not allow copying",
             };
@@ -56,10 +56,10 @@ fn actions(site: &Site, blueprint: &Blueprint, report: &Report, handle: &Sitting
         });
     });
     let on_print = Callback::from(|_: MouseEvent| browser::print());
-    let (handle, write_query, query) = (handle.clone(), site.write_query.clone(), blueprint.to_open_query());
+    let (handle, write_query, query) = (handle.clone(), site.replace_query.clone(), config.to_unseeded_query());
     // Drop the seed, so that the next exam has different questions.
     let on_leave = Callback::from(move |_: MouseEvent| {
-        handle.leave();
+        handle.discard();
         write_query.emit(query.clone());
     });
     html! {
@@ -79,17 +79,17 @@ fn actions(site: &Site, blueprint: &Blueprint, report: &Report, handle: &Sitting
 }
 
 /// Returns the report line with the student's name, or an empty string.
-fn named() -> String {
+fn name_line() -> String {
     let field = browser::document().and_then(|document| document.get_element_by_id(NAME_FIELD));
     let name = field.and_then(|field| field.dyn_into::<web_sys::HtmlInputElement>().ok()).map(|field| field.value());
     match name.as_deref().map(str::trim) {
         None | Some("") => String::new(),
-        Some(name) => format!("{NAME} {name}\n"),
+        Some(name) => format!("{NAME_PREFIX} {name}\n"),
     }
 }
 
-fn marked(item: &Item, mark: &Mark) -> Html {
-    let (class, sign) = match (mark.is_right, &mark.given) {
+fn graded_question(item: &ExamQuestion, grade: &Grade) -> Html {
+    let (class, verdict) = match (grade.is_right, &grade.given) {
         (true, _) => ("right", "✓ Right"),
         (false, Some(_)) => ("wrong", "✗ Not quite"),
         (false, None) => ("open", "○ No answer"),
@@ -98,17 +98,17 @@ fn marked(item: &Item, mark: &Mark) -> Html {
         <li key={item.card.id.clone()} class={classes!("marked-one", class)}>
             <h2>{ definition(&item.text(&item.card.prompt)) }</h2>
             <div>
-                <strong class="sign">{ sign }</strong>
-                { mark.given.as_ref().map(|given| html! { <>{ ": " }{ shown_answer(given) }</> }) }
+                <strong class="sign">{ verdict }</strong>
+                { grade.given.as_ref().map(|given| html! { <>{ ": " }{ answer_view(given) }</> }) }
             </div>
-            if mark.is_right {
-                { nothing() }
+            if grade.is_right {
+                { placeholder() }
             } else {
-                <div>{ "Right: " }{ shown_answer(&mark.right) }</div>
+                <div>{ "Right: " }{ answer_view(&grade.right) }</div>
             }
-            { belief(mark) }
+            { misconception_note(grade) }
             if item.card.why.is_empty() {
-                { nothing() }
+                { placeholder() }
             } else {
                 <p class="why">{ definition(&item.text(&item.card.why)) }</p>
             }
@@ -117,8 +117,8 @@ fn marked(item: &Item, mark: &Mark) -> Html {
     }
 }
 
-fn belief(mark: &Mark) -> Html {
-    match mark.wrong.and_then(note_on) {
+fn misconception_note(grade: &Grade) -> Html {
+    match grade.distractor.and_then(feedback_for) {
         Some(note) => {
             html! {
                 <p class="misconception">
@@ -127,6 +127,6 @@ fn belief(mark: &Mark) -> Html {
                 </p>
             }
         }
-        None => nothing(),
+        None => placeholder(),
     }
 }

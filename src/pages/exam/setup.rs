@@ -6,45 +6,45 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::storage::SittingHandle;
+use super::storage::AttemptHandle;
 use crate::content::Topic;
-use crate::pages::query_state::Linked;
-use crate::pages::topic_checkboxes::{toggled, topic_boxes};
+use crate::pages::query_state::QueryState;
+use crate::pages::topic_checkboxes::{toggled, topic_checkboxes};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Site};
-use crate::platform::query::Note;
+use crate::platform::query::QueryWarning;
 use crate::platform::query_values::parse_seed;
 use crate::platform::route::Route;
-use crate::study::exam::{Blueprint, Kinds, Paper, Sitting};
-use crate::ui::notice::{link_notes, notice};
-use crate::ui::text_field::{Given, Read, TextField, sentence};
-use crate::ui::widgets::{nothing, once_running, select, status};
+use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet};
+use crate::ui::notice::{notice, query_warnings};
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::{client_only, placeholder, select, status};
 
 const N_QUESTIONS: [u8; 8] = [5, 10, 15, 20, 30, 40, 60, 100];
 const MINUTES: [u8; 9] = [5, 10, 15, 20, 30, 45, 60, 90, 120];
 
 /// State shared by the setup form and the landing page.
 #[derive(Clone)]
-pub struct Start {
+pub struct ExamSetup {
     pub site: Site,
-    pub blueprint: Blueprint,
+    pub config: ExamConfig,
     /// The config including edits that have not reached the URL yet.
-    pub newest: Linked<Blueprint>,
-    pub known: Vec<&'static Topic>,
-    pub sitting: SittingHandle,
-    pub paper: Rc<Option<Paper>>,
+    pub latest: QueryState<ExamConfig>,
+    pub all_topics: Vec<&'static Topic>,
+    pub attempt: AttemptHandle,
+    pub questions: Rc<Option<QuestionSet>>,
 }
 
-impl Start {
-    pub fn view(&self, notes: &[Note], loading: Html) -> Html {
+impl ExamSetup {
+    pub fn view(&self, warnings: &[QueryWarning], loading: Html) -> Html {
         html! {
             <div>
                 <p class="lead">
                     { "The same questions for everybody with the link, against the clock. Nothing is marked before the end." }
                 </p>
-                { link_notes(notes) }
-                { self.other() }
-                { once_running(|| html! { <ExamForm start={self.clone()} {loading} /> }) }
+                { query_warnings(warnings) }
+                { self.other_attempt_notice() }
+                { client_only(|| html! { <ExamForm start={self.clone()} {loading} /> }) }
                 <ul class="prose">
                     <li>
                         { "Choose topics, how many questions and how long it may take. The seed decides which cards are asked, \
@@ -67,13 +67,13 @@ impl Start {
     }
 
     /// Renders a notice if an attempt at a different exam is stored.
-    pub fn other(&self) -> Html {
-        let Some(other) = &*self.sitting.other else { return nothing() };
-        let sentence = match other.handed_in {
+    pub fn other_attempt_notice(&self) -> Html {
+        let Some(other) = &*self.attempt.other else { return placeholder() };
+        let sentence = match other.submitted_at {
             Some(_) => "The report of your last exam is still here. ",
             None => "An exam is under way, and its clock goes on. ",
         };
-        let name = if other.handed_in.is_some() { "Look at it" } else { "Go on with it" };
+        let name = if other.submitted_at.is_some() { "Look at it" } else { "Go on with it" };
         let content = html! {
             <p>{ sentence }<Link to={Route::Exam} query={other.query.clone()}>{ name }</Link>{ "." }</p>
         };
@@ -82,167 +82,168 @@ impl Start {
 
     /// Returns the number of questions, or `None` while the cards are loading.
     pub fn n_questions(&self) -> Option<usize> {
-        self.paper.as_ref().as_ref().map(|paper| paper.items.len())
+        self.questions.as_ref().as_ref().map(|questions| questions.items.len())
     }
 
     /// Returns the callback that starts the attempt and its timer.
     pub fn on_begin(&self) -> Callback<MouseEvent> {
-        let start = self.clone();
+        let setup = self.clone();
         Callback::from(move |_: MouseEvent| {
-            if let Some(paper) = &*start.paper {
-                let query = start.blueprint.to_query();
-                start.site.write_query.emit(query.clone());
-                start.sitting.begin(Sitting::begin(paper, query, browser::moment().at));
+            if let Some(questions) = &*setup.questions {
+                let query = setup.config.to_query();
+                setup.site.replace_query.emit(query.clone());
+                setup.attempt.begin(Attempt::begin(questions, query, browser::local_time().at));
             }
         })
     }
 
-    fn write(&self, change: impl FnOnce(&mut Blueprint)) {
-        change(&mut self.newest.borrow_mut());
-        let query = self.newest.borrow().to_query();
-        self.site.write_query.emit(query);
+    fn update(&self, change: impl FnOnce(&mut ExamConfig)) {
+        change(&mut self.latest.borrow_mut());
+        let query = self.latest.borrow().to_query();
+        self.site.replace_query.emit(query);
     }
 
-    fn numbers(&self) -> Html {
-        let choose = |label, values: &[u8], present: u8, unit: &'static str, set: fn(&mut Blueprint, u8)| {
-            let start = self.clone();
+    fn size_fields(&self) -> Html {
+        let choose = |label, values: &[u8], current: u8, unit: &'static str, set: fn(&mut ExamConfig, u8)| {
+            let setup = self.clone();
             let on_select = Callback::from(move |text: String| {
                 if let Ok(value) = text.parse() {
-                    start.write(|blueprint| set(blueprint, value));
+                    setup.update(|config| set(config, value));
                 }
             });
             // The URL may contain a value that is not one of the options.
-            let own = (!values.contains(&present)).then_some(present);
-            let options = values.iter().copied().chain(own).map(|value| (value.to_string(), format!("{value}{unit}")));
-            select(label, options.collect(), &present.to_string(), on_select)
+            let custom = (!values.contains(&current)).then_some(current);
+            let options =
+                values.iter().copied().chain(custom).map(|value| (value.to_string(), format!("{value}{unit}")));
+            select(label, options.collect(), &current.to_string(), on_select)
         };
         html! {
             <div class="fields">
-                { choose("Questions", &N_QUESTIONS, self.blueprint.n, "", |blueprint, n| blueprint.n = n) }
-                { choose("Time", &MINUTES, self.blueprint.minutes, " min", |blueprint, to| blueprint.minutes = to) }
-                { self.kinds() }
+                { choose("Questions", &N_QUESTIONS, self.config.n, "", |config, n| config.n = n) }
+                { choose("Time", &MINUTES, self.config.minutes, " min", |config, to| config.minutes = to) }
+                { self.kinds_checkbox() }
             </div>
         }
     }
 
-    fn kinds(&self) -> Html {
-        let start = self.clone();
+    fn kinds_checkbox(&self) -> Html {
+        let setup = self.clone();
         let onchange = Callback::from(move |event: Event| {
             let is_on = event.target_unchecked_into::<HtmlInputElement>().checked();
-            start.write(|blueprint| blueprint.kinds = if is_on { Kinds::Predictions } else { Kinds::All });
+            setup.update(|config| config.kinds = if is_on { QuestionFilter::Predictions } else { QuestionFilter::All });
         });
         html! {
             <label class="check">
-                <input type="checkbox" checked={self.blueprint.kinds == Kinds::Predictions} {onchange} />
+                <input type="checkbox" checked={self.config.kinds == QuestionFilter::Predictions} {onchange} />
                 <span>{ "Only predictions" }</span>
             </label>
         }
     }
 }
 
-impl PartialEq for Start {
+impl PartialEq for ExamSetup {
     fn eq(&self, other: &Self) -> bool {
         self.site == other.site
-            && self.known == other.known
-            && self.sitting == other.sitting
-            && self.paper == other.paper
+            && self.all_topics == other.all_topics
+            && self.attempt == other.attempt
+            && self.questions == other.questions
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct ExamFormProps {
-    start: Start,
+    start: ExamSetup,
     /// Placeholder shown while the cards are loading.
     loading: Html,
 }
 
 #[component]
 fn ExamForm(props: &ExamFormProps) -> Html {
-    let start = &props.start;
+    let setup = &props.start;
     let message = use_state(String::new);
     let on_toggle = {
-        let start = start.clone();
+        let setup = setup.clone();
         move |topic: &'static Topic, is_on: bool| {
-            start.write(|blueprint| blueprint.topics = toggled(&start.known, &blueprint.topics, topic, is_on));
+            setup.update(|config| config.topics = toggled(&setup.all_topics, &config.topics, topic, is_on));
         }
     };
-    let n = start.n_questions();
+    let n = setup.n_questions();
     html! {
         <div>
             <div class="choosing">
-                { topic_boxes(&start.known, &start.blueprint.topics, on_toggle) }
+                { topic_checkboxes(&setup.all_topics, &setup.config.topics, on_toggle) }
                 <div>
-                    { start.numbers() }
-                    { seed_field(start) }
+                    { setup.size_fields() }
+                    { seed_field(setup) }
                 </div>
             </div>
             { match n {
                 None => props.loading.clone(),
-                Some(n) => status(said_of(n, &start.blueprint)),
+                Some(n) => status(summary(n, &setup.config)),
             } }
             <p class="transfer">
-                <button type="button" class="primary" onclick={start.on_begin()} disabled={n.unwrap_or(0) == 0}>
+                <button type="button" class="primary" onclick={setup.on_begin()} disabled={n.unwrap_or(0) == 0}>
                     { "Begin" }
                 </button>
-                { copy_link(start, &message.setter()) }
+                { copy_link(setup, &message.setter()) }
             </p>
-            { exam_link(&start.site, &start.blueprint) }
+            { exam_link(&setup.site, &setup.config) }
             <p class="message" role="status">{ &*message }</p>
         </div>
     }
 }
 
 /// Renders the exam's shareable URL.
-pub fn exam_link(site: &Site, blueprint: &Blueprint) -> Html {
-    let query = blueprint.to_query();
-    let address = browser::absolute(&site.href(&Route::Exam, &query));
+pub fn exam_link(site: &Site, config: &ExamConfig) -> Html {
+    let query = config.to_query();
+    let url = browser::absolute_url(&site.href(&Route::Exam, &query));
     html! {
         <p class="hint exam-link">
-            { "This link asks the same questions: " }<Link to={Route::Exam} {query}>{ address }</Link>
+            { "This link asks the same questions: " }<Link to={Route::Exam} {query}>{ url }</Link>
         </p>
     }
 }
 
-fn said_of(n: usize, blueprint: &Blueprint) -> String {
-    let n_askable = Paper::n_askable(blueprint);
+fn summary(n: usize, config: &ExamConfig) -> String {
+    let n_askable = QuestionSet::n_eligible(config);
     match n {
         0 => "Choose a topic with cards that a page can mark.".to_owned(),
-        n if n < blueprint.n.into() => {
-            format!("{n} questions in {} min: these topics have no more.", blueprint.minutes)
+        n if n < config.n.into() => {
+            format!("{n} questions in {} min: these topics have no more.", config.minutes)
         }
-        n if blueprint.kinds == Kinds::Predictions => {
-            format!("{n} of {n_askable} predictions, in {} min.", blueprint.minutes)
+        n if config.kinds == QuestionFilter::Predictions => {
+            format!("{n} of {n_askable} predictions, in {} min.", config.minutes)
         }
-        n => format!("{n} of {n_askable} questions, in {} min.", blueprint.minutes),
+        n => format!("{n} of {n_askable} questions, in {} min.", config.minutes),
     }
 }
 
-fn seed_field(start: &Start) -> Html {
-    let (typed, drawn) = (start.clone(), start.clone());
-    let read: Read = Rc::new(|text| parse_seed(text).map(|seed| seed.to_string()).map_err(sentence));
-    let on_give = Callback::from(move |Given { text, .. }| {
+fn seed_field(setup: &ExamSetup) -> Html {
+    let (for_input, for_button) = (setup.clone(), setup.clone());
+    let read: Validator = Rc::new(|text| parse_seed(text).map(|seed| seed.to_string()).map_err(error_sentence));
+    let on_input = Callback::from(move |InputValue { text, .. }| {
         if let Ok(seed) = parse_seed(&text) {
-            typed.write(|blueprint| blueprint.seed = seed);
+            for_input.update(|config| config.seed = seed);
         }
     });
-    let on_draw = Callback::from(move |_: MouseEvent| {
+    let on_reseed = Callback::from(move |_: MouseEvent| {
         if let Some(seed) = browser::new_seed() {
-            drawn.write(|blueprint| blueprint.seed = seed);
+            for_button.update(|config| config.seed = seed);
         }
     });
     html! {
         <div class="seed">
-            <TextField id="seed" label="Seed" value={start.blueprint.seed.to_string()} {read} {on_give}
+            <TextField id="seed" label="Seed" value={setup.config.seed.to_string()} validate={read} {on_input}
                 is_numeric=true chars_max=16 />
-            <button type="button" onclick={on_draw}>{ "Other questions" }</button>
+            <button type="button" onclick={on_reseed}>{ "Other questions" }</button>
         </div>
     }
 }
 
-fn copy_link(start: &Start, message: &UseStateSetter<String>) -> Html {
-    let (start, message) = (start.clone(), message.clone());
+fn copy_link(setup: &ExamSetup, message: &UseStateSetter<String>) -> Html {
+    let (setup, message) = (setup.clone(), message.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        let link = browser::absolute(&start.site.href(&Route::Exam, &start.blueprint.to_query()));
+        let link = browser::absolute_url(&setup.site.href(&Route::Exam, &setup.config.to_query()));
         let message = message.clone();
         spawn_local(async move {
             message.set(match browser::copy(&link).await {

@@ -11,43 +11,43 @@ use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::platform::browser::{self, storage};
-use crate::study::exam::{Blueprint, Paper, Sitting};
-use crate::study::progress::storage::{Browser, EXAM, Found, Storage};
+use crate::study::exam::{Attempt, ExamConfig, QuestionSet};
+use crate::study::progress::storage::{EXAM, LoadReport, LocalStorage, Storage};
 
 /// Timer interval in milliseconds.
-const LOOK_MS: u32 = 1_000;
+const TICK_MS: u32 = 1_000;
 /// Number of timer ticks between saves.
-const N_LOOKS_KEPT: u64 = 5;
+const TICKS_PER_SAVE: u64 = 5;
 
 /// Handle for reading and updating the stored exam attempt.
 #[derive(Clone)]
-pub struct SittingHandle {
+pub struct AttemptHandle {
     /// The attempt at the exam in the URL, if one was started, aligned with the current questions.
-    pub present: Rc<Option<Sitting>>,
+    pub current: Rc<Option<Attempt>>,
     /// An attempt at a different exam.
-    pub other: Rc<Option<Sitting>>,
+    pub other: Rc<Option<Attempt>>,
     /// False if saving failed, in which case the attempt is lost when the page closes.
-    pub is_kept: bool,
-    state: UseReducerDispatcher<Kept>,
+    pub is_persisted: bool,
+    state: UseReducerDispatcher<AttemptState>,
     limit_ms: u64,
 }
 
 #[derive(Clone, PartialEq)]
-struct Kept {
-    sitting: Option<Sitting>,
-    is_kept: bool,
+struct AttemptState {
+    attempt: Option<Attempt>,
+    is_persisted: bool,
 }
 
 thread_local! {
     /// The last attempt that could not be saved. It survives navigation within the site, so the student can look
     /// something up and return.
-    static NOT_KEPT: RefCell<Option<Sitting>> = const { RefCell::new(None) };
+    static UNSAVED: RefCell<Option<Attempt>> = const { RefCell::new(None) };
 }
 
 /// A reducer action. It receives the latest state, which may be newer than the last render.
-type Change = Box<dyn FnOnce(Rc<Kept>) -> Rc<Kept>>;
+type Change = Box<dyn FnOnce(Rc<AttemptState>) -> Rc<AttemptState>>;
 
-impl Reducible for Kept {
+impl Reducible for AttemptState {
     type Action = Change;
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
@@ -55,98 +55,101 @@ impl Reducible for Kept {
     }
 }
 
-impl SittingHandle {
+impl AttemptHandle {
     /// Starts an attempt, replacing any other.
-    pub fn begin(&self, sitting: Sitting) {
-        self.state.dispatch(Box::new(move |_| Rc::new(kept(sitting))));
+    pub fn begin(&self, attempt: Attempt) {
+        self.state.dispatch(Box::new(move |_| Rc::new(save(attempt))));
     }
 
     /// Applies `change` to the attempt, unless it has been submitted or time is up.
-    pub fn change(&self, change: impl FnOnce(&mut Sitting) + 'static) {
-        let (now, limit_ms) = (browser::moment().at, self.limit_ms);
-        let fitted = (*self.present).clone();
+    pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
+        let (now, limit_ms) = (browser::local_time().at, self.limit_ms);
+        let aligned = (*self.current).clone();
         self.state.dispatch(Box::new(move |state| {
             // The latest answers may be newer than the last render. Use them if they refer to the same questions.
-            let newest = state.sitting.clone().zip(fitted.clone());
-            let Some((newest, fitted)) = newest else { return state };
-            let answers = if newest.paper == fitted.paper { newest.answers.clone() } else { fitted.answers };
-            let mut sitting = Sitting { paper: fitted.paper, answers, ..newest }.at_time(now, limit_ms);
-            if sitting.handed_in.is_none() {
-                change(&mut sitting);
+            let latest = state.attempt.clone().zip(aligned.clone());
+            let Some((latest, aligned)) = latest else { return state };
+            let answers =
+                if latest.fingerprint == aligned.fingerprint { latest.answers.clone() } else { aligned.answers };
+            let mut attempt = Attempt { fingerprint: aligned.fingerprint, answers, ..latest }.at_time(now, limit_ms);
+            if attempt.submitted_at.is_none() {
+                update(&mut attempt);
             }
-            Rc::new(kept(sitting))
+            Rc::new(save(attempt))
         }));
     }
 
-    pub fn hand_in(&self) {
-        let now = browser::moment().at;
-        self.change(move |sitting| sitting.handed_in = Some(now));
+    pub fn submit(&self) {
+        let now = browser::local_time().at;
+        self.update(move |attempt| attempt.submitted_at = Some(now));
     }
 
     /// Deletes the attempt and its report.
-    pub fn leave(&self) {
+    pub fn discard(&self) {
         self.state.dispatch(Box::new(|_| {
-            NOT_KEPT.take();
-            for (key, text) in EXAM.texts(&Browser).unwrap_or_default() {
-                if Sitting::parse(&text).is_some() {
+            UNSAVED.take();
+            for (key, text) in EXAM.read_all(&LocalStorage).unwrap_or_default() {
+                if Attempt::parse(&text).is_some() {
                     let _ = storage::remove(&key);
                 }
             }
-            Rc::new(Kept { sitting: None, is_kept: true })
+            Rc::new(AttemptState { attempt: None, is_persisted: true })
         }));
     }
 }
 
 /// Handles are equal if they render the same.
-impl PartialEq for SittingHandle {
+impl PartialEq for AttemptHandle {
     fn eq(&self, other: &Self) -> bool {
-        self.present == other.present && self.other == other.other && self.is_kept == other.is_kept
+        self.current == other.current && self.other == other.other && self.is_persisted == other.is_persisted
     }
 }
 
-fn kept(sitting: Sitting) -> Kept {
-    let written = read(&Browser).and_then(|(_, found)| EXAM.keep(&Browser, &found, &sitting.to_text()).ok());
-    NOT_KEPT.set(written.is_none().then(|| sitting.clone()));
-    Kept { sitting: Some(sitting), is_kept: written.is_some() }
+fn save(attempt: Attempt) -> AttemptState {
+    let written = load(&LocalStorage).and_then(|(_, found)| EXAM.save(&LocalStorage, &found, &attempt.to_text()).ok());
+    UNSAVED.set(written.is_none().then(|| attempt.clone()));
+    AttemptState { attempt: Some(attempt), is_persisted: written.is_some() }
 }
 
 /// Reads the stored attempt, if any, and the state of its storage keys. Returns `None` if storage is blocked.
-fn read(storage: &dyn Storage) -> Option<(Option<Sitting>, Found)> {
-    let mut sitting = None;
-    let found = EXAM.take(&EXAM.texts(storage).ok()?, &mut |text| {
-        let read = Sitting::parse(text);
-        let known = read.as_ref().map(Sitting::to_text).unwrap_or_default();
-        sitting = read.or(sitting.take());
+fn load(storage: &dyn Storage) -> Option<(Option<Attempt>, LoadReport)> {
+    let mut attempt = None;
+    let found = EXAM.load(&EXAM.read_all(storage).ok()?, &mut |text| {
+        let parsed = Attempt::parse(text);
+        let known = parsed.as_ref().map(Attempt::to_text).unwrap_or_default();
+        attempt = parsed.or(attempt.take());
         // A line that does not round-trip is corrupt.
-        let damaged = text.lines().filter(|line| !line.is_empty() && known.lines().all(|known| known != *line));
-        match Sitting::later_version(text) {
+        let corrupt = text.lines().filter(|line| !line.is_empty() && known.lines().all(|known| known != *line));
+        match Attempt::newer_version(text) {
             Some(version) => Err(version),
-            None => Ok(damaged.flat_map(|line| [line, "\n"]).collect()),
+            None => Ok(corrupt.flat_map(|line| [line, "\n"]).collect()),
         }
     });
-    if found.is_untidy() {
+    if found.needs_cleanup() {
         // Quarantine now, so that the user is told before the next exam overwrites the text. If storage is full, it
         // stays as it is.
-        let _ = EXAM.keep(storage, &found, &sitting.as_ref().map(Sitting::to_text).unwrap_or_default());
+        let _ = EXAM.save(storage, &found, &attempt.as_ref().map(Attempt::to_text).unwrap_or_default());
     }
-    Some((sitting, found))
+    Some((attempt, found))
 }
 
 /// Loads the attempt for `config` after the first render. `questions` is `None` until the cards have loaded.
 #[hook]
-pub fn use_sitting(blueprint: &Blueprint, paper: Rc<Option<Paper>>) -> SittingHandle {
+pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> AttemptHandle {
     let state = use_reducer(|| {
-        let sitting = NOT_KEPT.with_borrow(Clone::clone);
-        Kept { is_kept: sitting.is_none(), sitting }
+        let attempt = UNSAVED.with_borrow(Clone::clone);
+        AttemptState { is_persisted: attempt.is_none(), attempt }
     });
-    let limit_ms = blueprint.limit_ms();
+    let limit_ms = config.limit_ms();
     {
         let dispatcher = state.dispatcher();
         use_effect_with((), move |()| {
             let refresh = move || {
-                dispatcher.dispatch(Box::new(|state| match read(&Browser) {
+                dispatcher.dispatch(Box::new(|state| match load(&LocalStorage) {
                     // Another tab may be ahead. But if this tab has unsaved answers, keep them.
-                    Some((Some(sitting), _)) if state.is_kept => Rc::new(Kept { sitting: Some(sitting), ..*state }),
+                    Some((Some(attempt), _)) if state.is_persisted => {
+                        Rc::new(AttemptState { attempt: Some(attempt), ..*state })
+                    }
                     _ => state,
                 }));
             };
@@ -156,17 +159,17 @@ pub fn use_sitting(blueprint: &Blueprint, paper: Rc<Option<Paper>>) -> SittingHa
             move || drop(listener)
         });
     }
-    let query = blueprint.to_query();
-    let is_ours = |sitting: &&Sitting| sitting.query == query;
-    let present = state.sitting.as_ref().filter(is_ours).zip(paper.as_ref().as_ref());
-    let present = present.map(|(sitting, paper)| sitting.clone().fitted(paper));
-    let other = state.sitting.clone().filter(|sitting| !is_ours(&sitting));
-    let is_going = present.as_ref().is_some_and(|sitting| sitting.handed_in.is_none());
-    use_clock(is_going, limit_ms, state.dispatcher());
-    SittingHandle {
-        present: Rc::new(present),
+    let query = config.to_query();
+    let is_current = |attempt: &&Attempt| attempt.query == query;
+    let current = state.attempt.as_ref().filter(is_current).zip(questions.as_ref().as_ref());
+    let current = current.map(|(attempt, questions)| attempt.clone().aligned_to(questions));
+    let other = state.attempt.clone().filter(|attempt| !is_current(&attempt));
+    let is_running = current.as_ref().is_some_and(|attempt| attempt.submitted_at.is_none());
+    use_timer(is_running, limit_ms, state.dispatcher());
+    AttemptHandle {
+        current: Rc::new(current),
         other: Rc::new(other),
-        is_kept: state.is_kept,
+        is_persisted: state.is_persisted,
         state: state.dispatcher(),
         limit_ms,
     }
@@ -174,24 +177,24 @@ pub fn use_sitting(blueprint: &Blueprint, paper: Rc<Option<Paper>>) -> SittingHa
 
 /// Runs the timer while the exam is in progress.
 #[hook]
-fn use_clock(is_going: bool, limit_ms: u64, state: UseReducerDispatcher<Kept>) {
-    use_effect_with((is_going, limit_ms), move |(is_going, limit_ms)| {
+fn use_timer(is_running: bool, limit_ms: u64, state: UseReducerDispatcher<AttemptState>) {
+    use_effect_with((is_running, limit_ms), move |(is_running, limit_ms)| {
         let limit_ms = *limit_ms;
-        let look = move || state.dispatch(Box::new(move |state| looked(&state, browser::moment().at, limit_ms)));
-        let clock = is_going.then(|| {
+        let on_tick = move || state.dispatch(Box::new(move |state| tick(&state, browser::local_time().at, limit_ms)));
+        let clock = is_running.then(|| {
             // Tick immediately, in case time ran out while the page was closed.
-            look();
-            Interval::new(LOOK_MS, look)
+            on_tick();
+            Interval::new(TICK_MS, on_tick)
         });
         move || drop(clock)
     });
 }
 
 /// Advances the attempt's clock. Saves it every few ticks, and when time runs out.
-fn looked(state: &Kept, now: u64, limit_ms: u64) -> Rc<Kept> {
-    let Some(before) = &state.sitting else { return Rc::new(state.clone()) };
-    let sitting = before.clone().at_time(now, limit_ms);
-    let place = |sitting: &Sitting| sitting.clock.spent_ms / (u64::from(LOOK_MS) * N_LOOKS_KEPT);
-    let is_worth_it = place(&sitting) != place(before) || sitting.handed_in != before.handed_in;
-    Rc::new(if is_worth_it { kept(sitting) } else { Kept { sitting: Some(sitting), ..state.clone() } })
+fn tick(state: &AttemptState, now: u64, limit_ms: u64) -> Rc<AttemptState> {
+    let Some(before) = &state.attempt else { return Rc::new(state.clone()) };
+    let attempt = before.clone().at_time(now, limit_ms);
+    let period = |attempt: &Attempt| attempt.clock.spent_ms / (u64::from(TICK_MS) * TICKS_PER_SAVE);
+    let should_save = period(&attempt) != period(before) || attempt.submitted_at != before.submitted_at;
+    Rc::new(if should_save { save(attempt) } else { AttemptState { attempt: Some(attempt), ..state.clone() } })
 }

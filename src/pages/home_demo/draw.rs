@@ -9,9 +9,9 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::layout::{Layout, Place, Point, along};
-use super::scenario::{Hop, Person, Plan, SERVERS, Scenario, Word};
-use crate::viz::avatar::{Mood, face};
+use super::layout::{Layout, Point, Rect, bezier_point};
+use super::scenario::{DemoRun, DemoSettings, Hop, MessageKind, Person, SERVERS};
+use crate::viz::avatar::{Expression, face};
 
 const NAMES: [&str; SERVERS as usize] = ["A", "B", "C"];
 /// Position of the partition along its link, from 0 to 1.
@@ -20,8 +20,8 @@ const BREAK: f64 = 0.6;
 const LINGER: Tick = Tick(2_500);
 
 #[derive(Properties, Clone, PartialEq)]
-pub struct PictureProps {
-    pub plan: Rc<Plan>,
+pub struct DemoViewProps {
+    pub run: Rc<DemoRun>,
     pub at: Tick,
     /// Called when the link from Ana to C is clicked; `None` if it cannot be partitioned.
     #[prop_or_default]
@@ -30,16 +30,16 @@ pub struct PictureProps {
 
 /// Renders both layouts. CSS shows the one that fits.
 #[component]
-pub fn Picture(props: &PictureProps) -> Html {
+pub fn DemoView(props: &DemoViewProps) -> Html {
     let picture = |layout, class| {
         let (width, height) = Layout::size(layout);
-        let frame = Frame { plan: &props.plan, at: props.at, layout };
+        let frame = DemoFrame { run: &props.run, at: props.at, layout };
         html! {
-            <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={props.plan.sentence(props.at)}>
-                { frame.cables() }
+            <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={props.run.sentence(props.at)}>
+                { frame.links() }
                 { frame.snip(props.on_cut.clone()) }
                 { for (0..SERVERS).map(|server| frame.server(server)) }
-                { for props.plan.hops.iter().enumerate().map(|(key, hop)| frame.message(key, hop)) }
+                { for props.run.hops.iter().enumerate().map(|(key, hop)| frame.message(key, hop)) }
                 { frame.ana() }
                 { frame.ben() }
             </svg>
@@ -49,26 +49,26 @@ pub fn Picture(props: &PictureProps) -> Html {
 }
 
 /// One instant of the demo in one layout.
-struct Frame<'a> {
-    plan: &'a Plan,
+struct DemoFrame<'a> {
+    run: &'a DemoRun,
     at: Tick,
     layout: Layout,
 }
 
-impl Frame<'_> {
+impl DemoFrame<'_> {
     fn is_cut(&self, who: Person, server: u8) -> bool {
-        self.plan.scenario.is_cut && self.at >= Scenario::CUT && (who, server) == (Person::Ana, SERVERS - 1)
+        self.run.scenario.is_cut && self.at >= DemoSettings::CUT && (who, server) == (Person::Ana, SERVERS - 1)
     }
 
-    fn cables(&self) -> Html {
+    fn links(&self) -> Html {
         let all = [Person::Ana, Person::Ben].into_iter().flat_map(|who| (0..SERVERS).map(move |server| (who, server)));
         let cable = |(who, server): (Person, u8)| {
-            let path = self.layout.cable(who, server);
+            let path = self.layout.link(who, server);
             let key = format!("{who:?}{server}");
             if !self.is_cut(who, server) {
                 return html! { <path {key} class="cable" d={curve(path)} /> };
             }
-            let (from, to) = (along(path, BREAK), along(path, BREAK + 0.05));
+            let (from, to) = (bezier_point(path, BREAK), bezier_point(path, BREAK + 0.05));
             let turn = (to.1 - from.1).atan2(to.0 - from.0) * 180.0 / PI - 28.0;
             html! {
                 <g {key}>
@@ -83,9 +83,9 @@ impl Frame<'_> {
     /// Renders the scissors on the link that can be partitioned.
     fn snip(&self, on_cut: Option<Callback<()>>) -> Html {
         let Some(on_cut) = on_cut else { return Html::default() };
-        let at = along(self.layout.cable(Person::Ana, SERVERS - 1), BREAK);
+        let at = bezier_point(self.layout.link(Person::Ana, SERVERS - 1), BREAK);
         html! {
-            <g class="snip" transform={moved(at)} onclick={on_cut.reform(|_| ())}>
+            <g class="snip" transform={translate(at)} onclick={on_cut.reform(|_| ())}>
                 <circle r="19" />
                 <path d="M-7.5-9 5.5 7M7.5-9-5.5 7" />
                 <circle class="loop" cx="-7.5" cy="9" r="3.2" />
@@ -95,12 +95,12 @@ impl Frame<'_> {
     }
 
     fn server(&self, server: u8) -> Html {
-        let Place { at: (x, y), size: (width, height) } = self.layout.server(server);
+        let Rect { at: (x, y), size: (width, height) } = self.layout.server(server);
         let (left, right, top, bottom) = (x - width / 2.0, x + width / 2.0, y - height / 2.0, y + height / 2.0);
         let is_wide = self.layout == Layout::Wide;
         let (card_size, type_size, inner) = if is_wide { (62.0, 36.0, 22.0) } else { (48.0, 26.0, 10.0) };
         let name_at = if is_wide { left + 44.0 } else { left + 26.0 };
-        let value = self.plan.value(server, self.at);
+        let value = self.run.value(server, self.at);
         let over = if is_wide { 4.0 } else { 3.0 };
         html! {
             <g key={server} class="server">
@@ -110,22 +110,22 @@ impl Frame<'_> {
                 <path class="thick" d={format!("M{} {bottom}H{}M{right} {}V{}", left - over, right + over, top - over, bottom + over)} />
                 <text class="name" x={name_at.to_string()} y={(y + type_size * 0.35).to_string()}
                     font-size={type_size.to_string()}>{ NAMES[usize::from(server)] }</text>
-                { card((right - card_size / 2.0 - inner, y), value, value == self.plan.newest(self.at), card_size) }
+                { card((right - card_size / 2.0 - inner, y), value, value == self.run.newest(self.at), card_size) }
             </g>
         }
     }
 
     fn message(&self, key: usize, hop: &Hop) -> Html {
         let lost_at = hop.sent + Tick(((hop.arrives.0 - hop.sent.0) as f64 * BREAK) as u64);
-        let ends = if hop.is_lost { lost_at.max(Scenario::CUT) } else { hop.arrives };
+        let ends = if hop.is_lost { lost_at.max(DemoSettings::CUT) } else { hop.arrives };
         if self.at < hop.sent || self.at > ends && !hop.is_lost {
             return Html::default();
         }
         let span = ends.0.saturating_sub(hop.sent.0).max(1) as f64;
         let way = ((self.at.0 - hop.sent.0) as f64 / span).min(1.0) * if hop.is_lost { BREAK } else { 1.0 };
-        let is_back = matches!(hop.word, Word::Saved | Word::Reply(_));
-        let path = self.layout.cable(hop.who, hop.server);
-        let (mut x, mut y) = along(path, if is_back { 1.0 - way } else { way });
+        let is_back = matches!(hop.kind, MessageKind::Ack | MessageKind::Reply(_));
+        let path = self.layout.link(hop.who, hop.server);
+        let (mut x, mut y) = bezier_point(path, if is_back { 1.0 - way } else { way });
         let inked = if is_back { format!("0 {} 101", 100.0 * (1.0 - way)) } else { format!("{} 101", 100.0 * way) };
         let class = if hop.who == Person::Ana { "trail write" } else { "trail" };
         let trail = html! { <path {class} pathLength="100" stroke-dasharray={inked} d={curve(path)} /> };
@@ -136,53 +136,53 @@ impl Frame<'_> {
             let (dx, dy) = if self.layout == Layout::Wide { (-30.0, 46.0) } else { (34.0, -14.0) };
             (x, y) = (x + dx * fallen, y + dy * fallen);
             return html! {
-                <g {key} class="lost" transform={moved((x, y))}>
+                <g {key} class="lost" transform={translate((x, y))}>
                     { card((0.0, 0.0), 2, true, size) }
                     <text class="gone" y={(size * 1.1).to_string()} font-size="17">{ "lost" }</text>
                 </g>
             };
         }
-        let mark = match hop.word {
-            Word::Write(value) | Word::Reply(value) => {
-                card((x, y), value, value == self.plan.newest(self.at).max(2), size)
+        let mark = match hop.kind {
+            MessageKind::Write(value) | MessageKind::Reply(value) => {
+                card((x, y), value, value == self.run.newest(self.at).max(2), size)
             }
-            Word::Saved => html! {
-                <g class="word saved" transform={moved((x, y))}>
+            MessageKind::Ack => html! {
+                <g class="word saved" transform={translate((x, y))}>
                     <circle r="13" /><path d="M-5.5 .5-1.5 4.5 6-4.5" />
                 </g>
             },
-            Word::Ask => html! {
-                <g class="word" transform={moved((x, y))}><circle r="13" /><text y="6.5" font-size="19">{ "?" }</text></g>
+            MessageKind::Read => html! {
+                <g class="word" transform={translate((x, y))}><circle r="13" /><text y="6.5" font-size="19">{ "?" }</text></g>
             },
         };
         html! { <g {key}>{ trail }{ mark }</g> }
     }
 
     fn ana(&self) -> Html {
-        let is_saved = self.plan.saved.is_some_and(|saved| saved <= self.at);
-        let (mood, text) = if is_saved { (Mood::Good, "Saved") } else { (Mood::Calm, "Write") };
+        let is_saved = self.run.acked_at.is_some_and(|saved| saved <= self.at);
+        let (mood, text) = if is_saved { (Expression::Good, "Saved") } else { (Expression::Calm, "Write") };
         html! { <>{ self.person(Person::Ana, mood) }{ self.bubble(Person::Ana, mood, text, Some((2, true)), "") }</> }
     }
 
     fn ben(&self) -> Html {
-        let got = self.plan.got.filter(|(got, _)| *got <= self.at);
+        let got = self.run.read_result.filter(|(got, _)| *got <= self.at);
         let mood = match got {
-            None => Mood::Calm,
-            Some(_) if self.plan.is_stale() => Mood::Bad,
-            Some(_) => Mood::Good,
+            None => Expression::Calm,
+            Some(_) if self.run.is_stale() => Expression::Bad,
+            Some(_) => Expression::Good,
         };
         let bubble = match got {
             Some((_, value)) => {
-                let second = if mood == Mood::Bad { "should be 2" } else { "" };
-                self.bubble(Person::Ben, mood, "Got", Some((value, mood == Mood::Good)), second)
+                let second = if mood == Expression::Bad { "should be 2" } else { "" };
+                self.bubble(Person::Ben, mood, "Got", Some((value, mood == Expression::Good)), second)
             }
-            None if self.at >= self.plan.asked => self.bubble(Person::Ben, mood, "What is it?", None, ""),
+            None if self.at >= self.run.read_at => self.bubble(Person::Ben, mood, "What is it?", None, ""),
             None => Html::default(),
         };
         html! { <>{ self.person(Person::Ben, mood) }{ bubble }</> }
     }
 
-    fn person(&self, who: Person, mood: Mood) -> Html {
+    fn person(&self, who: Person, mood: Expression) -> Html {
         let (x, y) = self.layout.person(who);
         let scale = self.layout.scale();
         let (name, class, number) = match who {
@@ -209,7 +209,7 @@ impl Frame<'_> {
     fn bubble(
         &self,
         who: Person,
-        mood: Mood,
+        mood: Expression,
         text: &'static str,
         value: Option<(i64, bool)>,
         second: &'static str,
@@ -255,7 +255,7 @@ impl Frame<'_> {
 fn card(at: Point, value: i64, is_newest: bool, size: f64) -> Html {
     let half = size / 2.0;
     html! {
-        <g class={if is_newest { "value" } else { "value old" }} transform={moved(at)}>
+        <g class={if is_newest { "value" } else { "value old" }} transform={translate(at)}>
             <rect x={(-half).to_string()} y={(-half).to_string()} width={size.to_string()} height={size.to_string()}
                 rx="3" />
             <text y={(size * 0.245).to_string()} font-size={(size * 0.7).to_string()}>{ value }</text>
@@ -273,7 +273,7 @@ fn crack((x, y): Point, scale: f64, turn: f64) -> Html {
     }
 }
 
-fn moved((x, y): Point) -> String {
+fn translate((x, y): Point) -> String {
     format!("translate({x:.1} {y:.1})")
 }
 

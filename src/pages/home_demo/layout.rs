@@ -15,7 +15,7 @@ pub enum Layout {
 
 /// A rectangle, given by its centre and size.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Place {
+pub struct Rect {
     pub at: Point,
     pub size: Point,
 }
@@ -66,17 +66,17 @@ impl Layout {
         }
     }
 
-    pub fn server(self, server: u8) -> Place {
+    pub fn server(self, server: u8) -> Rect {
         let place = f64::from(server) - f64::from(SERVERS - 1) / 2.0;
         match self {
-            Layout::Wide => Place { at: (450.0, 272.0 + 146.0 * place), size: (180.0, 106.0) },
-            Layout::Tall => Place { at: (195.0 + 122.0 * place, 217.0), size: (104.0, 92.0) },
+            Layout::Wide => Rect { at: (450.0, 272.0 + 146.0 * place), size: (180.0, 106.0) },
+            Layout::Tall => Rect { at: (195.0 + 122.0 * place, 217.0), size: (104.0, 92.0) },
         }
     }
 
     /// Returns the link from a client to a server as a cubic Bézier curve.
-    pub fn cable(self, who: Person, server: u8) -> [Point; 4] {
-        let (Place { at: (x, y), size: (width, height) }, (port_x, port_y)) = (self.server(server), self.port(who));
+    pub fn link(self, who: Person, server: u8) -> [Point; 4] {
+        let (Rect { at: (x, y), size: (width, height) }, (port_x, port_y)) = (self.server(server), self.port(who));
         let side = if who == Person::Ana { -0.5 } else { 0.5 };
         match self {
             Layout::Wide => {
@@ -94,7 +94,7 @@ impl Layout {
 }
 
 /// Evaluates a link's Bézier curve, from 0 at the client to 1 at the server.
-pub fn along([a, b, c, d]: [Point; 4], k: f64) -> Point {
+pub fn bezier_point([a, b, c, d]: [Point; 4], k: f64) -> Point {
     let q = 1.0 - k;
     let mix = |a, b, c, d| q * q * q * a + 3.0 * q * q * k * b + 3.0 * q * k * k * c + k * k * k * d;
     (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))

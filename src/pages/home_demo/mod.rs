@@ -11,5 +11,5 @@ mod layout;
 mod scenario;
 pub mod view;
 
-pub use draw::Picture;
-pub use scenario::{Plan, Scenario};
+pub use draw::DemoView;
+pub use scenario::{DemoRun, DemoSettings};

@@ -6,7 +6,7 @@ use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
 use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Fate, Payload, Trace};
+use faultline_model::trace::{DeliveryStatus, Payload, Trace};
 use faultline_model::world::{Setup, run};
 
 /// The servers, `A`, `B` and `C`.
@@ -18,7 +18,7 @@ const BEGIN: Tick = Tick(100_000);
 
 /// The user's choices in the demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Scenario {
+pub struct DemoSettings {
     /// Whether the link between Ana and C is partitioned just after she writes.
     pub is_cut: bool,
     /// The read quorum.
@@ -34,13 +34,13 @@ pub enum Person {
 
 /// The type and payload of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Word {
+pub enum MessageKind {
     /// A request to store this value.
     Write(i64),
     /// A write acknowledgement.
-    Saved,
+    Ack,
     /// A read request.
-    Ask,
+    Read,
     /// The reply to a read.
     Reply(i64),
 }
@@ -50,7 +50,7 @@ pub enum Word {
 pub struct Hop {
     pub who: Person,
     pub server: u8,
-    pub word: Word,
+    pub kind: MessageKind,
     pub sent: Tick,
     pub arrives: Tick,
     pub is_lost: bool,
@@ -58,21 +58,21 @@ pub struct Hop {
 
 /// Everything that the demo displays.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Plan {
-    pub scenario: Scenario,
+pub struct DemoRun {
+    pub scenario: DemoSettings,
     pub hops: Vec<Hop>,
     /// Each server's values, with the time at which each was stored.
-    held: Vec<Vec<(Tick, i64)>>,
+    stored: Vec<Vec<(Tick, i64)>>,
     /// When Ana's write was acknowledged.
-    pub saved: Option<Tick>,
+    pub acked_at: Option<Tick>,
     /// When Ben's read began.
-    pub asked: Tick,
+    pub read_at: Tick,
     /// When Ben's read returned, and its value.
-    pub got: Option<(Tick, i64)>,
+    pub read_result: Option<(Tick, i64)>,
     pub end: Tick,
 }
 
-impl Scenario {
+impl DemoSettings {
     /// When the link is partitioned.
     pub const CUT: Tick = Tick(6_000);
 
@@ -83,9 +83,9 @@ impl Scenario {
     }
 }
 
-impl Plan {
+impl DemoRun {
     /// Simulates the scenario.
-    pub fn of(scenario: Scenario) -> Plan {
+    pub fn simulate(scenario: DemoSettings) -> DemoRun {
         let protocol = Leaderless { spares: 2, timeout: Tick(500_000), ..Leaderless::new(SERVERS, scenario.r, 2) };
         let latency = faultline_model::maths::latency::Latency::Uniform { min: Tick(10_000), max: Tick(15_000) };
         let setup = Setup {
@@ -96,10 +96,10 @@ impl Plan {
             steps: parse_steps(&scenario.steps()).0,
             ..Setup::default()
         };
-        Plan::read(scenario, &run(&protocol, &setup).trace)
+        DemoRun::from_trace(scenario, &run(&protocol, &setup).trace)
     }
 
-    fn read(scenario: Scenario, trace: &Trace<Leaderless>) -> Plan {
+    fn from_trace(scenario: DemoSettings, trace: &Trace<Leaderless>) -> DemoRun {
         let mut hops: Vec<Hop> = Vec::new();
         let mut held: Vec<Vec<(Tick, i64)>> = vec![Vec::new(); SERVERS.into()];
         for (journey, payload) in trace.journeys.iter().zip(&trace.parcels) {
@@ -110,14 +110,14 @@ impl Plan {
             };
             let (coordinator, server) = if from < SERVERS { (to, from) } else { (from, to) };
             let word = match message {
-                Message::Store { versions, .. } => Word::Write(number(versions)),
-                Message::Stored { .. } => Word::Saved,
-                Message::Fetch { .. } => Word::Ask,
-                Message::Fetched { versions, .. } => Word::Reply(number(versions)),
+                Message::Store { versions, .. } => MessageKind::Write(number(versions)),
+                Message::Stored { .. } => MessageKind::Ack,
+                Message::Fetch { .. } => MessageKind::Read,
+                Message::Fetched { versions, .. } => MessageKind::Reply(number(versions)),
                 _ => continue,
             };
-            let is_lost = matches!(journey.fate, Fate::Cut | Fate::Lost);
-            if let Word::Write(value) = word
+            let is_lost = matches!(journey.fate, DeliveryStatus::Cut | DeliveryStatus::Lost);
+            if let MessageKind::Write(value) = word
                 && !is_lost
             {
                 held[usize::from(server)].push((since(journey.due), value));
@@ -125,7 +125,7 @@ impl Plan {
             if journey.sent >= BEGIN {
                 let who = if coordinator == COORDINATORS[0] { Person::Ana } else { Person::Ben };
                 let (sent, arrives) = (since(journey.sent), since(journey.due));
-                hops.push(Hop { who, server, word, sent, arrives, is_lost });
+                hops.push(Hop { who, server, kind: word, sent, arrives, is_lost });
             }
         }
         let ended = |place: usize| trace.operations.get(place).and_then(|operation| operation.returned).map(since);
@@ -135,14 +135,14 @@ impl Plan {
             _ => None,
         });
         let asked = trace.operations.get(2).map_or(Tick::ZERO, |read| since(read.invoked));
-        keep_what_counted(&mut hops, scenario.r);
+        keep_read_quorum(&mut hops, scenario.r);
         let end = got.map_or(asked, |(at, _)| at) + Tick(8_000);
-        Plan { scenario, hops, held, saved, asked, got, end }
+        DemoRun { scenario, hops, stored: held, acked_at: saved, read_at: asked, read_result: got, end }
     }
 
     /// Returns a server's value at `at`.
     pub fn value(&self, server: u8, at: Tick) -> i64 {
-        let held = self.held[usize::from(server)].iter().filter(|(from, _)| *from <= at);
+        let held = self.stored[usize::from(server)].iter().filter(|(from, _)| *from <= at);
         held.map(|(_, value)| *value).max().unwrap_or_default()
     }
 
@@ -153,8 +153,8 @@ impl Plan {
 
     /// Returns whether Ben's read was stale.
     pub fn is_stale(&self) -> bool {
-        let newest = self.newest(self.asked);
-        self.saved.is_some_and(|at| at < self.asked) && self.got.is_some_and(|(_, value)| value < newest)
+        let newest = self.newest(self.read_at);
+        self.acked_at.is_some_and(|at| at < self.read_at) && self.read_result.is_some_and(|(_, value)| value < newest)
     }
 
     /// Returns the text alternative of the drawing at `at`.
@@ -162,13 +162,13 @@ impl Plan {
         let names = ["A", "B", "C"].iter().zip(0..);
         let servers = names.map(|(name, server)| format!("Server {name} holds {}.", self.value(server, at)));
         let mut sentence = servers.collect::<Vec<_>>().join(" ");
-        if self.scenario.is_cut && at >= Scenario::CUT {
+        if self.scenario.is_cut && at >= DemoSettings::CUT {
             sentence += " The cable between Ana and C is cut.";
         }
-        if self.saved.is_some_and(|saved| saved <= at) {
+        if self.acked_at.is_some_and(|saved| saved <= at) {
             sentence += " Ana was told that her 2 is saved.";
         }
-        if let Some((_, value)) = self.got.filter(|(got, _)| *got <= at) {
+        if let Some((_, value)) = self.read_result.filter(|(got, _)| *got <= at) {
             sentence += &format!(" Ben got {value}.");
         }
         sentence
@@ -185,9 +185,9 @@ fn number(versions: &[Version]) -> i64 {
 }
 
 /// Keeps only the first `r` of Ben's requests to be answered, and their replies. The others do not affect the result.
-fn keep_what_counted(hops: &mut Vec<Hop>, r: u8) {
+fn keep_read_quorum(hops: &mut Vec<Hop>, r: u8) {
     let mut replies: Vec<(Tick, u8)> = Vec::new();
-    for hop in hops.iter().filter(|hop| matches!(hop.word, Word::Reply(_)) && !hop.is_lost) {
+    for hop in hops.iter().filter(|hop| matches!(hop.kind, MessageKind::Reply(_)) && !hop.is_lost) {
         replies.insert(replies.partition_point(|(at, _)| *at <= hop.arrives), (hop.arrives, hop.server));
     }
     replies.truncate(r.into());
@@ -200,23 +200,23 @@ mod tests {
     use super::*;
 
     fn check(is_cut: bool, r: u8, got: i64, is_stale: bool) {
-        let plan = Plan::of(Scenario { is_cut, r });
-        assert_eq!((plan.got.map(|(_, value)| value), plan.is_stale()), (Some(got), is_stale), "{plan:#?}");
-        assert!(plan.saved.is_some_and(|at| at < plan.asked), "two of three have confirmed before Ben asks");
+        let plan = DemoRun::simulate(DemoSettings { is_cut, r });
+        assert_eq!((plan.read_result.map(|(_, value)| value), plan.is_stale()), (Some(got), is_stale), "{plan:#?}");
+        assert!(plan.acked_at.is_some_and(|at| at < plan.read_at), "two of three have confirmed before Ben asks");
     }
 
     #[test]
-    fn ben_reads_the_old_value_only_if_the_cable_is_cut_and_he_asks_c_alone() {
+    fn read_is_stale_only_with_a_partition_and_r_1() {
         check(false, 1, 2, false);
         check(true, 1, 1, true);
         check(true, 2, 2, false);
     }
 
     #[test]
-    fn the_cut_comes_while_the_message_is_under_way() {
-        let plan = Plan::of(Scenario { is_cut: true, r: 1 });
+    fn the_partition_begins_while_the_write_is_in_flight() {
+        let plan = DemoRun::simulate(DemoSettings { is_cut: true, r: 1 });
         let lost: Vec<&Hop> = plan.hops.iter().filter(|hop| hop.is_lost).collect();
-        assert!(matches!(lost[..], [Hop { server: 2, word: Word::Write(2), .. }]), "{lost:?}");
-        assert!(lost[0].sent < Scenario::CUT && Scenario::CUT < lost[0].arrives);
+        assert!(matches!(lost[..], [Hop { server: 2, kind: MessageKind::Write(2), .. }]), "{lost:?}");
+        assert!(lost[0].sent < DemoSettings::CUT && DemoSettings::CUT < lost[0].arrives);
     }
 }

@@ -7,39 +7,39 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use crate::content;
-use crate::pages::home_demo::{Picture, Plan, Scenario};
+use crate::pages::home_demo::{DemoRun, DemoSettings, DemoView};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::viz::playback::tween::use_time;
+use crate::viz::playback::tween::use_tween;
 
 /// How long before Ben's read the last step starts playing.
-const BEFORE_BEN: Tick = Tick(2_000);
+const READ_LEAD_IN: Tick = Tick(2_000);
 
 /// The demo's current step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Step {
     /// Paused with Ana's write in flight and all links up.
-    Whole,
+    Connected,
     /// The link to C is cut, and Ben reads from one replica.
-    Cut,
+    Partitioned,
     /// Ben reads from two replicas.
-    Both,
+    QuorumRead,
 }
 
 impl Step {
-    fn scenario(self) -> Scenario {
-        Scenario { is_cut: self != Step::Whole, r: if self == Step::Both { 2 } else { 1 } }
+    fn scenario(self) -> DemoSettings {
+        DemoSettings { is_cut: self != Step::Connected, r: if self == Step::QuorumRead { 2 } else { 1 } }
     }
 
     /// Returns the captions before and after Ben's read completes. A test checks them against the runs.
-    fn sentences(self) -> [&'static str; 2] {
+    fn captions(self) -> [&'static str; 2] {
         match self {
-            Step::Whole => ["Three servers keep a copy each. Cut one cable before Ana’s 2 arrives.", ""],
-            Step::Cut => [
+            Step::Connected => ["Three servers keep a copy each. Cut one cable before Ana’s 2 arrives.", ""],
+            Step::Partitioned => [
                 "C missed the 2. Two servers of three have it, so Ana is told “saved”. Then Ben asks C …",
                 "C missed the 2. Two servers of three have it, so Ana is told “saved”. Then Ben asks C, and gets the old 1.",
             ],
-            Step::Both => [
+            Step::QuorumRead => [
                 "The same cut. Now Ben waits for two answers …",
                 "Two servers saved the 2, two answered Ben, and there are only three. So one did both, and Ben gets the 2.",
             ],
@@ -49,19 +49,19 @@ impl Step {
 
 /// The demo's visualisation, caption and buttons.
 #[component]
-pub fn FirstBreak() -> Html {
-    let step = use_state(|| Step::Whole);
-    let plan = use_memo(*step, |step| Plan::of(step.scenario()));
-    let time = use_time(Scenario::CUT);
+pub fn HomeDemo() -> Html {
+    let step = use_state(|| Step::Connected);
+    let run = use_memo(*step, |step| DemoRun::simulate(step.scenario()));
+    let time = use_tween(DemoSettings::CUT);
     let go = |to: Step| {
         let (step, time) = (step.clone(), time.clone());
         Callback::from(move |()| {
-            let plan = Plan::of(to.scenario());
+            let run = DemoRun::simulate(to.scenario());
             step.set(to);
             match to {
-                Step::Whole => time.stand(Scenario::CUT),
-                Step::Cut => time.play(Scenario::CUT, plan.end),
-                Step::Both => time.play(Tick(plan.asked.0.saturating_sub(BEFORE_BEN.0)), plan.end),
+                Step::Connected => time.pause_at(DemoSettings::CUT),
+                Step::Partitioned => time.play(DemoSettings::CUT, run.end),
+                Step::QuorumRead => time.play(Tick(run.read_at.0.saturating_sub(READ_LEAD_IN.0)), run.end),
             }
         })
     };
@@ -70,28 +70,28 @@ pub fn FirstBreak() -> Html {
         html! { <button type="button" class="button primary" {onclick}>{ label }</button> }
     };
     let next = match *step {
-        Step::Whole => button("Cut the cable", Step::Cut),
-        Step::Cut => button("Let Ben ask two servers", Step::Both),
-        Step::Both => {
+        Step::Connected => button("Cut the cable", Step::Partitioned),
+        Step::Partitioned => button("Let Ben ask two servers", Step::QuorumRead),
+        Step::QuorumRead => {
             let quorum = content::lab("quorum").map(Route::Lab).unwrap_or(Route::Study);
             html! { <Link to={quorum} class="button primary">{ "Try more servers" }</Link> }
         }
     };
-    let has_answer = *step != Step::Whole && plan.got.is_some_and(|(at, _)| at <= time.at);
-    let sentence = step.sentences()[usize::from(has_answer)];
-    let again = go(Step::Whole).reform(|_: MouseEvent| ());
-    let on_cut = (*step == Step::Whole).then(|| go(Step::Cut));
+    let has_answer = *step != Step::Connected && run.read_result.is_some_and(|(at, _)| at <= time.at);
+    let caption = step.captions()[usize::from(has_answer)];
+    let on_restart = go(Step::Connected).reform(|_: MouseEvent| ());
+    let on_cut = (*step == Step::Connected).then(|| go(Step::Partitioned));
     html! {
         <section class="first-break">
             <h1 tabindex="-1"><span>{ "Ana writes 2." }</span>{ " What will Ben read?" }</h1>
             <div class="squared">
-                <Picture plan={Rc::clone(&plan)} at={time.at} {on_cut} />
+                <DemoView run={Rc::clone(&run)} at={time.at} {on_cut} />
             </div>
             <div class="act">
-                <p class="say" aria-live="polite">{ sentence }</p>
+                <p class="say" aria-live="polite">{ caption }</p>
                 <p class="row">
                     { next }
-                    <button type="button" class="plain" hidden={*step == Step::Whole} onclick={again}>
+                    <button type="button" class="plain" hidden={*step == Step::Connected} onclick={on_restart}>
                         { "Start again" }
                     </button>
                 </p>
@@ -109,12 +109,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_sentence_says_what_its_run_shows() {
-        for (step, got) in [(Step::Whole, 2), (Step::Cut, 1), (Step::Both, 2)] {
-            let plan = Plan::of(step.scenario());
-            assert_eq!(plan.got.map(|(_, value)| value), Some(got), "{:?}", step.sentences());
-            assert!(plan.saved.is_some_and(|saved| saved < plan.asked), "{:?}", step.sentences());
-            assert_eq!(plan.value(2, plan.end), if step == Step::Whole { 2 } else { 1 }, "{:?}", step.sentences());
+    fn captions_match_their_runs() {
+        for (step, expected) in [(Step::Connected, 2), (Step::Partitioned, 1), (Step::QuorumRead, 2)] {
+            let run = DemoRun::simulate(step.scenario());
+            assert_eq!(run.read_result.map(|(_, value)| value), Some(expected), "{:?}", step.captions());
+            assert!(run.acked_at.is_some_and(|saved| saved < run.read_at), "{:?}", step.captions());
+            assert_eq!(run.value(2, run.end), if step == Step::Connected { 2 } else { 1 }, "{:?}", step.captions());
         }
     }
 }

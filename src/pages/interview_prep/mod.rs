@@ -11,16 +11,16 @@ mod summary;
 
 use yew::prelude::*;
 
-use self::question::Question;
-use self::session::Evening;
-use self::summary::{answers, end};
-use crate::content::{self, Asked, Card, Texts};
+use self::question::QuestionView;
+use self::session::PrepSession;
+use self::summary::{answer_sheet, round_summary};
+use crate::content::{self, Card, InterviewQuestion, Texts};
 use crate::pages::cards::card_query;
 use crate::platform::browser::{self, storage};
 use crate::platform::navigation::{Link, Location, use_site};
-use crate::platform::query::{self, Fields};
+use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
-use crate::ui::format::counted;
+use crate::ui::format::pluralise;
 
 const KEY: &str = "faultline.tonight";
 /// Value of `page=` that opens the answer sheet.
@@ -30,34 +30,34 @@ const ANSWERS: &str = "answers";
 #[derive(Clone, Copy, PartialEq)]
 pub struct Questions {
     cards: &'static [Card],
-    asked: &'static [Asked],
+    interview: &'static [InterviewQuestion],
 }
 
 impl Questions {
     fn len(self) -> usize {
-        self.cards.len().min(self.asked.len())
+        self.cards.len().min(self.interview.len())
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct TonightProps {
+pub struct InterviewPrepProps {
     pub texts: &'static Texts,
 }
 
 #[component]
-pub fn Tonight(props: &TonightProps) -> Html {
-    let questions = Questions { cards: &props.texts.cards, asked: &props.texts.asked };
+pub fn InterviewPrep(props: &InterviewPrepProps) -> Html {
+    let questions = Questions { cards: &props.texts.cards, interview: &props.texts.interview_questions };
     let site = use_site();
-    let evening = use_state(|| Evening::new(questions.len(), ""));
-    let mut fields = Fields::parse(&site.location.query);
+    let session = use_state(|| PrepSession::new(questions.len(), ""));
+    let mut fields = QueryParams::parse(&site.location.query);
     let (card, page) = (fields.take_text("card"), fields.take_text("page"));
     {
-        let (evening, go) = (evening.setter(), site.go_here.clone());
+        let (session, go) = (session.setter(), site.push_in_page.clone());
         use_effect_with(card, move |card| {
-            let kept = Evening::new(questions.len(), &storage::read_in_tab(KEY).unwrap_or_default());
-            let Some(id) = card else { return evening.set(kept) };
+            let restored = PrepSession::new(questions.len(), &storage::read_session(KEY).unwrap_or_default());
+            let Some(id) = card else { return session.set(restored) };
             if let Some(at) = questions.cards.iter().position(|card| card.id == *id) {
-                evening.set(kept.at_question(at));
+                session.set(restored.at_question(at));
             } else if let Some(topic) = content::topic_of_card(id) {
                 // A question from an earlier release still exists as a card.
                 go.emit(Location { route: Route::TopicCards(topic), query: card_query(id) });
@@ -65,26 +65,26 @@ pub fn Tonight(props: &TonightProps) -> Html {
         });
     }
     let change = {
-        let evening = evening.clone();
-        Callback::from(move |next: Evening| {
-            storage::write_in_tab(KEY, &next.to_text());
-            evening.set(next);
+        let session = session.clone();
+        Callback::from(move |next: PrepSession| {
+            storage::write_session(KEY, &next.to_text());
+            session.set(next);
         })
     };
     let open_answers = {
         let site = site.clone();
         Callback::from(move |()| {
             let query = query::write(&[("page", ANSWERS.to_owned())]);
-            site.go_here.emit(Location { route: Route::Tonight, query });
+            site.push_in_page.emit(Location { route: Route::InterviewPrep, query });
         })
     };
     let is_answers = page.as_deref() == Some(ANSWERS);
-    let turn = evening.turn().filter(|_| !is_answers);
+    let turn = session.current().filter(|_| !is_answers);
     // Move focus to the heading of each question, the summary and the answer sheet.
-    let place = (is_answers, evening.at, evening.is_first);
-    let seen = use_mut_ref(|| place);
-    use_effect_with(place, move |place| {
-        if seen.replace(*place) != *place {
+    let position = (is_answers, session.at, session.is_first_round);
+    let previous = use_mut_ref(|| position);
+    use_effect_with(position, move |position| {
+        if previous.replace(*position) != *position {
             browser::focus("h1");
         }
     });
@@ -98,17 +98,17 @@ pub fn Tonight(props: &TonightProps) -> Html {
                     </svg>
                     <span class="hidden-name">{ "Faultline, home" }</span>
                 </Link>
-                <strong>{ Route::Tonight.title() }</strong>
+                <strong>{ Route::InterviewPrep.title() }</strong>
                 if turn.is_some() {
-                    { beads(&evening) }
+                    { progress_dots(&session) }
                 }
             </div>
             { match turn {
-                _ if is_answers => answers(questions),
-                None => end(questions, &evening, &change, &open_answers),
+                _ if is_answers => answer_sheet(questions),
+                None => round_summary(questions, &session, &change, &open_answers),
                 Some(turn) => html! {
-                    <Question key={format!("{}{}", turn.question, evening.is_first)} {questions} {turn}
-                        evening={(*evening).clone()} on_change={change} />
+                    <QuestionView key={format!("{}{}", turn.question, session.is_first_round)} {questions} {turn}
+                        session={(*session).clone()} on_change={change} />
                 },
             } }
         </div>
@@ -116,23 +116,23 @@ pub fn Tonight(props: &TonightProps) -> Html {
 }
 
 /// Renders the round's progress and estimated remaining time.
-fn beads(evening: &Evening) -> Html {
-    let n = evening.turns.len();
-    let bead = |at: usize| {
-        let class = match at.cmp(&evening.at) {
+fn progress_dots(session: &PrepSession) -> Html {
+    let n = session.queue.len();
+    let dot = |at: usize| {
+        let class = match at.cmp(&session.at) {
             std::cmp::Ordering::Less => "past",
             std::cmp::Ordering::Equal => "present",
             std::cmp::Ordering::Greater => "",
         };
         html! { <li key={at} {class}></li> }
     };
-    let round = if evening.is_first { "" } else { "Once more: " };
+    let round = if session.is_first_round { "" } else { "Once more: " };
     html! {
         <>
-            <ol class="beads" aria-hidden="true">{ for (0..n).map(bead) }</ol>
+            <ol class="beads" aria-hidden="true">{ for (0..n).map(dot) }</ol>
             <p class="meta">
-                <span>{ format!("{round}{} of {n}, ", evening.at + 1) }</span>
-                { format!("about {} left", counted(evening.minutes_left(), "minute")) }
+                <span>{ format!("{round}{} of {n}, ", session.at + 1) }</span>
+                { format!("about {} left", pluralise(session.minutes_left(), "minute")) }
             </p>
         </>
     }

@@ -4,17 +4,17 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::content::{Asked, Card, Kind};
-use crate::labs::{self, PictureQuery};
+use crate::content::{Card, CardKind, InterviewQuestion};
+use crate::labs::{self, StaticViewProps};
 use crate::platform::loader;
 use crate::platform::query;
-use crate::ui::lazy::use_drawn;
-use crate::ui::viewport::Room;
-use crate::viz::playback::tween::use_time;
+use crate::ui::lazy::use_lazy_prerendered;
+use crate::ui::viewport::Viewport;
+use crate::viz::playback::tween::use_tween;
 
 /// The part of the run that is displayed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Shows {
+pub enum RunStage {
     /// Paused at the state that the question asks about.
     Question,
     /// Playing from the beginning.
@@ -24,63 +24,63 @@ pub enum Shows {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct SceneProps {
+pub struct RunViewProps {
     pub card: &'static Card,
-    pub asked: &'static Asked,
-    pub shows: Shows,
+    pub interview: &'static InterviewQuestion,
+    pub stage: RunStage,
     /// Called when playback reaches the answer.
     pub on_answer: Callback<()>,
 }
 
 #[component]
-pub fn Scene(props: &SceneProps) -> Html {
-    let SceneProps { card, asked, shows, .. } = *props;
-    let Kind::Predict(predict) = &card.kind else { unreachable!("the build step checks that each predicts a run") };
-    let later = labs::picture(&predict.lab).expect("the build step checks the labs that cards name");
-    let draw = use_drawn(later);
-    use_effect_with(&predict.lab, |lab| drop(loader::looks(lab)));
-    let [from, ask, until] = asked.moments_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
-    let time = use_time(if shows == Shows::Question { ask } else { until });
+pub fn RunView(props: &RunViewProps) -> Html {
+    let RunViewProps { card, interview, stage, .. } = *props;
+    let CardKind::Predict(predict) = &card.kind else { unreachable!("the build step checks that each predicts a run") };
+    let lazy_view = labs::static_view(&predict.lab).expect("the build step checks the labs that cards name");
+    let render = use_lazy_prerendered(lazy_view);
+    use_effect_with(&predict.lab, |lab| drop(loader::load_stylesheet(lab)));
+    let [from, ask, until] = interview.moments_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
+    let time = use_tween(if stage == RunStage::Question { ask } else { until });
     let n_plays = use_state(|| 0_u32);
     {
         let time = time.clone();
-        use_effect_with((shows, *n_plays), move |(shows, n_plays)| match shows {
-            Shows::Question => {}
-            Shows::Answer if *n_plays == 0 => time.stand(until),
-            Shows::Run | Shows::Answer => time.play_briefly(from, until),
+        use_effect_with((stage, *n_plays), move |(stage, n_plays)| match stage {
+            RunStage::Question => {}
+            RunStage::Answer if *n_plays == 0 => time.pause_at(until),
+            RunStage::Run | RunStage::Answer => time.play_briefly(from, until),
         });
     }
     // A static visualisation shows its answer immediately.
-    let has_come = shows == Shows::Run && time.at >= until && (until == Tick::ZERO || !time.is_playing());
+    let is_finished = stage == RunStage::Run && time.at >= until && (until == Tick::ZERO || !time.is_playing());
     {
         let on_answer = props.on_answer.clone();
-        use_effect_with(has_come, move |has_come| {
-            if *has_come {
+        use_effect_with(is_finished, move |is_finished| {
+            if *is_finished {
                 on_answer.emit(());
             }
         });
     }
-    let query = match (shows, until) {
-        (Shows::Question, Tick::ZERO) => asked.before.clone(),
+    let query = match (stage, until) {
+        (RunStage::Question, Tick::ZERO) => interview.before.clone(),
         (_, Tick::ZERO) => predict.scenario.clone(),
         _ => format!("{}&at={}", predict.scenario, time.at.compact()),
     };
-    let room = Room { is_narrow: true, is_low: false };
-    let picture = match draw {
-        _ if shows == Shows::Question && until == Tick::ZERO && asked.before.is_empty() => {
+    let viewport = Viewport { is_narrow: true, is_low: false };
+    let picture = match render {
+        _ if stage == RunStage::Question && until == Tick::ZERO && interview.before.is_empty() => {
             html! { <p class="waiting">{ "Guess first. Then look." }</p> }
         }
-        Some(draw) => draw(&PictureQuery { query: query::from_readable(&query), room }),
+        Some(render) => render(&StaticViewProps { query: query::encode_query(&query), viewport }),
         None => html! { <p class="waiting" role="status">{ "The picture is on its way …" }</p> },
     };
-    let again = {
+    let on_replay = {
         let n_plays = n_plays.clone();
         Callback::from(move |_: MouseEvent| n_plays.set(*n_plays + 1))
     };
     html! {
         <section class="run squared" aria-label="The run">
             { picture }
-            <button type="button" class="plain" hidden={shows != Shows::Answer || until == Tick::ZERO} onclick={again}>
+            <button type="button" class="plain" hidden={stage != RunStage::Answer || until == Tick::ZERO} onclick={on_replay}>
                 { "Watch again" }
             </button>
         </section>

@@ -4,59 +4,59 @@
 //! are repeated: in full after a wrong prediction, otherwise only the spoken answer.
 
 /// Estimated seconds for a full question, and for its spoken answer alone.
-const WHOLE_S: usize = 100;
-const ALOUD_S: usize = 45;
+const FULL_S: usize = 100;
+const SPOKEN_S: usize = 45;
 
 /// Result of one question. Each field is `None` until that part has been answered.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Marks {
-    pub is_guessed: Option<bool>,
-    pub is_said: Option<bool>,
+pub struct QuestionResult {
+    pub is_predicted: Option<bool>,
+    pub is_recalled: Option<bool>,
 }
 
 /// A question queued in the current round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Turn {
+pub struct QueuedQuestion {
     /// Index into the list of all questions.
     pub question: usize,
     /// Whether it includes the prediction, rather than only the spoken answer.
-    pub is_whole: bool,
+    pub is_full: bool,
 }
 
 /// Progress through the interview questions.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Evening {
-    pub marks: Vec<Marks>,
+pub struct PrepSession {
+    pub results: Vec<QuestionResult>,
     /// The questions of this round.
-    pub turns: Vec<Turn>,
+    pub queue: Vec<QueuedQuestion>,
     /// Index of the current question in `queue`. Past the end once the round is over.
     pub at: usize,
-    pub is_first: bool,
+    pub is_first_round: bool,
 }
 
-impl Marks {
-    fn went_well(self) -> bool {
-        self.is_guessed == Some(true) && self.is_said == Some(true)
+impl QuestionResult {
+    fn is_passed(self) -> bool {
+        self.is_predicted == Some(true) && self.is_recalled == Some(true)
     }
 }
 
-impl Evening {
+impl PrepSession {
     /// Restores a session of `n` questions from `saved`, resuming the first round at the first unanswered question.
-    pub fn new(n: usize, kept: &str) -> Evening {
+    pub fn new(n: usize, saved: &str) -> PrepSession {
         let mark = |letter: Option<char>| match letter {
             Some('y') => Some(true),
             Some('n') => Some(false),
             _ => None,
         };
-        let of = |pair: &str| {
-            let mut letters = pair.chars();
-            Marks { is_guessed: mark(letters.next()), is_said: mark(letters.next()) }
+        let parse_pair = |pair: &str| {
+            let mut chars = pair.chars();
+            QuestionResult { is_predicted: mark(chars.next()), is_recalled: mark(chars.next()) }
         };
-        let mut marks: Vec<Marks> = kept.split(' ').map(of).collect();
-        marks.resize(n, Marks::default());
-        let at = marks.iter().position(|marks| marks.is_said.is_none()).unwrap_or(n);
-        let turns = (0..n).map(|question| Turn { question, is_whole: true }).collect();
-        Evening { marks, turns, at, is_first: true }
+        let mut results: Vec<QuestionResult> = saved.split(' ').map(parse_pair).collect();
+        results.resize(n, QuestionResult::default());
+        let at = results.iter().position(|results| results.is_recalled.is_none()).unwrap_or(n);
+        let queue = (0..n).map(|question| QueuedQuestion { question, is_full: true }).collect();
+        PrepSession { results, queue, at, is_first_round: true }
     }
 
     /// Serialises the results for sessionStorage, with two characters per question.
@@ -66,61 +66,64 @@ impl Evening {
             Some(false) => 'n',
             None => '-',
         };
-        let pairs = self.marks.iter().map(|marks| format!("{}{}", letter(marks.is_guessed), letter(marks.is_said)));
+        let pairs =
+            self.results.iter().map(|result| format!("{}{}", letter(result.is_predicted), letter(result.is_recalled)));
         pairs.collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the current question, or `None` once the round is over.
-    pub fn turn(&self) -> Option<Turn> {
-        self.turns.get(self.at).copied()
+    pub fn current(&self) -> Option<QueuedQuestion> {
+        self.queue.get(self.at).copied()
     }
 
     /// Jumps to another question.
     #[must_use]
-    pub fn at_question(mut self, question: usize) -> Evening {
+    pub fn at_question(mut self, question: usize) -> PrepSession {
         self.at = question;
         self
     }
 
     /// Records whether the prediction was right.
-    pub fn guess(&mut self, is_right: bool) {
-        if let Some(turn) = self.turn() {
-            self.marks[turn.question].is_guessed = Some(is_right);
+    pub fn record_prediction(&mut self, is_right: bool) {
+        if let Some(queued) = self.current() {
+            self.results[queued.question].is_predicted = Some(is_right);
         }
     }
 
     /// Records the self-graded spoken answer and advances to the next question.
-    pub fn say(&mut self, is_said: bool) {
-        if let Some(turn) = self.turn() {
-            let marks = &mut self.marks[turn.question];
+    pub fn record_answer(&mut self, is_recalled: bool) {
+        if let Some(queued) = self.current() {
+            let result = &mut self.results[queued.question];
             // A prediction that was skipped counts as wrong, so it is repeated at the end.
-            marks.is_guessed = marks.is_guessed.or(Some(false));
-            marks.is_said = Some(is_said);
+            result.is_predicted = result.is_predicted.or(Some(false));
+            result.is_recalled = Some(is_recalled);
             self.at += 1;
         }
     }
 
     /// Returns the questions to repeat.
-    pub fn missed(&self) -> Vec<Turn> {
-        let missed = self.marks.iter().enumerate().filter(|(_, marks)| !marks.went_well());
-        missed.map(|(question, marks)| Turn { question, is_whole: marks.is_guessed != Some(true) }).collect()
+    pub fn missed(&self) -> Vec<QueuedQuestion> {
+        let missed = self.results.iter().enumerate().filter(|(_, result)| !result.is_passed());
+        missed
+            .map(|(question, result)| QueuedQuestion { question, is_full: result.is_predicted != Some(true) })
+            .collect()
     }
 
     /// Starts a new round with the missed questions.
     #[must_use]
-    pub fn again(self) -> Evening {
-        Evening { turns: self.missed(), at: 0, is_first: false, ..self }
+    pub fn repeat_missed(self) -> PrepSession {
+        PrepSession { queue: self.missed(), at: 0, is_first_round: false, ..self }
     }
 
     /// Estimates the minutes left in this round.
     pub fn minutes_left(&self) -> usize {
-        minutes(&self.turns[self.at.min(self.turns.len())..])
+        minutes(&self.queue[self.at.min(self.queue.len())..])
     }
 }
 
 /// Estimates the minutes that some questions take. The minimum is one.
-pub fn minutes(turns: &[Turn]) -> usize {
-    let seconds: usize = turns.iter().map(|turn| if turn.is_whole { WHOLE_S } else { ALOUD_S }).sum();
+pub fn minutes(queue: &[QueuedQuestion]) -> usize {
+    let seconds: usize = queue.iter().map(|queued| if queued.is_full { FULL_S } else { SPOKEN_S }).sum();
     ((seconds + 30) / 60).max(1)
 }
 
@@ -129,39 +132,39 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_did_not_go_well_comes_once_more_until_all_is_said() {
-        let mut evening = Evening::new(3, "");
-        assert_eq!(evening.minutes_left(), 5);
-        for (is_right, is_said) in [(true, true), (false, true), (true, false)] {
-            evening.guess(is_right);
-            evening.say(is_said);
+    fn missed_questions_repeat_until_all_are_passed() {
+        let mut session = PrepSession::new(3, "");
+        assert_eq!(session.minutes_left(), 5);
+        for (is_right, is_recalled) in [(true, true), (false, true), (true, false)] {
+            session.record_prediction(is_right);
+            session.record_answer(is_recalled);
         }
-        assert_eq!((evening.turn(), evening.to_text().as_str()), (None, "yy ny yn"));
-        let missed = [Turn { question: 1, is_whole: true }, Turn { question: 2, is_whole: false }];
-        assert_eq!((evening.missed().as_slice(), minutes(&missed)), (&missed[..], 2));
-        let mut evening = evening.again();
-        evening.guess(true);
-        evening.say(true);
-        evening.say(true);
-        assert!(evening.missed().is_empty() && evening.turn().is_none() && !evening.is_first);
+        assert_eq!((session.current(), session.to_text().as_str()), (None, "yy ny yn"));
+        let missed = [QueuedQuestion { question: 1, is_full: true }, QueuedQuestion { question: 2, is_full: false }];
+        assert_eq!((session.missed().as_slice(), minutes(&missed)), (&missed[..], 2));
+        let mut session = session.repeat_missed();
+        session.record_prediction(true);
+        session.record_answer(true);
+        session.record_answer(true);
+        assert!(session.missed().is_empty() && session.current().is_none() && !session.is_first_round);
     }
 
     #[test]
-    fn a_reload_goes_on_at_the_same_question() {
-        let mut evening = Evening::new(3, "");
-        evening.guess(true);
-        evening.say(false);
-        evening.guess(false);
-        let again = Evening::new(3, &evening.to_text());
-        assert_eq!((again.at, again.marks), (1, evening.marks));
-        assert_eq!(Evening::new(2, "what is this?").at, 0);
+    fn a_reload_resumes_at_the_same_question() {
+        let mut session = PrepSession::new(3, "");
+        session.record_prediction(true);
+        session.record_answer(false);
+        session.record_prediction(false);
+        let restored = PrepSession::new(3, &session.to_text());
+        assert_eq!((restored.at, restored.results), (1, session.results));
+        assert_eq!(PrepSession::new(2, "what is this?").at, 0);
     }
 
     #[test]
-    fn questions_that_a_link_passed_over_are_left_for_the_end() {
-        let mut evening = Evening::new(3, "").at_question(2);
-        evening.guess(true);
-        evening.say(true);
-        assert_eq!(evening.missed().len(), 2);
+    fn questions_skipped_by_a_url_are_repeated_at_the_end() {
+        let mut session = PrepSession::new(3, "").at_question(2);
+        session.record_prediction(true);
+        session.record_answer(true);
+        assert_eq!(session.missed().len(), 2);
     }
 }

@@ -4,32 +4,37 @@
 use yew::prelude::*;
 
 use super::Questions;
-use super::session::{Evening, minutes};
-use crate::content::{Asked, plain};
+use super::session::{PrepSession, minutes};
+use crate::content::{InterviewQuestion, plain};
 use crate::platform::browser;
-use crate::ui::format::counted;
+use crate::ui::format::pluralise;
 use crate::ui::rich_text::rich_text;
 
 /// Renders the round's results and the questions to repeat.
-pub fn end(questions: Questions, evening: &Evening, change: &Callback<Evening>, on_answers: &Callback<()>) -> Html {
-    let (n, missed) = (questions.len(), evening.missed());
-    let name = |question: usize| questions.asked[question].name.as_str();
-    let well: Vec<&str> =
-        (0..n).filter(|question| missed.iter().all(|turn| turn.question != *question)).map(name).collect();
-    let again = {
-        let (change, evening) = (change.clone(), evening.clone());
-        Callback::from(move |_: MouseEvent| change.emit(evening.clone().again()))
+pub fn round_summary(
+    questions: Questions,
+    session: &PrepSession,
+    change: &Callback<PrepSession>,
+    on_answers: &Callback<()>,
+) -> Html {
+    let (n, missed) = (questions.len(), session.missed());
+    let name = |question: usize| questions.interview[question].name.as_str();
+    let passed: Vec<&str> =
+        (0..n).filter(|question| missed.iter().all(|queued| queued.question != *question)).map(name).collect();
+    let on_repeat = {
+        let (change, session) = (change.clone(), session.clone());
+        Callback::from(move |_: MouseEvent| change.emit(session.clone().repeat_missed()))
     };
     let restart = {
         let change = change.clone();
-        Callback::from(move |_: MouseEvent| change.emit(Evening::new(n, "")))
+        Callback::from(move |_: MouseEvent| change.emit(PrepSession::new(n, "")))
     };
     let on_answers = on_answers.reform(|_: MouseEvent| ());
-    let line = |turn: &super::session::Turn| {
+    let line = |queued: &super::session::QueuedQuestion| {
         html! {
-            <li key={turn.question}>
-                <strong>{ name(turn.question) }</strong>
-                <span class="meta">{ if turn.is_whole { "guess and say it" } else { "only say it" } }</span>
+            <li key={queued.question}>
+                <strong>{ name(queued.question) }</strong>
+                <span class="meta">{ if queued.is_full { "guess and say it" } else { "only say it" } }</span>
             </li>
         }
     };
@@ -41,19 +46,19 @@ pub fn end(questions: Questions, evening: &Evening, change: &Callback<Evening>, 
                     <p class="lead">{ "That is enough for tonight. Sleep helps more than another round." }</p>
                     <p><button type="button" class="primary" onclick={on_answers.clone()}>{ format!("Read the {n} answers") }</button></p>
                 } else {
-                    <h1 tabindex="-1">{ format!("{} of {n} went well", well.len()) }</h1>
+                    <h1 tabindex="-1">{ format!("{} of {n} went well", passed.len()) }</h1>
                     <p class="lead">{ "The others come once more, now, while you still remember why." }</p>
                     <ul class="missed">{ for missed.iter().map(line) }</ul>
                     <p class="actions">
-                        <button type="button" class="primary" onclick={again}>
+                        <button type="button" class="primary" onclick={on_repeat}>
                             { if missed.len() == 1 { "Repeat it now".to_owned() } else { format!("Repeat these {} now", missed.len()) } }
                         </button>
-                        <span class="meta">{ counted(minutes(&missed), "minute") }</span>
+                        <span class="meta">{ pluralise(minutes(&missed), "minute") }</span>
                     </p>
                 }
                 <p class="meta">
-                    if !well.is_empty() && !missed.is_empty() {
-                        { format!("Went well: {}. ", well.join(", ")) }
+                    if !passed.is_empty() && !missed.is_empty() {
+                        { format!("Went well: {}. ", passed.join(", ")) }
                     }
                     <button type="button" class="plain" onclick={restart}>{ "Start again" }</button>
                 </p>
@@ -62,8 +67,8 @@ pub fn end(questions: Questions, evening: &Evening, change: &Callback<Evening>, 
                 <strong>{ "For tomorrow’s train" }</strong>
                 <span class="meta">{ format!("The {n} answers on one page, to read and to print.") }</span>
                 <span class="mini" aria-hidden="true">
-                    { for questions.asked.iter().map(|asked| html! {
-                        <span key={asked.name.clone()}><b>{ &asked.asks }</b>{ plain(&asked.say) }</span>
+                    { for questions.interview.iter().map(|interview| html! {
+                        <span key={interview.name.clone()}><b>{ &interview.question }</b>{ plain(&interview.model_answer) }</span>
                     }) }
                 </span>
             </button>
@@ -72,17 +77,17 @@ pub fn end(questions: Questions, evening: &Evening, change: &Callback<Evening>, 
 }
 
 /// Renders the answer sheet.
-pub fn answers(questions: Questions) -> Html {
-    html! { <Answers {questions} /> }
+pub fn answer_sheet(questions: Questions) -> Html {
+    html! { <AnswerSheet {questions} /> }
 }
 
 #[derive(Properties, PartialEq)]
-struct AnswersProps {
+struct AnswerSheetProps {
     questions: Questions,
 }
 
 #[component]
-fn Answers(props: &AnswersProps) -> Html {
+fn AnswerSheet(props: &AnswerSheetProps) -> Html {
     let n = props.questions.len();
     // `None` shows all answers. `Some` hides all except the listed ones.
     let covered = use_state(|| None::<Vec<usize>>);
@@ -91,7 +96,7 @@ fn Answers(props: &AnswersProps) -> Html {
         Callback::from(move |_: MouseEvent| covered.set(if covered.is_some() { None } else { Some(Vec::new()) }))
     };
     let print = Callback::from(|_: MouseEvent| browser::print());
-    let entry = |(at, asked): (usize, &'static Asked)| {
+    let entry = |(at, interview): (usize, &'static InterviewQuestion)| {
         let is_covered = covered.as_ref().is_some_and(|seen| !seen.contains(&at));
         let peek = {
             let covered = covered.clone();
@@ -101,8 +106,8 @@ fn Answers(props: &AnswersProps) -> Html {
         };
         html! {
             <li key={at} class={is_covered.then_some("covered")}>
-                <h2>{ &asked.asks }</h2>
-                <p>{ rich_text(&asked.say) }</p>
+                <h2>{ &interview.question }</h2>
+                <p>{ rich_text(&interview.model_answer) }</p>
                 <button type="button" class="plain" hidden={!is_covered} onclick={peek}>{ "Show the answer" }</button>
             </li>
         }
@@ -118,7 +123,7 @@ fn Answers(props: &AnswersProps) -> Html {
                     <button type="button" onclick={print}>{ "Print" }</button>
                 </p>
             </div>
-            <ol>{ for props.questions.asked.iter().enumerate().map(entry) }</ol>
+            <ol>{ for props.questions.interview.iter().enumerate().map(entry) }</ol>
         </div>
     }
 }

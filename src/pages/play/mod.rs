@@ -1,12 +1,12 @@
 //! Run file player: replays a run that the user's Rust program recorded with `faultline-model`.
 //!
 //! The user opens the file here, or `faultline play FILE` serves it to this page. The file contains the whole run
-//! ([`Recorded`](faultline_model::recorded::Recorded)), so the page needs no knowledge of the protocol. Nothing is
+//! ([`RecordedRun`](faultline_model::recorded::RecordedRun)), so the page needs no knowledge of the protocol. Nothing is
 //! uploaded.
 
 use std::rc::Rc;
 
-use faultline_model::run_file::Recorded;
+use faultline_model::run_file::RecordedRun;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use web_sys::{Blob, HtmlInputElement};
@@ -14,18 +14,18 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::loader::text_at;
+use crate::platform::loader::fetch_text;
 use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::Fields;
-use crate::platform::route::{GIVEN_RUN, Route};
-use crate::ui::notice::link_notes;
-use crate::ui::viewport::use_room;
-use crate::ui::widgets::{changing, fault, nothing};
-use crate::viz::cluster::controls::Desk;
-use crate::viz::cluster::{Cluster, cluster};
+use crate::platform::query::QueryParams;
+use crate::platform::route::{CLI_RUN, Route};
+use crate::ui::notice::query_warnings;
+use crate::ui::viewport::use_viewport;
+use crate::ui::widgets::{dynamic_text, error_message, placeholder};
+use crate::viz::cluster::controls::ClusterControls;
+use crate::viz::cluster::{ClusterView, cluster};
 use crate::viz::event_log::event_log;
-use crate::viz::playback::controls::{caption, timeline};
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::controls::{caption, playback_controls};
+use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::use_playhead;
 
 /// An example run file that shows a stale read.
@@ -34,25 +34,25 @@ const EXAMPLE: &str = include_str!("example.run");
 const BYTES_MAX: f64 = 20_000_000.0;
 
 /// Code sample that shows how to record a run.
-const HOW: &str = "let recorded = Recorded::of(&my_cluster, &setup);
+const RECORDING_SAMPLE: &str = "let recorded = Recorded::of(&my_cluster, &setup);
 std::fs::write(\"my.run\", recorded.to_text())?;";
 
 /// The run being displayed.
 #[derive(Clone)]
 struct OpenedRun {
     name: Rc<str>,
-    run: Rc<Recorded>,
-    film: Rc<Film>,
+    run: Rc<RecordedRun>,
+    trace_index: Rc<TraceIndex>,
 }
 
 impl OpenedRun {
-    fn of(name: &str, run: Recorded) -> OpenedRun {
+    fn new(name: &str, run: RecordedRun) -> OpenedRun {
         let run = Rc::new(run);
-        OpenedRun { name: name.into(), film: Film::of(run.clone()), run }
+        OpenedRun { name: name.into(), trace_index: TraceIndex::new(run.clone()), run }
     }
 
     fn example() -> OpenedRun {
-        OpenedRun::of("an example", Recorded::from_text(EXAMPLE).unwrap_or_else(|_| Recorded::empty(3, 1)))
+        OpenedRun::new("an example", RecordedRun::from_text(EXAMPLE).unwrap_or_else(|_| RecordedRun::empty(3, 1)))
     }
 
     /// Returns the time of the last client response, or the end of the run if there is none.
@@ -63,62 +63,63 @@ impl OpenedRun {
 }
 
 /// Reads and parses a run file. The error is a message for the user.
-async fn read(name: String, file: Blob) -> Result<OpenedRun, String> {
+async fn read_run(name: String, file: Blob) -> Result<OpenedRun, String> {
     if file.size() > BYTES_MAX {
         return Err(format!("{name} is larger than 20 MB. Record a shorter run."));
     }
-    let bytes = browser::piece_of(&file, 0, file.size() as usize).await;
+    let bytes = browser::read_slice(&file, 0, file.size() as usize).await;
     let bytes = bytes.ok_or_else(|| format!("The browser could not read {name}. Open it again."))?;
-    let run = Recorded::from_text(&String::from_utf8_lossy(&bytes));
-    run.map(|run| OpenedRun::of(&name, run)).map_err(|why| format!("{name} was not opened: {why}."))
+    let run = RecordedRun::from_text(&String::from_utf8_lossy(&bytes));
+    run.map(|run| OpenedRun::new(&name, run)).map_err(|error| format!("{name} was not opened: {error}."))
 }
 
 /// Fetches the run served by `faultline play`.
-async fn given(address: String) -> Result<OpenedRun, String> {
-    let text =
-        text_at(&address).await.map_err(|why| format!("The run could not be fetched: {why}. Open its file here."))?;
-    let run = Recorded::from_text(&text);
-    run.map(|run| OpenedRun::of("your run", run)).map_err(|why| format!("Your run was not opened: {why}."))
+async fn fetch_run(url: String) -> Result<OpenedRun, String> {
+    let text = fetch_text(&url)
+        .await
+        .map_err(|error| format!("The run could not be fetched: {error}. Open its file here."))?;
+    let run = RecordedRun::from_text(&text);
+    run.map(|run| OpenedRun::new("your run", run)).map_err(|error| format!("Your run was not opened: {error}."))
 }
 
 #[component]
 pub fn PlayPage() -> Html {
-    let (site, room) = (use_site(), use_room());
-    let notes = use_memo(site.n_moves, |_| {
-        let mut fields = Fields::parse(&site.location.query);
-        let is_given = fields.take_text(GIVEN_RUN[0]).is_some();
-        (is_given, fields.finish(&GIVEN_RUN[..1]))
+    let (site, viewport) = (use_site(), use_viewport());
+    let parsed_query = use_memo(site.navigation_id, |_| {
+        let mut fields = QueryParams::parse(&site.location.query);
+        let is_served = fields.take_text(CLI_RUN[0]).is_some();
+        (is_served, fields.finish(&CLI_RUN[..1]))
     });
     let run = use_state(OpenedRun::example);
     let at = use_state(|| run.last_answer());
-    let trouble = use_state(String::new);
-    let on_rest = {
+    let error_text = use_state(String::new);
+    let on_pause = {
         let at = at.setter();
-        Callback::from(move |rest| at.set(rest))
+        Callback::from(move |paused_at| at.set(paused_at))
     };
-    let playhead = use_playhead(std::slice::from_ref(&run.film), *at, &on_rest);
-    let take = {
-        let (run, at, trouble) = (run.setter(), at.setter(), trouble.setter());
-        Callback::from(move |read: Result<OpenedRun, String>| match read {
-            Ok(shown) => {
+    let playhead = use_playhead(std::slice::from_ref(&run.trace_index), *at, &on_pause);
+    let on_loaded = {
+        let (run, at, error_text) = (run.setter(), at.setter(), error_text.setter());
+        Callback::from(move |result: Result<OpenedRun, String>| match result {
+            Ok(opened) => {
                 at.set(Tick::ZERO);
-                run.set(shown);
-                trouble.set(String::new());
+                run.set(opened);
+                error_text.set(String::new());
             }
-            Err(why) => trouble.set(why),
+            Err(error) => error_text.set(error),
         })
     };
     {
-        let (take, address) = (take.clone(), site.href(&Route::Play, "") + GIVEN_RUN[1]);
-        use_effect_with(notes.0, move |is_given| {
-            if *is_given {
-                spawn_local(async move { take.emit(given(address).await) });
+        let (on_loaded, url) = (on_loaded.clone(), site.href(&Route::Play, "") + CLI_RUN[1]);
+        use_effect_with(parsed_query.0, move |is_served| {
+            if *is_served {
+                spawn_local(async move { on_loaded.emit(fetch_run(url).await) });
             }
         });
     }
     let open = Callback::from(move |(name, file): (String, Blob)| {
-        let take = take.clone();
-        spawn_local(async move { take.emit(read(name, file).await) });
+        let on_loaded = on_loaded.clone();
+        spawn_local(async move { on_loaded.emit(read_run(name, file).await) });
     });
     let on_file = {
         let open = open.clone();
@@ -137,14 +138,14 @@ pub fn PlayPage() -> Html {
         }
     });
     let on_over = Callback::from(|event: DragEvent| event.prevent_default());
-    let held: Vec<Vec<String>> =
-        (0..run.run.n_replicas()).map(|replica| run.run.held(replica, playhead.at).to_vec()).collect();
-    let picture = Cluster {
-        film: &run.film,
-        kinds: &[],
-        holdings: &held,
-        size: room.picture(),
-        wrong: &run.run.wrong,
+    let stored: Vec<Vec<String>> =
+        (0..run.run.n_replicas()).map(|replica| run.run.stored_at(replica, playhead.at).to_vec()).collect();
+    let picture = ClusterView {
+        index: &run.trace_index,
+        styles: &[],
+        holdings: &stored,
+        size: viewport.full_size(),
+        violating: &run.run.wrong,
         sites: None,
         label: "The servers of the run",
     };
@@ -155,33 +156,33 @@ pub fn PlayPage() -> Html {
                 { "Write a protocol in Rust, record a run of it, and watch here what each server did. The file stays in this \
                    browser." }
             </p>
-            { link_notes(&notes.1) }
+            { query_warnings(&parsed_query.1) }
             <p class="transfer">
                 <label class="button file primary">
                     <span>{ "Open a run" }</span>
                     <input type="file" accept=".run,.txt,text/plain" onchange={on_file} />
                 </label>
             </p>
-            { if trouble.is_empty() { nothing() } else { fault((*trouble).clone()) } }
-            <h2>{ changing(format!("What happens in {}", run.name)) }</h2>
-            { cluster(&picture, &playhead, &Desk::default()) }
-            { caption(&playhead, &run.film) }
-            { timeline(&playhead, std::slice::from_ref(&run.film)) }
+            { if error_text.is_empty() { placeholder() } else { error_message((*error_text).clone()) } }
+            <h2>{ dynamic_text(format!("What happens in {}", run.name)) }</h2>
+            { cluster(&picture, &playhead, &ClusterControls::default()) }
+            { caption(&playhead, &run.trace_index) }
+            { playback_controls(&playhead, std::slice::from_ref(&run.trace_index)) }
             { verdicts(&run.run) }
             <details>
                 <summary>{ "Everything that happened, line by line" }</summary>
-                { event_log("log", "", &run.film, &playhead) }
+                { event_log("log", "", &run.trace_index, &playhead) }
             </details>
             <h2>{ "Record a run" }</h2>
             <p>
                 { "The package " }<code>{ "faultline-model" }</code>{ " runs your protocol and writes the file:" }
             </p>
-            <pre><code>{ HOW }</code></pre>
+            <pre><code>{ RECORDING_SAMPLE }</code></pre>
             <p>
                 { "Open the file above, or let the installed program do it: " }<code>{ "faultline play my.run" }</code>{ "." }
             </p>
             <p>
-                { "Is ten lines in the browser enough for you? " }<Link to={Route::Write}>{ "Write it yourself" }</Link>
+                { "Is ten lines in the browser enough for you? " }<Link to={Route::ProtocolEditor}>{ "Write it yourself" }</Link>
                 { " needs no Rust." }
             </p>
         </div>
@@ -189,13 +190,13 @@ pub fn PlayPage() -> Html {
 }
 
 /// Lists the checked guarantees and marks those that were violated.
-fn verdicts(run: &Recorded) -> Html {
+fn verdicts(run: &RecordedRun) -> Html {
     if run.verdicts.is_empty() {
-        return nothing();
+        return placeholder();
     }
     let verdict = |verdict: &String| {
-        let is_broken = verdict.contains(": broken");
-        html! { <li>{ if is_broken { "✗ " } else { "" } }{ changing(verdict.clone()) }</li> }
+        let is_violated = verdict.contains(": broken");
+        html! { <li>{ if is_violated { "✗ " } else { "" } }{ dynamic_text(verdict.clone()) }</li> }
     };
     html! { <ul aria-label="Promises">{ for run.verdicts.iter().map(verdict) }</ul> }
 }
@@ -206,10 +207,11 @@ mod tests {
     use faultline_model::prelude::*;
 
     #[test]
-    fn the_example_is_a_run_of_today_and_breaks_a_promise() {
+    fn example_run_is_up_to_date_and_violates_a_guarantee() {
         let cluster = Leaderless::new(3, 1, 1);
-        let setup = Setup::of(&cluster, "0 partition r0 | r2; 5 write c0 r0 x=1; 20 read c1 r2 x").expect("steps");
-        let recorded = Recorded::of(&cluster, &setup);
+        let setup =
+            Setup::from_steps(&cluster, "0 partition r0 | r2; 5 write c0 r0 x=1; 20 read c1 r2 x").expect("steps");
+        let recorded = RecordedRun::record(&cluster, &setup);
         expect_file!["example.run"].assert_eq(&recorded.to_text());
         assert!(recorded.verdicts.iter().any(|verdict| verdict.starts_with("no stale read: broken")));
     }

@@ -15,112 +15,114 @@
 
 use std::cell::Cell;
 
-use faultline_script::Fault;
-use faultline_script::highlight::{Kind, parts};
+use faultline_script::ScriptError;
+use faultline_script::highlight::{SpanKind, spans};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::strings;
 use crate::platform::browser;
-use crate::ui::widgets::changing;
+use crate::ui::widgets::dynamic_text;
 
 /// Minimum number of lines displayed.
 const LINES_MIN: usize = 13;
 /// Maximum number of lines that an error message moves down to avoid covering the caret.
-const WAY_MAX: usize = 4;
+const ERROR_SHIFT_MAX: usize = 4;
 const ID: &str = "program";
-const FAULT: &str = "program-fault";
-const KEYS: &str = "program-keys";
+const ERROR_ID: &str = "program-fault";
+const KEYS_ID: &str = "program-keys";
 const INDENT: &str = "  ";
 
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
     pub program: AttrValue,
-    pub fault: Option<Fault>,
+    pub error: Option<ScriptError>,
     pub on_input: Callback<String>,
 }
 
 #[component]
-pub fn Editor(EditorProps { program, fault, on_input }: &EditorProps) -> Html {
+pub fn Editor(EditorProps { program, error, on_input }: &EditorProps) -> Html {
     // A prerendered page has no event handlers yet, so typed text would be lost.
-    let readonly = !browser::IS_LIVE;
+    let readonly = !browser::IS_BROWSER;
     // Whether Tab indents.
-    let is_writing = use_memo((), |()| Cell::new(false));
+    let is_editing = use_memo((), |()| Cell::new(false));
     // The caret's line, 1-based.
     let caret = use_state_eq(|| 0);
-    let see = {
+    let track_caret = {
         let caret = caret.setter();
-        move |field: &HtmlTextAreaElement| caret.set(Selection::of(field).map_or(0, |selection| selection.line()))
+        move |field: &HtmlTextAreaElement| {
+            caret.set(Selection::from_textarea(field).map_or(0, |selection| selection.line()))
+        }
     };
     let oninput = {
-        let (on_input, see, is_writing) = (on_input.clone(), see.clone(), is_writing.clone());
+        let (on_input, track_caret, is_editing) = (on_input.clone(), track_caret.clone(), is_editing.clone());
         Callback::from(move |event: InputEvent| {
             let field: HtmlTextAreaElement = event.target_unchecked_into();
-            is_writing.set(true);
-            see(&field);
+            is_editing.set(true);
+            track_caret(&field);
             on_input.emit(field.value());
         })
     };
     let onkeydown = {
-        let is_writing = is_writing.clone();
-        Callback::from(move |event: KeyboardEvent| on_key(&event, &is_writing))
+        let is_editing = is_editing.clone();
+        Callback::from(move |event: KeyboardEvent| on_key(&event, &is_editing))
     };
     let onkeyup = {
-        let see = see.clone();
-        Callback::from(move |event: KeyboardEvent| see(&event.target_unchecked_into()))
+        let track_caret = track_caret.clone();
+        Callback::from(move |event: KeyboardEvent| track_caret(&event.target_unchecked_into()))
     };
     let onclick = {
-        let is_writing = is_writing.clone();
+        let is_editing = is_editing.clone();
         Callback::from(move |event: MouseEvent| {
-            is_writing.set(true);
-            see(&event.target_unchecked_into());
+            is_editing.set(true);
+            track_caret(&event.target_unchecked_into());
         })
     };
-    let onfocus = Callback::from(move |_: FocusEvent| is_writing.set(false));
-    let is_invalid = fault.is_some().to_string();
+    let onfocus = Callback::from(move |_: FocusEvent| is_editing.set(false));
+    let is_invalid = error.is_some().to_string();
     html! {
         <div class="editor-of-program">
             <div class="lines">
-                { ink(program, fault.as_ref(), *caret) }
+                { highlighted(program, error.as_ref(), *caret) }
                 <textarea id={ID} wrap="soft" spellcheck="false" autocapitalize="off" autocomplete="off" translate="no"
-                    aria-label={strings::PROGRAM} aria-invalid={is_invalid} aria-describedby={format!("{FAULT} {KEYS}")}
+                    aria-label={strings::PROGRAM} aria-invalid={is_invalid} aria-describedby={format!("{ERROR_ID} {KEYS_ID}")}
                     {readonly} value={program.clone()} {oninput} {onkeydown} {onkeyup} {onclick} {onfocus} />
             </div>
-            <p id={FAULT} class="hidden-name" role="status">
-                { changing(fault.as_ref().map(Fault::to_string).unwrap_or_default()) }
+            <p id={ERROR_ID} class="hidden-name" role="status">
+                { dynamic_text(error.as_ref().map(ScriptError::to_string).unwrap_or_default()) }
             </p>
-            <p id={KEYS} class="keys">{ strings::KEYS }</p>
+            <p id={KEYS_ID} class="keys">{ strings::KEYS }</p>
         </div>
     }
 }
 
 /// Renders the syntax-highlighted layer.
-fn ink(program: &str, fault: Option<&Fault>, caret: usize) -> Html {
+fn highlighted(program: &str, error: Option<&ScriptError>, caret: usize) -> Html {
     let n_lines = program.split('\n').count().max(LINES_MIN);
-    let wrong = fault.map(|fault| usize::from(fault.line).max(1));
-    let noted = wrong.map(|wrong| below(wrong, caret).min(n_lines));
+    let error_line = error.map(|error| usize::from(error.line).max(1));
+    let message_line = error_line.map(|error_line| error_anchor(error_line, caret).min(n_lines));
     let line = |(at, text): (usize, &str)| {
-        let class = classes!("line", (wrong == Some(at)).then_some("wrong"));
-        let note = fault.filter(|_| noted == Some(at));
-        let colour = |(place, (kind, text)): (usize, (Kind, &str))| {
+        let class = classes!("line", (error_line == Some(at)).then_some("wrong"));
+        let note = error.filter(|_| message_line == Some(at));
+        let colour = |(index, (kind, text)): (usize, (SpanKind, &str))| {
             let class = match kind {
-                Kind::Plain => return html! { <span key={place}>{ text.to_owned() }</span> },
-                Kind::Keyword => "keyword",
-                Kind::Server => "server",
-                Kind::Text => "text",
-                Kind::Number => "number",
-                Kind::Comment => "comment",
+                SpanKind::Plain => return html! { <span key={index}>{ text.to_owned() }</span> },
+                SpanKind::Keyword => "keyword",
+                SpanKind::Server => "server",
+                SpanKind::Text => "text",
+                SpanKind::Number => "number",
+                SpanKind::Comment => "comment",
             };
-            html! { <span key={place} {class}>{ text.to_owned() }</span> }
+            html! { <span key={index} {class}>{ text.to_owned() }</span> }
         };
         html! {
             <div key={at} {class}>
                 <span class="at">{ at }</span>
-                { for parts(text).into_iter().enumerate().map(colour) }
-                { for note.map(|fault| {
+                { for spans(text).into_iter().enumerate().map(colour) }
+                { for note.map(|error| {
                     // Directly below its line, the message needs no line number.
-                    let message = if wrong == Some(at) { fault.text.clone() } else { fault.to_string() };
+                    let message = if error_line == Some(at) { error.text.clone() } else { error.to_string() };
                     html! { <span key="note" class="note">{ message }</span> }
                 }) }
             </div>
@@ -131,15 +133,15 @@ fn ink(program: &str, fault: Option<&Fault>, caret: usize) -> Html {
 }
 
 /// Returns the line below which the error is displayed: its own, unless the message would cover the caret.
-fn below(wrong: usize, caret: usize) -> usize {
-    if (wrong + 1..=wrong + WAY_MAX).contains(&caret) { caret } else { wrong }
+fn error_anchor(error_line: usize, caret: usize) -> usize {
+    if (error_line + 1..=error_line + ERROR_SHIFT_MAX).contains(&caret) { caret } else { error_line }
 }
 
 /// Replaces the editor's text as if it were typed, so that undo restores the old text. Returns whether it succeeded.
 /// Focus is preserved.
-pub fn put(program: &str) -> bool {
+pub fn replace_text(program: &str) -> bool {
     // Focusing the field would open the on-screen keyboard.
-    if browser::has("(pointer: coarse)") {
+    if browser::matches_media("(pointer: coarse)") {
         return false;
     }
     let active = browser::document().and_then(|document| document.active_element());
@@ -155,23 +157,23 @@ pub fn put(program: &str) -> bool {
 }
 
 /// Handles auto-indentation, Tab and Escape.
-fn on_key(event: &KeyboardEvent, is_writing: &Cell<bool>) {
-    let is_free = !event.ctrl_key() && !event.meta_key() && !event.alt_key() && !event.is_composing();
+fn on_key(event: &KeyboardEvent, is_editing: &Cell<bool>) {
+    let is_unmodified = !event.ctrl_key() && !event.meta_key() && !event.alt_key() && !event.is_composing();
     let field: HtmlTextAreaElement = event.target_unchecked_into();
-    let (Some(selection), true) = (Selection::of(&field), is_free) else { return };
+    let (Some(selection), true) = (Selection::from_textarea(&field), is_unmodified) else { return };
     let edit = match event.key().as_str() {
         "Escape" => {
-            is_writing.set(false);
+            is_editing.set(false);
             return;
         }
-        "Tab" if is_writing.get() => selection.indented(event.shift_key()),
+        "Tab" if is_editing.get() => selection.indented(event.shift_key()),
         "Tab" | "Shift" => return,
         "Enter" if !event.shift_key() => Some(selection.new_line()),
-        "}" => selection.closed(),
+        "}" => selection.close_brace(),
         _ => None,
     };
     let is_tab = event.key() == "Tab";
-    is_writing.set(true);
+    is_editing.set(true);
     let Some(Edit { from, to, text, select }) = edit else {
         // Shift+Tab may have nothing to outdent, but must not move focus.
         if is_tab {
@@ -207,7 +209,7 @@ struct Edit {
 const NEW_LINE: u16 = b'\n' as u16;
 
 impl Selection {
-    fn of(field: &HtmlTextAreaElement) -> Option<Selection> {
+    fn from_textarea(field: &HtmlTextAreaElement) -> Option<Selection> {
         let (from, to) = (field.selection_start().ok()??, field.selection_end().ok()??);
         Some(Selection { text: field.value().encode_utf16().collect(), from: from as usize, to: to as usize })
     }
@@ -219,43 +221,43 @@ impl Selection {
     }
 
     /// Returns the offset at which the first selected line starts.
-    fn begin(&self) -> usize {
+    fn line_start(&self) -> usize {
         self.text[..self.from].iter().rposition(|unit| *unit == NEW_LINE).map_or(0, |at| at + 1)
     }
 
-    fn part(&self, from: usize, to: usize) -> String {
+    fn slice(&self, from: usize, to: usize) -> String {
         String::from_utf16_lossy(&self.text[from..to])
     }
 
     /// Inserts a line break with the current indentation, one level deeper after an opening bracket.
     fn new_line(&self) -> Edit {
-        let last = self.part(self.begin(), self.from);
-        let deep = last.len() - last.trim_start().len();
+        let last = self.slice(self.line_start(), self.from);
+        let indent = last.len() - last.trim_start().len();
         let is_open = last.trim_end().ends_with(['{', '(', '[']);
-        let text = format!("\n{}{}", &last[..deep], if is_open { INDENT } else { "" });
+        let text = format!("\n{}{}", &last[..indent], if is_open { INDENT } else { "" });
         Edit { from: self.from as u32, to: self.to as u32, text, select: None }
     }
 
     /// Inserts `}`, outdented by one level, if the line is blank so far.
-    fn closed(&self) -> Option<Edit> {
-        let before = self.part(self.begin(), self.from);
+    fn close_brace(&self) -> Option<Edit> {
+        let before = self.slice(self.line_start(), self.from);
         let is_alone = !before.is_empty() && before.trim().is_empty() && before.ends_with(INDENT);
         let from = self.from.checked_sub(INDENT.len()).filter(|_| is_alone)?;
         Some(Edit { from: from as u32, to: self.to as u32, text: "}".to_owned(), select: None })
     }
 
     /// Indents at the caret or indents all selected lines, or outdents them. Returns `None` if nothing would change.
-    fn indented(&self, is_back: bool) -> Option<Edit> {
-        let begin = self.begin();
-        if !is_back && !self.text[self.from..self.to].contains(&NEW_LINE) {
+    fn indented(&self, is_outdent: bool) -> Option<Edit> {
+        let begin = self.line_start();
+        if !is_outdent && !self.text[self.from..self.to].contains(&NEW_LINE) {
             return Some(Edit { from: self.from as u32, to: self.to as u32, text: INDENT.to_owned(), select: None });
         }
         let end =
             self.text[self.to..].iter().position(|unit| *unit == NEW_LINE).map_or(self.text.len(), |at| self.to + at);
-        let lines = self.part(begin, end);
+        let lines = self.slice(begin, end);
         let moved: Vec<String> = lines
             .split('\n')
-            .map(|line| match is_back {
+            .map(|line| match is_outdent {
                 true => line.strip_prefix(INDENT).unwrap_or_else(|| line.trim_start_matches([' ', '\t'])).to_owned(),
                 false if line.is_empty() => String::new(),
                 false => format!("{INDENT}{line}"),
@@ -284,10 +286,10 @@ mod tests {
 
     /// Parses a text in which `|` marks the caret or both ends of the selection.
     fn selection(text: &str) -> Selection {
-        let places: Vec<usize> =
+        let markers: Vec<usize> =
             text.encode_utf16().enumerate().filter(|(_, unit)| *unit == 124).map(|(at, _)| at).collect();
-        let to = if places.len() > 1 { places[1] - 1 } else { places[0] };
-        Selection { text: text.replace('|', "").encode_utf16().collect(), from: places[0], to }
+        let to = if markers.len() > 1 { markers[1] - 1 } else { markers[0] };
+        Selection { text: text.replace('|', "").encode_utf16().collect(), from: markers[0], to }
     }
 
     fn after(text: &str, edit: impl Fn(&Selection) -> Option<Edit>) -> String {
@@ -315,8 +317,8 @@ mod tests {
     }
 
     #[test]
-    fn a_closing_bracket_goes_back_to_its_line() {
-        let close = |text: &str| after(text, Selection::closed);
+    fn a_closing_brace_outdents() {
+        let close = |text: &str| after(text, Selection::close_brace);
         assert_eq!(close("if (a) {\n  |"), "if (a) {\n}|");
         assert_eq!(close("  if (a) {\n    |"), "  if (a) {\n  }|");
         assert_eq!(close("  { a |"), "nothing");
@@ -324,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn tab_indents_the_caret_or_all_selected_lines_and_shift_takes_it_back() {
+    fn tab_indents_and_shift_tab_outdents() {
         let tab = |text: &str| after(text, |selection| selection.indented(false));
         let back = |text: &str| after(text, |selection| selection.indented(true));
         assert_eq!(tab("ä|b"), "ä  |b");
@@ -336,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fault_gives_way_to_the_line_that_is_being_written() {
-        assert_eq!([0, 2, 3, 4, 7, 8].map(|caret| below(3, caret)), [3, 3, 3, 4, 7, 3]);
+    fn error_message_avoids_the_line_being_edited() {
+        assert_eq!([0, 2, 3, 4, 7, 8].map(|caret| error_anchor(3, caret)), [3, 3, 3, 4, 7, 3]);
     }
 }

@@ -1,21 +1,21 @@
 //! The homework form: a teacher customises a challenge's wording, starter program, guarantee and test scenario, and
 //! gets a URL for students or an HTML snippet for a course page. The URL holds the whole task; nothing is uploaded.
 
-use faultline_script::challenges::{PROMISES, named};
+use faultline_script::challenges::{GUARANTEES, by_name};
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::params::{Draft, QUESTION_MAX, Task};
+use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
 use crate::pages::downloads::STANDARDS;
-use crate::pages::embed_snippet::markup::{escaped, script};
+use crate::pages::embed_snippet::markup::{escape_html, script};
 use crate::pages::topic_checkboxes::checkbox;
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Site, use_site};
-use crate::platform::query::{Fields, QUERY_MAX};
+use crate::platform::query::{QUERY_MAX, QueryParams};
 use crate::platform::route::Route;
-use crate::ui::widgets::{button, changing, hint, paragraph, select};
+use crate::ui::widgets::{button, dynamic_text, hint, paragraph, select};
 
 /// Elements hidden in the embed, so that students solve the task themselves.
 const HIDDEN: &str = "hint,solution";
@@ -25,31 +25,31 @@ const HEIGHT: u32 = 900;
 #[derive(Properties, PartialEq)]
 pub struct HomeworkProps {
     /// The editor's current state. Its program and scenario can become part of the homework.
-    pub draft: Draft,
+    pub params: EditorParams,
 }
 
 /// The teacher's input in the form.
 #[derive(Clone, Default, PartialEq)]
-struct Choice {
+struct HomeworkOptions {
     question: Option<String>,
     /// Query value of a different guarantee to check, or empty.
-    promise: String,
+    guarantee: String,
     has_program: bool,
     has_run: bool,
 }
 
-impl Choice {
-    fn task(&self, draft: &Draft) -> Task {
-        let mut task = named(draft.task.challenge.name).map_or_else(|| draft.task.clone(), Task::of);
-        if let Some((_, promise, _)) = PROMISES.iter().find(|(word, ..)| *word == self.promise) {
-            task.challenge = task.challenge.promising(*promise);
+impl HomeworkOptions {
+    fn task(&self, params: &EditorParams) -> Task {
+        let mut task = by_name(params.task.challenge.name).map_or_else(|| params.task.clone(), Task::new);
+        if let Some((_, guarantee, _)) = GUARANTEES.iter().find(|(slug, ..)| *slug == self.guarantee) {
+            task.challenge = task.challenge.with_guarantee(*guarantee);
         }
         let question = self.question.as_ref().map(|question| question.trim().to_owned());
         task.question = question.filter(|question| !question.is_empty() && question != task.challenge.question);
-        let starter = Some(&draft.program).filter(|program| self.has_program && *program != task.challenge.starter);
+        let starter = Some(&params.program).filter(|program| self.has_program && *program != task.challenge.starter);
         task.starter = starter.cloned();
         if self.has_run {
-            task.run = draft.scenario.steps.clone();
+            task.run = params.scenario.steps.clone();
         }
         task
     }
@@ -57,53 +57,53 @@ impl Choice {
 
 /// The form, shown when the user expands the homework section.
 #[component]
-pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
+pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let site = use_site();
-    let choice = use_state_eq(Choice::default);
+    let options = use_state_eq(HomeworkOptions::default);
     let copy_status = use_state(|| "");
-    let task = choice.task(draft);
+    let task = options.task(params);
     let set = {
-        let (choice, copy_status) = (choice.clone(), copy_status.setter());
-        move |next: Choice| {
+        let (options, copy_status) = (options.clone(), copy_status.setter());
+        move |next: HomeworkOptions| {
             copy_status.set("");
-            choice.set(next);
+            options.set(next);
         }
     };
     let on_question = {
-        let (choice, set) = (choice.clone(), set.clone());
+        let (options, set) = (options.clone(), set.clone());
         Callback::from(move |event: InputEvent| {
             let field: HtmlTextAreaElement = event.target_unchecked_into();
-            set(Choice { question: Some(field.value()), ..(*choice).clone() });
+            set(HomeworkOptions { question: Some(field.value()), ..(*options).clone() });
         })
     };
-    let on_promise = {
-        let (choice, set) = (choice.clone(), set.clone());
-        Callback::from(move |promise: String| set(Choice { promise, ..(*choice).clone() }))
+    let on_guarantee = {
+        let (options, set) = (options.clone(), set.clone());
+        Callback::from(move |guarantee: String| set(HomeworkOptions { guarantee, ..(*options).clone() }))
     };
     let on_program = {
-        let (choice, set) = (choice.clone(), set.clone());
-        move |has_program: bool| set(Choice { has_program, ..(*choice).clone() })
+        let (options, set) = (options.clone(), set.clone());
+        move |has_program: bool| set(HomeworkOptions { has_program, ..(*options).clone() })
     };
     let on_run = {
-        let choice = choice.clone();
-        move |has_run: bool| set(Choice { has_run, ..(*choice).clone() })
+        let options = options.clone();
+        move |has_run: bool| set(HomeworkOptions { has_run, ..(*options).clone() })
     };
-    let challenge = named(draft.task.challenge.name).unwrap_or(&faultline_script::challenges::LADDER[0]);
-    let promises = PROMISES.iter().filter(|(_, promise, _)| challenge.can_promise(*promise));
-    let promises = promises.map(|(word, promise, goal)| {
-        let goal = if *promise == challenge.promise { challenge.goal } else { goal };
-        ((*word).to_owned(), goal.to_owned())
+    let challenge = by_name(params.task.challenge.name).unwrap_or(&faultline_script::challenges::CHALLENGES[0]);
+    let guarantees = GUARANTEES.iter().filter(|(_, guarantee, _)| challenge.supports_guarantee(*guarantee));
+    let guarantees = guarantees.map(|(slug, guarantee, goal)| {
+        let goal = if *guarantee == challenge.promise { challenge.goal } else { goal };
+        ((*slug).to_owned(), goal.to_owned())
     });
-    let promised = PROMISES.iter().find(|(_, promise, _)| *promise == task.challenge.promise);
-    let question = choice.question.clone().unwrap_or_else(|| challenge.question.to_owned());
+    let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.promise);
+    let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
     let query = task.to_query();
     let on_link = {
         let (site, query) = (site.clone(), query.clone());
-        copies(move || address(&site, &query), &copy_status)
+        copy_callback(move || homework_url(&site, &query), &copy_status)
     };
     let on_element = {
         let (site, task) = (site.clone(), task.clone());
-        copies(move || element(&site, &task), &copy_status)
+        copy_callback(move || element(&site, &task), &copy_status)
     };
     html! {
         <div class="homework">
@@ -112,23 +112,23 @@ pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
                 <span>{ "What students read" }</span>
                 <textarea rows="3" maxlength={QUESTION_MAX.to_string()} value={question} oninput={on_question} />
             </label>
-            { select("What the program has to keep", promises.collect(), promised.map_or("", |(word, ..)| word), on_promise) }
-            { checkbox("program", strings::WITH_PROGRAM.to_owned(), choice.has_program, on_program) }
-            { checkbox("run", strings::WITH_RUN.to_owned(), choice.has_run, on_run) }
+            { select("What the program has to keep", guarantees.collect(), selected.map_or("", |(slug, ..)| slug), on_guarantee) }
+            { checkbox("program", strings::WITH_PROGRAM.to_owned(), options.has_program, on_program) }
+            { checkbox("run", strings::WITH_RUN.to_owned(), options.has_run, on_run) }
             if query.len() > QUERY_MAX {
                 { hint("This is too long for a link. Shorten the program.") }
             } else {
                 <p class="actions">
                     { button("Copy the link for students", on_link) }
                     { button("Copy the HTML for a course page", on_element) }
-                    <Link to={Route::Write} query={query.clone()}>{ "Open it as they see it" }</Link>
+                    <Link to={Route::ProtocolEditor} query={query.clone()}>{ "Open it as they see it" }</Link>
                 </p>
             }
-            <p role="status" class="hint">{ changing(*copy_status) }</p>
+            <p role="status" class="hint">{ dynamic_text(*copy_status) }</p>
             <p class="on-a-host">
                 { strings::PACKAGES }
-                { for STANDARDS.iter().map(|(word, standard)| {
-                    let file = format!("faultline-{word}-{}.zip", challenge.name);
+                { for STANDARDS.iter().map(|(slug, standard)| {
+                    let file = format!("faultline-{slug}-{}.zip", challenge.name);
                     let href = format!("{}packages/{file}", site.href(&Route::Home, ""));
                     html! { <><a {href} download={file}>{ *standard }</a>{ ", " }</> }
                 }) }
@@ -139,26 +139,30 @@ pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
 }
 
 /// Returns the homework's absolute URL.
-fn address(site: &Site, query: &str) -> String {
-    browser::absolute(&site.href(&Route::Write, query))
+fn homework_url(site: &Site, query: &str) -> String {
+    browser::absolute_url(&site.href(&Route::ProtocolEditor, query))
 }
 
 /// Renders the `<faultline-lab>` snippet for a course page.
 fn element(site: &Site, task: &Task) -> String {
     let query = task.to_query();
-    let own = Fields::parse(&query).take_all(&["say", "starter", "promise", "run"]);
-    let own: String = own.iter().map(|(key, value)| format!(" {key}=\"{}\"", escaped(value))).collect();
-    let (root, name) = (browser::absolute(&site.href(&Route::Home, "")), task.challenge.name);
-    let (link, title) = (escaped(&address(site, &query)), escaped(task.challenge.title));
+    let attributes = QueryParams::parse(&query).take_all(&["say", "starter", "promise", "run"]);
+    let attributes: String =
+        attributes.iter().map(|(key, value)| format!(" {key}=\"{}\"", escape_html(value))).collect();
+    let (root, name) = (browser::absolute_url(&site.href(&Route::Home, "")), task.challenge.name);
+    let (link, title) = (escape_html(&homework_url(site, &query)), escape_html(task.challenge.title));
     format!(
-        "{}\n<faultline-lab write=\"{name}\"{own} hide=\"{HIDDEN}\" height=\"{HEIGHT}\">\n  \
+        "{}\n<faultline-lab write=\"{name}\"{attributes} hide=\"{HIDDEN}\" height=\"{HEIGHT}\">\n  \
          <a href=\"{link}\">{title}</a>\n</faultline-lab>\n",
         script(&root),
     )
 }
 
 /// Returns a click handler that builds a text and copies it to the clipboard.
-fn copies(text: impl Fn() -> String + 'static, copy_status: &UseStateHandle<&'static str>) -> Callback<MouseEvent> {
+fn copy_callback(
+    text: impl Fn() -> String + 'static,
+    copy_status: &UseStateHandle<&'static str>,
+) -> Callback<MouseEvent> {
     let copy_status = copy_status.setter();
     Callback::from(move |_: MouseEvent| {
         let (text, copy_status) = (text(), copy_status.clone());

@@ -31,10 +31,10 @@ use std::rc::Rc;
 
 use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
-use faultline_script::Fault;
+use faultline_script::ScriptError;
 use faultline_script::challenges::Scenario;
-use faultline_script::rpc::{Answer, Question, write};
-use faultline_script::search::Hunted;
+use faultline_script::rpc::{Request, Response, encode_request};
+use faultline_script::search::SearchResult;
 use faultline_script::transcript::Transcript;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsValue;
@@ -43,248 +43,252 @@ use yew::prelude::*;
 
 use self::editor::Editor;
 use self::homework::Homework;
-use self::params::{Draft, Task};
-use self::run_view::{ProgramRun, Stage};
-use self::storage::{Kept, standings};
-use self::worker_client::Servers;
+use self::params::{EditorParams, Task};
+use self::run_view::{ProgramRun, RunView};
+use self::storage::{SavedProgram, load_all};
+use self::worker_client::ScriptWorker;
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::loader::{self, WRITING_LOOKS};
+use crate::platform::loader::{self, EDITOR_STYLES};
 use crate::platform::navigation::{Site, use_site};
-use crate::platform::query::Note;
+use crate::platform::query::QueryWarning;
 use crate::platform::route::Route;
-use crate::ui::notice::{link_notes, notice};
-use crate::ui::viewport::use_room;
-use crate::ui::widgets::{button, changing, nothing, paragraph};
-use crate::viz::cluster::controls::DeskState;
+use crate::ui::notice::{notice, query_warnings};
+use crate::ui::viewport::use_viewport;
+use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
+use crate::viz::cluster::controls::ControlsState;
 use crate::viz::playback::use_playhead;
 
 /// Debounce delay after typing, in milliseconds, before the program is run and the URL is updated.
-const PAUSE_MS: u32 = 300;
+const DEBOUNCE_MS: u32 = 300;
 
 /// DOM id of the run view.
-const PICTURE: &str = "what-happens";
+const RUN_VIEW_ID: &str = "what-happens";
 
 /// State of the counterexample search.
 #[derive(Clone, PartialEq)]
-enum Hunting {
+enum SearchState {
     Idle,
     /// Progress in thousandths.
-    Underway(u16),
-    Over(Rc<Hunted>),
+    Running(u16),
+    Finished(Rc<SearchResult>),
 }
 
 /// State updated from the worker's responses.
 #[derive(Clone)]
-struct Answers {
-    shown: UseStateHandle<ProgramRun>,
+struct WorkerState {
+    run: UseStateHandle<ProgramRun>,
     /// Error in the latest program. The last successful run stays on screen.
-    fault: UseStateHandle<Option<Fault>>,
+    error: UseStateHandle<Option<ScriptError>>,
     /// Whether the worker is reachable.
-    are_there: UseStateHandle<bool>,
+    is_available: UseStateHandle<bool>,
 }
 
 /// The page's initial state, from the URL and localStorage.
-struct Opened {
-    draft: Draft,
-    notes: Vec<Note>,
-    kept: Kept,
+struct InitialState {
+    params: EditorParams,
+    warnings: Vec<QueryWarning>,
+    saved: SavedProgram,
 }
 
-impl Opened {
-    fn of(query: &str) -> Opened {
-        let (mut draft, notes) = Draft::from_query(query);
-        let mut kept = Kept::of(&draft.task);
+impl InitialState {
+    fn load(query: &str) -> InitialState {
+        let (mut params, warnings) = EditorParams::from_query(query);
+        let mut saved = SavedProgram::load(&params.task);
         // A URL without a program loads the saved one. A URL with a different program keeps the saved one as a backup.
-        match kept.program.clone() {
-            Some(program) if draft.program == draft.task.starter() => draft.program = program,
-            Some(program) if draft.program != program => kept.before = Some(program),
+        match saved.program.clone() {
+            Some(program) if params.program == params.task.starter() => params.program = program,
+            Some(program) if params.program != program => saved.previous = Some(program),
             _ => {}
         }
-        Opened { draft, notes, kept }
+        InitialState { params, warnings, saved }
     }
 }
 
 /// Returns the run to show before the worker's first response. Prerendering computes the real one.
-fn first(draft: &Draft) -> ProgramRun {
+fn initial_run(params: &EditorParams) -> ProgramRun {
     #[cfg(not(target_arch = "wasm32"))]
-    if let Ok(servers) = draft.task.challenge.servers(&draft.program) {
-        return ProgramRun::of(Transcript::of(&draft.task.challenge, &servers, &draft.scenario));
+    if let Ok(cluster) = params.task.challenge.servers(&params.program) {
+        return ProgramRun::new(Transcript::record(&params.task.challenge, &cluster, &params.scenario));
     }
-    let _ = draft;
-    ProgramRun::of(Transcript::empty())
+    let _ = params;
+    ProgramRun::new(Transcript::empty())
 }
 
 #[component]
-pub fn WritePage() -> Html {
-    let (site, room) = (use_site(), use_room());
-    let opened = use_memo(site.n_moves, |_| Opened::of(&site.location.query));
-    let draft = use_state(|| opened.draft.clone());
-    let kept = use_state(|| opened.kept.clone());
-    let ladder = use_state(standings);
-    let answers = Answers {
-        shown: use_state(|| first(&opened.draft)),
-        fault: use_state_eq(|| None),
-        are_there: use_state_eq(|| true),
+pub fn ProtocolEditorPage() -> Html {
+    let (site, viewport) = (use_site(), use_viewport());
+    let initial = use_memo(site.navigation_id, |_| InitialState::load(&site.location.query));
+    let params = use_state(|| initial.params.clone());
+    let saved = use_state(|| initial.saved.clone());
+    let challenge_progress = use_state(load_all);
+    let worker_state = WorkerState {
+        run: use_state(|| initial_run(&initial.params)),
+        error: use_state_eq(|| None),
+        is_available: use_state_eq(|| true),
     };
-    let at = use_state(|| answers.shown.transcript.last_answer());
-    let servers = use_memo((), |()| Servers::default());
-    let hunting = use_state_eq(|| Hunting::Idle);
-    let selection = use_state_eq(DeskState::default);
+    let at = use_state(|| worker_state.run.transcript.last_answer());
+    let worker = use_memo((), |()| ScriptWorker::default());
+    let search = use_state_eq(|| SearchState::Idle);
+    let selection = use_state_eq(ControlsState::default);
     let copy_status = use_state(|| "");
-    use_effect_with((), |()| drop(loader::looks(WRITING_LOOKS)));
-    let on_rest = {
+    use_effect_with((), |()| drop(loader::load_stylesheet(EDITOR_STYLES)));
+    let on_pause = {
         let at = at.setter();
-        Callback::from(move |rest| at.set(rest))
+        Callback::from(move |paused_at| at.set(paused_at))
     };
-    let playhead = use_playhead(std::slice::from_ref(&answers.shown.film), *at, &on_rest);
+    let playhead = use_playhead(std::slice::from_ref(&worker_state.run.trace_index), *at, &on_pause);
 
     // Reload the state on navigation: to another challenge, or Back to an earlier program.
     {
-        let (draft, kept, servers, hunting) = (draft.setter(), kept.setter(), servers.clone(), hunting.setter());
-        let (opened, ladder) = (opened.clone(), ladder.setter());
-        use_effect_with(site.n_moves, move |_| {
-            servers.stop();
-            hunting.set(Hunting::Idle);
-            kept.set(opened.kept.clone());
-            ladder.set(standings());
-            draft.set(opened.draft.clone());
+        let (params, saved, worker, search) = (params.setter(), saved.setter(), worker.clone(), search.setter());
+        let (initial, challenge_progress) = (initial.clone(), challenge_progress.setter());
+        use_effect_with(site.navigation_id, move |_| {
+            worker.cancel();
+            search.set(SearchState::Idle);
+            saved.set(initial.saved.clone());
+            challenge_progress.set(load_all());
+            params.set(initial.params.clone());
         });
     }
-    use_written(&draft, &site);
-    use_run(&draft, &servers, &answers, &at);
+    use_url_sync(&params, &site);
+    use_run(&params, &worker, &worker_state, &at);
 
-    let task = &draft.task;
+    let task = &params.task;
     // Every edit is saved immediately.
-    let remember = {
-        let (kept, task) = (kept.setter(), task.clone());
-        move |next: Kept| {
-            next.keep(&task);
-            kept.set(next);
+    let save = {
+        let (saved, task) = (saved.setter(), task.clone());
+        move |next: SavedProgram| {
+            next.save(&task);
+            saved.set(next);
         }
     };
     let change = {
-        let (draft, kept, servers, hunting) = (draft.clone(), kept.clone(), servers.clone(), hunting.clone());
-        let remember = remember.clone();
+        let (params, saved, worker, search) = (params.clone(), saved.clone(), worker.clone(), search.clone());
+        let save = save.clone();
         Callback::from(move |program: String| {
-            servers.stop();
-            hunting.set(Hunting::Idle);
-            remember(Kept { program: Some(program.clone()), ..(*kept).clone() });
-            draft.set(Draft { program, ..(*draft).clone() });
+            worker.cancel();
+            search.set(SearchState::Idle);
+            save(SavedProgram { program: Some(program.clone()), ..(*saved).clone() });
+            params.set(EditorParams { program, ..(*params).clone() });
         })
     };
     // Replaces the program, keeping the user's own as a backup.
     let replace = {
-        let (draft, kept, change) = (draft.clone(), kept.clone(), change.clone());
+        let (params, saved, change) = (params.clone(), saved.clone(), change.clone());
         Callback::from(move |program: String| {
-            let task = &draft.task;
-            let is_own = ![task.starter(), task.challenge.solution, program.as_str()].contains(&draft.program.as_str());
-            let before = if is_own { Some(draft.program.clone()) } else { kept.before.clone() };
+            let task = &params.task;
+            let is_own =
+                ![task.starter(), task.challenge.solution, program.as_str()].contains(&params.program.as_str());
+            let before = if is_own { Some(params.program.clone()) } else { saved.previous.clone() };
             // The textarea fires its own input event, whose handler does not know about the backup. So save last.
-            editor::put(&program);
+            editor::replace_text(&program);
             change.emit(program.clone());
-            remember(Kept { program: Some(program), before, ..(*kept).clone() });
+            save(SavedProgram { program: Some(program), previous: before, ..(*saved).clone() });
         })
     };
     let on_steps = {
-        let draft = draft.clone();
+        let params = params.clone();
         Callback::from(move |steps: Vec<Step>| {
-            let scenario = Scenario { steps, ..draft.scenario };
-            draft.set(Draft { scenario, ..(*draft).clone() });
+            let scenario = Scenario { steps, ..params.scenario };
+            params.set(EditorParams { scenario, ..(*params).clone() });
         })
     };
-    let on_hunt = {
-        let (draft, servers, hunting) = (draft.clone(), servers.clone(), hunting.clone());
+    let on_search = {
+        let (params, worker, search) = (params.clone(), worker.clone(), search.clone());
         let on_run = playhead.on_run();
         Callback::from(move |_: MouseEvent| {
-            if matches!(*hunting, Hunting::Underway(_)) {
-                servers.stop();
-                return hunting.set(Hunting::Idle);
+            if matches!(*search, SearchState::Running(_)) {
+                worker.cancel();
+                return search.set(SearchState::Idle);
             }
-            hunting.set(Hunting::Underway(0));
-            let (setter, draft, on_run) = (hunting.setter(), draft.clone(), on_run.clone());
-            let question = write(&draft.task.challenge, &draft.program, &Question::Hunt(draft.task.run.clone()));
-            let on_answer = Callback::from(move |answer: Option<Answer>| match answer {
-                Some(Answer::Underway(permille)) => setter.set(Hunting::Underway(permille)),
-                Some(Answer::Hunted(hunted)) => {
-                    if let Some(find) = &hunted.found {
+            search.set(SearchState::Running(0));
+            let (setter, params, on_run) = (search.setter(), params.clone(), on_run.clone());
+            let request =
+                encode_request(&params.task.challenge, &params.program, &Request::Search(params.task.run.clone()));
+            let on_answer = Callback::from(move |answer: Option<Response>| match answer {
+                Some(Response::Running(permille)) => setter.set(SearchState::Running(permille)),
+                Some(Response::SearchDone(result)) => {
+                    if let Some(find) = &result.found {
                         on_run.emit(());
-                        draft.set(Draft { scenario: find.scenario.clone(), ..(*draft).clone() });
+                        params.set(EditorParams { scenario: find.scenario.clone(), ..(*params).clone() });
                     }
-                    setter.set(Hunting::Over(hunted.into()));
+                    setter.set(SearchState::Finished(result.into()));
                 }
-                _ => setter.set(Hunting::Idle),
+                _ => setter.set(SearchState::Idle),
             });
-            servers.ask(&question, true, on_answer);
+            worker.request(&request, true, on_answer);
         })
     };
-    let on_calm = {
-        let draft = draft.clone();
+    let on_reset = {
+        let params = params.clone();
         Callback::from(move |_: MouseEvent| {
-            draft.set(Draft { scenario: draft.task.challenge.opens(), ..(*draft).clone() });
+            params.set(EditorParams { scenario: params.task.challenge.happy_path(), ..(*params).clone() });
         })
     };
-    let transcript = &answers.shown.transcript;
-    let is_calm = draft.scenario == task.challenge.opens();
+    let transcript = &worker_state.run.transcript;
+    let is_fault_free = params.scenario == task.challenge.happy_path();
     let on_watch = {
-        let (on_run, is_narrow) = (playhead.on_run(), room.is_narrow);
+        let (on_run, is_narrow) = (playhead.on_run(), viewport.is_narrow);
         Callback::from(move |_: MouseEvent| {
             on_run.emit(());
             // On narrow screens the run view is below the editor.
             if is_narrow {
-                browser::scroll_to(PICTURE);
+                browser::scroll_to(RUN_VIEW_ID);
             }
         })
     };
-    let results = results::Results { task, is_calm, transcript, hunting: &hunting, on_watch };
-    use_solved(results.is_solved(), task, &kept, &ladder);
+    let results = results::Results { task, is_fault_free, transcript, search: &search, on_watch };
+    use_solved(results.is_solved(), task, &saved, &challenge_progress);
 
     let challenge = task.challenge;
-    let stage = Stage { challenge, shown: &answers.shown, playhead: &playhead, selection: &selection, room, on_steps };
-    let is_hunting = matches!(*hunting, Hunting::Underway(_));
+    let run_view =
+        RunView { challenge, run: &worker_state.run, playhead: &playhead, selection: &selection, viewport, on_steps };
+    let is_searching = matches!(*search, SearchState::Running(_));
     // Runtime errors are shown at their line too.
-    let stopped = transcript.trouble.as_ref().filter(|(line, _)| *line > 0);
-    let fault = (*answers.fault).clone().or(stopped.map(|(line, text)| Fault::new(*line, text.clone())));
+    let runtime_error = transcript.failure.as_ref().filter(|(line, _)| *line > 0);
+    let error =
+        (*worker_state.error).clone().or(runtime_error.map(|(line, text)| ScriptError::new(*line, text.clone())));
     // An embed shows only the chosen challenge, and no tools for teachers.
-    let is_alone = embed::is_on();
+    let is_embedded = embed::is_embedded();
     html! {
         <div class="page write simulated">
             <div class="head-of-task">
-                <h1 tabindex="-1">{ Route::Write.title() }</h1>
-                if !is_alone { { results::ladder(task, &ladder) } } else { { nothing() } }
+                <h1 tabindex="-1">{ Route::ProtocolEditor.title() }</h1>
+                if !is_embedded { { results::challenge_nav(task, &challenge_progress) } } else { { placeholder() } }
             </div>
-            { link_notes(&opened.notes) }
-            <h2 class="question">{ changing(task.question().to_owned()) }</h2>
-            if !*answers.are_there {
+            { query_warnings(&initial.warnings) }
+            <h2 class="question">{ dynamic_text(task.question().to_owned()) }</h2>
+            if !*worker_state.is_available {
                 { notice("There are no servers", paragraph(strings::NO_WORKER)) }
             } else {
-                { nothing() }
+                { placeholder() }
             }
             <div class="bench">
                 <section class="code" aria-label={strings::PROGRAM}>
-                    <Editor program={draft.program.clone()} {fault} on_input={change} />
+                    <Editor program={params.program.clone()} {error} on_input={change} />
                     <p class="actions">
-                        <button type="button" class="primary" onclick={on_hunt}>
-                            { changing(if is_hunting { strings::STOP } else { strings::HUNT }) }
+                        <button type="button" class="primary" onclick={on_search}>
+                            { dynamic_text(if is_searching { strings::STOP } else { strings::SEARCH }) }
                         </button>
-                        { help::again(&draft, &kept, &replace) }
+                        { help::reset_buttons(&params, &saved, &replace) }
                     </p>
                     { results.view() }
-                    { help::help(&draft, &replace) }
+                    { help::help(&params, &replace) }
                 </section>
-                <div class="run" id={PICTURE}>
-                    { stage.view() }
-                    { stage.story() }
-                    <p class="actions">{ button(strings::CALM, on_calm) }{ copy(&draft, &site, &copy_status) }</p>
-                    <p role="status" class="hint">{ changing(*copy_status) }</p>
-                    <details class="kept"><summary>{ strings::KEPT }</summary>{ stage.kept() }</details>
-                    if !is_alone {
+                <div class="run" id={RUN_VIEW_ID}>
+                    { run_view.view() }
+                    { run_view.narration() }
+                    <p class="actions">{ button(strings::RESET_SCENARIO, on_reset) }{ copy_link_button(&params, &site, &copy_status) }</p>
+                    <p role="status" class="hint">{ dynamic_text(*copy_status) }</p>
+                    <details class="kept"><summary>{ strings::SERVER_STATE }</summary>{ run_view.state_table() }</details>
+                    if !is_embedded {
                         <details class="for-teachers">
                             <summary>{ strings::HOMEWORK }</summary>
-                            <Homework draft={(*draft).clone()} />
+                            <Homework params={(*params).clone()} />
                         </details>
                     } else {
-                        { nothing() }
+                        { placeholder() }
                     }
                 </div>
             </div>
@@ -294,76 +298,86 @@ pub fn WritePage() -> Html {
 
 /// Writes the parameters to the URL, debounced.
 #[hook]
-fn use_written(draft: &UseStateHandle<Draft>, site: &Site) {
-    let write = site.write_query.clone();
+fn use_url_sync(params: &UseStateHandle<EditorParams>, site: &Site) {
+    let write = site.replace_query.clone();
     // The query currently in the URL.
-    let written = use_memo(site.n_moves, |_| RefCell::new(site.location.query.clone()));
-    use_effect_with((**draft).clone(), move |draft| {
-        let query = draft.to_query();
-        let is_same = Draft::from_query(&written.borrow()).0 == *draft;
-        let follow = move || {
+    let written = use_memo(site.navigation_id, |_| RefCell::new(site.location.query.clone()));
+    use_effect_with((**params).clone(), move |params| {
+        let query = params.to_query();
+        let is_same = EditorParams::from_query(&written.borrow()).0 == *params;
+        let update_url = move || {
             written.replace(query.clone());
             write.emit(query);
         };
-        let timer = (!is_same).then(|| Timeout::new(PAUSE_MS, follow));
+        let timer = (!is_same).then(|| Timeout::new(DEBOUNCE_MS, update_url));
         move || drop(timer)
     });
 }
 
 /// Runs the program in the worker, debounced while the user is typing.
 #[hook]
-fn use_run(draft: &UseStateHandle<Draft>, servers: &Rc<Servers>, answers: &Answers, at: &UseStateHandle<Tick>) {
-    let last = use_mut_ref(|| None::<Draft>);
-    let (servers, answers, at) = (servers.clone(), answers.clone(), at.setter());
-    use_effect_with((**draft).clone(), move |draft| {
-        let before = last.replace(Some(draft.clone()));
+fn use_run(
+    params: &UseStateHandle<EditorParams>,
+    worker: &Rc<ScriptWorker>,
+    worker_state: &WorkerState,
+    at: &UseStateHandle<Tick>,
+) {
+    let last = use_mut_ref(|| None::<EditorParams>);
+    let (worker, worker_state, at) = (worker.clone(), worker_state.clone(), at.setter());
+    use_effect_with((**params).clone(), move |params| {
+        let before = last.replace(Some(params.clone()));
         // A scenario change comes from a click, so it runs immediately.
-        let is_typing = before.as_ref().is_some_and(|before| before.scenario == draft.scenario);
-        let is_new = before.is_none_or(|before| before.task != draft.task);
-        let question = write(&draft.task.challenge, &draft.program, &Question::Play(draft.scenario.clone()));
-        let on_answer = Callback::from(move |answer: Option<Answer>| {
-            answers.are_there.set(answer.is_some());
+        let is_typing = before.as_ref().is_some_and(|before| before.scenario == params.scenario);
+        let is_new = before.is_none_or(|before| before.task != params.task);
+        let request = encode_request(&params.task.challenge, &params.program, &Request::Play(params.scenario.clone()));
+        let on_answer = Callback::from(move |answer: Option<Response>| {
+            worker_state.is_available.set(answer.is_some());
             match answer {
-                Some(Answer::Run(transcript)) => {
+                Some(Response::Run(transcript)) => {
                     if is_new {
                         at.set(transcript.last_answer());
                     }
-                    answers.fault.set(None);
-                    answers.shown.set(ProgramRun::of(*transcript));
+                    worker_state.error.set(None);
+                    worker_state.run.set(ProgramRun::new(*transcript));
                 }
-                Some(Answer::Fault(fault)) => answers.fault.set(Some(fault)),
+                Some(Response::Error(error)) => worker_state.error.set(Some(error)),
                 _ => {}
             }
         });
-        let ask = move || servers.ask(&question, false, on_answer);
-        let timer = Timeout::new(if is_typing { PAUSE_MS } else { 0 }, ask);
+        let ask = move || worker.request(&request, false, on_answer);
+        let timer = Timeout::new(if is_typing { DEBOUNCE_MS } else { 0 }, ask);
         move || drop(timer)
     });
 }
 
 /// Saves that the task is solved and notifies the host page.
 #[hook]
-fn use_solved(is_solved: bool, task: &Task, kept: &UseStateHandle<Kept>, ladder: &UseStateHandle<Vec<Kept>>) {
-    let (task, kept, ladder) = (task.clone(), kept.clone(), ladder.setter());
+fn use_solved(
+    is_solved: bool,
+    task: &Task,
+    saved: &UseStateHandle<SavedProgram>,
+    challenge_progress: &UseStateHandle<Vec<SavedProgram>>,
+) {
+    let (task, saved, challenge_progress) = (task.clone(), saved.clone(), challenge_progress.setter());
     use_effect_with(is_solved, move |is_solved| {
         if !is_solved {
             return;
         }
-        let next = Kept { is_solved: true, ..(*kept).clone() };
-        next.keep(&task);
-        kept.set(next);
-        ladder.set(standings());
+        let next = SavedProgram { is_solved: true, ..(*saved).clone() };
+        next.save(&task);
+        saved.set(next);
+        challenge_progress.set(load_all());
         let goal = JsValue::from_str(task.challenge.name);
-        embed::tell("goal", &[("goal", goal), ("reached", JsValue::TRUE)]);
+        embed::post_to_host("goal", &[("goal", goal), ("reached", JsValue::TRUE)]);
     });
 }
 
-fn copy(draft: &Draft, site: &Site, copy_status: &UseStateHandle<&'static str>) -> Html {
-    let (address, copy_status) = (site.href(&Route::Write, &draft.to_query()), copy_status.setter());
+fn copy_link_button(params: &EditorParams, site: &Site, copy_status: &UseStateHandle<&'static str>) -> Html {
+    let (url, copy_status) = (site.href(&Route::ProtocolEditor, &params.to_query()), copy_status.setter());
     let onclick = Callback::from(move |_: MouseEvent| {
-        let (address, copy_status) = (browser::absolute(&address), copy_status.clone());
+        let (url, copy_status) = (browser::absolute_url(&url), copy_status.clone());
         spawn_local(async move {
-            copy_status.set(if browser::copy(&address).await.is_ok() { strings::COPIED } else { strings::NOT_COPIED });
+            copy_status.set(if browser::copy(&url).await.is_ok() { strings::COPIED } else { strings::NOT_COPIED });
         });
     });
     button(strings::COPY, onclick)

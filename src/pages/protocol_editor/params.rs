@@ -10,15 +10,15 @@
 //! ```
 
 use faultline_model::scenario::{Step, parse_steps, write_steps};
-use faultline_script::challenges::{Challenge, LADDER, N_SERVERS, PROMISES, Scenario, named};
+use faultline_script::challenges::{CHALLENGES, Challenge, GUARANTEES, N_SERVERS, Scenario, by_name};
 use faultline_script::parse::LENGTH_MAX;
 
-use crate::platform::query::{self, Fields, Note, shortened};
-use crate::platform::query_values::said_of;
+use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
+use crate::platform::query_values::step_error_message;
 
 const KEYS: [&str; 8] = ["c", "say", "starter", "promise", "run", "p", "seed", "do"];
 /// The `<faultline-lab>` attribute that names the challenge, accepted as an alias of `c`.
-const ELEMENT: &str = "write";
+const ELEMENT_KEY: &str = "write";
 /// Maximum length of a teacher's question, in characters.
 pub const QUESTION_MAX: usize = 600;
 
@@ -37,7 +37,7 @@ pub struct Task {
 
 /// The task, the user's program and the scenario that it runs in.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Draft {
+pub struct EditorParams {
     pub task: Task,
     pub program: String,
     pub scenario: Scenario,
@@ -45,7 +45,7 @@ pub struct Draft {
 
 impl Task {
     /// Creates an uncustomised task.
-    pub fn of(challenge: &Challenge) -> Task {
+    pub fn new(challenge: &Challenge) -> Task {
         Task { challenge: *challenge, question: None, starter: None, run: Vec::new() }
     }
 
@@ -60,26 +60,26 @@ impl Task {
     }
 
     /// Returns whether a teacher customised the task, in which case the built-in hint and solution may not apply.
-    pub fn is_own(&self) -> bool {
-        *self != Task::of(&self.challenge) || self.promise().is_some()
+    pub fn is_custom(&self) -> bool {
+        *self != Task::new(&self.challenge) || self.custom_guarantee().is_some()
     }
 
     /// Returns the guarantee's query value if it differs from the challenge's default.
-    fn promise(&self) -> Option<&'static str> {
-        let own = named(self.challenge.name).map(|challenge| challenge.promise);
-        let (word, ..) = PROMISES.iter().find(|(_, promise, _)| *promise == self.challenge.promise)?;
-        Some(*word).filter(|_| own != Some(self.challenge.promise))
+    fn custom_guarantee(&self) -> Option<&'static str> {
+        let original = by_name(self.challenge.name).map(|challenge| challenge.promise);
+        let (slug, ..) = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == self.challenge.promise)?;
+        Some(*slug).filter(|_| original != Some(self.challenge.promise))
     }
 
     /// Returns the task's query parameters.
     fn pairs(&self) -> Vec<(&'static str, String)> {
         let mut pairs = Vec::new();
-        if self.challenge.name != LADDER[0].name {
+        if self.challenge.name != CHALLENGES[0].name {
             pairs.push((KEYS[0], self.challenge.name.to_owned()));
         }
         pairs.extend(self.question.clone().map(|question| (KEYS[1], question)));
         pairs.extend(self.starter.clone().map(|starter| (KEYS[2], starter)));
-        pairs.extend(self.promise().map(|promise| (KEYS[3], promise.to_owned())));
+        pairs.extend(self.custom_guarantee().map(|guarantee| (KEYS[3], guarantee.to_owned())));
         if !self.run.is_empty() {
             pairs.push((KEYS[4], write_steps(&self.run)));
         }
@@ -93,7 +93,7 @@ impl Task {
     /// Returns a unique id for use in storage keys. It must stay stable across releases.
     pub fn id(&self) -> String {
         let name = self.challenge.name;
-        if !self.is_own() {
+        if !self.is_custom() {
             return name.to_owned();
         }
         // FNV-1a: short, and stable across compiler versions.
@@ -105,66 +105,69 @@ impl Task {
     }
 }
 
-impl Draft {
+impl EditorParams {
     /// Creates the initial state for a task.
-    pub fn of(task: Task) -> Draft {
-        Draft { program: task.starter().to_owned(), scenario: task.challenge.opens(), task }
+    pub fn new(task: Task) -> EditorParams {
+        EditorParams { program: task.starter().to_owned(), scenario: task.challenge.happy_path(), task }
     }
 
     /// Parses a query. Invalid values become warnings.
-    pub fn from_query(query: &str) -> (Draft, Vec<Note>) {
-        let mut fields = Fields::parse(query);
+    pub fn from_query(query: &str) -> (EditorParams, Vec<QueryWarning>) {
+        let mut fields = QueryParams::parse(query);
         let task = read_task(&mut fields);
-        let mut draft = Draft::of(task);
+        let mut params = EditorParams::new(task);
         if let Some(program) = program(&mut fields, "p") {
-            draft.program = program;
+            params.program = program;
         }
-        draft.scenario.seed = fields.take("seed", 0, |text| {
+        params.scenario.seed = fields.take("seed", 0, |text| {
             text.parse::<u32>()
                 .map(u64::from)
-                .map_err(|_| format!("a seed is a whole number such as 7, not `{}`", shortened(text)))
+                .map_err(|_| format!("a seed is a whole number such as 7, not `{}`", truncate(text)))
         });
         if let Some(steps) = steps(&mut fields, "do") {
-            draft.scenario.steps = steps;
+            params.scenario.steps = steps;
         }
-        (draft, fields.finish(&KEYS))
+        (params, fields.finish(&KEYS))
     }
 
     /// Serialises the parameters, omitting defaults.
     pub fn to_query(&self) -> String {
-        let Draft { task, program, scenario } = self;
+        let EditorParams { task, program, scenario } = self;
         let mut pairs = task.pairs();
         if program != task.starter() {
             pairs.push(("p", program.clone()));
         }
-        let opens = task.challenge.opens();
-        if scenario.seed != opens.seed {
+        let initial = task.challenge.happy_path();
+        if scenario.seed != initial.seed {
             pairs.push(("seed", scenario.seed.to_string()));
         }
-        if scenario.steps != opens.steps {
+        if scenario.steps != initial.steps {
             pairs.push(("do", write_steps(&scenario.steps)));
         }
         query::write(&pairs)
     }
 }
 
-fn read_task(fields: &mut Fields) -> Task {
+fn read_task(fields: &mut QueryParams) -> Task {
     let unknown = |name: &str| format!("there is no challenge `{name}`; this is the first one");
-    let framed = fields.take_known(ELEMENT, named, unknown);
-    let chosen = fields.take_known(KEYS[0], named, unknown).or(framed);
-    let mut task = Task::of(chosen.unwrap_or(&LADDER[0]));
+    let from_element = fields.take_known(ELEMENT_KEY, by_name, unknown);
+    let chosen = fields.take_known(KEYS[0], by_name, unknown).or(from_element);
+    let mut task = Task::new(chosen.unwrap_or(&CHALLENGES[0]));
     let question = fields.take_text("say").filter(|question| !question.trim().is_empty());
     task.question = question.map(|question| question.chars().take(QUESTION_MAX).collect());
     task.starter = program(fields, "starter").filter(|starter| *starter != task.challenge.starter);
-    if let Some(word) = fields.take_text("promise") {
-        let can_be = |promise| task.challenge.can_promise(promise);
-        match PROMISES.iter().find(|(known, promise, _)| *known == word && can_be(*promise)) {
-            Some((_, promise, _)) => task.challenge = task.challenge.promising(*promise),
+    if let Some(slug) = fields.take_text("promise") {
+        let is_supported = |guarantee| task.challenge.supports_guarantee(guarantee);
+        match GUARANTEES.iter().find(|(known, guarantee, _)| *known == slug && is_supported(*guarantee)) {
+            Some((_, guarantee, _)) => task.challenge = task.challenge.with_guarantee(*guarantee),
             None => {
-                let known: Vec<&str> =
-                    PROMISES.iter().filter(|(_, promise, _)| can_be(*promise)).map(|(word, ..)| *word).collect();
-                let (word, known) = (shortened(&word), known.join(", "));
-                fields.note("promise", format!("this challenge cannot be judged by `{word}`; it can be by {known}"));
+                let known: Vec<&str> = GUARANTEES
+                    .iter()
+                    .filter(|(_, guarantee, _)| is_supported(*guarantee))
+                    .map(|(slug, ..)| *slug)
+                    .collect();
+                let (slug, known) = (truncate(&slug), known.join(", "));
+                fields.warn("promise", format!("this challenge cannot be judged by `{slug}`; it can be by {known}"));
             }
         }
     }
@@ -173,26 +176,26 @@ fn read_task(fields: &mut Fields) -> Task {
 }
 
 /// Consumes a program parameter. One that is too long is ignored with a warning.
-fn program(fields: &mut Fields, key: &str) -> Option<String> {
+fn program(fields: &mut QueryParams, key: &str) -> Option<String> {
     let program = fields.take_text(key)?;
     if program.len() > LENGTH_MAX {
-        fields.note(key, format!("the program is longer than {LENGTH_MAX} letters; used the first one instead"));
+        fields.warn(key, format!("the program is longer than {LENGTH_MAX} letters; used the first one instead"));
         return None;
     }
     Some(program)
 }
 
 /// Consumes a list of steps. Invalid steps are dropped with a warning.
-fn steps(fields: &mut Fields, key: &str) -> Option<Vec<Step>> {
+fn steps(fields: &mut QueryParams, key: &str) -> Option<Vec<Step>> {
     let text = fields.take_text(key)?;
     let (mut steps, bad) = parse_steps(&text);
-    bad.iter().for_each(|bad| fields.note(key, said_of(bad)));
+    bad.iter().for_each(|bad| fields.warn(key, step_error_message(bad)));
     steps.retain(|step| {
-        let is_there = step.missing(N_SERVERS).is_none();
-        if !is_there {
-            fields.note(key, format!("`{step}` names a server that is not there; ignored"));
+        let exists = step.unknown_replica(N_SERVERS).is_none();
+        if !exists {
+            fields.warn(key, format!("`{step}` names a server that is not there; ignored"));
         }
-        is_there
+        exists
     });
     Some(steps)
 }
@@ -204,41 +207,41 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_holds_what_differs_from_the_beginning_of_its_challenge() {
-        for challenge in &LADDER {
-            let first = Draft::of(Task::of(challenge));
-            let query = if *challenge == LADDER[0] { String::new() } else { format!("c={}", challenge.name) };
+    fn query_omits_default_values() {
+        for challenge in &CHALLENGES {
+            let first = EditorParams::new(Task::new(challenge));
+            let query = if *challenge == CHALLENGES[0] { String::new() } else { format!("c={}", challenge.name) };
             assert_eq!(first.to_query(), query);
-            let scenario = Scenario { steps: parse_steps(challenge.breaks()).0, seed: 7 };
-            let draft = Draft { program: challenge.solution.to_owned(), scenario, ..first };
-            assert_eq!(Draft::from_query(&draft.to_query()), (draft, Vec::new()));
+            let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 7 };
+            let params = EditorParams { program: challenge.solution.to_owned(), scenario, ..first };
+            assert_eq!(EditorParams::from_query(&params.to_query()), (params, Vec::new()));
         }
     }
 
     #[test]
-    fn a_teachers_task_travels_with_the_link_and_has_a_name_of_its_own() {
-        let mut task = Task::of(&LADDER[2]);
-        assert_eq!((task.is_own(), task.id().as_str()), (false, "wait-for-two"));
-        task.challenge = task.challenge.promising(Property::Converged);
-        assert!(task.is_own());
+    fn a_custom_task_round_trips_and_has_a_stable_id() {
+        let mut task = Task::new(&CHALLENGES[2]);
+        assert_eq!((task.is_custom(), task.id().as_str()), (false, "wait-for-two"));
+        task.challenge = task.challenge.with_guarantee(Property::Converged);
+        assert!(task.is_custom());
         task.question = Some("Does every server hear of it? <b>Try</b>".to_owned());
         task.starter = Some("function read(key) { reply(disk[key]) }".to_owned());
         task.run = parse_steps("1 crash r0;5 restart r0").0;
-        let draft = Draft::of(task);
-        let (read, notes) = Draft::from_query(&draft.to_query());
-        assert_eq!((&read, notes), (&draft, Vec::new()));
-        assert_eq!(read.task.challenge.promise, Property::Converged);
-        assert_eq!(read.task.id(), "wait-for-two.b3d71e67069cb8b4", "what students have kept has this name");
+        let params = EditorParams::new(task);
+        let (parsed, warnings) = EditorParams::from_query(&params.to_query());
+        assert_eq!((&parsed, warnings), (&params, Vec::new()));
+        assert_eq!(parsed.task.challenge.promise, Property::Converged);
+        assert_eq!(parsed.task.id(), "wait-for-two.b3d71e67069cb8b4", "saved programs are keyed by this id");
     }
 
     #[test]
-    fn what_cannot_be_used_is_named() {
-        let (draft, notes) = Draft::from_query("c=nothing&seed=x&do=5 crash r7;fly&z=1&promise=one-leader");
-        assert_eq!((draft.task, draft.scenario.steps), (Task::of(&LADDER[0]), Vec::new()));
-        let keys: Vec<&str> = notes.iter().map(|note| note.key.as_str()).collect();
+    fn invalid_values_are_reported() {
+        let (params, warnings) = EditorParams::from_query("c=nothing&seed=x&do=5 crash r7;fly&z=1&promise=one-leader");
+        assert_eq!((params.task, params.scenario.steps), (Task::new(&CHALLENGES[0]), Vec::new()));
+        let keys: Vec<&str> = warnings.iter().map(|note| note.key.as_str()).collect();
         assert_eq!(keys, ["c", "promise", "seed", "do", "do", "z"]);
-        assert_eq!(Draft::from_query("write=one-leader"), Draft::from_query("c=one-leader"));
+        assert_eq!(EditorParams::from_query("write=one-leader"), EditorParams::from_query("c=one-leader"));
         let long = format!("p={}", "a".repeat(LENGTH_MAX + 1));
-        assert_eq!(Draft::from_query(&long).0, Draft::of(Task::of(&LADDER[0])));
+        assert_eq!(EditorParams::from_query(&long).0, EditorParams::new(Task::new(&CHALLENGES[0])));
     }
 }

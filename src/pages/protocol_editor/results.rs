@@ -1,25 +1,25 @@
 //! The results panel (which checks pass and what to do next) and the navigation through the challenge sequence.
 
-use faultline_script::challenges::LADDER;
+use faultline_script::challenges::CHALLENGES;
 use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
-use super::params::{Draft, Task};
-use super::storage::Kept;
-use super::{Hunting, strings};
+use super::params::{EditorParams, Task};
+use super::storage::SavedProgram;
+use super::{SearchState, strings};
 use crate::platform::embed;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::ui::widgets::{button, changing, nothing, paragraph};
+use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
 
 /// The inputs of the results panel.
 pub struct Results<'a> {
     pub task: &'a Task,
     /// Whether the displayed scenario is the challenge's default, with no faults.
-    pub is_calm: bool,
+    pub is_fault_free: bool,
     /// The displayed run.
     pub transcript: &'a Transcript,
-    pub(super) hunting: &'a Hunting,
+    pub(super) search: &'a SearchState,
     /// Plays the displayed run.
     pub on_watch: Callback<MouseEvent>,
 }
@@ -27,101 +27,102 @@ pub struct Results<'a> {
 impl Results<'_> {
     /// Returns whether the search found no counterexample and the displayed run passes too.
     pub fn is_solved(&self) -> bool {
-        let is_good = self.transcript.silence.is_none() && self.transcript.trouble.is_none();
-        is_good && self.has_held() == Some(true)
+        let is_ok = self.transcript.happy_path_failure.is_none() && self.transcript.failure.is_none();
+        is_ok && self.search_passed() == Some(true)
     }
 
     /// Returns whether the search found no counterexample, or `None` if it has not finished.
-    fn has_held(&self) -> Option<bool> {
-        if let Hunting::Over(hunted) = self.hunting { Some(hunted.found.is_none()) } else { None }
+    fn search_passed(&self) -> Option<bool> {
+        if let SearchState::Finished(result) = self.search { Some(result.found.is_none()) } else { None }
     }
 
     /// Renders the three checks and the next step.
     pub fn view(&self) -> Html {
         let Results { task, transcript, .. } = self;
-        let silence = transcript.silence.as_deref().map(|silence| strings::trouble(0, silence));
-        let trouble = transcript.trouble.as_ref().map(|(line, text)| strings::trouble(*line, text));
+        let unanswered =
+            transcript.happy_path_failure.as_deref().map(|unanswered| strings::failure_message(0, unanswered));
+        let violation = transcript.failure.as_ref().map(|(line, text)| strings::failure_message(*line, text));
         html! {
             <section class="results" aria-label={strings::RESULTS}>
                 <ul>
-                    { goal(strings::ANSWERS, Some(silence.is_none()), silence.unwrap_or_default()) }
-                    { goal(task.challenge.goal, Some(trouble.is_none()), trouble.unwrap_or_default()) }
-                    { goal(strings::SEARCHED, self.has_held(), String::new()) }
+                    { check_item(strings::ANSWERS, Some(unanswered.is_none()), unanswered.unwrap_or_default()) }
+                    { check_item(task.challenge.goal, Some(violation.is_none()), violation.unwrap_or_default()) }
+                    { check_item(strings::SEARCHED, self.search_passed(), String::new()) }
                 </ul>
-                <div role="status">{ self.next() }</div>
+                <div role="status">{ self.next_step() }</div>
             </section>
         }
     }
 
     /// Renders the search's progress or result, and what to do next.
-    fn next(&self) -> Html {
-        let Results { task, transcript, is_calm, .. } = self;
-        match self.hunting {
-            Hunting::Underway(permille) => html! {
+    fn next_step(&self) -> Html {
+        let Results { task, transcript, is_fault_free, .. } = self;
+        match self.search {
+            SearchState::Running(permille) => html! {
                 <p key="hunt">
-                    { strings::HUNTING }{ " " }
-                    <progress max="1000" value={permille.to_string()} aria-label={strings::HUNTING} />
+                    { strings::SEARCHING }{ " " }
+                    <progress max="1000" value={permille.to_string()} aria-label={strings::SEARCHING} />
                 </p>
             },
-            Hunting::Over(hunted) => html! {
+            SearchState::Finished(result) => html! {
                 <div key="over">
-                    { paragraph(strings::hunted(hunted)) }
+                    { paragraph(strings::search_result(result)) }
                     if self.is_solved() {
                         { solved(task) }
-                    } else if hunted.found.is_some() {
-                        { self.mend() }
+                    } else if result.found.is_some() {
+                        { self.fix_prompt() }
                     } else {
-                        { nothing() }
+                        { placeholder() }
                     }
                 </div>
             },
-            Hunting::Idle if transcript.trouble.is_some() => html! { <div key="mend">{ self.mend() }</div> },
+            SearchState::Idle if transcript.failure.is_some() => html! { <div key="mend">{ self.fix_prompt() }</div> },
             // The program now passes the counterexample that it failed before.
-            Hunting::Idle if !is_calm => html! { <div key="next">{ paragraph(strings::MENDED) }</div> },
-            Hunting::Idle => html! { <div key="next">{ paragraph(strings::BEGIN) }</div> },
+            SearchState::Idle if !is_fault_free => html! { <div key="next">{ paragraph(strings::FIXED) }</div> },
+            SearchState::Idle => html! { <div key="next">{ paragraph(strings::BEGIN) }</div> },
         }
     }
 
     /// Renders the hint and the replay button after a violation.
-    fn mend(&self) -> Html {
-        let hint = if self.task.is_own() { "" } else { self.task.challenge.hint };
+    fn fix_prompt(&self) -> Html {
+        let hint = if self.task.is_custom() { "" } else { self.task.challenge.hint };
         html! {
             <p class="mend">
                 { button(strings::WATCH, self.on_watch.clone()) }{ " " }
-                <span class="hint-of-task">{ changing(hint) }{ " " }</span>{ changing(strings::MEND) }
+                <span class="hint-of-task">{ dynamic_text(hint) }{ " " }</span>{ dynamic_text(strings::FIX) }
             </p>
         }
     }
 }
 
-fn goal(text: &'static str, is_good: Option<bool>, more: String) -> Html {
-    let (class, sign) = match is_good {
+fn check_item(text: &'static str, is_ok: Option<bool>, detail: String) -> Html {
+    let (class, symbol) = match is_ok {
         Some(true) => ("good", "✓"),
         Some(false) => ("bad", "✗"),
         None => ("open", "○"),
     };
     html! {
         <li key={text} {class}>
-            <span class="sign" aria-hidden="true">{ changing(sign) }</span>
-            <span class="hidden-name">{ changing(strings::standing(is_good)) }</span>
-            { text }{ " " }<span class="why">{ changing(more) }</span>
+            <span class="sign" aria-hidden="true">{ dynamic_text(symbol) }</span>
+            <span class="hidden-name">{ dynamic_text(strings::check_status(is_ok)) }</span>
+            { text }{ " " }<span class="why">{ dynamic_text(detail) }</span>
         </li>
     }
 }
 
 /// Renders the challenge's takeaway and a link to the next one.
 fn solved(task: &Task) -> Html {
-    if task.is_own() {
+    if task.is_custom() {
         return html! { <div class="solved">{ paragraph(strings::HAND_IN) }</div> };
     }
-    let next = LADDER.iter().skip_while(|other| other.name != task.challenge.name).nth(1);
+    let next = CHALLENGES.iter().skip_while(|other| other.name != task.challenge.name).nth(1);
     // An embed shows a single challenge.
-    let next = next.filter(|_| !embed::is_on());
+    let next = next.filter(|_| !embed::is_embedded());
     html! {
         <div class="solved">
             { paragraph(task.challenge.lesson) }
             { for next.map(|next| html! {
-                <p><Link to={Route::Write} query={Draft::of(Task::of(next)).to_query()} class="button primary">
+                <p><Link to={Route::ProtocolEditor} query={EditorParams::new(Task::new(next)).to_query()} class="button primary">
                     { format!("Next: {}", next.title) }
                 </Link></p>
             }) }
@@ -130,29 +131,29 @@ fn solved(task: &Task) -> Html {
 }
 
 /// Renders the challenge list, marking those that are started or solved.
-pub fn ladder(task: &Task, standings: &[Kept]) -> Html {
-    let is_current = |name: &str| !task.is_own() && name == task.challenge.name;
-    let step = |(place, challenge): (usize, &'static faultline_script::challenges::Challenge)| {
-        let query = Task::of(challenge).to_query();
+pub fn challenge_nav(task: &Task, saved_programs: &[SavedProgram]) -> Html {
+    let is_current = |name: &str| !task.is_custom() && name == task.challenge.name;
+    let step = |(index, challenge): (usize, &'static faultline_script::challenges::Challenge)| {
+        let query = Task::new(challenge).to_query();
         let current = is_current(challenge.name).then_some("step");
-        let kept = standings.get(place);
-        let is_solved = kept.is_some_and(|kept| kept.is_solved);
-        let is_begun = kept.is_some_and(|kept| kept.program.as_deref().is_some_and(|it| it != challenge.starter));
+        let saved = saved_programs.get(index);
+        let is_solved = saved.is_some_and(|saved| saved.is_solved);
+        let is_begun = saved.is_some_and(|saved| saved.program.as_deref().is_some_and(|it| it != challenge.starter));
         let (class, mark, progress) = match (is_solved, is_begun) {
             (true, _) => ("done", "✓".to_owned(), strings::SOLVED),
-            (false, true) => ("begun", (place + 1).to_string(), strings::BEGUN),
-            _ => ("open", (place + 1).to_string(), ""),
+            (false, true) => ("begun", (index + 1).to_string(), strings::BEGUN),
+            _ => ("open", (index + 1).to_string(), ""),
         };
         html! {
             <li key={challenge.name} {class} aria-current={current}>
-                <Link to={Route::Write} {query}>
-                    <span class="rung">{ changing(mark) }</span>{ " " }<span class="name">{ challenge.title }</span>
-                    <span class="hidden-name">{ changing(progress) }</span>
+                <Link to={Route::ProtocolEditor} {query}>
+                    <span class="rung">{ dynamic_text(mark) }</span>{ " " }<span class="name">{ challenge.title }</span>
+                    <span class="hidden-name">{ dynamic_text(progress) }</span>
                 </Link>
             </li>
         }
     };
     html! {
-        <nav class="ladder" aria-label={strings::CHALLENGES}><ol>{ for LADDER.iter().enumerate().map(step) }</ol></nav>
+        <nav class="ladder" aria-label={strings::CHALLENGES}><ol>{ for CHALLENGES.iter().enumerate().map(step) }</ol></nav>
     }
 }

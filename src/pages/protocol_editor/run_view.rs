@@ -5,32 +5,34 @@ use std::rc::Rc;
 use faultline_model::checks::Property;
 use faultline_model::history::Command;
 use faultline_model::ids::Endpoint;
-use faultline_model::scenario::{Action, Step, Wait};
+use faultline_model::scenario::{Action, HoldTarget, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_script::challenges::{Challenge, N_SERVERS};
 use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
-use super::history_table::felt;
+use super::history_table::history_table;
 use super::strings;
 use crate::lab_kit::sim::counterexample::run_sentences;
 use crate::lab_kit::sim::panels::forked;
-use crate::lab_kit::sim::strings::DEEDS;
-use crate::platform::query_values::ours;
-use crate::ui::viewport::Room;
-use crate::ui::widgets::{button, changing, nothing};
-use crate::viz::cluster::controls::{Desk, DeskState, Menu, Offer, Offers, Selected, actions};
-use crate::viz::cluster::{Cluster, Kind, Shape, cluster, place_of_chosen};
+use crate::lab_kit::sim::strings::ACTIONS;
+use crate::platform::query_values::parse_builtin;
+use crate::ui::viewport::Viewport;
+use crate::ui::widgets::{button, dynamic_text, placeholder};
+use crate::viz::cluster::controls::{
+    ClientOpButton, ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls,
+};
+use crate::viz::cluster::{ClusterView, MessageStyle, Shape, cluster, selection_position};
 use crate::viz::playback::Playhead;
-use crate::viz::playback::controls::{caption, timeline};
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::controls::{caption, playback_controls};
+use crate::viz::playback::trace_index::TraceIndex;
 
 /// Message kinds that scripted servers exchange.
-const KINDS: &[Kind] = &[
-    Kind { word: "Tell", shape: Shape::Circle, is_answer: false },
-    Kind { word: "Ask", shape: Shape::Diamond, is_answer: false },
-    Kind { word: "Reply", shape: Shape::Diamond, is_answer: true },
+const KINDS: &[MessageStyle] = &[
+    MessageStyle { label: "Tell", shape: Shape::Circle, is_reply: false },
+    MessageStyle { label: "Ask", shape: Shape::Diamond, is_reply: false },
+    MessageStyle { label: "Reply", shape: Shape::Diamond, is_reply: true },
 ];
 /// Delay added to a server that the user slows down.
 const SLOW: Tick = Tick(10_000);
@@ -39,129 +41,130 @@ const SLOW: Tick = Tick(10_000);
 #[derive(Clone)]
 pub struct ProgramRun {
     pub transcript: Rc<Transcript>,
-    pub film: Rc<Film>,
+    pub trace_index: Rc<TraceIndex>,
 }
 
 impl ProgramRun {
-    pub fn of(transcript: Transcript) -> ProgramRun {
+    pub fn new(transcript: Transcript) -> ProgramRun {
         let transcript = Rc::new(transcript);
-        ProgramRun { film: Film::of(transcript.clone()), transcript }
+        ProgramRun { trace_index: TraceIndex::new(transcript.clone()), transcript }
     }
 }
 
 /// The inputs of the run view.
-pub struct Stage<'a> {
+pub struct RunView<'a> {
     pub challenge: Challenge,
-    pub shown: &'a ProgramRun,
+    pub run: &'a ProgramRun,
     pub playhead: &'a Playhead,
-    pub selection: &'a UseStateHandle<DeskState>,
-    pub room: Room,
+    pub selection: &'a UseStateHandle<ControlsState>,
+    pub viewport: Viewport,
     pub on_steps: Callback<Vec<Step>>,
 }
 
-impl Stage<'_> {
+impl RunView<'_> {
     /// Renders the cluster with its playback and fault controls.
     pub fn view(&self) -> Html {
-        let Stage { shown, playhead, room, .. } = self;
-        let ProgramRun { transcript, film } = shown;
-        let held = |server: u8| transcript.kept(server, playhead.at).map(|kept| kept.card.clone()).unwrap_or_default();
-        let holdings: Vec<Vec<String>> = (0..transcript.n_replicas()).map(held).collect();
-        let picture = Cluster {
-            film,
-            kinds: KINDS,
+        let RunView { run, playhead, viewport, .. } = self;
+        let ProgramRun { transcript, trace_index } = run;
+        let stored_at =
+            |server: u8| transcript.state_at(server, playhead.at).map(|state| state.card.clone()).unwrap_or_default();
+        let holdings: Vec<Vec<String>> = (0..transcript.n_replicas()).map(stored_at).collect();
+        let picture = ClusterView {
+            index: trace_index,
+            styles: KINDS,
             holdings: &holdings,
-            size: room.picture(),
-            wrong: &transcript.wrong,
+            size: viewport.full_size(),
+            violating: &transcript.violations,
             sites: None,
-            label: strings::PICTURE,
+            label: strings::CLUSTER,
         };
-        let desk = self.desk();
-        let on_deed = self.on_deed();
-        let menu = match (desk.cut(), desk.selected()) {
-            (None, None) => nothing(),
+        let controls = self.controls();
+        let on_action = self.on_action();
+        let menu = match (controls.partition(), controls.selected()) {
+            (None, None) => placeholder(),
             (cut, chosen) => {
                 // Keep the menu out of the way while the user draws a partition.
                 let chosen = chosen.filter(|_| cut.is_none());
-                let place = chosen.map(|chosen| place_of_chosen(&picture, chosen, playhead.at));
-                let offers = Offers { asks: &offers(&self.challenge), slow: SLOW, skew_us: None };
-                html! { <Menu {desk} {place}>{ actions(film, playhead, &self.desk(), &offers, &on_deed) }</Menu> }
+                let place = chosen.map(|chosen| selection_position(&picture, chosen, playhead.at));
+                let offers = MenuOptions { operations: &client_ops(&self.challenge), slow: SLOW, skew_us: None };
+                html! { <Menu {controls} position={place}>{ action_controls(trace_index, playhead, &self.controls(), &offers, &on_action) }</Menu> }
             }
         };
         html! {
-            <section class="stage" aria-label={strings::STAGE}>
-                <div class="with-menu">{ cluster(&picture, playhead, &self.desk()) }{ menu }</div>
-                { caption(playhead, film) }
-                { felt(transcript, playhead) }
+            <section class="stage" aria-label={strings::RUN_VIEW}>
+                <div class="with-menu">{ cluster(&picture, playhead, &self.controls()) }{ menu }</div>
+                { caption(playhead, trace_index) }
+                { history_table(transcript, playhead) }
                 <div class="under-picture">
-                    { timeline(playhead, std::slice::from_ref(film)) }
+                    { playback_controls(playhead, std::slice::from_ref(trace_index)) }
                     <p class="deeds-of-lab">
-                        { button(DEEDS, self.begin_to_break()) }
-                        { self.elections(&on_deed) }
+                        { button(ACTIONS, self.open_fault_menu()) }
+                        { self.elections(&on_action) }
                     </p>
                 </div>
             </section>
         }
     }
 
-    fn desk(&self) -> Desk {
+    fn controls(&self) -> ClusterControls {
         let setter = self.selection.setter();
-        Desk::new(**self.selection, Callback::from(move |next| setter.set(next)))
+        ClusterControls::new(**self.selection, Callback::from(move |next| setter.set(next)))
     }
 
     /// Returns a callback that opens the first server's fault menu.
-    fn begin_to_break(&self) -> Callback<MouseEvent> {
+    fn open_fault_menu(&self) -> Callback<MouseEvent> {
         let selection = self.selection.clone();
-        Callback::from(move |_| selection.set(DeskState { selected: Some(Selected::Replica(0)), ..*selection }))
+        Callback::from(move |_| selection.set(ControlsState { selected: Some(Selection::Replica(0)), ..*selection }))
     }
 
     /// Returns a callback that applies an action at the playhead, forking the run there.
-    fn on_deed(&self) -> Callback<Action> {
+    fn on_action(&self) -> Callback<Action> {
         let (playhead, on_steps) = (self.playhead.clone(), self.on_steps.clone());
-        let steps = self.shown.transcript.steps().to_vec();
-        Callback::from(move |deed: Action| on_steps.emit(forked(&steps, &playhead, deed)))
+        let steps = self.run.transcript.steps().to_vec();
+        Callback::from(move |action: Action| on_steps.emit(forked(&steps, &playhead, action)))
     }
 
     /// Renders buttons that start an election, for the leader election challenge.
-    fn elections(&self, on_deed: &Callback<Action>) -> Html {
+    fn elections(&self, on_action: &Callback<Action>) -> Html {
         if self.challenge.promise != Property::OneLeader {
-            return nothing();
+            return placeholder();
         }
-        let stand = |server: u8| {
-            let onclick = on_deed.reform(move |_: MouseEvent| Action::Stand(server));
+        let election_button = |server: u8| {
+            let onclick = on_action.reform(move |_: MouseEvent| Action::Stand(server));
             let name = format!("Let {} stand for election", char::from(b'A' + server));
             html! { <button key={server} type="button" {onclick}>{ name }</button> }
         };
-        html! { <span class="elections">{ for (0..N_SERVERS).map(stand) }</span> }
+        html! { <span class="elections">{ for (0..N_SERVERS).map(election_button) }</span> }
     }
 
     /// Narrates a run that violates the guarantee, step by step.
-    pub fn story(&self) -> Html {
-        let transcript = &self.shown.transcript;
-        if transcript.trouble.is_none() {
-            return nothing();
+    pub fn narration(&self) -> Html {
+        let transcript = &self.run.transcript;
+        if transcript.failure.is_none() {
+            return placeholder();
         }
         let late = transcript.steps().iter().filter_map(|step| match &step.deed {
-            Action::Hold(Wait::Message(message)) => transcript.journeys().get(message.0 as usize),
+            Action::Hold(HoldTarget::Message(message)) => transcript.journeys().get(message.0 as usize),
             _ => None,
         });
-        let late: Vec<(Endpoint, Endpoint)> = late.map(|journey| (journey.from, journey.to)).collect();
+        let late: Vec<(Endpoint, Endpoint)> = late.map(|record| (record.from, record.to)).collect();
         let lines = run_sentences(transcript.steps(), transcript.operations(), &late);
         html! {
-            <section aria-label={strings::HAPPENED}>
-                <ol>{ for lines.into_iter().map(|line| html! { <li>{ changing(line) }</li> }) }</ol>
+            <section aria-label={strings::NARRATION}>
+                <ol>{ for lines.into_iter().map(|line| html! { <li>{ dynamic_text(line) }</li> }) }</ol>
             </section>
         }
     }
 
     /// Renders each server's disk and memory at the playhead.
-    pub fn kept(&self) -> Html {
+    pub fn state_table(&self) -> Html {
         let row = |server: u8| {
-            let kept = self.shown.transcript.kept(server, self.playhead.at).cloned().unwrap_or_default();
+            let state = self.run.transcript.state_at(server, self.playhead.at).cloned().unwrap_or_default();
             html! {
                 <tr key={server}>
                     <th scope="row">{ char::from(b'A' + server) }</th>
-                    <td><code>{ changing(kept.disk) }</code></td>
-                    <td><code>{ changing(kept.memory) }</code></td>
+                    <td><code>{ dynamic_text(state.disk) }</code></td>
+                    <td><code>{ dynamic_text(state.memory) }</code></td>
                 </tr>
             }
         };
@@ -177,8 +180,8 @@ impl Stage<'_> {
 }
 
 /// Returns the client operations available in a challenge.
-fn offers(challenge: &Challenge) -> Vec<Offer> {
-    let offer = |label, key, action| Offer { label, key: ours(key), action };
+fn client_ops(challenge: &Challenge) -> Vec<ClientOpButton> {
+    let offer = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
     if challenge.has_likes() {
         let like = offer(strings::LIKE, "likes", Some(Command::Increment(1)));
         return vec![like, offer(strings::READ, "likes", Some(Command::Read))];

@@ -1,35 +1,35 @@
 //! UI strings of the protocol editor.
 
-use faultline_script::challenges::Trouble;
-use faultline_script::search::{How, Hunted};
+use faultline_script::challenges::Failure;
+use faultline_script::search::{SearchMethod, SearchResult};
 
-use crate::ui::format::grouped;
-use crate::viz::captions::named;
+use crate::ui::format::format_thousands;
+use crate::viz::captions::with_display_names;
 
 pub const CHALLENGES: &str = "Challenges";
 pub const SOLVED: &str = "solved";
 pub const BEGUN: &str = "begun";
 pub const PROGRAM: &str = "Program";
 pub const KEYS: &str = "Tab indents. To leave the program with the keyboard, press Escape, then Tab.";
-pub const STAGE: &str = "What happens";
-pub const PICTURE: &str = "The servers that run your program";
-pub const FELT: &str = "What people got, in the order of time";
-pub const BROKE: &str = "Broke";
-pub const THAT_MOMENT: &str = "Show this moment.";
-pub const HAPPENED: &str = "What happened, step by step";
+pub const RUN_VIEW: &str = "What happens";
+pub const CLUSTER: &str = "The servers that run your program";
+pub const HISTORY: &str = "What people got, in the order of time";
+pub const FAULTS: &str = "Broke";
+pub const SHOW_MOMENT: &str = "Show this moment.";
+pub const NARRATION: &str = "What happened, step by step";
 pub const RESULTS: &str = "How good is it?";
-pub const HUNT: &str = "Find a run that breaks this";
-pub const HUNTING: &str = "Trying runs …";
+pub const SEARCH: &str = "Find a run that breaks this";
+pub const SEARCHING: &str = "Trying runs …";
 pub const STOP: &str = "Stop";
 pub const HINT: &str = "Hint";
 pub const SOLUTION: &str = "Show a solution";
 pub const RUN_SOLUTION: &str = "Run it";
-pub const BACK: &str = "Back to my program";
-pub const AGAIN: &str = "Start again";
-pub const CALM: &str = "Repair everything";
+pub const RESTORE: &str = "Back to my program";
+pub const RESET_PROGRAM: &str = "Start again";
+pub const RESET_SCENARIO: &str = "Repair everything";
 pub const HELP: &str = "All words of the language";
 pub const NEEDED: &str = "Words that help here";
-pub const KEPT: &str = "What each server keeps";
+pub const SERVER_STATE: &str = "What each server keeps";
 pub const COPY: &str = "Copy the link";
 pub const COPIED: &str = "Link copied. It holds your program and this run.";
 pub const NOT_COPIED: &str = "The browser did not allow copying. Copy the address of this page instead.";
@@ -55,9 +55,9 @@ pub const WITH_RUN: &str = "Their program also has to withstand the run that is 
 /// Prompts for the next step.
 pub const BEGIN: &str =
     "This program runs on three servers. It works as long as nothing breaks. Press the button to see what breaks it.";
-pub const MEND: &str = "Now change the program so that this cannot happen. It runs again as you type.";
+pub const FIX: &str = "Now change the program so that this cannot happen. It runs again as you type.";
 pub const WATCH: &str = "Watch it happen";
-pub const MENDED: &str = "This run no longer breaks it. Does another one? Press the button again.";
+pub const FIXED: &str = "This run no longer breaks it. Does another one? Press the button again.";
 pub const HAND_IN: &str = "To hand it in, copy the link: it holds your program.";
 
 /// The handlers that a script can define, and when each is called.
@@ -71,7 +71,7 @@ pub const HANDLERS: [(&str, &str); 6] = [
 ];
 
 /// The built-in functions and variables.
-pub const WORDS: [(&str, &str); 10] = [
+pub const BUILTINS: [(&str, &str); 10] = [
     ("reply(value)", "Answers the person or the server that asked, now or later."),
     ("send(others, what)", "Sends a message and expects nothing."),
     ("ask(all, what, 2, replies => …)", "Asks servers, and goes on once two of them have replied."),
@@ -87,8 +87,8 @@ pub const WORDS: [(&str, &str); 10] = [
 pub const LANGUAGE: &str = "It is a small part of JavaScript. Semicolons may be left out.";
 
 /// Returns a check's status for screen readers.
-pub fn standing(is_good: Option<bool>) -> &'static str {
-    match is_good {
+pub fn check_status(is_ok: Option<bool>) -> &'static str {
+    match is_ok {
         Some(true) => "Holds:",
         Some(false) => "Broken:",
         None => "Not tried yet:",
@@ -96,8 +96,8 @@ pub fn standing(is_good: Option<bool>) -> &'static str {
 }
 
 /// Formats a violation (`line` 0) or a runtime error, using the servers' display names.
-pub fn trouble(line: u16, text: &str) -> String {
-    let text = named(text);
+pub fn failure_message(line: u16, text: &str) -> String {
+    let text = with_display_names(text);
     let end = if text.ends_with(['.', '?', '!']) { "" } else { "." };
     match line {
         0 => format!("{text}{end}"),
@@ -106,8 +106,8 @@ pub fn trouble(line: u16, text: &str) -> String {
 }
 
 /// Describes the result of a counterexample search.
-pub fn hunted(Hunted { found, n_runs, n_steps }: &Hunted) -> String {
-    let runs = format!("{} run{}", grouped((*n_runs).into()), if *n_runs == 1 { "" } else { "s" });
+pub fn search_result(SearchResult { found, n_runs, n_steps }: &SearchResult) -> String {
+    let runs = format!("{} run{}", format_thousands((*n_runs).into()), if *n_runs == 1 { "" } else { "s" });
     let Some(find) = found else {
         let all = match n_steps {
             0 => String::new(),
@@ -116,20 +116,22 @@ pub fn hunted(Hunted { found, n_runs, n_steps }: &Hunted) -> String {
         return format!("Your program held in {runs}.{all} This is no proof: a longer run may still break it.");
     };
     let failure = match &find.trouble {
-        Trouble::Program(fault) => trouble(fault.line, &fault.text),
-        Trouble::Storm => Trouble::Storm.to_string(),
-        Trouble::Broken(sentence) => trouble(0, sentence),
+        Failure::Program(error) => failure_message(error.line, &error.text),
+        Failure::Storm => Failure::Storm.to_string(),
+        Failure::Broken(sentence) => failure_message(0, sentence),
     };
-    let how = match find.how {
-        How::Shortest => format!("This is the shortest run that breaks it. We tried {runs}."),
-        How::ByLuck => format!("We tried {runs}, most of them at random, and made this one as short as we could."),
-        How::Prepared => {
+    let method = match find.how {
+        SearchMethod::Shortest => format!("This is the shortest run that breaks it. We tried {runs}."),
+        SearchMethod::ByLuck => {
+            format!("We tried {runs}, most of them at random, and made this one as short as we could.")
+        }
+        SearchMethod::Prepared => {
             format!(
                 "We tried {runs}. This one was prepared for the program that you began with, and breaks yours, too."
             )
         }
     };
-    format!("Broken: {failure} {how}")
+    format!("Broken: {failure} {method}")
 }
 
 #[cfg(test)]
@@ -137,14 +139,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn troubles_are_told_with_the_names_of_the_picture() {
-        assert_eq!(trouble(0, "x is 1 at r0, and nothing at r1"), "x is 1 at A, and nothing at B.");
-        assert_eq!(trouble(3, "Does the loop ever end?"), "A server has stopped at line 3. Does the loop ever end?");
+    fn failures_use_display_names() {
+        assert_eq!(failure_message(0, "x is 1 at r0, and nothing at r1"), "x is 1 at A, and nothing at B.");
+        assert_eq!(
+            failure_message(3, "Does the loop ever end?"),
+            "A server has stopped at line 3. Does the loop ever end?"
+        );
     }
 
     #[test]
-    fn a_hunt_in_vain_says_what_it_proves() {
-        let sentence = hunted(&Hunted { found: None, n_runs: 2_345, n_steps: 3 });
+    fn an_unsuccessful_search_states_its_limits() {
+        let sentence = search_result(&SearchResult { found: None, n_runs: 2_345, n_steps: 3 });
         assert!(
             sentence.starts_with("Your program held in 2,345 runs. Among them were all runs of up to 3 steps"),
             "{sentence}"

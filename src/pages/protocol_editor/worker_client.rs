@@ -4,17 +4,17 @@
 //! request starts a new one.
 //!
 //! Under `trunk serve` there is no worker. The page's own wasm bundle then includes the interpreter and runs it in
-//! slices on the main thread ([`within`]). Scripts have resource limits, so no slice takes long.
+//! slices on the main thread (`main_thread`). Scripts have resource limits, so no slice takes long.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_script::rpc::Answer;
+use faultline_script::rpc::Response;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
-use crate::platform::jobs::web_worker::{self, Thread};
+use crate::platform::jobs::web_worker::{self, WebWorker};
 
 /// Path of the worker script, relative to the wasm bundle's folder.
 const SCRIPT: &str = "worker/worker.js";
@@ -22,116 +22,116 @@ const SCRIPT: &str = "worker/worker.js";
 const STOP: &str = "stop";
 /// Time without a response, in milliseconds, after which the worker is considered stuck. For the first request it
 /// includes the download.
-const PATIENCE_MS: u32 = 20_000;
+const RESPONSE_TIMEOUT_MS: u32 = 20_000;
 
 /// Response callback. Receives `None` if the worker is unavailable or stuck.
-pub type OnAnswer = Callback<Option<Answer>>;
+pub type OnResponse = Callback<Option<Response>>;
 
 /// Handle to the script worker, which starts on the first request.
 #[derive(Clone, Default)]
-pub struct Servers(Rc<Inner>);
+pub struct ScriptWorker(Rc<Inner>);
 
 #[derive(Default)]
 struct Inner {
-    running: RefCell<Option<Thread>>,
-    n_asked: Cell<u32>,
-    asked: RefCell<Vec<Asked>>,
+    worker: RefCell<Option<WebWorker>>,
+    last_id: Cell<u32>,
+    pending: RefCell<Vec<PendingRequest>>,
 }
 
-struct Asked {
-    number: u32,
+struct PendingRequest {
+    id: u32,
     /// Whether the request sends progress updates and can be cancelled.
     is_long: bool,
-    on_answer: OnAnswer,
-    patience: Timeout,
+    on_response: OnResponse,
+    timeout: Timeout,
 }
 
-impl Servers {
+impl ScriptWorker {
     /// Sends a request. A long-running request reports progress and cancels the previous long-running one.
-    pub fn ask(&self, question: &str, is_long: bool, on_answer: OnAnswer) {
-        let number = self.0.n_asked.get() + 1;
-        self.0.n_asked.set(number);
+    pub fn request(&self, request: &str, is_long: bool, on_response: OnResponse) {
+        let id = self.0.last_id.get() + 1;
+        self.0.last_id.set(id);
         if is_long {
-            self.stop();
+            self.cancel();
         }
-        let patience = patience(&self.0);
-        self.0.asked.borrow_mut().push(Asked { number, is_long, on_answer, patience });
-        if !self.post(&format!("{number}\n{question}")) {
+        let timeout = start_timeout(&self.0);
+        self.0.pending.borrow_mut().push(PendingRequest { id, is_long, on_response, timeout });
+        if !self.post(&format!("{id}\n{request}")) {
             #[cfg(feature = "texts")]
-            within::answer(&self.0, number, question);
+            main_thread::respond(&self.0, id, request);
             #[cfg(not(feature = "texts"))]
-            self.0.give_up();
+            self.0.abort();
         }
     }
 
     /// Cancels the long-running request. Its callback is not called again.
-    pub fn stop(&self) {
-        self.0.asked.borrow_mut().retain(|asked| !asked.is_long);
-        if self.0.running.borrow().is_some() {
+    pub fn cancel(&self) {
+        self.0.pending.borrow_mut().retain(|pending| !pending.is_long);
+        if self.0.worker.borrow().is_some() {
             self.post(STOP);
         }
     }
 
     fn post(&self, text: &str) -> bool {
-        let mut running = self.0.running.borrow_mut();
-        if running.is_none() {
-            *running = start(&self.0);
+        let mut worker = self.0.worker.borrow_mut();
+        if worker.is_none() {
+            *worker = start(&self.0);
         }
-        running.as_ref().is_some_and(|running| running.post(&JsValue::from_str(text)))
+        worker.as_ref().is_some_and(|worker| worker.post(&JsValue::from_str(text)))
     }
 }
 
 /// Starts the timer that terminates an unresponsive worker.
-fn patience(inner: &Rc<Inner>) -> Timeout {
+fn start_timeout(inner: &Rc<Inner>) -> Timeout {
     let inner = Rc::downgrade(inner);
-    Timeout::new(PATIENCE_MS, move || {
+    Timeout::new(RESPONSE_TIMEOUT_MS, move || {
         if let Some(inner) = inner.upgrade() {
-            inner.give_up();
+            inner.abort();
         }
     })
 }
 
 /// Starts the worker. In the single-file build, `static/single.js` emulates it.
-fn start(inner: &Rc<Inner>) -> Option<Thread> {
+fn start(inner: &Rc<Inner>) -> Option<WebWorker> {
     let inner = Rc::downgrade(inner);
-    let on_posted = move |posted: JsValue| {
+    let on_message = move |message: JsValue| {
         if let Some(inner) = inner.upgrade() {
-            hear(&inner, posted.as_string());
+            handle_message(&inner, message.as_string());
         }
     };
-    Thread::start(&(web_worker::folder()? + SCRIPT), Rc::new(on_posted))
+    WebWorker::spawn(&(web_worker::assets_url()? + SCRIPT), Rc::new(on_message))
 }
 
 /// Fallback that runs scripts on the main thread, in builds that include the interpreter.
 #[cfg(feature = "texts")]
-mod within {
+mod main_thread {
     use std::rc::Rc;
 
-    use faultline_script::rpc::{UNDERWAY, Workshop};
+    use faultline_script::rpc::{RUNNING_PREFIX, ScriptService};
     use gloo::timers::callback::Timeout;
 
-    use super::{Inner, hear};
+    use super::{Inner, handle_message};
 
     /// Handles a request in a later task, so that the page can render the typed text first.
-    pub fn answer(inner: &Rc<Inner>, number: u32, question: &str) {
-        let (inner, question) = (inner.clone(), question.to_owned());
+    pub fn respond(inner: &Rc<Inner>, id: u32, request: &str) {
+        let (inner, request) = (inner.clone(), request.to_owned());
         Timeout::new(0, move || {
-            let mut workshop = Workshop::default();
-            let answer = workshop.ask_text(&question);
-            go_on(&inner, number, workshop, answer);
+            let mut service = ScriptService::default();
+            let response = service.handle_text(&request);
+            poll(&inner, id, service, response);
         })
         .forget();
     }
 
-    fn go_on(inner: &Rc<Inner>, number: u32, mut workshop: Workshop, answer: String) {
-        let is_underway = answer.starts_with(UNDERWAY);
-        hear(inner, Some(format!("{number}\n{answer}")));
+    fn poll(inner: &Rc<Inner>, id: u32, mut service: ScriptService, response: String) {
+        let is_running = response.starts_with(RUNNING_PREFIX);
+        handle_message(inner, Some(format!("{id}\n{response}")));
         // Stop if the request was cancelled.
-        if is_underway && inner.asked.borrow().iter().any(|asked| asked.number == number) {
+        if is_running && inner.pending.borrow().iter().any(|pending| pending.id == id) {
             let inner = inner.clone();
             Timeout::new(0, move || {
-                let answer = workshop.go_on().to_text();
-                go_on(&inner, number, workshop, answer);
+                let response = service.poll().to_text();
+                poll(&inner, id, service, response);
             })
             .forget();
         }
@@ -139,29 +139,29 @@ mod within {
 }
 
 /// Handles a worker message: the request id, a newline and the response.
-fn hear(inner: &Rc<Inner>, posted: Option<String>) {
-    let answer = posted.as_deref().and_then(|posted| {
-        let (number, text) = posted.split_once('\n')?;
-        Some((number.parse::<u32>().ok()?, Answer::from_text(text)?))
+fn handle_message(inner: &Rc<Inner>, message: Option<String>) {
+    let response = message.as_deref().and_then(|message| {
+        let (id, text) = message.split_once('\n')?;
+        Some((id.parse::<u32>().ok()?, Response::from_text(text)?))
     });
-    let Some((number, answer)) = answer else { return inner.give_up() };
-    let mut asked = inner.asked.borrow_mut();
+    let Some((id, response)) = response else { return inner.abort() };
+    let mut pending = inner.pending.borrow_mut();
     // Ignore responses to cancelled requests.
-    let Some(place) = asked.iter().position(|asked| asked.number == number) else { return };
-    let on_answer = asked[place].on_answer.clone();
-    match answer {
-        Answer::Underway(_) => asked[place].patience = patience(inner),
-        _ => drop(asked.remove(place)),
+    let Some(index) = pending.iter().position(|pending| pending.id == id) else { return };
+    let on_response = pending[index].on_response.clone();
+    match response {
+        Response::Running(_) => pending[index].timeout = start_timeout(inner),
+        _ => drop(pending.remove(index)),
     }
-    drop(asked);
-    on_answer.emit(Some(answer));
+    drop(pending);
+    on_response.emit(Some(response));
 }
 
 impl Inner {
     /// Terminates the worker and fails all pending requests.
-    fn give_up(&self) {
-        self.running.borrow_mut().take();
-        let asked = self.asked.take();
-        asked.into_iter().for_each(|asked| asked.on_answer.emit(None));
+    fn abort(&self) {
+        self.worker.borrow_mut().take();
+        let pending = self.pending.take();
+        pending.into_iter().for_each(|pending| pending.on_response.emit(None));
     }
 }

@@ -9,43 +9,44 @@ mod stemming;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use self::index::{Found, Index};
-use crate::content::Pack;
-use crate::platform::loader::use_loading;
+use self::index::{Index, SearchResults};
+use crate::content::TextBundle;
+use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{self, Fields};
-use crate::ui::widgets::nothing;
+use crate::platform::query::{self, QueryParams};
+use crate::ui::widgets::placeholder;
 
 #[component]
 pub fn Search() -> Html {
     let site = use_site();
-    let parts = vec![Pack::Glossary, Pack::Lists];
-    let is_whole = parts.iter().all(|part| part.texts().is_some());
-    let loading = use_loading(parts);
-    let index = use_memo(is_whole, |_| Index::new());
-    let words = Fields::parse(&site.location.query).take_text("q").unwrap_or_default();
+    let bundles = vec![TextBundle::Glossary, TextBundle::Lists];
+    let is_loaded = bundles.iter().all(|bundle| bundle.texts().is_some());
+    let loading = use_text_bundles(bundles);
+    let index = use_memo(is_loaded, |_| Index::new());
+    let search_text = QueryParams::parse(&site.location.query).take_text("q").unwrap_or_default();
     let oninput = {
         let site = site.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let query = if field.value().is_empty() { String::new() } else { query::write(&[("q", field.value())]) };
-            site.write_query.emit(query);
+            site.replace_query.emit(query);
         })
     };
-    let found = index.find(&words);
-    let summary = if found.entries.is_empty() && !is_whole { String::new() } else { hits_sentence(&found, &words) };
+    let results = index.find(&search_text);
+    let summary =
+        if results.entries.is_empty() && !is_loaded { String::new() } else { hits_sentence(&results, &search_text) };
     html! {
         <div class="page search">
             <h1 tabindex="-1">{ "Search" }</h1>
             <p>
                 <label class="field">
                     <span>{ "Labs, topics, terms and cards that mention" }</span>
-                    <input type="search" value={words.clone()} {oninput} maxlength="100" />
+                    <input type="search" value={search_text.clone()} {oninput} maxlength="100" />
                 </label>
             </p>
             <p role="status" class="meta">{ summary }</p>
-            { if is_whole { nothing() } else { loading.view() } }
-            <ul class="found">{ for found.entries.iter().enumerate().map(|(at, entry)| html! {
+            { if is_loaded { placeholder() } else { loading.view() } }
+            <ul class="found">{ for results.entries.iter().enumerate().map(|(at, entry)| html! {
                 <li key={at}>
                     <span class="kind">{ entry.kind }</span>
                     <span>
@@ -59,14 +60,16 @@ pub fn Search() -> Html {
 }
 
 /// Reports the number of results and any spelling corrections.
-fn hits_sentence(found: &Found, typed: &str) -> String {
-    let count = match found.entries.len() {
-        0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", query::shortened(typed)),
+fn hits_sentence(results: &SearchResults, typed: &str) -> String {
+    let count = match results.entries.len() {
+        0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", query::truncate(typed)),
         1 => "1 entry".to_owned(),
         n => format!("{n} entries"),
     };
-    let mended: Vec<String> = found.mended.iter().map(|(typed, meant)| format!("“{meant}”, not “{typed}”")).collect();
-    let mended = if mended.is_empty() { String::new() } else { format!(" for {}", mended.join(" and ")) };
-    let part = if found.is_whole { "" } else { ". None has all of your words. These have the most." };
-    format!("{count}{mended}{part}")
+    let corrections: Vec<String> =
+        results.corrections.iter().map(|(typed, corrected)| format!("“{corrected}”, not “{typed}”")).collect();
+    let corrections =
+        if corrections.is_empty() { String::new() } else { format!(" for {}", corrections.join(" and ")) };
+    let partial_note = if results.matches_all { "" } else { ". None has all of your words. These have the most." };
+    format!("{count}{corrections}{partial_note}")
 }

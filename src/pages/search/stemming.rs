@@ -1,68 +1,68 @@
 //! Text processing for search: tokenisation, stop words, stemming and edit distance.
 
 /// Words that are ignored in queries.
-const EMPTY: &str = " a about after an and are as at be between but can difference do does for from happen happens has \
+const STOP_WORDS: &str = " a about after an and are as at be between but can difference do does for from happen happens has \
                      have how i if in into is it its many me much my need of on or our see should so than that the \
                      their them then there they this to versus vs was we were what when where which who why will with \
                      work works you your ";
 
 /// Splits text into lower-case words and operators, so `R+W>N` equals `R + W > N` and `read-repair` equals `read
 /// repair`.
-pub fn words_of(text: &str) -> Vec<String> {
-    let apart = |letter: char| match letter {
-        '+' | '<' | '>' | '=' | '%' | '≤' | '≥' => format!(" {letter} "),
+pub fn tokenise(text: &str) -> Vec<String> {
+    let normalise = |c: char| match c {
+        '+' | '<' | '>' | '=' | '%' | '≤' | '≥' => format!(" {c} "),
         '’' | '“' | '”' | '–' | '…' | '·' => " ".to_owned(),
-        _ if letter.is_ascii() && !letter.is_ascii_alphanumeric() => " ".to_owned(),
-        _ => letter.to_ascii_lowercase().to_string(),
+        _ if c.is_ascii() && !c.is_ascii_alphanumeric() => " ".to_owned(),
+        _ => c.to_ascii_lowercase().to_string(),
     };
-    text.chars().map(apart).collect::<String>().split_whitespace().map(str::to_owned).collect()
+    text.chars().map(normalise).collect::<String>().split_whitespace().map(str::to_owned).collect()
 }
 
 /// Returns the stems to index for a text. A hyphenated word is also indexed joined up, so `timeout` finds `time-out`.
 pub fn stems_of(text: &str) -> Vec<String> {
     let compounds = text.split_whitespace().filter(|word| word.contains('-')).map(|word| word.replace('-', ""));
-    let compounds: Vec<String> = compounds.flat_map(|word| words_of(&word)).collect();
-    words_of(text).iter().chain(&compounds).map(|word| stem(word).to_owned()).collect()
+    let compounds: Vec<String> = compounds.flat_map(|word| tokenise(&word)).collect();
+    tokenise(text).iter().chain(&compounds).map(|word| stem(word).to_owned()).collect()
 }
 
 /// Returns whether a word is not a stop word.
-pub fn is_telling(word: &str) -> bool {
-    !EMPTY.contains(&format!(" {word} "))
+pub fn is_significant(word: &str) -> bool {
+    !STOP_WORDS.contains(&format!(" {word} "))
 }
 
 /// Strips inflectional suffixes, so `quorums` matches `quorum` and `caching` matches `cache`. The stem need not be a
 /// word.
 pub fn stem(word: &str) -> &str {
-    let is_plural = !["ss", "us", "is"].iter().any(|ending| word.ends_with(ending));
-    let one = if is_plural { without(word, &["s"]) } else { word };
-    let mut stem = without(one, &["ing", "ed"]);
+    let is_plural = !["ss", "us", "is"].iter().any(|suffix| word.ends_with(suffix));
+    let singular = if is_plural { strip_any_suffix(word, &["s"]) } else { word };
+    let mut stem = strip_any_suffix(singular, &["ing", "ed"]);
     let mut last = stem.bytes().rev();
-    if stem.len() < one.len() && last.next().filter(|letter| !b"ls".contains(letter)) == last.next() {
+    if stem.len() < singular.len() && last.next().filter(|c| !b"ls".contains(c)) == last.next() {
         stem = &stem[..stem.len() - 1]; // doubled consonant: logging, dropped
     }
-    without(stem, &["ie", "e", "y"])
+    strip_any_suffix(stem, &["ie", "e", "y"])
 }
 
 /// Strips the first matching suffix, unless fewer than three letters would remain.
-fn without<'a>(word: &'a str, endings: &[&str]) -> &'a str {
-    let cut = endings.iter().find_map(|ending| word.strip_suffix(ending));
-    cut.filter(|rest| rest.len() > 2).unwrap_or(word)
+fn strip_any_suffix<'a>(word: &'a str, suffixes: &[&str]) -> &'a str {
+    let stripped = suffixes.iter().find_map(|suffix| word.strip_suffix(suffix));
+    stripped.filter(|rest| rest.len() > 2).unwrap_or(word)
 }
 
 /// Computes the restricted Damerau–Levenshtein distance: insertions, deletions, substitutions and adjacent
 /// transpositions.
-pub fn n_slips(a: &str, b: &str) -> usize {
+pub fn edit_distance(a: &str, b: &str) -> usize {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
     let mut rows = vec![(0..=b.len()).collect::<Vec<usize>>()];
     for i in 1..=a.len() {
         let mut row = vec![i];
         for j in 1..=b.len() {
             let above = &rows[i - 1];
-            let mut least = (above[j] + 1).min(row[j - 1] + 1).min(above[j - 1] + usize::from(a[i - 1] != b[j - 1]));
+            let mut distance = (above[j] + 1).min(row[j - 1] + 1).min(above[j - 1] + usize::from(a[i - 1] != b[j - 1]));
             if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
-                least = least.min(rows[i - 2][j - 2] + 1);
+                distance = distance.min(rows[i - 2][j - 2] + 1);
             }
-            row.push(least);
+            row.push(distance);
         }
         rows.push(row);
     }
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn slips_are_counted() {
+    fn edit_distance_counts_typos() {
         for (a, b, n) in [
             ("quorum", "quorum", 0),
             ("quorom", "quorum", 1),
@@ -106,7 +106,7 @@ mod tests {
             ("gossip", "gosisp", 1),
             ("", "ab", 2),
         ] {
-            assert_eq!((n_slips(a, b), n_slips(b, a)), (n, n), "{a} and {b}");
+            assert_eq!((edit_distance(a, b), edit_distance(b, a)), (n, n), "{a} and {b}");
         }
     }
 }

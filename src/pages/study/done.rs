@@ -8,19 +8,19 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::content::{self, Pack};
+use crate::content::{self, TextBundle};
 use crate::platform::browser;
-use crate::platform::loader::use_loading;
+use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::progress::Progress;
-use crate::study::scheduler::minutes;
-use crate::ui::flashcard::when;
-use crate::ui::format::counted;
-use crate::viz::avatar::{Mood, face};
+use crate::study::scheduler::estimate_minutes;
+use crate::ui::flashcard::format_interval;
+use crate::ui::format::pluralise;
+use crate::viz::avatar::{Expression, face};
 
 /// Delays in milliseconds: before the layers move, then before Ana and Ben smile.
-const MEET_MS: [u32; 2] = [600, 1_300];
+const ANIMATION_DELAYS_MS: [u32; 2] = [600, 1_300];
 /// Maximum number of layers. More would overlap.
 const N_LAYERS_MAX: usize = 32;
 
@@ -36,19 +36,19 @@ pub struct DoneProps {
     /// Days until the next non-empty queue, and the number of reviews in it.
     pub next: Option<(u32, usize)>,
     /// Buttons for extra study.
-    pub more: Html,
+    pub extra: Html,
 }
 
 #[component]
 pub fn Done(props: &DoneProps) -> Html {
     let first = props.tomorrow.map(|(card, _)| card);
-    let _ = use_loading(first.and_then(content::topic_of_card).map(Pack::Cards).into_iter().collect());
+    let _ = use_text_bundles(first.and_then(content::topic_of_card).map(TextBundle::Cards).into_iter().collect());
     let question = first.and_then(content::card).map(|card| card.title());
     let tomorrow = props.tomorrow.map(|(_, n_cards)| {
-        let minutes = counted(minutes(&props.progress, n_cards) as usize, "minute");
+        let minutes = pluralise(estimate_minutes(&props.progress, n_cards) as usize, "minute");
         html! {
             <section class="tomorrow">
-                <p class="meta">{ format!("Tomorrow, {}, {minutes}", counted(n_cards, "card")) }</p>
+                <p class="meta">{ format!("Tomorrow, {}, {minutes}", pluralise(n_cards, "card")) }</p>
                 <p class="next-question">{ question }</p>
             </section>
         }
@@ -56,38 +56,38 @@ pub fn Done(props: &DoneProps) -> Html {
     html! {
         <section class="finished">
             <h2 class="prompt" tabindex="-1">{ "Done for today" }</h2>
-            <p class="lead">{ held(props.n_done, props.n_missed) }</p>
+            <p class="lead">{ day_summary(props.n_done, props.n_missed) }</p>
             if props.n_done > 0 {
                 <Layers n={props.n_done} n_missed={props.n_missed} />
             }
-            { tomorrow.unwrap_or_else(|| html! { <p>{ said_of_next(props.next) }</p> }) }
+            { tomorrow.unwrap_or_else(|| html! { <p>{ next_due_sentence(props.next) }</p> }) }
             <p class="actions">
                 <Link to={Route::Home} class="button">{ "Back to the start page" }</Link>
-                { props.more.clone() }
+                { props.extra.clone() }
             </p>
         </section>
     }
 }
 
 /// Summarises today's results.
-fn held(n_done: usize, n_missed: usize) -> String {
-    let n_held = n_done.saturating_sub(n_missed);
+fn day_summary(n_done: usize, n_missed: usize) -> String {
+    let n_recalled = n_done.saturating_sub(n_missed);
     match (n_done, n_missed) {
         (0, _) => "Nothing is due today.".to_owned(),
         (1, 0) => "Your card held.".to_owned(),
         (1, _) => "Your card comes back soon.".to_owned(),
         (_, 0) => format!("All of your {n_done} cards held."),
-        (_, 1) => format!("{n_held} of your {n_done} cards held. The dashed one comes back soon."),
-        _ => format!("{n_held} of your {n_done} cards held. The {n_missed} dashed ones come back soon."),
+        (_, 1) => format!("{n_recalled} of your {n_done} cards held. The dashed one comes back soon."),
+        _ => format!("{n_recalled} of your {n_done} cards held. The {n_missed} dashed ones come back soon."),
     }
 }
 
-fn said_of_next(next: Option<(u32, usize)>) -> String {
+fn next_due_sentence(next: Option<(u32, usize)>) -> String {
     match next {
         None => "Nothing more will be due: new cards a day are set to 0.".to_owned(),
-        Some((days, 0)) => format!("New cards come {}.", when(days)),
-        Some((days, 1)) => format!("The next card is due {}.", when(days)),
-        Some((days, n)) => format!("The next {n} cards are due {}.", when(days)),
+        Some((days, 0)) => format!("New cards come {}.", format_interval(days)),
+        Some((days, 1)) => format!("The next card is due {}.", format_interval(days)),
+        Some((days, n)) => format!("The next {n} cards are due {}.", format_interval(days)),
     }
 }
 
@@ -105,7 +105,7 @@ fn Layers(props: &LayersProps) -> Html {
         let stage = stage.clone();
         use_effect_with(*stage, move |now| {
             let now = *now;
-            let wait = MEET_MS.get(now).map(|ms| if browser::wants_no_motion() { 0 } else { *ms });
+            let wait = ANIMATION_DELAYS_MS.get(now).map(|ms| if browser::prefers_reduced_motion() { 0 } else { *ms });
             let timer = wait.map(|ms| Timeout::new(ms, move || stage.set(now + 1)));
             move || drop(timer)
         });
@@ -116,7 +116,7 @@ fn Layers(props: &LayersProps) -> Html {
     let gap = (196 / n).min(14);
     let y = |nth: usize| 112 + nth * gap;
     let x = |y: usize| 352 - (y - 112) * 3 / 14;
-    let mood = if *stage == MEET_MS.len() { Mood::Good } else { Mood::Calm };
+    let expression = if *stage == ANIMATION_DELAYS_MS.len() { Expression::Good } else { Expression::Calm };
     let side = |class: &'static str, person: u8, at: usize, edge: usize| {
         let layer = |nth: usize| {
             let class = classes!("layer", is_missed(nth).then_some("again"));
@@ -124,8 +124,8 @@ fn Layers(props: &LayersProps) -> Html {
         };
         html! {
             <g class={classes!("side", class)}>
-                <g class={classes!("person", mood.class(), (person == 1).then_some("ben"))} transform={format!("translate({at} 59) scale(1.1)")}>
-                    { face(person, mood) }
+                <g class={classes!("person", expression.class(), (person == 1).then_some("ben"))} transform={format!("translate({at} 59) scale(1.1)")}>
+                    { face(person, expression) }
                 </g>
                 { for (0..n).map(layer) }
             </g>
@@ -133,7 +133,7 @@ fn Layers(props: &LayersProps) -> Html {
     };
     html! {
         <svg class={classes!("layers", (*stage > 0).then_some("meet"))} viewBox="0 0 684 330" role="img"
-            aria-label={format!("Ana and Ben stand on {} that a fault has broken. The layers move until they meet.", counted(n, "layer"))}>
+            aria-label={format!("Ana and Ben stand on {} that a fault has broken. The layers move until they meet.", pluralise(n, "layer"))}>
             { side("near", 0, 262, 24) }
             { side("far", 1, 442, 660) }
             <path class="fault-line" d={format!("M357 92 {} {}", x(y(n - 1)) - 3, y(n - 1) + 18)} />
@@ -146,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_day_is_told_by_its_cards() {
+    fn day_summary_counts_recalled_and_missed_cards() {
         for (n_done, n_missed, expected) in [
             (0, 0, "Nothing is due today."),
             (1, 0, "Your card held."),
@@ -155,7 +155,7 @@ mod tests {
             (3, 1, "2 of your 3 cards held. The dashed one comes back soon."),
             (14, 2, "12 of your 14 cards held. The 2 dashed ones come back soon."),
         ] {
-            assert_eq!(held(n_done, n_missed), expected);
+            assert_eq!(day_summary(n_done, n_missed), expected);
         }
     }
 }

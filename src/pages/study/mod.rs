@@ -11,38 +11,38 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use self::done::Done;
-use self::onboarding::{First, is_first_visit};
+use self::onboarding::{Onboarding, is_first_visit};
 use super::due::schedule;
-use crate::content::{self, Pack, Topic};
+use crate::content::{self, TextBundle, Topic};
 use crate::platform::browser;
 use crate::platform::embed;
-use crate::platform::loader::{Loading, use_loading};
+use crate::platform::loader::{LoadState, use_text_bundles};
 use crate::platform::navigation::{Link, Site, use_site};
-use crate::platform::query::{self, Fields, Note};
+use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;
-use crate::study::decks::{self, use_deck_keeper};
-use crate::study::progress::{How, Progress, ProgressHandle, Review, Status, use_progress};
-use crate::study::scheduler::{Day, Moment, Plan};
-use crate::ui::flashcard::Question;
-use crate::ui::notice::link_notes;
-use crate::ui::widgets::{nothing, select, tool};
+use crate::study::decks::{self, use_decks};
+use crate::study::progress::{AnswerMode, Progress, ProgressHandle, Review, StorageStatus, use_progress};
+use crate::study::scheduler::{DailyPlan, Day, LocalTime};
+use crate::ui::flashcard::Flashcard;
+use crate::ui::notice::query_warnings;
+use crate::ui::widgets::{placeholder, select, tool_button};
 
 /// State of the study session at the current card.
 #[derive(Clone)]
-struct Turn {
+struct SessionState {
     /// Counts the questions shown. It serves as a key, because the same card can be asked twice.
     n: usize,
-    now: Moment,
+    now: LocalTime,
     /// `None` once today's queue is empty.
     card: Option<&'static str>,
     /// This visit's reviews, each with the `n` at which it was given.
-    given: Vec<(usize, Review)>,
-    more: More,
+    undo_stack: Vec<(usize, Review)>,
+    extra: ExtraStudy,
 }
 
 /// Extra study that the student requested beyond the daily queue.
 #[derive(Clone, Default, PartialEq)]
-struct More {
+struct ExtraStudy {
     /// A raised new-card limit and the day it applies to.
     new: Option<(Day, usize)>,
     /// Missed cards to repeat, taken from the end.
@@ -50,63 +50,67 @@ struct More {
 }
 
 #[component]
-pub fn Study() -> Html {
+pub fn StudyPage() -> Html {
     let site = use_site();
-    let decks = use_deck_keeper();
-    let known = Rc::new(decks.all_topics());
-    let (topic, notes) = asked_topic(&site.location.query, &known);
-    let is_read = decks.status != decks::Status::Unread;
-    let notes = if is_read { notes } else { Vec::new() };
-    let desk = Desk { handle: use_progress(), turn: use_state(|| None), topic, known: known.clone() };
+    let decks = use_decks();
+    let all_topics = Rc::new(decks.all_topics());
+    let (topic, warnings) = topic_from_query(&site.location.query, &all_topics);
+    let is_loaded = decks.status != decks::StorageStatus::NotLoaded;
+    let warnings = if is_loaded { warnings } else { Vec::new() };
+    let controller =
+        SessionController { handle: use_progress(), state: use_state(|| None), topic, all_topics: all_topics.clone() };
     {
-        let desk = desk.clone();
-        let is_read = is_read && *desk.handle.status != Status::Unread;
-        let chosen = (desk.handle.aim.clone(), desk.handle.progress.pace);
-        use_effect_with((topic, is_read, known.clone(), chosen), move |(_, is_read, ..)| {
-            if *is_read {
+        let controller = controller.clone();
+        let is_loaded = is_loaded && *controller.handle.status != StorageStatus::NotLoaded;
+        let settings = (controller.handle.selected_topics.clone(), controller.handle.progress.settings);
+        use_effect_with((topic, is_loaded, all_topics.clone(), settings), move |(_, is_loaded, ..)| {
+            if *is_loaded {
                 // The queued mistakes may belong to another topic.
-                let more = More { mistakes: Vec::new(), ..desk.more() };
-                desk.go_on(&desk.handle.progress, desk.given(), more);
+                let extra = ExtraStudy { mistakes: Vec::new(), ..controller.extra() };
+                controller.advance(&controller.handle.progress, controller.undo_stack(), extra);
             }
         });
     }
     let plan = {
-        let at = desk.turn.as_ref().map(|turn| (turn.now, turn.more.clone()));
-        let of = (desk.handle.progress.clone(), desk.handle.aim.clone());
-        use_memo((of, at, topic, known.clone()), |((progress, aim), at, topic, known)| {
-            at.as_ref().map(|(now, more)| plan(progress, *now, more, *topic, known, aim))
+        let at = controller.state.as_ref().map(|state| (state.now, state.extra.clone()));
+        let inputs = (controller.handle.progress.clone(), controller.handle.selected_topics.clone());
+        use_memo((inputs, at, topic, all_topics.clone()), |((progress, selected_ids), at, topic, all_topics)| {
+            at.as_ref().map(|(now, extra)| plan(progress, *now, extra, *topic, all_topics, selected_ids))
         })
     };
-    let card = desk.turn.as_ref().and_then(|turn| turn.card);
-    let loading = use_loading(card.and_then(content::topic_of_card).map(Pack::Cards).into_iter().collect());
+    let card = controller.state.as_ref().and_then(|state| state.card);
+    let loading = use_text_bundles(card.and_then(content::topic_of_card).map(TextBundle::Cards).into_iter().collect());
     // Move focus to each question, because the card's keyboard shortcuts need it.
-    let is_there = card.is_none_or(|id| content::card(id).is_some());
-    use_effect_with((desk.turn.as_ref().map(|turn| turn.n), is_there), |(asked, is_there)| {
-        if asked.is_some() && *is_there {
-            browser::lead_to(".prompt");
-        }
-    });
+    let is_card_loaded = card.is_none_or(|id| content::card(id).is_some());
+    use_effect_with(
+        (controller.state.as_ref().map(|state| state.n), is_card_loaded),
+        |(question_n, is_card_loaded)| {
+            if question_n.is_some() && *is_card_loaded {
+                browser::focus_and_scroll_up(".prompt");
+            }
+        },
+    );
     let onkeydown = {
-        let desk = desk.clone();
+        let controller = controller.clone();
         Callback::from(move |event: KeyboardEvent| {
             let is_undo = event.key() == "z" && (event.ctrl_key() || event.meta_key());
-            if is_undo && !browser::is_in_field(&event) && desk.can_undo() {
+            if is_undo && !browser::is_in_field(&event) && controller.can_undo() {
                 event.prevent_default();
-                desk.undo();
+                controller.undo();
             }
         })
     };
-    let now = desk.turn.as_ref().map(|turn| turn.now);
+    let now = controller.state.as_ref().map(|state| state.now);
     // Skip onboarding if the URL names a topic or the page is embedded.
-    let is_first = is_first_visit(&desk.handle.progress, now) && topic.is_none() && !embed::is_on();
-    let work = || {
+    let is_first = is_first_visit(&controller.handle.progress, now) && topic.is_none() && !embed::is_embedded();
+    let quiz = || {
         html! {
             <>
                 <div class="study-head">
-                    { choose_topic(&site, topic, &known) }
-                    { desk.head(plan.as_ref().as_ref()) }
+                    { choose_topic(&site, topic, &all_topics) }
+                    { controller.progress_view(plan.as_ref().as_ref()) }
                 </div>
-                <div class="session">{ desk.view(plan.as_ref().as_ref(), &loading) }</div>
+                <div class="session">{ controller.view(plan.as_ref().as_ref(), &loading) }</div>
             </>
         }
     };
@@ -114,10 +118,10 @@ pub fn Study() -> Html {
         <div class="page" {onkeydown}>
             <h1 tabindex="-1">{ "Quiz yourself" }</h1>
             <p class="lead">{ "A few cards a day, each asked again shortly before you would forget it." }</p>
-            { link_notes(&notes) }
+            { query_warnings(&warnings) }
             { match now.filter(|_| is_first) {
-                Some(now) => html! { <First known={known.clone()} today={now.day()} /> },
-                None => work(),
+                Some(now) => html! { <Onboarding all_topics={all_topics.clone()} today={now.day()} /> },
+                None => quiz(),
             } }
             <p class="study-more">
                 <Link to={Route::Cards}>{ "All cards" }</Link>
@@ -135,17 +139,17 @@ pub fn Study() -> Html {
 }
 
 /// Returns the topic named by the query, and any query warnings.
-fn asked_topic(query: &str, known: &[&'static Topic]) -> (Option<&'static Topic>, Vec<Note>) {
-    let mut fields = Fields::parse(query);
-    let find = |id: &str| known.iter().copied().find(|topic| topic.id == id);
+fn topic_from_query(query: &str, all_topics: &[&'static Topic]) -> (Option<&'static Topic>, Vec<QueryWarning>) {
+    let mut fields = QueryParams::parse(query);
+    let find = |id: &str| all_topics.iter().copied().find(|topic| topic.id == id);
     let topic = fields.take_known("topic", find, |id| format!("there is no topic `{id}`; these are the cards of all"));
     (topic, fields.finish(&["topic"]))
 }
 
-fn choose_topic(site: &Site, topic: Option<&'static Topic>, known: &[&'static Topic]) -> Html {
+fn choose_topic(site: &Site, topic: Option<&'static Topic>, all_topics: &[&'static Topic]) -> Html {
     let all = std::iter::once((String::new(), "All topics".to_owned()));
-    let options = all.chain(known.iter().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
-    let write_query = site.write_query.clone();
+    let options = all.chain(all_topics.iter().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
+    let write_query = site.replace_query.clone();
     let on_select = Callback::from(move |id: String| {
         write_query.emit(if id.is_empty() { String::new() } else { query::write(&[("topic", id)]) });
     });
@@ -155,104 +159,110 @@ fn choose_topic(site: &Site, topic: Option<&'static Topic>, known: &[&'static To
 /// Computes the queue for the day of `now`, for all topics or only `topic`.
 fn plan(
     progress: &Progress,
-    now: Moment,
-    more: &More,
+    now: LocalTime,
+    extra: &ExtraStudy,
     topic: Option<&'static Topic>,
-    known: &[&'static Topic],
-    aim: &[String],
-) -> Plan<'static> {
+    all_topics: &[&'static Topic],
+    selected_ids: &[String],
+) -> DailyPlan<'static> {
     // An explicitly chosen topic supplies new cards even if it is not among the selected topics.
-    let chosen = topic.filter(|_| !aim.is_empty()).map(|topic| topic.id.to_owned());
-    let aim: Vec<String> = aim.iter().cloned().chain(chosen).collect();
-    let schedule = schedule(known, &aim, progress, now);
-    let n_new = more.new.filter(|(day, _)| *day == schedule.today).map_or(0, |(_, n)| n);
-    schedule.allowing(n_new).plan(|id| topic.is_none_or(|topic| content::is_of(topic, id)))
+    let chosen = topic.filter(|_| !selected_ids.is_empty()).map(|topic| topic.id.to_owned());
+    let selected_ids: Vec<String> = selected_ids.iter().cloned().chain(chosen).collect();
+    let schedule = schedule(all_topics, &selected_ids, progress, now);
+    let n_new = extra.new.filter(|(day, _)| *day == schedule.today).map_or(0, |(_, n)| n);
+    schedule.with_quota(n_new).plan(|id| topic.is_none_or(|topic| content::topic_has_card(topic, id)))
 }
 
 /// The session's state and the actions that advance it.
 #[derive(Clone)]
-struct Desk {
+struct SessionController {
     handle: ProgressHandle,
-    turn: UseStateHandle<Option<Turn>>,
+    state: UseStateHandle<Option<SessionState>>,
     topic: Option<&'static Topic>,
     /// The built-in topics and the user's decks.
-    known: Rc<Vec<&'static Topic>>,
+    all_topics: Rc<Vec<&'static Topic>>,
 }
 
-impl Desk {
-    fn given(&self) -> Vec<(usize, Review)> {
-        self.turn.as_ref().map_or_else(Vec::new, |turn| turn.given.clone())
+impl SessionController {
+    fn undo_stack(&self) -> Vec<(usize, Review)> {
+        self.state.as_ref().map_or_else(Vec::new, |state| state.undo_stack.clone())
     }
 
-    fn more(&self) -> More {
-        self.turn.as_ref().map_or_else(More::default, |turn| turn.more.clone())
+    fn extra(&self) -> ExtraStudy {
+        self.state.as_ref().map_or_else(ExtraStudy::default, |state| state.extra.clone())
     }
 
-    fn plan(&self, progress: &Progress, now: Moment, more: &More) -> Plan<'static> {
-        plan(progress, now, more, self.topic, &self.known, &self.handle.aim)
+    fn plan(&self, progress: &Progress, now: LocalTime, extra: &ExtraStudy) -> DailyPlan<'static> {
+        plan(progress, now, extra, self.topic, &self.all_topics, &self.handle.selected_topics)
     }
 
     /// Shows the next card according to `progress`, which may be newer than the last render.
-    fn go_on(&self, progress: &Progress, given: Vec<(usize, Review)>, mut more: More) {
-        let now = browser::moment();
-        let next = || self.plan(progress, now, &more).queue.first().copied();
-        let card = more.mistakes.last().copied().or_else(next);
-        more.mistakes.pop();
-        self.ask(card, now, given, more);
+    fn advance(&self, progress: &Progress, undo_stack: Vec<(usize, Review)>, mut extra: ExtraStudy) {
+        let now = browser::local_time();
+        let next = || self.plan(progress, now, &extra).queue.first().copied();
+        let card = extra.mistakes.last().copied().or_else(next);
+        extra.mistakes.pop();
+        self.show_card(card, now, undo_stack, extra);
     }
 
     /// Shows the next card.
     fn next(&self) {
-        self.go_on(&self.handle.progress, self.given(), self.more());
+        self.advance(&self.handle.progress, self.undo_stack(), self.extra());
     }
 
-    fn ask(&self, card: Option<&'static str>, now: Moment, given: Vec<(usize, Review)>, more: More) {
-        let n = self.turn.as_ref().map_or(0, |turn| turn.n + 1);
-        self.turn.set(Some(Turn { n, now, card, given, more }));
+    fn show_card(
+        &self,
+        card: Option<&'static str>,
+        now: LocalTime,
+        undo_stack: Vec<(usize, Review)>,
+        extra: ExtraStudy,
+    ) {
+        let n = self.state.as_ref().map_or(0, |state| state.n + 1);
+        self.state.set(Some(SessionState { n, now, card, undo_stack, extra }));
     }
 
     /// Handles a review. A self-graded card advances immediately. An auto-graded one stays, so that the student can
     /// read the feedback.
     fn on_review(&self, review: Review) {
-        let n = self.turn.as_ref().map_or(0, |turn| turn.n);
-        let mut given = self.given();
+        let n = self.state.as_ref().map_or(0, |state| state.n);
+        let mut undo_stack = self.undo_stack();
         // Re-rating the same question replaces the earlier review.
-        given.pop_if(|(turn, _)| *turn == n);
-        given.push((n, review.clone()));
-        match (review.how, &*self.turn) {
-            (How::Choice | How::Number | How::Order | How::Prediction, Some(turn)) => {
-                self.turn.set(Some(Turn { given, ..turn.clone() }))
+        undo_stack.pop_if(|(state, _)| *state == n);
+        undo_stack.push((n, review.clone()));
+        match (review.mode, &*self.state) {
+            (AnswerMode::Choice | AnswerMode::Number | AnswerMode::Order | AnswerMode::Prediction, Some(state)) => {
+                self.state.set(Some(SessionState { undo_stack, ..state.clone() }))
             }
             _ => {
                 let mut progress = (*self.handle.progress).clone();
                 progress.merge(&[review]);
-                self.go_on(&progress, given, self.more());
+                self.advance(&progress, undo_stack, self.extra());
             }
         }
     }
 
     fn can_undo(&self) -> bool {
-        self.turn.as_ref().is_some_and(|turn| !turn.given.is_empty())
+        self.state.as_ref().is_some_and(|state| !state.undo_stack.is_empty())
     }
 
     /// Undoes the last review and asks its card again.
     fn undo(&self) {
-        let mut given = self.given();
-        if let Some((_, review)) = given.pop() {
-            self.handle.take_back(&review);
-            let mut ids = self.known.iter().flat_map(|topic| content::card_ids(topic.id));
+        let mut undo_stack = self.undo_stack();
+        if let Some((_, review)) = undo_stack.pop() {
+            self.handle.undo(&review);
+            let mut ids = self.all_topics.iter().flat_map(|topic| content::card_ids(topic.id));
             let card = ids.find(|id| **id == review.card).copied();
-            self.ask(card, browser::moment(), given, self.more());
+            self.show_card(card, browser::local_time(), undo_stack, self.extra());
         }
     }
 
     /// Renders the remaining counts and the progress bar.
-    fn head(&self, plan: Option<&Plan>) -> Html {
-        let Some((turn, plan)) = self.turn.as_ref().zip(plan) else { return nothing() };
-        let n_again = turn.more.mistakes.len();
+    fn progress_view(&self, plan: Option<&DailyPlan>) -> Html {
+        let Some((state, plan)) = self.state.as_ref().zip(plan) else { return placeholder() };
+        let n_again = state.extra.mistakes.len();
         let again = if n_again > 0 { format!(" · {n_again} to repeat") } else { String::new() };
-        let (n_done, n_left) = (turn.given.len(), plan.queue.len() + n_again);
-        let waiting = match plan.n_waiting {
+        let (n_done, n_left) = (state.undo_stack.len(), plan.queue.len() + n_again);
+        let waiting = match plan.n_postponed {
             0 => String::new(),
             n => format!("Welcome back. {n} more wait for the next days. New cards come after that."),
         };
@@ -265,66 +275,67 @@ impl Desk {
         }
     }
 
-    fn view(&self, plan: Option<&Plan<'static>>, loading: &Loading) -> Html {
-        let (Some(turn), Some(plan)) = (&*self.turn, plan) else {
+    fn view(&self, plan: Option<&DailyPlan<'static>>, loading: &LoadState) -> Html {
+        let (Some(state), Some(plan)) = (&*self.state, plan) else {
             return html! { <p role="status">{ "Counting the cards that are due …" }</p> };
         };
-        let is_answered = turn.given.last().is_some_and(|(n, _)| *n == turn.n);
+        let is_answered = state.undo_stack.last().is_some_and(|(n, _)| *n == state.n);
         let (for_next, for_undo) = (self.clone(), self.clone());
         let onclick = Callback::from(move |_| for_next.next());
         let on_undo = Callback::from(move |_| for_undo.undo());
         html! {
             <>
-                { self.asked(turn, plan, loading) }
+                { self.card_view(state, plan, loading) }
                 <p class="session-moves">
-                    { tool("Undo", self.can_undo(), on_undo) }
-                    <button type="button" class="primary" hidden={turn.card.is_none() || !is_answered} {onclick}>
+                    { tool_button("Undo", self.can_undo(), on_undo) }
+                    <button type="button" class="primary" hidden={state.card.is_none() || !is_answered} {onclick}>
                         { "Next card" }
                     </button>
                 </p>
-                <p class="keys" hidden={turn.card.is_none()}>
+                <p class="keys" hidden={state.card.is_none()}>
                     { "Keys: 1 to 4 choose and rate, Enter reveals and goes on, Ctrl+Z takes back." }
                 </p>
             </>
         }
     }
 
-    fn asked(&self, turn: &Turn, plan: &Plan<'static>, loading: &Loading) -> Html {
-        let Some(id) = turn.card else { return self.done(plan, turn) };
+    fn card_view(&self, state: &SessionState, plan: &DailyPlan<'static>, loading: &LoadState) -> Html {
+        let Some(id) = state.card else { return self.done(plan, state) };
         let Some(card) = content::card(id) else { return loading.view() };
         let place = content::topic_of_card(id).map_or("", |topic| topic.title);
         let (for_review, for_next) = (self.clone(), self.clone());
         let on_review = Callback::from(move |review| for_review.on_review(review));
         let on_next = Callback::from(move |()| for_next.next());
-        html! { <Question key={turn.n} {card} {place} {on_review} {on_next} /> }
+        html! { <Flashcard key={state.n} {card} position={place} {on_review} {on_next} /> }
     }
 
     /// Renders the end-of-day screen, with the next due date and options for extra study.
-    fn done(&self, plan: &Plan<'static>, turn: &Turn) -> Html {
+    fn done(&self, plan: &DailyPlan<'static>, state: &SessionState) -> Html {
         let mut mistakes = plan.missed.clone();
         mistakes.reverse();
-        let (n_more, n_missed) = (plan.n_more(), mistakes.len());
-        let offer = |name: String, more: More| {
-            let desk = self.clone();
-            let onclick =
-                Callback::from(move |_: MouseEvent| desk.go_on(&desk.handle.progress, desk.given(), more.clone()));
+        let (n_more, n_missed) = (plan.n_extra(), mistakes.len());
+        let offer = |name: String, extra: ExtraStudy| {
+            let controller = self.clone();
+            let onclick = Callback::from(move |_: MouseEvent| {
+                controller.advance(&controller.handle.progress, controller.undo_stack(), extra.clone())
+            });
             html! { <button type="button" {onclick}>{ name }</button> }
         };
-        let new = Some((turn.now.day(), plan.with_more()));
-        let more = html! {
+        let new = Some((state.now.day(), plan.raised_quota()));
+        let extra = html! {
             <>
                 if n_more > 0 {
-                    { offer(format!("{n_more} more new cards"), More { new, ..More::default() }) }
+                    { offer(format!("{n_more} more new cards"), ExtraStudy { new, ..ExtraStudy::default() }) }
                 }
                 if n_missed > 0 {
-                    { offer(format!("Today’s mistakes again ({n_missed})"), More { mistakes, ..turn.more.clone() }) }
+                    { offer(format!("Today’s mistakes again ({n_missed})"), ExtraStudy { mistakes, ..state.extra.clone() }) }
                 }
             </>
         };
         let progress = self.handle.progress.clone();
-        let tomorrow = self.plan(&progress, turn.now.tomorrow(), &More::default()).queue;
+        let tomorrow = self.plan(&progress, state.now.tomorrow(), &ExtraStudy::default()).queue;
         let tomorrow = tomorrow.first().map(|first| (*first, tomorrow.len()));
-        html! { <Done {progress} n_done={plan.n_done} {n_missed} {tomorrow} next={plan.next} {more} /> }
+        html! { <Done {progress} n_done={plan.n_done} {n_missed} {tomorrow} next={plan.next} {extra} /> }
     }
 }
 
@@ -333,23 +344,23 @@ mod tests {
     use super::*;
 
     fn known() -> Vec<&'static Topic> {
-        content::open_topics().collect()
+        content::published_topics().collect()
     }
 
     #[test]
-    fn a_link_to_no_topic_is_named_and_means_all() {
-        let (topic, notes) = asked_topic("topic=quorums", &known());
-        assert_eq!((topic.map(|topic| topic.id), notes.len()), (Some("quorums"), 0));
-        let (topic, notes) = asked_topic("topic=no-such&colour=red", &known());
-        assert_eq!((topic.is_none(), notes.len()), (true, 2));
+    fn unknown_topic_warns_and_falls_back_to_all() {
+        let (topic, warnings) = topic_from_query("topic=quorums", &known());
+        assert_eq!((topic.map(|topic| topic.id), warnings.len()), (Some("quorums"), 0));
+        let (topic, warnings) = topic_from_query("topic=no-such&colour=red", &known());
+        assert_eq!((topic.is_none(), warnings.len()), (true, 2));
     }
 
     #[test]
-    fn a_topic_that_is_chosen_brings_its_first_cards_whatever_the_exam_is_on() {
-        let now = Moment { at: 1_764_000_000_000, zone_min: 0 };
-        for aim in [vec![], vec!["cap".to_owned()]] {
+    fn a_chosen_topic_supplies_new_cards_even_if_not_selected() {
+        let now = LocalTime { at: 1_764_000_000_000, utc_offset_min: 0 };
+        for selected_ids in [vec![], vec!["cap".to_owned()]] {
             let topic = content::topic("quorums");
-            let plan = plan(&Progress::default(), now, &More::default(), topic, &known(), &aim);
+            let plan = plan(&Progress::default(), now, &ExtraStudy::default(), topic, &known(), &selected_ids);
             assert_eq!(plan.queue, content::card_ids("quorums")[..10]);
             assert_eq!(plan.next, Some((1, 0)));
         }

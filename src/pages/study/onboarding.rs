@@ -6,23 +6,23 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Topic};
-use crate::pages::study_settings::set_pace;
+use crate::pages::study_settings::update_settings;
 use crate::pages::topic_checkboxes::toggled;
-use crate::study::progress::{Pace, Progress, use_progress};
-use crate::study::scheduler::{Day, Moment, forecast, minutes};
-use crate::ui::format::counted;
+use crate::study::progress::{Progress, StudySettings, use_progress};
+use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
+use crate::ui::format::pluralise;
 
 /// Total answers per new card, including its later reviews.
-const WITH_REPEATING: usize = 5;
+const ANSWERS_PER_NEW_CARD: usize = 5;
 
 #[derive(Properties, PartialEq)]
-pub struct FirstProps {
-    pub known: Rc<Vec<&'static Topic>>,
+pub struct OnboardingProps {
+    pub all_topics: Rc<Vec<&'static Topic>>,
     pub today: Day,
 }
 
 #[component]
-pub fn First(props: &FirstProps) -> Html {
+pub fn Onboarding(props: &OnboardingProps) -> Html {
     let handle = use_progress();
     let chosen = use_state(Vec::<&'static Topic>::new);
     let typed = use_state(String::new);
@@ -30,14 +30,14 @@ pub fn First(props: &FirstProps) -> Html {
     let start = |exam: Option<Day>| {
         let (handle, chosen) = (handle.clone(), chosen.clone());
         move || {
-            set_pace(&handle, |pace| pace.exam = exam);
-            handle.set_aim(chosen.iter().map(|topic| topic.id.to_owned()).collect());
+            update_settings(&handle, |settings| settings.exam = exam);
+            handle.set_selected_topics(chosen.iter().map(|topic| topic.id.to_owned()).collect());
         }
     };
-    let (with, without) = (start(exam), start(None));
+    let (start_with_exam, start_without_exam) = (start(exam), start(None));
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
-        with();
+        start_with_exam();
     });
     let oninput = {
         let typed = typed.setter();
@@ -47,9 +47,9 @@ pub fn First(props: &FirstProps) -> Html {
         })
     };
     let topic = |topic: &&'static Topic| {
-        let (topic, known, chosen) = (*topic, props.known.clone(), chosen.clone());
+        let (topic, all_topics, chosen) = (*topic, props.all_topics.clone(), chosen.clone());
         let is_on = chosen.contains(&topic);
-        let onchange = Callback::from(move |_: Event| chosen.set(toggled(&known, &chosen, topic, !is_on)));
+        let onchange = Callback::from(move |_: Event| chosen.set(toggled(&all_topics, &chosen, topic, !is_on)));
         html! {
             <label key={topic.id} class="chip">
                 <input type="checkbox" checked={is_on} {onchange} /><span>{ topic.title }</span>
@@ -66,29 +66,29 @@ pub fn First(props: &FirstProps) -> Html {
             </p>
             <fieldset>
                 <legend>{ "Topics " }<span class="kind">{ "(none chosen: all of them)" }</span></legend>
-                { for props.known.iter().map(topic) }
+                { for props.all_topics.iter().map(topic) }
             </fieldset>
             <p class="actions">
                 <button type="submit" class="primary" disabled={exam.is_none()}>{ "Start" }</button>
-                <button type="button" onclick={move |_: MouseEvent| without()}>{ no_exam }</button>
+                <button type="button" onclick={move |_: MouseEvent| start_without_exam()}>{ no_exam }</button>
             </p>
-            <p class="meta" role="status">{ day_sentence(&chosen, &props.known, &typed, exam, props.today) }</p>
+            <p class="meta" role="status">{ workload_sentence(&chosen, &props.all_topics, &typed, exam, props.today) }</p>
         </form>
     }
 }
 
 /// Describes the daily workload for the chosen topics and exam date.
-fn day_sentence(
+fn workload_sentence(
     chosen: &[&'static Topic],
-    known: &[&'static Topic],
+    all_topics: &[&'static Topic],
     typed: &str,
     exam: Option<Day>,
     today: Day,
 ) -> String {
     const LATER: &str = "You can change this later under Progress.";
-    let topics = if chosen.is_empty() { known } else { chosen };
+    let topics = if chosen.is_empty() { all_topics } else { chosen };
     let n_cards = topics.iter().map(|topic| content::card_ids(topic.id).len()).sum();
-    let cards = counted(n_cards, "card");
+    let cards = pluralise(n_cards, "card");
     let Some(exam) = exam else {
         return match (typed.is_empty(), chosen.is_empty()) {
             (false, _) => "Choose a day after today.".to_owned(),
@@ -96,18 +96,20 @@ fn day_sentence(
             (true, false) => format!("{cards}. {LATER}"),
         };
     };
-    let days = counted(exam.since(today) as usize, "day");
-    let n_new = forecast::new_on(Pace { exam: Some(exam), ..Pace::default() }, today, n_cards);
-    if forecast::is_too_much(n_cards, exam.since(today)) {
+    let days = pluralise(exam.since(today) as usize, "day");
+    let n_new =
+        forecast::new_card_quota(StudySettings { exam: Some(exam), ..StudySettings::default() }, today, n_cards);
+    if forecast::exceeds_daily_cap(n_cards, exam.since(today)) {
         return format!("{cards} are too many for {days}. You’ll get {n_new} new ones a day. Fewer topics help.");
     }
-    let minutes = counted(minutes(&Progress::default(), n_new * WITH_REPEATING / 2) as usize, "minute");
-    format!("{cards} in {days}: {} a day, about {minutes} with repeating.", counted(n_new, "new card"))
+    let minutes =
+        pluralise(estimate_minutes(&Progress::default(), n_new * ANSWERS_PER_NEW_CARD / 2) as usize, "minute");
+    format!("{cards} in {days}: {} a day, about {minutes} with repeating.", pluralise(n_new, "new card"))
 }
 
 /// Returns whether to show onboarding: there are no reviews and the study settings were never changed.
-pub fn is_first_visit(progress: &Progress, now: Option<Moment>) -> bool {
-    now.is_some() && progress.reviews().is_empty() && progress.pace.at == 0
+pub fn is_first_visit(progress: &Progress, now: Option<LocalTime>) -> bool {
+    now.is_some() && progress.reviews().is_empty() && progress.settings.at == 0
 }
 
 #[cfg(test)]
@@ -115,14 +117,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_choice_says_what_it_means_for_a_day() {
-        let known: Vec<&Topic> = content::open_topics().collect();
-        let of = |ids: &[&str]| known.iter().copied().filter(|topic| ids.contains(&topic.id)).collect::<Vec<_>>();
-        let check = |chosen: &[&str], typed: &str, said_of: &str| {
+    fn workload_sentence_reflects_topics_and_exam_date() {
+        let all_topics: Vec<&Topic> = content::published_topics().collect();
+        let topics_by_id =
+            |ids: &[&str]| all_topics.iter().copied().filter(|topic| ids.contains(&topic.id)).collect::<Vec<_>>();
+        let check = |chosen: &[&str], typed: &str, expected: &str| {
             let today = Day::parse("2026-11-21").expect("a date");
             let exam = Day::parse(typed).filter(|day| *day > today);
-            let sentence = day_sentence(&of(chosen), &known, typed, exam, today);
-            assert!(sentence.contains(said_of), "{sentence}");
+            let sentence = workload_sentence(&topics_by_id(chosen), &all_topics, typed, exam, today);
+            assert!(sentence.contains(expected), "{sentence}");
         };
         check(&[], "", "You can change this later");
         check(&["cap"], "", " cards. You can change this later");

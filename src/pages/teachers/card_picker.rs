@@ -4,25 +4,25 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::selection::{Entry, Selection, entries};
-use crate::content::{Pack, Topic, plain};
-use crate::platform::loader::use_loading;
+use crate::content::{TextBundle, Topic, plain};
+use crate::platform::loader::use_text_bundles;
 use crate::study::export;
-use crate::study::practice::Asked;
-use crate::ui::widgets::{button, nothing};
+use crate::study::practice::NumericQuestion;
+use crate::ui::widgets::{button, placeholder};
 
 /// Number of cards shown initially and added by "Show more cards".
-const N_SHOWN: usize = 50;
+const PAGE_SIZE: usize = 50;
 
 #[derive(Properties)]
-pub struct PickerProps {
+pub struct CardPickerProps {
     pub selection: Selection,
-    pub known: Vec<&'static Topic>,
+    pub all_topics: Vec<&'static Topic>,
     /// Selects or deselects the given cards.
-    pub on_tick: Callback<(Vec<Entry>, bool)>,
+    pub on_toggle_cards: Callback<(Vec<Entry>, bool)>,
 }
 
 /// Never equal, because the callback is recreated with new behaviour on every render.
-impl PartialEq for PickerProps {
+impl PartialEq for CardPickerProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
@@ -30,88 +30,92 @@ impl PartialEq for PickerProps {
 
 /// The search field and its results. A separate component, so that typing does not re-render the worksheet.
 #[component]
-pub fn Picker(props: &PickerProps) -> Html {
-    let PickerProps { selection, known, on_tick } = props;
+pub fn CardPicker(props: &CardPickerProps) -> Html {
+    let CardPickerProps { selection, all_topics, on_toggle_cards } = props;
     let is_open = use_state(|| false);
-    let words = use_state(String::new);
-    let n_shown = use_state(|| N_SHOWN);
-    let loading = use_loading(if *is_open { known.iter().copied().map(Pack::Cards).collect() } else { Vec::new() });
+    let search_text = use_state(String::new);
+    let n_shown = use_state(|| PAGE_SIZE);
+    let loading = use_text_bundles(if *is_open {
+        all_topics.iter().copied().map(TextBundle::Cards).collect()
+    } else {
+        Vec::new()
+    });
     let toggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     let list = || {
-        let found = found(&words, selection, known);
-        let n = found.len();
+        let results = matching_cards(&search_text, selection, all_topics);
+        let n = results.len();
         let all = |name: String, is_on: bool| {
-            let (on_tick, found) = (on_tick.clone(), found.clone());
-            let onclick = Callback::from(move |_: MouseEvent| on_tick.emit((found.clone(), is_on)));
+            let (on_toggle_cards, results) = (on_toggle_cards.clone(), results.clone());
+            let onclick = Callback::from(move |_: MouseEvent| on_toggle_cards.emit((results.clone(), is_on)));
             html! { <button type="button" {onclick}>{ name }</button> }
         };
         let more = {
-            let (n_shown, n) = (n_shown.setter(), *n_shown + N_SHOWN);
+            let (n_shown, n) = (n_shown.setter(), *n_shown + PAGE_SIZE);
             Callback::from(move |_| n_shown.set(n))
         };
-        let is_whole = known.iter().all(|topic| Pack::Cards(topic).texts().is_some());
+        let is_loaded = all_topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
         html! {
             <div>
                 <label class="field">
                     <span>{ "Find cards that mention" }</span>
-                    <input type="search" oninput={typing(&words.setter(), &n_shown.setter())} />
+                    <input type="search" oninput={on_search_input(&search_text.setter(), &n_shown.setter())} />
                 </label>
                 <p role="status">{ if n == 1 { "1 card found.".to_owned() } else { format!("{n} cards found.") } }</p>
                 <p class="transfer" hidden={n < 2}>
                     { all(format!("Tick all {n}"), true) }
                     { all(format!("Untick all {n}"), false) }
                 </p>
-                <ul>{ for found.iter().take(*n_shown).map(|entry| line(entry, selection.has(entry), on_tick)) }</ul>
-                { if n > *n_shown { button("Show more cards", more) } else { nothing() } }
-                { if is_whole { nothing() } else { loading.view() } }
+                <ul>{ for results.iter().take(*n_shown).map(|entry| card_row(entry, selection.contains(entry), on_toggle_cards)) }</ul>
+                { if n > *n_shown { button("Show more cards", more) } else { placeholder() } }
+                { if is_loaded { placeholder() } else { loading.view() } }
             </div>
         }
     };
     html! {
         <div class="picking">
             <button type="button" onclick={toggle} aria-expanded={is_open.to_string()}>{ "Choose single cards" }</button>
-            { if *is_open { list() } else { nothing() } }
+            { if *is_open { list() } else { placeholder() } }
         </div>
     }
 }
 
-fn typing(words: &UseStateSetter<String>, n_shown: &UseStateSetter<usize>) -> Callback<InputEvent> {
-    let (words, n_shown) = (words.clone(), n_shown.clone());
+fn on_search_input(search_text: &UseStateSetter<String>, n_shown: &UseStateSetter<usize>) -> Callback<InputEvent> {
+    let (search_text, n_shown) = (search_text.clone(), n_shown.clone());
     Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        words.set(field.value());
-        n_shown.set(N_SHOWN);
+        search_text.set(field.value());
+        n_shown.set(PAGE_SIZE);
     })
 }
 
 /// Returns the cards that contain all search words. An empty search lists the selection's topics, or all topics if
 /// there are none.
-fn found(words: &str, selection: &Selection, known: &[&'static Topic]) -> Vec<Entry> {
-    let words = words.to_ascii_lowercase();
-    let sources = selection.sources(known);
-    if words.trim().is_empty() {
-        return entries(if sources.is_empty() { known } else { &sources });
+fn matching_cards(search_text: &str, selection: &Selection, all_topics: &[&'static Topic]) -> Vec<Entry> {
+    let search_text = search_text.to_ascii_lowercase();
+    let sources = selection.sources(all_topics);
+    if search_text.trim().is_empty() {
+        return entries(if sources.is_empty() { all_topics } else { &sources });
     }
     let is_found = |(topic, card): &Entry| {
         let text = [topic.title, &plain(&card.prompt), &plain(&card.answer)].join(" ").to_ascii_lowercase();
-        words.split_ascii_whitespace().all(|word| text.contains(word))
+        search_text.split_ascii_whitespace().all(|word| text.contains(word))
     };
-    entries(known).into_iter().filter(is_found).collect()
+    entries(all_topics).into_iter().filter(is_found).collect()
 }
 
-fn line(entry: &Entry, is_on: bool, on_tick: &Callback<(Vec<Entry>, bool)>) -> Html {
+fn card_row(entry: &Entry, is_on: bool, on_toggle_cards: &Callback<(Vec<Entry>, bool)>) -> Html {
     let (topic, card) = *entry;
-    let on_tick = on_tick.clone();
+    let on_toggle_cards = on_toggle_cards.clone();
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        on_tick.emit((vec![(topic, card)], field.checked()));
+        on_toggle_cards.emit((vec![(topic, card)], field.checked()));
     });
     // Use the same numbers as the worksheet.
-    let prompt =
-        Asked::of(card, export::SEED).map_or_else(|| plain(&card.prompt), |asked| plain(&asked.text(&card.prompt)));
+    let prompt = NumericQuestion::from_card(card, export::SEED)
+        .map_or_else(|| plain(&card.prompt), |numeric| plain(&numeric.text(&card.prompt)));
     html! {
         <li key={card.id.clone()}>
             <label class="check">
@@ -129,8 +133,10 @@ mod tests {
 
     #[test]
     fn cards_are_found_by_their_words_and_their_topic() {
-        let known: Vec<&'static Topic> = content::open_topics().collect();
-        let n = |words: &str, query: &str| found(words, &Selection::from_query(query, &known).0, &known).len();
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        let n = |search_text: &str, query: &str| {
+            matching_cards(search_text, &Selection::from_query(query, &all_topics).0, &all_topics).len()
+        };
         let [all, of_cap] = ["", "topics=cap"].map(|query| n(" ", query));
         assert_eq!((of_cap, n("", "topics=")), (content::card_ids("cap").len(), all));
         assert!((of_cap..all).contains(&n("CAP and consistency", "topics=")));

@@ -9,25 +9,25 @@ use crate::platform::route::Route;
 use crate::ui::presenter_link;
 
 /// Renders links that open each lab's story in presenter mode. A click also requests fullscreen.
-pub fn halls() -> Html {
+pub fn lecture_list() -> Html {
     let onclick = Callback::from(|event: MouseEvent| {
         let is_followed = event.default_prevented();
         if is_followed {
-            browser::fill_screen(true);
+            browser::set_fullscreen(true);
         }
     });
     html! {
         <>
-            <ul class="halls" {onclick}>{ for LABS.iter().zip(GUIDES).map(hall) }</ul>
+            <ul class="halls" {onclick}>{ for LABS.iter().zip(GUIDES).map(lecture_entry) }</ul>
             <p class="hint">{ "The minutes are our estimate for the story, a vote and a short discussion." }</p>
         </>
     }
 }
 
-fn hall((lab, guide): (&'static Lab, &Guide)) -> Html {
+fn lecture_entry((lab, guide): (&'static Lab, &Guide)) -> Html {
     html! {
         <li key={lab.id}>
-            <Link to={Route::Lab(lab)} query={presenter_link::with("", Some("1"))}>{ lab.title }</Link>
+            <Link to={Route::Lab(lab)} query={presenter_link::with_slide("", Some("1"))}>{ lab.title }</Link>
             <small>{ format!(" {} minutes", guide.minutes) }</small>
             <details>
                 <summary>{ lab.question }</summary>

@@ -7,29 +7,29 @@ mod selection;
 
 use yew::prelude::*;
 
-use super::downloads::{one_file, packages};
-use super::query_state::use_linked;
-use super::topic_checkboxes::{checkbox, topic_boxes};
-use crate::content::{Card, Inline, Pack, Topic};
+use super::downloads::{packages, single_file};
+use super::query_state::use_query_state;
+use super::topic_checkboxes::{checkbox, topic_checkboxes};
+use crate::content::{Card, Inline, TextBundle, Topic};
 use crate::platform::browser;
-use crate::platform::loader::{Loading, use_loading};
+use crate::platform::loader::{LoadState, use_text_bundles};
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QUERY_MAX;
-use crate::platform::query_values::choice_word;
+use crate::platform::query_values::choice_name;
 use crate::platform::route::Route;
-use crate::study::decks::{Status, use_deck_keeper};
+use crate::study::decks::{StorageStatus, use_decks};
 use crate::study::export::{self, Export, Format};
-use crate::study::practice::Asked;
+use crate::study::practice::NumericQuestion;
 use crate::study::shuffle::shuffled;
-use crate::ui::format::counted;
-use crate::ui::notice::link_notes;
+use crate::ui::format::pluralise;
+use crate::ui::notice::query_warnings;
 use crate::ui::rich_text::definition;
-use crate::ui::widgets::{once_running, select};
-use card_picker::Picker;
-use selection::{Entry, KINDS, Kinds, Selection};
+use crate::ui::widgets::{client_only, select};
+use card_picker::CardPicker;
+use selection::{Entry, KINDS, KindFilter, Selection};
 
 /// Help text for each export format.
-const WHAT_THEY_ARE: [(&str, &str); 5] = [
+const FORMAT_HELP: [(&str, &str); 5] = [
     (
         "Anki",
         "a text file for File, Import. Every card keeps its id, so importing a later file updates the cards that are \
@@ -54,37 +54,37 @@ const WHAT_THEY_ARE: [(&str, &str); 5] = [
 #[component]
 pub fn TeachersPage() -> Html {
     let site = use_site();
-    let decks = use_deck_keeper();
-    let known = decks.all_topics();
-    let (selection, notes) = Selection::from_query(&site.location.query, &known);
-    let notes = if decks.status == Status::Unread { Vec::new() } else { notes };
-    let sources = selection.sources(&known);
-    let loading = use_loading(sources.iter().copied().map(Pack::Cards).collect());
+    let decks = use_decks();
+    let all_topics = decks.all_topics();
+    let (selection, warnings) = Selection::from_query(&site.location.query, &all_topics);
+    let warnings = if decks.status == StorageStatus::NotLoaded { Vec::new() } else { warnings };
+    let sources = selection.sources(&all_topics);
+    let loading = use_text_bundles(sources.iter().copied().map(TextBundle::Cards).collect());
     let message = use_state(String::new);
-    let newest = use_linked(&selection);
+    let latest = use_query_state(&selection);
     let change = {
         let (site, message) = (site.clone(), message.setter());
         move |change: &dyn Fn(&mut Selection)| {
-            let before = newest.borrow().clone();
-            change(&mut newest.borrow_mut());
-            let query = newest.borrow().to_query();
+            let before = latest.borrow().clone();
+            change(&mut latest.borrow_mut());
+            let query = latest.borrow().to_query();
             if query.len() > QUERY_MAX {
-                newest.replace(before);
-                return message.set(NO_ROOM.to_owned());
+                latest.replace(before);
+                return message.set(QUERY_TOO_LONG.to_owned());
             }
-            site.write_query.emit(query);
+            site.replace_query.emit(query);
         }
     };
-    let cards = selection.entries(&known);
-    let is_whole = sources.iter().all(|topic| Pack::Cards(topic).texts().is_some());
+    let cards = selection.entries(&all_topics);
+    let is_loaded = sources.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     let root = site.href(&Route::Home, "");
     let save = {
         let (cards, message, root) = (cards.clone(), message.setter(), root.clone());
         move |format: Format| {
-            let export = Export { cards: cards.clone(), root: browser::absolute(&root) };
-            let (name, kind) = format.file();
-            message.set(match browser::save_file(name, kind, &format.write(&export)) {
-                Ok(()) => format!("{} saved as {name}.", counted(export.cards.len(), "card")),
+            let export = Export { cards: cards.clone(), root: browser::absolute_url(&root) };
+            let (name, mime) = format.file();
+            message.set(match browser::save_file(name, mime, &format.write(&export)) {
+                Ok(()) => format!("{} saved as {name}.", pluralise(export.cards.len(), "card")),
                 Err(_) => "The browser did not let the page save a file.".to_owned(),
             });
         }
@@ -93,21 +93,21 @@ pub fn TeachersPage() -> Html {
         <div class="page teachers">
             <h1 tabindex="-1">{ "For teachers" }</h1>
             <p class="lead">{ "Show it in the lecture, set it as homework, ask it in an exam." }</p>
-            { week() }
+            { overview() }
             { packages(&root) }
-            { one_file(&root) }
+            { single_file(&root) }
             <h2>{ "Cards for other programs" }</h2>
-            { link_notes(&notes) }
-            <ul>{ for WHAT_THEY_ARE.iter().map(|(name, meaning)| html! {
+            { query_warnings(&warnings) }
+            <ul>{ for FORMAT_HELP.iter().map(|(name, meaning)| html! {
                 <li key={*name}><strong>{ *name }</strong>{ ": " }{ *meaning }</li>
             }) }</ul>
-            { once_running(|| html! {
+            { client_only(|| html! {
                 <>
-                    { choosing(&selection, &known, change) }
-                    <p role="status">{ format!("{} chosen.", counted(cards.len(), "card")) }</p>
-                    { formats(is_whole && !cards.is_empty(), save) }
+                    { selection_form(&selection, &all_topics, change) }
+                    <p role="status">{ format!("{} chosen.", pluralise(cards.len(), "card")) }</p>
+                    { export_buttons(is_loaded && !cards.is_empty(), save) }
                     <p class="message" role="status">{ &*message }</p>
-                    { sheet(&cards, &sources, selection.has_answers, if is_whole { None } else { Some(&loading) }) }
+                    { worksheet(&cards, &sources, selection.has_answers, if is_loaded { None } else { Some(&loading) }) }
                 </>
             }) }
             { terms() }
@@ -116,7 +116,7 @@ pub fn TeachersPage() -> Html {
 }
 
 /// Renders an overview of the features, in the order a lecturer would use them.
-fn week() -> Html {
+fn overview() -> Html {
     html! {
         <dl class="week">
             <dt>{ "Show" }</dt>
@@ -124,12 +124,12 @@ fn week() -> Html {
                 { "Choose a lab below. Its story fills the screen, the hall raises hands for A, B or C, and the run answers. The \
                    keys of a remote lead on and back. Every lab also has a button “Present”: for each of its questions and \
                    challenges, and under “Share” for a run that you have prepared. The address then leads to that screen." }
-                { lecture_list::halls() }
+                { lecture_list::lecture_list() }
             </dd>
             <dt>{ "Set as homework" }</dt>
             <dd>
                 { "Every link to a lab keeps its settings and its run. " }
-                <Link to={Route::Builder}>{ "Make an embed" }</Link>
+                <Link to={Route::EmbedBuilder}>{ "Make an embed" }</Link>
                 { " for a page of your own, or see " }
                 <Link to={Route::Embedding}>{ "where it goes, step by step" }</Link>
                 { ". Packages for course systems are below." }
@@ -138,7 +138,7 @@ fn week() -> Html {
             <dd>
                 { "Make an " }<Link to={Route::Exam}>{ "exam" }</Link>
                 { " and send its link: everybody gets the same questions. Then put the reports of your students into " }
-                <Link to={Route::Class}>{ "Results of a class" }</Link>
+                <Link to={Route::ClassResults}>{ "Results of a class" }</Link>
                 { ". It is good for practice. Those who look into the program of a page can find the answers, so do not grade by it." }
             </dd>
             <dt>{ "Print, or take to other programs" }</dt>
@@ -171,19 +171,19 @@ fn terms() -> Html {
 }
 
 /// Error shown if a change would make the query string too long.
-const NO_ROOM: &str =
+const QUERY_TOO_LONG: &str =
     "A link has no room for so many single cards. Tick their topic, and untick the cards you do not want.";
 
 /// Renders the form for topics, card kinds, individual cards and whether to print answers.
-fn choosing(
+fn selection_form(
     selection: &Selection,
-    known: &[&'static Topic],
+    all_topics: &[&'static Topic],
     change: impl Fn(&dyn Fn(&mut Selection)) + Clone + 'static,
 ) -> Html {
     let topics = {
-        let (change, all) = (change.clone(), known.to_vec());
-        topic_boxes(known, &selection.topics, move |topic, is_on| {
-            change(&|selection| selection.tick_topic(topic, is_on, &all));
+        let (change, all) = (change.clone(), all_topics.to_vec());
+        topic_checkboxes(all_topics, &selection.topics, move |topic, is_on| {
+            change(&|selection| selection.set_topic(topic, is_on, &all));
         })
     };
     let kinds = {
@@ -191,15 +191,16 @@ fn choosing(
         let options = [("all", "All"), ("choices", "With choices"), ("recall", "Without choices")];
         let options = options.map(|(word, name)| (word.to_owned(), name.to_owned())).to_vec();
         let on_select = Callback::from(move |word: String| {
-            let chosen = KINDS.iter().find(|(known, _)| *known == word).map_or(Kinds::All, |(_, kinds)| *kinds);
+            let chosen =
+                KINDS.iter().find(|(all_topics, _)| *all_topics == word).map_or(KindFilter::All, |(_, kinds)| *kinds);
             change(&|selection| selection.kinds = chosen);
         });
-        select("Cards", options, choice_word(selection.kinds, KINDS), on_select)
+        select("Cards", options, choice_name(selection.kinds, KINDS), on_select)
     };
-    let on_tick = {
-        let (change, all) = (change.clone(), known.to_vec());
+    let on_toggle_cards = {
+        let (change, all) = (change.clone(), all_topics.to_vec());
         Callback::from(move |(entries, is_on): (Vec<Entry>, bool)| {
-            change(&|selection| selection.tick(&entries, is_on, &all));
+            change(&|selection| selection.set_cards(&entries, is_on, &all));
         })
     };
     let answers = checkbox("answers", "Answers on the sheet".to_owned(), selection.has_answers, move |is_on| {
@@ -209,13 +210,13 @@ fn choosing(
         <div class="choosing">
             { topics }
             <div class="fields">{ kinds }{ answers }</div>
-            <Picker selection={selection.clone()} known={known.to_vec()} {on_tick} />
+            <CardPicker selection={selection.clone()} all_topics={all_topics.to_vec()} {on_toggle_cards} />
         </div>
     }
 }
 
 /// Renders a download button for each format, and the print button.
-fn formats(is_possible: bool, save: impl Fn(Format) + Clone + 'static) -> Html {
+fn export_buttons(is_enabled: bool, save: impl Fn(Format) + Clone + 'static) -> Html {
     let file = |format: Format| {
         let save = save.clone();
         let onclick = Callback::from(move |_: MouseEvent| save(format));
@@ -225,25 +226,25 @@ fn formats(is_possible: bool, save: impl Fn(Format) + Clone + 'static) -> Html {
             Format::Gift => "GIFT",
             Format::Csv => "Spreadsheet (CSV)",
         };
-        html! { <button key={name} type="button" {onclick} disabled={!is_possible}>{ name }</button> }
+        html! { <button key={name} type="button" {onclick} disabled={!is_enabled}>{ name }</button> }
     };
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <div class="transfer">
             { for Format::ALL.into_iter().map(file) }
-            <button type="button" onclick={print} disabled={!is_possible}>{ "Print the sheet" }</button>
+            <button type="button" onclick={print} disabled={!is_enabled}>{ "Print the sheet" }</button>
         </div>
     }
 }
 
 /// Renders the printable worksheet.
-fn sheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool, loading: Option<&Loading>) -> Html {
+fn worksheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool, loading: Option<&LoadState>) -> Html {
     if let Some(loading) = loading {
         return loading.view();
     }
-    let of = |topic: &&'static Topic| {
-        let own = cards.iter().filter(|(of, _)| of == topic);
-        let entries: Vec<Html> = own.map(|(_, card)| entry(card, has_answers)).collect();
+    let section = |topic: &&'static Topic| {
+        let in_topic = cards.iter().filter(|(card_topic, _)| card_topic == topic);
+        let entries: Vec<Html> = in_topic.map(|(_, card)| entry(card, has_answers)).collect();
         html! {
             <section key={topic.id} hidden={entries.is_empty()}>
                 <h2>{ topic.title }</h2>
@@ -254,7 +255,7 @@ fn sheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool, loading
     html! {
         <div class="sheet">
             <p class="for-name" hidden={has_answers}><span>{ "Name" }</span><span>{ "Date" }</span></p>
-            { for sources.iter().map(of) }
+            { for sources.iter().map(section) }
         </div>
     }
 }
@@ -267,21 +268,21 @@ fn entry(card: &'static Card, has_answers: bool) -> Html {
         html! { <li key={*at}>{ mark }{ definition(text) }</li> }
     };
     // A printed numeric card uses the same fixed seed as the exported files.
-    let asked = Asked::of(card, export::SEED);
-    let shown = |text: &[Inline]| match &asked {
-        Some(asked) => definition(&asked.text(text)),
+    let numeric = NumericQuestion::from_card(card, export::SEED);
+    let render_text = |text: &[Inline]| match &numeric {
+        Some(numeric) => definition(&numeric.text(text)),
         None => definition(text),
     };
     let steps = export::steps(card);
     let step = |(_, text): &(usize, &'static [Inline])| html! { <li>{ definition(text) }</li> };
     html! {
         <li key={card.id.clone()}>
-            <p>{ shown(&card.prompt) }</p>
+            <p>{ render_text(&card.prompt) }</p>
             <ol type="A" hidden={order.is_empty()}>{ for order.iter().map(choice) }</ol>
             <ul hidden={steps.is_empty()}>{ for steps.iter().map(step) }</ul>
             <p class="room" hidden={has_answers || !order.is_empty() || !steps.is_empty()} />
-            <p class="answer" hidden={!has_answers || !order.is_empty()}>{ shown(&card.answer) }</p>
-            <p class="why" hidden={!has_answers || card.why.is_empty()}>{ shown(&card.why) }</p>
+            <p class="answer" hidden={!has_answers || !order.is_empty()}>{ render_text(&card.answer) }</p>
+            <p class="why" hidden={!has_answers || card.why.is_empty()}>{ render_text(&card.why) }</p>
         </li>
     }
 }

@@ -3,13 +3,13 @@
 //!
 //! Blank rows are skipped. An unclosed quote loses only its own line: parsing resumes on the next.
 
-use faultline_model::csv::{BadQuote, Form, cell_length, unquote};
+use faultline_model::csv::{BadQuote, CsvDialect, cell_length, unquote};
 
-use super::Unread;
-use super::{Fault, Place, TEXT_MAX};
+use super::ImportBlocked;
+use super::{ImportError, Position, TEXT_MAX};
 
 /// A row's cells, each with its position.
-pub type Row = Vec<(String, Place)>;
+pub type Row = Vec<(String, Position)>;
 
 /// The candidate separators. The later ones are rare in ordinary text.
 pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
@@ -24,9 +24,9 @@ pub struct Rows<'a> {
 }
 
 impl Iterator for Rows<'_> {
-    type Item = Result<Row, Fault>;
+    type Item = Result<Row, ImportError>;
 
-    fn next(&mut self) -> Option<Result<Row, Fault>> {
+    fn next(&mut self) -> Option<Result<Row, ImportError>> {
         while !self.rest.is_empty() {
             let row = self.row();
             if !matches!(&row, Ok(row) if row.iter().all(|(text, _)| text.trim().is_empty())) {
@@ -51,20 +51,20 @@ impl<'a> Rows<'a> {
         self
     }
 
-    fn row(&mut self) -> Result<Row, Fault> {
+    fn row(&mut self) -> Result<Row, ImportError> {
         let (start, first_line) = (self.rest, self.line);
-        let mut reader = Cell { rest: start, place: Place { line: first_line, column: 1 } };
-        let form = Form { separator: self.separator as u8, is_spaced: true };
+        let mut reader = Cursor { rest: start, position: Position { line: first_line, column: 1 } };
+        let dialect = CsvDialect { separator: self.separator as u8, is_spaced: true };
         let mut row = Vec::new();
         loop {
-            let place = reader.place;
-            match reader.cell(form) {
-                Ok(text) => row.push((text, place)),
-                Err(bad) => {
+            let position = reader.position;
+            match reader.cell(dialect) {
+                Ok(text) => row.push((text, position)),
+                Err(error) => {
                     // Recover at the next line.
                     self.rest = start.split_once('\n').map_or("", |(_, rest)| rest);
                     self.line = first_line + 1;
-                    return Err(Fault { place, what: bad.to_string() });
+                    return Err(ImportError { position, message: error.to_string() });
                 }
             }
             if !reader.skip(self.separator) {
@@ -72,62 +72,62 @@ impl<'a> Rows<'a> {
             }
         }
         reader.end_line();
-        (self.rest, self.line) = (reader.rest, reader.place.line);
+        (self.rest, self.line) = (reader.rest, reader.position.line);
         Ok(row)
     }
 }
 
 /// A cursor that parses the cells of a row.
-struct Cell<'a> {
+struct Cursor<'a> {
     rest: &'a str,
-    place: Place,
+    position: Position,
 }
 
-impl Cell<'_> {
-    fn cell(&mut self, form: Form) -> Result<String, BadQuote> {
+impl Cursor<'_> {
+    fn cell(&mut self, dialect: CsvDialect) -> Result<String, BadQuote> {
         let is_quoted = self.rest.trim_start_matches(' ').starts_with('"');
         // A quoted cell longer than this must be missing its closing quote.
-        let reach = if is_quoted { self.rest.char_indices().nth(2 * TEXT_MAX) } else { None };
-        let within = &self.rest.as_bytes()[..reach.map_or(self.rest.len(), |(at, _)| at)];
-        let length = match cell_length(within, form) {
+        let limit = if is_quoted { self.rest.char_indices().nth(2 * TEXT_MAX) } else { None };
+        let within = &self.rest.as_bytes()[..limit.map_or(self.rest.len(), |(at, _)| at)];
+        let length = match cell_length(within, dialect) {
             Ok(length) => length,
             // Cells pasted from a spreadsheet do not escape their quotes.
-            Err(_) if form.separator == b'\t' => {
+            Err(_) if dialect.separator == b'\t' => {
                 let length = self.rest.find(['\t', '\n']).unwrap_or(self.rest.len());
                 let text = self.rest[..length].to_owned();
-                self.go(length);
+                self.advance(length);
                 return Ok(text);
             }
-            Err(bad) => return Err(bad),
+            Err(error) => return Err(error),
         };
         let mut text = Vec::new();
-        unquote(&within[..length], form, &mut text);
-        self.go(length);
+        unquote(&within[..length], dialect, &mut text);
+        self.advance(length);
         Ok(String::from_utf8_lossy(&text).into_owned())
     }
 
     /// Consumes a separator. Returns whether there was one.
     fn skip(&mut self, separator: char) -> bool {
-        let is_there = self.rest.starts_with(separator);
-        if is_there {
-            self.go(separator.len_utf8());
+        let found = self.rest.starts_with(separator);
+        if found {
+            self.advance(separator.len_utf8());
         }
-        is_there
+        found
     }
 
     fn end_line(&mut self) {
         let end = self.rest.find('\n').map_or(self.rest.len(), |at| at + 1);
-        self.go(end);
+        self.advance(end);
     }
 
     /// Consumes a number of bytes and updates the position.
-    fn go(&mut self, bytes: usize) {
-        let (passed, rest) = self.rest.split_at(bytes);
-        match passed.rsplit_once('\n') {
-            None => self.place.column += passed.chars().count(),
+    fn advance(&mut self, bytes: usize) {
+        let (consumed, rest) = self.rest.split_at(bytes);
+        match consumed.rsplit_once('\n') {
+            None => self.position.column += consumed.chars().count(),
             Some((_, last)) => {
-                self.place.line += passed.matches('\n').count();
-                self.place.column = last.chars().count() + 1;
+                self.position.line += consumed.matches('\n').count();
+                self.position.column = last.chars().count() + 1;
             }
         }
         self.rest = rest;
@@ -135,7 +135,7 @@ impl Cell<'_> {
 }
 
 /// The byte order mark, which makes Excel read a file as UTF-8.
-pub const MARK: char = '\u{feff}';
+pub const BOM: char = '\u{feff}';
 
 /// Returns whether a spreadsheet could run the cell as a formula, ignoring leading apostrophes.
 fn is_formula(cell: &str) -> bool {
@@ -143,12 +143,12 @@ fn is_formula(cell: &str) -> bool {
 }
 
 /// Prefixes an apostrophe where needed to prevent CSV formula injection.
-pub fn guarded(cell: String) -> String {
+pub fn escape_formula(cell: String) -> String {
     if is_formula(&cell) { format!("'{cell}") } else { cell }
 }
 
 /// Quotes a cell if necessary.
-pub fn cell(text: &str) -> String {
+pub fn quote_cell(text: &str) -> String {
     if text.bytes().any(|byte| matches!(byte, b',' | b'"' | b'\n' | b'\r' | b'\t' | b'#')) {
         format!("\"{}\"", text.replace('"', "\"\""))
     } else {
@@ -157,12 +157,12 @@ pub fn cell(text: &str) -> String {
 }
 
 /// Formats a CSV line, with formulas escaped.
-pub fn line(row: Vec<String>) -> String {
-    row.into_iter().map(|text| cell(&guarded(text))).collect::<Vec<_>>().join(",") + "\r\n"
+pub fn format_row(row: Vec<String>) -> String {
+    row.into_iter().map(|text| quote_cell(&escape_formula(text))).collect::<Vec<_>>().join(",") + "\r\n"
 }
 
 /// Reverses [`escape_formula`].
-pub fn unguarded(cell: String) -> String {
+pub fn unescape_formula(cell: String) -> String {
     match cell.strip_prefix('\'') {
         Some(text) if is_formula(text) => text.to_owned(),
         _ => cell,
@@ -173,12 +173,12 @@ pub fn unguarded(cell: String) -> String {
 ///
 /// # Errors
 /// Fails if the spreadsheet has rounded the timestamps.
-pub fn backup(text: String) -> Result<String, Unread> {
+pub fn normalise_backup(text: String) -> Result<String, ImportBlocked> {
     for separator in SEPARATORS {
-        let tidy = |(cell, _): &(String, Place)| cell.trim().trim_end_matches(".0").to_ascii_lowercase();
+        let normalise = |(cell, _): &(String, Position)| cell.trim().trim_end_matches(".0").to_ascii_lowercase();
         // Keep a line with an unclosed quote as a corrupt line.
         let rows = Rows::new(&text, separator).map(|row| match row {
-            Ok(row) => row.iter().map(tidy).collect::<Vec<String>>(),
+            Ok(row) => row.iter().map(normalise).collect::<Vec<String>>(),
             Err(_) => vec!["?".to_owned()],
         });
         let mut rows = rows.skip_while(|row| row[0] != "faultline-progress" || row.len() < 2).peekable();
@@ -189,10 +189,11 @@ pub fn backup(text: String) -> Result<String, Unread> {
         let mut columns: Vec<Option<usize>> = Vec::new();
         for mut row in rows {
             if row.iter().any(|cell| cell.contains("e+")) {
-                return Err(Unread::Fault(ROUNDED));
+                return Err(ImportBlocked::Invalid(ROUNDED));
             }
             if row.iter().any(|cell| cell == "card") {
-                let known = if row.iter().any(|cell| cell == "correct") { &OF_BACKUP_1[..] } else { &OF_BACKUP };
+                let known =
+                    if row.iter().any(|cell| cell == "correct") { &BACKUP_V1_COLUMNS[..] } else { &BACKUP_COLUMNS };
                 columns = known.iter().map(|name| row.iter().position(|cell| cell == name)).collect();
                 row = known.iter().map(|name| (*name).to_owned()).collect();
             } else if columns.is_empty() && !["faultline-progress", "settings"].contains(&row[0].as_str()) {
@@ -213,7 +214,7 @@ pub fn backup(text: String) -> Result<String, Unread> {
 }
 
 /// The columns of the current backup format and of version 1.
-const OF_BACKUP: [&str; 6] = ["card", "at", "rating", "how", "misconception", "zone"];
-const OF_BACKUP_1: [&str; 4] = ["card", "at", "correct", "misconception"];
+const BACKUP_COLUMNS: [&str; 6] = ["card", "at", "rating", "how", "misconception", "zone"];
+const BACKUP_V1_COLUMNS: [&str; 4] = ["card", "at", "correct", "misconception"];
 const ROUNDED: &str = "A spreadsheet has rounded the times in this file (1.76E+12), so the answers have lost their days. \
                        Import the file as it was saved here.";

@@ -27,14 +27,14 @@ use yew::prelude::*;
 use crate::platform::browser;
 
 /// Marks the start of a sheet in a converted workbook. The sheet's name follows, then its table on the next line.
-pub const SHEET: char = '\u{c}';
+pub const SHEET_MARKER: char = '\u{c}';
 
 /// The maximum length of a text field, in characters.
 pub const TEXT_MAX: usize = 4_000;
 
 /// A position in a text file.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub struct Position {
     /// One-based.
     pub line: usize,
     /// One-based, in characters.
@@ -43,55 +43,55 @@ pub struct Place {
 
 /// An error at a position in an imported file.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Fault {
-    pub place: Place,
+pub struct ImportError {
+    pub position: Position,
     /// The problem and its fix, as a clause that follows the position.
-    pub what: String,
+    pub message: String,
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for ImportError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.place.line, self.place.column, self.what)
+        write!(f, "line {}, column {}: {}", self.position.line, self.position.column, self.message)
     }
 }
 
 /// The user's answers to any [`Ambiguity`] so far.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Reading {
+pub struct ImportOptions {
     /// The encoding's label in the WHATWG Encoding Standard.
-    pub letters: Option<&'static str>,
+    pub encoding: Option<&'static str>,
     /// The index of the chosen column or row.
-    pub part: Option<usize>,
+    pub selection: Option<usize>,
 }
 
 /// A question to the user about a file that has several interpretations.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Doubt {
+pub struct Ambiguity {
     pub question: &'static str,
     /// A preview of each interpretation, with the options that select it.
-    pub answers: Vec<(String, Reading)>,
+    pub candidates: Vec<(String, ImportOptions)>,
 }
 
 /// The reason that an import cannot proceed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Unread {
+pub enum ImportBlocked {
     /// The problem and its fix, as a sentence.
-    Fault(&'static str),
-    Doubt(Doubt),
+    Invalid(&'static str),
+    Ambiguous(Ambiguity),
 }
 
-impl Doubt {
+impl Ambiguity {
     /// Renders the question with a button for each interpretation.
-    pub fn view(&self, on_choose: &Callback<Reading>) -> Html {
-        let answer = |(sample, reading): &(String, Reading)| {
-            let (on_choose, reading) = (on_choose.clone(), *reading);
-            let onclick = Callback::from(move |_: MouseEvent| on_choose.emit(reading));
-            html! { <li><button type="button" {onclick}>{ sample }</button></li> }
+    pub fn view(&self, on_choose: &Callback<ImportOptions>) -> Html {
+        let button = |(preview, options): &(String, ImportOptions)| {
+            let (on_choose, options) = (on_choose.clone(), *options);
+            let onclick = Callback::from(move |_: MouseEvent| on_choose.emit(options));
+            html! { <li><button type="button" {onclick}>{ preview }</button></li> }
         };
         html! {
             <div class="asking" role="group" aria-label={self.question}>
                 <p>{ self.question }</p>
-                <ul>{ for self.answers.iter().map(answer) }</ul>
+                <ul>{ for self.candidates.iter().map(button) }</ul>
             </div>
         }
     }
@@ -99,65 +99,68 @@ impl Doubt {
 
 /// The entry points of the lazily loaded import chunk.
 #[derive(Clone, Copy)]
-pub struct Readers {
+pub struct Importers {
     /// Converts a workbook's first sheet to a text table. Other files pass through.
-    pub plain: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
+    pub first_sheet: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
     /// Converts all sheets of a workbook, each after a [`SHEET_MARKER`]. Other files pass through.
-    pub sheets: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
+    pub all_sheets: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
     /// Decodes a file to NFC-normalised text.
-    pub text: fn(&[u8], Reading) -> Result<String, Unread>,
+    pub text: fn(&[u8], ImportOptions) -> Result<String, ImportBlocked>,
     /// Decodes a backup and restores its original format.
-    pub backup: fn(&[u8]) -> Result<String, Unread>,
+    pub backup: fn(&[u8]) -> Result<String, ImportBlocked>,
     /// Detects the format of a key list from its first bytes.
-    pub keys: fn(&[u8], Reading) -> Result<key_list::Plan, Unread>,
+    pub keys: fn(&[u8], ImportOptions) -> Result<key_list::KeyListFormat, ImportBlocked>,
     /// Creates a streaming decoder for an encoding.
-    pub decoder: fn(&str) -> Pieces,
+    pub decoder: fn(&str) -> StreamDecoder,
 }
 
 /// Decodes the next bytes of a stream. The flag marks the last call.
-type Pieces = Box<dyn FnMut(&[u8], bool) -> String>;
+type StreamDecoder = Box<dyn FnMut(&[u8], bool) -> String>;
 
-const READERS: Readers = Readers {
-    plain: |file| Box::pin(plain(file, first_sheet)),
-    sheets: |file| Box::pin(plain(file, |text| text)),
-    text: |bytes, reading| encoding::text_of(bytes, reading).map(encoding::composed),
+const IMPORTERS: Importers = Importers {
+    first_sheet: |file| Box::pin(convert_workbook(file, first_sheet)),
+    all_sheets: |file| Box::pin(convert_workbook(file, |text| text)),
+    text: |bytes, options| encoding::decode(bytes, options).map(encoding::to_nfc),
     backup: |bytes| {
-        let text = match encoding::text_of(bytes, Reading::default()) {
+        let text = match encoding::decode(bytes, ImportOptions::default()) {
             // A backup is ASCII, so any code page will do.
-            Err(Unread::Doubt(doubt)) => encoding::text_of(bytes, doubt.answers[0].1),
+            Err(ImportBlocked::Ambiguous(ambiguity)) => encoding::decode(bytes, ambiguity.candidates[0].1),
             text => text,
         };
-        delimited::backup(text?)
+        delimited::normalise_backup(text?)
     },
-    keys: key_list::plan,
-    decoder: |page| {
-        let mut decoder = encoding::Decoder::new(page);
-        Box::new(move |piece, is_last| decoder.take(piece, is_last))
+    keys: key_list::detect_format,
+    decoder: |label| {
+        let mut decoder = encoding::Decoder::new(label);
+        Box::new(move |bytes, is_last| decoder.decode(bytes, is_last))
     },
 };
 
 /// Decodes a plain text file in any encoding. Returns an empty string for binary files.
 pub fn plain_text(bytes: &[u8]) -> String {
-    match encoding::text_of(bytes, Reading::default()) {
+    match encoding::decode(bytes, ImportOptions::default()) {
         // A wrong character in a name is better than no text at all.
-        Err(Unread::Doubt(doubt)) => encoding::text_of(bytes, doubt.answers[0].1).unwrap_or_default(),
+        Err(ImportBlocked::Ambiguous(ambiguity)) => {
+            encoding::decode(bytes, ambiguity.candidates[0].1).unwrap_or_default()
+        }
         text => text.unwrap_or_default(),
     }
 }
 
 /// Returns the first non-empty sheet.
 fn first_sheet(text: String) -> String {
-    let mut tables = text.split(SHEET).skip(1).map(|sheet| sheet.split_once('\n').map_or("", |(_, table)| table));
+    let mut tables =
+        text.split(SHEET_MARKER).skip(1).map(|sheet| sheet.split_once('\n').map_or("", |(_, table)| table));
     tables.find(|table| !table.trim().is_empty()).unwrap_or_default().to_owned()
 }
 
-async fn plain(file: Blob, taken: fn(String) -> String) -> Blob {
-    if browser::piece_of(&file, 0, encoding::PACKED.len()).await.as_deref() != Some(encoding::PACKED) {
+async fn convert_workbook(file: Blob, select_sheets: fn(String) -> String) -> Blob {
+    if browser::read_slice(&file, 0, encoding::ZIP_MAGIC.len()).await.as_deref() != Some(encoding::ZIP_MAGIC) {
         return file;
     }
     // If the script fails, pass the file on: the decoder will report the error.
-    let text = browser::text_by_script("faultline-workbook", &file).await;
-    text.and_then(|text| browser::blob_of(&taken(text))).unwrap_or(file)
+    let text = browser::convert_with_script("faultline-workbook", &file).await;
+    text.and_then(|text| browser::text_blob(&select_sheets(text))).unwrap_or(file)
 }
 
 /// Lazy-loads the import chunk.
@@ -165,13 +168,13 @@ async fn plain(file: Blob, taken: fn(String) -> String) -> Blob {
 /// # Errors
 /// Fails if the chunk cannot be fetched.
 #[cfg(feature = "split")]
-pub async fn readers() -> Result<Readers, Unread> {
+pub async fn load_importers() -> Result<Importers, ImportBlocked> {
     #[wasm_split_helpers::wasm_split(files, fallible)]
-    fn fetched() -> Result<Readers, wasm_split_helpers::SplitLoaderError> {
-        Ok(READERS)
+    fn fetched() -> Result<Importers, wasm_split_helpers::SplitLoaderError> {
+        Ok(IMPORTERS)
     }
     let missing = "A part of the program did not arrive. Are you online? Then open the file again.";
-    fetched().await.map_err(|_| Unread::Fault(missing))
+    fetched().await.map_err(|_| ImportBlocked::Invalid(missing))
 }
 
 /// Returns the importers, which an unsplit build always has.
@@ -179,16 +182,16 @@ pub async fn readers() -> Result<Readers, Unread> {
 /// # Errors
 /// Never fails.
 #[cfg(not(feature = "split"))]
-pub async fn readers() -> Result<Readers, Unread> {
-    Ok(READERS)
+pub async fn load_importers() -> Result<Importers, ImportBlocked> {
+    Ok(IMPORTERS)
 }
 
 /// Prefetches the import chunk, so that importing still works after going offline.
 #[hook]
-pub fn use_readers_ahead() {
+pub fn use_prefetch_importers() {
     use_effect_with((), |()| {
         spawn_local(async {
-            let _ = readers().await; // retried when a file is opened
+            let _ = load_importers().await; // retried when a file is opened
         });
     });
 }
@@ -197,9 +200,11 @@ pub fn use_readers_ahead() {
 ///
 /// # Errors
 /// Fails if the browser cannot read it.
-pub async fn bytes_of(file: &Blob) -> Result<Vec<u8>, Unread> {
-    let bytes = browser::piece_of(file, 0, file.size() as usize).await;
-    bytes.ok_or(Unread::Fault("The browser could not read the file. If it was moved or changed, open it again."))
+pub async fn read_bytes(file: &Blob) -> Result<Vec<u8>, ImportBlocked> {
+    let bytes = browser::read_slice(file, 0, file.size() as usize).await;
+    bytes.ok_or(ImportBlocked::Invalid(
+        "The browser could not read the file. If it was moved or changed, open it again.",
+    ))
 }
 
 #[cfg(test)]

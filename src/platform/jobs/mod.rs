@@ -33,20 +33,20 @@ use crate::platform::browser;
 const SLICE_MS: f64 = 8.0;
 /// The duration of a slice in the first render. The prerendered page is still visible, and should be replaced by a
 /// complete one if possible.
-const FIRST_MS: f64 = 40.0;
+const FIRST_SLICE_MS: f64 = 40.0;
 /// The delay before the progress bar appears, and the minimum interval between its updates.
-const QUIET_MS: f64 = 150.0;
+const PROGRESS_INTERVAL_MS: f64 = 150.0;
 /// The initial number of work units between clock checks. It adapts to take about [`STRIDE_MS`], but is capped because
 /// a job's next units may cost far more than its last.
-const UNITS: u32 = 1_000;
+const UNITS_INITIAL: u32 = 1_000;
 const UNITS_MIN: u32 = 16;
 const UNITS_MAX: u32 = 1 << 14;
 const STRIDE_MS: f64 = 2.0;
 /// The interval at which the workers' progress is polled, in milliseconds.
-const LOOK_MS: u32 = 10;
+const POLL_MS: u32 = 10;
 
 /// The state of a job, as returned by [`use_job`].
-pub struct Work<T> {
+pub struct JobState<T> {
     /// The latest result, if any. It belongs to earlier settings unless `is_settled`.
     pub output: Option<Rc<T>>,
     /// Whether `output` belongs to the current settings.
@@ -54,18 +54,18 @@ pub struct Work<T> {
     /// Progress, for [`progress_bar`].
     pub progress: Progress,
     /// Offloads the current job to Web Workers.
-    pub offer: Offer<T>,
+    pub offload: Offload<T>,
 }
 
 /// A handle for offloading a job with result `T` to the worker pool.
-pub struct Offer<T> {
+pub struct Offload<T> {
     runner: Weak<RefCell<Runner>>,
     output: PhantomData<T>,
 }
 
-impl<T> Clone for Offer<T> {
-    fn clone(&self) -> Offer<T> {
-        Offer { runner: self.runner.clone(), output: PhantomData }
+impl<T> Clone for Offload<T> {
+    fn clone(&self) -> Offload<T> {
+        Offload { runner: self.runner.clone(), output: PhantomData }
     }
 }
 
@@ -83,51 +83,51 @@ pub struct Progress {
 }
 
 /// The UI strings of a progress bar.
-pub struct Words {
+pub struct ProgressStrings {
     /// The status while running: `Placing the keys …`.
-    pub doing: &'static str,
+    pub running: &'static str,
     /// The status when stopped, which should say what result the page shows instead.
     pub stopped: &'static str,
     /// The labels of the stop and resume buttons.
     pub stop: &'static str,
-    pub go_on: &'static str,
+    pub resume: &'static str,
 }
 
 /// Runs the job for the settings `key` in time slices.
 ///
 /// `make` is called once per key. It returns `None` if an input is not available yet; the key must change when it is.
 #[hook]
-pub fn use_work<K, J>(key: K, make: impl FnOnce() -> Option<J>) -> Work<J::Output>
+pub fn use_job<K, J>(key: K, make: impl FnOnce() -> Option<J>) -> JobState<J::Output>
 where
     K: PartialEq + 'static,
     J: Job + 'static,
     J::Output: 'static,
 {
     let key = Key { value: Box::new(key), is_same: |one, other| same::<K>(one, other) };
-    let make = || make().map(|job| -> Box<dyn Slices> { Box::new(job) });
-    let Stand { output, is_settled, progress, runner } = use_runner(key, Box::new(make));
+    let make = || make().map(|job| -> Box<dyn DynJob> { Box::new(job) });
+    let DynJobState { output, is_settled, progress, runner } = use_runner(key, Box::new(make));
     let output = output.map(|output| match output.downcast() {
         Ok(output) => output,
-        Err(_) => unreachable!("a hook keeps its type"),
+        Err(_) => unreachable!("a hook's output type never changes"),
     });
-    Work { output, is_settled, progress, offer: Offer { runner, output: PhantomData } }
+    JobState { output, is_settled, progress, offload: Offload { runner, output: PhantomData } }
 }
 
 /// Renders a progress bar and stop button once the job is slow. The status region is always present, so that screen
 /// readers announce changes to it. The percentage is not announced.
-pub fn bar(progress: &Progress, words: &Words) -> Html {
+pub fn progress_bar(progress: &Progress, strings: &ProgressStrings) -> Html {
     let Progress { done_permille, is_slow, is_stopped, on_toggle } = progress.clone();
     let is_shown = (is_slow || is_stopped) && done_permille < 1000;
     let (text, name) = match (is_shown, is_stopped) {
-        (false, _) => ("", words.stop),
-        (true, false) => (words.doing, words.stop),
-        (true, true) => (words.stopped, words.go_on),
+        (false, _) => ("", strings.stop),
+        (true, false) => (strings.running, strings.stop),
+        (true, true) => (strings.stopped, strings.resume),
     };
     html! {
         <div class="work">
             <span role="status">{ text }</span>
             if is_shown {
-                <progress max="1000" value={done_permille.to_string()} aria-label={words.doing} />
+                <progress max="1000" value={done_permille.to_string()} aria-label={strings.running} />
                 <button type="button" onclick={on_toggle}>{ name }</button>
             }
         </div>
@@ -145,12 +145,12 @@ fn same<K: PartialEq + 'static>(one: &dyn Any, other: &dyn Any) -> bool {
 }
 
 /// A type-erased [`Job`].
-trait Slices {
+trait DynJob {
     fn advance(&mut self, units: u32) -> Option<Rc<dyn Any>>;
     fn done_permille(&self) -> u16;
 }
 
-impl<J: Job> Slices for J
+impl<J: Job> DynJob for J
 where
     J::Output: 'static,
 {
@@ -164,25 +164,25 @@ where
 }
 
 /// The copy of a job that runs in workers. Dropping it cancels that copy.
-trait Away {
+trait RemoteJob {
     /// Returns the workers' status, `taken_ms` after the main thread started the job.
-    fn look(&mut self, taken_ms: f64) -> Seen;
+    fn poll(&mut self, taken_ms: f64) -> RemoteStatus;
     fn set_stopped(&mut self, is_stopped: bool);
 }
 
 /// The status of a [`RemoteJob`].
-enum Seen {
+enum RemoteStatus {
     /// No worker is running the job, so the main thread must.
-    Nothing,
+    Idle,
     /// Progress in thousandths.
-    Underway(u16),
+    Running(u16),
     Done(Rc<dyn Any>),
 }
 
-type Make<'a> = Box<dyn FnOnce() -> Option<Box<dyn Slices>> + 'a>;
+type JobFactory<'a> = Box<dyn FnOnce() -> Option<Box<dyn DynJob>> + 'a>;
 
 /// A type-erased [`JobState`].
-struct Stand {
+struct DynJobState {
     output: Option<Rc<dyn Any>>,
     is_settled: bool,
     progress: Progress,
@@ -193,17 +193,17 @@ struct Stand {
 #[derive(Default)]
 struct Runner {
     key: Option<Key>,
-    job: Option<Box<dyn Slices>>,
+    job: Option<Box<dyn DynJob>>,
     /// The offloaded job, and its progress while the workers are ahead.
-    away: Option<Box<dyn Away>>,
-    away_permille: Option<u16>,
+    remote: Option<Box<dyn RemoteJob>>,
+    remote_permille: Option<u16>,
     output: Option<Rc<dyn Any>>,
     is_settled: bool,
     is_stopped: bool,
     is_slow: bool,
     /// The times at which the job started and its progress was last rendered.
-    begun_ms: f64,
-    told_ms: f64,
+    started_ms: f64,
+    rendered_ms: f64,
     units: u32,
     n_slices: u32,
     /// The timer for the next slice. Dropped with the component.
@@ -211,20 +211,20 @@ struct Runner {
 }
 
 #[hook]
-fn use_runner(key: Key, make: Make<'_>) -> Stand {
-    let news = use_state(|| ());
+fn use_runner(key: Key, make: JobFactory<'_>) -> DynJobState {
+    let rerender = use_state(|| ());
     let runner = use_mut_ref(Runner::default);
-    let is_begun = runner.borrow_mut().take(key, make, &browser::clock_ms);
-    if is_begun {
-        turn_later(&runner, news.setter());
+    let needs_more_slices = runner.borrow_mut().start(key, make, &browser::clock_ms);
+    if needs_more_slices {
+        schedule_tick(&runner, rerender.setter());
     }
     let on_toggle = {
-        let (runner, news) = (Rc::downgrade(&runner), news.setter());
-        Callback::from(move |_| toggle(&runner, news.clone()))
+        let (runner, rerender) = (Rc::downgrade(&runner), rerender.setter());
+        Callback::from(move |_| toggle(&runner, rerender.clone()))
     };
-    let (known, runner) = (Rc::downgrade(&runner), runner.borrow());
+    let (weak, runner) = (Rc::downgrade(&runner), runner.borrow());
     let done_permille = match &runner.job {
-        Some(job) => runner.away_permille.unwrap_or_else(|| job.done_permille()).min(999),
+        Some(job) => runner.remote_permille.unwrap_or_else(|| job.done_permille()).min(999),
         None => {
             if runner.is_settled {
                 1000
@@ -234,100 +234,108 @@ fn use_runner(key: Key, make: Make<'_>) -> Stand {
         }
     };
     let progress = Progress { done_permille, is_slow: runner.is_slow, is_stopped: runner.is_stopped, on_toggle };
-    Stand { output: runner.output.clone(), is_settled: runner.is_settled, progress, runner: known }
+    DynJobState { output: runner.output.clone(), is_settled: runner.is_settled, progress, runner: weak }
 }
 
 /// Schedules the next slice on the event loop.
-fn turn_later(runner: &Rc<RefCell<Runner>>, news: UseStateSetter<()>) {
-    let known = Rc::downgrade(runner);
-    let turn = move || {
-        let Some(runner) = known.upgrade() else { return };
+fn schedule_tick(runner: &Rc<RefCell<Runner>>, rerender: UseStateSetter<()>) {
+    let weak = Rc::downgrade(runner);
+    let tick = move || {
+        let Some(runner) = weak.upgrade() else { return };
         // Schedule first: browsers clamp nested timers to 4 ms, which then elapse during the slice.
-        turn_later(&runner, news.clone());
-        let is_news = runner.borrow_mut().turn(&browser::clock_ms);
-        if !runner.borrow().is_going() {
+        schedule_tick(&runner, rerender.clone());
+        let should_render = runner.borrow_mut().tick(&browser::clock_ms);
+        if !runner.borrow().is_running() {
             runner.borrow_mut().timer = None;
         }
-        if is_news {
-            news.set(());
+        if should_render {
+            rerender.set(());
         }
     };
     let mut runner = runner.borrow_mut();
-    runner.timer = Some(Timeout::new(if runner.away_permille.is_some() { LOOK_MS } else { 0 }, turn));
+    runner.timer = Some(Timeout::new(if runner.remote_permille.is_some() { POLL_MS } else { 0 }, tick));
 }
 
-fn toggle(runner: &Weak<RefCell<Runner>>, news: UseStateSetter<()>) {
+fn toggle(runner: &Weak<RefCell<Runner>>, rerender: UseStateSetter<()>) {
     let Some(runner) = runner.upgrade() else { return };
-    let is_going = {
+    let is_running = {
         let mut runner = runner.borrow_mut();
         let is_stopped = !runner.is_stopped;
         runner.is_stopped = is_stopped;
-        if let Some(away) = &mut runner.away {
-            away.set_stopped(is_stopped);
+        if let Some(remote) = &mut runner.remote {
+            remote.set_stopped(is_stopped);
         }
         runner.timer = None;
-        runner.is_going()
+        runner.is_running()
     };
-    if is_going {
-        turn_later(&runner, news.clone());
+    if is_running {
+        schedule_tick(&runner, rerender.clone());
     }
-    news.set(());
+    rerender.set(());
 }
 
 impl Runner {
-    fn is_going(&self) -> bool {
+    fn is_running(&self) -> bool {
         self.job.is_some() && !self.is_stopped
     }
 
     /// Starts a new job if the key has changed. Returns whether that job needs more slices.
-    fn take(&mut self, key: Key, make: Make<'_>, clock_ms: &dyn Fn() -> f64) -> bool {
+    fn start(&mut self, key: Key, make: JobFactory<'_>, clock_ms: &dyn Fn() -> f64) -> bool {
         let is_first = self.key.is_none();
-        if self.key.as_ref().is_some_and(|known| (key.is_same)(&*known.value, &*key.value)) {
+        if self.key.as_ref().is_some_and(|current| (key.is_same)(&*current.value, &*key.value)) {
             return false;
         }
         let was_long = self.job.is_some() || self.n_slices > 1;
         let now = clock_ms();
         let job = make();
-        *self =
-            Runner { output: self.output.take(), job, begun_ms: now, told_ms: now, units: UNITS, ..Runner::default() };
+        *self = Runner {
+            output: self.output.take(),
+            job,
+            started_ms: now,
+            rendered_ms: now,
+            units: UNITS_INITIAL,
+            ..Runner::default()
+        };
         self.key = Some(key);
         if !was_long {
-            self.slice(if is_first { FIRST_MS } else { SLICE_MS }, clock_ms);
+            self.run_slice(if is_first { FIRST_SLICE_MS } else { SLICE_MS }, clock_ms);
         }
         self.job.is_some()
     }
 
     /// Runs one slice, unless the workers are ahead. Returns whether to re-render.
-    fn turn(&mut self, clock_ms: &dyn Fn() -> f64) -> bool {
-        self.away_permille = None;
-        let own_permille = self.job.as_ref().map_or(0, |job| job.done_permille());
-        match self.away.as_mut().map_or(Seen::Nothing, |away| away.look(clock_ms() - self.begun_ms)) {
-            Seen::Underway(done_permille) if done_permille >= own_permille => self.away_permille = Some(done_permille),
-            Seen::Nothing | Seen::Underway(_) => self.slice(SLICE_MS, clock_ms),
-            Seen::Done(output) => self.settle(output),
+    fn tick(&mut self, clock_ms: &dyn Fn() -> f64) -> bool {
+        self.remote_permille = None;
+        let local_permille = self.job.as_ref().map_or(0, |job| job.done_permille());
+        match self.remote.as_mut().map_or(RemoteStatus::Idle, |remote| remote.poll(clock_ms() - self.started_ms)) {
+            RemoteStatus::Running(done_permille) if done_permille >= local_permille => {
+                self.remote_permille = Some(done_permille)
+            }
+            RemoteStatus::Idle | RemoteStatus::Running(_) => self.run_slice(SLICE_MS, clock_ms),
+            RemoteStatus::Done(output) => self.finish(output),
         }
         let now = clock_ms();
-        self.is_slow = self.job.is_some() && now - self.begun_ms >= QUIET_MS;
-        let is_news = self.job.is_none() || now - self.told_ms >= QUIET_MS;
-        if is_news {
-            self.told_ms = now;
+        self.is_slow = self.job.is_some() && now - self.started_ms >= PROGRESS_INTERVAL_MS;
+        let should_render = self.job.is_none() || now - self.rendered_ms >= PROGRESS_INTERVAL_MS;
+        if should_render {
+            self.rendered_ms = now;
         }
-        is_news
+        should_render
     }
 
-    fn settle(&mut self, output: Rc<dyn Any>) {
-        (self.output, self.is_settled, self.job, self.away) = (Some(output), true, None, None);
+    fn finish(&mut self, output: Rc<dyn Any>) {
+        (self.output, self.is_settled, self.job, self.remote) = (Some(output), true, None, None);
     }
 
     /// Runs the job until it finishes or `limit_ms` has passed. A clock that jumps backwards also ends the slice.
-    fn slice(&mut self, limit_ms: f64, clock_ms: &dyn Fn() -> f64) {
+    fn run_slice(&mut self, limit_ms: f64, clock_ms: &dyn Fn() -> f64) {
         let Some(mut job) = self.job.take() else { return };
         self.n_slices += 1;
-        let begun = clock_ms();
-        let mut now = begun;
-        while (0.0..limit_ms).contains(&(now - begun)) {
+        let started = clock_ms();
+        let mut now = started;
+        while (0.0..limit_ms).contains(&(now - started)) {
             if let Some(output) = job.advance(self.units) {
-                return self.settle(output);
+                return self.finish(output);
             }
             let before = now;
             now = clock_ms();
@@ -370,7 +378,7 @@ mod tests {
         Key { value: Box::new(value), is_same: |one, other| same::<u32>(one, other) }
     }
 
-    fn count(to: u32) -> Make<'static> {
+    fn count(to: u32) -> JobFactory<'static> {
         Box::new(move || Some(Box::new(Count { done: 0, to })))
     }
 
@@ -385,112 +393,117 @@ mod tests {
     }
 
     #[test]
-    fn what_fits_the_first_slice_is_there_at_once() {
+    fn a_job_that_fits_the_first_slice_finishes_synchronously() {
         let mut runner = Runner::default();
-        assert!(!runner.take(key(1), count(5_000), &clock(1.0)));
+        assert!(!runner.start(key(1), count(5_000), &clock(1.0)));
         assert_eq!((output(&runner), runner.is_settled), (Some(5_000), true));
     }
 
     #[test]
-    fn a_slice_ends_when_its_time_is_up_and_the_job_goes_on_in_the_next() {
+    fn a_long_job_continues_in_later_slices() {
         let (mut runner, clock) = (Runner::default(), clock(1.0));
-        assert!(runner.take(key(1), count(100_000), &clock), "forty looks at the clock are 40,000 units");
+        assert!(runner.start(key(1), count(100_000), &clock), "40 clock reads cover 40,000 units");
         assert_eq!(output(&runner), None);
-        let mut n_turns = 0;
-        while runner.is_going() {
-            runner.turn(&clock);
-            n_turns += 1;
+        let mut n_ticks = 0;
+        while runner.is_running() {
+            runner.tick(&clock);
+            n_ticks += 1;
         }
-        assert_eq!((output(&runner), n_turns), (Some(100_000), 8), "eight units of a thousand a turn");
+        assert_eq!((output(&runner), n_ticks), (Some(100_000), 8), "8,000 units per slice");
     }
 
     #[test]
-    fn a_job_that_is_quick_or_slow_is_looked_at_as_often() {
+    fn the_stride_adapts_to_the_speed_of_the_job() {
         let mut quick = Runner::default();
-        quick.take(key(1), count(u32::MAX), &clock(0.1));
+        quick.start(key(1), count(u32::MAX), &clock(0.1));
         assert_eq!(quick.units, UNITS_MAX);
         let mut slow = Runner::default();
-        slow.take(key(1), count(u32::MAX), &clock(5.0));
-        assert_eq!(slow.units, UNITS_MIN.max(UNITS >> 8));
+        slow.start(key(1), count(u32::MAX), &clock(5.0));
+        assert_eq!(slow.units, UNITS_MIN.max(UNITS_INITIAL >> 8));
     }
 
     #[test]
-    fn a_clock_that_is_put_back_ends_the_slice() {
+    fn a_backwards_clock_jump_ends_the_slice() {
         let mut runner = Runner::default();
-        assert!(runner.take(key(1), count(u32::MAX), &clock(-1000.0)));
+        assert!(runner.start(key(1), count(u32::MAX), &clock(-1000.0)));
     }
 
     #[test]
-    fn other_settings_begin_anew_and_the_last_outcome_stays_meanwhile() {
+    fn a_new_key_restarts_the_job_and_keeps_the_last_result() {
         let (mut runner, clock) = (Runner::default(), clock(1.0));
-        runner.take(key(1), count(10), &clock);
-        assert!(runner.take(key(2), count(1_000_000), &clock));
+        runner.start(key(1), count(10), &clock);
+        assert!(runner.start(key(2), count(1_000_000), &clock));
         assert_eq!((output(&runner), runner.is_settled), (Some(10), false));
-        assert!(!runner.take(key(2), count(7), &clock), "the same settings are not begun twice");
-        runner.take(key(3), count(20), &clock);
-        runner.turn(&clock);
+        assert!(!runner.start(key(2), count(7), &clock), "the same key does not restart the job");
+        runner.start(key(3), count(20), &clock);
+        runner.tick(&clock);
         assert_eq!((output(&runner), runner.is_settled), (Some(20), true));
-        assert!(!runner.take(key(4), Box::new(|| None), &clock), "something that it needs is missing");
+        assert!(!runner.start(key(4), Box::new(|| None), &clock), "an input is missing");
         assert_eq!((output(&runner), runner.is_settled), (Some(20), false));
     }
 
     #[test]
-    fn after_long_work_the_page_paints_first_and_after_short_work_it_does_not() {
+    fn the_first_slice_is_deferred_only_after_a_long_job() {
         let (mut runner, clock) = (Runner::default(), clock(1.0));
-        runner.take(key(1), count(50_000), &clock);
-        while runner.is_going() {
-            runner.turn(&clock);
+        runner.start(key(1), count(50_000), &clock);
+        while runner.is_running() {
+            runner.tick(&clock);
         }
-        assert!(runner.take(key(2), count(10), &clock), "not even so little is done at once");
-        runner.turn(&clock);
-        assert!(!runner.take(key(3), count(20), &clock));
+        assert!(runner.start(key(2), count(10), &clock), "even a tiny job is deferred");
+        runner.tick(&clock);
+        assert!(!runner.start(key(3), count(20), &clock));
         assert_eq!(output(&runner), Some(20));
     }
 
     #[test]
-    fn a_bar_is_shown_once_work_is_slow_and_goes_with_it() {
+    fn progress_renders_are_throttled_and_end_with_the_job() {
         let (mut runner, clock) = (Runner::default(), clock(2.0));
-        runner.take(key(1), count(1_000_000), &clock);
+        runner.start(key(1), count(1_000_000), &clock);
         let shown = |runner: &Runner| (runner.is_slow, runner.job.is_some());
         assert_eq!(shown(&runner), (false, true), "{} ms", clock());
-        let mut n_news = 0;
-        while runner.is_going() {
-            n_news += u32::from(runner.turn(&clock));
+        let mut n_renders = 0;
+        while runner.is_running() {
+            n_renders += u32::from(runner.tick(&clock));
         }
-        assert!(clock() > 1_000.0 && (15..25).contains(&n_news), "{n_news} news in {} ms", clock());
+        assert!(clock() > 1_000.0 && (15..25).contains(&n_renders), "{n_renders} renders in {} ms", clock());
         assert_eq!(shown(&runner), (false, false));
     }
 
     /// Fake workers that report one status per poll.
-    impl Away for std::vec::IntoIter<Seen> {
-        fn look(&mut self, _: f64) -> Seen {
-            self.next().unwrap_or(Seen::Nothing)
+    impl RemoteJob for std::vec::IntoIter<RemoteStatus> {
+        fn poll(&mut self, _: f64) -> RemoteStatus {
+            self.next().unwrap_or(RemoteStatus::Idle)
         }
 
         fn set_stopped(&mut self, _: bool) {}
     }
 
     #[test]
-    fn the_page_works_until_workers_have_caught_up_and_again_once_they_fail() {
+    fn slices_run_until_workers_catch_up_and_resume_if_they_fail() {
         let (mut runner, clock) = (Runner::default(), clock(1.0));
-        runner.take(key(1), count(1_000_000), &clock);
-        let seen = vec![Seen::Underway(39), Seen::Underway(500), Seen::Nothing, Seen::Done(Rc::new(7_u32))];
-        runner.away = Some(Box::new(seen.into_iter()));
+        runner.start(key(1), count(1_000_000), &clock);
+        let statuses = vec![
+            RemoteStatus::Running(39),
+            RemoteStatus::Running(500),
+            RemoteStatus::Idle,
+            RemoteStatus::Done(Rc::new(7_u32)),
+        ];
+        runner.remote = Some(Box::new(statuses.into_iter()));
         let turns = [(); 4].map(|()| {
-            runner.turn(&clock);
-            (runner.job.as_ref().map(|job| job.done_permille()), runner.away_permille)
+            runner.tick(&clock);
+            (runner.job.as_ref().map(|job| job.done_permille()), runner.remote_permille)
         });
         assert_eq!(turns, [(Some(48), None), (Some(48), Some(500)), (Some(56), None), (None, None)]);
-        assert_eq!((output(&runner), runner.is_settled, runner.away.is_none()), (Some(7), true, true));
+        assert_eq!((output(&runner), runner.is_settled, runner.remote.is_none()), (Some(7), true, true));
     }
 
     #[test]
-    fn what_is_stopped_does_not_go_on_by_itself_and_other_settings_do() {
+    fn a_stopped_job_stays_stopped_until_the_key_changes() {
         let (mut runner, clock) = (Runner::default(), clock(1.0));
-        runner.take(key(1), count(1_000_000), &clock);
+        runner.start(key(1), count(1_000_000), &clock);
         runner.is_stopped = true;
-        assert!(!runner.is_going());
-        runner.take(key(2), count(1_000_000), &clock);
-        assert!(runner.is_going());
+        assert!(!runner.is_running());
+        runner.start(key(2), count(1_000_000), &clock);
+        assert!(runner.is_running());
     }
 }

@@ -11,133 +11,135 @@ use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_jobs::pool::{Errand, Line, Pool, Stand};
+use faultline_jobs::pool::{Batch, JobStatus, Pool, WorkerPort};
 use faultline_jobs::{Task, message};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsValue;
 
-use super::web_worker::{self, Thread};
-use super::{Away, LOOK_MS, Offer, Seen};
+use super::web_worker::{self, WebWorker};
+use super::{Offload, POLL_MS, RemoteJob, RemoteStatus};
 use crate::platform::browser;
 
 /// The worker script's path, relative to the assets folder.
 const SCRIPT: &str = "jobs/jobs.js";
 /// How long a job runs on the main thread before workers are spawned for it, in milliseconds.
-const START_MS: f64 = 100.0;
+const SPAWN_AFTER_MS: f64 = 100.0;
 /// The same delay if the workers are already running.
-const SEND_MS: f64 = 20.0;
+const SEND_AFTER_MS: f64 = 20.0;
 /// How long idle workers are kept before they are terminated.
-const REST_MS: u32 = 10_000;
+const IDLE_TIMEOUT_MS: u32 = 10_000;
 /// The number of polls without any worker message before the pool counts as failed: 20 seconds' worth. Counts polls
 /// rather than time, because time also passes while the device sleeps.
-const N_LOOKS_MAX: u32 = 20_000 / LOOK_MS;
+const SILENT_POLLS_MAX: u32 = 20_000 / POLL_MS;
 
 thread_local! {
-    static POOL: RefCell<Pool<Beside>> = RefCell::new(Pool::new(n_cores(), Box::new(start)));
+    static POOL: RefCell<Pool<PoolWorker>> = RefCell::new(Pool::new(n_cores(), Box::new(spawn)));
     /// The `WebAssembly.Module` that the first worker compiled.
-    static PROGRAM: RefCell<Option<JsValue>> = const { RefCell::new(None) };
-    static REST: RefCell<Option<Timeout>> = const { RefCell::new(None) };
-    static N_LOOKS: Cell<u32> = const { Cell::new(0) };
+    static MODULE: RefCell<Option<JsValue>> = const { RefCell::new(None) };
+    static IDLE_TIMER: RefCell<Option<Timeout>> = const { RefCell::new(None) };
+    static N_SILENT_POLLS: Cell<u32> = const { Cell::new(0) };
 }
 
-impl<O: 'static> Offer<O> {
+impl<O: 'static> Offload<O> {
     /// Offloads the job as a single task.
-    pub fn whole<T: Task<Output = O> + 'static>(&self, task: T) {
-        self.shared(|_| vec![task], |mut outputs| outputs.remove(0));
+    pub fn single<T: Task<Output = O> + 'static>(&self, task: T) {
+        self.parallel(|_| vec![task], |mut outputs| outputs.remove(0));
     }
 
     /// Offloads the job as parallel tasks. `tasks` splits it for a given number of workers, and `join` combines their
     /// results, which arrive in task order. Only the first call for a job has any effect.
-    pub fn shared<T: Task>(
+    pub fn parallel<T: Task>(
         &self,
         tasks: impl FnOnce(u32) -> Vec<T> + 'static,
         join: impl Fn(Vec<T::Output>) -> O + 'static,
     ) {
         let Some(runner) = self.runner.upgrade() else { return };
         let mut runner = runner.borrow_mut();
-        if runner.job.is_none() || runner.away.is_some() {
+        if runner.job.is_none() || runner.remote.is_some() {
             return;
         }
-        let orders = |n_workers| tasks(n_workers).iter().map(message::order).collect();
+        let requests = |n_workers| tasks(n_workers).iter().map(message::encode_request).collect();
         let join = move |results: &[&str]| -> Option<Rc<dyn Any>> {
-            let outputs = results.iter().map(|result| message::output::<T>(result)).collect::<Option<_>>()?;
+            let outputs = results.iter().map(|result| message::decode_output::<T>(result)).collect::<Option<_>>()?;
             Some(Rc::new(join(outputs)))
         };
-        runner.away = Some(Box::new(Offered { orders: Some(Box::new(orders)), errand: None, join: Box::new(join) }));
+        runner.remote =
+            Some(Box::new(OffloadedJob { requests: Some(Box::new(requests)), batch: None, join: Box::new(join) }));
     }
 }
 
-type Orders = Box<dyn FnOnce(u32) -> Vec<String>>;
+type MakeRequests = Box<dyn FnOnce(u32) -> Vec<String>>;
 type Join = Box<dyn Fn(&[&str]) -> Option<Rc<dyn Any>>>;
 
 /// An offloaded job. It holds `requests` until they are sent, and `batch` afterwards.
-struct Offered {
-    orders: Option<Orders>,
-    errand: Option<Errand>,
+struct OffloadedJob {
+    requests: Option<MakeRequests>,
+    batch: Option<Batch>,
     join: Join,
 }
 
-impl Away for Offered {
-    fn look(&mut self, taken_ms: f64) -> Seen {
+impl RemoteJob for OffloadedJob {
+    fn poll(&mut self, taken_ms: f64) -> RemoteStatus {
         POOL.with_borrow_mut(|pool| {
-            if let Some(orders) = self.orders.take_if(|_| taken_ms >= if pool.is_ready() { SEND_MS } else { START_MS })
+            if let Some(requests) =
+                self.requests.take_if(|_| taken_ms >= if pool.is_ready() { SEND_AFTER_MS } else { SPAWN_AFTER_MS })
             {
-                self.errand = Some(pool.send(orders(pool.size())));
+                self.batch = Some(pool.send(requests(pool.size())));
             }
-            let seen = match self.errand.as_ref().map(|errand| pool.stand(errand)) {
-                None | Some(Stand::Waiting | Stand::Failed) => return Seen::Nothing,
-                Some(Stand::Underway(done_permille)) => {
-                    (N_LOOKS.replace(N_LOOKS.get() + 1) < N_LOOKS_MAX).then_some(Seen::Underway(done_permille))
-                }
-                Some(Stand::Done(results)) => (self.join)(&results).map(Seen::Done),
+            let status = match self.batch.as_ref().map(|batch| pool.status(batch)) {
+                None | Some(JobStatus::Waiting | JobStatus::Failed) => return RemoteStatus::Idle,
+                Some(JobStatus::Running(done_permille)) => (N_SILENT_POLLS.replace(N_SILENT_POLLS.get() + 1)
+                    < SILENT_POLLS_MAX)
+                    .then_some(RemoteStatus::Running(done_permille)),
+                Some(JobStatus::Done(results)) => (self.join)(&results).map(RemoteStatus::Done),
             };
-            seen.unwrap_or_else(|| {
+            status.unwrap_or_else(|| {
                 pool.fail();
-                Seen::Nothing
+                RemoteStatus::Idle
             })
         })
     }
 
     fn set_stopped(&mut self, is_stopped: bool) {
-        if let Some(errand) = &self.errand {
-            POOL.with_borrow_mut(|pool| pool.set_stopped(errand, is_stopped));
+        if let Some(batch) = &self.batch {
+            POOL.with_borrow_mut(|pool| pool.set_stopped(batch, is_stopped));
         }
     }
 }
 
-impl Drop for Offered {
+impl Drop for OffloadedJob {
     fn drop(&mut self) {
-        if let Some(errand) = &self.errand {
-            POOL.with_borrow_mut(|pool| pool.cancel(errand));
-            REST.set(Some(Timeout::new(REST_MS, || POOL.with_borrow_mut(Pool::rest))));
+        if let Some(batch) = &self.batch {
+            POOL.with_borrow_mut(|pool| pool.cancel(batch));
+            IDLE_TIMER.set(Some(Timeout::new(IDLE_TIMEOUT_MS, || POOL.with_borrow_mut(Pool::release_idle))));
         }
     }
 }
 
-struct Beside(Thread);
+struct PoolWorker(WebWorker);
 
-impl Line for Beside {
+impl WorkerPort for PoolWorker {
     fn post(&self, text: &str) {
         self.0.post(&JsValue::from_str(text));
     }
 }
 
 /// Spawns a worker, and passes it the compiled module if another worker has already provided it.
-fn start(number: u32) -> Option<Beside> {
-    let folder = web_worker::folder().filter(|folder| !folder.is_empty() && !browser::saves_data())?;
-    let thread = Thread::start(&(folder + SCRIPT), Rc::new(move |posted| hear(number, posted)))?;
-    thread.post(&PROGRAM.with_borrow(Clone::clone).unwrap_or(JsValue::NULL)).then_some(Beside(thread))
+fn spawn(number: u32) -> Option<PoolWorker> {
+    let folder = web_worker::assets_url().filter(|folder| !folder.is_empty() && !browser::saves_data())?;
+    let worker = WebWorker::spawn(&(folder + SCRIPT), Rc::new(move |message| on_message(number, message)))?;
+    worker.post(&MODULE.with_borrow(Clone::clone).unwrap_or(JsValue::NULL)).then_some(PoolWorker(worker))
 }
 
 /// Handles a worker's message: first its compiled module, then reports. `undefined` means that it failed.
-fn hear(worker: u32, posted: JsValue) {
-    N_LOOKS.set(0);
-    POOL.with_borrow_mut(|pool| match posted.as_string() {
-        Some(report) => pool.hear(&report),
-        None if posted.is_undefined() => pool.fail(),
+fn on_message(worker: u32, message: JsValue) {
+    N_SILENT_POLLS.set(0);
+    POOL.with_borrow_mut(|pool| match message.as_string() {
+        Some(report) => pool.on_message(&report),
+        None if message.is_undefined() => pool.fail(),
         None => {
-            PROGRAM.set(Some(posted));
-            pool.hear_ready(worker);
+            MODULE.set(Some(message));
+            pool.on_ready(worker);
         }
     });
 }

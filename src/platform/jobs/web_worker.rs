@@ -9,25 +9,25 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 use crate::platform::browser;
 
 /// A module Web Worker, terminated on drop.
-pub struct Thread {
+pub struct WebWorker {
     worker: Worker,
     _listeners: [EventListener; 2],
 }
 
-impl Thread {
+impl WebWorker {
     /// Spawns a worker from the script at `url`. `on_message` receives its messages, or `undefined` on an error.
-    pub fn start(address: &str, hear: Rc<dyn Fn(JsValue)>) -> Option<Thread> {
+    pub fn spawn(url: &str, on_message: Rc<dyn Fn(JsValue)>) -> Option<WebWorker> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
-        let worker = Worker::new_with_options(address, &options).ok()?;
+        let worker = Worker::new_with_options(url, &options).ok()?;
         let listen = |name: &'static str| {
-            let hear = hear.clone();
+            let on_message = on_message.clone();
             EventListener::new(&worker, name, move |event| {
-                hear(event.dyn_ref().map_or(JsValue::UNDEFINED, MessageEvent::data));
+                on_message(event.dyn_ref().map_or(JsValue::UNDEFINED, MessageEvent::data));
             })
         };
         let listeners = [listen("message"), listen("error")];
-        Some(Thread { worker, _listeners: listeners })
+        Some(WebWorker { worker, _listeners: listeners })
     }
 
     /// Posts a message. Returns whether it succeeded.
@@ -36,7 +36,7 @@ impl Thread {
     }
 }
 
-impl Drop for Thread {
+impl Drop for WebWorker {
     fn drop(&mut self) {
         self.worker.terminate();
     }
@@ -44,12 +44,12 @@ impl Drop for Thread {
 
 /// Returns the URL of the assets folder with a trailing slash, from the page's boot script. It is empty in the
 /// single-file build, and `None` under `trunk serve`.
-pub fn folder() -> Option<String> {
-    const PROGRAM: &str = "script[data-js]";
-    let script = browser::document()?.query_selector(PROGRAM).ok()??;
-    let program = script.get_attribute("data-js")?;
-    let Some(assets) = program.find("assets/") else { return Some(String::new()) };
+pub fn assets_url() -> Option<String> {
+    const BOOT_SCRIPT: &str = "script[data-js]";
+    let script = browser::document()?.query_selector(BOOT_SCRIPT).ok()??;
+    let script_url = script.get_attribute("data-js")?;
+    let Some(assets) = script_url.find("assets/") else { return Some(String::new()) };
     // Resolve against the site root, because the page's URL may have changed since it loaded.
-    let (folder, _) = program.get(assets..)?.rsplit_once('/')?;
-    Some(format!("{}{folder}/", browser::named_address("data-root")?.href()))
+    let (folder, _) = script_url.get(assets..)?.rsplit_once('/')?;
+    Some(format!("{}{folder}/", browser::root_attribute_url("data-root")?.href()))
 }

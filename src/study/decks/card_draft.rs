@@ -1,13 +1,13 @@
 //! The source form of a user's card, built and validated from the named fields that the importers produce.
 
-use super::numeric_card::{numeric, with_known_unit};
-use super::{Fault, ID_MAX, Place, TEXT_MAX, hashed, slug};
+use super::numeric_card::{normalise_unit, numeric};
+use super::{ID_MAX, ImportError, Position, TEXT_MAX, short_hash, slug};
 use crate::content;
-use crate::platform::query::{QUERY_MAX, shortened};
+use crate::platform::query::{QUERY_MAX, truncate};
 
 /// A card as its author wrote it. Its texts are unparsed inline Markdown.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Draft {
+pub struct CardDraft {
     /// Lower-case letters, digits and single hyphens. Unique within the deck.
     pub id: String,
     pub prompt: String,
@@ -15,18 +15,18 @@ pub struct Draft {
     pub answer: String,
     /// Explanation shown with the answer. May be empty.
     pub why: String,
-    pub kind: Kind,
+    pub kind: DraftKind,
     /// Id and unencoded query of a lab that demonstrates the answer.
     pub lab: Option<(String, String)>,
 }
 
 /// The type of a card, with the data specific to it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum DraftKind {
     /// Free recall, graded by the student.
     Recall,
     /// Multiple choice, with these distractors.
-    Choice(Vec<Wrong>),
+    Choice(Vec<DraftDistractor>),
     /// Numeric. `answer` holds the value with its unit.
     Number { unit: String, tolerance: String },
     /// Ordering, with the steps in their correct order.
@@ -35,10 +35,10 @@ pub enum Kind {
 
 /// A wrong option of a multiple-choice card.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Wrong {
+pub struct DraftDistractor {
     pub text: String,
     /// The misconception behind it, as a sentence. May be empty.
-    pub belief: String,
+    pub misconception: String,
     /// Explanation of why it is wrong. May be empty.
     pub because: String,
 }
@@ -51,11 +51,11 @@ pub struct Field {
     /// 1-based index of a repeated field, or 0 for a single one.
     pub n: usize,
     pub text: String,
-    pub place: Place,
+    pub position: Position,
 }
 
 /// The card fields, as CSV column names. Those ending in `#` are numbered and can repeat.
-pub const NAMES: [&str; 14] = [
+pub const FIELD_NAMES: [&str; 14] = [
     "id",
     "question",
     "answer",
@@ -77,44 +77,45 @@ const N_WRONG_MAX: usize = 8;
 const N_STEPS: std::ops::RangeInclusive<usize> = 3..=7;
 
 /// Parses a column name into a field name and index: `wrong 2` becomes (`wrong #`, 2).
-pub fn named(name: &str) -> Option<(&'static str, usize)> {
+pub fn parse_field_name(name: &str) -> Option<(&'static str, usize)> {
     let name = name.trim();
     let same = |known: &&&str, name: &str| known.eq_ignore_ascii_case(name);
-    if let Some(known) = NAMES.iter().find(|known| same(known, name)) {
+    if let Some(known) = FIELD_NAMES.iter().find(|known| same(known, name)) {
         return (!known.ends_with('#')).then_some((*known, 0));
     }
     let (start, number) = name.rsplit_once(' ')?;
     let n = number.parse().ok().filter(|n| (1..=N_WRONG_MAX).contains(n))?;
-    let known =
-        NAMES.iter().find(|known| known.strip_suffix(" #").is_some_and(|known| known.eq_ignore_ascii_case(start)));
+    let known = FIELD_NAMES
+        .iter()
+        .find(|known| known.strip_suffix(" #").is_some_and(|known| known.eq_ignore_ascii_case(start)));
     Some((known?, n))
 }
 
-impl Draft {
+impl CardDraft {
     /// Builds a card from its fields. `position` is where the card starts in the file.
     ///
     /// # Errors
     /// Returns the first validation error.
-    pub fn read(fields: &[Field], place: Place) -> Result<Draft, Fault> {
-        let mut fields = tidied(fields)?;
-        with_known_unit(&mut fields);
-        let form = Form { fields: &fields, place };
-        let prompt = form.one("question").ok_or_else(|| form.fault("it has no question; write one"))?;
-        let id = match form.field("id") {
-            None => id_of(prompt),
+    pub fn from_fields(fields: &[Field], position: Position) -> Result<CardDraft, ImportError> {
+        let mut fields = normalise_fields(fields)?;
+        normalise_unit(&mut fields);
+        let card = CardFields { fields: &fields, position };
+        let prompt = card.text("question").ok_or_else(|| card.error("it has no question; write one"))?;
+        let id = match card.field("id") {
+            None => generated_id(prompt),
             Some(field) => slug(&field.text, ID_MAX),
         };
-        let kind = form.kind()?;
-        let answer = form.one("answer").unwrap_or_default().to_owned();
-        if answer.is_empty() && !matches!(kind, Kind::Order(_)) {
-            return Err(form.fault("it has no answer; write one"));
+        let kind = card.kind()?;
+        let answer = card.text("answer").unwrap_or_default().to_owned();
+        if answer.is_empty() && !matches!(kind, DraftKind::Order(_)) {
+            return Err(card.error("it has no answer; write one"));
         }
-        let why = form.one("why").unwrap_or_default().to_owned();
-        Ok(Draft { id, prompt: prompt.to_owned(), answer, why, kind, lab: form.lab()? })
+        let why = card.text("why").unwrap_or_default().to_owned();
+        Ok(CardDraft { id, prompt: prompt.to_owned(), answer, why, kind, lab: card.lab()? })
     }
 
     /// Concatenates the text of all fields.
-    pub fn all_words(&self) -> String {
+    pub fn all_text(&self) -> String {
         self.fields().into_iter().map(|field| field.text).collect()
     }
 
@@ -123,7 +124,7 @@ impl Draft {
         let mut fields = Vec::new();
         let mut add = |name: &'static str, n: usize, text: &str| {
             if !text.is_empty() {
-                fields.push(Field { name, n, text: text.to_owned(), place: Place::default() });
+                fields.push(Field { name, n, text: text.to_owned(), position: Position::default() });
             }
         };
         for (name, text) in [("id", &self.id), ("question", &self.prompt), ("answer", &self.answer), ("why", &self.why)]
@@ -131,19 +132,19 @@ impl Draft {
             add(name, 0, text);
         }
         match &self.kind {
-            Kind::Recall => {}
-            Kind::Choice(wrong) => {
+            DraftKind::Recall => {}
+            DraftKind::Choice(wrong) => {
                 for (at, wrong) in wrong.iter().enumerate() {
                     add("wrong #", at + 1, &wrong.text);
                     add("why wrong #", at + 1, &wrong.because);
-                    add("belief #", at + 1, &wrong.belief);
+                    add("belief #", at + 1, &wrong.misconception);
                 }
             }
-            Kind::Number { unit, tolerance } => {
+            DraftKind::Number { unit, tolerance } => {
                 add("unit", 0, unit);
                 add("tolerance", 0, tolerance);
             }
-            Kind::Order(steps) => steps.iter().enumerate().for_each(|(at, step)| add("step #", at + 1, step)),
+            DraftKind::Order(steps) => steps.iter().enumerate().for_each(|(at, step)| add("step #", at + 1, step)),
         }
         if let Some((lab, scenario)) = &self.lab {
             add("lab", 0, lab);
@@ -154,8 +155,8 @@ impl Draft {
 }
 
 /// Generates an id from the question's hash, ignoring differences in white space.
-pub fn id_of(prompt: &str) -> String {
-    format!("q-{}", hashed(&one_line(prompt)))
+pub fn generated_id(prompt: &str) -> String {
+    format!("q-{}", short_hash(&one_line(prompt)))
 }
 
 /// Collapses ASCII white space, including line breaks, to single spaces. Non-breaking spaces are kept.
@@ -164,18 +165,18 @@ pub fn one_line(text: &str) -> String {
 }
 
 /// Collapses white space within each line, and trims the text.
-fn lines(text: &str) -> String {
+fn normalise_lines(text: &str) -> String {
     text.trim().lines().map(one_line).collect::<Vec<_>>().join("\n")
 }
 
 /// Normalises white space, enforces the length limit and drops empty fields.
-fn tidied(fields: &[Field]) -> Result<Vec<Field>, Fault> {
+fn normalise_fields(fields: &[Field]) -> Result<Vec<Field>, ImportError> {
     let tidy = |field: &Field| {
-        let text = lines(&field.text);
+        let text = normalise_lines(&field.text);
         let n = text.chars().count();
         if n > TEXT_MAX {
             let message = format!("this text has {n} characters; shorten it to {TEXT_MAX}");
-            return Err(Fault { place: field.place, what: message });
+            return Err(ImportError { position: field.position, message });
         }
         Ok(Field { text, ..field.clone() })
     };
@@ -184,17 +185,17 @@ fn tidied(fields: &[Field]) -> Result<Vec<Field>, Fault> {
 }
 
 /// Lookup and validation over one card's fields.
-struct Form<'a> {
+struct CardFields<'a> {
     fields: &'a [Field],
-    place: Place,
+    position: Position,
 }
 
-impl<'a> Form<'a> {
+impl<'a> CardFields<'a> {
     fn field(&self, name: &str) -> Option<&'a Field> {
         self.fields.iter().find(|field| field.name == name)
     }
 
-    fn one(&self, name: &str) -> Option<&'a str> {
+    fn text(&self, name: &str) -> Option<&'a str> {
         self.field(name).map(|field| field.text.as_str())
     }
 
@@ -202,43 +203,47 @@ impl<'a> Form<'a> {
         self.fields.iter().find(|field| field.name == name && field.n == n)
     }
 
-    fn fault(&self, message: impl Into<String>) -> Fault {
-        Fault { place: self.place, what: message.into() }
+    fn error(&self, message: impl Into<String>) -> ImportError {
+        ImportError { position: self.position, message: message.into() }
     }
 
-    fn kind(&self) -> Result<Kind, Fault> {
-        let wrong = self.wrong()?;
+    fn kind(&self) -> Result<DraftKind, ImportError> {
+        let wrong = self.distractors()?;
         let steps: Vec<&Field> = (1..=N_WRONG_MAX).filter_map(|n| self.numbered("step #", n)).collect();
         let unit = self.field("unit").or(self.field("tolerance"));
         match (wrong.is_empty(), steps.first(), unit) {
-            (true, None, None) => Ok(Kind::Recall),
-            (false, None, None) => Ok(Kind::Choice(wrong)),
-            (true, None, Some(field)) => self.number(field.place),
+            (true, None, None) => Ok(DraftKind::Recall),
+            (false, None, None) => Ok(DraftKind::Choice(wrong)),
+            (true, None, Some(field)) => self.number(field.position),
             (true, Some(_), None) => order(&steps),
-            _ => Err(self.fault(
+            _ => Err(self.error(
                 "it has more than one of wrong answers, steps and a unit; a card is a choice, an order or a number",
             )),
         }
     }
 
-    fn wrong(&self) -> Result<Vec<Wrong>, Fault> {
-        let mut wrong: Vec<Wrong> = Vec::new();
+    fn distractors(&self) -> Result<Vec<DraftDistractor>, ImportError> {
+        let mut wrong: Vec<DraftDistractor> = Vec::new();
         for n in 1..=N_WRONG_MAX {
             let [why, belief] = ["why wrong #", "belief #"].map(|name| self.numbered(name, n));
             let text_of = |field: Option<&Field>| field.map_or_else(String::new, |field| field.text.clone());
             match (self.numbered("wrong #", n), why.or(belief)) {
                 (Some(field), _) => {
                     let is_known = wrong.iter().any(|known| known.text == field.text);
-                    if is_known || self.one("answer") == Some(&field.text) {
+                    if is_known || self.text("answer") == Some(&field.text) {
                         let message = "this wrong answer is the same as another answer; change it".to_owned();
-                        return Err(Fault { place: field.place, what: message });
+                        return Err(ImportError { position: field.position, message });
                     }
-                    wrong.push(Wrong { text: field.text.clone(), belief: text_of(belief), because: text_of(why) });
+                    wrong.push(DraftDistractor {
+                        text: field.text.clone(),
+                        misconception: text_of(belief),
+                        because: text_of(why),
+                    });
                 }
                 (None, Some(field)) => {
                     let message =
                         "this says why an answer is wrong that is not there; write the answer, too".to_owned();
-                    return Err(Fault { place: field.place, what: message });
+                    return Err(ImportError { position: field.position, message });
                 }
                 (None, None) => {}
             }
@@ -246,41 +251,44 @@ impl<'a> Form<'a> {
         Ok(wrong)
     }
 
-    fn number(&self, place: Place) -> Result<Kind, Fault> {
-        let [answer, unit, tolerance] = ["answer", "unit", "tolerance"].map(|name| self.one(name).unwrap_or_default());
-        numeric(answer, unit, tolerance).map_err(|message| Fault { place, what: message })?;
-        Ok(Kind::Number { unit: unit.to_owned(), tolerance: tolerance.to_owned() })
+    fn number(&self, position: Position) -> Result<DraftKind, ImportError> {
+        let [answer, unit, tolerance] = ["answer", "unit", "tolerance"].map(|name| self.text(name).unwrap_or_default());
+        numeric(answer, unit, tolerance).map_err(|message| ImportError { position, message })?;
+        Ok(DraftKind::Number { unit: unit.to_owned(), tolerance: tolerance.to_owned() })
     }
 
-    fn lab(&self) -> Result<Option<(String, String)>, Fault> {
+    fn lab(&self) -> Result<Option<(String, String)>, ImportError> {
         let Some(field) = self.field("lab") else {
             return match self.field("scenario") {
                 None => Ok(None),
-                Some(field) => Err(Fault { place: field.place, what: "it does not say of which lab; add it".into() }),
+                Some(field) => Err(ImportError {
+                    position: field.position,
+                    message: "it does not say of which lab; add it".into(),
+                }),
             };
         };
-        let scenario = self.one("scenario").unwrap_or_default();
+        let scenario = self.text("scenario").unwrap_or_default();
         if content::lab(&field.text).is_none() || scenario.len() > QUERY_MAX {
-            let name = shortened(&field.text);
+            let name = truncate(&field.text);
             let message =
                 format!("there is no lab `{name}`; its name stands in its address, as `quorum` in labs/quorum/");
-            return Err(Fault { place: field.place, what: message });
+            return Err(ImportError { position: field.position, message });
         }
         Ok(Some((field.text.clone(), scenario.to_owned())))
     }
 }
 
-fn order(steps: &[&Field]) -> Result<Kind, Fault> {
-    let place = steps.first().map_or_else(Place::default, |step| step.place);
+fn order(steps: &[&Field]) -> Result<DraftKind, ImportError> {
+    let position = steps.first().map_or_else(Position::default, |step| step.position);
     if !N_STEPS.contains(&steps.len()) {
         let message = format!("an order has {} to {} steps, not {}", N_STEPS.start(), N_STEPS.end(), steps.len());
-        return Err(Fault { place, what: message });
+        return Err(ImportError { position, message });
     }
     for (at, step) in steps.iter().enumerate() {
         if steps[..at].iter().any(|before| before.text == step.text) {
             let message = "this step is the same as one before; change it".to_owned();
-            return Err(Fault { place: step.place, what: message });
+            return Err(ImportError { position: step.position, message });
         }
     }
-    Ok(Kind::Order(steps.iter().map(|step| step.text.clone()).collect()))
+    Ok(DraftKind::Order(steps.iter().map(|step| step.text.clone()).collect()))
 }

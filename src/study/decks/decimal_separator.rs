@@ -3,39 +3,39 @@
 //! Unambiguous numbers decide how the ambiguous ones are read. If there are none, and the file's format does not
 //! suggest a convention, the ambiguous number is reported as an error rather than guessed.
 
-use super::Fault;
+use super::ImportError;
 use super::card_draft::Field;
-use crate::platform::query::shortened;
+use crate::platform::query::truncate;
 
 /// The decimal separator used in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Decimals {
+pub enum DecimalSeparator {
     Point,
     Comma,
     /// No evidence, but comma-separated files normally use a point.
-    Usual,
-    Open,
+    AssumedPoint,
+    Ambiguous,
 }
 
 /// Fields that hold numbers if the card has a unit.
-const NUMBERS: [&str; 2] = ["answer", "tolerance"];
+const NUMERIC_FIELDS: [&str; 2] = ["answer", "tolerance"];
 
-impl Decimals {
+impl DecimalSeparator {
     /// Infers the separator from the numbers in `rows`.
-    pub fn of<'a>(rows: impl Iterator<Item = &'a Vec<Field>>, separator: char) -> Decimals {
+    pub fn detect<'a>(rows: impl Iterator<Item = &'a Vec<Field>>, separator: char) -> DecimalSeparator {
         let (mut has_point, mut has_comma) = (false, false);
-        for field in rows.filter(|row| has_unit(row)).flatten().filter(|field| NUMBERS.contains(&field.name)) {
-            for figure in field.text.split(is_no_figure) {
-                has_point |= decimal(figure) == Some('.');
-                has_comma |= decimal(figure) == Some(',');
+        for field in rows.filter(|row| has_unit(row)).flatten().filter(|field| NUMERIC_FIELDS.contains(&field.name)) {
+            for number in field.text.split(is_number_boundary) {
+                has_point |= decimal_mark(number) == Some('.');
+                has_comma |= decimal_mark(number) == Some(',');
             }
         }
         match (has_point, has_comma) {
-            (true, false) => Decimals::Point,
+            (true, false) => DecimalSeparator::Point,
             // A workbook's numeric cells always use points, whatever the author typed in text cells.
-            (false, true) if separator != ',' => Decimals::Comma,
-            (false, false) if separator == ',' => Decimals::Usual,
-            _ => Decimals::Open,
+            (false, true) if separator != ',' => DecimalSeparator::Comma,
+            (false, false) if separator == ',' => DecimalSeparator::AssumedPoint,
+            _ => DecimalSeparator::Ambiguous,
         }
     }
 
@@ -43,27 +43,27 @@ impl Decimals {
     ///
     /// # Errors
     /// Fails if a number is ambiguous and the file's convention is unknown.
-    pub fn settle(self, mut row: Vec<Field>) -> Result<Vec<Field>, Fault> {
-        if self == Decimals::Usual || !has_unit(&row) {
+    pub fn resolve(self, mut row: Vec<Field>) -> Result<Vec<Field>, ImportError> {
+        if self == DecimalSeparator::AssumedPoint || !has_unit(&row) {
             return Ok(row);
         }
-        for field in row.iter_mut().filter(|field| NUMBERS.contains(&field.name)) {
-            let open = field.text.split(is_no_figure).find(|figure| is_open(figure)).map(str::to_owned);
-            let Some(figure) = open else { continue };
-            let (whole, thousandths) = figure.split_once(['.', ',']).unwrap_or((&figure, ""));
-            let begins_decimals = match self {
-                Decimals::Point => figure.contains('.'),
-                Decimals::Comma => figure.contains(','),
-                Decimals::Usual | Decimals::Open => {
-                    let (quoted, part) = (shortened(&figure), thousandths.trim_end_matches('0'));
+        for field in row.iter_mut().filter(|field| NUMERIC_FIELDS.contains(&field.name)) {
+            let ambiguous = field.text.split(is_number_boundary).find(|number| is_ambiguous(number)).map(str::to_owned);
+            let Some(number) = ambiguous else { continue };
+            let (whole, thousandths) = number.split_once(['.', ',']).unwrap_or((&number, ""));
+            let is_decimal = match self {
+                DecimalSeparator::Point => number.contains('.'),
+                DecimalSeparator::Comma => number.contains(','),
+                DecimalSeparator::AssumedPoint | DecimalSeparator::Ambiguous => {
+                    let (quoted, part) = (truncate(&number), thousandths.trim_end_matches('0'));
                     let part = if part.is_empty() { "0" } else { part };
                     let message =
                         format!("`{quoted}` can be {whole}.{part} or {whole}{thousandths}; write the one you mean");
-                    return Err(Fault { place: field.place, what: message });
+                    return Err(ImportError { position: field.position, message });
                 }
             };
-            let plain = format!("{whole}{}{thousandths}", if begins_decimals { "." } else { "" });
-            field.text = field.text.replacen(&figure, &plain, 1);
+            let plain = format!("{whole}{}{thousandths}", if is_decimal { "." } else { "" });
+            field.text = field.text.replacen(&number, &plain, 1);
         }
         Ok(row)
     }
@@ -73,52 +73,52 @@ fn has_unit(row: &[Field]) -> bool {
     row.iter().any(|field| field.name == "unit" && !field.text.trim().is_empty())
 }
 
-fn is_no_figure(letter: char) -> bool {
-    !letter.is_ascii_digit() && letter != '.' && letter != ','
+fn is_number_boundary(c: char) -> bool {
+    !c.is_ascii_digit() && c != '.' && c != ','
 }
 
 /// Returns whether a number has a single separator followed by three digits, which could be thousands or decimals.
-fn is_open(figure: &str) -> bool {
-    figure.split_once(['.', ',']).is_some_and(|(whole, rest)| {
+fn is_ambiguous(number: &str) -> bool {
+    number.split_once(['.', ',']).is_some_and(|(whole, rest)| {
         let is_whole = (1..=3).contains(&whole.len()) && !whole.starts_with('0');
         is_whole && rest.len() == 3 && rest.bytes().all(|byte| byte.is_ascii_digit())
     })
 }
 
 /// Returns a number's decimal separator, if it is unambiguous.
-fn decimal(figure: &str) -> Option<char> {
-    let figure = figure.trim_end_matches(['.', ',']);
-    let last = figure.rfind(['.', ','])?;
-    let (whole, sign) = (&figure[..last], if figure[last..].starts_with('.') { '.' } else { ',' });
-    let other = if sign == '.' { ',' } else { '.' };
+fn decimal_mark(number: &str) -> Option<char> {
+    let number = number.trim_end_matches(['.', ',']);
+    let last = number.rfind(['.', ','])?;
+    let (whole, mark) = (&number[..last], if number[last..].starts_with('.') { '.' } else { ',' });
+    let other = if mark == '.' { ',' } else { '.' };
     match () {
-        () if is_open(figure) => None,
+        () if is_ambiguous(number) => None,
         // A repeated mark separates thousands: 1.234.567
-        () if whole.contains(sign) => Some(other),
-        () => Some(sign),
+        () if whole.contains(mark) => Some(other),
+        () => Some(mark),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::study::decks::Place;
+    use crate::study::decks::Position;
 
     /// Asserts how a file's space-separated `answers` are resolved.
     fn check(separator: char, answers: &str, expect: &str) {
-        let field = |name, text: &str| Field { name, n: 0, text: text.to_owned(), place: Place::default() };
+        let field = |name, text: &str| Field { name, n: 0, text: text.to_owned(), position: Position::default() };
         let row = |answer: &str| vec![field("answer", answer), field("unit", "count")];
         let rows: Vec<Vec<Field>> = answers.split(' ').map(row).collect();
-        let decimals = Decimals::of(rows.iter(), separator);
-        let settled = rows.into_iter().map(|row| match decimals.settle(row) {
+        let decimals = DecimalSeparator::detect(rows.iter(), separator);
+        let resolved = rows.into_iter().map(|row| match decimals.resolve(row) {
             Ok(row) => row[0].text.clone(),
-            Err(fault) => fault.what,
+            Err(error) => error.message,
         });
-        assert_eq!(settled.collect::<Vec<_>>().join(" "), expect, "{answers}");
+        assert_eq!(resolved.collect::<Vec<_>>().join(" "), expect, "{answers}");
     }
 
     #[test]
-    fn numbers_of_one_reading_tell_it_for_those_of_two() {
+    fn unambiguous_numbers_decide_the_ambiguous_ones() {
         check(';', "1.500 99,95", "1500 99,95");
         check(';', "1.500 2,250 1.234.567", "1500 2.250 1.234.567");
         check(';', "1,500 99.95", "1500 99.95");
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn where_none_tells_it_the_author_is_asked() {
+    fn an_undecidable_number_is_an_error() {
         check(';', "1.500", "`1.500` can be 1.5 or 1500; write the one you mean");
         check(';', "1,000 7", "`1,000` can be 1.0 or 1000; write the one you mean 7");
         check(';', "1.500 99,95 99.95", "`1.500` can be 1.5 or 1500; write the one you mean 99,95 99.95");

@@ -15,23 +15,23 @@ const DEPTH_MAX: usize = 4;
 
 /// Parses inline Markdown.
 pub fn parse(text: &str) -> Vec<Inline> {
-    within(text, DEPTH_MAX)
+    parse_nested(text, DEPTH_MAX)
 }
 
-fn within(text: &str, depth: usize) -> Vec<Inline> {
+fn parse_nested(text: &str, depth: usize) -> Vec<Inline> {
     let mut parts = Vec::new();
     let mut rest = text;
-    while let Some(letter) = rest.chars().next() {
-        let found = match letter {
-            '\\' => escaped(rest),
+    while let Some(c) = rest.chars().next() {
+        let found = match c {
+            '\\' => escape_sequence(rest),
             '`' => code(rest),
-            '*' if depth > 0 && opens(&text[..text.len() - rest.len()]) => emphasis(rest, depth - 1),
-            '[' => address(rest),
+            '*' if depth > 0 && can_open_emphasis(&text[..text.len() - rest.len()]) => emphasis(rest, depth - 1),
+            '[' => link(rest),
             _ => None,
         };
         let (part, length) = found.unwrap_or_else(|| {
-            let plain = rest[letter.len_utf8()..].find(['\\', '`', '*', '[']);
-            let length = plain.map_or(rest.len(), |at| at + letter.len_utf8());
+            let plain = rest[c.len_utf8()..].find(['\\', '`', '*', '[']);
+            let length = plain.map_or(rest.len(), |at| at + c.len_utf8());
             (Inline::Text(rest[..length].to_owned()), length)
         });
         push(&mut parts, part);
@@ -41,16 +41,13 @@ fn within(text: &str, depth: usize) -> Vec<Inline> {
 }
 
 /// Returns whether `c` is a markup character, which a backslash escapes.
-pub fn is_mark(letter: &char) -> bool {
-    matches!(letter, '\\' | '`' | '*' | '[')
+pub fn is_markup(c: &char) -> bool {
+    matches!(c, '\\' | '`' | '*' | '[')
 }
 
 /// Returns whether emphasis can start after `before`, which rules out words, paths and products.
-fn opens(before: &str) -> bool {
-    before
-        .chars()
-        .next_back()
-        .is_none_or(|letter| matches!(letter, ' ' | '\n' | '(' | '"' | '“' | '‘' | '\'' | '—' | '–'))
+fn can_open_emphasis(before: &str) -> bool {
+    before.chars().next_back().is_none_or(|c| matches!(c, ' ' | '\n' | '(' | '"' | '“' | '‘' | '\'' | '—' | '–'))
 }
 
 fn push(parts: &mut Vec<Inline>, part: Inline) {
@@ -61,35 +58,35 @@ fn push(parts: &mut Vec<Inline>, part: Inline) {
 }
 
 /// A parsed element and its length in bytes, or `None` if there is no match.
-type Found = Option<(Inline, usize)>;
+type Parsed = Option<(Inline, usize)>;
 
-fn escaped(rest: &str) -> Found {
-    let letter = rest[1..].chars().next().filter(is_mark)?;
-    Some((Inline::Text(letter.to_string()), 2))
+fn escape_sequence(rest: &str) -> Parsed {
+    let c = rest[1..].chars().next().filter(is_markup)?;
+    Some((Inline::Text(c.to_string()), 2))
 }
 
-fn code(rest: &str) -> Found {
+fn code(rest: &str) -> Parsed {
     let length = rest[1..].find('`').filter(|length| *length > 0)?;
     Some((Inline::Code(rest[1..=length].to_owned()), length + 2))
 }
 
-fn emphasis(rest: &str, depth: usize) -> Found {
-    let mark = if rest.starts_with("**") { "**" } else { "*" };
-    let inner = &rest[mark.len()..];
-    let length = closing(inner, mark)?;
+fn emphasis(rest: &str, depth: usize) -> Parsed {
+    let delimiter = if rest.starts_with("**") { "**" } else { "*" };
+    let inner = &rest[delimiter.len()..];
+    let length = find_closing(inner, delimiter)?;
     let text = &inner[..length];
     // An asterisk between spaces is a multiplication sign.
-    let is_in_word = inner[length + mark.len()..].starts_with(|letter: char| letter.is_ascii_alphanumeric());
+    let is_in_word = inner[length + delimiter.len()..].starts_with(|c: char| c.is_ascii_alphanumeric());
     if text.is_empty() || text.starts_with(' ') || text.ends_with(' ') || is_in_word {
         return None;
     }
-    let parts = within(text, depth);
-    let part = if mark == "*" { Inline::Emphasis(parts) } else { Inline::Strong(parts) };
-    Some((part, length + 2 * mark.len()))
+    let parts = parse_nested(text, depth);
+    let part = if delimiter == "*" { Inline::Emphasis(parts) } else { Inline::Strong(parts) };
+    Some((part, length + 2 * delimiter.len()))
 }
 
 /// Finds the closing delimiter, skipping code spans and escapes. `*` does not match `**`.
-fn closing(text: &str, mark: &str) -> Option<usize> {
+fn find_closing(text: &str, delimiter: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     let mut at = 0;
     while at < bytes.len() {
@@ -98,7 +95,7 @@ fn closing(text: &str, mark: &str) -> Option<usize> {
             b'`' => at += code(&text[at..]).map_or(1, |(_, length)| length),
             b'*' => {
                 let n = bytes[at..].iter().take_while(|byte| **byte == b'*').count();
-                if n == mark.len() || (n > 2 && mark.len() == 2) {
+                if n == delimiter.len() || (n > 2 && delimiter.len() == 2) {
                     return Some(at);
                 }
                 at += n;
@@ -109,37 +106,37 @@ fn closing(text: &str, mark: &str) -> Option<usize> {
     None
 }
 
-fn address(rest: &str) -> Found {
+fn link(rest: &str) -> Parsed {
     let (name, after) = rest[1..].split_once("](")?;
-    let (address, _) = after.split_once(')')?;
-    let is_ours = address.starts_with("https://") && !name.contains('[') && !address.contains([' ', '(']);
-    is_ours.then(|| (Inline::Text(format!("{name} ({address})")), name.len() + address.len() + 4))
+    let (url, _) = after.split_once(')')?;
+    let is_valid = url.starts_with("https://") && !name.contains('[') && !url.contains([' ', '(']);
+    is_valid.then(|| (Inline::Text(format!("{name} ({url})")), name.len() + url.len() + 4))
 }
 
 /// Serialises inline content as Markdown. Internal links become plain text; external links are kept.
 pub fn write(text: &[Inline]) -> String {
     use crate::content::Target;
     let part = |part: &Inline| match part {
-        Inline::Text(text) => guarded(text),
+        Inline::Text(text) => escape(text),
         Inline::Code(code) => format!("`{code}`"),
         Inline::Emphasis(parts) => format!("*{}*", write(parts)),
         Inline::Strong(parts) => format!("**{}**", write(parts)),
-        Inline::Link(Target::Web(address), parts) => format!("[{}]({address})", write(parts)),
+        Inline::Link(Target::Web(url), parts) => format!("[{}]({url})", write(parts)),
         Inline::Link(_, parts) => write(parts),
     };
     text.iter().map(part).collect()
 }
 
 /// Escapes all markup characters.
-fn guarded(text: &str) -> String {
-    let mut guarded = String::new();
-    for letter in text.chars() {
-        if is_mark(&letter) {
-            guarded.push('\\');
+fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for c in text.chars() {
+        if is_markup(&c) {
+            escaped.push('\\');
         }
-        guarded.push(letter);
+        escaped.push(c);
     }
-    guarded
+    escaped
 }
 
 #[cfg(test)]
@@ -149,19 +146,19 @@ mod tests {
     use proptest::prelude::*;
 
     /// Renders the parse tree with a distinct bracket for each kind of element.
-    fn shown(parts: &[Inline]) -> String {
+    fn debug_tree(parts: &[Inline]) -> String {
         let part = |part: &Inline| match part {
             Inline::Text(text) => text.clone(),
             Inline::Code(code) => format!("‹{code}›"),
-            Inline::Emphasis(parts) => format!("⟨{}⟩", shown(parts)),
-            Inline::Strong(parts) => format!("⟪{}⟫", shown(parts)),
+            Inline::Emphasis(parts) => format!("⟨{}⟩", debug_tree(parts)),
+            Inline::Strong(parts) => format!("⟪{}⟫", debug_tree(parts)),
             Inline::Link(..) => "a link".to_owned(),
         };
         parts.iter().map(part).collect()
     }
 
     #[test]
-    fn emphasis_code_and_addresses_are_understood() {
+    fn emphasis_code_and_links_are_parsed() {
         for (text, expect) in [
             ("plain", "plain"),
             ("*a* and **b** and `c*d`", "⟨a⟩ and ⟪b⟫ and ‹c*d›"),
@@ -171,12 +168,12 @@ mod tests {
             (r"2 \* 3 \` \\ \n", r"2 * 3 ` \ \n"),
             ("`r + w > n`, *n*", "‹r + w > n›, ⟨n⟩"),
         ] {
-            assert_eq!(shown(&parse(text)), expect, "{text}");
+            assert_eq!(debug_tree(&parse(text)), expect, "{text}");
         }
     }
 
     #[test]
-    fn what_has_no_meaning_stands_as_it_is() {
+    fn unrecognised_markup_is_literal() {
         for text in [
             "2 * 3 * 4",
             "a*",
@@ -196,7 +193,7 @@ mod tests {
             "all *.log and *.txt",
             "*a*b",
         ] {
-            assert_eq!(shown(&parse(text)), text);
+            assert_eq!(debug_tree(&parse(text)), text);
         }
     }
 
@@ -207,7 +204,7 @@ mod tests {
         }
 
         #[test]
-        fn a_plain_text_survives_being_written(text in "[a-z*`\\[\\]()\\\\ <>&ö]{0,40}") {
+        fn plain_text_round_trips(text in "[a-z*`\\[\\]()\\\\ <>&ö]{0,40}") {
             let parts = parse(&write(&[Inline::Text(text.clone())]));
             prop_assert_eq!(plain(&parts), text);
         }

@@ -26,16 +26,16 @@ mod reimport;
 mod storage;
 mod topic;
 
-pub use crate::platform::file_import::{Fault, Place, TEXT_MAX};
-pub use crate::study::progress::Status;
-pub use card_draft::Draft;
-pub use collection::Shelf;
-pub use edit::{Edit, texts_of};
-pub use reimport::{n_new, recognise};
-pub use storage::{DecksHandle, use_deck_keeper};
-pub use topic::{deck_of, topic_of};
+pub use crate::platform::file_import::{ImportError, Position, TEXT_MAX};
+pub use crate::study::progress::StorageStatus;
+pub use card_draft::CardDraft;
+pub use collection::DeckCollection;
+pub use edit::{Edit, editable_texts};
+pub use reimport::{n_new, reuse_ids};
+pub use storage::{DecksHandle, use_decks};
+pub use topic::{deck_to_topic, topic_to_deck};
 
-use crate::platform::file_import::{Reading, Unread};
+use crate::platform::file_import::{ImportBlocked, ImportOptions};
 
 /// Maximum file size in bytes.
 pub const BYTES_MAX: usize = 1_000_000;
@@ -48,109 +48,111 @@ pub const ID_MAX: usize = 60;
 /// Maximum length of a deck id, in characters.
 pub const DECK_ID_MAX: usize = 30;
 /// Maximum number of errors reported per import.
-pub const N_FAULTS_TOLD: usize = 50;
+pub const N_ERRORS_MAX: usize = 50;
 
 /// Prefix of user deck and card ids. No built-in id starts with it.
 pub const PREFIX: &str = "own-";
 
 /// A user-created deck.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct OwnDeck {
+pub struct UserDeck {
     /// Lower-case letters, digits and single hyphens.
     pub id: String,
     /// Time of the import or last edit, as Unix milliseconds. Of two decks with the same id, the later one wins.
     pub at: u64,
     pub title: String,
-    pub cards: Vec<Draft>,
+    pub cards: Vec<CardDraft>,
 }
 
 /// Parses a deck file. It is TOML if its name or content says so, and otherwise a table or a list of questions.
 ///
 /// # Errors
 /// Fails if the file is ambiguous and the user has to choose an interpretation.
-pub fn read(name: &str, text: &str, reading: Reading) -> Result<Read, Unread> {
-    let is_named = name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("toml"));
-    if is_named || text.lines().any(|line| line.trim_start().starts_with(crate::study::decks::import::toml::CARDS)) {
-        return Ok(crate::study::decks::import::toml::read(text));
+pub fn parse(name: &str, text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
+    let has_toml_extension = name.rsplit_once('.').is_some_and(|(_, extension)| extension.eq_ignore_ascii_case("toml"));
+    if has_toml_extension
+        || text.lines().any(|line| line.trim_start().starts_with(crate::study::decks::import::toml::CARDS_HEADER))
+    {
+        return Ok(crate::study::decks::import::toml::parse(text));
     }
-    crate::study::decks::import::spreadsheet::read(text, reading)
+    crate::study::decks::import::spreadsheet::parse(text, options)
 }
 
 /// The result of parsing a deck file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Read {
+pub struct ParsedDeck {
     /// The deck id, if the file specifies one.
     pub id: Option<String>,
     /// The deck title, if the file specifies one.
     pub title: Option<String>,
     /// The valid cards, in file order.
-    pub cards: Vec<Draft>,
+    pub cards: Vec<CardDraft>,
     /// Errors for the invalid cards, up to [`N_ERRORS_MAX`].
-    pub faults: Vec<Fault>,
+    pub errors: Vec<ImportError>,
     /// Total number of errors, including those not listed.
-    pub n_faults: usize,
+    pub n_errors: usize,
     /// Messages about content that was deliberately skipped.
     pub notes: Vec<String>,
 }
 
-impl Read {
+impl ParsedDeck {
     /// Adds a card or records its error. `position` is where the card starts.
-    fn take(&mut self, card: Result<Draft, Fault>, place: Place) {
-        let is_there = |id: &str| self.cards.iter().any(|known| known.id == id);
-        let card = card.map(|card| match is_there(&card.id) && card.id == card_draft::id_of(&card.prompt) {
+    fn push_card(&mut self, card: Result<CardDraft, ImportError>, position: Position) {
+        let is_taken = |id: &str| self.cards.iter().any(|known| known.id == id);
+        let card = card.map(|card| match is_taken(&card.id) && card.id == card_draft::generated_id(&card.prompt) {
             // The id was generated from the question. Two cards with the same question may differ elsewhere, so hash
             // all their text.
-            true => Draft { id: card_draft::id_of(&card.all_words()), ..card },
+            true => CardDraft { id: card_draft::generated_id(&card.all_text()), ..card },
             false => card,
         });
         let card = card.and_then(|card| match () {
-            () if is_there(&card.id) => {
+            () if is_taken(&card.id) => {
                 let message =
                     format!("a card above has the same id, `{}`; give this one another, or remove it", card.id);
-                Err(Fault { place, what: message })
+                Err(ImportError { position, message })
             }
-            () if self.cards.len() == N_CARDS_MAX => Err(Fault {
-                place,
-                what: format!("a deck has at most {N_CARDS_MAX} cards; put the others into another"),
+            () if self.cards.len() == N_CARDS_MAX => Err(ImportError {
+                position,
+                message: format!("a deck has at most {N_CARDS_MAX} cards; put the others into another"),
             }),
             () => Ok(card),
         });
         match card {
             Ok(card) => self.cards.push(card),
-            Err(fault) => self.note(fault),
+            Err(error) => self.push_error(error),
         }
     }
 
-    fn note(&mut self, fault: Fault) {
-        self.n_faults += 1;
-        if self.faults.len() < N_FAULTS_TOLD {
-            self.faults.push(fault);
+    fn push_error(&mut self, error: ImportError) {
+        self.n_errors += 1;
+        if self.errors.len() < N_ERRORS_MAX {
+            self.errors.push(error);
         }
     }
 
     /// Returns the result for a file above the size limit.
-    fn too_long(bytes: usize) -> Read {
-        let mut read = Read::default();
+    fn too_long(bytes: usize) -> ParsedDeck {
+        let mut parsed = ParsedDeck::default();
         let message =
             format!("the file has {bytes} bytes, and at most {BYTES_MAX} are read; put its cards into several");
-        read.note(Fault { place: Place { line: 1, column: 1 }, what: message });
-        read
+        parsed.push_error(ImportError { position: Position { line: 1, column: 1 }, message });
+        parsed
     }
 
     /// Builds the deck. A missing id or title is derived from the file name.
-    pub fn into_deck(self, file_name: &str, at: u64) -> OwnDeck {
+    pub fn into_deck(self, file_name: &str, at: u64) -> UserDeck {
         let stem = file_name.rsplit_once('.').map_or(file_name, |(stem, _)| stem).trim();
         let title = card_draft::one_line(self.title.as_deref().unwrap_or(stem));
-        let title: String = title.chars().filter(|letter| !letter.is_control()).take(TITLE_MAX).collect();
+        let title: String = title.chars().filter(|c| !c.is_control()).take(TITLE_MAX).collect();
         let title = if title.is_empty() { "My deck".to_owned() } else { title };
         let id = self.id.unwrap_or_else(|| slug(if stem.is_empty() { &title } else { stem }, DECK_ID_MAX));
-        OwnDeck { id, at, title, cards: self.cards }
+        UserDeck { id, at, title, cards: self.cards }
     }
 }
 
-impl OwnDeck {
+impl UserDeck {
     /// Returns the id of the deck's topic: `own-<deck>`.
-    pub fn topic(&self) -> String {
+    pub fn topic_id(&self) -> String {
         format!("{PREFIX}{}", self.id)
     }
 }
@@ -159,23 +161,23 @@ impl OwnDeck {
 /// instead.
 pub fn slug(text: &str, chars_max: usize) -> String {
     let mut slug = String::new();
-    for letter in text.chars() {
-        match letter.to_ascii_lowercase() {
-            letter @ ('a'..='z' | '0'..='9') => slug.push(letter),
+    for c in text.chars() {
+        match c.to_ascii_lowercase() {
+            c @ ('a'..='z' | '0'..='9') => slug.push(c),
             _ if !slug.is_empty() && !slug.ends_with('-') => slug.push('-'),
             _ => {}
         }
     }
     slug.truncate(chars_max);
     let slug = slug.trim_end_matches('-');
-    if slug.is_empty() { format!("x-{}", hashed(text)) } else { slug.to_owned() }
+    if slug.is_empty() { format!("x-{}", short_hash(text)) } else { slug.to_owned() }
 }
 
 /// Returns a short, stable hash of `text`.
-fn hashed(text: &str) -> String {
+fn short_hash(text: &str) -> String {
     let mut hash = faultline_model::prng::Fnv1a::default();
     hash.bytes(text.as_bytes());
-    faultline_model::prng::short_name(hash.mixed())
+    faultline_model::prng::base32_id(hash.finalize())
 }
 
 #[cfg(test)]
@@ -184,7 +186,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn an_id_is_made_of_any_name() {
+    fn any_name_has_a_slug() {
         for (text, id) in [
             ("Distributed Systems 101", "distributed-systems-101"),
             ("--A  b__c--", "a-b-c"),
@@ -198,17 +200,17 @@ mod tests {
 
     #[test]
     fn a_deck_without_a_name_is_named_by_its_file() {
-        let deck = |read: Read, name: &str| read.into_deck(name, 0);
-        let named = Read { id: Some("x".into()), title: Some("The X".into()), ..Read::default() };
+        let deck = |parsed: ParsedDeck, name: &str| parsed.into_deck(name, 0);
+        let named = ParsedDeck { id: Some("x".into()), title: Some("The X".into()), ..ParsedDeck::default() };
         assert_eq!((deck(named.clone(), "y.toml").id, deck(named, "y.toml").title), ("x".into(), "The X".into()));
-        let unnamed = deck(Read::default(), "Week 3.final.csv");
+        let unnamed = deck(ParsedDeck::default(), "Week 3.final.csv");
         assert_eq!((unnamed.id.as_str(), unnamed.title.as_str()), ("week-3-final", "Week 3.final"));
-        assert_eq!(deck(Read::default(), "").title, "My deck");
+        assert_eq!(deck(ParsedDeck::default(), "").title, "My deck");
     }
 
     proptest! {
         #[test]
-        fn an_id_stays_what_it_is(text in "\\PC{0,80}") {
+        fn slug_is_idempotent(text in "\\PC{0,80}") {
             let id = slug(&text, ID_MAX);
             prop_assert_eq!(&slug(&id, ID_MAX), &id);
             prop_assert!(!id.contains("--") && id.len() <= ID_MAX);

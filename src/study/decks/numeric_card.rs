@@ -4,24 +4,24 @@ use faultline_model::tick::Tick;
 
 use super::card_draft::Field;
 use crate::content::{Draw, Numeric, Tolerance, Unit};
-use crate::platform::query::shortened;
-use crate::study::practice::{GIVEN, Value, answer};
+use crate::platform::query::truncate;
+use crate::study::practice::{FIXED_VALUE, Value, answer};
 
 /// Default relative tolerance in parts per million. Counts default to exact.
-const USUAL_PPM: u32 = 10_000;
-const PPM: std::ops::RangeInclusive<u32> = 100..=500_000;
+const DEFAULT_TOLERANCE_PPM: u32 = 10_000;
+const TOLERANCE_RANGE_PPM: std::ops::RangeInclusive<u32> = 100..=500_000;
 
 /// Maps a unit such as `%`, `min` or `hours` to its canonical name, and appends it to the answer if missing.
-pub fn with_known_unit(fields: &mut [Field]) {
+pub fn normalise_unit(fields: &mut [Field]) {
     let at = |name| fields.iter().position(|field| field.name == name);
     let (Some(answer), Some(unit)) = (at("answer"), at("unit")) else { return };
-    let (figure, name) = (&fields[answer].text, fields[unit].text.to_ascii_lowercase());
-    let whole = if figure.ends_with(&name) { figure.clone() } else { format!("{figure} {name}") };
+    let (number, name) = (&fields[answer].text, fields[unit].text.to_ascii_lowercase());
+    let with_unit = if number.ends_with(&name) { number.clone() } else { format!("{number} {name}") };
     let is_known = Unit::ALL.iter().any(|(known, _)| *known == name);
-    let reads = |(_, unit): &&(&str, Unit)| answer::parse(&whole, *unit).is_ok();
+    let parses = |(_, unit): &&(&str, Unit)| answer::parse(&with_unit, *unit).is_ok();
     let known = [("percent", Unit::Percent), ("duration", Unit::Duration)];
-    if let (false, Some((name, _))) = (is_known, known.iter().find(reads)) {
-        fields[answer].text = whole;
+    if let (false, Some((name, _))) = (is_known, known.iter().find(parses)) {
+        fields[answer].text = with_unit;
         fields[unit].text = (*name).to_owned();
     }
 }
@@ -34,25 +34,25 @@ pub fn numeric(answer: &str, unit: &str, tolerance: &str) -> Result<Numeric, Str
     let known = Unit::ALL.iter().find(|(name, _)| *name == unit).map(|(_, unit)| *unit);
     let unit = known.ok_or_else(|| {
         let names: Vec<&str> = Unit::ALL.iter().map(|(name, _)| *name).collect();
-        format!("a number has a unit, one of {}, not `{}`", names.join(", "), shortened(unit))
+        format!("a number has a unit, one of {}, not `{}`", names.join(", "), truncate(unit))
     })?;
-    answer::parse(answer, unit).map_err(|why| format!("the answer is no number of that unit: {why}"))?;
+    answer::parse(answer, unit).map_err(|error| format!("the answer is no number of that unit: {error}"))?;
     let tolerance = match (tolerance, unit) {
         ("", Unit::Count) | ("exact", Unit::Count | Unit::Duration | Unit::Ms) => Tolerance::Absolute(0),
-        ("", _) => Tolerance::Relative(USUAL_PPM),
-        (text, _) => read_tolerance(text, unit).ok_or_else(|| {
-            format!("a tolerance is `1%`, `exact`, or as much in the unit itself, not `{}`", shortened(text))
+        ("", _) => Tolerance::Relative(DEFAULT_TOLERANCE_PPM),
+        (text, _) => parse_tolerance(text, unit).ok_or_else(|| {
+            format!("a tolerance is `1%`, `exact`, or as much in the unit itself, not `{}`", truncate(text))
         })?,
     };
     let draw = vec![Draw { name: "value".to_owned(), values: vec![answer.to_owned()] }];
-    Ok(Numeric { model: GIVEN.to_owned(), draw, unit, tolerance })
+    Ok(Numeric { model: FIXED_VALUE.to_owned(), draw, unit, tolerance })
 }
 
-fn read_tolerance(text: &str, unit: Unit) -> Option<Tolerance> {
+fn parse_tolerance(text: &str, unit: Unit) -> Option<Tolerance> {
     if text.ends_with('%') {
         let Ok(Value::Share(share)) = answer::parse(text, Unit::Percent) else { return None };
         let ppm = (share.up * 1e6 + 0.5) as u32;
-        return PPM.contains(&ppm).then_some(Tolerance::Relative(ppm));
+        return TOLERANCE_RANGE_PPM.contains(&ppm).then_some(Tolerance::Relative(ppm));
     }
     match answer::parse(text, unit).ok()? {
         Value::Time(Tick(us)) => Some(Tolerance::Absolute(us)),
@@ -75,21 +75,21 @@ mod tests {
             ("7", "count", "1", Tolerance::Absolute(1_000_000)),
             ("12 ms", "ms", "exact", Tolerance::Absolute(0)),
         ] {
-            let numeric = numeric(answer, unit, tolerance).unwrap_or_else(|why| panic!("{answer}: {why}"));
+            let numeric = numeric(answer, unit, tolerance).unwrap_or_else(|error| panic!("{answer}: {error}"));
             assert_eq!(numeric.tolerance, expect, "{answer}");
         }
     }
 
     #[test]
-    fn what_is_no_number_is_explained() {
-        for (answer, unit, tolerance, why) in [
+    fn invalid_numbers_are_explained() {
+        for (answer, unit, tolerance, error) in [
             ("7", "furlongs", "", "a number has a unit, one of duration, percent, count, share, ms, not `furlongs`"),
             ("many", "count", "", "the answer is no number of that unit: "),
             ("7", "count", "some", "a tolerance is `1%`, `exact`, or as much in the unit itself, not `some`"),
             ("0.5", "share", "0.1", "a tolerance is "),
         ] {
-            let message = numeric(answer, unit, tolerance).expect_err("a fault");
-            assert!(message.starts_with(why), "{message}");
+            let message = numeric(answer, unit, tolerance).expect_err("the input is invalid");
+            assert!(message.starts_with(error), "{message}");
         }
     }
 }

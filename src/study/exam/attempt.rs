@@ -13,9 +13,9 @@
 //! A corrupt line loses only its own data, except for the first three lines, which are required. Answers are keyed by
 //! card id rather than position, so they survive changes to the question set.
 
-use super::clock::Clock;
-use super::question::{Given, Item};
-use super::question_set::Paper;
+use super::clock::ExamClock;
+use super::question::{ExamQuestion, Response};
+use super::question_set::QuestionSet;
 
 const FORMAT: &str = "faultline-exam";
 const VERSION: u32 = 1;
@@ -24,18 +24,18 @@ const TEXT_MAX: usize = 100_000;
 
 /// A student's answers and elapsed time in one exam.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Sitting {
-    /// Fingerprint of the question set; see [`Paper::name`].
-    pub paper: String,
+pub struct Attempt {
+    /// Fingerprint of the question set; see [`QuestionSet::fingerprint`].
+    pub fingerprint: String,
     /// The exam's query string.
     pub query: String,
-    pub clock: Clock,
+    pub clock: ExamClock,
     /// Index of the current question.
     pub at: usize,
     /// One entry per question, in order.
     pub answers: Vec<Answer>,
     /// Submission time as Unix milliseconds.
-    pub handed_in: Option<u64>,
+    pub submitted_at: Option<u64>,
 }
 
 /// The student's state for one question.
@@ -43,63 +43,65 @@ pub struct Sitting {
 pub struct Answer {
     /// The card's id.
     pub card: String,
-    pub given: Option<Given>,
+    pub response: Option<Response>,
     /// Whether the student flagged it for review.
     pub is_flagged: bool,
 }
 
-impl Sitting {
+impl Attempt {
     /// Starts an attempt at time `now`.
-    pub fn begin(paper: &Paper, query: String, now: u64) -> Sitting {
-        let answer = |item: &Item| Answer { card: item.card.id.clone(), given: None, is_flagged: false };
-        Sitting {
-            paper: paper.name.clone(),
+    pub fn begin(questions: &QuestionSet, query: String, now: u64) -> Attempt {
+        let answer = |item: &ExamQuestion| Answer { card: item.card.id.clone(), response: None, is_flagged: false };
+        Attempt {
+            fingerprint: questions.fingerprint.clone(),
             query,
-            clock: Clock::begin(now),
+            clock: ExamClock::begin(now),
             at: 0,
-            answers: paper.items.iter().map(answer).collect(),
-            handed_in: None,
+            answers: questions.items.iter().map(answer).collect(),
+            submitted_at: None,
         }
     }
 
     /// Parses a stored attempt. Returns `None` if the text is not one.
-    pub fn parse(text: &str) -> Option<Sitting> {
+    pub fn parse(text: &str) -> Option<Attempt> {
         let mut lines = text.lines();
         if text.len() > TEXT_MAX || version(lines.next()?) != Some(VERSION) {
             return None;
         }
-        let (paper, query) = lines.next()?.strip_prefix("exam,")?.split_once(',')?;
+        let (fingerprint, query) = lines.next()?.strip_prefix("exam,")?.split_once(',')?;
         let clock = clock(lines.next()?.strip_prefix("clock,")?)?;
-        let (paper, query) = (paper.to_owned(), query.to_owned());
-        let mut sitting = Sitting { paper, query, clock, at: 0, answers: Vec::new(), handed_in: None };
+        let (fingerprint, query) = (fingerprint.to_owned(), query.to_owned());
+        let mut attempt = Attempt { fingerprint, query, clock, at: 0, answers: Vec::new(), submitted_at: None };
         for line in lines {
             match line.split_once(',') {
-                Some(("at", at)) => sitting.at = at.parse().unwrap_or_default(),
-                Some(("handed", at)) => sitting.handed_in = at.parse().ok(),
-                Some(("card", rest)) => sitting.answers.extend(answer(rest)),
+                Some(("at", at)) => attempt.at = at.parse().unwrap_or_default(),
+                Some(("handed", at)) => attempt.submitted_at = at.parse().ok(),
+                Some(("card", rest)) => attempt.answers.extend(answer(rest)),
                 _ => {}
             }
         }
-        Some(sitting)
+        Some(attempt)
     }
 
     /// Returns the text's format version if it is newer than this build's.
-    pub fn later_version(text: &str) -> Option<u32> {
+    pub fn newer_version(text: &str) -> Option<u32> {
         version(text.lines().next()?).filter(|version| *version > VERSION)
     }
 
     /// Serialises the attempt for storage.
     pub fn to_text(&self) -> String {
-        let Clock { began, spent_ms, seen } = self.clock;
-        let mut text =
-            format!("{FORMAT},{VERSION}\nexam,{},{}\nclock,{began},{spent_ms},{seen}\n", self.paper, self.query);
+        let ExamClock { started_at, spent_ms, last_tick } = self.clock;
+        let mut text = format!(
+            "{FORMAT},{VERSION}\nexam,{},{}\nclock,{started_at},{spent_ms},{last_tick}\n",
+            self.fingerprint, self.query
+        );
         text += &format!("at,{}\n", self.at);
         for answer in &self.answers {
             let flag = if answer.is_flagged { FLAG } else { "" };
-            let given = answer.given.as_ref().map_or(String::new(), Given::to_string);
-            text += &format!("card,{},{flag},{given}\n", answer.card);
+            let response = answer.response.as_ref().map_or(String::new(), Response::to_string);
+            text += &format!("card,{},{flag},{response}\n", answer.card);
         }
-        if let Some(at) = self.handed_in {
+        if let Some(at) = self.submitted_at {
             text += &format!("handed,{at}\n");
         }
         text
@@ -107,11 +109,11 @@ impl Sitting {
 
     /// Advances the clock to `now`, and submits the attempt if time has run out.
     #[must_use]
-    pub fn at_time(mut self, now: u64, limit_ms: u64) -> Sitting {
-        if self.handed_in.is_none() {
-            self.clock = self.clock.at(now);
+    pub fn at_time(mut self, now: u64, limit_ms: u64) -> Attempt {
+        if self.submitted_at.is_none() {
+            self.clock = self.clock.tick(now);
             if self.clock.left_ms(limit_ms) == 0 {
-                self.handed_in = Some(self.clock.ends(limit_ms));
+                self.submitted_at = Some(self.clock.deadline(limit_ms));
             }
         }
         self
@@ -119,20 +121,20 @@ impl Sitting {
 
     /// Aligns the answers with `questions`, dropping any that no longer apply.
     #[must_use]
-    pub fn fitted(self, paper: &Paper) -> Sitting {
-        let fitted = |item: &Item| {
-            let kept = self.answers.iter().find(|answer| answer.card == item.card.id);
-            let given = kept.and_then(|answer| answer.given.clone()).filter(|given| item.allows(given));
-            Answer { card: item.card.id.clone(), given, is_flagged: kept.is_some_and(|answer| answer.is_flagged) }
+    pub fn aligned_to(self, questions: &QuestionSet) -> Attempt {
+        let align = |item: &ExamQuestion| {
+            let saved = self.answers.iter().find(|answer| answer.card == item.card.id);
+            let response = saved.and_then(|answer| answer.response.clone()).filter(|response| item.accepts(response));
+            Answer { card: item.card.id.clone(), response, is_flagged: saved.is_some_and(|answer| answer.is_flagged) }
         };
-        let answers: Vec<Answer> = paper.items.iter().map(fitted).collect();
+        let answers: Vec<Answer> = questions.items.iter().map(align).collect();
         let at = self.at.min(answers.len().saturating_sub(1));
-        Sitting { paper: paper.name.clone(), at, answers, ..self }
+        Attempt { fingerprint: questions.fingerprint.clone(), at, answers, ..self }
     }
 
     /// Counts the answered questions.
     pub fn n_answered(&self) -> usize {
-        self.answers.iter().filter(|answer| answer.given.is_some()).count()
+        self.answers.iter().filter(|answer| answer.response.is_some()).count()
     }
 }
 
@@ -143,62 +145,62 @@ fn version(first: &str) -> Option<u32> {
     first.strip_prefix(FORMAT)?.strip_prefix(',')?.parse().ok()
 }
 
-fn clock(text: &str) -> Option<Clock> {
+fn clock(text: &str) -> Option<ExamClock> {
     let mut numbers = text.split(',').map(|number| number.parse::<u64>().ok());
     let mut next = || numbers.next().flatten();
-    Some(Clock { began: next()?, spent_ms: next()?, seen: next()? })
+    Some(ExamClock { started_at: next()?, spent_ms: next()?, last_tick: next()? })
 }
 
 fn answer(rest: &str) -> Option<Answer> {
     let (card, rest) = rest.split_once(',')?;
-    let (flag, given) = rest.split_once(',')?;
-    Some(Answer { card: card.to_owned(), given: Given::parse(given), is_flagged: flag == FLAG })
+    let (flag, response) = rest.split_once(',')?;
+    Some(Answer { card: card.to_owned(), response: Response::parse(response), is_flagged: flag == FLAG })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::content::{self, Topic};
-    use crate::study::exam::{Ask, Blueprint};
+    use crate::study::exam::{ExamConfig, QuestionKind};
     use expect_test::expect;
     use proptest::prelude::*;
 
     const QUERY: &str = "seed=7&n=3&minutes=15&topics=cap";
 
-    fn paper(query: &str) -> Paper {
-        let known: Vec<&'static Topic> = content::open_topics().collect();
-        Paper::new(&Blueprint::from_query(query, &known).0)
+    fn question_set(query: &str) -> QuestionSet {
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        QuestionSet::new(&ExamConfig::from_query(query, &all_topics).0)
     }
 
     /// Returns a valid response to the second question.
-    fn an_answer() -> Given {
-        match &paper(QUERY).items[1].ask {
-            Ask::Choice(_) => Given::Choice(1),
-            Ask::Order(order) => Given::Order(order.clone()),
-            Ask::Number(_) => Given::Text("43m 50s".into()),
+    fn an_answer() -> Response {
+        match &question_set(QUERY).items[1].kind {
+            QuestionKind::Choice(_) => Response::Choice(1),
+            QuestionKind::Order(order) => Response::Order(order.clone()),
+            QuestionKind::Number(_) => Response::Text("43m 50s".into()),
         }
     }
 
-    fn sitting() -> Sitting {
-        let mut sitting = Sitting::begin(&paper(QUERY), QUERY.to_owned(), 1_764_000_000_000);
-        sitting.clock = sitting.clock.at(1_764_000_065_000);
-        sitting.answers[1].given = Some(an_answer());
-        sitting.answers[2].is_flagged = true;
-        sitting.at = 2;
-        sitting
+    fn sample_attempt() -> Attempt {
+        let mut attempt = Attempt::begin(&question_set(QUERY), QUERY.to_owned(), 1_764_000_000_000);
+        attempt.clock = attempt.clock.tick(1_764_000_065_000);
+        attempt.answers[1].response = Some(an_answer());
+        attempt.answers[2].is_flagged = true;
+        attempt.at = 2;
+        attempt
     }
 
     #[test]
-    fn a_sitting_is_kept_as_lines() {
-        let mut sitting = sitting();
-        for (at, answer) in sitting.answers.iter_mut().enumerate() {
+    fn an_attempt_is_stored_as_lines() {
+        let mut attempt = sample_attempt();
+        for (at, answer) in attempt.answers.iter_mut().enumerate() {
             answer.card = format!("card-{at}");
         }
-        sitting.paper = "0123456".to_owned();
-        sitting.answers[0].given = Some(Given::Order(vec![2, 0, 1]));
-        sitting.answers[1].given = Some(Given::Choice(1));
-        sitting.answers[2].given = Given::typed(" 43 min, or so\n");
-        sitting.handed_in = Some(1_764_000_070_000);
+        attempt.fingerprint = "0123456".to_owned();
+        attempt.answers[0].response = Some(Response::Order(vec![2, 0, 1]));
+        attempt.answers[1].response = Some(Response::Choice(1));
+        attempt.answers[2].response = Response::from_input(" 43 min, or so\n");
+        attempt.submitted_at = Some(1_764_000_070_000);
         expect![[r#"
             faultline-exam,1
             exam,0123456,seed=7&n=3&minutes=15&topics=cap
@@ -209,59 +211,59 @@ mod tests {
             card,card-2,flag,text 43 min, or so
             handed,1764000070000
         "#]]
-        .assert_eq(&sitting.to_text());
-        assert_eq!(Sitting::parse(&sitting.to_text()), Some(sitting));
+        .assert_eq(&attempt.to_text());
+        assert_eq!(Attempt::parse(&attempt.to_text()), Some(attempt));
     }
 
     #[test]
-    fn exams_of_every_version_open_whole() {
-        for (text, n, is_over) in [
+    fn every_released_format_version_loads() {
+        for (text, n, is_submitted) in [
             (include_str!("../../../tests/saved/exam-1.txt"), 20, false),
             (include_str!("../../../tests/saved/exam-1-handed-in.txt"), 10, true),
         ] {
-            let sitting = Sitting::parse(text).expect("a release wrote it");
-            assert_eq!((sitting.answers.len(), sitting.handed_in.is_some()), (n, is_over));
-            assert_eq!(sitting.to_text(), text);
+            let attempt = Attempt::parse(text).expect("a release wrote it");
+            assert_eq!((attempt.answers.len(), attempt.submitted_at.is_some()), (n, is_submitted));
+            assert_eq!(attempt.to_text(), text);
         }
     }
 
     #[test]
-    fn a_damaged_line_costs_what_it_says() {
-        let whole = sitting();
-        let text = whole.to_text();
+    fn a_corrupt_line_loses_only_its_own_data() {
+        let intact = sample_attempt();
+        let text = intact.to_text();
         for at in 3..text.lines().count() {
             let lines = text.lines().enumerate().map(|(n, line)| if n == at { "card,?" } else { line });
-            let damaged = lines.collect::<Vec<_>>().join("\n");
-            let read = Sitting::parse(&damaged).expect("an exam").fitted(&paper(QUERY));
-            assert_eq!((read.clock, read.answers.len()), (whole.clock, 3), "line {}", at + 1);
-            let n_lost = read.answers.iter().zip(&whole.answers).filter(|(read, whole)| read != whole).count();
+            let corrupt = lines.collect::<Vec<_>>().join("\n");
+            let parsed = Attempt::parse(&corrupt).expect("an exam").aligned_to(&question_set(QUERY));
+            assert_eq!((parsed.clock, parsed.answers.len()), (intact.clock, 3), "line {}", at + 1);
+            let n_lost = parsed.answers.iter().zip(&intact.answers).filter(|(parsed, intact)| parsed != intact).count();
             assert!(n_lost <= 1, "line {}", at + 1);
         }
         for beginning in
             ["", "faultline-exam,2\n", "faultline-exam,1\nexam,x\n", "faultline-exam,1\nexam,x,y\nclock,1\n"]
         {
-            assert_eq!(Sitting::parse(beginning), None, "{beginning}");
+            assert_eq!(Attempt::parse(beginning), None, "{beginning}");
         }
     }
 
     #[test]
-    fn time_that_is_up_hands_in_when_it_was_up() {
+    fn an_expired_attempt_is_submitted_at_its_deadline() {
         let limit_ms = 15 * 60_000;
-        let began = sitting().clock.began;
-        let in_time = sitting().at_time(began + 100_000, limit_ms);
-        assert_eq!((in_time.handed_in, in_time.clock.spent_ms), (None, 100_000));
-        let late = in_time.at_time(began + 9_000_000, limit_ms);
-        assert_eq!(late.handed_in, Some(began + limit_ms));
+        let started_at = sample_attempt().clock.started_at;
+        let in_time = sample_attempt().at_time(started_at + 100_000, limit_ms);
+        assert_eq!((in_time.submitted_at, in_time.clock.spent_ms), (None, 100_000));
+        let late = in_time.at_time(started_at + 9_000_000, limit_ms);
+        assert_eq!(late.submitted_at, Some(started_at + limit_ms));
         // A submitted attempt no longer changes.
-        assert_eq!(late.clone().at_time(began + 9_999_999, limit_ms), late);
+        assert_eq!(late.clone().at_time(started_at + 9_999_999, limit_ms), late);
     }
 
     #[test]
-    fn answers_follow_their_cards_to_other_questions() {
-        let other = paper("seed=7&n=2&minutes=15&topics=cap");
-        let fitted = sitting().fitted(&other);
-        assert_eq!((fitted.answers.len(), fitted.at, &fitted.paper), (2, 1, &other.name));
-        assert_eq!(sitting().fitted(&paper(QUERY)), sitting());
+    fn answers_are_realigned_when_the_questions_change() {
+        let other = question_set("seed=7&n=2&minutes=15&topics=cap");
+        let aligned = sample_attempt().aligned_to(&other);
+        assert_eq!((aligned.answers.len(), aligned.at, &aligned.fingerprint), (2, 1, &other.fingerprint));
+        assert_eq!(sample_attempt().aligned_to(&question_set(QUERY)), sample_attempt());
     }
 
     proptest! {
@@ -270,9 +272,9 @@ mod tests {
             text in "(card,|flag,|choice |at,|handed,|exam,|clock,|[0-9a-z,=&\n]|\\PC){0,60}",
         ) {
             for head in ["", "faultline-exam,1\n", "faultline-exam,1\nexam,a,b\nclock,1,2,3\n"] {
-                if let Some(read) = Sitting::parse(&format!("{head}{text}")) {
-                    let fitted = read.fitted(&paper(QUERY));
-                    prop_assert_eq!(Sitting::parse(&fitted.to_text()), Some(fitted));
+                if let Some(parsed) = Attempt::parse(&format!("{head}{text}")) {
+                    let aligned = parsed.aligned_to(&question_set(QUERY));
+                    prop_assert_eq!(Attempt::parse(&aligned.to_text()), Some(aligned));
                 }
             }
         }

@@ -4,12 +4,12 @@
 //! named in a report is interpreted only as a lab id and settings, never as a URL.
 
 use crate::content::Evidence;
-use crate::platform::file_import::delimited::{MARK, line};
+use crate::platform::file_import::delimited::{BOM, format_row};
 
 /// A mistake counts as common if at least one in this many students made it.
-const WORTH_TALKING: usize = 5;
+const COMMON_MISTAKE_ONE_IN: usize = 5;
 /// Prefix of the line with the student's name.
-pub const NAME: &str = "Name:";
+pub const NAME_PREFIX: &str = "Name:";
 /// Prefixes of the lines that describe an answer.
 const ANSWERED: &str = "answered: ";
 const RIGHT: &str = "right: ";
@@ -18,7 +18,7 @@ const RUN: &str = "run: ";
 
 /// One student's parsed report.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct Handed {
+pub struct Submission {
     /// From the report or its file name. Empty if neither has one.
     pub name: String,
     pub n_right: usize,
@@ -27,28 +27,28 @@ pub struct Handed {
     pub time: String,
     /// The exam's fingerprint, which identifies its questions.
     exam: String,
-    pub answers: Vec<Answered>,
+    pub answers: Vec<ReportedAnswer>,
 }
 
 /// One question of a report, with the student's answer.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct Answered {
+pub struct ReportedAnswer {
     pub question: String,
     pub is_right: bool,
     /// The student's answer, or empty.
     pub given: String,
     pub right: String,
     /// The misconception behind a wrong choice, if it has a name.
-    pub belief: String,
+    pub misconception: String,
     /// The run that demonstrates the correct answer.
     pub run: Option<Evidence>,
 }
 
 /// All submissions for one exam.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Class {
+pub struct ClassResults {
     pub exam: String,
-    pub handed: Vec<Handed>,
+    pub submissions: Vec<Submission>,
 }
 
 /// A wrong answer that `n` students gave.
@@ -56,79 +56,84 @@ pub struct Class {
 pub struct Mistake {
     pub n: usize,
     /// The first occurrence.
-    pub answer: Answered,
+    pub answer: ReportedAnswer,
 }
 
 /// Parses (file name, text) pairs; the name may be empty. Returns the results per exam, largest class first, and notes
 /// on reports that were not counted.
-pub fn read(texts: &[(String, String)]) -> (Vec<Class>, Vec<String>) {
-    let (mut classes, mut notes) = (Vec::<Class>::new(), Vec::new());
+pub fn parse_results(texts: &[(String, String)]) -> (Vec<ClassResults>, Vec<String>) {
+    let (mut classes, mut notes) = (Vec::<ClassResults>::new(), Vec::new());
     for (file, text) in texts {
-        let mut reports = reports(text);
+        let mut reports = parse_reports(text);
         if let [only] = reports.as_mut_slice()
             && only.name.is_empty()
         {
             only.name = file.rsplit_once('.').map_or(file.as_str(), |(stem, _)| stem).to_owned();
         }
-        for handed in reports {
-            let whose =
-                if handed.name.is_empty() { "A report".to_owned() } else { format!("The report of {}", handed.name) };
-            if handed.answers.len() != handed.n {
+        for submission in reports {
+            let subject = if submission.name.is_empty() {
+                "A report".to_owned()
+            } else {
+                format!("The report of {}", submission.name)
+            };
+            if submission.answers.len() != submission.n {
                 notes.push(format!(
-                    "{whose} is cut off: it has {} of {} questions. Ask for the whole text.",
-                    handed.answers.len(),
-                    handed.n
+                    "{subject} is cut off: it has {} of {} questions. Ask for the whole text.",
+                    submission.answers.len(),
+                    submission.n
                 ));
                 continue;
             }
-            let at = classes.iter().position(|class| class.exam == handed.exam).unwrap_or(classes.len());
+            let at = classes.iter().position(|class| class.exam == submission.exam).unwrap_or(classes.len());
             if at == classes.len() {
-                classes.push(Class { exam: handed.exam.clone(), handed: Vec::new() });
+                classes.push(ClassResults { exam: submission.exam.clone(), submissions: Vec::new() });
             }
             let class = &mut classes[at];
-            if class.handed.contains(&handed) {
-                notes.push(format!("{whose} is there twice, and counts once."));
-            } else if !handed.name.is_empty() && class.handed.iter().any(|other| other.name == handed.name) {
-                notes.push(format!("There are two different reports of {}. The first one counts.", handed.name));
+            if class.submissions.contains(&submission) {
+                notes.push(format!("{subject} is there twice, and counts once."));
+            } else if !submission.name.is_empty() && class.submissions.iter().any(|other| other.name == submission.name)
+            {
+                notes.push(format!("There are two different reports of {}. The first one counts.", submission.name));
             } else {
-                class.handed.push(handed);
+                class.submissions.push(submission);
             }
         }
     }
-    classes.sort_by_key(|class| std::cmp::Reverse(class.handed.len()));
-    let unnamed = classes.iter_mut().flat_map(|class| &mut class.handed).filter(|handed| handed.name.is_empty());
-    unnamed.zip(1..).for_each(|(handed, nth)| handed.name = format!("Without a name {nth}"));
+    classes.sort_by_key(|class| std::cmp::Reverse(class.submissions.len()));
+    let unnamed =
+        classes.iter_mut().flat_map(|class| &mut class.submissions).filter(|submission| submission.name.is_empty());
+    unnamed.zip(1..).for_each(|(submission, nth)| submission.name = format!("Without a name {nth}"));
     (classes, notes)
 }
 
 /// Extracts all reports from a text.
-fn reports(text: &str) -> Vec<Handed> {
-    let mut reports: Vec<Handed> = Vec::new();
+fn parse_reports(text: &str) -> Vec<Submission> {
+    let mut reports: Vec<Submission> = Vec::new();
     // The name line may precede its report.
     let mut name = String::new();
-    for line in joined(text) {
-        if let Some(found) = line.strip_prefix(NAME) {
+    for line in unwrap_lines(text) {
+        if let Some(found) = line.strip_prefix(NAME_PREFIX) {
             match reports.last_mut().filter(|report| report.name.is_empty() && report.answers.is_empty()) {
                 Some(report) => report.name = found.trim().to_owned(),
                 None => name = found.trim().to_owned(),
             }
-        } else if let Some(head) = head(&line) {
-            reports.push(Handed { name: std::mem::take(&mut name), ..head });
+        } else if let Some(header) = parse_header(&line) {
+            reports.push(Submission { name: std::mem::take(&mut name), ..header });
         } else if let Some(report) = reports.last_mut() {
-            take(report, &line);
+            parse_line(report, &line);
         }
     }
     reports
 }
 
 /// Splits a text into lines, stripping email quote markers and rejoining wrapped lines.
-fn joined(text: &str) -> Vec<String> {
+fn unwrap_lines(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {
         let line = line.trim_start_matches(['>', ' ', '\t', '\u{feff}']).trim_end();
-        let is_begun = lines.last().is_some_and(|last| !last.is_empty() && is_of_answer(last));
+        let can_continue = lines.last().is_some_and(|last| !last.is_empty() && is_answer_line(last));
         match lines.last_mut() {
-            Some(last) if is_begun && !is_start(line) => {
+            Some(last) if can_continue && !is_start(line) => {
                 last.push(' ');
                 last.push_str(line);
             }
@@ -140,11 +145,11 @@ fn joined(text: &str) -> Vec<String> {
 
 /// Returns whether a line starts a new item rather than continuing the previous one.
 fn is_start(line: &str) -> bool {
-    line.is_empty() || line.starts_with(NAME) || head(line).is_some() || is_of_answer(line)
+    line.is_empty() || line.starts_with(NAME_PREFIX) || parse_header(line).is_some() || is_answer_line(line)
 }
 
 /// Returns whether a line starts a question or one of its answer fields.
-fn is_of_answer(line: &str) -> bool {
+fn is_answer_line(line: &str) -> bool {
     [ANSWERED, RIGHT, BELIEF, RUN].iter().any(|start| line.starts_with(start.trim_end())) || question(line).is_some()
 }
 
@@ -155,29 +160,33 @@ fn question(line: &str) -> Option<&str> {
 }
 
 /// Parses the first line of a report.
-fn head(line: &str) -> Option<Handed> {
+fn parse_header(line: &str) -> Option<Submission> {
     let (score, time) = line.strip_prefix("Faultline: ")?.split_once(" right in ")?;
     let (n_right, n) = score.split_once(" of ")?;
     let (n_right, n) = (n_right.parse().ok()?, n.parse().ok()?);
-    Some(Handed { n_right, n, time: time.to_owned(), ..Handed::default() })
+    Some(Submission { n_right, n, time: time.to_owned(), ..Submission::default() })
 }
 
-fn take(report: &mut Handed, line: &str) {
+fn parse_line(report: &mut Submission, line: &str) {
     if let Some((exam, _)) = line.strip_prefix("Exam ").and_then(|rest| rest.split_once(',')) {
         report.exam = exam.to_owned();
     } else if let Some(text) = question(line) {
         let marked = [(" (not right)", false), (" (right)", true)];
-        let found = marked.iter().find_map(|(sign, is_right)| Some((text.strip_suffix(sign)?, *is_right)));
+        let found = marked.iter().find_map(|(verdict, is_right)| Some((text.strip_suffix(verdict)?, *is_right)));
         if let Some((question, is_right)) = found {
-            report.answers.push(Answered { question: question.to_owned(), is_right, ..Answered::default() });
+            report.answers.push(ReportedAnswer {
+                question: question.to_owned(),
+                is_right,
+                ..ReportedAnswer::default()
+            });
         }
     } else if let Some(answer) = report.answers.last_mut() {
         if let Some(given) = line.strip_prefix(ANSWERED).filter(|given| *given != "nothing") {
             answer.given = given.to_owned();
         } else if let Some(right) = line.strip_prefix(RIGHT) {
             answer.right = right.to_owned();
-        } else if let Some(belief) = line.strip_prefix(BELIEF) {
-            answer.belief = belief.to_owned();
+        } else if let Some(misconception) = line.strip_prefix(BELIEF) {
+            answer.misconception = misconception.to_owned();
         } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
             let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
             answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
@@ -185,18 +194,21 @@ fn take(report: &mut Handed, line: &str) {
     }
 }
 
-impl Class {
+impl ClassResults {
     /// Returns the mean number of correct answers per student, in tenths.
     pub fn average(&self) -> usize {
-        let sum: usize = self.handed.iter().map(|handed| handed.n_right).sum();
-        (10 * sum + self.handed.len() / 2) / self.handed.len().max(1)
+        let sum: usize = self.submissions.iter().map(|submission| submission.n_right).sum();
+        (10 * sum + self.submissions.len() / 2) / self.submissions.len().max(1)
     }
 
     /// Returns each question with its number of correct answers.
     pub fn questions(&self) -> Vec<(&str, usize)> {
-        let first = self.handed.first().map_or(&[][..], |handed| &handed.answers);
+        let first = self.submissions.first().map_or(&[][..], |submission| &submission.answers);
         let n_right = |at: usize| {
-            self.handed.iter().filter(|handed| handed.answers.get(at).is_some_and(|answer| answer.is_right)).count()
+            self.submissions
+                .iter()
+                .filter(|submission| submission.answers.get(at).is_some_and(|answer| answer.is_right))
+                .count()
         };
         first.iter().enumerate().map(|(at, answer)| (answer.question.as_str(), n_right(at))).collect()
     }
@@ -204,18 +216,19 @@ impl Class {
     /// Returns the wrong answers shared by at least a fifth of the class (and two students), most common first.
     pub fn mistakes(&self) -> Vec<Mistake> {
         let mut found: Vec<Mistake> = Vec::new();
-        let wrong = self.handed.iter().flat_map(|handed| &handed.answers).filter(|answer| !answer.is_right);
+        let wrong =
+            self.submissions.iter().flat_map(|submission| &submission.answers).filter(|answer| !answer.is_right);
         for answer in wrong {
-            let is_it = |other: &&mut Mistake| {
+            let is_same = |other: &&mut Mistake| {
                 other.answer.question == answer.question
-                    && (&other.answer.belief, &other.answer.given) == (&answer.belief, &answer.given)
+                    && (&other.answer.misconception, &other.answer.given) == (&answer.misconception, &answer.given)
             };
-            match found.iter_mut().find(is_it) {
+            match found.iter_mut().find(is_same) {
                 Some(known) => known.n += 1,
                 None => found.push(Mistake { n: 1, answer: answer.clone() }),
             }
         }
-        found.retain(|mistake| mistake.n > 1 && mistake.n * WORTH_TALKING >= self.handed.len());
+        found.retain(|mistake| mistake.n > 1 && mistake.n * COMMON_MISTAKE_ONE_IN >= self.submissions.len());
         found.sort_by_key(|mistake| std::cmp::Reverse(mistake.n));
         found
     }
@@ -223,19 +236,24 @@ impl Class {
     /// Exports one CSV row per student, with 1 for a correct answer, 0 for a wrong one and an empty cell for none.
     pub fn csv(&self) -> String {
         let n = self.questions().len();
-        let head = ["Name", "Right", "Questions", "Time"].map(str::to_owned).into_iter();
-        let head: Vec<String> = head.chain((1..=n).map(|at| format!("Question {at}"))).collect();
-        let row = |handed: &Handed| {
-            let mark = |answer: &Answered| match (answer.is_right, answer.given.is_empty()) {
+        let header = ["Name", "Right", "Questions", "Time"].map(str::to_owned).into_iter();
+        let header: Vec<String> = header.chain((1..=n).map(|at| format!("Question {at}"))).collect();
+        let row = |submission: &Submission| {
+            let mark = |answer: &ReportedAnswer| match (answer.is_right, answer.given.is_empty()) {
                 (true, _) => "1".to_owned(),
                 (false, false) => "0".to_owned(),
                 (false, true) => String::new(),
             };
-            let own = [handed.name.clone(), handed.n_right.to_string(), handed.n.to_string(), handed.time.clone()];
-            own.into_iter().chain(handed.answers.iter().map(mark)).collect()
+            let totals = [
+                submission.name.clone(),
+                submission.n_right.to_string(),
+                submission.n.to_string(),
+                submission.time.clone(),
+            ];
+            totals.into_iter().chain(submission.answers.iter().map(mark)).collect()
         };
-        let rows = std::iter::once(head).chain(self.handed.iter().map(row));
-        rows.fold(String::from(MARK), |text, row| text + &line(row))
+        let rows = std::iter::once(header).chain(self.submissions.iter().map(row));
+        rows.fold(String::from(BOM), |text, row| text + &format_row(row))
     }
 }
 
@@ -258,35 +276,37 @@ mod tests {
         text += &format!(
             "Faultline: {n_right} of 2 right in 3 min\nExam abc, seed 7, 2 questions, 5 min\nhttps://e.org/\n\n"
         );
-        for (at, (given, (question, choices, beliefs))) in given.iter().zip(QUESTIONS).enumerate() {
-            let sign = if *given == Some(0) { "right" } else { "not right" };
-            text += &format!("\n{}. {question} ({sign})\n", at + 1);
+        for (at, (given, (question, choices, misconceptions))) in given.iter().zip(QUESTIONS).enumerate() {
+            let verdict = if *given == Some(0) { "right" } else { "not right" };
+            text += &format!("\n{}. {question} ({verdict})\n", at + 1);
             text += &format!("   answered: {}\n", given.map_or("nothing", |given| choices[given]));
             if *given != Some(0) {
                 text += &format!("   right: {}\n", choices[0]);
             }
-            if let Some(belief) = given.map(|given| beliefs[given]).filter(|belief| !belief.is_empty()) {
-                text += &format!("   belief: {belief}\n");
+            if let Some(misconception) =
+                given.map(|given| misconceptions[given]).filter(|misconception| !misconception.is_empty())
+            {
+                text += &format!("   belief: {misconception}\n");
             }
             text += "   run: quorum r=1&do=0 read c0 x\n";
         }
         text
     }
 
-    fn read_one(text: &str) -> (Vec<Class>, Vec<String>) {
-        read(&[(String::new(), text.to_owned())])
+    fn read_one(text: &str) -> (Vec<ClassResults>, Vec<String>) {
+        parse_results(&[(String::new(), text.to_owned())])
     }
 
     #[test]
-    fn a_class_is_summed_up_and_its_common_mistake_comes_first() {
+    fn results_are_aggregated_with_common_mistakes_first() {
         let texts = [("Ana", [Some(1), Some(0)]), ("Ben", [Some(1), None]), ("Cleo", [Some(0), Some(0)])];
         let (classes, notes) = read_one(&texts.map(|(name, given)| report(name, given)).join("\n"));
         assert_eq!(notes, Vec::<String>::new());
         let [class] = classes.as_slice() else { panic!("{classes:?}") };
-        assert_eq!((class.handed.len(), class.average()), (3, 10));
+        assert_eq!((class.submissions.len(), class.average()), (3, 10));
         assert_eq!(class.questions(), [("Ben reads x. What does he get?", 1), ("Which server is asked?", 2)]);
         let [mistake] = class.mistakes().try_into().expect("one is common");
-        assert_eq!((mistake.n, mistake.answer.belief.as_str()), (2, "Copies catch up first"));
+        assert_eq!((mistake.n, mistake.answer.misconception.as_str()), (2, "Copies catch up first"));
         let run = mistake.answer.run.expect("the report names it");
         assert_eq!((run.lab.as_str(), run.scenario.as_str()), ("quorum", "r=1&do=0 read c0 x"));
         let table = "\u{feff}Name,Right,Questions,Time,Question 1,Question 2\r\nAna,1,2,3 min,0,1\r\n\
@@ -295,24 +315,24 @@ mod tests {
     }
 
     #[test]
-    fn a_quoted_mail_with_broken_lines_is_read() {
+    fn a_quoted_and_wrapped_email_is_parsed() {
         let text = report("Ana", [Some(1), Some(0)]).replace("What does he get", "What does\nhe get");
         let mail =
             format!("Hello!\r\n\r\n{}\r\nBye", text.lines().map(|line| format!("> {line}\r\n")).collect::<String>());
         let (classes, notes) = read_one(&mail);
         assert_eq!(notes, Vec::<String>::new());
-        assert_eq!(classes[0].handed[0].answers[0].question, "Ben reads x. What does he get?");
-        assert_eq!(classes[0].handed[0].name, "Ana");
+        assert_eq!(classes[0].submissions[0].answers[0].question, "Ben reads x. What does he get?");
+        assert_eq!(classes[0].submissions[0].name, "Ana");
     }
 
     #[test]
-    fn what_cannot_be_counted_is_named() {
+    fn duplicate_and_truncated_reports_are_noted() {
         let whole = report("Ana", [Some(1), Some(0)]);
-        let cut = report("Ben", [Some(0), Some(0)]);
-        let cut = cut.split("\n2. ").next().expect("the first half");
+        let truncated = report("Ben", [Some(0), Some(0)]);
+        let truncated = truncated.split("\n2. ").next().expect("the first half");
         let other = report("Ana", [Some(0), Some(0)]);
-        let (classes, notes) = read_one(&[&whole, &whole, cut, &other].map(|text| text.to_owned()).join("\n"));
-        assert_eq!(classes[0].handed.len(), 1);
+        let (classes, notes) = read_one(&[&whole, &whole, truncated, &other].map(|text| text.to_owned()).join("\n"));
+        assert_eq!(classes[0].submissions.len(), 1);
         assert_eq!(
             notes,
             [
@@ -324,16 +344,16 @@ mod tests {
     }
 
     #[test]
-    fn a_report_without_a_name_has_that_of_its_file() {
+    fn an_unnamed_report_takes_its_file_name() {
         let text = report("", [Some(0), Some(0)]);
-        let (classes, _) = read(&[("=ana.txt".to_owned(), text.clone()), (String::new(), text + "\n")]);
-        let names: Vec<&str> = classes[0].handed.iter().map(|handed| handed.name.as_str()).collect();
+        let (classes, _) = parse_results(&[("=ana.txt".to_owned(), text.clone()), (String::new(), text + "\n")]);
+        let names: Vec<&str> = classes[0].submissions.iter().map(|submission| submission.name.as_str()).collect();
         assert_eq!(names, ["=ana", "Without a name 1"]);
-        assert!(classes[0].csv().contains("\r\n'=ana,2,"), "no spreadsheet takes a name for a formula");
+        assert!(classes[0].csv().contains("\r\n'=ana,2,"), "names are escaped against formula injection");
     }
 
     #[test]
-    fn other_texts_are_no_reports() {
+    fn unrelated_text_yields_no_reports() {
         for text in ["", "Faultline: all right", "Faultline: 9 of x right in 2 s", "1. Question (right)"] {
             assert_eq!(read_one(text), (Vec::new(), Vec::new()), "{text}");
         }

@@ -20,8 +20,8 @@ mod question_set;
 mod report;
 mod sampling;
 
-pub use attempt::{Answer, Sitting};
-pub use config::{Blueprint, Kinds, take_topics, topics_pair};
-pub use question::{Ask, Given, Item, Mark, Said};
-pub use question_set::Paper;
-pub use report::{Report, of_time};
+pub use attempt::{Answer, Attempt};
+pub use config::{ExamConfig, QuestionFilter, take_topics, topics_param};
+pub use question::{AnswerText, ExamQuestion, Grade, QuestionKind, Response};
+pub use question_set::QuestionSet;
+pub use report::{Report, format_duration};

@@ -3,32 +3,32 @@
 use faultline_model::prng;
 use rand::seq::SliceRandom;
 
-use crate::content::{Card, Distractor, Evidence, Inline, Kind, Topic, plain};
-use crate::study::practice::{Asked, Verdict};
-use crate::study::progress::How;
+use crate::content::{Card, CardKind, Distractor, Evidence, Inline, Topic, plain};
+use crate::study::practice::{NumericQuestion, Verdict};
+use crate::study::progress::AnswerMode;
 
 /// A card as it is asked in one exam.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Item {
+pub struct ExamQuestion {
     pub topic: &'static Topic,
     pub card: &'static Card,
-    pub ask: Ask,
+    pub kind: QuestionKind,
 }
 
 /// The type of a question, with the parts that depend on the seed.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Ask {
+pub enum QuestionKind {
     /// Choice indices in display order. Index 0 is the correct answer.
     Choice(Vec<usize>),
     /// Step indices in their initial order, which is never the correct one.
     Order(Vec<usize>),
     /// A numeric question with its generated values.
-    Number(Asked),
+    Number(NumericQuestion),
 }
 
 /// A student's response to a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Given {
+pub enum Response {
     /// The index of the chosen option in the card.
     Choice(usize),
     /// Step indices in the student's order.
@@ -39,79 +39,79 @@ pub enum Given {
 
 /// The result of grading one response.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Mark {
+pub struct Grade {
     pub is_right: bool,
     /// The student's answer, or `None` if unanswered.
-    pub given: Option<Said>,
-    pub right: Said,
+    pub given: Option<AnswerText>,
+    pub right: AnswerText,
     /// The distractor that was chosen, if any.
-    pub wrong: Option<&'static Distractor>,
+    pub distractor: Option<&'static Distractor>,
 }
 
 /// An answer in displayable form.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Said {
+pub enum AnswerText {
     Text(&'static [Inline]),
     Steps(Vec<&'static [Inline]>),
     Plain(String),
 }
 
-impl Ask {
+impl QuestionKind {
     /// Instantiates a card with `seed`. Returns `None` for a card that cannot be graded automatically.
-    pub fn of(card: &'static Card, seed: u64) -> Option<Ask> {
-        let mut stream = prng::stream(seed, "exam-choices", &card.id);
+    pub fn from_card(card: &'static Card, seed: u64) -> Option<QuestionKind> {
+        let mut rng = prng::stream(seed, "exam-choices", &card.id);
         let mut shuffled = |n: usize| {
             let mut order: Vec<usize> = (0..n).collect();
-            order.shuffle(&mut stream);
+            order.shuffle(&mut rng);
             order
         };
         match &card.kind {
-            Kind::Choice | Kind::Predict(_) => Some(Ask::Choice(shuffled(card.distractors.len() + 1))),
-            Kind::Order(steps) => {
+            CardKind::Choice | CardKind::Predict(_) => Some(QuestionKind::Choice(shuffled(card.distractors.len() + 1))),
+            CardKind::Order(steps) => {
                 let mut order = shuffled(steps.len());
                 if order.is_sorted() {
                     order.rotate_left(1);
                 }
-                Some(Ask::Order(order))
+                Some(QuestionKind::Order(order))
             }
-            Kind::Numeric(_) => Asked::of(card, seed).map(Ask::Number),
-            Kind::Recall => None,
+            CardKind::Numeric(_) => NumericQuestion::from_card(card, seed).map(QuestionKind::Number),
+            CardKind::Recall => None,
         }
     }
 
     /// Returns the kind's name in messages to the host page.
-    pub fn word(&self) -> &'static str {
+    pub fn name(&self) -> &'static str {
         match self {
-            Ask::Choice(_) => "choice",
-            Ask::Order(_) => "order",
-            Ask::Number(_) => "number",
+            QuestionKind::Choice(_) => "choice",
+            QuestionKind::Order(_) => "order",
+            QuestionKind::Number(_) => "number",
         }
     }
 
     /// Returns the answer mode recorded in the review log.
-    pub fn how(&self) -> How {
+    pub fn answer_mode(&self) -> AnswerMode {
         match self {
-            Ask::Choice(_) => How::Choice,
-            Ask::Order(_) => How::Order,
-            Ask::Number(_) => How::Number,
+            QuestionKind::Choice(_) => AnswerMode::Choice,
+            QuestionKind::Order(_) => AnswerMode::Order,
+            QuestionKind::Number(_) => AnswerMode::Number,
         }
     }
 }
 
-impl Item {
+impl ExamQuestion {
     /// Returns the choices or steps in their initial display order.
-    pub fn offered(&self) -> Vec<Said> {
-        match &self.ask {
-            Ask::Choice(order) => order.iter().map(|at| self.choice(*at)).collect(),
-            Ask::Order(order) => order.iter().map(|at| Said::Text(self.step(*at))).collect(),
-            Ask::Number(_) => Vec::new(),
+    pub fn options(&self) -> Vec<AnswerText> {
+        match &self.kind {
+            QuestionKind::Choice(order) => order.iter().map(|at| self.choice(*at)).collect(),
+            QuestionKind::Order(order) => order.iter().map(|at| AnswerText::Text(self.step(*at))).collect(),
+            QuestionKind::Number(_) => Vec::new(),
         }
     }
 
     /// Substitutes the generated values into one of the card's texts.
     pub fn text(&self, text: &[Inline]) -> Vec<Inline> {
-        match &self.ask {
-            Ask::Number(asked) => asked.text(text),
+        match &self.kind {
+            QuestionKind::Number(numeric) => numeric.text(text),
             _ => text.to_vec(),
         }
     }
@@ -119,51 +119,56 @@ impl Item {
     /// Returns the run that demonstrates the answer, with the generated values substituted.
     pub fn evidence(&self) -> Option<Evidence> {
         let evidence = self.card.evidence.as_ref()?;
-        Some(match &self.ask {
-            Ask::Number(asked) => asked.evidence(evidence),
+        Some(match &self.kind {
+            QuestionKind::Number(numeric) => numeric.evidence(evidence),
             _ => evidence.clone(),
         })
     }
 
     /// Returns whether a response fits this question. One loaded from corrupt storage may not.
-    pub fn allows(&self, given: &Given) -> bool {
-        match (&self.ask, given) {
-            (Ask::Choice(order), Given::Choice(at)) => *at < order.len(),
-            (Ask::Order(order), Given::Order(given)) => {
-                given.len() == order.len() && order.iter().all(|step| given.contains(step))
+    pub fn accepts(&self, response: &Response) -> bool {
+        match (&self.kind, response) {
+            (QuestionKind::Choice(order), Response::Choice(at)) => *at < order.len(),
+            (QuestionKind::Order(order), Response::Order(response)) => {
+                response.len() == order.len() && order.iter().all(|step| response.contains(step))
             }
-            (Ask::Number(_), Given::Text(_)) => true,
+            (QuestionKind::Number(_), Response::Text(_)) => true,
             _ => false,
         }
     }
 
     /// Grades a response. A missing or invalid one is wrong.
-    pub fn mark(&self, given: Option<&Given>) -> Mark {
-        match (&self.ask, given.filter(|given| self.allows(given))) {
-            (Ask::Number(asked), given) => {
-                let given = given.and_then(Given::text);
-                let checked = given.and_then(|text| asked.check(text).ok());
-                Mark {
+    pub fn grade(&self, response: Option<&Response>) -> Grade {
+        match (&self.kind, response.filter(|response| self.accepts(response))) {
+            (QuestionKind::Number(numeric), response) => {
+                let response = response.and_then(Response::text);
+                let checked = response.and_then(|text| numeric.check(text).ok());
+                Grade {
                     is_right: checked.is_some_and(|(_, verdict)| verdict == Verdict::Right),
-                    given: given.map(|text| Said::Plain(text.to_owned())),
-                    right: Said::Plain(asked.shown()),
-                    wrong: None,
+                    given: response.map(|text| AnswerText::Plain(text.to_owned())),
+                    right: AnswerText::Plain(numeric.answer_text()),
+                    distractor: None,
                 }
             }
-            (Ask::Order(order), given) => {
-                let steps = |order: &[usize]| Said::Steps(order.iter().map(|at| self.step(*at)).collect());
-                let given = given.and_then(Given::order);
-                Mark {
-                    is_right: given.is_some_and(<[usize]>::is_sorted),
-                    given: given.map(steps),
+            (QuestionKind::Order(order), response) => {
+                let steps = |order: &[usize]| AnswerText::Steps(order.iter().map(|at| self.step(*at)).collect());
+                let response = response.and_then(Response::order);
+                Grade {
+                    is_right: response.is_some_and(<[usize]>::is_sorted),
+                    given: response.map(steps),
                     right: steps(&(0..order.len()).collect::<Vec<_>>()),
-                    wrong: None,
+                    distractor: None,
                 }
             }
-            (Ask::Choice(_), given) => {
-                let at = given.and_then(Given::choice);
+            (QuestionKind::Choice(_), response) => {
+                let at = response.and_then(Response::choice);
                 let wrong = at.and_then(|at| at.checked_sub(1)).map(|at| &self.card.distractors[at]);
-                Mark { is_right: at == Some(0), given: at.map(|at| self.choice(at)), right: self.choice(0), wrong }
+                Grade {
+                    is_right: at == Some(0),
+                    given: at.map(|at| self.choice(at)),
+                    right: self.choice(0),
+                    distractor: wrong,
+                }
             }
         }
     }
@@ -171,26 +176,26 @@ impl Item {
     /// Returns the step at index `at` in an ordering card.
     pub fn step(&self, at: usize) -> &'static [Inline] {
         match &self.card.kind {
-            Kind::Order(steps) => steps.get(at).map_or(&[], Vec::as_slice),
+            CardKind::Order(steps) => steps.get(at).map_or(&[], Vec::as_slice),
             _ => &[],
         }
     }
 
-    fn choice(&self, at: usize) -> Said {
-        Said::Text(match at.checked_sub(1) {
+    fn choice(&self, at: usize) -> AnswerText {
+        AnswerText::Text(match at.checked_sub(1) {
             None => &self.card.answer,
             Some(at) => &self.card.distractors[at].text,
         })
     }
 }
 
-impl Said {
+impl AnswerText {
     /// Returns the answer as plain text.
     pub fn plain(&self) -> String {
         match self {
-            Said::Text(text) => plain(text),
-            Said::Plain(text) => text.clone(),
-            Said::Steps(steps) => steps.iter().map(|step| plain(step)).collect::<Vec<_>>().join("; "),
+            AnswerText::Text(text) => plain(text),
+            AnswerText::Plain(text) => text.clone(),
+            AnswerText::Steps(steps) => steps.iter().map(|step| plain(step)).collect::<Vec<_>>().join("; "),
         }
     }
 }
@@ -198,45 +203,45 @@ impl Said {
 /// Maximum length of a typed number, in characters.
 const TYPED_MAX: usize = 100;
 
-impl Given {
+impl Response {
     /// Parses the stored form of a response.
-    pub fn parse(text: &str) -> Option<Given> {
+    pub fn parse(text: &str) -> Option<Response> {
         let (kind, value) = text.split_once(' ')?;
         match kind {
-            "choice" => value.parse().ok().map(Given::Choice),
-            "text" => Given::typed(value),
-            "order" => value.split(' ').map(|at| at.parse().ok()).collect::<Option<_>>().map(Given::Order),
+            "choice" => value.parse().ok().map(Response::Choice),
+            "text" => Response::from_input(value),
+            "order" => value.split(' ').map(|at| at.parse().ok()).collect::<Option<_>>().map(Response::Order),
             _ => None,
         }
     }
 
     /// Creates a response from input in progress, or `None` if it is blank. Trailing spaces are kept, because the
     /// student may still be typing.
-    pub fn typed(text: &str) -> Option<Given> {
-        let text: String = text.trim_start().chars().filter(|letter| !letter.is_control()).take(TYPED_MAX).collect();
-        (!text.is_empty()).then_some(Given::Text(text))
+    pub fn from_input(text: &str) -> Option<Response> {
+        let text: String = text.trim_start().chars().filter(|c| !c.is_control()).take(TYPED_MAX).collect();
+        (!text.is_empty()).then_some(Response::Text(text))
     }
 
     fn choice(&self) -> Option<usize> {
-        if let Given::Choice(at) = self { Some(*at) } else { None }
+        if let Response::Choice(at) = self { Some(*at) } else { None }
     }
 
     fn order(&self) -> Option<&[usize]> {
-        if let Given::Order(order) = self { Some(order) } else { None }
+        if let Response::Order(order) = self { Some(order) } else { None }
     }
 
     /// Returns the typed text of a numeric response.
     pub fn text(&self) -> Option<&str> {
-        if let Given::Text(text) = self { Some(text) } else { None }
+        if let Response::Text(text) = self { Some(text) } else { None }
     }
 }
 
-impl std::fmt::Display for Given {
+impl std::fmt::Display for Response {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Given::Choice(at) => write!(f, "choice {at}"),
-            Given::Text(text) => write!(f, "text {text}"),
-            Given::Order(order) => {
+            Response::Choice(at) => write!(f, "choice {at}"),
+            Response::Text(text) => write!(f, "text {text}"),
+            Response::Order(order) => {
                 f.write_str("order")?;
                 order.iter().try_for_each(|at| write!(f, " {at}"))
             }
@@ -249,64 +254,76 @@ mod tests {
     use super::*;
     use crate::content;
     use crate::study::decks;
-    use crate::study::exam::{Blueprint, Paper};
+    use crate::study::exam::{ExamConfig, QuestionSet};
 
     #[test]
-    fn typing_goes_on_after_each_keystroke() {
-        for (typed, kept) in
+    fn partial_input_round_trips() {
+        for (typed, expected) in
             [("9", Some("9")), ("99 ", Some("99 ")), ("99 %", Some("99 %")), (" ", None), ("\t7\n", Some("7"))]
         {
-            let given = Given::typed(typed);
-            assert_eq!(given.as_ref().and_then(Given::text), kept, "{typed:?}");
-            assert_eq!(given.as_ref().and_then(|given| Given::parse(&given.to_string())), given);
+            let response = Response::from_input(typed);
+            assert_eq!(response.as_ref().and_then(Response::text), expected, "{typed:?}");
+            assert_eq!(response.as_ref().and_then(|response| Response::parse(&response.to_string())), response);
         }
     }
 
     #[test]
-    fn every_question_can_be_answered_rightly_and_wrongly_and_only_by_what_it_allows() {
-        let known: Vec<&'static Topic> = content::open_topics().collect();
-        let all = Paper::new(&Blueprint::from_query("n=100", &known).0);
+    fn every_question_grades_right_wrong_and_invalid_responses() {
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        let all = QuestionSet::new(&ExamConfig::from_query("n=100", &all_topics).0);
         assert_eq!(all.items.len(), 100);
         all.items.iter().for_each(check_item);
         let deck = "question,step 1,step 2,step 3\nIn which order?,one,two,three\n";
-        let deck = decks::topic_of(&decks::csv::kept(deck).into_deck("x.csv", 0));
+        let deck = decks::deck_to_topic(&decks::csv::parse_stored(deck).into_deck("x.csv", 0));
         let card = Box::leak(Box::new(deck.texts.cards[0].clone()));
         for seed in 0..20 {
-            let item = Item { topic: all.items[0].topic, card, ask: Ask::of(card, seed).expect("an order") };
-            check_item(&item);
-            let Ask::Order(order) = &item.ask else { panic!("{item:?}") };
-            assert!(!item.mark(Some(&Given::Order(order.clone()))).is_right, "it does not stand in order at first");
+            let question = ExamQuestion {
+                topic: all.items[0].topic,
+                card,
+                kind: QuestionKind::from_card(card, seed).expect("an order"),
+            };
+            check_item(&question);
+            let QuestionKind::Order(order) = &question.kind else { panic!("{question:?}") };
+            assert!(
+                !question.grade(Some(&Response::Order(order.clone()))).is_right,
+                "the initial order is not the correct one"
+            );
         }
     }
 
-    fn check_item(item: &Item) {
-        let id = &item.card.id;
-        let check = |given: Given, is_right: bool| {
-            assert!(item.allows(&given) && item.mark(Some(&given)).is_right == is_right, "{id}: {given}");
-            assert_eq!(Given::parse(&given.to_string()), Some(given));
+    fn check_item(question: &ExamQuestion) {
+        let id = &question.card.id;
+        let check = |response: Response, is_right: bool| {
+            assert!(
+                question.accepts(&response) && question.grade(Some(&response)).is_right == is_right,
+                "{id}: {response}"
+            );
+            assert_eq!(Response::parse(&response.to_string()), Some(response));
         };
-        let refuse = |given: Given| assert!(!item.allows(&given) && item.mark(Some(&given)) == item.mark(None), "{id}");
-        match &item.ask {
-            Ask::Choice(order) => {
-                order.iter().for_each(|at| check(Given::Choice(*at), *at == 0));
-                refuse(Given::Choice(order.len()));
-                refuse(Given::Order(vec![0]));
+        let refuse = |given: Response| {
+            assert!(!question.accepts(&given) && question.grade(Some(&given)) == question.grade(None), "{id}")
+        };
+        match &question.kind {
+            QuestionKind::Choice(order) => {
+                order.iter().for_each(|at| check(Response::Choice(*at), *at == 0));
+                refuse(Response::Choice(order.len()));
+                refuse(Response::Order(vec![0]));
             }
-            Ask::Order(order) => {
+            QuestionKind::Order(order) => {
                 let right: Vec<usize> = (0..order.len()).collect();
-                check(Given::Order(right.iter().rev().copied().collect()), false);
-                check(Given::Order(right), true);
-                refuse(Given::Order(vec![0; order.len()]));
-                refuse(Given::Order(vec![]));
-                refuse(Given::Choice(0));
+                check(Response::Order(right.iter().rev().copied().collect()), false);
+                check(Response::Order(right), true);
+                refuse(Response::Order(vec![0; order.len()]));
+                refuse(Response::Order(vec![]));
+                refuse(Response::Choice(0));
             }
-            Ask::Number(asked) => {
-                check(Given::Text(asked.shown()), true);
-                check(Given::Text("no number at all".into()), false);
-                refuse(Given::Choice(0));
-                assert!(!plain(&item.text(&item.card.prompt)).contains('{'), "{id}");
+            QuestionKind::Number(numeric) => {
+                check(Response::Text(numeric.answer_text()), true);
+                check(Response::Text("no number at all".into()), false);
+                refuse(Response::Choice(0));
+                assert!(!plain(&question.text(&question.card.prompt)).contains('{'), "{id}");
             }
         }
-        assert!(!item.mark(None).is_right && item.mark(None).given.is_none());
+        assert!(!question.grade(None).is_right && question.grade(None).given.is_none());
     }
 }

@@ -2,98 +2,99 @@
 
 use faultline_model::prng::{self, Fnv1a};
 
-use super::config::Blueprint;
-use super::question::{Ask, Item};
-use super::sampling::{Pool, pick};
-use crate::content::{Pack, Topic, plain};
+use super::config::ExamConfig;
+use super::question::{ExamQuestion, QuestionKind};
+use super::sampling::{Pool, sample};
+use crate::content::{TextBundle, Topic, plain};
 
 /// The questions of one exam.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Paper {
+pub struct QuestionSet {
     /// The questions in the order they are asked.
-    pub items: Vec<Item>,
+    pub items: Vec<ExamQuestion>,
     /// Short hash of the questions, their choices, their order and the time limit.
-    pub name: String,
+    pub fingerprint: String,
 }
 
-impl Paper {
+impl QuestionSet {
     /// Samples the questions for `config` from the cards that have loaded.
-    pub fn new(blueprint: &Blueprint) -> Paper {
-        let cards = |topic: &'static Topic| Pack::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
-        let askable = |topic: &'static Topic| cards(topic).iter().filter(|card| blueprint.asks(card));
+    pub fn new(config: &ExamConfig) -> QuestionSet {
+        let cards = |topic: &'static Topic| TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
+        let eligible = |topic: &'static Topic| cards(topic).iter().filter(|card| config.is_eligible(card));
         let pool = |topic: &&'static Topic| Pool {
             topic: topic.id,
-            cards: askable(topic).map(|card| card.id.as_str()).collect(),
+            cards: eligible(topic).map(|card| card.id.as_str()).collect(),
         };
-        let pools: Vec<Pool> = blueprint.topics.iter().map(pool).collect();
+        let pools: Vec<Pool> = config.topics.iter().map(pool).collect();
         let find = |id: &str| {
-            blueprint.topics.iter().find_map(|topic| {
+            config.topics.iter().find_map(|topic| {
                 let card = cards(topic).iter().find(|card| card.id == id)?;
-                Some(Item { topic, card, ask: Ask::of(card, blueprint.seed)? })
+                Some(ExamQuestion { topic, card, kind: QuestionKind::from_card(card, config.seed)? })
             })
         };
-        let items: Vec<Item> = pick(blueprint.seed, blueprint.n.into(), &pools).into_iter().filter_map(find).collect();
-        let name = name(&items, blueprint.minutes);
-        Paper { items, name }
+        let items: Vec<ExamQuestion> =
+            sample(config.seed, config.n.into(), &pools).into_iter().filter_map(find).collect();
+        let hash = fingerprint(&items, config.minutes);
+        QuestionSet { items, fingerprint: hash }
     }
 
     /// Counts the loaded cards that the exam could ask.
-    pub fn n_askable(blueprint: &Blueprint) -> usize {
-        let texts = blueprint.topics.iter().filter_map(|topic| Pack::Cards(topic).texts());
-        texts.flat_map(|texts| &texts.cards).filter(|card| blueprint.asks(card)).count()
+    pub fn n_eligible(config: &ExamConfig) -> usize {
+        let texts = config.topics.iter().filter_map(|topic| TextBundle::Cards(topic).texts());
+        texts.flat_map(|texts| &texts.cards).filter(|card| config.is_eligible(card)).count()
     }
 }
 
 /// Computes [`QuestionSet::fingerprint`].
-fn name(items: &[Item], minutes: u8) -> String {
+fn fingerprint(items: &[ExamQuestion], minutes: u8) -> String {
     let mut hash = Fnv1a::default();
-    let mut take = |text: &str| {
+    let mut feed = |text: &str| {
         hash.bytes(text.as_bytes());
         hash.bytes(&[0]);
     };
-    take(&minutes.to_string());
+    feed(&minutes.to_string());
     for item in items {
-        take(&item.card.id);
-        take(&plain(&item.text(&item.card.prompt)));
-        item.offered().iter().for_each(|option| take(&option.plain()));
+        feed(&item.card.id);
+        feed(&plain(&item.text(&item.card.prompt)));
+        item.options().iter().for_each(|option| feed(&option.plain()));
     }
-    prng::short_name(hash.mixed())
+    prng::base32_id(hash.finalize())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::{self, Kind};
+    use crate::content::{self, CardKind};
 
-    fn paper(query: &str) -> Paper {
-        let known: Vec<&'static Topic> = content::open_topics().collect();
-        Paper::new(&Blueprint::from_query(query, &known).0)
+    fn question_set(query: &str) -> QuestionSet {
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        QuestionSet::new(&ExamConfig::from_query(query, &all_topics).0)
     }
 
     #[test]
-    fn a_link_asks_the_same_questions_with_the_same_choices() {
-        let (one, other) = (paper("seed=7&n=12"), paper("seed=7&n=12"));
+    fn the_same_query_gives_the_same_questions_and_choices() {
+        let (one, other) = (question_set("seed=7&n=12"), question_set("seed=7&n=12"));
         assert_eq!(one, other);
         assert_eq!(one.items.len(), 12);
-        assert_ne!(one.name, paper("seed=8&n=12").name);
-        assert_ne!(one.name, paper("seed=7&n=13").name);
-        assert_ne!(one.name, paper("seed=7&n=12&minutes=5").name);
-        let orders = |paper: &Paper| paper.items.iter().map(|item| item.ask.clone()).collect::<Vec<_>>();
-        assert_ne!(orders(&one), orders(&paper("seed=8&n=12")));
+        assert_ne!(one.fingerprint, question_set("seed=8&n=12").fingerprint);
+        assert_ne!(one.fingerprint, question_set("seed=7&n=13").fingerprint);
+        assert_ne!(one.fingerprint, question_set("seed=7&n=12&minutes=5").fingerprint);
+        let orders = |questions: &QuestionSet| questions.items.iter().map(|item| item.kind.clone()).collect::<Vec<_>>();
+        assert_ne!(orders(&one), orders(&question_set("seed=8&n=12")));
     }
 
     #[test]
     fn an_exam_can_ask_for_predictions_alone() {
-        let paper = paper("kinds=predict&n=12");
-        assert_eq!(paper.items.len(), 12);
-        assert!(paper.items.iter().all(|item| matches!(item.card.kind, Kind::Predict(_))));
+        let questions = question_set("kinds=predict&n=12");
+        assert_eq!(questions.items.len(), 12);
+        assert!(questions.items.iter().all(|item| matches!(item.card.kind, CardKind::Predict(_))));
     }
 
     #[test]
-    fn only_cards_with_a_definite_mark_are_asked() {
-        let topics: Vec<&'static Topic> = content::open_topics().collect();
+    fn only_auto_gradable_cards_are_asked() {
+        let topics: Vec<&'static Topic> = content::published_topics().collect();
         let n_all: usize = topics.iter().map(|topic| topic.n_cards).sum();
-        let n = Paper::n_askable(&Blueprint::default());
+        let n = QuestionSet::n_eligible(&ExamConfig::default());
         assert!(100 < n && n < n_all, "{n} of {n_all}");
     }
 }

@@ -1,73 +1,74 @@
 //! Grades an exam attempt: total and per-topic score, time taken, and each answer with the correct one.
 
-use super::attempt::Sitting;
-use super::config::Blueprint;
-use super::question::{Item, Mark};
-use super::question_set::Paper;
-use crate::content::{Distractor, Topic, note_on, plain};
+use super::attempt::Attempt;
+use super::config::ExamConfig;
+use super::question::{ExamQuestion, Grade};
+use super::question_set::QuestionSet;
+use crate::content::{Distractor, Topic, feedback_for, plain};
 use crate::study::progress::{Rating, Review};
 
 /// A graded attempt.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Report<'a> {
-    blueprint: &'a Blueprint,
-    paper: &'a Paper,
-    sitting: &'a Sitting,
+    config: &'a ExamConfig,
+    questions: &'a QuestionSet,
+    attempt: &'a Attempt,
     /// One grade per question, in order.
-    pub marks: Vec<Mark>,
+    pub grades: Vec<Grade>,
 }
 
 impl<'a> Report<'a> {
     /// Grades an attempt, which must be aligned with `questions`.
-    pub fn new(blueprint: &'a Blueprint, paper: &'a Paper, sitting: &'a Sitting) -> Report<'a> {
-        let marks = paper.items.iter().zip(&sitting.answers).map(|(item, answer)| item.mark(answer.given.as_ref()));
-        Report { blueprint, paper, sitting, marks: marks.collect() }
+    pub fn new(config: &'a ExamConfig, questions: &'a QuestionSet, attempt: &'a Attempt) -> Report<'a> {
+        let grades =
+            questions.items.iter().zip(&attempt.answers).map(|(item, answer)| item.grade(answer.response.as_ref()));
+        Report { config, questions, attempt, grades: grades.collect() }
     }
 
     /// Returns (correct answers, questions).
     pub fn score(&self) -> (usize, usize) {
-        (self.marks.iter().filter(|mark| mark.is_right).count(), self.marks.len())
+        (self.grades.iter().filter(|grade| grade.is_right).count(), self.grades.len())
     }
 
     /// Iterates over the questions with their grades.
-    pub fn items(&self) -> impl Iterator<Item = (&'a Item, &Mark)> {
-        self.paper.items.iter().zip(&self.marks)
+    pub fn items(&self) -> impl Iterator<Item = (&'a ExamQuestion, &Grade)> {
+        self.questions.items.iter().zip(&self.grades)
     }
 
     /// Returns (topic, correct answers, questions) for each topic that was asked, in teaching order.
     pub fn by_topic(&self) -> Vec<(&'static Topic, usize, usize)> {
-        let of = |topic: &'static Topic| {
-            let marks = self.items().filter(|(item, _)| item.topic == topic).map(|(_, mark)| mark.is_right);
-            let (n_right, n) = marks.fold((0, 0), |(n_right, n), is_right| (n_right + usize::from(is_right), n + 1));
+        let score_of = |topic: &'static Topic| {
+            let grades = self.items().filter(|(item, _)| item.topic == topic).map(|(_, grade)| grade.is_right);
+            let (n_right, n) = grades.fold((0, 0), |(n_right, n), is_right| (n_right + usize::from(is_right), n + 1));
             (topic, n_right, n)
         };
-        self.blueprint.topics.iter().map(|topic| of(topic)).filter(|(_, _, n)| *n > 0).collect()
+        self.config.topics.iter().map(|topic| score_of(topic)).filter(|(_, _, n)| *n > 0).collect()
     }
 
     /// Formats the time taken.
     pub fn time(&self) -> String {
-        of_time(self.sitting.clock.spent_ms.min(self.blueprint.limit_ms()))
+        format_duration(self.attempt.clock.spent_ms.min(self.config.limit_ms()))
     }
 
     /// Describes the exam in one line: fingerprint, seed, size and time limit.
     pub fn conditions(&self) -> String {
-        let Blueprint { seed, minutes, .. } = self.blueprint;
-        format!("Exam {}, seed {seed}, {} questions, {minutes} min", self.paper.name, self.marks.len())
+        let ExamConfig { seed, minutes, .. } = self.config;
+        format!("Exam {}, seed {seed}, {} questions, {minutes} min", self.questions.fingerprint, self.grades.len())
     }
 
     /// Converts the answers to reviews. Unanswered questions are skipped, since they may not have been read. The result
     /// is deterministic, so recording it twice has no effect.
     pub fn reviews(&self, zone_min: i16) -> Vec<Review> {
-        let Some(handed_in) = self.sitting.handed_in else { return Vec::new() };
-        let review = |(item, mark): (&Item, &Mark)| {
-            mark.given.as_ref()?;
-            let rating = if mark.is_right { Rating::Good } else { Rating::Again };
+        let Some(submitted_at) = self.attempt.submitted_at else { return Vec::new() };
+        let review = |(item, grade): (&ExamQuestion, &Grade)| {
+            grade.given.as_ref()?;
+            let rating = if grade.is_right { Rating::Good } else { Rating::Again };
             Some(Review {
                 card: item.card.id.clone(),
-                at: handed_in,
+                at: submitted_at,
                 rating: Some(rating),
-                how: item.ask.how(),
-                misconception: mark.wrong.and_then(Distractor::belief).map(str::to_owned),
+                mode: item.kind.answer_mode(),
+                misconception: grade.distractor.and_then(Distractor::misconception_id).map(str::to_owned),
                 zone_min: Some(zone_min),
             })
         };
@@ -75,26 +76,26 @@ impl<'a> Report<'a> {
     }
 
     /// Formats the report as plain text for a teacher. `url` is the exam's URL.
-    pub fn text(&self, address: &str) -> String {
+    pub fn text(&self, url: &str) -> String {
         let (n_right, n) = self.score();
         let mut text = format!("Faultline: {n_right} of {n} right in {}\n", self.time());
-        text += &format!("{}\n{address}\n\n", self.conditions());
+        text += &format!("{}\n{url}\n\n", self.conditions());
         for (topic, n_right, n) in self.by_topic() {
             text += &format!("{}: {n_right} of {n}\n", topic.title);
         }
-        for (at, (item, mark)) in self.items().enumerate() {
-            let sign = if mark.is_right { "right" } else { "not right" };
-            text += &format!("\n{}. {} ({sign})\n", at + 1, plain(&item.text(&item.card.prompt)));
-            let given = mark.given.as_ref().map_or("nothing".to_owned(), |answer| answer.plain());
+        for (at, (item, grade)) in self.items().enumerate() {
+            let verdict = if grade.is_right { "right" } else { "not right" };
+            text += &format!("\n{}. {} ({verdict})\n", at + 1, plain(&item.text(&item.card.prompt)));
+            let given = grade.given.as_ref().map_or("nothing".to_owned(), |answer| answer.plain());
             text += &format!("   answered: {given}\n");
-            if !mark.is_right {
-                text += &format!("   right: {}\n", mark.right.plain());
+            if !grade.is_right {
+                text += &format!("   right: {}\n", grade.right.plain());
             }
-            if let Some(note) = mark.wrong.and_then(note_on).filter(|note| !note.belief.is_empty()) {
-                text += &format!("   belief: {}\n", note.belief);
+            if let Some(note) = grade.distractor.and_then(feedback_for).filter(|note| !note.misconception.is_empty()) {
+                text += &format!("   belief: {}\n", note.misconception);
             }
-            let refuted = mark.wrong.and_then(|wrong| wrong.refuted.clone());
-            if let Some(run) = refuted.or_else(|| item.evidence()).filter(|_| !mark.is_right) {
+            let refuted = grade.distractor.and_then(|wrong| wrong.refuted.clone());
+            if let Some(run) = refuted.or_else(|| item.evidence()).filter(|_| !grade.is_right) {
                 text += &format!("   run: {} {}\n", run.lab, run.scenario);
             }
         }
@@ -103,7 +104,7 @@ impl<'a> Report<'a> {
 }
 
 /// Formats a duration, such as `12 min 5 s`.
-pub fn of_time(ms: u64) -> String {
+pub fn format_duration(ms: u64) -> String {
     match (ms / 60_000, ms / 1_000 % 60) {
         (0, s) => format!("{s} s"),
         (min, 0) => format!("{min} min"),
@@ -115,28 +116,28 @@ pub fn of_time(ms: u64) -> String {
 mod tests {
     use super::*;
     use crate::content;
-    use crate::study::exam::{Ask, Given};
+    use crate::study::exam::{QuestionKind, Response};
     use crate::study::progress::Progress;
 
     /// Runs `check` on a six-question exam with two correct answers, one wrong and three unanswered.
     fn with_report(check: impl Fn(&Report)) {
-        let known: Vec<&'static Topic> = content::open_topics().collect();
-        let (blueprint, _) = Blueprint::from_query("seed=7&n=6&minutes=10&topics=cap,quorums", &known);
-        let paper = Paper::new(&blueprint);
-        let mut sitting = Sitting::begin(&paper, blueprint.to_query(), 1_000_000);
-        sitting.clock = sitting.clock.at(1_125_500);
+        let all_topics: Vec<&'static Topic> = content::published_topics().collect();
+        let (config, _) = ExamConfig::from_query("seed=7&n=6&minutes=10&topics=cap,quorums", &all_topics);
+        let questions = QuestionSet::new(&config);
+        let mut attempt = Attempt::begin(&questions, config.to_query(), 1_000_000);
+        attempt.clock = attempt.clock.tick(1_125_500);
         for (at, is_right) in [(0, true), (1, true), (2, false)] {
-            let given = match &paper.items[at].ask {
-                Ask::Choice(_) => Given::Choice(usize::from(!is_right)),
-                Ask::Order(order) if is_right => Given::Order((0..order.len()).collect()),
-                Ask::Order(order) => Given::Order(order.clone()),
-                Ask::Number(asked) if is_right => Given::Text(asked.shown()),
-                Ask::Number(_) => Given::Text("?".into()),
+            let given = match &questions.items[at].kind {
+                QuestionKind::Choice(_) => Response::Choice(usize::from(!is_right)),
+                QuestionKind::Order(order) if is_right => Response::Order((0..order.len()).collect()),
+                QuestionKind::Order(order) => Response::Order(order.clone()),
+                QuestionKind::Number(numeric) if is_right => Response::Text(numeric.answer_text()),
+                QuestionKind::Number(_) => Response::Text("?".into()),
             };
-            sitting.answers[at].given = Some(given);
+            attempt.answers[at].response = Some(given);
         }
-        sitting.handed_in = Some(1_125_500);
-        check(&Report::new(&blueprint, &paper, &sitting));
+        attempt.submitted_at = Some(1_125_500);
+        check(&Report::new(&config, &questions, &attempt));
     }
 
     #[test]
@@ -154,7 +155,8 @@ mod tests {
     fn the_text_names_the_exam_and_each_answer() {
         with_report(|report| {
             let text = report.text("https://example.org/exam/?seed=7");
-            let head = format!("Faultline: 2 of 6 right in 2 min 5 s\nExam {}, seed 7, 6 ques", report.paper.name);
+            let head =
+                format!("Faultline: 2 of 6 right in 2 min 5 s\nExam {}, seed 7, 6 ques", report.questions.fingerprint);
             assert!(text.starts_with(&head), "{text}");
             assert!(text.contains("https://example.org/exam/?seed=7\n"), "{text}");
             let count = |needle: &str| text.matches(needle).count();
@@ -176,17 +178,17 @@ mod tests {
     }
 
     #[test]
-    fn an_exam_under_way_gives_no_reviews() {
+    fn an_unsubmitted_attempt_gives_no_reviews() {
         with_report(|report| {
-            let sitting = Sitting { handed_in: None, ..report.sitting.clone() };
-            assert!(Report::new(report.blueprint, report.paper, &sitting).reviews(0).is_empty());
+            let attempt = Attempt { submitted_at: None, ..report.attempt.clone() };
+            assert!(Report::new(report.config, report.questions, &attempt).reviews(0).is_empty());
         });
     }
 
     #[test]
-    fn times_are_said() {
+    fn durations_are_formatted() {
         for (ms, expected) in [(0, "0 s"), (59_999, "59 s"), (60_000, "1 min"), (125_500, "2 min 5 s")] {
-            assert_eq!(of_time(ms), expected);
+            assert_eq!(format_duration(ms), expected);
         }
     }
 }

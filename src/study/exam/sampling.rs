@@ -16,13 +16,13 @@ pub struct Pool<'a> {
 ///
 /// Topics contribute round-robin in a seeded order, so their counts differ by at most one unless a topic runs out. Each
 /// topic is shuffled with its own RNG stream, so adding a card to one topic does not affect the others.
-pub fn pick<'a>(seed: u64, n: usize, pools: &[Pool<'a>]) -> Vec<&'a str> {
-    let mut drawn: Vec<std::vec::IntoIter<&str>> = pools.iter().map(|pool| drawn(seed, pool).into_iter()).collect();
-    drawn.shuffle(&mut prng::stream(seed, "exam-topics", ""));
+pub fn sample<'a>(seed: u64, n: usize, pools: &[Pool<'a>]) -> Vec<&'a str> {
+    let mut queues: Vec<std::vec::IntoIter<&str>> = pools.iter().map(|pool| shuffled(seed, pool).into_iter()).collect();
+    queues.shuffle(&mut prng::stream(seed, "exam-topics", ""));
     let mut picked = Vec::new();
     loop {
         let before = picked.len();
-        for cards in &mut drawn {
+        for cards in &mut queues {
             if picked.len() < n {
                 picked.extend(cards.next());
             }
@@ -35,7 +35,7 @@ pub fn pick<'a>(seed: u64, n: usize, pools: &[Pool<'a>]) -> Vec<&'a str> {
     picked
 }
 
-fn drawn<'a>(seed: u64, pool: &Pool<'a>) -> Vec<&'a str> {
+fn shuffled<'a>(seed: u64, pool: &Pool<'a>) -> Vec<&'a str> {
     let mut cards = pool.cards.clone();
     cards.shuffle(&mut prng::stream(seed, "exam-cards", pool.topic));
     cards
@@ -60,24 +60,24 @@ mod tests {
     }
 
     #[test]
-    fn a_seed_asks_the_same_of_everybody_for_ever() {
+    fn samples_are_stable_across_releases() {
         // Shared exam URLs depend on these results, so they must never change.
-        expect!["b3 b2 a5 c1 a1"].assert_eq(&pick(7, 5, &pools()).join(" "));
-        expect!["a5 a6 b1 b3 c1"].assert_eq(&pick(8, 5, &pools()).join(" "));
+        expect!["b3 b2 a5 c1 a1"].assert_eq(&sample(7, 5, &pools()).join(" "));
+        expect!["a5 a6 b1 b3 c1"].assert_eq(&sample(8, 5, &pools()).join(" "));
     }
 
     #[test]
-    fn a_topic_that_runs_out_leaves_its_turns_to_the_others() {
-        let picked = pick(7, 7, &pools());
+    fn an_exhausted_topic_is_made_up_for_by_the_others() {
+        let picked = sample(7, 7, &pools());
         assert_eq!((count(&picked, "a"), count(&picked, "b"), count(&picked, "c")), (3, 3, 1));
-        let picked = pick(7, 10, &pools());
+        let picked = sample(7, 10, &pools());
         assert_eq!((count(&picked, "a"), count(&picked, "b"), count(&picked, "c")), (5, 4, 1));
-        assert_eq!(pick(7, 100, &pools()).len(), 11);
-        assert_eq!(pick(7, 3, &[]), Vec::<&str>::new());
+        assert_eq!(sample(7, 100, &pools()).len(), 11);
+        assert_eq!(sample(7, 3, &[]), Vec::<&str>::new());
     }
 
     #[test]
-    fn another_card_in_one_topic_leaves_the_cards_of_the_others() {
+    fn adding_a_card_to_one_topic_does_not_affect_the_others() {
         let mut more = pools();
         more[0].cards.push("a7");
         for seed in 0..50 {
@@ -86,21 +86,21 @@ mod tests {
                 cards.sort_unstable();
                 cards
             };
-            assert_eq!(of_b(pick(seed, 6, &pools())), of_b(pick(seed, 6, &more)), "{seed}");
+            assert_eq!(of_b(sample(seed, 6, &pools())), of_b(sample(seed, 6, &more)), "{seed}");
         }
     }
 
     #[test]
-    fn every_card_has_its_chance() {
+    fn every_card_can_be_sampled() {
         for card in A.iter().chain(B).chain(C) {
-            assert!((0..60).any(|seed| pick(seed, 4, &pools()).contains(card)), "{card}");
+            assert!((0..60).any(|seed| sample(seed, 4, &pools()).contains(card)), "{card}");
         }
     }
 
     proptest! {
         #[test]
         fn an_exam_asks_no_card_twice_and_is_balanced(seed: u64, n in 0_usize..14) {
-            let picked = pick(seed, n, &pools());
+            let picked = sample(seed, n, &pools());
             prop_assert_eq!(picked.len(), n.min(11));
             for (at, card) in picked.iter().enumerate() {
                 prop_assert!(!picked[at + 1..].contains(card));

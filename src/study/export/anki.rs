@@ -14,36 +14,38 @@
 
 use super::{COLLECTION, Choice, Export, choices, html, steps};
 use crate::content::{Card, Inline, Topic};
-use crate::platform::file_import::delimited::cell;
+use crate::platform::file_import::delimited::quote_cell;
 
-const HEAD: &str = "#separator:tab\n#html:true\n#notetype:Basic\n#guid column:1\n#deck column:2\n#tags column:5\n";
+const HEADER: &str = "#separator:tab\n#html:true\n#notetype:Basic\n#guid column:1\n#deck column:2\n#tags column:5\n";
 
 pub fn write(export: &Export) -> String {
     let notes = export.cards.iter().map(|(topic, card)| note(export, topic, card));
-    HEAD.to_owned() + &notes.collect::<String>()
+    HEADER.to_owned() + &notes.collect::<String>()
 }
 
 fn note(export: &Export, topic: &'static Topic, card: &'static Card) -> String {
     let choices = choices(card);
     let list = |items: String| if choices.is_empty() { String::new() } else { format!("<ol type=\"A\">{items}</ol>") };
-    let offered =
+    let options =
         list(choices.iter().map(|choice| format!("<li>{}</li>", html::html(choice.text, &export.root))).collect());
-    let wrong = list(choices.iter().map(|choice| format!("<li>{}</li>", said_of(export, choice))).collect());
+    let feedback_list =
+        list(choices.iter().map(|choice| format!("<li>{}</li>", choice_feedback(export, choice))).collect());
     let step = |(_, text): &(usize, &'static [Inline])| format!("<li>{}</li>", html::html(text, &export.root));
     let steps: String = steps(card).iter().map(step).collect();
     let steps = if steps.is_empty() { steps } else { format!("<ul>{steps}</ul>") };
-    let front = format!("<p>{}</p>{offered}{steps}", html::html(&card.prompt, &export.root));
-    let back = format!("<p>{}</p>{}{wrong}", html::html(&card.answer, &export.root), export.after(card));
+    let front = format!("<p>{}</p>{options}{steps}", html::html(&card.prompt, &export.root));
+    let back =
+        format!("<p>{}</p>{}{feedback_list}", html::html(&card.answer, &export.root), export.explanation_html(card));
     let tags = format!("faultline {}", topic.id);
     let columns = [format!("faultline-{}", card.id), format!("{COLLECTION}::{}", topic.title), front, back, tags];
-    columns.map(|column| cell(&column)).join("\t") + "\n"
+    columns.map(|column| quote_cell(&column)).join("\t") + "\n"
 }
 
 /// Marks a choice as correct, or gives its feedback.
-fn said_of(export: &Export, choice: &Choice) -> String {
-    match choice.fault(&export.root) {
+fn choice_feedback(export: &Export, choice: &Choice) -> String {
+    match choice.feedback(&export.root) {
         _ if choice.is_right => "✓".to_owned(),
-        Some(fault) => format!("✗ {fault}"),
+        Some(feedback) => format!("✗ {feedback}"),
         None => "✗".to_owned(),
     }
 }

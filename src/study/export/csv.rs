@@ -3,8 +3,8 @@
 //! Any spreadsheet can open it, and it can be imported as a user deck. Links and emphasis are dropped.
 
 use super::{Export, choices};
-use crate::content::{Card, Inline, Kind, Topic, plain};
-use crate::platform::file_import::delimited::{MARK, line};
+use crate::content::{Card, CardKind, Inline, Topic, plain};
+use crate::platform::file_import::delimited::{BOM, format_row};
 
 /// The fixed columns. Pairs of distractor and feedback follow, then the steps in their correct order.
 pub const COLUMNS: [&str; 5] = ["id", "topic", "question", "answer", "why"];
@@ -16,7 +16,7 @@ pub fn write(export: &Export) -> String {
     let steps = (1..=n_steps).map(|at| format!("step {at}"));
     let head: Vec<String> = COLUMNS.map(str::to_owned).into_iter().chain(pairs).chain(steps).collect();
     let rows = export.cards.iter().map(|(topic, card)| row(topic, card, n_wrong));
-    std::iter::once(head).chain(rows).fold(String::from(MARK), |text, row| text + &line(row))
+    std::iter::once(head).chain(rows).fold(String::from(BOM), |text, row| text + &format_row(row))
 }
 
 fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String> {
@@ -33,5 +33,5 @@ fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String
 
 /// Returns an ordering card's steps in their correct order. Empty for other cards.
 fn steps(card: &Card) -> &[Vec<Inline>] {
-    if let Kind::Order(steps) = &card.kind { steps } else { &[] }
+    if let CardKind::Order(steps) = &card.kind { steps } else { &[] }
 }

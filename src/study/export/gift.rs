@@ -31,43 +31,43 @@ pub fn write(export: &Export) -> String {
 fn question(export: &Export, card: &'static Card) -> String {
     let number = number(card);
     let answers: String = match &number {
-        Some((number, off, _)) => format!("  #{number}:{off}\n"),
+        Some((number, tolerance, _)) => format!("  #{number}:{tolerance}\n"),
         None => {
-            let place = |(at, text): &(usize, &'static [Inline])| {
-                format!("  ={} -> {at}\n", escaped(&html::html(text, &export.root)))
+            let pair = |(at, text): &(usize, &'static [Inline])| {
+                format!("  ={} -> {at}\n", escape(&html::html(text, &export.root)))
             };
-            let places: String = steps(card).iter().map(place).collect();
-            places + &choices(card).iter().map(|choice| answer(export, choice)).collect::<String>()
+            let pairs: String = steps(card).iter().map(pair).collect();
+            pairs + &choices(card).iter().map(|choice| answer(export, choice)).collect::<String>()
         }
     };
-    let after = export.after(card);
-    let after = match answers.is_empty() || number.is_some() {
-        true => format!("<p>{}</p>{after}", html::html(&card.answer, &export.root)),
-        false => after,
+    let explanation = export.explanation_html(card);
+    let explanation = match answers.is_empty() || number.is_some() {
+        true => format!("<p>{}</p>{explanation}", html::html(&card.answer, &export.root)),
+        false => explanation,
     };
-    let feedback = if after.is_empty() { String::new() } else { format!("  ####{}\n", escaped(&after)) };
-    let measure = number.map_or_else(String::new, |(_, _, measure)| format!(" ({measure})"));
-    let prompt = escaped(&(html::html(&card.prompt, &export.root) + &measure));
+    let feedback = if explanation.is_empty() { String::new() } else { format!("  ####{}\n", escape(&explanation)) };
+    let unit = number.map_or_else(String::new, |(_, _, unit)| format!(" ({unit})"));
+    let prompt = escape(&(html::html(&card.prompt, &export.root) + &unit));
     format!("// question: {id}  name: {id}\n::{id}::[html]<p>{prompt}</p> {{\n{answers}{feedback}}}\n\n", id = card.id)
 }
 
 fn answer(export: &Export, choice: &Choice) -> String {
-    let text = escaped(&html::html(choice.text, &export.root));
-    match choice.fault(&export.root) {
+    let text = escape(&html::html(choice.text, &export.root));
+    match choice.feedback(&export.root) {
         _ if choice.is_right => format!("  ={text}\n"),
-        Some(fault) => format!("  ~{text}#{}\n", escaped(&format!("<p>{fault}</p>"))),
+        Some(feedback) => format!("  ~{text}#{}\n", escape(&format!("<p>{feedback}</p>"))),
         None => format!("  ~{text}\n"),
     }
 }
 
 /// Escapes GIFT's special characters.
-fn escaped(html: &str) -> String {
+fn escape(html: &str) -> String {
     let mut text = String::new();
-    for letter in html.chars() {
-        if matches!(letter, '~' | '=' | '#' | '{' | '}' | ':' | '\\') {
+    for c in html.chars() {
+        if matches!(c, '~' | '=' | '#' | '{' | '}' | ':' | '\\') {
             text.push('\\');
         }
-        text.push(letter);
+        text.push(c);
     }
     text
 }

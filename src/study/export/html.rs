@@ -14,48 +14,48 @@ pub fn html(text: &[Inline], root: &str) -> String {
 }
 
 /// Escapes text for HTML content or a double-quoted attribute.
-pub fn escaped(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     let mut html = String::new();
-    for letter in text.chars() {
-        match letter {
+    for c in text.chars() {
+        match c {
             '&' => html += "&amp;",
             '<' => html += "&lt;",
             '>' => html += "&gt;",
             '"' => html += "&quot;",
-            letter => html.push(letter),
+            c => html.push(c),
         }
     }
     html
 }
 
 fn push(html: &mut String, part: &Inline, root: &str) {
-    let mut within = |tag: &str, parts: &[Inline]| {
+    let mut wrap = |tag: &str, parts: &[Inline]| {
         let _ = write!(html, "<{tag}>{}</{tag}>", self::html(parts, root));
     };
     match part {
-        Inline::Text(text) => *html += &escaped(text).replace('\n', "<br>"),
-        Inline::Emphasis(parts) => within("em", parts),
-        Inline::Strong(parts) => within("strong", parts),
+        Inline::Text(text) => *html += &escape(text).replace('\n', "<br>"),
+        Inline::Emphasis(parts) => wrap("em", parts),
+        Inline::Strong(parts) => wrap("strong", parts),
         Inline::Code(code) => {
-            let _ = write!(html, "<code>{}</code>", escaped(code));
+            let _ = write!(html, "<code>{}</code>", escape(code));
         }
         Inline::Link(target, parts) => {
-            let shown = self::html(parts, root);
-            let _ = match address(target, root) {
-                Some(address) => write!(html, "<a href=\"{}\">{shown}</a>", escaped(&address)),
-                None => write!(html, "{shown}"),
+            let label = self::html(parts, root);
+            let _ = match link_url(target, root) {
+                Some(url) => write!(html, "<a href=\"{}\">{label}</a>", escape(&url)),
+                None => write!(html, "{label}"),
             };
         }
     }
 }
 
-fn address(target: &Target, root: &str) -> Option<String> {
+fn link_url(target: &Target, root: &str) -> Option<String> {
     match target {
         Target::Term(_) => None,
-        Target::Doubt(id) => Some(format!("{root}doubts/?doubt={id}")),
+        Target::Myth(id) => Some(format!("{root}doubts/?doubt={id}")),
         Target::Topic(id) => Some(format!("{root}topics/{id}/")),
         Target::Cards(id) => Some(format!("{root}cards/{id}/")),
-        Target::Lab(id, query) => Some(format!("{root}labs/{id}/?{}", query::from_readable(query))),
+        Target::Lab(id, query) => Some(format!("{root}labs/{id}/?{}", query::encode_query(query))),
         Target::Web(url) => Some(url.clone()),
     }
 }

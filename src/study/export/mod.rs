@@ -18,10 +18,10 @@ mod gift;
 mod html;
 mod moodle;
 
-use crate::content::{Card, Inline, Kind, Note, Topic, note_on};
+use crate::content::{Card, CardKind, Feedback, Inline, Topic, feedback_for};
 use crate::platform::query;
-use crate::study::practice::Asked;
-use crate::study::shuffle::Arranged;
+use crate::study::practice::NumericQuestion;
+use crate::study::shuffle::Arrangement;
 use crate::study::shuffle::shuffled;
 
 /// Cards to be exported.
@@ -51,14 +51,14 @@ struct Choice {
     text: &'static [Inline],
     is_right: bool,
     /// Feedback for a distractor.
-    note: Option<Note<'static>>,
+    note: Option<Feedback<'static>>,
 }
 
 impl Choice {
     /// Renders the feedback as HTML. Returns `None` if there is none, as for the correct option.
-    fn fault(&self, root: &str) -> Option<String> {
+    fn feedback(&self, root: &str) -> Option<String> {
         let note = self.note?;
-        Some(format!("{}{}", html::escaped(&note.quoted()), html::html(note.because, root)))
+        Some(format!("{}{}", html::escape(&note.quoted()), html::html(note.because, root)))
     }
 }
 
@@ -77,7 +77,7 @@ impl Format {
 
     /// Serialises the cards in this format.
     pub fn write(self, export: &Export) -> String {
-        let export = &export.drawn();
+        let export = &export.instantiated();
         match self {
             Format::Anki => anki::write(export),
             Format::Moodle => moodle::write(export),
@@ -89,49 +89,50 @@ impl Format {
 
 impl Export {
     /// Returns a copy with all numeric templates instantiated.
-    fn drawn(&self) -> Export {
-        let drawn = |card: &'static Card| Asked::of(card, SEED).map_or(card, |asked| asked.card(card));
+    fn instantiated(&self) -> Export {
+        let instantiate =
+            |card: &'static Card| NumericQuestion::from_card(card, SEED).map_or(card, |numeric| numeric.card(card));
         Export {
-            cards: self.cards.iter().map(|(topic, card)| (*topic, drawn(card))).collect(),
+            cards: self.cards.iter().map(|(topic, card)| (*topic, instantiate(card))).collect(),
             root: self.root.clone(),
         }
     }
 
     /// Returns the URL of the run that demonstrates a card.
-    fn run_of(&self, card: &Card) -> Option<String> {
+    fn run_url(&self, card: &Card) -> Option<String> {
         let evidence = card.evidence.as_ref()?;
-        Some(format!("{}labs/{}/?{}", self.root, evidence.lab, query::from_readable(&evidence.scenario)))
+        Some(format!("{}labs/{}/?{}", self.root, evidence.lab, query::encode_query(&evidence.scenario)))
     }
 
     /// Renders the explanation and the link to the run as HTML.
-    fn after(&self, card: &Card) -> String {
-        let mut after = String::new();
+    fn explanation_html(&self, card: &Card) -> String {
+        let mut html = String::new();
         if !card.why.is_empty() {
-            after += &format!("<p>{}</p>", html::html(&card.why, &self.root));
+            html += &format!("<p>{}</p>", html::html(&card.why, &self.root));
         }
-        if let Some(run) = self.run_of(card) {
-            after += &format!("<p><a href=\"{}\">{SEE_IT}</a></p>", html::escaped(&run));
+        if let Some(run) = self.run_url(card) {
+            html += &format!("<p><a href=\"{}\">{RUN_LINK_TEXT}</a></p>", html::escape(&run));
         }
-        after
+        html
     }
 }
 
 /// The seed for numeric cards in exports and worksheets.
 pub const SEED: u64 = 1;
-const SEE_IT: &str = "See it in the lab";
+const RUN_LINK_TEXT: &str = "See it in the lab";
 /// Name of the parent deck or category in the target tool.
 const COLLECTION: &str = "Faultline";
 
 /// Returns a numeric card's answer, tolerance and unit phrase.
 fn number(card: &'static Card) -> Option<(String, String, &'static str)> {
-    Asked::of(card, SEED).map(|asked| asked.number())
+    NumericQuestion::from_card(card, SEED).map(|asked| asked.number())
 }
 
 /// Returns an ordering card's steps, shuffled as on the site, each with its 1-based correct position. Empty for other
 /// cards.
 pub fn steps(card: &'static Card) -> Vec<(usize, &'static [Inline])> {
-    let Kind::Order(steps) = &card.kind else { return Vec::new() };
-    Arranged::first(steps.len(), &card.id).order.into_iter().map(|at| (at + 1, steps[at].as_slice())).collect()
+    let CardKind::Order(steps) = &card.kind else { return Vec::new() };
+    Arrangement::initial(steps.len(), &card.id).order.into_iter().map(|at| (at + 1, steps[at].as_slice())).collect()
 }
 
 /// Returns a card's choices in the site's order. Empty for other cards.
@@ -141,7 +142,7 @@ fn choices(card: &'static Card) -> Vec<Choice> {
     }
     let choice = |at: usize| match at.checked_sub(1).map(|at| &card.distractors[at]) {
         None => Choice { text: &card.answer, is_right: true, note: None },
-        Some(wrong) => Choice { text: &wrong.text, is_right: false, note: note_on(wrong) },
+        Some(wrong) => Choice { text: &wrong.text, is_right: false, note: feedback_for(wrong) },
     };
     shuffled(card.distractors.len() + 1, &card.id).into_iter().map(choice).collect()
 }
@@ -149,16 +150,16 @@ fn choices(card: &'static Card) -> Vec<Choice> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::{self, Pack};
+    use crate::content::{self, TextBundle};
     use crate::study::decks;
     use expect_test::{Expect, expect};
 
     fn export(ids: &[&str]) -> Export {
-        let of = |topic: &'static Topic| {
-            let cards = Pack::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
+        let lookup = |topic: &'static Topic| {
+            let cards = TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
             cards.iter().map(move |card| (topic, card))
         };
-        let all = content::open_topics().flat_map(of);
+        let all = content::published_topics().flat_map(lookup);
         let cards = all.filter(|(_, card)| ids.is_empty() || ids.contains(&card.id.as_str())).collect();
         Export { cards, root: "https://example.org/f/".to_owned() }
     }
@@ -171,7 +172,7 @@ mod tests {
     const CHOICE: &str = "nines-four-a-week";
 
     #[test]
-    fn a_card_with_choices_reads_in_each_format() {
+    fn a_multiple_choice_card_exports_in_each_format() {
         check(
             Format::Gift,
             &[CHOICE],
@@ -246,18 +247,22 @@ mod tests {
     }
 
     #[test]
-    fn a_card_of_each_other_kind_reads_in_each_format() {
+    fn the_other_card_kinds_export_in_each_format() {
         let all = export(&[]);
-        let of = |is_meant: fn(&Kind) -> bool| all.cards.iter().find(|(_, card)| is_meant(&card.kind));
-        let kinds: [fn(&Kind) -> bool; 3] = [
-            |kind| matches!(kind, Kind::Numeric(_)),
-            |kind| matches!(kind, Kind::Order(_)),
-            |kind| matches!(kind, Kind::Predict(_)),
+        let lookup = |predicate: fn(&CardKind) -> bool| all.cards.iter().find(|(_, card)| predicate(&card.kind));
+        let kinds: [fn(&CardKind) -> bool; 3] = [
+            |kind| matches!(kind, CardKind::Numeric(_)),
+            |kind| matches!(kind, CardKind::Order(_)),
+            |kind| matches!(kind, CardKind::Predict(_)),
         ];
-        for (at, found) in kinds.into_iter().map(of).enumerate() {
+        for (at, found) in kinds.into_iter().map(lookup).enumerate() {
             let Some((_, card)) = found else { continue };
             let text = |format: Format| format.write(&export(&[&card.id]));
-            assert!(!Format::ALL.iter().any(|format| text(*format).contains("{answer}")), "{} has names", card.id);
+            assert!(
+                !Format::ALL.iter().any(|format| text(*format).contains("{answer}")),
+                "{} has unfilled placeholders",
+                card.id
+            );
             let moodle = ["type=\"numerical\"", "type=\"matching\"", "type=\"multichoice\""][at];
             assert!(text(Format::Moodle).contains(moodle), "{}", text(Format::Moodle));
             let gift = ["{\n  #", " -> 1\n", "  ~"][at];
@@ -268,33 +273,36 @@ mod tests {
     }
 
     /// Builds an export from a user deck in CSV.
-    fn of_deck(table: &str) -> Export {
-        let deck = decks::topic_of(&decks::csv::kept(table).into_deck("x.csv", 0));
-        let topic = content::open_topics().next().expect("a topic");
+    fn deck_export(table: &str) -> Export {
+        let deck = decks::deck_to_topic(&decks::csv::parse_stored(table).into_deck("x.csv", 0));
+        let topic = content::published_topics().next().expect("a topic");
         let cards = Box::leak(Box::new(deck.texts.cards)).iter().map(|card| (topic, card));
         Export { cards: cards.collect(), root: "https://example.org/f/".to_owned() }
     }
 
     #[test]
-    fn a_spreadsheet_runs_no_cell_and_gets_every_step() {
-        let export = of_deck("id,question,answer\na,=0,+1 copy\nb,@Transactional,-\n");
+    fn csv_escapes_formulas_and_keeps_all_steps() {
+        let export = deck_export("id,question,answer\na,=0,+1 copy\nb,@Transactional,-\n");
         let text = Format::Csv.write(&export);
-        assert!(text.starts_with("\u{feff}id,"), "Excel reads UTF-8 by the mark");
+        assert!(text.starts_with("\u{feff}id,"), "Excel needs the BOM to detect UTF-8");
         assert!(text.contains(",'=0,'+1 copy,") && text.contains(",'@Transactional,'-,"), "{text}");
-        let steps = of_deck("id,question,step 1,step 2,step 3\na,In which order?,one,a -> b,three\n");
+        let steps = deck_export("id,question,step 1,step 2,step 3\na,In which order?,one,a -> b,three\n");
         let text = Format::Csv.write(&steps);
         assert!(text.contains(",why,step 1,step 2,step 3\r\n") && text.contains(",one,a -> b,three\r\n"), "{text}");
         // The export can be imported as a user deck.
-        let again = decks::read("x.csv", &text[3..].replace('\r', ""), Default::default()).expect("it is clear");
-        assert!(again.faults.is_empty() && again.cards[0].fields().iter().any(|field| field.text == "a -> b"));
+        let reimported =
+            decks::parse("x.csv", &text[3..].replace('\r', ""), Default::default()).expect("the file is unambiguous");
+        assert!(
+            reimported.errors.is_empty() && reimported.cards[0].fields().iter().any(|field| field.text == "a -> b")
+        );
         // GIFT allows one arrow per line, between a step and its position.
         let text = Format::Gift.write(&steps);
         assert!(text.contains("  =a -&gt; b -> 2\n"), "{text}");
     }
 
     #[test]
-    fn a_number_has_a_measure_only_where_a_program_marks_it() {
-        let export = of_deck("id,question,answer,unit\na,How long?,90 s,duration\n");
+    fn units_are_named_only_in_auto_graded_formats() {
+        let export = deck_export("id,question,answer,unit\na,How long?,90 s,duration\n");
         let asks = Format::ALL.map(|format| format.write(&export).contains("(in seconds)"));
         assert_eq!(asks, [false, true, true, false], "{:?}", Format::ALL);
         assert!(Format::Moodle.write(&export).contains("type=\"numerical\""));
@@ -312,11 +320,11 @@ mod tests {
     }
 
     #[test]
-    fn what_has_a_meaning_in_a_format_is_escaped() {
-        assert_eq!(html::escaped("a < b & \"c\" > d"), "a &lt; b &amp; &quot;c&quot; &gt; d");
+    fn special_characters_are_escaped() {
+        assert_eq!(html::escape("a < b & \"c\" > d"), "a &lt; b &amp; &quot;c&quot; &gt; d");
         let table = [("plain", "plain"), ("a,b", "\"a,b\""), ("say \"x\"", "\"say \"\"x\"\"\""), ("#1", "\"#1\"")];
         for (text, expect) in table {
-            assert_eq!(crate::platform::file_import::delimited::cell(text), expect);
+            assert_eq!(crate::platform::file_import::delimited::quote_cell(text), expect);
         }
     }
 }

@@ -23,64 +23,67 @@ pub fn write(export: &Export) -> String {
 
 fn in_category(topic: &Topic) -> String {
     let path = format!("$course$/top/{COLLECTION}/{}", topic.title.replace('/', "//"));
-    format!("<question type=\"category\">{}</question>\n", element("category", &plain_text(&path)))
+    format!("<question type=\"category\">{}</question>\n", element("category", &text_element(&path)))
 }
 
 fn question(export: &Export, topic: &Topic, card: &'static Card) -> String {
     let choices = choices(card);
     let (number, steps) = (number(card), steps(card));
-    let measure = number.as_ref().map_or_else(String::new, |(_, _, measure)| format!(" ({measure})"));
+    let unit = number.as_ref().map_or_else(String::new, |(_, _, unit)| format!(" ({unit})"));
     let (kind, answers) = match number {
-        Some((number, off, _)) => ("numerical", numerical(&number, &off)),
+        Some((number, tolerance, _)) => ("numerical", numerical(&number, &tolerance)),
         None if !steps.is_empty() => ("matching", matching(export, &steps)),
         None if choices.is_empty() => ("essay", essay(export, card)),
         None => ("multichoice", multiple_choice(export, &choices)),
     };
-    let prompt = format!("<p>{}{measure}</p>", html::html(&card.prompt, &export.root));
+    let prompt = format!("<p>{}{unit}</p>", html::html(&card.prompt, &export.root));
     let parts = [
-        element("name", &plain_text(&card.id)),
-        formatted("questiontext", &prompt),
-        formatted("generalfeedback", &export.after(card)),
+        element("name", &text_element(&card.id)),
+        html_element("questiontext", &prompt),
+        html_element("generalfeedback", &export.explanation_html(card)),
         "<defaultgrade>1</defaultgrade>\n<hidden>0</hidden>\n".to_owned(),
-        element("idnumber", &html::escaped(&card.id)),
+        element("idnumber", &html::escape(&card.id)),
         answers,
-        element("tags", &element("tag", &plain_text(topic.id))),
+        element("tags", &element("tag", &text_element(topic.id))),
     ];
     format!("<question type=\"{kind}\">\n{}</question>\n", parts.concat())
 }
 
-fn numerical(number: &str, off: &str) -> String {
-    let tolerance = element("tolerance", off);
+fn numerical(number: &str, margin: &str) -> String {
+    let tolerance = element("tolerance", margin);
     format!("<answer fraction=\"100\" format=\"moodle_auto_format\">\n<text>{number}</text>{tolerance}</answer>\n")
 }
 
 /// Renders the subquestions that match each step to its position.
 fn matching(export: &Export, steps: &[(usize, &'static [Inline])]) -> String {
     let step = |(at, text): &(usize, &'static [Inline])| {
-        let place = element("answer", &plain_text(&at.to_string()));
-        format!("<subquestion format=\"html\">{}{place}</subquestion>\n", plain_text(&html::html(text, &export.root)))
+        let position = element("answer", &text_element(&at.to_string()));
+        format!(
+            "<subquestion format=\"html\">{}{position}</subquestion>\n",
+            text_element(&html::html(text, &export.root))
+        )
     };
     "<shuffleanswers>true</shuffleanswers>\n".to_owned() + &steps.iter().map(step).collect::<String>()
 }
 
 fn essay(export: &Export, card: &Card) -> String {
     let answer = format!("<p>{}</p>", html::html(&card.answer, &export.root));
-    let shape = "<responseformat>editor</responseformat>\n<responserequired>1</responserequired>\n\
+    let settings = "<responseformat>editor</responseformat>\n<responserequired>1</responserequired>\n\
                  <responsefieldlines>5</responsefieldlines>\n<attachments>0</attachments>\n";
-    shape.to_owned() + &formatted("graderinfo", &answer)
+    settings.to_owned() + &html_element("graderinfo", &answer)
 }
 
 fn multiple_choice(export: &Export, choices: &[Choice]) -> String {
-    let shape = "<penalty>0.3333333</penalty>\n<single>true</single>\n<shuffleanswers>true</shuffleanswers>\n\
+    let settings = "<penalty>0.3333333</penalty>\n<single>true</single>\n<shuffleanswers>true</shuffleanswers>\n\
                  <answernumbering>ABCD</answernumbering>\n";
     let answer = |choice: &Choice| {
         let fraction = if choice.is_right { 100 } else { 0 };
-        let why = choice.fault(&export.root).map_or_else(String::new, |fault| format!("<p>{fault}</p>"));
+        let why = choice.feedback(&export.root).map_or_else(String::new, |text| format!("<p>{text}</p>"));
         let text = html::html(choice.text, &export.root);
-        let (text, feedback) = (plain_text(&text), formatted("feedback", &why));
+        let (text, feedback) = (text_element(&text), html_element("feedback", &why));
         format!("<answer fraction=\"{fraction}\" format=\"html\">\n{text}{feedback}</answer>\n")
     };
-    shape.to_owned() + &choices.iter().map(answer).collect::<String>()
+    settings.to_owned() + &choices.iter().map(answer).collect::<String>()
 }
 
 fn element(name: &str, content: &str) -> String {
@@ -88,10 +91,10 @@ fn element(name: &str, content: &str) -> String {
 }
 
 /// Renders an element with HTML content.
-fn formatted(name: &str, html: &str) -> String {
-    format!("<{name} format=\"html\">{}</{name}>\n", plain_text(html))
+fn html_element(name: &str, html: &str) -> String {
+    format!("<{name} format=\"html\">{}</{name}>\n", text_element(html))
 }
 
-fn plain_text(text: &str) -> String {
-    format!("<text>{}</text>", html::escaped(text))
+fn text_element(text: &str) -> String {
+    format!("<text>{}</text>", html::escape(text))
 }

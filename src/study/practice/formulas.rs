@@ -6,7 +6,7 @@
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::mtbf::{self, MeanTimes};
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::maths::{estimates, placement, quorum, staleness, throughput};
 use faultline_model::tick::{Period, Tick, parse_duration};
 
@@ -20,13 +20,13 @@ const N_MAX: u32 = 100_000;
 /// A formula's arguments: the generated values by name, as they appear in the text.
 #[derive(Debug, Clone)]
 pub struct Args {
-    pub drawn: Vec<(&'static str, &'static str)>,
+    pub values: Vec<(&'static str, &'static str)>,
     /// The unit of the answer.
     pub unit: Unit,
 }
 
 /// A named formula that a numeric card can refer to.
-pub struct Model {
+pub struct Formula {
     pub name: &'static str,
     /// Computes the answer. Returns `None` if the arguments are invalid.
     pub answer: fn(&Args) -> Option<Value>,
@@ -35,90 +35,94 @@ pub struct Model {
 }
 
 /// Looks up a formula by name.
-pub fn model(name: &str) -> Option<&'static Model> {
-    MODELS.iter().find(|model| model.name == name)
+pub fn find_formula(name: &str) -> Option<&'static Formula> {
+    FORMULAS.iter().find(|formula| formula.name == name)
 }
 
 /// Name of the formula for user cards, whose answer is a fixed value.
-pub const GIVEN: &str = "given";
+pub const FIXED_VALUE: &str = "given";
 
-const fn of(name: &'static str, answer: fn(&Args) -> Option<Value>, working: &'static str) -> Model {
-    Model { name, answer, working }
+const fn formula(name: &'static str, answer: fn(&Args) -> Option<Value>, working: &'static str) -> Formula {
+    Formula { name, answer, working }
 }
 
 /// All formulas, under the names that content files use.
-pub const MODELS: &[Model] = &[
-    // U·T: the mean downtime in a period; see `Chance::downtime`.
-    of(
+pub const FORMULAS: &[Formula] = &[
+    // U·T: the mean downtime in a period; see `Probability::downtime`.
+    formula(
         "downtime",
         |args| time(args.share("availability")?.downtime(args.period()?)),
         "(1 − {availability} %) × 1 {period}",
     ),
     // 1 − D/T.
-    of("availability_of_downtime", availability_of_downtime, "1 − {downtime} / 1 {period}"),
+    formula("availability_of_downtime", availability_of_downtime, "1 − {downtime} / 1 {period}"),
     // MTBF/(MTBF + MTTR); see `maths::mtbf`.
-    of("availability_of_repair", availability_of_repair, "{mtbf} / ({mtbf} + {mttr})"),
+    formula("availability_of_repair", availability_of_repair, "{mtbf} / ({mtbf} + {mttr})"),
     // MTTR·A/U; see `mtbf::at_repair_time`.
-    of("mtbf_needed", mtbf_needed, "{mttr} × {availability} % / (100 % − {availability} %)"),
+    formula("mtbf_needed", mtbf_needed, "{mttr} × {availability} % / (100 % − {availability} %)"),
     // A year over MTBF + MTTR, which equals a year's downtime over MTTR; see `mtbf::outages_per_year`.
-    of("outages", outages, "(1 − {availability} %) × 1 year / {mttr}"),
+    formula("outages", outages, "(1 − {availability} %) × 1 year / {mttr}"),
     // e^(−t/MTBF); see `mtbf::reliability`.
-    of("reliability", reliability, "e^(−{time} / {mtbf})"),
+    formula("reliability", reliability, "e^(−{time} / {mtbf})"),
     // Aⁿ and 1 − Uⁿ; see `maths::probability`.
-    of("series", |args| share(Chance::series(args.members()?)), "{availability} % to the power of {n}"),
-    of("parallel", |args| share(Chance::parallel(args.members()?)), "1 − (1 − {availability} %) to the power of {n}"),
-    // Σ C(n,i)·Aⁱ·Uⁿ⁻ⁱ from i = k; see `Chance::at_least`.
-    of(
+    formula("series", |args| share(Probability::series(args.members()?)), "{availability} % to the power of {n}"),
+    formula(
+        "parallel",
+        |args| share(Probability::parallel(args.members()?)),
+        "1 − (1 − {availability} %) to the power of {n}",
+    ),
+    // Σ C(n,i)·Aⁱ·Uⁿ⁻ⁱ from i = k; see `Probability::at_least`.
+    formula(
         "k_of_n",
         k_of_n,
         "the sum over i from {k} to {n} of C({n}, i) × {availability} %^i × (1 − {availability} %)^({n} − i)",
     ),
-    of("failures_allowed", failures_allowed, "(1 − {availability} %) × {requests}"),
+    formula("failures_allowed", failures_allowed, "(1 − {availability} %) × {requests}"),
     // N − K; see `quorum::n_crashes_survived`.
-    of("crashes_survived", crashes_survived, "{n} − {quorum}"),
+    formula("crashes_survived", crashes_survived, "{n} − {quorum}"),
     // R + W − N; see `quorum::min_overlap`.
-    of("overlap", overlap, "{r} + {w} − {n}, but not below 0,"),
+    formula("overlap", overlap, "{r} + {w} − {n}, but not below 0,"),
     // The least W with R + W > N (Gifford 1979).
-    of("smallest_quorum", smallest_quorum, "{n} − {other} + 1"),
+    formula("smallest_quorum", smallest_quorum, "{n} − {other} + 1"),
     // ⌊N/2⌋ + 1 (Thomas 1979).
-    of("majority", |args| whole(args.n("n")? / 2 + 1), "half of {n}, rounded down, + 1"),
+    formula("majority", |args| whole(args.n("n")? / 2 + 1), "half of {n}, rounded down, + 1"),
     // 3f + 1 (Lamport, Shostak and Pease 1982).
-    of("byzantine", |args| whole(3 * args.n("faults")? + 1), "3 × {faults} + 1"),
+    formula("byzantine", |args| whole(3 * args.n("faults")? + 1), "3 × {faults} + 1"),
     // C(N − W, R)/C(N, R); see `staleness::is_current`.
-    of("stale", stale, "C({n} − {w}, {r}) / C({n}, {r})"),
+    formula("stale", stale, "C({n} − {w}, {r}) / C({n}, {r})"),
     // See `placement::mod_moved`, exact by the Chinese remainder theorem.
-    of("mod_moved", mod_moved, "1 − the share of remainders that {before} and {after} agree on"),
+    formula("mod_moved", mod_moved, "1 − the share of remainders that {before} and {after} agree on"),
     // The nodes that join or leave move their fair share of keys (Karger et al. 1997).
-    of("ring_moved", ring_moved, "the difference between {before} and {after}, over the larger,"),
+    formula("ring_moved", ring_moved, "the difference between {before} and {after}, over the larger,"),
     // √((N − 1)/(NV + 1)); see `placement::ring_cv`.
-    of("ring_unevenness", ring_unevenness, "√(({nodes} − 1) / ({nodes} × {tokens} + 1))"),
+    formula("ring_unevenness", ring_unevenness, "√(({nodes} − 1) / ({nodes} × {tokens} + 1))"),
     // 1/(w + (1 − w)/n); see `throughput::speedup`.
-    of("speedup", speedup, "1 / ({writes} % + (1 − {writes} %) / {n})"),
+    formula("speedup", speedup, "1 / ({writes} % + (1 − {writes} %) / {n})"),
     // See `estimates` for all that follow.
-    of(
+    formula(
         "in_flight",
         |args| count(estimates::in_flight(args.number("rate")?, args.time("time")?)),
         "{rate} a second × {time}",
     ),
-    of("response_time", response_time, "{service} / (1 − {utilisation} %)"),
-    of("slowest_of", slowest_of, "1 − (1 − {chance} %) to the power of {n}"),
-    of("cached_time", cached_time, "{hits} % × {hit} + (1 − {hits} %) × {miss}"),
-    of("drain_time", drain_time, "{backlog} / ({served} − {arriving}) seconds"),
-    of("retries_in_layers", retries_in_layers, "{attempts} to the power of {layers}"),
-    of("backoff", backoff, "{first} × (2 to the power of {retries} − 1)"),
-    of("admitted", admitted, "{burst} + {rate} a second × {time}"),
-    of("storage_overhead", storage_overhead, "({data} + {parity}) / {data}"),
-    of("checkpoint_interval", checkpoint_interval, "√(2 × {cost} × {mtbf})"),
-    of("gossip_rounds", |args| count(estimates::gossip_rounds(args.n("n")?)), "log₂ {n} + ln {n}"),
+    formula("response_time", response_time, "{service} / (1 − {utilisation} %)"),
+    formula("slowest_of", slowest_of, "1 − (1 − {chance} %) to the power of {n}"),
+    formula("cached_time", cached_time, "{hits} % × {hit} + (1 − {hits} %) × {miss}"),
+    formula("drain_time", drain_time, "{backlog} / ({served} − {arriving}) seconds"),
+    formula("retries_in_layers", retries_in_layers, "{attempts} to the power of {layers}"),
+    formula("backoff", backoff, "{first} × (2 to the power of {retries} − 1)"),
+    formula("admitted", admitted, "{burst} + {rate} a second × {time}"),
+    formula("storage_overhead", storage_overhead, "({data} + {parity}) / {data}"),
+    formula("checkpoint_interval", checkpoint_interval, "√(2 × {cost} × {mtbf})"),
+    formula("gossip_rounds", |args| count(estimates::gossip_rounds(args.n("n")?)), "log₂ {n} + ln {n}"),
     // The fixed answer of a user card.
-    of(GIVEN, |args| answer::parse(args.text("value")?, args.unit).ok(), "the answer"),
+    formula(FIXED_VALUE, |args| answer::parse(args.text("value")?, args.unit).ok(), "the answer"),
 ];
 
 fn time(time: Tick) -> Option<Value> {
     Some(Value::Time(time))
 }
 
-fn share(share: Chance) -> Option<Value> {
+fn share(share: Probability) -> Option<Value> {
     Some(Value::Share(share))
 }
 
@@ -134,11 +138,11 @@ fn count(n: f64) -> Option<Value> {
 
 fn availability_of_downtime(args: &Args) -> Option<Value> {
     let (down, period) = (args.time("downtime")?, args.period()?.length());
-    share(Chance::from_parts(period.0.checked_sub(down.0)?.into(), down.0.into()))
+    share(Probability::from_parts(period.0.checked_sub(down.0)?.into(), down.0.into()))
 }
 
 fn availability_of_repair(args: &Args) -> Option<Value> {
-    share(Chance::from_parts(args.time("mtbf")?.0.into(), args.time("mttr")?.0.into()))
+    share(Probability::from_parts(args.time("mtbf")?.0.into(), args.time("mttr")?.0.into()))
 }
 
 fn mtbf_needed(args: &Args) -> Option<Value> {
@@ -155,9 +159,9 @@ fn reliability(args: &Args) -> Option<Value> {
 }
 
 fn k_of_n(args: &Args) -> Option<Value> {
-    let members: Vec<Chance> = args.members()?.collect();
+    let members: Vec<Probability> = args.members()?.collect();
     let k = args.n("k")? as usize;
-    (k <= members.len()).then(|| Value::Share(Chance::at_least(k, &members)))
+    (k <= members.len()).then(|| Value::Share(Probability::at_least(k, &members)))
 }
 
 fn failures_allowed(args: &Args) -> Option<Value> {
@@ -165,7 +169,7 @@ fn failures_allowed(args: &Args) -> Option<Value> {
 }
 
 fn crashes_survived(args: &Args) -> Option<Value> {
-    let (n, quorum) = (args.small("n")?, args.small("quorum")?);
+    let (n, quorum) = (args.replicas("n")?, args.replicas("quorum")?);
     (quorum <= n).then(|| quorum::n_crashes_survived(n as u8, quorum as u8)).and_then(|n| whole(n.into()))
 }
 
@@ -175,7 +179,7 @@ fn overlap(args: &Args) -> Option<Value> {
 }
 
 fn smallest_quorum(args: &Args) -> Option<Value> {
-    let (n, other) = (args.small("n")?, args.small("other")?);
+    let (n, other) = (args.replicas("n")?, args.replicas("other")?);
     (other <= n).then(|| n - other + 1).and_then(whole)
 }
 
@@ -188,17 +192,17 @@ fn stale(args: &Args) -> Option<Value> {
 fn mod_moved(args: &Args) -> Option<Value> {
     let slots = |n: u32| (0..n as u16).collect::<Vec<u16>>();
     let (before, after) = args.sizes()?;
-    share(Chance::from_up(placement::mod_moved(&slots(before), &slots(after))))
+    share(Probability::from_up(placement::mod_moved(&slots(before), &slots(after))))
 }
 
 fn ring_moved(args: &Args) -> Option<Value> {
     let (before, after) = args.sizes()?;
     let (less, more) = (before.min(after), before.max(after));
-    share(Chance::from_parts((more - less).into(), less.into()))
+    share(Probability::from_parts((more - less).into(), less.into()))
 }
 
 fn ring_unevenness(args: &Args) -> Option<Value> {
-    share(Chance::from_up(placement::ring_cv(args.n("nodes")?, args.n("tokens")?)))
+    share(Probability::from_up(placement::ring_cv(args.n("nodes")?, args.n("tokens")?)))
 }
 
 fn speedup(args: &Args) -> Option<Value> {
@@ -246,7 +250,7 @@ fn checkpoint_interval(args: &Args) -> Option<Value> {
 
 impl Args {
     fn text(&self, name: &str) -> Option<&'static str> {
-        self.drawn.iter().find(|(other, _)| *other == name).map(|(_, value)| *value)
+        self.values.iter().find(|(other, _)| *other == name).map(|(_, value)| *value)
     }
 
     /// Parses an integer argument.
@@ -255,7 +259,7 @@ impl Args {
     }
 
     /// Parses a replica count.
-    fn small(&self, name: &str) -> Option<u32> {
+    fn replicas(&self, name: &str) -> Option<u32> {
         self.n(name).filter(|n| (1..=u32::from(quorum::N_MAX)).contains(n))
     }
 
@@ -266,9 +270,9 @@ impl Args {
     }
 
     /// Parses a percentage into a probability with an exact complement.
-    fn share(&self, name: &str) -> Option<Chance> {
+    fn share(&self, name: &str) -> Option<Probability> {
         let percent: Decimal = self.text(name)?.parse().ok()?;
-        Some(Chance::from_parts(percent.digits().into(), percent.complement(100)?))
+        Some(Probability::from_parts(percent.digits().into(), percent.complement(100)?))
     }
 
     fn time(&self, name: &str) -> Option<Tick> {
@@ -281,13 +285,13 @@ impl Args {
     }
 
     /// Returns `n` components with the given `availability`.
-    fn members(&self) -> Option<impl Iterator<Item = Chance> + use<>> {
+    fn members(&self) -> Option<impl Iterator<Item = Probability> + use<>> {
         Some(std::iter::repeat_n(self.share("availability")?, self.n("n")? as usize))
     }
 
     /// Returns N, R and W, if R and W are at most N.
     fn quorums(&self) -> Option<(u8, u8, u8)> {
-        let (n, r, w) = (self.small("n")?, self.small("r")?, self.small("w")?);
+        let (n, r, w) = (self.replicas("n")?, self.replicas("r")?, self.replicas("w")?);
         (r <= n && w <= n).then_some((n as u8, r as u8, w as u8))
     }
 

@@ -17,16 +17,16 @@ mod value;
 
 use faultline_model::prng;
 
-use crate::content::{Card, Evidence, Inline, Kind, Numeric, Target, Unit};
-pub use formulas::{Args, GIVEN, model};
-pub use value::{Value, Verdict, judge};
+use crate::content::{Card, CardKind, Evidence, Inline, Numeric, Target, Unit};
+pub use formulas::{Args, FIXED_VALUE, find_formula};
+pub use value::{Value, Verdict, grade};
 
 /// Maximum number of attempts to generate values that the formula accepts.
 const ATTEMPTS_MAX: u32 = 200;
 
 /// A numeric card instantiated with concrete values.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Asked {
+pub struct NumericQuestion {
     numeric: &'static Numeric,
     /// The value of each `{placeholder}`.
     values: Vec<(&'static str, String)>,
@@ -34,58 +34,58 @@ pub struct Asked {
     pub answer: Value,
 }
 
-impl Asked {
+impl NumericQuestion {
     /// Instantiates a card with `seed`. Returns `None` if it is not numeric or its formula gives no answer.
-    pub fn of(card: &'static Card, seed: u64) -> Option<Asked> {
+    pub fn from_card(card: &'static Card, seed: u64) -> Option<NumericQuestion> {
         match &card.kind {
-            Kind::Numeric(numeric) => Asked::draw(numeric, &card.id, seed),
+            CardKind::Numeric(numeric) => NumericQuestion::generate(numeric, &card.id, seed),
             _ => None,
         }
     }
 
-    fn draw(numeric: &'static Numeric, id: &str, seed: u64) -> Option<Asked> {
-        let model = model(&numeric.model)?;
-        let mut stream = prng::stream(seed, "numeric", id);
-        let mut one = |values: &'static [String]| {
-            let at = prng::uniform_53(&mut stream) % (values.len() as u64).max(1);
+    fn generate(numeric: &'static Numeric, id: &str, seed: u64) -> Option<NumericQuestion> {
+        let formula = find_formula(&numeric.model)?;
+        let mut rng = prng::stream(seed, "numeric", id);
+        let mut pick = |values: &'static [String]| {
+            let at = prng::uniform_53(&mut rng) % (values.len() as u64).max(1);
             values.get(at as usize).map_or("", String::as_str)
         };
         let mut attempt = || {
-            let drawn = numeric.draw.iter().map(|draw| (draw.name.as_str(), one(&draw.values)));
-            let args = Args { drawn: drawn.collect(), unit: numeric.unit };
-            Some(((model.answer)(&args)?, args))
+            let sampled = numeric.draw.iter().map(|draw| (draw.name.as_str(), pick(&draw.values)));
+            let args = Args { values: sampled.collect(), unit: numeric.unit };
+            Some(((formula.answer)(&args)?, args))
         };
         let (answer, args) = (0..ATTEMPTS_MAX).find_map(|_| attempt())?;
         let mut values: Vec<(&str, String)> =
-            args.drawn.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
-        let shown = answer.shown(numeric.unit);
-        let working = format!("{} = {shown}", filled(model.working, &values));
-        values.extend([("answer", shown), ("working", working)]);
-        Some(Asked { numeric, values, answer })
+            args.values.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
+        let answer_text = answer.format(numeric.unit);
+        let working = format!("{} = {answer_text}", substitute(formula.working, &values));
+        values.extend([("answer", answer_text), ("working", working)]);
+        Some(NumericQuestion { numeric, values, answer })
     }
 
     /// Formats the correct answer.
-    pub fn shown(&self) -> String {
-        self.answer.shown(self.numeric.unit)
+    pub fn answer_text(&self) -> String {
+        self.answer.format(self.numeric.unit)
     }
 
     /// Formats a value in the answer's unit.
     pub fn value_text(&self, value: Value) -> String {
-        value.shown(self.numeric.unit)
+        value.format(self.numeric.unit)
     }
 
     /// Returns the answer and tolerance as plain numbers, and a phrase naming their unit.
     pub fn number(&self) -> (String, String, &'static str) {
         let Numeric { unit, tolerance, .. } = self.numeric;
-        let (number, off) = self.answer.number(*unit, *tolerance);
-        let measure = match unit {
+        let (number, margin) = self.answer.number(*unit, *tolerance);
+        let unit_phrase = match unit {
             Unit::Duration => "in seconds",
             Unit::Percent => "in percent",
             Unit::Count => "as a number",
             Unit::Share => "as a part of 1",
             Unit::Ms => "in milliseconds",
         };
-        (number, off, measure)
+        (number, margin, unit_phrase)
     }
 
     /// Returns a copy of the card with the values substituted, for exports. The copy is leaked.
@@ -108,10 +108,10 @@ impl Asked {
     ///
     /// # Errors
     /// Returns a message that explains the accepted formats.
-    pub fn read(&self, typed: &str) -> Result<String, String> {
-        let readings = answer::readings(typed, self.numeric.unit)?;
-        match readings.doubt {
-            Some(doubt) => Err(doubt),
+    pub fn interpret(&self, input: &str) -> Result<String, String> {
+        let readings = answer::readings(input, self.numeric.unit)?;
+        match readings.ambiguity {
+            Some(ambiguity) => Err(ambiguity),
             None => Ok(readings.values.iter().map(|value| self.value_text(*value)).collect::<Vec<_>>().join(" or ")),
         }
     }
@@ -120,30 +120,30 @@ impl Asked {
     ///
     /// # Errors
     /// Returns a message that explains the accepted formats.
-    pub fn check(&self, typed: &str) -> Result<(Value, Verdict), String> {
-        let readings = answer::readings(typed, self.numeric.unit)?;
-        let judged = readings.values.iter().map(|value| (*value, judge(*value, self.answer, self.numeric.tolerance)));
-        match (judged.min_by_key(|(_, verdict)| *verdict as u8), readings.doubt) {
+    pub fn check(&self, input: &str) -> Result<(Value, Verdict), String> {
+        let readings = answer::readings(input, self.numeric.unit)?;
+        let graded = readings.values.iter().map(|value| (*value, grade(*value, self.answer, self.numeric.tolerance)));
+        match (graded.min_by_key(|(_, verdict)| *verdict as u8), readings.ambiguity) {
             (Some((value, Verdict::Right)), _) => Ok((value, Verdict::Right)),
             (Some(nearest), None) => Ok(nearest),
-            (_, doubt) => Err(doubt.unwrap_or_default()),
+            (_, ambiguity) => Err(ambiguity.unwrap_or_default()),
         }
     }
 
     /// Substitutes the values for the placeholders in `text`.
     pub fn text(&self, text: &[Inline]) -> Vec<Inline> {
         let fill = |text: &str| {
-            let text = filled(text, &self.values);
+            let text = substitute(text, &self.values);
             // Keep each number and its unit on one line.
-            bound(&text)
+            bind_units(&text)
         };
         let part = |part: &Inline| match part {
             Inline::Text(text) => Inline::Text(fill(text)),
-            Inline::Code(text) => Inline::Code(filled(text, &self.values)),
+            Inline::Code(text) => Inline::Code(substitute(text, &self.values)),
             Inline::Emphasis(parts) => Inline::Emphasis(self.text(parts)),
             Inline::Strong(parts) => Inline::Strong(self.text(parts)),
             Inline::Link(Target::Lab(lab, query), parts) => {
-                Inline::Link(Target::Lab(lab.clone(), filled(query, &self.values)), self.text(parts))
+                Inline::Link(Target::Lab(lab.clone(), substitute(query, &self.values)), self.text(parts))
             }
             Inline::Link(target, parts) => Inline::Link(target.clone(), self.text(parts)),
         };
@@ -152,10 +152,10 @@ impl Asked {
 
     /// Substitutes the values into a run's scenario and assertions.
     pub fn evidence(&self, evidence: &Evidence) -> Evidence {
-        let all = |texts: &[String]| texts.iter().map(|text| filled(text, &self.values)).collect();
+        let all = |texts: &[String]| texts.iter().map(|text| substitute(text, &self.values)).collect();
         Evidence {
             lab: evidence.lab.clone(),
-            scenario: filled(&evidence.scenario, &self.values),
+            scenario: substitute(&evidence.scenario, &self.values),
             shows: all(&evidence.shows),
             never_shows: all(&evidence.never_shows),
         }
@@ -163,7 +163,7 @@ impl Asked {
 }
 
 /// Replaces `{name}` placeholders. Unknown ones are left as they are.
-fn filled(text: &str, values: &[(&str, String)]) -> String {
+fn substitute(text: &str, values: &[(&str, String)]) -> String {
     let mut parts = text.split('{');
     let mut out = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -186,13 +186,13 @@ fn filled(text: &str, values: &[(&str, String)]) -> String {
 }
 
 /// Puts a non-breaking space between each number and a following unit.
-fn bound(text: &str) -> String {
+fn bind_units(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut words = text.split(' ').peekable();
     while let Some(word) = words.next() {
         out += word;
         if let Some(next) = words.peek() {
-            let is_number = word.ends_with(|letter: char| letter.is_ascii_digit());
+            let is_number = word.ends_with(|c: char| c.is_ascii_digit());
             let unit = next.trim_end_matches([',', '.', ';', ':', ')', '?']);
             let is_unit = ["%", "µs", "ms", "s", "min", "h", "d", "y"].contains(&unit);
             out.push(if is_number && is_unit { '\u{a0}' } else { ' ' });

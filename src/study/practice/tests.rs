@@ -1,41 +1,43 @@
 //! Tests for numeric questions: known answers for each formula, and every built-in template under many seeds.
 
 use super::*;
-use crate::content::{self, Pack, Unit, plain};
-use faultline_content::formulas::{Dimension, MODELS as NAMED};
+use crate::content::{self, TextBundle, Unit, plain};
+use faultline_content::formulas::{Dimension, FORMULAS as NAMED};
 
 /// Returns all built-in numeric cards.
 fn templates() -> Vec<&'static Card> {
-    let cards = content::open_topics().filter_map(|topic| Pack::Cards(topic).texts()).flat_map(|texts| &texts.cards);
-    cards.filter(|card| matches!(card.kind, Kind::Numeric(_))).collect()
+    let cards =
+        content::published_topics().filter_map(|topic| TextBundle::Cards(topic).texts()).flat_map(|texts| &texts.cards);
+    cards.filter(|card| matches!(card.kind, CardKind::Numeric(_))).collect()
 }
 
 /// Instantiates an ad hoc template.
-fn asked(model: &str, draw: &[(&str, &[&str])], unit: Unit, seed: u64) -> Option<Asked> {
+fn instantiate(formula: &str, draw: &[(&str, &[&str])], unit: Unit, seed: u64) -> Option<NumericQuestion> {
     let draw = draw.iter().map(|(name, values)| crate::content::Draw {
         name: (*name).to_owned(),
         values: values.iter().map(|value| (*value).to_owned()).collect(),
     });
     let tolerance = crate::content::Tolerance::Relative(10_000);
-    let numeric = Numeric { model: model.to_owned(), draw: draw.collect(), unit, tolerance };
-    Asked::draw(Box::leak(Box::new(numeric)), "test", seed)
+    let numeric = Numeric { model: formula.to_owned(), draw: draw.collect(), unit, tolerance };
+    NumericQuestion::generate(Box::leak(Box::new(numeric)), "test", seed)
 }
 
 /// Asserts a formula's worked solution for the given values.
-fn check(model: &str, unit: Unit, values: &[(&str, &str)], expect: &str) {
+fn check(formula: &str, unit: Unit, values: &[(&str, &str)], expect: &str) {
     let lists: Vec<(&str, [&str; 1])> = values.iter().map(|(name, value)| (*name, [*value])).collect();
     let draw: Vec<(&str, &[&str])> = lists.iter().map(|(name, value)| (*name, value.as_slice())).collect();
-    let asked = asked(model, &draw, unit, 1);
-    assert_eq!(asked.map_or("refused".to_owned(), |asked| asked.working().to_owned()), expect, "{model}");
+    let question = instantiate(formula, &draw, unit, 1);
+    assert_eq!(question.map_or("refused".to_owned(), |question| question.working().to_owned()), expect, "{formula}");
 }
 
 #[test]
-fn authors_and_the_app_know_the_same_models() {
+fn the_content_checker_and_the_app_list_the_same_formulas() {
     // `given` is only for cards in user decks.
-    let known: Vec<&str> = formulas::MODELS.iter().map(|model| model.name).filter(|name| *name != GIVEN).collect();
+    let known: Vec<&str> =
+        formulas::FORMULAS.iter().map(|model| model.name).filter(|name| *name != FIXED_VALUE).collect();
     assert_eq!(known, NAMED.iter().map(|model| model.name).collect::<Vec<_>>());
     for named in NAMED {
-        let working = model(named.name).expect("it is known").working;
+        let working = find_formula(named.name).expect("it is known").working;
         for name in working.split('{').skip(1).filter_map(|part| part.split_once('}')).map(|(name, _)| name) {
             assert!(named.parameters.contains(&name), "{} works with {name}", named.name);
         }
@@ -43,7 +45,7 @@ fn authors_and_the_app_know_the_same_models() {
 }
 
 #[test]
-fn availability_is_answered() {
+fn availability_formulas() {
     let (a, p) = (("availability", "99.9"), ("period", "month"));
     check("downtime", Unit::Duration, &[a, p], "(1 − 99.9 %) × 1 month = 43 min 49.7 s");
     check("availability_of_downtime", Unit::Percent, &[("downtime", "43m49.7s"), p], "1 − 43m49.7s / 1 month = 99.9 %");
@@ -64,7 +66,7 @@ fn availability_is_answered() {
 }
 
 #[test]
-fn quorums_are_answered() {
+fn quorum_formulas() {
     check("crashes_survived", Unit::Count, &[("n", "5"), ("quorum", "3")], "5 − 3 = 2");
     check("crashes_survived", Unit::Count, &[("n", "5"), ("quorum", "6")], "refused");
     check("overlap", Unit::Count, &[("n", "3"), ("r", "2"), ("w", "2")], "2 + 2 − 3, but not below 0, = 1");
@@ -76,7 +78,7 @@ fn quorums_are_answered() {
 }
 
 #[test]
-fn placement_is_answered() {
+fn placement_formulas() {
     let (before, after) = (("before", "4"), ("after", "5"));
     check("mod_moved", Unit::Percent, &[before, after], "1 − the share of remainders that 4 and 5 agree on = 80 %");
     check("ring_moved", Unit::Share, &[before, after], "the difference between 4 and 5, over the larger, = 0.2");
@@ -85,7 +87,7 @@ fn placement_is_answered() {
 }
 
 #[test]
-fn throughput_and_waiting_are_answered() {
+fn throughput_and_latency_formulas() {
     check("speedup", Unit::Count, &[("n", "5"), ("writes", "10")], "1 / (10 % + (1 − 10 %) / 5) = 3.571");
     check("in_flight", Unit::Count, &[("rate", "200"), ("time", "50 ms")], "200 a second × 50 ms = 10");
     check("response_time", Unit::Ms, &[("service", "10 ms"), ("utilisation", "80")], "10 ms / (1 − 80 %) = 50 ms");
@@ -97,7 +99,7 @@ fn throughput_and_waiting_are_answered() {
 }
 
 #[test]
-fn retries_limits_and_durability_are_answered() {
+fn retry_rate_limit_and_durability_formulas() {
     check("retries_in_layers", Unit::Count, &[("attempts", "3"), ("layers", "4")], "3 to the power of 4 = 81");
     check("backoff", Unit::Ms, &[("first", "100 ms"), ("retries", "3")], "100 ms × (2 to the power of 3 − 1) = 700 ms");
     check("admitted", Unit::Count, &[("rate", "10"), ("burst", "50"), ("time", "3 s")], "50 + 10 a second × 3 s = 80");
@@ -113,36 +115,41 @@ fn retries_limits_and_durability_are_answered() {
 }
 
 #[test]
-fn a_seed_asks_the_same_question_and_another_seed_another() {
+fn the_seed_determines_the_question() {
     let draw: [(&str, &[&str]); 2] =
         [("n", &["3", "4", "5", "6", "7"]), ("quorum", &["1", "2", "3", "4", "5", "6", "7"])];
-    let of = |seed| asked("crashes_survived", &draw, Unit::Count, seed).expect("some values fit");
-    let texts: std::collections::BTreeSet<String> = (0..200).map(|seed| of(seed).working().to_owned()).collect();
+    let for_seed = |seed| instantiate("crashes_survived", &draw, Unit::Count, seed).expect("some values fit");
+    let texts: std::collections::BTreeSet<String> = (0..200).map(|seed| for_seed(seed).working().to_owned()).collect();
     assert!(texts.len() > 15, "{texts:?}");
-    assert_eq!(of(7), of(7));
-    assert_eq!(asked("crashes_survived", &[("n", &["3"]), ("quorum", &["4"])], Unit::Count, 1), None, "nothing fits");
+    assert_eq!(for_seed(7), for_seed(7));
+    assert_eq!(
+        instantiate("crashes_survived", &[("n", &["3"]), ("quorum", &["4"])], Unit::Count, 1),
+        None,
+        "nothing fits"
+    );
 }
 
 #[test]
-fn names_become_numbers_and_units_stay_beside_them() {
+fn placeholders_are_substituted_and_units_do_not_wrap() {
     let draw: [(&str, &[&str]); 2] = [("availability", &["99.9"]), ("period", &["week"])];
-    let asked = asked("downtime", &draw, Unit::Duration, 1).expect("it fits");
-    let text = |text: &str| plain(&asked.text(&[Inline::Strong(vec![Inline::Text(text.to_owned())])]));
+    let question = instantiate("downtime", &draw, Unit::Duration, 1).expect("it fits");
+    let text = |text: &str| plain(&question.text(&[Inline::Strong(vec![Inline::Text(text.to_owned())])]));
     assert_eq!(text("Up {availability} % of a {period}: {answer}"), "Up 99.9\u{a0}% of a week: 10\u{a0}min 4.8\u{a0}s");
     assert_eq!(text("{unknown} and { a brace"), "{unknown} and { a brace");
 }
 
 #[test]
-fn each_template_has_an_answer_under_a_thousand_seeds_and_accepts_what_it_shows() {
+fn every_template_accepts_its_own_answer_under_1000_seeds() {
     for card in templates() {
         for seed in 0..1_000 {
-            let asked =
-                Asked::of(card, seed).unwrap_or_else(|| panic!("`{}` has no answer under seed {seed}", card.id));
-            let shown = asked.shown();
-            let checked = asked.check(&shown).unwrap_or_else(|why| panic!("`{}`, {shown}: {why}", card.id));
-            assert_eq!(checked.1, Verdict::Right, "`{}` shows {shown} for {:?}", card.id, asked.answer);
+            let question = NumericQuestion::from_card(card, seed)
+                .unwrap_or_else(|| panic!("`{}` has no answer under seed {seed}", card.id));
+            let answer_text = question.answer_text();
+            let checked =
+                question.check(&answer_text).unwrap_or_else(|error| panic!("`{}`, {answer_text}: {error}", card.id));
+            assert_eq!(checked.1, Verdict::Right, "`{}` shows {answer_text} for {:?}", card.id, question.answer);
             for text in [&card.prompt, &card.answer, &card.why] {
-                let text = plain(&asked.text(text));
+                let text = plain(&question.text(text));
                 assert!(!text.contains(['{', '}']), "`{}`: {text}", card.id);
             }
         }
@@ -150,15 +157,15 @@ fn each_template_has_an_answer_under_a_thousand_seeds_and_accepts_what_it_shows(
 }
 
 #[test]
-fn what_a_model_gives_is_of_the_kind_that_authors_are_told() {
+fn each_answer_has_the_dimension_of_its_unit() {
     let cards = templates();
     for card in cards {
-        let asked = Asked::of(card, 1).expect("it has an answer");
-        let dimension = match asked.answer {
+        let question = NumericQuestion::from_card(card, 1).expect("it has an answer");
+        let dimension = match question.answer {
             Value::Time(_) => Dimension::Time,
-            Value::Share(_) => Dimension::Share,
+            Value::Share(_) => Dimension::Fraction,
             Value::Count(_) => Dimension::Count,
         };
-        assert_eq!(dimension, asked.numeric.unit.dimension(), "{}", card.id);
+        assert_eq!(dimension, question.numeric.unit.dimension(), "{}", card.id);
     }
 }

@@ -1,6 +1,6 @@
 //! The value of a numeric answer: formatting, and grading against a tolerance.
 
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 
 use crate::content::{Tolerance, Unit};
@@ -8,9 +8,9 @@ use crate::content::{Tolerance, Unit};
 /// Fixed-point scale of counts, which are stored in millionths.
 pub const MILLION: u64 = 1_000_000;
 /// An answer within this multiple of the tolerance is near: probably a rounding error rather than a wrong method.
-const NEAR: u64 = 10;
+const NEAR_FACTOR: u64 = 10;
 /// Values are displayed with four significant digits, that is, with a mantissa below this.
-const SHOWN_MAX: u64 = 10_000;
+const MANTISSA_LIMIT: u64 = 10_000;
 
 /// The answer to a numeric question.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -18,7 +18,7 @@ pub enum Value {
     /// A duration.
     Time(Tick),
     /// A probability or fraction, in `up`.
-    Share(Chance),
+    Share(Probability),
     /// A count, in millionths.
     Count(u64),
 }
@@ -35,11 +35,11 @@ pub enum Verdict {
 
 impl Value {
     /// Formats the value as the labs' reports do: `43 min 49.7 s`, `99.9 %`, `0.999`, `2.667`, `12 ms`.
-    pub fn shown(self, unit: Unit) -> String {
+    pub fn format(self, unit: Unit) -> String {
         match (self, unit) {
             (Value::Time(time), Unit::Ms) => format!("{} ms", decimal(rounded(time.0), 3)),
             (Value::Time(time), _) => time.to_string(),
-            (Value::Share(share), Unit::Share) => hundredth(&share.percent()),
+            (Value::Share(share), Unit::Share) => percent_to_fraction(&share.percent()),
             (Value::Share(share), _) => format!("{} %", share.percent()),
             (Value::Count(millionths), _) => decimal(rounded(millionths), 6),
         }
@@ -53,19 +53,19 @@ impl Value {
         let places = if unit == Unit::Ms { 3 } else { 6 };
         match (self, tolerance) {
             (Value::Time(Tick(value)) | Value::Count(value), Tolerance::Relative(ppm)) => {
-                let off = u128::from(value) * u128::from(ppm) / u128::from(MILLION);
-                (decimal(value, places), decimal(off as u64, places))
+                let deviation = u128::from(value) * u128::from(ppm) / u128::from(MILLION);
+                (decimal(value, places), decimal(deviation as u64, places))
             }
-            (Value::Time(Tick(value)) | Value::Count(value), Tolerance::Absolute(off)) => {
-                (decimal(value, places), decimal(off, places))
+            (Value::Time(Tick(value)) | Value::Count(value), Tolerance::Absolute(deviation)) => {
+                (decimal(value, places), decimal(deviation, places))
             }
             (Value::Share(share), tolerance) => {
                 let Tolerance::Relative(ppm) = tolerance else { return (share.percent(), "0".to_owned()) };
                 // In billionths of the unit.
                 let whole = if unit == Unit::Percent { 100.0 } else { 1.0 };
-                let off = share.up.min(share.down) * whole * f64::from(ppm) * 1e3;
-                let shown = if unit == Unit::Percent { share.percent() } else { hundredth(&share.percent()) };
-                (shown, decimal((off + 0.5) as u64, 9))
+                let deviation = share.up.min(share.down) * whole * f64::from(ppm) * 1e3;
+                let text = if unit == Unit::Percent { share.percent() } else { percent_to_fraction(&share.percent()) };
+                (text, decimal((deviation + 0.5) as u64, 9))
             }
         }
     }
@@ -74,7 +74,7 @@ impl Value {
 /// Rounds to four significant digits, but never to a multiple of more than a million.
 fn rounded(value: u64) -> u64 {
     let mut unit = 1;
-    while value / unit >= SHOWN_MAX && unit < MILLION {
+    while value / unit >= MANTISSA_LIMIT && unit < MILLION {
         unit *= 10;
     }
     value.saturating_add(unit / 2) / unit * unit
@@ -89,7 +89,7 @@ fn decimal(value: u64, places: u32) -> String {
 }
 
 /// Converts a percentage to a fraction by moving the decimal point: `99.9` becomes `0.999`.
-fn hundredth(percent: &str) -> String {
+fn percent_to_fraction(percent: &str) -> String {
     let (whole, fraction) = percent.split_once('.').unwrap_or((percent, ""));
     let Ok(whole) = whole.parse::<u32>() else { return format!("{percent} %") };
     let digits = format!("{:03}{fraction}", whole);
@@ -99,38 +99,38 @@ fn hundredth(percent: &str) -> String {
 }
 
 /// Grades `given` against the correct value.
-pub fn judge(given: Value, right: Value, tolerance: Tolerance) -> Verdict {
+pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> Verdict {
     match (given, right) {
-        (Value::Time(given), Value::Time(right)) => whole(given.0, right.0, tolerance),
-        (Value::Count(given), Value::Count(right)) => whole(given, right, tolerance),
+        (Value::Time(given), Value::Time(right)) => grade_integer(given.0, right.0, tolerance),
+        (Value::Count(given), Value::Count(right)) => grade_integer(given, right, tolerance),
         (Value::Share(given), Value::Share(right)) => {
             let Tolerance::Relative(ppm) = tolerance else { return Verdict::Wrong };
             // Compare on the smaller of p and 1 − p, where floating point is precise.
-            let (off, of) = if right.up <= right.down {
+            let (deviation, reference) = if right.up <= right.down {
                 (given.up - right.up, right.up)
             } else {
                 (given.down - right.down, right.down)
             };
-            let limit = of * f64::from(ppm) / MILLION as f64;
+            let limit = reference * f64::from(ppm) / MILLION as f64;
             // The extra term absorbs floating-point rounding.
-            verdict(off.abs() <= limit + 1e-12 * of, off.abs() <= limit * NEAR as f64)
+            verdict(deviation.abs() <= limit + 1e-12 * reference, deviation.abs() <= limit * NEAR_FACTOR as f64)
         }
         _ => Verdict::Wrong,
     }
 }
 
-fn whole(given: u64, right: u64, tolerance: Tolerance) -> Verdict {
-    let off = u128::from(given.abs_diff(right));
+fn grade_integer(given: u64, right: u64, tolerance: Tolerance) -> Verdict {
+    let deviation = u128::from(given.abs_diff(right));
     let (limit, near) = match tolerance {
         Tolerance::Relative(ppm) => {
             let limit = u128::from(right) * u128::from(ppm) / u128::from(MILLION);
-            (limit, limit * u128::from(NEAR))
+            (limit, limit * u128::from(NEAR_FACTOR))
         }
         // For an exact count, off by one is near.
         Tolerance::Absolute(0) => (0, u128::from(MILLION)),
-        Tolerance::Absolute(limit) => (limit.into(), u128::from(limit) * u128::from(NEAR)),
+        Tolerance::Absolute(limit) => (limit.into(), u128::from(limit) * u128::from(NEAR_FACTOR)),
     };
-    verdict(off <= limit, off <= near)
+    verdict(deviation <= limit, deviation <= near)
 }
 
 fn verdict(is_right: bool, is_near: bool) -> Verdict {
@@ -146,12 +146,12 @@ mod tests {
     use super::*;
 
     fn share(up: f64) -> Value {
-        Value::Share(Chance::from_up(up))
+        Value::Share(Probability::from_up(up))
     }
 
     #[test]
-    fn values_are_shown_with_four_digits_in_their_unit() {
-        let check = |value: Value, unit, expect: &str| assert_eq!(value.shown(unit), expect);
+    fn values_are_formatted_with_four_digits_and_their_unit() {
+        let check = |value: Value, unit, expect: &str| assert_eq!(value.format(unit), expect);
         check(Value::Time(Tick(2_629_746_000)), Unit::Duration, "43 min 49.7 s");
         check(Value::Time(Tick(12_500)), Unit::Ms, "12.5 ms");
         check(Value::Time(Tick(1_234_567_891)), Unit::Ms, "1235000 ms");
@@ -168,8 +168,8 @@ mod tests {
     #[test]
     fn a_value_is_a_plain_number_with_its_tolerance() {
         let one = Tolerance::Relative(10_000);
-        let check = |value: Value, unit, tolerance, number: &str, off: &str| {
-            assert_eq!(value.number(unit, tolerance), (number.to_owned(), off.to_owned()));
+        let check = |value: Value, unit, tolerance, number: &str, deviation: &str| {
+            assert_eq!(value.number(unit, tolerance), (number.to_owned(), deviation.to_owned()));
         };
         check(Value::Time(Tick(2_500_000)), Unit::Duration, one, "2.5", "0.025");
         check(Value::Time(Tick(12_500)), Unit::Ms, Tolerance::Absolute(500), "12.5", "0.5");
@@ -181,14 +181,14 @@ mod tests {
     #[test]
     fn a_share_is_compared_on_its_smaller_side() {
         let one = Tolerance::Relative(10_000);
-        assert_eq!(judge(share(0.9999), share(0.999), one), Verdict::Wrong);
-        assert_eq!(judge(share(0.99901), share(0.999), one), Verdict::Right);
-        assert_eq!(judge(share(0.99905), share(0.999), one), Verdict::Near);
-        assert_eq!(judge(share(0.0101), share(0.01), one), Verdict::Right);
+        assert_eq!(grade(share(0.9999), share(0.999), one), Verdict::Wrong);
+        assert_eq!(grade(share(0.99901), share(0.999), one), Verdict::Right);
+        assert_eq!(grade(share(0.99905), share(0.999), one), Verdict::Near);
+        assert_eq!(grade(share(0.0101), share(0.01), one), Verdict::Right);
     }
 
     #[test]
-    fn counts_and_times_are_near_within_ten_tolerances_and_exact_ones_by_one() {
+    fn near_means_ten_tolerances_or_off_by_one() {
         let count = |whole: u64| Value::Count(whole * MILLION);
         let table = [
             (count(3), count(3), Tolerance::Absolute(0), Verdict::Right),
@@ -201,7 +201,7 @@ mod tests {
             (Value::Time(Tick(5)), count(5), Tolerance::Absolute(2), Verdict::Wrong),
         ];
         for (given, right, tolerance, expect) in table {
-            assert_eq!(judge(given, right, tolerance), expect, "{given:?} for {right:?}");
+            assert_eq!(grade(given, right, tolerance), expect, "{given:?} for {right:?}");
         }
     }
 }

@@ -8,7 +8,7 @@ use super::review_log::Progress;
 
 const WEEK_MS: u64 = 7 * 24 * 3_600_000;
 /// Number of answers after which persistent storage is requested.
-pub const FIRST_ANSWERS: usize = 3;
+pub const PERSIST_AFTER_ANSWERS: usize = 3;
 
 /// Returns whether a review made since the last backup is at least a week old. Times are Unix milliseconds.
 pub fn is_due(progress: &Progress, backed_up_at: u64, now: u64) -> bool {
@@ -24,7 +24,7 @@ mod tests {
     fn a_backup_is_due_a_week_after_the_first_answer_that_it_lacks() {
         const DAY_MS: u64 = WEEK_MS / 7;
         let text = format!("faultline-progress,2\na,{},good,,,\nb,{},good,,,\n", DAY_MS, 5 * DAY_MS);
-        let (progress, _) = Progress::parse(&text).expect("a progress");
+        let (progress, _) = Progress::parse(&text).expect("the text is valid");
         for (backed_up_day, day, is_due_then) in
             [(0, 2, false), (0, 7, false), (0, 8, true), (3, 8, false), (3, 12, true), (6, 99, false)]
         {

@@ -9,42 +9,42 @@ use std::collections::BTreeMap;
 use expect_test::expect;
 use proptest::prelude::*;
 
-use super::storage::{DECKS, PROGRESS, Status, Storage};
-use super::tab_sync::Kept;
+use super::storage::{DECKS, PROGRESS, Storage, StorageStatus};
+use super::tab_sync::TabState;
 use super::{Progress, Review};
 use crate::platform::browser::storage::StorageError;
 
 /// In-memory localStorage shared by all tabs, with an optional quota.
 #[derive(Default)]
-pub struct Disk {
+pub struct FakeStorage {
     pub texts: RefCell<BTreeMap<String, String>>,
     pub bytes_max: RefCell<Option<usize>>,
     pub is_blocked: bool,
 }
 
 /// One tab's view of the storage. It sees other tabs' writes only after a refresh.
-pub struct View<'a> {
-    disk: &'a Disk,
+pub struct TabView<'a> {
+    disk: &'a FakeStorage,
     seen: RefCell<BTreeMap<String, String>>,
 }
 
-impl Disk {
-    pub fn view(&self) -> View<'_> {
-        View { disk: self, seen: RefCell::new(self.texts.borrow().clone()) }
+impl FakeStorage {
+    pub fn view(&self) -> TabView<'_> {
+        TabView { disk: self, seen: RefCell::new(self.texts.borrow().clone()) }
     }
 
-    pub fn with(texts: &[(&str, &str)]) -> Disk {
+    pub fn with(texts: &[(&str, &str)]) -> FakeStorage {
         let texts = texts.iter().map(|(key, text)| ((*key).to_owned(), (*text).to_owned())).collect();
-        Disk { texts: RefCell::new(texts), ..Disk::default() }
+        FakeStorage { texts: RefCell::new(texts), ..FakeStorage::default() }
     }
 
     /// Lists all keys and their values.
-    pub fn shown(&self) -> String {
+    pub fn dump(&self) -> String {
         self.texts.borrow().iter().map(|(key, text)| format!("[{key}]\n{text}")).collect()
     }
 }
 
-impl View<'_> {
+impl TabView<'_> {
     fn change(&self, key: &str, text: Option<&str>) {
         for texts in [&self.disk.texts, &self.seen] {
             match text {
@@ -55,7 +55,7 @@ impl View<'_> {
     }
 }
 
-impl Storage for View<'_> {
+impl Storage for TabView<'_> {
     fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
         if self.disk.is_blocked { Err(StorageError::Blocked) } else { Ok(self.seen.borrow().get(key).cloned()) }
     }
@@ -77,31 +77,31 @@ impl Storage for View<'_> {
 }
 
 struct Tab<'a> {
-    view: View<'a>,
-    kept: Kept,
+    view: TabView<'a>,
+    state: TabState,
 }
 
 impl<'a> Tab<'a> {
-    fn open(disk: &'a Disk) -> Tab<'a> {
-        let mut tab = Tab { view: disk.view(), kept: Kept::unread() };
-        tab.look();
+    fn open(disk: &'a FakeStorage) -> Tab<'a> {
+        let mut tab = Tab { view: disk.view(), state: TabState::unloaded() };
+        tab.refresh();
         tab
     }
 
     /// Delivers other tabs' writes, as a `storage` event would.
-    fn look(&mut self) {
+    fn refresh(&mut self) {
         self.view.seen.replace(self.view.disk.texts.borrow().clone());
-        self.kept = self.kept.with(&self.view, &Progress::default(), "");
+        self.state = self.state.sync(&self.view, &Progress::default(), "");
     }
 
     fn answer(&mut self, line: &str) {
         let mut added = Progress::default();
         added.merge(&[Review::parse(line).unwrap_or_else(|| panic!("{line}"))]);
-        self.kept = self.kept.with(&self.view, &added, "");
+        self.state = self.state.sync(&self.view, &added, "");
     }
 
     fn knows(&self, line: &str) -> bool {
-        self.kept.progress.reviews().iter().any(|review| review.to_string() == line)
+        self.state.progress.reviews().iter().any(|review| review.to_string() == line)
     }
 }
 
@@ -109,7 +109,7 @@ impl<'a> Tab<'a> {
 #[derive(Debug, Clone)]
 enum Event {
     /// An answer is given in one tab. The tabs sync immediately if `notify` is set, and later otherwise.
-    Answer { tab: usize, are_told: bool },
+    Answer { tab: usize, notify: bool },
     /// The wall clock jumps forwards or backwards by this many hours.
     Clock(i64),
     /// The quota is exhausted, or freed again.
@@ -119,24 +119,24 @@ enum Event {
     /// Site data is cleared while the tabs are open.
     Clear,
     /// One character of the stored text is corrupted.
-    Damage(usize),
+    Corrupt(usize),
 }
 
 fn an_event() -> impl Strategy<Value = Event> {
     prop_oneof![
-        12 => (0..2_usize, any::<bool>()).prop_map(|(tab, are_told)| Event::Answer { tab, are_told }),
+        12 => (0..2_usize, any::<bool>()).prop_map(|(tab, notify)| Event::Answer { tab, notify }),
         3 => (-30_i64..60).prop_map(Event::Clock),
         2 => any::<bool>().prop_map(Event::Full),
         2 => Just(Event::Reopen),
         1 => Just(Event::Clear),
-        1 => any::<usize>().prop_map(Event::Damage),
+        1 => any::<usize>().prop_map(Event::Corrupt),
     ]
 }
 
 /// Refreshes both tabs until they converge.
-fn tell(tabs: &mut [Tab]) {
+fn sync_tabs(tabs: &mut [Tab]) {
     for _ in 0..3 {
-        tabs.iter_mut().for_each(Tab::look);
+        tabs.iter_mut().for_each(Tab::refresh);
     }
 }
 
@@ -144,19 +144,19 @@ proptest! {
     #[test]
     fn a_month_loses_no_answer(events in prop::collection::vec(an_event(), 0..150)) {
         const HOUR_MS: i64 = 3_600_000;
-        let disk = Disk::default();
+        let disk = FakeStorage::default();
         let mut tabs = [Tab::open(&disk), Tab::open(&disk)];
-        let (mut clock, mut given): (i64, Vec<String>) = (1_764_000_000_000, Vec::new());
+        let (mut clock, mut answered): (i64, Vec<String>) = (1_764_000_000_000, Vec::new());
         for event in events {
             match event {
-                Event::Answer { tab, are_told } => {
+                Event::Answer { tab, notify } => {
                     clock += 9_000;
                     // Use each card once, so that setting the clock back cannot repeat a (card, time) key.
-                    let line = format!("card-{},{clock},good,recall,,60", given.len());
+                    let line = format!("card-{},{clock},good,recall,,60", answered.len());
                     tabs[tab].answer(&line);
-                    given.push(line);
-                    if are_told {
-                        tell(&mut tabs);
+                    answered.push(line);
+                    if notify {
+                        sync_tabs(&mut tabs);
                     }
                 }
                 Event::Clock(hours) => clock += hours * HOUR_MS,
@@ -165,46 +165,46 @@ proptest! {
                     disk.bytes_max.replace(is_full.then_some(size));
                 }
                 Event::Reopen => {
-                    tell(&mut tabs);
-                    tabs.iter_mut().filter(|tab| tab.kept.status.is_kept()).for_each(|tab| *tab = Tab::open(&disk));
+                    sync_tabs(&mut tabs);
+                    tabs.iter_mut().filter(|tab| tab.state.status.is_persisted()).for_each(|tab| *tab = Tab::open(&disk));
                 }
                 Event::Clear => {
-                    tell(&mut tabs);
+                    sync_tabs(&mut tabs);
                     // Data is restored only by the next answer, because the user may have cleared it on purpose.
                     disk.texts.take();
-                    tell(&mut tabs);
+                    sync_tabs(&mut tabs);
                     disk.bytes_max.take();
-                    let line = format!("card-{},{clock},easy,recall,,60", given.len());
+                    let line = format!("card-{},{clock},easy,recall,,60", answered.len());
                     tabs[0].answer(&line);
-                    given.push(line);
+                    answered.push(line);
                 }
-                Event::Damage(at) => {
-                    tell(&mut tabs);
+                Event::Corrupt(at) => {
+                    sync_tabs(&mut tabs);
                     if let Some(text) = disk.texts.borrow_mut().get_mut(PROGRESS.key) {
                         let at = at % text.len();
                         text.replace_range(at..=at, "?");
                     }
                 }
             }
-            let mut known = (*tabs[0].kept.progress).clone();
-            known.join(&tabs[1].kept.progress);
-            prop_assert_eq!(known.reviews().len(), given.len());
+            let mut known = (*tabs[0].state.progress).clone();
+            known.join(&tabs[1].state.progress);
+            prop_assert_eq!(known.reviews().len(), answered.len());
         }
         disk.bytes_max.take();
-        tell(&mut tabs);
+        sync_tabs(&mut tabs);
         let after = Tab::open(&disk);
-        for line in &given {
+        for line in &answered {
             prop_assert!(after.knows(line), "{line} is lost with the tabs");
         }
-        prop_assert_eq!(&*after.kept.status, &Status::Kept);
+        prop_assert_eq!(&*after.state.status, &StorageStatus::Persisted);
     }
 }
 
-const HEAD: &str = "faultline-progress,2\ncard,at,rating,how,misconception,zone\n";
+const HEADER: &str = "faultline-progress,2\ncard,at,rating,how,misconception,zone\n";
 
 #[test]
-fn what_cannot_be_read_is_set_aside_until_somebody_has_dealt_with_it() {
-    let disk = Disk::with(&[(PROGRESS.key, &format!("{HEAD}a,1,good,,,\nb,2,godo,,,\n\n"))]);
+fn corrupt_lines_are_quarantined_and_included_in_backups() {
+    let disk = FakeStorage::with(&[(PROGRESS.key, &format!("{HEADER}a,1,good,,,\nb,2,godo,,,\n\n"))]);
     let mut tab = Tab::open(&disk);
     tab.answer("c,3,good,,,");
     expect![[r#"
@@ -216,30 +216,30 @@ fn what_cannot_be_read_is_set_aside_until_somebody_has_dealt_with_it() {
         [faultline.progress.aside]
         b,2,godo,,,
     "#]]
-    .assert_eq(&disk.shown());
-    let set_aside = [(&PROGRESS, "b,2,godo,,,\n".to_owned())];
-    assert_eq!((&tab.kept.aside[..], *tab.kept.status), (&set_aside[..], Status::Kept));
+    .assert_eq(&disk.dump());
+    let quarantined = [(&PROGRESS, "b,2,godo,,,\n".to_owned())];
+    assert_eq!((&tab.state.quarantined[..], *tab.state.status), (&quarantined[..], StorageStatus::Persisted));
     // A backup carries the quarantined lines to another browser.
-    let file = tab.kept.to_file();
+    let file = tab.state.to_backup();
     assert!(file.ends_with("c,3,good,,,\nb,2,godo,,,\n"));
-    let (read, damaged) = Progress::parse(&file).expect("a backup");
-    let other = Disk::default();
-    let mut there = Tab::open(&other);
-    there.kept = there.kept.with(&there.view, &read, &damaged);
-    assert_eq!(other.shown(), disk.shown());
-    assert_eq!(&there.kept.aside[..], &set_aside[..]);
+    let (parsed, corrupt) = Progress::parse(&file).expect("a backup");
+    let other = FakeStorage::default();
+    let mut other_tab = Tab::open(&other);
+    other_tab.state = other_tab.state.sync(&other_tab.view, &parsed, &corrupt);
+    assert_eq!(other.dump(), disk.dump());
+    assert_eq!(&other_tab.state.quarantined[..], &quarantined[..]);
 }
 
 #[test]
-fn answers_that_an_earlier_release_set_aside_whole_count_again() {
-    let damaged = format!("{HEAD}a,1,good,,,\nb,2,godo,,,\n");
-    let disk = Disk::with(&[
-        (PROGRESS.key, &format!("{HEAD}c,3,good,,,\n")),
-        ("faultline.progress.damaged", &damaged),
-        ("faultline.progress.damaged.2", &damaged.replace("a,1", "d,4")),
+fn texts_quarantined_whole_by_an_earlier_release_are_recovered() {
+    let corrupt = format!("{HEADER}a,1,good,,,\nb,2,godo,,,\n");
+    let disk = FakeStorage::with(&[
+        (PROGRESS.key, &format!("{HEADER}c,3,good,,,\n")),
+        ("faultline.progress.damaged", &corrupt),
+        ("faultline.progress.damaged.2", &corrupt.replace("a,1", "d,4")),
     ]);
     let tab = Tab::open(&disk);
-    assert_eq!(tab.kept.progress.reviews().len(), 3);
+    assert_eq!(tab.state.progress.reviews().len(), 3);
     expect![[r#"
         [faultline.progress]
         faultline-progress,2
@@ -250,54 +250,55 @@ fn answers_that_an_earlier_release_set_aside_whole_count_again() {
         [faultline.progress.aside]
         b,2,godo,,,
     "#]]
-    .assert_eq(&disk.shown());
+    .assert_eq(&disk.dump());
 }
 
 #[test]
-fn a_later_versions_answers_are_left_and_new_ones_kept_beside_them() {
-    let later = "faultline-progress,3\nwho knows\n";
-    let disk = Disk::with(&[(PROGRESS.key, later)]);
+fn a_newer_format_is_untouched_and_a_fallback_key_is_used() {
+    let newer = "faultline-progress,3\nwho knows\n";
+    let disk = FakeStorage::with(&[(PROGRESS.key, newer)]);
     let mut tab = Tab::open(&disk);
-    assert_eq!(*tab.kept.status, Status::Beside(3));
+    assert_eq!(*tab.state.status, StorageStatus::NewerVersion(3));
     tab.answer("a,1,good,,,");
-    assert_eq!(disk.texts.borrow()[PROGRESS.key], later);
+    assert_eq!(disk.texts.borrow()[PROGRESS.key], newer);
     let tab = Tab::open(&disk);
-    assert!(tab.knows("a,1,good,,,") && *tab.kept.status == Status::Beside(3));
+    assert!(tab.knows("a,1,good,,,") && *tab.state.status == StorageStatus::NewerVersion(3));
     // Once the main key is readable again, the two are merged.
-    disk.texts.borrow_mut().insert(PROGRESS.key.to_owned(), format!("{HEAD}b,2,good,,,\n"));
+    disk.texts.borrow_mut().insert(PROGRESS.key.to_owned(), format!("{HEADER}b,2,good,,,\n"));
     let tab = Tab::open(&disk);
-    assert_eq!((tab.kept.progress.reviews().len(), *tab.kept.status), (2, Status::Kept));
+    assert_eq!((tab.state.progress.reviews().len(), *tab.state.status), (2, StorageStatus::Persisted));
     assert_eq!(disk.texts.borrow().keys().collect::<Vec<_>>(), [PROGRESS.key]);
 }
 
 #[test]
-fn a_blocked_or_full_storage_is_said_and_costs_nothing_while_the_page_is_open() {
-    let blocked = Disk { is_blocked: true, ..Disk::default() };
-    let full = Disk { bytes_max: RefCell::new(Some(10)), ..Disk::default() };
+fn blocked_or_full_storage_is_reported_and_answers_stay_in_memory() {
+    let blocked = FakeStorage { is_blocked: true, ..FakeStorage::default() };
+    let full = FakeStorage { bytes_max: RefCell::new(Some(10)), ..FakeStorage::default() };
     for (disk, error) in [(&blocked, StorageError::Blocked), (&full, StorageError::Full)] {
         let mut tab = Tab::open(disk);
         for line in ["a,1,good,,,", "b,2,good,,,", "c,3,good,,,"] {
             tab.answer(line);
-            tab.look();
+            tab.refresh();
         }
-        assert_eq!((tab.kept.progress.reviews().len(), *tab.kept.status), (3, Status::OnlyThisPage(error)));
+        assert_eq!((tab.state.progress.reviews().len(), *tab.state.status), (3, StorageStatus::MemoryOnly(error)));
     }
     full.bytes_max.take();
     let mut tab = Tab::open(&full);
     tab.answer("d,4,good,,,");
-    assert_eq!(*tab.kept.status, Status::Kept);
+    assert_eq!(*tab.state.status, StorageStatus::Persisted);
 }
 
 #[test]
-fn forgetting_holds_in_every_tab_and_in_no_other_text() {
-    let disk = Disk::with(&[(PROGRESS.key, &format!("{HEAD}a,1,good,,,\nb\n")), (DECKS.key, "faultline-decks,1\n")]);
+fn deleting_progress_applies_to_all_tabs_and_spares_decks() {
+    let disk =
+        FakeStorage::with(&[(PROGRESS.key, &format!("{HEADER}a,1,good,,,\nb\n")), (DECKS.key, "faultline-decks,1\n")]);
     let mut tabs = [Tab::open(&disk), Tab::open(&disk)];
-    tabs[0].kept = tabs[0].kept.forget(&tabs[0].view, 5);
-    tell(&mut tabs);
-    assert!(tabs.iter().all(|tab| tab.kept.progress.reviews().is_empty() && tab.kept.aside.is_empty()));
+    tabs[0].state = tabs[0].state.delete_all(&tabs[0].view, 5);
+    sync_tabs(&mut tabs);
+    assert!(tabs.iter().all(|tab| tab.state.progress.reviews().is_empty() && tab.state.quarantined.is_empty()));
     assert_eq!(disk.texts.borrow().keys().collect::<Vec<_>>(), [DECKS.key, "faultline.progress.forgotten"]);
     // Importing a backup restores the deleted reviews.
     tabs[1].answer("a,1,good,,,");
-    tell(&mut tabs);
+    sync_tabs(&mut tabs);
     assert!(tabs.iter().all(|tab| tab.knows("a,1,good,,,")));
 }

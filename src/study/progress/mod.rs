@@ -31,9 +31,9 @@ mod settings;
 pub mod storage;
 mod tab_sync;
 
-pub use provider::{Above, FILE_NAME, Keeper, ProgressHandle, use_progress};
-pub use review::{How, Rating, Review};
-pub use review_log::{Counts, Progress, Standing, by_id};
-pub use selected_topics::Aim;
-pub use settings::Pace;
-pub use storage::Status;
+pub use provider::{BACKUP_FILE_NAME, ProgressHandle, ProgressProvider, StorageBanner, use_progress};
+pub use review::{AnswerMode, Rating, Review};
+pub use review_log::{CardCounts, Mastery, Progress, sorted_indices};
+pub use selected_topics::SelectedTopics;
+pub use settings::StudySettings;
+pub use storage::StorageStatus;

@@ -14,15 +14,15 @@ use yew::prelude::*;
 
 use super::backup_reminder;
 use super::review::Review;
-use super::review_log::{Imported, Progress, ProgressError};
-use super::selected_topics::{self, Aim};
-use super::settings::Pace;
-use super::storage::{Browser, KeptText, Status};
-use super::tab_sync::{Aside, Kept};
+use super::review_log::{MergeStats, Progress, ProgressError};
+use super::selected_topics::{self, SelectedTopics};
+use super::settings::StudySettings;
+use super::storage::{LocalStorage, StorageStatus, StoredDocument};
+use super::tab_sync::{Quarantined, TabState};
 use crate::platform::browser::{self, storage};
 
 /// File name of a backup.
-pub const FILE_NAME: &str = "faultline-progress.csv";
+pub const BACKUP_FILE_NAME: &str = "faultline-progress.csv";
 /// Storage key for the time at which the student last saved or postponed a backup.
 const BACKED_UP_KEY: &str = "faultline.progress.backed-up";
 
@@ -30,23 +30,23 @@ const BACKED_UP_KEY: &str = "faultline.progress.backed-up";
 #[derive(Clone, PartialEq)]
 pub struct ProgressHandle {
     pub progress: Rc<Progress>,
-    pub status: Rc<Status>,
+    pub status: Rc<StorageStatus>,
     /// Unreadable data that the student has not dealt with yet.
-    pub aside: Rc<Aside>,
+    pub quarantined: Rc<Quarantined>,
     /// Whether to show the backup reminder, because the browser may evict the data.
     pub is_backup_due: bool,
     /// Ids of the topics being studied. Empty means all.
-    pub aim: Rc<Aim>,
+    pub selected_topics: Rc<SelectedTopics>,
     state: UseReducerHandle<State>,
 }
 
 impl ProgressHandle {
     /// Records a review and saves it.
     pub fn record(&self, review: Review) {
-        if self.progress.reviews().len() + 1 == backup_reminder::FIRST_ANSWERS {
+        if self.progress.reviews().len() + 1 == backup_reminder::PERSIST_AFTER_ANSWERS {
             // Request persistent storage. The result is ignored, because the reminder checks again in a week.
             spawn_local(async {
-                browser::promises_to_keep().await;
+                browser::request_persistent_storage().await;
             });
         }
         self.join(&[review]);
@@ -72,30 +72,30 @@ impl ProgressHandle {
     }
 
     /// Undoes a review by recording a tombstone.
-    pub fn take_back(&self, review: &Review) {
+    pub fn undo(&self, review: &Review) {
         self.record(Review { rating: None, ..review.clone() });
     }
 
     /// Saves the study settings.
-    pub fn set_pace(&self, pace: Pace) {
-        self.state.dispatch(Action::Join(Progress::with(pace), String::new()));
+    pub fn set_settings(&self, settings: StudySettings) {
+        self.state.dispatch(Action::Join(Progress::from_settings(settings), String::new()));
     }
 
     /// Saves which topics the student is studying.
-    pub fn set_aim(&self, aim: Aim) {
-        self.state.dispatch(Action::Aim(aim));
+    pub fn set_selected_topics(&self, selected_ids: SelectedTopics) {
+        self.state.dispatch(Action::SelectTopics(selected_ids));
     }
 
     /// Merges in a backup file. Unreadable lines are quarantined.
     ///
     /// # Errors
     /// Returns a [`ProgressError`] and changes nothing if the file is not a usable backup.
-    pub fn import(&self, text: &str) -> Result<Imported, ProgressError> {
-        let (imported, damaged) = Progress::parse(text)?;
+    pub fn import(&self, text: &str) -> Result<MergeStats, ProgressError> {
+        let (imported, corrupt) = Progress::parse(text)?;
         let result = (*self.progress).clone().join(&imported);
-        self.state.dispatch(Action::Join(imported, damaged));
-        if let Some(aim) = selected_topics::in_file(text) {
-            self.set_aim(aim);
+        self.state.dispatch(Action::Join(imported, corrupt));
+        if let Some(selected_ids) = selected_topics::from_backup(text) {
+            self.set_selected_topics(selected_ids);
         }
         Ok(result)
     }
@@ -105,45 +105,49 @@ impl ProgressHandle {
     /// # Errors
     /// Fails if the browser cannot create the file.
     pub fn back_up(&self) -> Result<(), JsValue> {
-        browser::save_file(FILE_NAME, "text/csv", &(self.state.kept.to_file() + &selected_topics::to_line(&self.aim)))?;
-        self.put_backup_off();
+        browser::save_file(
+            BACKUP_FILE_NAME,
+            "text/csv",
+            &(self.state.tab.to_backup() + &selected_topics::to_line(&self.selected_topics)),
+        )?;
+        self.postpone_backup();
         Ok(())
     }
 
     /// Postpones the backup reminder by at least a week.
-    pub fn put_backup_off(&self) {
+    pub fn postpone_backup(&self) {
         self.state.dispatch(Action::BackedUp);
     }
 
     /// Deletes a document's quarantined data.
-    pub fn discard(&self, text: &'static KeptText) {
+    pub fn discard(&self, text: &'static StoredDocument) {
         self.state.dispatch(Action::Discard(text));
     }
 
     /// Deletes all reviews and the study settings.
-    pub fn forget(&self) {
-        self.state.dispatch(Action::Forget);
+    pub fn delete_all(&self) {
+        self.state.dispatch(Action::DeleteAll);
     }
 }
 
 /// Returns the progress handle from the enclosing [`ProgressProvider`].
 #[hook]
 pub fn use_progress() -> ProgressHandle {
-    use_context::<ProgressHandle>().expect("each page that shows it stands in a keeper")
+    use_context::<ProgressHandle>().expect("use_progress must be called inside a ProgressProvider")
 }
 
 thread_local! {
     /// The latest state, carried across navigation. Labs have no provider, so without this a visit to one would lose
     /// the answers when storage is unavailable.
-    static LAST: RefCell<Option<State>> = const { RefCell::new(None) };
+    static LAST_STATE: RefCell<Option<State>> = const { RefCell::new(None) };
 }
 
 #[derive(Clone, PartialEq)]
 struct State {
-    kept: Kept,
+    tab: TabState,
     /// `None` until the browser has been asked for persistent storage.
     is_backup_due: Option<bool>,
-    aim: Rc<Aim>,
+    selected_topics: Rc<SelectedTopics>,
 }
 
 enum Action {
@@ -151,12 +155,12 @@ enum Action {
     Refresh,
     /// Merge in progress, and quarantine the given unreadable lines.
     Join(Progress, String),
-    Discard(&'static KeptText),
-    Aim(Aim),
-    Forget,
+    Discard(&'static StoredDocument),
+    SelectTopics(SelectedTopics),
+    DeleteAll,
     BackedUp,
     /// The browser has answered the request for persistent storage.
-    Asked {
+    PersistenceChecked {
         is_backup_due: bool,
     },
 }
@@ -166,63 +170,66 @@ impl Reducible for State {
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         // An action dispatched on one page may be reduced after navigation, when the shared state is newer.
-        let mut next = LAST.take().unwrap_or_else(|| (*self).clone());
-        let (mut added, mut damaged) = (Progress::default(), String::new());
+        let mut next = LAST_STATE.take().unwrap_or_else(|| (*self).clone());
+        let (mut added, mut corrupt) = (Progress::default(), String::new());
         match action {
             Action::Refresh => {
-                if let Some(aim) = selected_topics::read(&Browser).ok().filter(|aim| *aim != *next.aim) {
-                    next.aim = Rc::new(aim);
+                if let Some(selected_ids) = selected_topics::load(&LocalStorage)
+                    .ok()
+                    .filter(|selected_ids| *selected_ids != *next.selected_topics)
+                {
+                    next.selected_topics = Rc::new(selected_ids);
                 }
             }
-            Action::Join(progress, lines) => (added, damaged) = (progress, lines),
-            Action::Discard(text) => drop(storage::remove(&text.aside_key())),
-            Action::Forget => {
-                let kept = next.kept.forget(&Browser, browser::moment().at);
-                next = State { kept, is_backup_due: None, aim: Rc::default() };
-                let _ = selected_topics::keep(&Browser, &next.aim);
+            Action::Join(progress, lines) => (added, corrupt) = (progress, lines),
+            Action::Discard(text) => drop(storage::remove(&text.quarantine_key())),
+            Action::DeleteAll => {
+                let tab = next.tab.delete_all(&LocalStorage, browser::local_time().at);
+                next = State { tab, is_backup_due: None, selected_topics: Rc::default() };
+                let _ = selected_topics::save(&LocalStorage, &next.selected_topics);
             }
-            Action::Aim(aim) => {
+            Action::SelectTopics(selected_ids) => {
                 // If saving fails, the selection lasts until the page is closed.
-                let _ = selected_topics::keep(&Browser, &aim);
-                next.aim = Rc::new(aim);
+                let _ = selected_topics::save(&LocalStorage, &selected_ids);
+                next.selected_topics = Rc::new(selected_ids);
             }
             Action::BackedUp => {
-                let _ = storage::write(BACKED_UP_KEY, &browser::moment().at.to_string());
+                let _ = storage::write(BACKED_UP_KEY, &browser::local_time().at.to_string());
                 next.is_backup_due = Some(false);
             }
-            Action::Asked { is_backup_due } => next.is_backup_due = Some(is_backup_due),
+            Action::PersistenceChecked { is_backup_due } => next.is_backup_due = Some(is_backup_due),
         }
-        next.kept = next.kept.with(&Browser, &added, &damaged);
-        LAST.set(Some(next.clone()));
+        next.tab = next.tab.sync(&LocalStorage, &added, &corrupt);
+        LAST_STATE.set(Some(next.clone()));
         Rc::new(next)
     }
 }
 
 /// Renders the storage status banner above a provider's children.
 #[derive(Clone, Copy)]
-pub struct Above(pub fn(&ProgressHandle) -> Html);
+pub struct StorageBanner(pub fn(&ProgressHandle) -> Html);
 
-impl PartialEq for Above {
+impl PartialEq for StorageBanner {
     /// Always equal, because a page never changes its banner.
-    fn eq(&self, _: &Above) -> bool {
+    fn eq(&self, _: &StorageBanner) -> bool {
         true
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct KeeperProps {
+pub struct ProgressProviderProps {
     /// Set by pages that ask cards.
     #[prop_or_default]
-    pub above: Option<Above>,
+    pub banner: Option<StorageBanner>,
     pub children: Html,
 }
 
 /// Provides a [`ProgressHandle`] to its children. Progress is loaded after the first render, and again whenever another
 /// tab writes to storage.
 #[component]
-pub fn Keeper(props: &KeeperProps) -> Html {
-    let first = || State { kept: Kept::unread(), is_backup_due: None, aim: Rc::default() };
-    let state = use_reducer_eq(|| LAST.with_borrow(Clone::clone).unwrap_or_else(first));
+pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
+    let initial = || State { tab: TabState::unloaded(), is_backup_due: None, selected_topics: Rc::default() };
+    let state = use_reducer_eq(|| LAST_STATE.with_borrow(Clone::clone).unwrap_or_else(initial));
     {
         let state = state.dispatcher();
         use_effect_with((), move |()| {
@@ -236,12 +243,20 @@ pub fn Keeper(props: &KeeperProps) -> Html {
             move || drop(listeners)
         });
     }
-    use_reminder(&state, props.above.is_some());
-    let State { kept: Kept { progress, status, aside, .. }, is_backup_due, aim } = (*state).clone();
-    let handle = ProgressHandle { progress, status, aside, is_backup_due: is_backup_due == Some(true), aim, state };
+    use_backup_reminder(&state, props.banner.is_some());
+    let State { tab: TabState { progress, status, quarantined, .. }, is_backup_due, selected_topics: selected_ids } =
+        (*state).clone();
+    let handle = ProgressHandle {
+        progress,
+        status,
+        quarantined,
+        is_backup_due: is_backup_due == Some(true),
+        selected_topics: selected_ids,
+        state,
+    };
     html! {
         <ContextProvider<ProgressHandle> context={handle.clone()}>
-            { props.above.map(|above| (above.0)(&handle)) }
+            { props.banner.map(|banner| (banner.0)(&handle)) }
             { props.children.clone() }
         </ContextProvider<ProgressHandle>>
     }
@@ -249,15 +264,17 @@ pub fn Keeper(props: &KeeperProps) -> Html {
 
 /// If a backup would be due, requests persistent storage once per visit and enables the reminder if that is refused.
 #[hook]
-fn use_reminder(state: &UseReducerHandle<State>, is_shown: bool) {
-    let is_open = is_shown && state.kept.status.is_kept() && state.is_backup_due.is_none();
+fn use_backup_reminder(state: &UseReducerHandle<State>, is_shown: bool) {
+    let should_check = is_shown && state.tab.status.is_persisted() && state.is_backup_due.is_none();
     let state = state.clone();
-    use_effect_with(is_open, move |is_open| {
+    use_effect_with(should_check, move |should_check| {
         let backed_up_at = storage::read(BACKED_UP_KEY).ok().flatten().and_then(|at| at.parse().ok());
-        if *is_open && backup_reminder::is_due(&state.kept.progress, backed_up_at.unwrap_or(0), browser::moment().at) {
+        if *should_check
+            && backup_reminder::is_due(&state.tab.progress, backed_up_at.unwrap_or(0), browser::local_time().at)
+        {
             spawn_local(async move {
-                let is_backup_due = !browser::promises_to_keep().await;
-                state.dispatch(Action::Asked { is_backup_due });
+                let is_backup_due = !browser::request_persistent_storage().await;
+                state.dispatch(Action::PersistenceChecked { is_backup_due });
             });
         }
     });

@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use crate::platform::local_date::{DAY_MS, Day, Moment};
+use crate::platform::local_date::{DAY_MS, Day, LocalTime};
 
 /// The four recall grades of spaced repetition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,9 +19,9 @@ pub enum Rating {
 
 /// The way in which a card was answered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum How {
+pub enum AnswerMode {
     /// Not recorded by format version 1.
-    Unsaid,
+    Unknown,
     /// Multiple choice, graded automatically.
     Choice,
     /// The student revealed the answer and self-graded.
@@ -43,7 +43,7 @@ pub struct Review {
     pub at: u64,
     /// `None` if the review was undone.
     pub rating: Option<Rating>,
-    pub how: How,
+    pub mode: AnswerMode,
     /// The misconception behind a wrong choice.
     pub misconception: Option<String>,
     /// The UTC offset in minutes, which determines the local day. Not recorded by format version 1.
@@ -52,14 +52,14 @@ pub struct Review {
 
 const RATINGS: [(Rating, &str); 4] =
     [(Rating::Again, "again"), (Rating::Hard, "hard"), (Rating::Good, "good"), (Rating::Easy, "easy")];
-const TAKEN_BACK: &str = "undone";
-const HOWS: [(How, &str); 6] = [
-    (How::Unsaid, ""),
-    (How::Choice, "choice"),
-    (How::Recall, "recall"),
-    (How::Number, "number"),
-    (How::Order, "order"),
-    (How::Prediction, "prediction"),
+const UNDONE: &str = "undone";
+const ANSWER_MODES: [(AnswerMode, &str); 6] = [
+    (AnswerMode::Unknown, ""),
+    (AnswerMode::Choice, "choice"),
+    (AnswerMode::Recall, "recall"),
+    (AnswerMode::Number, "number"),
+    (AnswerMode::Order, "order"),
+    (AnswerMode::Prediction, "prediction"),
 ];
 
 const ID_MAX: usize = 120;
@@ -71,22 +71,22 @@ impl Rating {
     pub const ALL: [Rating; 4] = [Rating::Again, Rating::Hard, Rating::Good, Rating::Easy];
 
     /// Returns the name used in files and in messages to the host page.
-    pub fn word(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         RATINGS[self as usize].1
     }
 
     fn parse(text: &str) -> Option<Option<Rating>> {
         match text {
-            TAKEN_BACK => Some(None),
+            UNDONE => Some(None),
             text => RATINGS.iter().find(|(_, name)| *name == text).map(|(rating, _)| Some(*rating)),
         }
     }
 }
 
-impl How {
+impl AnswerMode {
     /// Returns the name used in files and in messages to the host page.
-    pub fn word(self) -> &'static str {
-        HOWS[self as usize].1
+    pub fn name(self) -> &'static str {
+        ANSWER_MODES[self as usize].1
     }
 }
 
@@ -96,7 +96,7 @@ impl Review {
 
     /// Parses a CSV line.
     pub fn parse(line: &str) -> Option<Review> {
-        let [card, at, rating, how, misconception, zone] = cells(line)?;
+        let [card, at, rating, mode, misconception, zone] = cells(line)?;
         let zone_min = match zone {
             "" => None,
             text => Some(text.parse().ok().filter(|min| (-ZONE_MIN_MAX..=ZONE_MIN_MAX).contains(min))?),
@@ -105,7 +105,7 @@ impl Review {
             card: id(card)?,
             at: at.parse().ok()?,
             rating: Rating::parse(rating)?,
-            how: HOWS.iter().find(|(_, name)| *name == how)?.0,
+            mode: ANSWER_MODES.iter().find(|(_, name)| *name == mode)?.0,
             misconception: optional_id(misconception)?,
             zone_min,
         })
@@ -120,8 +120,15 @@ impl Review {
             _ => return None,
         };
         let misconception = optional_id(misconception)?;
-        let how = if misconception.is_some() { How::Choice } else { How::Unsaid };
-        Some(Review { card: id(card)?, at: at.parse().ok()?, rating: Some(rating), how, misconception, zone_min: None })
+        let mode = if misconception.is_some() { AnswerMode::Choice } else { AnswerMode::Unknown };
+        Some(Review {
+            card: id(card)?,
+            at: at.parse().ok()?,
+            rating: Some(rating),
+            mode,
+            misconception,
+            zone_min: None,
+        })
     }
 
     /// Returns whether the card was recalled.
@@ -131,9 +138,9 @@ impl Review {
 
     /// Resolves a conflict between two versions of the same review. Any strict total order works if every tab uses the
     /// same one. A tombstone always wins.
-    pub(super) fn prevails_over(&self, other: &Review) -> bool {
+    pub(super) fn wins_over(&self, other: &Review) -> bool {
         fn rank(review: &Review) -> impl Ord + '_ {
-            (review.rating.is_none(), review.rating, review.how, &review.misconception, review.zone_min)
+            (review.rating.is_none(), review.rating, review.mode, &review.misconception, review.zone_min)
         }
         rank(self) > rank(other)
     }
@@ -141,10 +148,9 @@ impl Review {
 
 impl fmt::Display for Review {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let rating =
-            RATINGS.iter().find(|(rating, _)| Some(*rating) == self.rating).map_or(TAKEN_BACK, |(_, name)| name);
-        let how = HOWS.iter().find(|(how, _)| *how == self.how).map_or("", |(_, name)| name);
-        write!(f, "{},{},{rating},{how},{},", self.card, self.at, self.misconception.as_deref().unwrap_or_default())?;
+        let rating = RATINGS.iter().find(|(rating, _)| Some(*rating) == self.rating).map_or(UNDONE, |(_, name)| name);
+        let mode = ANSWER_MODES.iter().find(|(mode, _)| *mode == self.mode).map_or("", |(_, name)| name);
+        write!(f, "{},{},{rating},{mode},{},", self.card, self.at, self.misconception.as_deref().unwrap_or_default())?;
         self.zone_min.map_or(Ok(()), |min| write!(f, "{min}"))
     }
 }
@@ -171,18 +177,18 @@ fn optional_id(text: &str) -> Option<Option<String>> {
 }
 
 /// Maximum time by which a review may lie in the future before it is attributed to a wrong clock.
-const AHEAD_MS_MAX: u64 = DAY_MS as u64;
+const CLOCK_SKEW_MS_MAX: u64 = DAY_MS as u64;
 
-impl Moment {
+impl LocalTime {
     /// Returns a review's local day, using the current UTC offset if it recorded none.
     pub fn day_of(self, review: &Review) -> Day {
-        Moment { at: review.at, zone_min: review.zone_min.unwrap_or(self.zone_min) }.day()
+        LocalTime { at: review.at, utc_offset_min: review.zone_min.unwrap_or(self.utc_offset_min) }.day()
     }
 
     /// Returns whether a review is so far in the future that the clock was wrong, then or now. It is ignored until its
     /// time comes, which costs one extra answer rather than hiding the card.
-    pub fn is_before(self, review: &Review) -> bool {
-        review.at > self.at.saturating_add(AHEAD_MS_MAX)
+    pub fn is_far_before(self, review: &Review) -> bool {
+        review.at > self.at.saturating_add(CLOCK_SKEW_MS_MAX)
     }
 }
 
@@ -191,13 +197,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_rating_and_every_way_has_its_own_word() {
-        assert!(RATINGS.iter().all(|(rating, word)| rating.word() == *word));
-        assert!(HOWS.iter().all(|(how, word)| how.word() == *word));
+    fn name_tables_match_the_enum_order() {
+        assert!(RATINGS.iter().all(|(rating, word)| rating.name() == *word));
+        assert!(ANSWER_MODES.iter().all(|(mode, word)| mode.name() == *word));
     }
 
     #[test]
-    fn a_review_is_read_from_its_own_line() {
+    fn a_review_round_trips_through_its_line() {
         for line in [
             "nines-four-a-week,1764000000000,good,choice,,60",
             "a,0,again,choice,parallel-for-series,-480",
@@ -211,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_with_a_fault_is_no_review() {
+    fn invalid_lines_are_rejected() {
         for line in [
             "",
             "a,1,good,choice,",
@@ -230,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn right_and_wrong_of_version_1_are_good_and_again() {
+    fn version_1_correctness_maps_to_good_and_again() {
         for (line, migrated) in [
             ("a,1,yes,", "a,1,good,,,"),
             ("a,2,no,", "a,2,again,,,"),

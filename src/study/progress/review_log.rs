@@ -7,16 +7,16 @@
 
 use std::fmt;
 
-use super::review::{How, Review};
-use super::settings::Pace;
-use crate::platform::query::shortened;
+use super::review::{AnswerMode, Review};
+use super::settings::StudySettings;
+use crate::platform::query::truncate;
 
 /// Maximum number of reviews. The oldest are dropped first.
 pub const REVIEWS_MAX: usize = 40_000;
 
 const FORMAT: &str = "faultline-progress";
 const VERSION: u32 = 2;
-const HEADER_1: &str = "card,at,correct,misconception";
+const HEADER_V1: &str = "card,at,correct,misconception";
 /// Maximum text size in bytes. It fits [`REVIEWS_MAX`] reviews with ids of maximum length.
 const TEXT_MAX: usize = 12_000_000;
 
@@ -24,7 +24,7 @@ const TEXT_MAX: usize = 12_000_000;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Progress {
     reviews: Vec<Review>,
-    pub pace: Pace,
+    pub settings: StudySettings,
 }
 
 /// The reason that a text could not be parsed as progress.
@@ -59,7 +59,7 @@ impl fmt::Display for ProgressError {
 
 /// The outcome of a merge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Imported {
+pub struct MergeStats {
     /// Number of reviews that were new.
     pub n_added: usize,
     /// Number of reviews that were already present.
@@ -68,8 +68,8 @@ pub struct Imported {
 
 impl Progress {
     /// Creates a progress with these settings and no reviews.
-    pub fn with(pace: Pace) -> Progress {
-        Progress { pace, ..Progress::default() }
+    pub fn from_settings(settings: StudySettings) -> Progress {
+        Progress { settings, ..Progress::default() }
     }
 
     /// Parses a stored text or backup of this or an earlier version. Also returns the lines that could not be parsed.
@@ -87,30 +87,30 @@ impl Progress {
         if let Some(version) = version.filter(|version| *version > VERSION) {
             return Err(ProgressError::TooNew(version));
         }
-        let (mut progress, mut damaged) = (Progress::default(), String::new());
-        for line in text.lines().filter(|line| !is_head(line)) {
+        let (mut progress, mut corrupt) = (Progress::default(), String::new());
+        for line in text.lines().filter(|line| !is_header(line)) {
             if let Some(review) = Review::parse(line).or_else(|| Review::parse_version_1(line)) {
                 progress.add(&review);
-            } else if let Some(pace) = Pace::parse(line) {
+            } else if let Some(settings) = StudySettings::parse(line) {
                 // Concatenated files have several settings lines. The latest wins.
-                progress.pace = if pace.at < progress.pace.at { progress.pace } else { pace };
+                progress.settings = if settings.at < progress.settings.at { progress.settings } else { settings };
             } else {
-                damaged += line;
-                damaged.push('\n');
+                corrupt += line;
+                corrupt.push('\n');
             }
         }
         if version.is_none() && progress == Progress::default() {
-            return Err(ProgressError::OtherFormat(shortened(first)));
+            return Err(ProgressError::OtherFormat(truncate(first)));
         }
-        progress.forget_oldest();
-        Ok((progress, damaged))
+        progress.drop_oldest();
+        Ok((progress, corrupt))
     }
 
     /// Serialises the progress for storage or a backup.
     pub fn to_text(&self) -> String {
         let mut text = format!("{FORMAT},{VERSION}\n");
-        if self.pace != Pace::default() {
-            text += &format!("{}\n", self.pace);
+        if self.settings != StudySettings::default() {
+            text += &format!("{}\n", self.settings);
         }
         text += Review::HEADER;
         text.push('\n');
@@ -126,15 +126,15 @@ impl Progress {
     }
 
     /// Merges in reviews, skipping duplicates.
-    pub fn merge(&mut self, reviews: &[Review]) -> Imported {
+    pub fn merge(&mut self, reviews: &[Review]) -> MergeStats {
         let n_added = reviews.iter().map(|review| usize::from(self.add(review))).sum();
-        self.forget_oldest();
-        Imported { n_added, n_known: reviews.len() - n_added }
+        self.drop_oldest();
+        MergeStats { n_added, n_known: reviews.len() - n_added }
     }
 
     /// Merges in another progress: its reviews and its settings.
-    pub fn join(&mut self, other: &Progress) -> Imported {
-        self.pace = self.pace.max(other.pace);
+    pub fn join(&mut self, other: &Progress) -> MergeStats {
+        self.settings = self.settings.max(other.settings);
         self.merge(&other.reviews)
     }
 
@@ -142,9 +142,9 @@ impl Progress {
     fn add(&mut self, review: &Review) -> bool {
         let key = (review.at, &review.card);
         match self.reviews.binary_search_by(|known| (known.at, &known.card).cmp(&key)) {
-            Err(place) => self.reviews.insert(place, review.clone()),
-            Ok(place) if review.prevails_over(&self.reviews[place]) => {
-                self.reviews[place] = review.clone();
+            Err(index) => self.reviews.insert(index, review.clone()),
+            Ok(index) if review.wins_over(&self.reviews[index]) => {
+                self.reviews[index] = review.clone();
                 return false;
             }
             Ok(_) => return false,
@@ -152,7 +152,7 @@ impl Progress {
         true
     }
 
-    fn forget_oldest(&mut self) {
+    fn drop_oldest(&mut self) {
         self.reviews.drain(..self.reviews.len().saturating_sub(REVIEWS_MAX));
     }
 
@@ -163,73 +163,73 @@ impl Progress {
 
     /// Returns the mastery of each card, in the order given. Takes one pass over the log, since there can be thousands
     /// of cards and reviews.
-    pub fn standings(&self, cards: &[&str]) -> Vec<Standing> {
-        let order = by_id(cards);
-        let mut standings = vec![Standing::New; cards.len()];
+    pub fn masteries(&self, cards: &[&str]) -> Vec<Mastery> {
+        let order = sorted_indices(cards);
+        let mut masteries = vec![Mastery::New; cards.len()];
         for review in self.reviews.iter().filter(|review| review.rating.is_some()) {
-            if let Ok(place) = order.binary_search_by(|at| cards[*at].cmp(&review.card)) {
-                let standing = &mut standings[order[place]];
-                *standing = standing.after(review);
+            if let Ok(index) = order.binary_search_by(|at| cards[*at].cmp(&review.card)) {
+                let mastery = &mut masteries[order[index]];
+                *mastery = mastery.after(review);
             }
         }
-        standings
+        masteries
     }
 
     /// Counts how many of `cards` have been answered and how many are known.
-    pub fn count<'a>(&self, cards: impl Iterator<Item = &'a str>) -> Counts {
+    pub fn count<'a>(&self, cards: impl Iterator<Item = &'a str>) -> CardCounts {
         let cards: Vec<&str> = cards.collect();
-        let standings = self.standings(&cards);
-        Counts {
+        let masteries = self.masteries(&cards);
+        CardCounts {
             n_cards: cards.len(),
-            n_answered: standings.iter().filter(|standing| **standing != Standing::New).count(),
-            n_known: standings.iter().filter(|standing| **standing == Standing::Known).count(),
+            n_answered: masteries.iter().filter(|mastery| **mastery != Mastery::New).count(),
+            n_known: masteries.iter().filter(|mastery| **mastery == Mastery::Known).count(),
         }
     }
 }
 
 /// A card's mastery level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Standing {
+pub enum Mastery {
     /// Never answered.
     New,
     /// The last answer was wrong.
     Missed,
     /// The last answer was right, but could have been a guess.
-    Once,
+    RightOnce,
     /// Right twice in a row, or once on a card that cannot be guessed.
     Known,
 }
 
-impl Standing {
-    fn after(self, review: &Review) -> Standing {
-        let may_be_luck = matches!(review.how, How::Choice | How::Prediction | How::Unsaid);
+impl Mastery {
+    fn after(self, review: &Review) -> Mastery {
+        let may_be_guess = matches!(review.mode, AnswerMode::Choice | AnswerMode::Prediction | AnswerMode::Unknown);
         match self {
-            _ if !review.is_right() => Standing::Missed,
-            Standing::New | Standing::Missed if may_be_luck => Standing::Once,
-            _ => Standing::Known,
+            _ if !review.is_right() => Mastery::Missed,
+            Mastery::New | Mastery::Missed if may_be_guess => Mastery::RightOnce,
+            _ => Mastery::Known,
         }
     }
 }
 
 /// Returns whether a line carries no data: a format line, a header row or a blank line.
-fn is_head(line: &str) -> bool {
+fn is_header(line: &str) -> bool {
     let line = line.trim();
-    line.is_empty() || line.starts_with(FORMAT) || line == Review::HEADER || line == HEADER_1
+    line.is_empty() || line.starts_with(FORMAT) || line == Review::HEADER || line == HEADER_V1
 }
 
 /// Returns the indices that sort `ids` (an argsort).
-pub fn by_id(ids: &[&str]) -> Vec<usize> {
+pub fn sorted_indices(ids: &[&str]) -> Vec<usize> {
     let mut order: Vec<usize> = Vec::with_capacity(ids.len());
     for at in 0..ids.len() {
-        let place = order.partition_point(|before| ids[*before] <= ids[at]);
-        order.insert(place, at);
+        let index = order.partition_point(|before| ids[*before] <= ids[at]);
+        order.insert(index, at);
     }
     order
 }
 
 /// Totals of the student's progress on a set of cards.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Counts {
+pub struct CardCounts {
     pub n_cards: usize,
     pub n_answered: usize,
     /// Excludes cards whose only right answer could have been a guess.
@@ -248,11 +248,11 @@ mod tests {
     }
 
     fn check_error(text: &str, expect: Expect) {
-        expect.assert_eq(&Progress::parse(text).expect_err("a faulty text").to_string());
+        expect.assert_eq(&Progress::parse(text).expect_err("the text is invalid").to_string());
     }
 
     #[test]
-    fn another_file_is_refused_with_the_fix() {
+    fn other_files_are_rejected_with_advice() {
         check_error(
             "milk,2\neggs,12",
             expect!["it begins with `milk,2` and not with `faultline-progress,2`; choose a file that “Export” saved"],
@@ -264,11 +264,11 @@ mod tests {
     }
 
     #[test]
-    fn a_damaged_line_costs_itself() {
+    fn a_corrupt_line_affects_no_other() {
         let head = "faultline-progress,2\nsettings,5,retention=85,new=20\ncard,at,rating,how,misconception,zone";
-        let whole = format!("{head}\na,1,good,,,\nb,2,again,,,\nc,3,easy,,,\n");
+        let intact = format!("{head}\na,1,good,,,\nb,2,again,,,\nc,3,easy,,,\n");
         // (text to replace, replacement, reviews parsed, corrupt lines)
-        for (from, to, n, left) in [
+        for (from, to, n, expected_corrupt) in [
             ("", "", 3, ""),
             ("c,3,easy,,,\n", "c,3,easy,,,\n\n", 3, ""),
             ("\n", "\r\n", 3, ""),
@@ -279,32 +279,32 @@ mod tests {
             ("faultline-progress,2", "faultl", 3, "faultl\n"),
             ("faultline-progress,2\n", "", 3, ""),
         ] {
-            let (progress, damaged) = Progress::parse(&whole.replace(from, to)).expect("a progress");
-            assert_eq!((progress.reviews().len(), damaged.as_str()), (n, left), "{from:?} as {to:?}");
+            let (progress, corrupt) = Progress::parse(&intact.replace(from, to)).expect("the text is a progress file");
+            assert_eq!((progress.reviews().len(), corrupt.as_str()), (n, expected_corrupt), "{from:?} as {to:?}");
         }
     }
 
     #[test]
     fn a_text_of_version_1_is_read_and_written_as_version_2() {
         let old = "faultline-progress,1\ncard,at,correct,misconception\nb,7,no,majority-suffices\na,5,yes,";
-        let (progress, damaged) = Progress::parse(old).expect("a text of version 1");
+        let (progress, corrupt) = Progress::parse(old).expect("a text of version 1");
         expect![[r#"
             faultline-progress,2
             card,at,rating,how,misconception,zone
             a,5,good,,,
             b,7,again,choice,majority-suffices,
         "#]]
-        .assert_eq(&(progress.to_text() + &damaged));
+        .assert_eq(&(progress.to_text() + &corrupt));
     }
 
     #[test]
-    fn files_of_every_version_open_whole() {
+    fn every_released_format_version_loads() {
         for (text, n) in [
             (include_str!("../../../tests/saved/progress-1.csv"), 48),
             (include_str!("../../../tests/saved/progress-2.csv"), 51),
         ] {
-            let (progress, damaged) = Progress::parse(text).expect("it was written by a release");
-            assert_eq!((progress.reviews().len(), damaged.as_str()), (n, ""));
+            let (progress, corrupt) = Progress::parse(text).expect("it was written by a release");
+            assert_eq!((progress.reviews().len(), corrupt.as_str()), (n, ""));
         }
         let text = include_str!("../../../tests/saved/progress-2.csv");
         assert_eq!(Progress::parse(text).expect("of this version").0.to_text(), text);
@@ -315,37 +315,37 @@ mod tests {
         let mut progress = Progress::default();
         progress.merge(&[review("a,1,again,,,"), review("b,2,good,,,")]);
         let again = progress.merge(&[review("b,2,good,,,"), review("a,3,hard,,,")]);
-        assert_eq!(again, Imported { n_added: 1, n_known: 1 });
-        assert_eq!(progress.count(["a", "b", "c"].into_iter()), Counts { n_cards: 3, n_answered: 2, n_known: 0 });
+        assert_eq!(again, MergeStats { n_added: 1, n_known: 1 });
+        assert_eq!(progress.count(["a", "b", "c"].into_iter()), CardCounts { n_cards: 3, n_answered: 2, n_known: 0 });
     }
 
     #[test]
-    fn one_lucky_guess_is_not_known_yet() {
-        for (answers, standing) in [
-            ("", Standing::New),
-            ("good choice", Standing::Once),
-            ("good choice, easy prediction", Standing::Known),
-            ("good choice, again choice, good choice", Standing::Once),
-            ("good choice, good choice, again choice", Standing::Missed),
-            ("hard recall", Standing::Known),
-            ("again number, good number", Standing::Known),
-            ("good order, undone choice", Standing::Known),
+    fn one_possible_guess_is_not_mastery() {
+        for (answers, mastery) in [
+            ("", Mastery::New),
+            ("good choice", Mastery::RightOnce),
+            ("good choice, easy prediction", Mastery::Known),
+            ("good choice, again choice, good choice", Mastery::RightOnce),
+            ("good choice, good choice, again choice", Mastery::Missed),
+            ("hard recall", Mastery::Known),
+            ("again number, good number", Mastery::Known),
+            ("good order, undone choice", Mastery::Known),
         ] {
             let mut progress = Progress::default();
             for (at, answer) in answers.split(", ").filter(|answer| !answer.is_empty()).enumerate() {
                 progress.merge(&[review(&format!("a,{at},{},,", answer.replace(' ', ",")))]);
             }
-            assert_eq!(progress.standings(&["b", "a"]), [Standing::New, standing], "{answers}");
+            assert_eq!(progress.masteries(&["b", "a"]), [Mastery::New, mastery], "{answers}");
         }
     }
 
     #[test]
-    fn a_review_that_was_taken_back_does_not_come_back_from_another_tab() {
+    fn an_undone_review_is_not_resurrected_by_another_tab() {
         let (mut here, mut there) = (Progress::default(), Progress::default());
         here.merge(&[review("a,1,good,,,"), review("a,2,again,,,")]);
         there.join(&here);
         here.merge(&[review("a,2,undone,,,")]);
-        assert_eq!(here.join(&there), Imported { n_added: 0, n_known: 2 });
+        assert_eq!(here.join(&there), MergeStats { n_added: 0, n_known: 2 });
         assert_eq!(here.latest("a"), Some(&review("a,1,good,,,")));
         there.join(&here);
         assert_eq!(there, here);
@@ -361,14 +361,14 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_text_that_can_be_kept_can_be_read() {
-        let [card, belief] = ["c", "m"].map(|letter| letter.repeat(120));
-        let line = review(&format!("{card},{},undone,prediction,{belief},-1440", u64::MAX)).to_string();
+    fn the_largest_possible_log_fits_the_size_limit() {
+        let [card, misconception] = ["c", "m"].map(|letter| letter.repeat(120));
+        let line = review(&format!("{card},{},undone,prediction,{misconception},-1440", u64::MAX)).to_string();
         assert!((line.len() + 1) * REVIEWS_MAX + 200 <= TEXT_MAX);
     }
 
     /// Generates progress from few cards and times, so that reviews often conflict.
-    fn a_progress() -> impl Strategy<Value = Progress> {
+    fn any_progress() -> impl Strategy<Value = Progress> {
         let cell = |values: &'static [&'static str]| select(values);
         let line = (
             cell(&["a", "b-2"]),
@@ -378,12 +378,12 @@ mod tests {
             cell(&["", "x"]),
             cell(&["", "0", "-60"]),
         );
-        let line = line.prop_map(|(card, at, rating, how, x, zone)| format!("{card},{at},{rating},{how},{x},{zone}"));
-        let pace = (0_u64..3, Pace::RETENTION_PERCENT, 0..=Pace::NEW_A_DAY_MAX);
-        (prop::collection::vec(line, 0..12), pace).prop_map(|(lines, (at, retention_percent, new_a_day))| {
+        let line = line.prop_map(|(card, at, rating, mode, x, zone)| format!("{card},{at},{rating},{mode},{x},{zone}"));
+        let settings = (0_u64..3, StudySettings::RETENTION_PERCENT, 0..=StudySettings::NEW_PER_DAY_MAX);
+        (prop::collection::vec(line, 0..12), settings).prop_map(|(lines, (at, retention_percent, new_per_day))| {
             let mut progress = Progress::default();
             progress.merge(&lines.iter().map(|line| review(line)).collect::<Vec<_>>());
-            progress.pace = Pace { at, retention_percent, new_a_day, exam: None };
+            progress.settings = StudySettings { at, retention_percent, new_per_day, exam: None };
             progress
         })
     }
@@ -404,18 +404,18 @@ mod tests {
             for head in ["", "faultline-progress,1\n", "faultline-progress,2\n"] {
                 let _ = Progress::parse(&format!("{head}{lines}"));
                 let _ = Progress::parse(&format!("{head}{}\n{lines}", Review::HEADER));
-                let _ = Progress::parse(&format!("{head}{HEADER_1}\n{lines}"));
+                let _ = Progress::parse(&format!("{head}{HEADER_V1}\n{lines}"));
             }
         }
 
         #[test]
-        fn progress_survives_its_text(progress in a_progress()) {
+        fn progress_round_trips_through_its_text(progress in any_progress()) {
             prop_assert_eq!(Progress::parse(&progress.to_text()), Ok((progress, String::new())));
         }
 
         #[test]
-        fn joining_is_the_same_in_any_order_and_however_often(
-            (a, b, c) in (a_progress(), a_progress(), a_progress()),
+        fn join_is_commutative_associative_and_idempotent(
+            (a, b, c) in (any_progress(), any_progress(), any_progress()),
         ) {
             prop_assert_eq!(joined(&a, &b), joined(&b, &a));
             prop_assert_eq!(joined(&joined(&a, &b), &c), joined(&a, &joined(&b, &c)));

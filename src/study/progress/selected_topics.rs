@@ -9,36 +9,39 @@ use crate::platform::browser::storage::StorageError;
 
 const KEY: &str = "faultline.progress.topics";
 /// Prefix of the line in a backup file.
-const START: &str = "faultline-progress-topics,";
+const LINE_PREFIX: &str = "faultline-progress-topics,";
 
 /// Topic ids, in teaching order.
-pub type Aim = Vec<String>;
+pub type SelectedTopics = Vec<String>;
 
 /// Loads the selection. Fails if storage is blocked.
-pub fn read(storage: &dyn Storage) -> Result<Aim, StorageError> {
-    Ok(storage.read(KEY)?.map_or_else(Aim::new, |text| parse(&text)))
+pub fn load(storage: &dyn Storage) -> Result<SelectedTopics, StorageError> {
+    Ok(storage.read(KEY)?.map_or_else(SelectedTopics::new, |text| parse(&text)))
 }
 
 /// Saves the selection.
 ///
 /// # Errors
 /// Fails if storage is blocked or full.
-pub fn keep(storage: &dyn Storage, aim: &Aim) -> Result<(), StorageError> {
-    if aim.is_empty() { storage.remove(KEY) } else { storage.write(KEY, &aim.join(",")) }
+pub fn save(storage: &dyn Storage, selected_ids: &SelectedTopics) -> Result<(), StorageError> {
+    if selected_ids.is_empty() { storage.remove(KEY) } else { storage.write(KEY, &selected_ids.join(",")) }
 }
 
 /// Formats the line for a backup file. It is empty if all topics are selected.
-pub fn to_line(aim: &Aim) -> String {
-    if aim.is_empty() { String::new() } else { format!("{START}{}\n", aim.join(",")) }
+pub fn to_line(selected_ids: &SelectedTopics) -> String {
+    if selected_ids.is_empty() { String::new() } else { format!("{LINE_PREFIX}{}\n", selected_ids.join(",")) }
 }
 
 /// Reads the selection from a backup file.
-pub fn in_file(text: &str) -> Option<Aim> {
-    text.lines().find_map(|line| line.strip_prefix(START)).map(parse).filter(|aim| !aim.is_empty())
+pub fn from_backup(text: &str) -> Option<SelectedTopics> {
+    text.lines()
+        .find_map(|line| line.strip_prefix(LINE_PREFIX))
+        .map(parse)
+        .filter(|selected_ids| !selected_ids.is_empty())
 }
 
 /// Parses comma-separated ids. Invalid ones are skipped, since they cannot name a topic.
-fn parse(text: &str) -> Aim {
+fn parse(text: &str) -> SelectedTopics {
     let is_id = |id: &&str| !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     text.trim_end().split(',').filter(is_id).map(str::to_owned).collect()
 }
@@ -47,27 +50,27 @@ fn parse(text: &str) -> Aim {
 mod tests {
     use super::*;
     use crate::study::progress::Progress;
-    use crate::study::progress::fault_tests::Disk;
+    use crate::study::progress::fault_tests::FakeStorage;
 
     #[test]
-    fn topics_are_kept_beside_the_answers_and_travel_with_them() {
-        let disk = Disk::default();
-        let aim = vec!["cap".to_owned(), "quorums".to_owned()];
-        assert_eq!(read(&disk.view()), Ok(Aim::new()));
-        keep(&disk.view(), &aim).expect("there is room");
-        assert_eq!(read(&disk.view()), Ok(aim.clone()));
-        let file = Progress::default().to_text() + &to_line(&aim);
-        assert_eq!(in_file(&file), Some(aim));
+    fn the_selection_is_stored_separately_and_included_in_backups() {
+        let disk = FakeStorage::default();
+        let selected_ids = vec!["cap".to_owned(), "quorums".to_owned()];
+        assert_eq!(load(&disk.view()), Ok(SelectedTopics::new()));
+        save(&disk.view(), &selected_ids).expect("there is room");
+        assert_eq!(load(&disk.view()), Ok(selected_ids.clone()));
+        let file = Progress::default().to_text() + &to_line(&selected_ids);
+        assert_eq!(from_backup(&file), Some(selected_ids));
         // A release that does not know the line skips it as a header.
-        let (progress, damaged) = Progress::parse(&file).expect("a progress");
-        assert_eq!((progress, damaged.as_str()), (Progress::default(), ""));
-        keep(&disk.view(), &Aim::new()).expect("nothing is to be written");
-        assert_eq!(read(&disk.view()), Ok(Aim::new()));
+        let (progress, corrupt) = Progress::parse(&file).expect("the text is a progress file");
+        assert_eq!((progress, corrupt.as_str()), (Progress::default(), ""));
+        save(&disk.view(), &SelectedTopics::new()).expect("nothing is to be written");
+        assert_eq!(load(&disk.view()), Ok(SelectedTopics::new()));
     }
 
     #[test]
-    fn what_is_no_id_is_passed_over() {
+    fn invalid_ids_are_skipped() {
         assert_eq!(parse("cap,,<b>,two words,own-week-3\r\n"), ["cap", "own-week-3"]);
-        assert_eq!(in_file("faultline-progress,2\n"), None);
+        assert_eq!(from_backup("faultline-progress,2\n"), None);
     }
 }

@@ -9,35 +9,35 @@ use crate::platform::local_date::Day;
 
 /// The student's study settings, with a timestamp for last-write-wins merging.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Pace {
+pub struct StudySettings {
     /// Time of the last change as Unix milliseconds, or 0 if never changed.
     pub at: u64,
     /// Desired probability of recall when a card is due, within [`StudySettings::RETENTION_PERCENT`].
     pub retention_percent: u8,
     /// Daily limit on new cards, at most [`StudySettings::NEW_PER_DAY_MAX`].
-    pub new_a_day: u16,
+    pub new_per_day: u16,
     /// Exam date, before which every card should be seen. Until then it determines the number of new cards per day.
     pub exam: Option<Day>,
 }
 
-impl Default for Pace {
-    fn default() -> Pace {
-        Pace { at: 0, retention_percent: 90, new_a_day: 10, exam: None }
+impl Default for StudySettings {
+    fn default() -> StudySettings {
+        StudySettings { at: 0, retention_percent: 90, new_per_day: 10, exam: None }
     }
 }
 
-impl Pace {
+impl StudySettings {
     /// Valid desired retention. Below it, too many cards are forgotten between reviews. Above it, reviews come every
     /// other day.
     pub const RETENTION_PERCENT: std::ops::RangeInclusive<u8> = 80..=97;
     /// Upper limit on new cards per day, far above a realistic workload.
-    pub const NEW_A_DAY_MAX: u16 = 200;
+    pub const NEW_PER_DAY_MAX: u16 = 200;
     /// Prefix that identifies the settings line.
-    pub(super) const START: &str = "settings,";
+    pub(super) const LINE_PREFIX: &str = "settings,";
 
     /// Parses the settings line.
-    pub(super) fn parse(line: &str) -> Option<Pace> {
-        let mut cells = line.strip_prefix(Pace::START)?.split(',');
+    pub(super) fn parse(line: &str) -> Option<StudySettings> {
+        let mut cells = line.strip_prefix(StudySettings::LINE_PREFIX)?.split(',');
         let at = cells.next()?.parse().ok()?;
         let retention = cells.next()?.strip_prefix("retention=")?.parse().ok();
         let new = cells.next()?.strip_prefix("new=")?.parse().ok();
@@ -45,20 +45,20 @@ impl Pace {
             None => None,
             Some(cell) => Some(Day::parse(cell.strip_prefix("exam=")?)?),
         };
-        let pace = Pace {
+        let settings = StudySettings {
             at,
-            retention_percent: retention.filter(|percent| Pace::RETENTION_PERCENT.contains(percent))?,
-            new_a_day: new.filter(|new| *new <= Pace::NEW_A_DAY_MAX)?,
+            retention_percent: retention.filter(|percent| StudySettings::RETENTION_PERCENT.contains(percent))?,
+            new_per_day: new.filter(|new| *new <= StudySettings::NEW_PER_DAY_MAX)?,
             exam,
         };
-        cells.next().is_none().then_some(pace)
+        cells.next().is_none().then_some(settings)
     }
 }
 
-impl fmt::Display for Pace {
+impl fmt::Display for StudySettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Pace { at, retention_percent, new_a_day, exam } = self;
-        write!(f, "{}{at},retention={retention_percent},new={new_a_day}", Pace::START)?;
+        let StudySettings { at, retention_percent, new_per_day, exam } = self;
+        write!(f, "{}{at},retention={retention_percent},new={new_per_day}", StudySettings::LINE_PREFIX)?;
         exam.map_or(Ok(()), |day| write!(f, ",exam={day}"))
     }
 }
@@ -68,9 +68,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pace_is_read_from_its_line_and_kept_in_its_limits() {
+    fn settings_round_trip_and_invalid_lines_are_rejected() {
         for line in ["settings,1764000000000,retention=85,new=20", "settings,1,retention=90,new=10,exam=2027-02-01"] {
-            assert_eq!(Pace::parse(line).map(|pace| pace.to_string()).as_deref(), Some(line));
+            assert_eq!(StudySettings::parse(line).map(|settings| settings.to_string()).as_deref(), Some(line));
         }
         for line in [
             "settings,1,retention=79,new=1",
@@ -82,7 +82,7 @@ mod tests {
             "settings,1,retention=90,new=1,exam=2027-02-01,",
             "settings,x,retention=90,new=1",
         ] {
-            assert_eq!(Pace::parse(line), None, "{line}");
+            assert_eq!(StudySettings::parse(line), None, "{line}");
         }
     }
 }

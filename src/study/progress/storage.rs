@@ -40,9 +40,9 @@ pub trait Storage {
 }
 
 /// The browser's localStorage.
-pub struct Browser;
+pub struct LocalStorage;
 
-impl Storage for Browser {
+impl Storage for LocalStorage {
     fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
         storage::read(key)
     }
@@ -58,78 +58,79 @@ impl Storage for Browser {
 
 /// The persistence state of a document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Status {
+pub enum StorageStatus {
     /// Storage has not been read yet.
-    Unread,
+    NotLoaded,
     /// Everything is saved.
-    Kept,
+    Persisted,
     /// Storage is blocked or full, so new data is lost when the page closes.
-    OnlyThisPage(StorageError),
+    MemoryOnly(StorageError),
     /// The main key holds this newer format version. New data is saved under the fallback key.
-    Beside(u32),
+    NewerVersion(u32),
 }
 
 /// The storage keys of one document.
 #[derive(Debug, PartialEq, Eq)]
-pub struct KeptText {
+pub struct StoredDocument {
     pub key: &'static str,
     /// Key used while the main key holds a newer format. It includes the format version, so each version finds its own
     /// data.
-    pub beside: &'static str,
+    pub fallback_key: &'static str,
 }
 
 /// The review log.
-pub const PROGRESS: KeptText = KeptText { key: "faultline.progress", beside: "faultline.progress.v2" };
+pub const PROGRESS: StoredDocument =
+    StoredDocument { key: "faultline.progress", fallback_key: "faultline.progress.v2" };
 /// The user's decks.
-pub const DECKS: KeptText = KeptText { key: "faultline.decks", beside: "faultline.decks.v1" };
+pub const DECKS: StoredDocument = StoredDocument { key: "faultline.decks", fallback_key: "faultline.decks.v1" };
 /// The exam in progress.
-pub const EXAM: KeptText = KeptText { key: "faultline.exam", beside: "faultline.exam.v1" };
+pub const EXAM: StoredDocument = StoredDocument { key: "faultline.exam", fallback_key: "faultline.exam.v1" };
 
 /// All stored texts of one document, as (key, text).
-pub type Texts = Vec<(String, String)>;
+pub type StoredTexts = Vec<(String, String)>;
 
 /// Problems found while loading a document.
 #[derive(Debug, Default)]
-pub struct Found {
+pub struct LoadReport {
     /// Set if the main key holds a newer format version, which must not be overwritten.
-    pub later: Option<u32>,
+    pub newer_version: Option<u32>,
     /// The text that could not be parsed.
-    pub damaged: String,
+    pub corrupt: String,
     /// Keys to remove once their contents have been merged and saved.
-    spent: Vec<String>,
+    obsolete_keys: Vec<String>,
 }
 
-impl Status {
+impl StorageStatus {
     /// Returns whether all data would survive closing the page.
-    pub fn is_kept(self) -> bool {
-        matches!(self, Status::Kept | Status::Beside(_))
+    pub fn is_persisted(self) -> bool {
+        matches!(self, StorageStatus::Persisted | StorageStatus::NewerVersion(_))
     }
 }
 
-impl Found {
+impl LoadReport {
     /// Returns whether storage should be rewritten even if nothing has changed.
-    pub fn is_untidy(&self) -> bool {
-        !self.damaged.is_empty() || !self.spent.is_empty()
+    pub fn needs_cleanup(&self) -> bool {
+        !self.corrupt.is_empty() || !self.obsolete_keys.is_empty()
     }
 
     /// Returns the status that results from a write attempt.
-    pub fn status(&self, written: Result<(), StorageError>) -> Status {
+    pub fn status(&self, written: Result<(), StorageError>) -> StorageStatus {
         match written {
-            Ok(()) => self.later.map_or(Status::Kept, Status::Beside),
-            Err(error) => Status::OnlyThisPage(error),
+            Ok(()) => self.newer_version.map_or(StorageStatus::Persisted, StorageStatus::NewerVersion),
+            Err(error) => StorageStatus::MemoryOnly(error),
         }
     }
 }
 
-impl KeptText {
+impl StoredDocument {
     /// Reads the document's main, fallback and legacy keys.
     ///
     /// # Errors
     /// [`StorageError::Blocked`]
-    pub fn texts(&self, storage: &dyn Storage) -> Result<Texts, StorageError> {
-        let mut texts = Texts::new();
+    pub fn read_all(&self, storage: &dyn Storage) -> Result<StoredTexts, StorageError> {
+        let mut texts = StoredTexts::new();
         let numbered = (2..=9).map(|n| format!("{}.damaged.{n}", self.key));
-        let keys = [self.key.to_owned(), self.beside.to_owned(), format!("{}.damaged", self.key)];
+        let keys = [self.key.to_owned(), self.fallback_key.to_owned(), format!("{}.damaged", self.key)];
         for key in keys.into_iter().chain(numbered) {
             if let Some(text) = storage.read(&key)? {
                 texts.push((key, text));
@@ -140,55 +141,55 @@ impl KeptText {
 
     /// Passes each text to `parse`, which loads what it can and returns the corrupt remainder, or fails with the
     /// version of a newer format.
-    pub fn take(&self, texts: &Texts, read: &mut dyn FnMut(&str) -> Result<String, u32>) -> Found {
-        let mut found = Found::default();
+    pub fn load(&self, texts: &StoredTexts, parse: &mut dyn FnMut(&str) -> Result<String, u32>) -> LoadReport {
+        let mut report = LoadReport::default();
         for (key, text) in texts {
-            let damaged = match read(text) {
-                Ok(damaged) => damaged,
+            let corrupt = match parse(text) {
+                Ok(corrupt) => corrupt,
                 Err(version) if key == self.key => {
-                    found.later = Some(version);
+                    report.newer_version = Some(version);
                     continue;
                 }
                 Err(_) => text.clone(),
             };
             // Several texts may contain the same corrupt lines.
-            if !found.damaged.contains(&damaged) {
-                found.damaged += &damaged;
+            if !report.corrupt.contains(&corrupt) {
+                report.corrupt += &corrupt;
             }
-            if key != self.key && (key != self.beside || found.later.is_none()) {
-                found.spent.push(key.clone());
+            if key != self.key && (key != self.fallback_key || report.newer_version.is_none()) {
+                report.obsolete_keys.push(key.clone());
             }
         }
-        found
+        report
     }
 
     /// Quarantines the corrupt data, writes `text` and removes obsolete keys.
     ///
     /// # Errors
     /// Returns a [`StorageError`]. No stored data is lost in that case.
-    pub fn keep(&self, storage: &dyn Storage, found: &Found, text: &str) -> Result<(), StorageError> {
-        self.set_aside(storage, &found.damaged)?;
-        storage.write(if found.later.is_some() { self.beside } else { self.key }, text)?;
-        found.spent.iter().try_for_each(|key| storage.remove(key))
+    pub fn save(&self, storage: &dyn Storage, report: &LoadReport, text: &str) -> Result<(), StorageError> {
+        self.quarantine(storage, &report.corrupt)?;
+        storage.write(if report.newer_version.is_some() { self.fallback_key } else { self.key }, text)?;
+        report.obsolete_keys.iter().try_for_each(|key| storage.remove(key))
     }
 
     /// Returns the key under which corrupt data is quarantined.
-    pub fn aside_key(&self) -> String {
+    pub fn quarantine_key(&self) -> String {
         format!("{}.aside", self.key)
     }
 
     /// Appends `text` to the quarantine.
-    fn set_aside(&self, storage: &dyn Storage, text: &str) -> Result<(), StorageError> {
-        let key = self.aside_key();
-        let mut aside = storage.read(&key)?.unwrap_or_default();
+    fn quarantine(&self, storage: &dyn Storage, text: &str) -> Result<(), StorageError> {
+        let key = self.quarantine_key();
+        let mut quarantined = storage.read(&key)?.unwrap_or_default();
         // Another tab may have quarantined it already.
-        if aside.contains(text) {
+        if quarantined.contains(text) {
             return Ok(());
         }
-        aside += text;
-        if !aside.ends_with('\n') {
-            aside.push('\n');
+        quarantined += text;
+        if !quarantined.ends_with('\n') {
+            quarantined.push('\n');
         }
-        storage.write(&key, &aside)
+        storage.write(&key, &quarantined)
     }
 }

@@ -8,99 +8,100 @@
 use std::rc::Rc;
 
 use super::review_log::{Progress, ProgressError};
-use super::storage::{DECKS, EXAM, KeptText, PROGRESS, Status, Storage, Texts};
+use super::storage::{DECKS, EXAM, PROGRESS, Storage, StorageStatus, StoredDocument, StoredTexts};
 use crate::platform::browser::storage::StorageError;
 
 /// Storage key for the time of the last "Delete all progress".
-const FORGOTTEN_KEY: &str = "faultline.progress.forgotten";
+const DELETED_AT_KEY: &str = "faultline.progress.forgotten";
 
 /// The quarantined text of each document that has any.
-pub type Aside = Vec<(&'static KeptText, String)>;
+pub type Quarantined = Vec<(&'static StoredDocument, String)>;
 
 /// One tab's copy of the progress, and its last view of storage.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Kept {
+pub struct TabState {
     pub progress: Rc<Progress>,
-    pub status: Rc<Status>,
-    pub aside: Rc<Aside>,
+    pub status: Rc<StorageStatus>,
+    pub quarantined: Rc<Quarantined>,
     /// The storage contents as last read. A difference means that another tab has written.
-    texts: Rc<Texts>,
-    forgotten: Option<String>,
+    texts: Rc<StoredTexts>,
+    deleted_at: Option<String>,
 }
 
-impl Kept {
+impl TabState {
     /// Creates the state from before storage has been read.
-    pub fn unread() -> Kept {
-        Kept {
+    pub fn unloaded() -> TabState {
+        TabState {
             progress: Rc::default(),
-            status: Rc::new(Status::Unread),
-            aside: Rc::default(),
+            status: Rc::new(StorageStatus::NotLoaded),
+            quarantined: Rc::default(),
             texts: Rc::default(),
-            forgotten: None,
+            deleted_at: None,
         }
     }
 
     /// Merges this state, storage and `added`, quarantines `corrupt`, and writes back if storage lacks anything.
-    pub fn with(&self, storage: &dyn Storage, added: &Progress, damaged: &str) -> Kept {
+    pub fn sync(&self, storage: &dyn Storage, added: &Progress, corrupt: &str) -> TabState {
         let mut progress = (*self.progress).clone();
-        let (Ok(texts), Ok(forgotten)) = (PROGRESS.texts(storage), storage.read(FORGOTTEN_KEY)) else {
+        let (Ok(texts), Ok(deleted_at)) = (PROGRESS.read_all(storage), storage.read(DELETED_AT_KEY)) else {
             progress.join(added);
-            let status = Status::OnlyThisPage(StorageError::Blocked);
-            return Kept { progress: Rc::new(progress), status: Rc::new(status), ..self.clone() };
+            let status = StorageStatus::MemoryOnly(StorageError::Blocked);
+            return TabState { progress: Rc::new(progress), status: Rc::new(status), ..self.clone() };
         };
-        let is_kept = self.status.is_kept();
-        let has_more = *added != Progress::default() || !damaged.is_empty();
-        if !has_more && is_kept && texts == *self.texts && forgotten == self.forgotten {
-            return Kept { aside: Rc::new(aside(storage)), ..self.clone() };
+        let is_persisted = self.status.is_persisted();
+        let has_new = *added != Progress::default() || !corrupt.is_empty();
+        if !has_new && is_persisted && texts == *self.texts && deleted_at == self.deleted_at {
+            return TabState { quarantined: Rc::new(read_quarantined(storage)), ..self.clone() };
         }
-        if forgotten.is_some() && forgotten != self.forgotten {
+        if deleted_at.is_some() && deleted_at != self.deleted_at {
             progress = Progress::default();
         }
         progress.join(added);
         let mut stored = Progress::default();
-        let mut found = PROGRESS.take(&texts, &mut |text| match Progress::parse(text) {
-            Ok((read, damaged)) => {
-                stored.join(&read);
-                Ok(damaged)
+        let mut report = PROGRESS.load(&texts, &mut |text| match Progress::parse(text) {
+            Ok((parsed, corrupt)) => {
+                stored.join(&parsed);
+                Ok(corrupt)
             }
             Err(ProgressError::TooNew(version)) => Err(version),
             Err(_) => Ok(text.to_owned()),
         });
-        found.damaged += damaged;
+        report.corrupt += corrupt;
         progress.join(&stored);
         // If storage is empty, the user may have cleared site data on purpose. Write back only after a new answer.
-        let is_missing = progress != stored && (has_more || !is_kept || !texts.is_empty());
+        let is_missing = progress != stored && (has_new || !is_persisted || !texts.is_empty());
         let mut written = Ok(());
-        if is_missing || found.is_untidy() {
-            written = PROGRESS.keep(storage, &found, &progress.to_text());
+        if is_missing || report.needs_cleanup() {
+            written = PROGRESS.save(storage, &report, &progress.to_text());
         }
-        Kept {
+        TabState {
             progress: Rc::new(progress),
-            status: Rc::new(found.status(written)),
-            aside: Rc::new(aside(storage)),
-            texts: Rc::new(PROGRESS.texts(storage).unwrap_or_default()),
-            forgotten,
+            status: Rc::new(report.status(written)),
+            quarantined: Rc::new(read_quarantined(storage)),
+            texts: Rc::new(PROGRESS.read_all(storage).unwrap_or_default()),
+            deleted_at,
         }
     }
 
     /// Deletes all reviews, settings and quarantined lines. `now` distinguishes this deletion from earlier ones.
-    pub fn forget(&self, storage: &dyn Storage, now: u64) -> Kept {
-        for (key, _) in PROGRESS.texts(storage).unwrap_or_default() {
+    pub fn delete_all(&self, storage: &dyn Storage, now: u64) -> TabState {
+        for (key, _) in PROGRESS.read_all(storage).unwrap_or_default() {
             let _ = storage.remove(&key);
         }
-        let _ = storage.remove(&PROGRESS.aside_key());
-        let _ = storage.write(FORGOTTEN_KEY, &now.to_string());
-        Kept::unread().with(storage, &Progress::default(), "")
+        let _ = storage.remove(&PROGRESS.quarantine_key());
+        let _ = storage.write(DELETED_AT_KEY, &now.to_string());
+        TabState::unloaded().sync(storage, &Progress::default(), "")
     }
 
     /// Serialises a backup: the progress followed by its quarantined lines.
-    pub fn to_file(&self) -> String {
-        let aside = self.aside.iter().find(|(of, _)| **of == PROGRESS).map_or("", |(_, text)| text);
-        self.progress.to_text() + aside
+    pub fn to_backup(&self) -> String {
+        let quarantined =
+            self.quarantined.iter().find(|(document, _)| **document == PROGRESS).map_or("", |(_, text)| text);
+        self.progress.to_text() + quarantined
     }
 }
 
-fn aside(storage: &dyn Storage) -> Aside {
-    let of = |text: &'static KeptText| Some((text, storage.read(&text.aside_key()).ok()??));
-    [&PROGRESS, &DECKS, &EXAM].into_iter().filter_map(of).collect()
+fn read_quarantined(storage: &dyn Storage) -> Quarantined {
+    let lookup = |document: &'static StoredDocument| Some((document, storage.read(&document.quarantine_key()).ok()??));
+    [&PROGRESS, &DECKS, &EXAM].into_iter().filter_map(lookup).collect()
 }

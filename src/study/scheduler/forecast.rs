@@ -1,10 +1,10 @@
 //! The daily quota of new cards, the forecast of future reviews, and the history of past ones.
 
 use super::backlog;
-use super::fsrs_state::Memory;
+use super::fsrs_state::CardMemory;
 use super::schedule::Schedule;
-use crate::platform::local_date::{Day, Moment};
-use crate::study::progress::{Pace, Progress};
+use crate::platform::local_date::{Day, LocalTime};
+use crate::study::progress::{Progress, StudySettings};
 
 /// Maximum number of new cards per day before an exam.
 const BEFORE_EXAM_MAX: usize = 40;
@@ -13,19 +13,19 @@ const BEFORE_EXAM_MAX: usize = 40;
 ///
 /// With an exam date, the unseen cards are spread over the remaining days, keeping the last tenth for review. The quota
 /// is recomputed daily, so it absorbs skipped days. It is capped at forty, even if some cards then remain unseen.
-pub fn new_on(pace: Pace, day: Day, n_unseen: usize) -> usize {
-    match pace.exam.map_or(0, |exam| exam.since(day)) as usize {
-        0 => pace.new_a_day.into(),
-        n_days => a_day(n_unseen, n_days).min(BEFORE_EXAM_MAX),
+pub fn new_card_quota(settings: StudySettings, day: Day, n_unseen: usize) -> usize {
+    match settings.exam.map_or(0, |exam| exam.since(day)) as usize {
+        0 => settings.new_per_day.into(),
+        n_days => per_day(n_unseen, n_days).min(BEFORE_EXAM_MAX),
     }
 }
 
 /// Returns whether seeing `n_unseen` cards in `n_days` would exceed the daily cap.
-pub fn is_too_much(n_unseen: usize, n_days: u32) -> bool {
-    a_day(n_unseen, n_days.max(1) as usize) > BEFORE_EXAM_MAX
+pub fn exceeds_daily_cap(n_unseen: usize, n_days: u32) -> bool {
+    per_day(n_unseen, n_days.max(1) as usize) > BEFORE_EXAM_MAX
 }
 
-fn a_day(n_unseen: usize, n_days: usize) -> usize {
+fn per_day(n_unseen: usize, n_days: usize) -> usize {
     n_unseen.div_ceil(n_days - n_days / 10)
 }
 
@@ -38,50 +38,53 @@ impl Schedule<'_> {
     /// Returns whether the exam is too soon to see every card before it.
     pub fn is_exam_too_near(&self) -> bool {
         let (n_seen, n_cards) = self.n_seen();
-        let n_days = self.pace.exam.map_or(0, |exam| exam.since(self.today));
-        n_days > 0 && is_too_much(n_cards - n_seen + self.n_started(), n_days)
+        let n_days = self.settings.exam.map_or(0, |exam| exam.since(self.today));
+        n_days > 0 && exceeds_daily_cap(n_cards - n_seen + self.n_started(), n_days)
     }
 
     /// Forecasts [reviews, new cards] for each of `n_days`, starting today. Assumes that the student answers every card
     /// and rates it Good.
     pub fn forecast(&self, n_days: u32) -> Vec<[usize; 2]> {
-        let of = |is_waiting| {
-            let cards = self.cards.iter().filter(move |(id, _)| self.waiting.contains(id) == is_waiting);
-            cards.filter_map(|(_, memory)| *memory).collect::<Vec<Memory>>()
+        let memories_where = |in_backlog| {
+            let cards = self.cards.iter().filter(move |(id, _)| self.backlog.contains(id) == in_backlog);
+            cards.filter_map(|(_, memory)| *memory).collect::<Vec<CardMemory>>()
         };
-        let (mut memories, mut waiting) = (of(false), of(true));
-        let mut n_unseen = self.cards.len() - memories.len() - waiting.len();
+        let (mut memories, mut backlog) = (memories_where(false), memories_where(true));
+        let mut n_unseen = self.cards.len() - memories.len() - backlog.len();
         let day = |ahead: u32| {
             let day = self.today.plus(ahead);
-            let known = |memory: &Memory| self.scheduler.known(Some(memory), day).unwrap_or(*memory);
+            let after_good = |memory: &CardMemory| self.scheduler.after_good(Some(memory), day).unwrap_or(*memory);
             let mut n_due = 0;
             for memory in memories.iter_mut().filter(|memory| self.scheduler.due(memory) <= day) {
                 n_due += 1;
-                *memory = known(memory);
+                *memory = after_good(memory);
             }
-            let is_catching_up = !waiting.is_empty();
-            let n_part = match (ahead, self.back) {
-                (0, _) => self.n_waiting_today,
-                (_, back) => backlog::part(waiting.len(), back.map_or(0, |back| day.since(back))),
+            let is_catching_up = !backlog.is_empty();
+            let n_from_backlog = match (ahead, self.returned_on) {
+                (0, _) => self.n_backlog_today,
+                (_, returned_on) => {
+                    backlog::daily_share(backlog.len(), returned_on.map_or(0, |returned_on| day.since(returned_on)))
+                }
             };
-            memories.extend(waiting.drain(..n_part).map(|memory| known(&memory)));
+            memories.extend(backlog.drain(..n_from_backlog).map(|memory| after_good(&memory)));
             let n_new = match ahead {
                 0 => self.new_today.saturating_sub(self.n_started()),
                 _ if is_catching_up => 0,
-                _ => new_on(self.pace, day, n_unseen),
+                _ => new_card_quota(self.settings, day, n_unseen),
             };
             let n_new = n_new.min(n_unseen);
             n_unseen -= n_new;
-            memories
-                .extend(self.scheduler.known(None, day).into_iter().flat_map(|new| std::iter::repeat_n(new, n_new)));
-            [n_due + n_part, n_new]
+            memories.extend(
+                self.scheduler.after_good(None, day).into_iter().flat_map(|new| std::iter::repeat_n(new, n_new)),
+            );
+            [n_due + n_from_backlog, n_new]
         };
         (0..n_days).map(day).collect()
     }
 }
 
 /// Counts the reviews on each of the last `n_days`, oldest first and ending today.
-pub fn reviews_a_day(progress: &Progress, now: Moment, n_days: usize) -> Vec<usize> {
+pub fn reviews_per_day(progress: &Progress, now: LocalTime, n_days: usize) -> Vec<usize> {
     let today = now.day();
     let mut counts = vec![0; n_days];
     for review in progress.reviews().iter().filter(|review| review.rating.is_some()) {
@@ -103,12 +106,12 @@ mod tests {
     #[test]
     fn the_calendar_counts_each_review_once() {
         let progress = progress("f 97.9 good, e 100.9 good, d 100.9 again, c 60.9 hard, x 100.9 good");
-        assert_eq!(reviews_a_day(&progress, noon(100), 5), [0, 1, 0, 0, 3]);
-        assert_eq!(reviews_a_day(&progress, noon(99), 3), [1, 0, 0]);
+        assert_eq!(reviews_per_day(&progress, noon(100), 5), [0, 1, 0, 0, 3]);
+        assert_eq!(reviews_per_day(&progress, noon(99), 3), [1, 0, 0]);
     }
 
     #[test]
-    fn the_forecast_has_what_is_due_and_what_the_pace_makes_new() {
+    fn the_forecast_counts_due_and_new_cards() {
         let progress = progress("f 97.9 good, e 100.9 good, d 100.9 again, c 60.9 hard");
         let schedule = Schedule::new(CARDS.into_iter(), &progress, noon(100));
         // Two cards were new today, which fills the quota. The last two are new tomorrow and due two days later.
@@ -116,10 +119,10 @@ mod tests {
     }
 
     /// Returns the new cards on each day before an exam, for a student who follows the plan except on days off.
-    fn until_exam(mut n_unseen: usize, n_days: i64, is_off: fn(i64) -> bool) -> Vec<usize> {
-        let pace = Pace { exam: Some(Day(n_days)), ..Pace::default() };
+    fn until_exam(mut n_unseen: usize, n_days: i64, is_day_off: fn(i64) -> bool) -> Vec<usize> {
+        let settings = StudySettings { exam: Some(Day(n_days)), ..StudySettings::default() };
         let day = |day| {
-            let n_new = if is_off(day) { 0 } else { new_on(pace, Day(day), n_unseen) };
+            let n_new = if is_day_off(day) { 0 } else { new_card_quota(settings, Day(day), n_unseen) };
             n_unseen -= n_new;
             n_new
         };
@@ -129,8 +132,8 @@ mod tests {
     #[test]
     fn before_an_exam_every_card_is_seen_and_the_last_days_bring_few_new_ones() {
         for (n_cards, n_days) in [(480, 60), (330, 14), (300, 90), (50, 3), (7, 1), (20, 200)] {
-            for is_off in [|_| false, |day| day % 7 == 4] {
-                let new = until_exam(n_cards, n_days, is_off);
+            for is_day_off in [|_| false, |day| day % 7 == 4] {
+                let new = until_exam(n_cards, n_days, is_day_off);
                 assert_eq!(new.iter().sum::<usize>(), n_cards, "{new:?}");
                 let last: usize = new[new.len() - new.len() / 8..].iter().sum();
                 assert!(last * 8 <= n_cards, "{last} of {n_cards} in the last eighth of the days: {new:?}");
@@ -139,6 +142,6 @@ mod tests {
         // The daily cap holds even if cards remain unseen.
         assert!(until_exam(600, 7, |_| false).iter().all(|n_new| *n_new == BEFORE_EXAM_MAX));
         // From the day of the exam, the normal quota applies.
-        assert_eq!(new_on(Pace { exam: Some(Day(5)), ..Pace::default() }, Day(5), 300), 10);
+        assert_eq!(new_card_quota(StudySettings { exam: Some(Day(5)), ..StudySettings::default() }, Day(5), 300), 10);
     }
 }

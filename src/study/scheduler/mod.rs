@@ -26,7 +26,7 @@ mod new_card_order;
 pub mod schedule;
 mod time_estimate;
 
-pub use crate::platform::local_date::{Day, Moment};
-pub use new_card_order::in_turn;
-pub use schedule::{Plan, Schedule};
-pub use time_estimate::minutes;
+pub use crate::platform::local_date::{Day, LocalTime};
+pub use new_card_order::interleave;
+pub use schedule::{DailyPlan, Schedule};
+pub use time_estimate::estimate_minutes;

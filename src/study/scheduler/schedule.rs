@@ -1,33 +1,33 @@
 //! The review schedule at a point in time, and today's queue derived from it.
 
-use super::backlog::{self, AT_ONCE};
-use super::forecast::new_on;
-use super::fsrs_state::{Memory, Scheduler, Step};
-use crate::platform::local_date::{Day, Moment};
-use crate::study::progress::{Pace, Progress, Rating, by_id};
+use super::backlog::{self, BACKLOG_PER_DAY_MAX};
+use super::forecast::new_card_quota;
+use super::fsrs_state::{CardMemory, ReviewStep, Scheduler};
+use crate::platform::local_date::{Day, LocalTime};
+use crate::study::progress::{Progress, Rating, StudySettings, sorted_indices};
 
 /// All cards with their memory states at a point in time.
 pub struct Schedule<'a> {
     pub(super) scheduler: Scheduler,
-    pub pace: Pace,
+    pub settings: StudySettings,
     /// Today's quota of new cards, which the student can raise.
     pub new_today: usize,
     pub today: Day,
     /// The cards in the order they are introduced. Unseen ones have no memory state.
-    pub(super) cards: Vec<(&'a str, Option<Memory>)>,
+    pub(super) cards: Vec<(&'a str, Option<CardMemory>)>,
     /// Cards overdue since a break, in the order they will be asked.
-    pub(super) waiting: Vec<&'a str>,
+    pub(super) backlog: Vec<&'a str>,
     /// Number of backlog cards scheduled for today.
-    pub(super) n_waiting_today: usize,
+    pub(super) n_backlog_today: usize,
     /// The day of return from a break, while a backlog remains. No new cards are introduced until it is cleared.
-    pub back: Option<Day>,
+    pub returned_on: Option<Day>,
     /// Cards rated Again at least once today.
     missed: Vec<&'a str>,
 }
 
 /// Today's queue and its statistics.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Plan<'a> {
+pub struct DailyPlan<'a> {
     /// Due cards (most overdue first), then new cards in order, then cards missed today.
     pub queue: Vec<&'a str>,
     /// Number of reviews in the queue, including cards missed today.
@@ -39,7 +39,7 @@ pub struct Plan<'a> {
     /// Number of cards answered today.
     pub n_done: usize,
     /// Number of backlog cards postponed to later days.
-    pub n_waiting: usize,
+    pub n_postponed: usize,
     /// Number of cards first seen today, across all topics regardless of the filter.
     n_started: usize,
     /// Number of unseen cards that are not in today's queue.
@@ -48,67 +48,80 @@ pub struct Plan<'a> {
     pub missed: Vec<&'a str>,
 }
 
-impl Plan<'_> {
+impl DailyPlan<'_> {
     /// Maximum number of extra new cards per request.
-    const MORE: usize = 10;
+    const EXTRA_NEW: usize = 10;
 
     /// Returns how many extra new cards can be offered.
-    pub fn n_more(&self) -> usize {
-        self.n_unseen.min(Plan::MORE)
+    pub fn n_extra(&self) -> usize {
+        self.n_unseen.min(DailyPlan::EXTRA_NEW)
     }
 
     /// Returns the raised quota to pass to [`Schedule::with_quota`].
-    pub fn with_more(&self) -> usize {
-        self.n_started + Plan::MORE
+    pub fn raised_quota(&self) -> usize {
+        self.n_started + DailyPlan::EXTRA_NEW
     }
 }
 
 impl<'a> Schedule<'a> {
     /// Replays the review log for `cards`, given in the order they are introduced.
-    pub fn new(cards: impl Iterator<Item = &'a str>, progress: &Progress, now: Moment) -> Schedule<'a> {
-        let (pace, today) = (progress.pace, now.day());
-        let scheduler = Scheduler::new(pace.retention_percent);
+    pub fn new(cards: impl Iterator<Item = &'a str>, progress: &Progress, now: LocalTime) -> Schedule<'a> {
+        let (settings, today) = (progress.settings, now.day());
+        let scheduler = Scheduler::new(settings.retention_percent);
         let ids: Vec<&str> = cards.collect();
-        let mut histories: Vec<Vec<Step>> = ids.iter().map(|_| Vec::new()).collect();
-        let order = by_id(&ids);
-        for review in progress.reviews().iter().filter(|review| !now.is_before(review)) {
-            let place = order.binary_search_by(|at| ids[*at].cmp(&review.card));
-            if let (Ok(place), Some(rating)) = (place, review.rating) {
-                histories[order[place]].push(Step { day: now.day_of(review), at: review.at, rating });
+        let mut histories: Vec<Vec<ReviewStep>> = ids.iter().map(|_| Vec::new()).collect();
+        let order = sorted_indices(&ids);
+        for review in progress.reviews().iter().filter(|review| !now.is_far_before(review)) {
+            let index = order.binary_search_by(|at| ids[*at].cmp(&review.card));
+            if let (Ok(index), Some(rating)) = (index, review.rating) {
+                histories[order[index]].push(ReviewStep { day: now.day_of(review), at: review.at, rating });
             }
         }
-        let is_missed = |steps: &[Step]| steps.iter().any(|step| step.day == today && step.rating == Rating::Again);
+        let is_missed =
+            |steps: &[ReviewStep]| steps.iter().any(|step| step.day == today && step.rating == Rating::Again);
         let missed = ids.iter().zip(&histories).filter(|(_, steps)| is_missed(steps)).map(|(id, _)| *id).collect();
-        let answered = progress.reviews().iter().filter(|review| review.rating.is_some() && !now.is_before(review));
-        let back = backlog::returned(answered.map(|review| now.day_of(review)), today);
-        let late = back.map_or_else(Vec::new, |back| late(&scheduler, &ids, &histories, back));
+        let answered = progress.reviews().iter().filter(|review| review.rating.is_some() && !now.is_far_before(review));
+        let returned_on = backlog::return_day(answered.map(|review| now.day_of(review)), today);
+        let overdue =
+            returned_on.map_or_else(Vec::new, |returned_on| overdue_cards(&scheduler, &ids, &histories, returned_on));
         let cards = ids.into_iter().zip(histories).map(|(id, steps)| (id, scheduler.replay(&steps))).collect();
-        let (waiting, n_waiting_today, new_today) = (Vec::new(), 0, 0);
-        let mut schedule =
-            Schedule { scheduler, pace, new_today, today, cards, waiting, n_waiting_today, back: None, missed };
-        if let Some(back) = back.filter(|_| late.len() > AT_ONCE) {
-            schedule.catch_up(back, late);
+        let (backlog, n_backlog_today, new_today) = (Vec::new(), 0, 0);
+        let mut schedule = Schedule {
+            scheduler,
+            settings,
+            new_today,
+            today,
+            cards,
+            backlog,
+            n_backlog_today,
+            returned_on: None,
+            missed,
+        };
+        if let Some(returned_on) = returned_on.filter(|_| overdue.len() > BACKLOG_PER_DAY_MAX) {
+            schedule.catch_up(returned_on, overdue);
         }
-        if schedule.back.is_none() {
+        if schedule.returned_on.is_none() {
             let n_seen = schedule.memories().filter(|memory| memory.first < today).count();
-            schedule.new_today = new_on(pace, today, schedule.cards.len() - n_seen);
+            schedule.new_today = new_card_quota(settings, today, schedule.cards.len() - n_seen);
         }
         schedule
     }
 
     /// Spreads the cards that were overdue at the return over several days.
-    fn catch_up(&mut self, back: Day, late: Vec<Late<'a>>) {
-        let n_done = late.iter().filter(|late| late.answered == Some(self.today)).count();
-        let waiting: Vec<&str> = late.iter().filter(|late| late.answered.is_none()).map(|late| late.id).collect();
-        if waiting.len() + n_done > 0 {
-            self.n_waiting_today =
-                backlog::part(waiting.len() + n_done, self.today.since(back)).saturating_sub(n_done).min(waiting.len());
-            (self.waiting, self.back) = (waiting, Some(back));
+    fn catch_up(&mut self, returned_on: Day, overdue: Vec<OverdueCard<'a>>) {
+        let n_done = overdue.iter().filter(|overdue| overdue.answered == Some(self.today)).count();
+        let backlog: Vec<&str> =
+            overdue.iter().filter(|overdue| overdue.answered.is_none()).map(|overdue| overdue.id).collect();
+        if backlog.len() + n_done > 0 {
+            self.n_backlog_today = backlog::daily_share(backlog.len() + n_done, self.today.since(returned_on))
+                .saturating_sub(n_done)
+                .min(backlog.len());
+            (self.backlog, self.returned_on) = (backlog, Some(returned_on));
         }
     }
 
     /// Iterates over the memory states of the cards that have been seen.
-    pub(super) fn memories(&self) -> impl Iterator<Item = &Memory> {
+    pub(super) fn memories(&self) -> impl Iterator<Item = &CardMemory> {
         self.cards.iter().filter_map(|(_, memory)| memory.as_ref())
     }
 
@@ -119,41 +132,43 @@ impl<'a> Schedule<'a> {
 
     /// Raises today's quota of new cards to at least `n_today`.
     #[must_use]
-    pub fn allowing(self, n_today: usize) -> Schedule<'a> {
+    pub fn with_quota(self, n_today: usize) -> Schedule<'a> {
         Schedule { new_today: self.new_today.max(n_today), ..self }
     }
 
     /// Builds today's queue from the cards that pass `filter`. The quota of new cards is shared by all cards.
-    pub fn plan(&self, is_meant: impl Fn(&str) -> bool) -> Plan<'a> {
+    pub fn plan(&self, filter: impl Fn(&str) -> bool) -> DailyPlan<'a> {
         let n_started = self.n_started();
         let mut n_new_left = self.new_today.saturating_sub(n_started);
-        let missed = self.missed.iter().copied().filter(|id| is_meant(id)).collect();
-        let put_off = &self.waiting[self.n_waiting_today..];
-        let mut plan = Plan { n_started, missed, ..Plan::default() };
+        let missed = self.missed.iter().copied().filter(|id| filter(id)).collect();
+        let postponed = &self.backlog[self.n_backlog_today..];
+        let mut plan = DailyPlan { n_started, missed, ..DailyPlan::default() };
         let (mut due, mut new, mut again) = (Vec::new(), Vec::new(), Vec::new());
-        for (id, memory) in self.cards.iter().filter(|(id, _)| is_meant(id)) {
+        for (id, memory) in self.cards.iter().filter(|(id, _)| filter(id)) {
             match memory {
                 None if n_new_left > 0 => {
                     n_new_left -= 1;
                     new.push(*id);
                 }
                 None => plan.n_unseen += 1,
-                Some(_) if put_off.contains(id) => plan.n_waiting += 1,
-                Some(memory) if memory.is_again && memory.last >= self.today => ranked(&mut again, memory.last_at, id),
+                Some(_) if postponed.contains(id) => plan.n_postponed += 1,
+                Some(memory) if memory.is_again && memory.last >= self.today => {
+                    insert_ranked(&mut again, memory.last_at, id)
+                }
                 Some(memory) => match self.scheduler.due(memory) {
-                    due_on if due_on <= self.today => ranked(&mut due, due_on, id),
+                    due_on if due_on <= self.today => insert_ranked(&mut due, due_on, id),
                     due_on => plan.next = Some(sooner(plan.next, due_on.since(self.today))),
                 },
             }
         }
-        if plan.n_waiting > 0 {
+        if plan.n_postponed > 0 {
             let n_known = plan.next.filter(|(days, _)| *days == 1).map_or(0, |(_, n)| n);
-            plan.next = Some((1, n_known + backlog::part(plan.n_waiting, 1)));
-        } else if plan.n_unseen > 0 && new_on(self.pace, self.today.plus(1), plan.n_unseen) > 0 {
+            plan.next = Some((1, n_known + backlog::daily_share(plan.n_postponed, 1)));
+        } else if plan.n_unseen > 0 && new_card_quota(self.settings, self.today.plus(1), plan.n_unseen) > 0 {
             plan.next = Some(plan.next.filter(|(days, _)| *days == 1).unwrap_or((1, 0)));
         }
-        let is_done = |(id, memory): &&(&str, Option<Memory>)| {
-            is_meant(id) && memory.as_ref().is_some_and(|memory| memory.last >= self.today)
+        let is_done = |(id, memory): &&(&str, Option<CardMemory>)| {
+            filter(id) && memory.as_ref().is_some_and(|memory| memory.last >= self.today)
         };
         plan.n_done = self.cards.iter().filter(is_done).count();
         (plan.n_due, plan.n_new) = (due.len() + again.len(), new.len());
@@ -170,31 +185,36 @@ impl<'a> Schedule<'a> {
 }
 
 /// A card that was due when the student returned from a break.
-struct Late<'a> {
+struct OverdueCard<'a> {
     id: &'a str,
     /// The day of its first review since then.
     answered: Option<Day>,
 }
 
 /// Lists the cards that were due on the day of return, most overdue first.
-fn late<'a>(scheduler: &Scheduler, ids: &[&'a str], histories: &[Vec<Step>], back: Day) -> Vec<Late<'a>> {
-    let mut late = Vec::new();
+fn overdue_cards<'a>(
+    scheduler: &Scheduler,
+    ids: &[&'a str],
+    histories: &[Vec<ReviewStep>],
+    returned_on: Day,
+) -> Vec<OverdueCard<'a>> {
+    let mut overdue = Vec::new();
     for (id, steps) in ids.iter().zip(histories) {
-        let (before, since) = steps.split_at(steps.partition_point(|step| step.day < back));
+        let (before, since) = steps.split_at(steps.partition_point(|step| step.day < returned_on));
         let due = scheduler.replay(before).map(|memory| scheduler.due(&memory));
-        if let Some(due) = due.filter(|due| *due <= back) {
+        if let Some(due) = due.filter(|due| *due <= returned_on) {
             let answered = since.first().map(|step| step.day);
-            let place = late.partition_point(|(before, _): &(Day, Late)| *before <= due);
-            late.insert(place, (due, Late { id, answered }));
+            let index = overdue.partition_point(|(before, _): &(Day, OverdueCard)| *before <= due);
+            overdue.insert(index, (due, OverdueCard { id, answered }));
         }
     }
-    late.into_iter().map(|(_, late)| late).collect()
+    overdue.into_iter().map(|(_, overdue)| overdue).collect()
 }
 
 /// Inserts a card into a list sorted by rank, after any of equal rank.
-fn ranked<'a, R: PartialOrd>(list: &mut Vec<(R, &'a str)>, rank: R, id: &'a str) {
-    let place = list.partition_point(|(before, _)| *before <= rank);
-    list.insert(place, (rank, id));
+fn insert_ranked<'a, R: PartialOrd>(list: &mut Vec<(R, &'a str)>, rank: R, id: &'a str) {
+    let index = list.partition_point(|(before, _)| *before <= rank);
+    list.insert(index, (rank, id));
 }
 
 fn sooner(next: Option<(u32, usize)>, days: u32) -> (u32, usize) {
@@ -219,14 +239,14 @@ pub(super) mod tests {
     pub const CARDS: [&str; 6] = ["f", "e", "d", "c", "b", "a"];
 
     /// Noon of a day, in UTC.
-    pub fn noon(day: u64) -> Moment {
-        Moment { at: day * DAY_MS + 12 * HOUR_MS, zone_min: 0 }
+    pub fn noon(day: u64) -> LocalTime {
+        LocalTime { at: day * DAY_MS + 12 * HOUR_MS, utc_offset_min: 0 }
     }
 
     /// Builds a progress from reviews written as `card day.hour rating`.
     pub fn progress(reviews: &str) -> Progress {
         let mut progress = Progress::default();
-        progress.pace.new_a_day = 2;
+        progress.settings.new_per_day = 2;
         for text in reviews.split(", ").filter(|text| !text.is_empty()) {
             let [card, time, rating] = text.split(' ').collect::<Vec<_>>()[..] else { panic!("{text}") };
             let (day, hour) = time.split_once('.').expect("a day and an hour");
@@ -245,7 +265,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_day_brings_what_is_due_then_what_is_new_then_what_was_not_known() {
+    fn the_queue_has_due_then_new_then_missed_cards() {
         check("", 100, expect!["f e · 0 due, 2 new · 0 in 1 days"]);
         check("f 100.9 good", 100, expect!["e · 0 due, 1 new · 0 in 1 days"]);
         check("f 100.9 again", 100, expect!["e f · 1 due, 1 new · 0 in 1 days"]);
@@ -258,26 +278,26 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn two_cards_that_were_not_known_take_turns() {
+    fn two_missed_cards_alternate() {
         check("e 100.9 again, f 100.10 again", 100, expect!["e f · 2 due, 0 new · 0 in 1 days"]);
         check("e 100.9 again, f 100.10 again, e 100.11 again", 100, expect!["f e · 2 due, 0 new · 0 in 1 days"]);
     }
 
     #[test]
-    fn whoever_wants_more_gets_ten_new_cards_and_the_mistakes_of_the_day() {
+    fn extra_study_offers_new_cards_and_todays_mistakes() {
         let progress = progress("f 99.9 again, f 100.9 good, e 100.10 again, e 100.11 good, d 100.12 good");
         let schedule = Schedule::new(CARDS.into_iter(), &progress, noon(100));
         let plan = schedule.plan(|_| true);
-        assert_eq!((plan.queue.len(), plan.n_more(), plan.missed.as_slice()), (0, 3, &["e"][..]));
-        let more = schedule.allowing(plan.with_more()).plan(|_| true);
-        assert_eq!((more.queue.as_slice(), more.n_more()), (&["c", "b", "a"][..], 0));
+        assert_eq!((plan.queue.len(), plan.n_extra(), plan.missed.as_slice()), (0, 3, &["e"][..]));
+        let more = schedule.with_quota(plan.raised_quota()).plan(|_| true);
+        assert_eq!((more.queue.as_slice(), more.n_extra()), (&["c", "b", "a"][..], 0));
         // The next day has the normal quota and its own mistakes.
         let plan = Schedule::new(CARDS.into_iter(), &progress, noon(101)).plan(|_| true);
         assert_eq!((plan.n_new, plan.missed.len()), (2, 0));
     }
 
     #[test]
-    fn a_review_that_was_taken_back_leaves_no_trace() {
+    fn an_undone_review_leaves_no_trace() {
         check("f 100.9 undone", 100, expect!["f e · 0 due, 2 new · 0 in 1 days"]);
     }
 
@@ -297,7 +317,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn one_topic_is_asked_alone_but_new_cards_are_counted_over_all() {
+    fn a_filter_limits_the_queue_but_shares_the_new_card_quota() {
         let progress = progress("f 100.9 good, a 90.9 good");
         let schedule = Schedule::new(CARDS.into_iter(), &progress, noon(100));
         let plan = schedule.plan(|id| matches!(id, "a" | "b" | "c"));
@@ -310,25 +330,26 @@ pub(super) mod tests {
     struct Month {
         n_seen: usize,
         /// Number of answers in the longest session.
-        most: u64,
+        longest_session: u64,
         /// Number of due reviews. `n_known` of them were recalled.
         n_asked: usize,
         n_known: usize,
     }
 
     fn month() -> Month {
-        let ids: Vec<&str> = content::open_topics().flat_map(|topic| content::card_ids(topic.id)).copied().collect();
-        let mut luck = prng::stream(1, "a month of study", "student");
+        let ids: Vec<&str> =
+            content::published_topics().flat_map(|topic| content::card_ids(topic.id)).copied().collect();
+        let mut rng = prng::stream(1, "a month of study", "student");
         let mut progress = Progress::default();
-        let mut month = Month { n_seen: 0, most: 0, n_asked: 0, n_known: 0 };
+        let mut month = Month { n_seen: 0, longest_session: 0, n_asked: 0, n_known: 0 };
         for day in 1_000..1_030 {
             for n_today in 0.. {
-                let now = Moment { at: day * DAY_MS + 19 * HOUR_MS + n_today * 30_000, zone_min: 0 };
+                let now = LocalTime { at: day * DAY_MS + 19 * HOUR_MS + n_today * 30_000, utc_offset_min: 0 };
                 let schedule = Schedule::new(ids.iter().copied(), &progress, now);
                 let Some(card) = schedule.plan(|_| true).queue.first().copied() else { break };
                 let memory = schedule.cards.iter().find(|(id, _)| *id == card).and_then(|(_, memory)| *memory);
-                let before = memory.map(|memory| f64::from(memory.recall(schedule.today)));
-                let is_known = luck.random_bool(before.unwrap_or(0.6));
+                let before = memory.map(|memory| f64::from(memory.retrievability(schedule.today)));
+                let is_known = rng.random_bool(before.unwrap_or(0.6));
                 match before {
                     None => month.n_seen += 1,
                     // Skip same-day repeats, whose predicted recall is certain.
@@ -340,7 +361,7 @@ pub(super) mod tests {
                 let rating = if is_known { "good" } else { "again" };
                 let line = format!("{card},{},{rating},recall,,0", now.at);
                 progress.merge(&[Review::parse(&line).expect("a review")]);
-                month.most = month.most.max(n_today + 1);
+                month.longest_session = month.longest_session.max(n_today + 1);
                 assert!(n_today < 150, "day {day} does not end");
             }
         }
@@ -348,10 +369,10 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_month_of_ten_new_cards_a_day_stays_a_matter_of_minutes_and_is_remembered() {
-        let Month { n_seen, most, n_asked, n_known } = month();
+    fn a_simulated_month_has_short_sessions_and_meets_the_retention() {
+        let Month { n_seen, longest_session, n_asked, n_known } = month();
         assert_eq!(n_seen, 300, "ten new cards every day");
-        assert!((30..90).contains(&most), "{most} cards on the longest evening");
+        assert!((30..90).contains(&longest_session), "{longest_session} cards on the longest evening");
         // The default desired retention is 90%. The result can be lower, because a card missed yesterday decays faster
         // than the minimum interval of one day.
         let share = n_known as f64 / n_asked as f64;

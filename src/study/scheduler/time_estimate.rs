@@ -3,16 +3,16 @@
 use crate::study::progress::Progress;
 
 /// Milliseconds per card until the student has answered enough cards.
-const USUAL_MS: u64 = 25_000;
+const DEFAULT_CARD_MS: u64 = 25_000;
 /// Number of samples needed to use the student's own time.
-const N_ENOUGH: usize = 50;
+const N_SAMPLES_MIN: usize = 50;
 /// Number of most recent samples used.
-const N_LATEST: usize = 200;
+const N_SAMPLES_MAX: usize = 200;
 /// Plausible time between two answers. Shorter gaps come from an import or an exam, and longer ones are pauses.
-const BETWEEN_MS: std::ops::Range<u64> = 2_000..300_000;
+const PLAUSIBLE_GAP_MS: std::ops::Range<u64> = 2_000..300_000;
 
 /// Estimates the minutes that `n_cards` take. The minimum is one.
-pub fn minutes(progress: &Progress, n_cards: usize) -> u64 {
+pub fn estimate_minutes(progress: &Progress, n_cards: usize) -> u64 {
     ((n_cards as u64 * card_ms(progress) + 30_000) / 60_000).max(1)
 }
 
@@ -21,14 +21,14 @@ fn card_ms(progress: &Progress) -> u64 {
     let mut times: Vec<u64> = Vec::new();
     for pair in progress.reviews().windows(2).rev() {
         let time = pair[1].at - pair[0].at;
-        if BETWEEN_MS.contains(&time) && pair.iter().all(|review| review.rating.is_some()) {
+        if PLAUSIBLE_GAP_MS.contains(&time) && pair.iter().all(|review| review.rating.is_some()) {
             times.insert(times.partition_point(|before| *before <= time), time);
         }
-        if times.len() == N_LATEST {
+        if times.len() == N_SAMPLES_MAX {
             break;
         }
     }
-    if times.len() < N_ENOUGH { USUAL_MS } else { times[times.len() / 2] }
+    if times.len() < N_SAMPLES_MIN { DEFAULT_CARD_MS } else { times[times.len() / 2] }
 }
 
 #[cfg(test)]
@@ -47,13 +47,13 @@ mod tests {
     }
 
     #[test]
-    fn a_card_takes_the_students_own_time_once_that_is_known() {
-        assert_eq!(minutes(&Progress::default(), 14), 6);
-        assert_eq!(minutes(&Progress::default(), 1), 1);
-        assert_eq!(minutes(&answers([12; 40].into_iter()), 14), 6, "too few to tell");
-        assert_eq!(minutes(&answers([12; 60].into_iter()), 14), 3);
+    fn the_students_own_time_is_used_once_there_are_enough_samples() {
+        assert_eq!(estimate_minutes(&Progress::default(), 14), 6);
+        assert_eq!(estimate_minutes(&Progress::default(), 1), 1);
+        assert_eq!(estimate_minutes(&answers([12; 40].into_iter()), 14), 6, "too few to tell");
+        assert_eq!(estimate_minutes(&answers([12; 60].into_iter()), 14), 3);
         // Pauses and imported answers are ignored.
         let mixed = (0..180).map(|nth| [12, 0, 9_000][nth % 3]);
-        assert_eq!(minutes(&answers(mixed), 14), 3);
+        assert_eq!(estimate_minutes(&answers(mixed), 14), 3);
     }
 }

@@ -4,12 +4,12 @@ use wasm_bindgen::JsValue;
 
 use crate::content;
 use crate::platform::embed;
-use crate::study::progress::{How, Rating};
+use crate::study::progress::{AnswerMode, Rating};
 
 /// An answer to a card, as reported to the host page. All texts are plain.
-pub struct Answered<'a> {
+pub struct AnswerEvent<'a> {
     pub card: &'a str,
-    pub how: How,
+    pub mode: AnswerMode,
     /// Whether the answer was correct; `None` for a self-rated card.
     pub is_right: Option<bool>,
     pub rating: Rating,
@@ -19,22 +19,22 @@ pub struct Answered<'a> {
     pub expected: &'a str,
 }
 
-impl Answered<'_> {
+impl AnswerEvent<'_> {
     /// Posts the event to the host page.
-    pub fn tell(&self) {
-        if !embed::is_on() {
+    pub fn post(&self) {
+        if !embed::is_embedded() {
             return;
         }
         let text = JsValue::from_str;
         let topic = content::topic_of_card(self.card).map_or("", |topic| topic.id);
-        embed::tell(
+        embed::post_to_host(
             "answer",
             &[
                 ("card", text(self.card)),
                 ("topic", text(topic)),
-                ("kind", text(self.how.word())),
+                ("kind", text(self.mode.name())),
                 ("correct", self.is_right.map_or(JsValue::NULL, JsValue::from_bool)),
-                ("rating", text(self.rating.word())),
+                ("rating", text(self.rating.name())),
                 ("given", text(self.given)),
                 ("expected", text(self.expected)),
             ],

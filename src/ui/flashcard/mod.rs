@@ -21,22 +21,22 @@ mod view;
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-use self::answering::{Answering, Stage};
-pub use self::ratings::when;
+use self::answering::{CardController, CardStage};
+pub use self::ratings::format_interval;
 use super::rich_text::{definitions, rich_text};
-use crate::content::{Card, Inline, Kind, note_on};
+use crate::content::{Card, CardKind, Inline, feedback_for};
 use crate::platform::browser;
-use crate::study::practice::Asked;
+use crate::study::practice::NumericQuestion;
 use crate::study::progress::{Review, use_progress};
-use crate::study::shuffle::Arranged;
-use crate::study::shuffle::shuffled_again;
+use crate::study::shuffle::Arrangement;
+use crate::study::shuffle::shuffled_for_attempt;
 
 #[derive(Properties, PartialEq)]
-pub struct QuestionProps {
+pub struct FlashcardProps {
     pub card: &'static Card,
     /// The card's position in the session, such as "3 of 12".
     #[prop_or_default]
-    pub place: AttrValue,
+    pub position: AttrValue,
     /// Seed for a numeric card's values and for the order of choices. Defaults to the card's number of reviews.
     #[prop_or_default]
     pub seed: Option<u64>,
@@ -53,26 +53,26 @@ pub struct QuestionProps {
 
 /// One flashcard.
 #[component]
-pub fn Question(props: &QuestionProps) -> Html {
+pub fn Flashcard(props: &FlashcardProps) -> Html {
     let card = props.card;
     let progress = use_progress();
     // Computed once, so that recording a review does not change the question on screen.
-    let time = *use_state(|| {
+    let seed = *use_state(|| {
         let n_reviews = || progress.progress.reviews().iter().filter(|review| review.card == card.id).count() as u64;
         props.seed.unwrap_or_else(n_reviews)
     });
-    let asked = use_state(|| Asked::of(card, time));
+    let numeric = use_state(|| NumericQuestion::from_card(card, seed));
     let typed = use_state(String::new);
-    let fault = use_state(String::new);
-    let arranged = use_state(|| Arranged::again(steps_of(card).len(), &card.id, time));
-    let answering = Answering {
+    let error = use_state(String::new);
+    let arrangement = use_state(|| Arrangement::for_attempt(steps_of(card).len(), &card.id, seed));
+    let answering = CardController {
         card,
-        order: shuffled_again(card.distractors.len() + 1, &card.id, time),
-        asked,
+        order: shuffled_for_attempt(card.distractors.len() + 1, &card.id, seed),
+        numeric,
         typed,
-        fault,
-        arranged,
-        stage: use_state(|| Stage::Thinking),
+        error,
+        arrangement,
+        stage: use_state(|| CardStage::Thinking),
         progress,
         is_practice: props.is_practice,
         on_review: props.on_review.clone(),
@@ -86,16 +86,17 @@ pub fn Question(props: &QuestionProps) -> Html {
     let (for_rating, for_key) = (answering.clone(), answering.clone());
     let on_rate = Callback::from(move |rating| for_rating.rate(rating));
     let onkeydown = Callback::from(move |event: KeyboardEvent| for_key.on_key(&event));
-    let prompt = (*answering.asked).as_ref().map_or_else(|| card.prompt.clone(), |asked| asked.text(&card.prompt));
+    let prompt =
+        (*answering.numeric).as_ref().map_or_else(|| card.prompt.clone(), |numeric| numeric.text(&card.prompt));
     html! {
-        <article class="card" aria-label={format!("Card {}", props.place)} {onkeydown}>
+        <article class="card" aria-label={format!("Card {}", props.position)} {onkeydown}>
             <div>
-                <p class="card-place">{ &props.place }</p>
+                <p class="card-place">{ &props.position }</p>
                 <h2 class="prompt" tabindex="-1">{ rich_text(&prompt) }</h2>
                 { answering.view() }
-                { answering.after(&on_rate) }
+                { answering.feedback_view(&on_rate) }
             </div>
-            { answering.run() }
+            { answering.run_view() }
             { definitions(texts_of(card)) }
         </article>
     }
@@ -103,7 +104,7 @@ pub fn Question(props: &QuestionProps) -> Html {
 
 fn steps_of(card: &'static Card) -> &'static [Vec<Inline>] {
     match &card.kind {
-        Kind::Order(steps) => steps,
+        CardKind::Order(steps) => steps,
         _ => &[],
     }
 }
@@ -113,7 +114,7 @@ fn texts_of(card: &'static Card) -> impl Iterator<Item = &'static [Inline]> {
     let wrong = card
         .distractors
         .iter()
-        .flat_map(|distractor| [Some(distractor.text.as_slice()), note_on(distractor).map(|note| note.because)]);
+        .flat_map(|distractor| [Some(distractor.text.as_slice()), feedback_for(distractor).map(|note| note.because)]);
     let own = [&card.prompt, &card.answer, &card.why].into_iter().chain(steps_of(card));
     own.map(Vec::as_slice).chain(wrong.flatten())
 }

@@ -4,33 +4,33 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{Card, Unit};
-use crate::study::practice::{Asked, Value, Verdict, answer};
+use crate::study::practice::{NumericQuestion, Value, Verdict, answer};
 use crate::ui::rich_text::rich_text;
-use crate::ui::widgets::nothing;
+use crate::ui::widgets::placeholder;
 
 /// A marked numeric answer.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Checked {
+pub struct CheckedNumber {
     /// The text as typed.
     pub typed: String,
     /// The parsed value, formatted.
-    pub read: String,
+    pub parsed: String,
     pub verdict: Verdict,
 }
 
-impl Checked {
+impl CheckedNumber {
     /// Parses and marks the typed text.
     ///
     /// # Errors
     /// Returns a message with the accepted formats if the text cannot be parsed.
-    pub fn of(typed: &str, asked: &Asked, unit: Unit) -> Result<Checked, String> {
-        let (value, verdict): (Value, Verdict) = asked.check(typed)?;
-        Ok(Checked { typed: typed.trim().to_owned(), read: value.shown(unit), verdict })
+    pub fn parse(typed: &str, question: &NumericQuestion, unit: Unit) -> Result<CheckedNumber, String> {
+        let (value, verdict): (Value, Verdict) = question.check(typed)?;
+        Ok(CheckedNumber { typed: typed.trim().to_owned(), parsed: value.format(unit), verdict })
     }
 }
 
 /// Renders the input form. `error` is the message for the last submitted text.
-pub fn number_field(typed: &str, fault: &str, unit: Unit, on_type: Callback<String>, on_check: &Callback<()>) -> Html {
+pub fn number_field(typed: &str, error: &str, unit: Unit, on_type: Callback<String>, on_check: &Callback<()>) -> Html {
     let oninput = {
         let on_type = on_type.clone();
         Callback::from(move |event: InputEvent| {
@@ -50,11 +50,11 @@ pub fn number_field(typed: &str, fault: &str, unit: Unit, on_type: Callback<Stri
             <div class="number-line">
                 <input id="number-answer" type="text" inputmode="decimal" autocomplete="off" spellcheck="false"
                     maxlength="60" value={typed.to_owned()} {oninput} aria-describedby="number-hint number-fault"
-                    aria-invalid={(!fault.is_empty()).to_string()} />
+                    aria-invalid={(!error.is_empty()).to_string()} />
                 { unit_keys(typed, unit, on_type) }
                 <button type="submit" class="primary">{ "Check" }</button>
             </div>
-            <p id="number-fault" class="fault" role="status">{ fault }</p>
+            <p id="number-fault" class="fault" role="status">{ error }</p>
         </form>
     }
 }
@@ -67,20 +67,20 @@ pub fn unit_keys(typed: &str, unit: Unit, on_type: Callback<String>) -> Html {
         Unit::Ms => &["ms", "s"],
         Unit::Percent => &["%"],
         Unit::Share => &["/", "%"],
-        Unit::Count => return nothing(),
+        Unit::Count => return placeholder(),
     };
-    let stay = Callback::from(|event: MouseEvent| event.prevent_default());
+    let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     let key = |unit: &&'static str| {
         let text = with_unit(typed, unit);
         let onclick = on_type.reform(move |_: MouseEvent| text.clone());
-        html! { <button key={*unit} type="button" onmousedown={stay.clone()} {onclick}>{ *unit }</button> }
+        html! { <button key={*unit} type="button" onmousedown={keep_focus.clone()} {onclick}>{ *unit }</button> }
     };
     html! { <span class="unit-keys" role="group" aria-label="Units">{ for units.iter().map(key) }</span> }
 }
 
 /// Appends a unit to the typed text, replacing any trailing unit.
 fn with_unit(typed: &str, unit: &str) -> String {
-    let number = typed.trim_end_matches(|letter: char| !letter.is_ascii_digit());
+    let number = typed.trim_end_matches(|c: char| !c.is_ascii_digit());
     match unit {
         _ if number.is_empty() => typed.to_owned(),
         "/" => format!("{number}/"),
@@ -90,21 +90,22 @@ fn with_unit(typed: &str, unit: &str) -> String {
 }
 
 /// Renders the verdict with the correct answer and the worked solution.
-pub fn number_result(checked: &Checked, card: &Card, asked: &Asked) -> Html {
+pub fn number_result(checked: &CheckedNumber, card: &Card, question: &NumericQuestion) -> Html {
     let (class, sign) = match checked.verdict {
         Verdict::Right => ("right", "✓ Right"),
         Verdict::Near => ("wrong", "✗ Close, but not within the tolerance"),
         Verdict::Wrong => ("wrong", "✗ Not quite"),
     };
-    let read = if checked.read == checked.typed { String::new() } else { format!(", read as {}", checked.read) };
+    let parsed_note =
+        if checked.parsed == checked.typed { String::new() } else { format!(", read as {}", checked.parsed) };
     html! {
         <div role="status">
             <p class={format!("checked {class}")}>
-                <strong>{ sign }</strong>{ format!(": you wrote {}{read}.", checked.typed) }
+                <strong>{ sign }</strong>{ format!(": you wrote {}{parsed_note}.", checked.typed) }
             </p>
             <div class="answer">
-                <p>{ rich_text(&asked.text(&card.answer)) }</p>
-                <p class="working">{ asked.working() }</p>
+                <p>{ rich_text(&question.text(&card.answer)) }</p>
+                <p class="working">{ question.working() }</p>
             </div>
         </div>
     }
@@ -115,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_typed_with_digits_and_the_keys_for_units() {
+    fn a_duration_can_be_typed_with_digits_and_unit_keys() {
         let mut typed = String::new();
         for key in ["min", "43", "s", "min", "50", "s"] {
             typed = if key.parse::<u32>().is_ok() { typed + key } else { with_unit(&typed, key) };

@@ -5,28 +5,28 @@ use yew::prelude::*;
 
 use crate::content::{Inline, plain};
 use crate::platform::browser;
-use crate::study::shuffle::{Arranged, moved};
+use crate::study::shuffle::{Arrangement, moved};
 use crate::ui::rich_text::definition;
 
 /// Renders the unanswered question.
-pub fn to_arrange(
+pub fn ordering_question(
     steps: &[Vec<Inline>],
-    arranged: &Arranged,
-    set: &UseStateSetter<Arranged>,
+    arrangement: &Arrangement,
+    set: &UseStateSetter<Arrangement>,
     on_check: &Callback<MouseEvent>,
 ) -> Html {
-    let announcement = arranged.moved_to.map(|place| {
-        let step = plain(&steps[arranged.order[place]]);
-        format!("{step}: now {} of {}", place + 1, arranged.order.len())
+    let announcement = arrangement.moved_to.map(|position| {
+        let step = plain(&steps[arrangement.order[position]]);
+        format!("{step}: now {} of {}", position + 1, arrangement.order.len())
     });
-    let texts: Vec<&[Inline]> = arranged.order.iter().map(|step| steps[*step].as_slice()).collect();
-    let (order, set) = (arranged.order.clone(), set.clone());
+    let texts: Vec<&[Inline]> = arrangement.order.iter().map(|step| steps[*step].as_slice()).collect();
+    let (order, set) = (arrangement.order.clone(), set.clone());
     let on_move = Callback::from(move |by: [usize; 2]| {
-        set.set(Arranged { order: moved(&order, by), moved_to: Some(by[1]) });
+        set.set(Arrangement { order: moved(&order, by), moved_to: Some(by[1]) });
     });
     html! {
         <div>
-            { movable(&texts, &on_move) }
+            { sortable_list(&texts, &on_move) }
             <p class="hidden-name" role="status">{ announcement }</p>
             <p><button type="button" class="primary" onclick={on_check.clone()}>{ "Check" }</button></p>
         </div>
@@ -34,13 +34,13 @@ pub fn to_arrange(
 }
 
 /// Renders a sortable list of steps. `on_move` receives the source and destination positions.
-pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
-    let step = |(place, text): (usize, &&[Inline])| {
+pub fn sortable_list(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
+    let step = |(position, text): (usize, &&[Inline])| {
         let mover = |to: Option<usize>, button: &'static str| {
             let on_move = on_move.clone();
             move || {
                 let Some(to) = to else { return };
-                on_move.emit([place, to]);
+                on_move.emit([position, to]);
                 // Buttons are keyed by position, so move the focus along with the step.
                 browser::focus(&format!("#step-{to}-{button}"));
             }
@@ -49,13 +49,13 @@ pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
             let act = mover(to, button);
             let onclick = Callback::from(move |_: MouseEvent| act());
             html! {
-                <button type="button" id={format!("step-{place}-{button}")} {onclick} aria-keyshortcuts={label}
+                <button type="button" id={format!("step-{position}-{button}")} {onclick} aria-keyshortcuts={label}
                     aria-disabled={to.is_none().to_string()} aria-label={format!("Move {button}: {}", plain(text))}>
                     { sign }
                 </button>
             }
         };
-        let (up, down) = (place.checked_sub(1), Some(place + 1).filter(|to| *to < steps.len()));
+        let (up, down) = (position.checked_sub(1), Some(position + 1).filter(|to| *to < steps.len()));
         let (by_up, by_down) = (mover(up, "up"), mover(down, "down"));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             match (event.alt_key(), event.key().as_str()) {
@@ -66,7 +66,7 @@ pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
             event.prevent_default();
         });
         html! {
-            <li key={place} {onkeydown}>
+            <li key={position} {onkeydown}>
                 <span class="grip" aria-hidden="true"></span>
                 <span class="step-text">{ definition(text) }</span>
                 { tool(up, "Alt+ArrowUp", "up", "↑") }
@@ -76,7 +76,7 @@ pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
     };
     let on_move = on_move.clone();
     let onpointermove = Callback::from(move |event: PointerEvent| {
-        if let Some(by) = dragged(&event) {
+        if let Some(by) = drag_move(&event) {
             on_move.emit(by);
         }
     });
@@ -85,7 +85,7 @@ pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
             <p class="hint">
                 { "Put the earliest step first. Drag a step, press its arrows, or press Alt and an arrow key." }
             </p>
-            <ol class="to-order" onpointerdown={Callback::from(|event| { hold(&event); })} {onpointermove}>
+            <ol class="to-order" onpointerdown={Callback::from(|event| { start_drag(&event); })} {onpointermove}>
                 { for steps.iter().enumerate().map(step) }
             </ol>
         </div>
@@ -94,10 +94,10 @@ pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
 
 /// Attribute that marks the dragged step. It is set directly in the DOM, because the component's state holds only the
 /// order.
-const HELD: &str = "data-held";
+const DRAGGED_ATTRIBUTE: &str = "data-held";
 
 /// Starts dragging the step under the pointer, unless the pointer is on one of its buttons.
-fn hold(event: &PointerEvent) -> Option<()> {
+fn start_drag(event: &PointerEvent) -> Option<()> {
     let target = event.target_dyn_into::<Element>()?;
     if event.button() != 0 || target.closest("button").ok()?.is_some() {
         return None;
@@ -105,30 +105,30 @@ fn hold(event: &PointerEvent) -> Option<()> {
     let step = target.closest(".to-order > li").ok()??;
     let list = step.parent_element()?;
     for other in steps_of(&list) {
-        let _ = other.remove_attribute(HELD);
+        let _ = other.remove_attribute(DRAGGED_ATTRIBUTE);
     }
-    step.set_attribute(HELD, "").ok()?;
+    step.set_attribute(DRAGGED_ATTRIBUTE, "").ok()?;
     list.set_pointer_capture(event.pointer_id()).ok()
 }
 
 /// Returns the source and destination if the drag has moved the step.
-fn dragged(event: &PointerEvent) -> Option<[usize; 2]> {
+fn drag_move(event: &PointerEvent) -> Option<[usize; 2]> {
     let list = event.target_dyn_into::<Element>()?.closest(".to-order").ok()??;
     if !list.has_pointer_capture(event.pointer_id()) {
         return None;
     }
     let steps: Vec<Element> = steps_of(&list).collect();
-    let from = steps.iter().position(|step| step.has_attribute(HELD))?;
+    let from = steps.iter().position(|step| step.has_attribute(DRAGGED_ATTRIBUTE))?;
     let middles = steps.iter().map(|step| {
         let area = step.get_bounding_client_rect();
         area.top() + area.height() / 2.0
     });
-    let to = place_for(from, f64::from(event.client_y()), middles);
+    let to = drop_position(from, f64::from(event.client_y()), middles);
     if from == to {
         return None;
     }
-    steps[from].remove_attribute(HELD).ok()?;
-    steps[to].set_attribute(HELD, "").ok()?;
+    steps[from].remove_attribute(DRAGGED_ATTRIBUTE).ok()?;
+    steps[to].set_attribute(DRAGGED_ATTRIBUTE, "").ok()?;
     Some([from, to])
 }
 
@@ -138,20 +138,20 @@ fn steps_of(list: &Element) -> impl Iterator<Item = Element> {
 
 /// Returns the position for a step dragged to `y`: after every other step whose midpoint is above it. Using midpoints
 /// stops steps of different heights from oscillating.
-fn place_for(held: usize, y: f64, middles: impl Iterator<Item = f64>) -> usize {
-    middles.enumerate().filter(|(place, middle)| *place != held && *middle < y).count()
+fn drop_position(dragged_index: usize, y: f64, middles: impl Iterator<Item = f64>) -> usize {
+    middles.enumerate().filter(|(position, middle)| *position != dragged_index && *middle < y).count()
 }
 
 /// Renders the submitted order with each step marked. The answer is correct only if all steps are.
-pub fn arranged_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
-    let step = |(place, step): (usize, &usize)| {
-        let (class, mark) = match place == *step {
+pub fn ordering_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
+    let step = |(position, step): (usize, &usize)| {
+        let (class, mark) = match position == *step {
             true => ("right", "✓ ".to_owned()),
             false => ("wrong", format!("✗ comes as number {}: ", step + 1)),
         };
-        html! { <li key={place} {class}><span class="mark">{ mark }</span>{ definition(&steps[*step]) }</li> }
+        html! { <li key={position} {class}><span class="mark">{ mark }</span>{ definition(&steps[*step]) }</li> }
     };
-    let n_right = order.iter().enumerate().filter(|(place, step)| place == *step).count();
+    let n_right = order.iter().enumerate().filter(|(position, step)| position == *step).count();
     let verdict = match n_right {
         n if n == order.len() => "✓ Right: every step is in its place.".to_owned(),
         n => format!(
@@ -179,11 +179,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_dragged_step_passes_the_others_by_their_middles() {
+    fn a_dragged_step_passes_others_at_their_midpoints() {
         // Steps of heights 20, 20, 60 and 20, from the top.
-        let place = |held, y| place_for(held, y, [10.0, 30.0, 70.0, 110.0].into_iter());
-        assert_eq!([5.0, 29.0, 31.0, 69.0, 71.0, 500.0].map(|y| place(0, y)), [0, 0, 1, 1, 2, 3]);
-        assert_eq!([500.0, 100.0, 69.0, 15.0, -5.0].map(|y| place(3, y)), [3, 3, 2, 1, 0]);
+        let position = |dragged_index, y| drop_position(dragged_index, y, [10.0, 30.0, 70.0, 110.0].into_iter());
+        assert_eq!([5.0, 29.0, 31.0, 69.0, 71.0, 500.0].map(|y| position(0, y)), [0, 0, 1, 1, 2, 3]);
+        assert_eq!([500.0, 100.0, 69.0, 15.0, -5.0].map(|y| position(3, y)), [3, 3, 2, 1, 0]);
         assert_eq!(moved(&[4, 5, 6, 7], [0, 2]), [5, 6, 4, 7]);
         assert_eq!(moved(&[4, 5, 6, 7], [3, 1]), [4, 7, 5, 6]);
     }

@@ -6,8 +6,8 @@ use super::answering::Revealed;
 use crate::study::progress::Rating;
 
 /// Renders a button for each allowed rating, with the resulting review interval.
-pub fn ratings(shown: &Revealed, on_rate: &Callback<Rating>) -> Html {
-    let given = shown.review.as_ref().and_then(|review| review.rating);
+pub fn ratings(revealed: &Revealed, on_rate: &Callback<Rating>) -> Html {
+    let given = revealed.review.as_ref().and_then(|review| review.rating);
     let rating = |(at, rating): (usize, Rating)| {
         let on_rate = on_rate.clone();
         let onclick = Callback::from(move |_| on_rate.emit(rating));
@@ -18,11 +18,11 @@ pub fn ratings(shown: &Revealed, on_rate: &Callback<Rating>) -> Html {
                 <span class="key" aria-hidden="true">{ at + 1 }</span>
                 <span class="rating-name">{ rating_name(rating) }</span>
                 { " " }
-                <span class="rating-when">{ when(shown.intervals[at]) }</span>
+                <span class="rating-when">{ format_interval(revealed.intervals[at]) }</span>
             </button>
         }
     };
-    let ratings = Rating::ALL.into_iter().enumerate().filter(|(_, rating)| shown.allows(*rating));
+    let ratings = Rating::ALL.into_iter().enumerate().filter(|(_, rating)| revealed.allows(*rating));
     html! {
         <div class="self-mark" role="group" aria-label="How well did you know it?">
             <span class="rating-question" aria-hidden="true">{ "How well did you know it?" }</span>
@@ -42,7 +42,7 @@ fn rating_name(rating: Rating) -> &'static str {
 }
 
 /// Formats a review interval: `tomorrow`, `in 3 days`.
-pub fn when(days: u32) -> String {
+pub fn format_interval(days: u32) -> String {
     match days {
         0 => "today".to_owned(),
         1 => "tomorrow".to_owned(),

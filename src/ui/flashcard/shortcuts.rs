@@ -5,15 +5,15 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// A keyboard shortcut in a question.
-pub enum Key {
+pub enum Shortcut {
     /// Zero-based: key 1 is `Digit(0)`.
     Digit(usize),
     /// Enter or Space, unless it activates the focused element.
-    Go,
+    Continue,
 }
 
 /// Returns the shortcut for a key event, unless the focused element uses that key itself.
-pub fn pressed(event: &KeyboardEvent) -> Option<Key> {
+pub fn shortcut_for(event: &KeyboardEvent) -> Option<Shortcut> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat() {
         return None;
     }
@@ -22,8 +22,8 @@ pub fn pressed(event: &KeyboardEvent) -> Option<Key> {
     let others = match key.as_str() {
         "Enter" => "a, button, summary, [type=text]",
         " " => "a, button, summary, input",
-        digit => return digit.parse::<usize>().ok()?.checked_sub(1).map(Key::Digit),
+        digit => return digit.parse::<usize>().ok()?.checked_sub(1).map(Shortcut::Digit),
     };
     let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
-    target.and_then(|target| target.closest(others).ok()?).is_none().then_some(Key::Go)
+    target.and_then(|target| target.closest(others).ok()?).is_none().then_some(Shortcut::Continue)
 }

@@ -29,7 +29,7 @@ pub fn days_of_weeks(n_weeks: usize, today: Day) -> usize {
 }
 
 /// Renders the heatmap. `counts` has [`days_of_weeks`] entries, oldest first, ending today.
-pub fn calendar(title: &'static str, counts: &[usize], today: Day) -> Html {
+pub fn heatmap(title: &'static str, counts: &[usize], today: Day) -> Html {
     let day = |at: usize| Day(today.0 - (counts.len() - 1 - at) as i64);
     let (width, height) = (LEFT + counts.len().div_ceil(7) * STEP, TOP + 7 * STEP);
     let level = |(at, path): (usize, String)| {
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn a_calendar_is_said_with_its_busiest_day() {
+    fn description_names_the_busiest_day() {
         let day = |at: usize| Day(TODAY.0 - 7 + at as i64);
         assert_eq!(description("Reviews", &[0; 8], day), "Reviews since 14 Nov: none");
         let description = description("Reviews", &[0, 3, 0, 9, 0, 0, 9, 1], day);

@@ -54,7 +54,7 @@ pub struct Chart {
     pub series: Vec<Series>,
     pub markers: Vec<Marker>,
     /// The x value to highlight.
-    pub here: Option<f64>,
+    pub cursor: Option<f64>,
     /// Whether to use the narrow layout.
     pub is_narrow: bool,
 }
@@ -75,7 +75,7 @@ struct Plot<'a> {
 
 impl Axis {
     /// Returns a value's position on the axis, from 0 to 1 if it is in range.
-    fn share(&self, value: f64) -> f64 {
+    fn normalise(&self, value: f64) -> f64 {
         match self.is_log {
             true => (log2(value) - log2(self.from)) / (log2(self.to) - log2(self.from)),
             false => (value - self.from) / (self.to - self.from),
@@ -91,7 +91,7 @@ impl Axis {
 
 impl Series {
     /// Returns the index of the last point at or before `x`, and the fraction of the way to the next one.
-    fn before(&self, x: f64) -> Option<(usize, f64)> {
+    fn locate(&self, x: f64) -> Option<(usize, f64)> {
         let at = self.points.partition_point(|(other, _)| *other <= x).checked_sub(1)?;
         match (self.points[at], self.points.get(at + 1)) {
             ((from, _), Some((to, _))) if to > &from => Some((at, (x - from) / (to - from))),
@@ -101,26 +101,26 @@ impl Series {
 
     /// Returns the linearly interpolated value at `x`.
     pub fn value(&self, x: f64) -> Option<f64> {
-        let (at, share) = self.before(x)?;
+        let (at, fraction) = self.locate(x)?;
         let next = self.points.get(at + 1).unwrap_or(&self.points[at]);
-        Some(self.points[at].1 + (next.1 - self.points[at].1) * share)
+        Some(self.points[at].1 + (next.1 - self.points[at].1) * fraction)
     }
 }
 
 impl Plot<'_> {
-    fn of(chart: &Chart) -> Plot<'_> {
+    fn new(chart: &Chart) -> Plot<'_> {
         let (width, height) = if chart.is_narrow { (340, 250) } else { (640, 290) };
         Plot { chart, width, height }
     }
 
     fn x(&self, value: f64) -> i32 {
-        let room = f64::from(self.width - LEFT - RIGHT);
-        ((f64::from(LEFT) + self.chart.x.share(value).clamp(-1.0, 2.0) * room) * 10.0) as i32
+        let extent = f64::from(self.width - LEFT - RIGHT);
+        ((f64::from(LEFT) + self.chart.x.normalise(value).clamp(-1.0, 2.0) * extent) * 10.0) as i32
     }
 
     fn y(&self, value: f64) -> i32 {
-        let room = f64::from(self.height - TOP - BOTTOM);
-        ((f64::from(self.height - BOTTOM) - self.chart.y.share(value).clamp(-1.0, 2.0) * room) * 10.0) as i32
+        let extent = f64::from(self.height - TOP - BOTTOM);
+        ((f64::from(self.height - BOTTOM) - self.chart.y.normalise(value).clamp(-1.0, 2.0) * extent) * 10.0) as i32
     }
 
     fn point(&self, (x, y): (f64, f64)) -> String {
@@ -146,19 +146,19 @@ fn tenths(value: i32) -> String {
 pub fn chart(chart: &Chart) -> Html {
     html! {
         <figure class="chart">
-            { picture(chart) }
+            { chart_svg(chart) }
             { legend(chart) }
             <details>
                 <summary>{ strings::CHART_TABLE }</summary>
-                { values(chart) }
+                { data_table(chart) }
             </details>
         </figure>
     }
 }
 
 /// Renders only the chart's SVG.
-pub fn picture(chart: &Chart) -> Html {
-    let plot = Plot::of(chart);
+pub fn chart_svg(chart: &Chart) -> Html {
+    let plot = Plot::new(chart);
     let (width, height) = (plot.width, plot.height);
     let (plot_width, plot_height) = (width - LEFT - RIGHT + 8, height - TOP - BOTTOM + 8);
     // The nested SVG clips whatever lies outside the axes.
@@ -170,8 +170,8 @@ pub fn picture(chart: &Chart) -> Html {
                 height={plot_height.to_string()}
                 viewBox={format!("{} {} {plot_width} {plot_height}", LEFT - 4, TOP - 4)}>
                 { for chart.series.iter().enumerate().map(|(at, series)| line(&plot, at, series)) }
-                { here(&plot) }
-                { for chart.markers.iter().enumerate().map(|(at, marker)| published(&plot, at, marker)) }
+                { cursor(&plot) }
+                { for chart.markers.iter().enumerate().map(|(at, marker)| reference_marker(&plot, at, marker)) }
             </svg>
         </svg>
     }
@@ -225,8 +225,8 @@ fn line(plot: &Plot, at: usize, series: &Series) -> Html {
 }
 
 /// Renders the cursor, with a dot on each series.
-fn here(plot: &Plot) -> Html {
-    let Some(x) = plot.chart.here else { return html! { <g></g> } };
+fn cursor(plot: &Plot) -> Html {
+    let Some(x) = plot.chart.cursor else { return html! { <g></g> } };
     let dots = plot.chart.series.iter().enumerate().filter_map(|(at, series)| Some((at, series.value(x)?)));
     let dot = |(at, y): (usize, f64)| {
         html! {
@@ -241,7 +241,7 @@ fn here(plot: &Plot) -> Html {
     }
 }
 
-fn published(plot: &Plot, at: usize, marker: &Marker) -> Html {
+fn reference_marker(plot: &Plot, at: usize, marker: &Marker) -> Html {
     let (x, y) = (plot.x(marker.x), plot.y(marker.y));
     let is_right = x > plot.width * 6;
     let (shift, anchor) = if is_right { (-90, "end") } else { (90, "start") };
@@ -282,16 +282,16 @@ fn legend(chart: &Chart) -> Html {
 }
 
 /// Renders an evenly spaced sample of the points as a table.
-fn values(chart: &Chart) -> Html {
+fn data_table(chart: &Chart) -> Html {
     let xs: Vec<f64> = chart.series.first().into_iter().flat_map(|series| &series.points).map(|(x, _)| *x).collect();
     let n_rows = xs.len().min(ROWS_MAX);
     let nth = |at: usize| xs[at * (xs.len() - 1) / n_rows.saturating_sub(1).max(1)];
     let decimals = chart.y.decimals;
     let value = |series: &Series, x: f64| {
-        let Some((at, share)) = series.before(x) else { return String::new() };
+        let Some((at, fraction)) = series.locate(x) else { return String::new() };
         let value = series.value(x).map(|value| fixed(value, decimals)).unwrap_or_default();
         match series.band.get(at) {
-            Some((low, high)) if share == 0.0 => {
+            Some((low, high)) if fraction == 0.0 => {
                 strings::with_band(&value, &fixed(*low, decimals), &fixed(*high, decimals))
             }
             _ => value,
@@ -326,7 +326,7 @@ mod tests {
                 band: vec![(48.0, 52.0), (79.0, 81.0), (99.0, 100.0)],
             }],
             markers: vec![Marker { x: 10.0, y: 79.0, name: "2012".to_owned() }],
-            here: Some(55.0),
+            cursor: Some(55.0),
             is_narrow: false,
         }
     }
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn values_in_between_lie_on_the_line() {
+    fn values_are_interpolated_linearly() {
         let series = &sample(false).series[0];
         assert_eq!(series.value(55.0), Some(90.0));
         assert_eq!((series.value(1.0), series.value(100.0)), (Some(50.0), Some(100.0)));
@@ -347,7 +347,7 @@ mod tests {
     #[test]
     fn a_logarithmic_axis_has_equal_steps_for_equal_ratios() {
         let chart = sample(true);
-        let plot = Plot::of(&chart);
+        let plot = Plot::new(&chart);
         let [first, middle, last] = [1.0, 10.0, 100.0].map(|x| plot.x(x));
         assert!((first + last - 2 * middle).abs() <= 2, "{first} {middle} {last}");
         assert_eq!((first, last), (LEFT * 10, (plot.width - RIGHT) * 10));
@@ -355,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn the_picture_says_what_it_shows_and_the_table_says_it_again() {
+    fn chart_has_a_description_and_a_table() {
         let html = render::<Sample>(());
         for part in ["aria-label=\"Reads become current.\"", "80.0 (79.0 to 81.0)", "2012: 79.0", "Time, ms", "R=1"] {
             assert!(html.contains(part), "{part} in {html}");

@@ -13,7 +13,7 @@ const TOP: usize = 10;
 const HEIGHT: usize = 90;
 
 /// Renders the forecast from `[due, new]` counts that start today, and marks the exam day.
-pub fn bars(counts: &[[usize; 2]], today: Day, exam: Option<Day>) -> Html {
+pub fn review_forecast(counts: &[[usize; 2]], today: Day, exam: Option<Day>) -> Html {
     let most = counts.iter().map(|[due, new]| due + new).max().unwrap_or_default().max(1);
     let step = (WIDTH - LEFT) / counts.len().max(1);
     let bottom = TOP + HEIGHT;

@@ -4,10 +4,10 @@
 use faultline_model::ids::Endpoint;
 use yew::prelude::*;
 
-use super::controls::{Cut, Desk, Selected};
-use super::layout::{Layout, Place};
+use super::controls::{ClusterControls, PartitionDraft, Selection};
+use super::layout::{Layout, NodeBox};
 use super::state::ClusterState;
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::trace_index::TraceIndex;
 
 /// With more endpoints than this, links are too close together to click.
 const CLICKED_MAX: usize = 18;
@@ -22,28 +22,28 @@ struct Paths {
 }
 
 /// Renders all links that are in use.
-pub fn links(film: &Film, layout: &Layout, state: &ClusterState, desk: &Desk) -> Html {
+pub fn links(film: &TraceIndex, layout: &Layout, state: &ClusterState, desk: &ClusterControls) -> Html {
     let mut paths = Paths::default();
     let mut hits = Vec::new();
-    for (i, from) in layout.places.iter().enumerate() {
-        let used = layout.places[i + 1..].iter().filter(|to| is_used(film, layout, from.endpoint, to.endpoint));
+    for (i, from) in layout.nodes.iter().enumerate() {
+        let used = layout.nodes[i + 1..].iter().filter(|to| is_used(film, layout, from.endpoint, to.endpoint));
         for to in used {
             paths.add(layout, state, (*from, *to));
-            if layout.places.len() <= CLICKED_MAX {
-                let pick = Selected::Link(from.endpoint, to.endpoint).name();
+            if layout.nodes.len() <= CLICKED_MAX {
+                let pick = Selection::Link(from.endpoint, to.endpoint).name();
                 hits.push(html! { <path key={pick.clone()} class="hit" data-pick={pick} d={line(*from, *to)} /> });
             }
         }
     }
-    let preview = desk.cut().map_or_else(String::new, |cut| preview(film, layout, cut));
-    let drawn = desk.cut().and_then(|cut| cut.line);
+    let preview = desk.partition().map_or_else(String::new, |cut| preview(film, layout, cut));
+    let drawn = desk.partition().and_then(|cut| cut.line);
     let drawn = drawn.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
     let chosen = match desk.selected() {
-        Some(Selected::Link(a, b)) => line(layout.place(a), layout.place(b)),
+        Some(Selection::Link(a, b)) => line(layout.node(a), layout.node(b)),
         _ => String::new(),
     };
     html! {
-        <g class={if layout.places.len() > CLICKED_MAX { "links dense" } else { "links" }}>
+        <g class={if layout.nodes.len() > CLICKED_MAX { "links dense" } else { "links" }}>
             <path class="free" d={paths.free} />
             <path class="cut" d={paths.cut} />
             <path class="preview" d={preview} />
@@ -58,7 +58,7 @@ pub fn links(film: &Film, layout: &Layout, state: &ClusterState, desk: &Desk) ->
 }
 
 impl Paths {
-    fn add(&mut self, layout: &Layout, state: &ClusterState, (from, to): (Place, Place)) {
+    fn add(&mut self, layout: &Layout, state: &ClusterState, (from, to): (NodeBox, NodeBox)) {
         let (a, b) = (from.endpoint, to.endpoint);
         let is_cut = (state.is_cut(a, b), state.is_cut(b, a));
         let path = if is_cut == (true, true) { &mut self.cut } else { &mut self.free };
@@ -78,10 +78,10 @@ impl Paths {
 }
 
 /// Returns the links that the partition being drawn would cut.
-fn preview(film: &Film, layout: &Layout, cut: Cut) -> String {
+fn preview(film: &TraceIndex, layout: &Layout, cut: PartitionDraft) -> String {
     let mut lines = String::new();
-    for (i, from) in layout.places.iter().enumerate() {
-        for to in &layout.places[i + 1..] {
+    for (i, from) in layout.nodes.iter().enumerate() {
+        for to in &layout.nodes[i + 1..] {
             let is_across = cut.side_of(from.endpoint) != cut.side_of(to.endpoint);
             if is_across && is_used(film, layout, from.endpoint, to.endpoint) {
                 lines.push_str(&line(*from, *to));
@@ -93,9 +93,9 @@ fn preview(film: &Film, layout: &Layout, cut: Cut) -> String {
 
 /// Returns whether to draw a link: between replicas at one site, between a client and its default replica, and wherever
 /// this run sends a message.
-fn is_used(film: &Film, layout: &Layout, a: Endpoint, b: Endpoint) -> bool {
+fn is_used(film: &TraceIndex, layout: &Layout, a: Endpoint, b: Endpoint) -> bool {
     let is_usual = match (a, b) {
-        (Endpoint::Replica(_), Endpoint::Replica(_)) => layout.frames.is_empty(),
+        (Endpoint::Replica(_), Endpoint::Replica(_)) => layout.sites.is_empty(),
         (Endpoint::Replica(replica), Endpoint::Client(client))
         | (Endpoint::Client(client), Endpoint::Replica(replica)) => layout.is_beside(client, replica),
         (Endpoint::Client(_), Endpoint::Client(_)) => false,
@@ -104,7 +104,7 @@ fn is_used(film: &Film, layout: &Layout, a: Endpoint, b: Endpoint) -> bool {
 }
 
 /// Returns path data for a line between two nodes.
-fn line(from: Place, to: Place) -> String {
+fn line(from: NodeBox, to: NodeBox) -> String {
     let (from, to) = (from.joint(), to.joint());
     format!("M{} {}L{} {}", from.x, from.y, to.x, to.y)
 }
@@ -112,7 +112,7 @@ fn line(from: Place, to: Place) -> String {
 /// Returns a crack across the link, or a barred arrowhead for a one-way partition, at `quarters` quarters of its
 /// length.
 fn cut_mark(layout: &Layout, from: Endpoint, to: Endpoint, quarters: i32) -> String {
-    let (from, to) = (layout.place(from).joint(), layout.place(to).joint());
+    let (from, to) = (layout.node(from).joint(), layout.node(to).joint());
     let (x, y) = (from.x + (to.x - from.x) * quarters / 4, from.y + (to.y - from.y) * quarters / 4);
     let ((ax, ay), (nx, ny)) = axes(from, to, 7);
     match quarters {
@@ -139,7 +139,7 @@ fn cut_mark(layout: &Layout, from: Endpoint, to: Endpoint, quarters: i32) -> Str
 /// Returns two short bars near the receiver.
 fn held_mark(layout: &Layout, from: Endpoint, to: Endpoint) -> String {
     let (x, y) = layout.on_the_way(from, to, 3_500);
-    let ((ax, ay), (nx, ny)) = axes(layout.place(from).joint(), layout.place(to).joint(), 6);
+    let ((ax, ay), (nx, ny)) = axes(layout.node(from).joint(), layout.node(to).joint(), 6);
     let bar = |sign: i32| {
         let (x, y) = (x / 10 + sign * ax / 2, y / 10 + sign * ay / 2);
         format!("M{} {}L{} {}", x - nx, y - ny, x + nx, y + ny)
@@ -148,7 +148,7 @@ fn held_mark(layout: &Layout, from: Endpoint, to: Endpoint) -> String {
 }
 
 /// Returns vectors of the given length along and across a link.
-fn axes(from: Place, to: Place, length: i32) -> ((i32, i32), (i32, i32)) {
+fn axes(from: NodeBox, to: NodeBox, length: i32) -> ((i32, i32), (i32, i32)) {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let whole = (dx * dx + dy * dy).isqrt().max(1);
     let (ax, ay) = (dx * length / whole, dy * length / whole);

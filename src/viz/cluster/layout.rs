@@ -10,7 +10,7 @@
 use faultline_model::ids::Endpoint;
 use faultline_model::network::Sites;
 
-use crate::ui::viewport::Room;
+use crate::ui::viewport::Viewport;
 
 /// The size of a visualisation in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,21 +42,21 @@ impl Size {
     }
 }
 
-impl Room {
+impl Viewport {
     /// Returns the size of a full-width visualisation.
-    pub fn picture(self) -> Size {
+    pub fn full_size(self) -> Size {
         match self {
-            Room { is_low: true, .. } => Size::LOW,
-            Room { is_narrow: true, .. } => Size::SMALL,
+            Viewport { is_low: true, .. } => Size::LOW,
+            Viewport { is_narrow: true, .. } => Size::SMALL,
             _ => Size::WIDE,
         }
     }
 
     /// Returns the size of one of several visualisations: side by side, or stacked on a phone so that all are visible.
-    pub fn picture_beside(self, n_replicas: u8) -> Size {
+    pub fn shared_size(self, n_replicas: u8) -> Size {
         match self {
-            Room { is_low: true, .. } => Size::LOW_BESIDE,
-            Room { is_narrow: true, .. } if n_replicas <= 3 => Size::STACKED,
+            Viewport { is_low: true, .. } => Size::LOW_BESIDE,
+            Viewport { is_narrow: true, .. } if n_replicas <= 3 => Size::STACKED,
             _ => Size::BESIDE,
         }
     }
@@ -64,7 +64,7 @@ impl Room {
 
 /// The position and size of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Place {
+pub struct NodeBox {
     pub endpoint: Endpoint,
     /// Centre.
     pub x: i32,
@@ -75,12 +75,12 @@ pub struct Place {
     pub port: i32,
 }
 
-impl Place {
+impl NodeBox {
     /// Returns the box or point at which links attach.
-    pub fn joint(self) -> Place {
+    pub fn joint(self) -> NodeBox {
         match self.port {
             0 => self,
-            port => Place { x: self.x + port, half_width: 0, half_height: 0, ..self },
+            port => NodeBox { x: self.x + port, half_width: 0, half_height: 0, ..self },
         }
     }
 
@@ -94,15 +94,15 @@ impl Place {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Layout {
     pub size: Size,
-    pub places: Vec<Place>,
+    pub nodes: Vec<NodeBox>,
     pub n_replicas: u8,
     /// The sites, from left to right.
-    pub frames: Vec<Frame>,
+    pub sites: Vec<SiteBox>,
 }
 
 /// The box of a site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Frame {
+pub struct SiteBox {
     pub x: i32,
     pub y: i32,
     pub width: i32,
@@ -153,7 +153,7 @@ impl Layout {
         let inset_x = if has_rows { MARGIN + half.0 } else { MARGIN + 2 * client_x + gap_x + half.0 };
         let outside: &[i32] = if has_rows { &[] } else { &clients };
         let all: Vec<i32> = ring.iter().chain(outside).copied().collect();
-        let mut places: Vec<Place> = spread(&ring, (&all, n_replicas), size, (inset_x, inset_y))
+        let mut places: Vec<NodeBox> = spread(&ring, (&all, n_replicas), size, (inset_x, inset_y))
             .into_iter()
             .zip(0..)
             .map(|((x, y), replica)| place(Endpoint::Replica(replica), (x, y), half))
@@ -168,7 +168,7 @@ impl Layout {
             let place = |((x, y), nth)| place(Endpoint::Client(nth), (x, y), client);
             places.extend(outer.into_iter().zip(0..).map(place));
         }
-        Layout { size, places, n_replicas, frames: Vec::new() }
+        Layout { size, nodes: places, n_replicas, sites: Vec::new() }
     }
 
     /// Lays out clients as avatars on both sides. Adding a client does not move the others.
@@ -188,9 +188,9 @@ impl Layout {
             let port = PERSON.0 - 6;
             let (x, port) = if is_right { (size.width - x, -port) } else { (x, port) };
             let y = if is_below { size.height - PERSON_Y } else { PERSON_Y };
-            Place { port, ..place(Endpoint::Client(client), (x, y), PERSON) }
+            NodeBox { port, ..place(Endpoint::Client(client), (x, y), PERSON) }
         });
-        Layout { size, places: replicas.chain(clients).collect(), n_replicas, frames: Vec::new() }
+        Layout { size, nodes: replicas.chain(clients).collect(), n_replicas, sites: Vec::new() }
     }
 
     /// Lays out a cluster at several sites.
@@ -198,27 +198,27 @@ impl Layout {
         let n = i32::from(sites.n);
         let gap = size.width / 24;
         let width = (size.width - 2 * MARGIN - (n - 1) * gap) / n;
-        let frame = |at| Frame { x: MARGIN + at * (width + gap), y: MARGIN, width, height: size.height - 2 * MARGIN };
-        let frames: Vec<Frame> = (0..n).map(frame).collect();
+        let frame = |at| SiteBox { x: MARGIN + at * (width + gap), y: MARGIN, width, height: size.height - 2 * MARGIN };
+        let frames: Vec<SiteBox> = (0..n).map(frame).collect();
         let n_replicas = sites.n * sites.size;
         let replicas = (0..n_replicas).map(|replica| {
             let site = sites.of_replica(replica);
             replica_at(replica, sites, frames[usize::from(site)], size)
         });
         let clients = (0..n_clients).map(|client| {
-            let Frame { x, y, width, .. } = frames[usize::from(sites.of_client(client))];
+            let SiteBox { x, y, width, .. } = frames[usize::from(sites.of_client(client))];
             let n_sharing = i32::from((n_clients - client % sites.n).div_ceil(sites.n));
             let half = CLIENT.0.min((width - 8) / (2 * n_sharing) - 2);
             let at = x + width * (2 * i32::from(client / sites.n) + 1) / (2 * n_sharing);
             place(Endpoint::Client(client), (at, y + FRAME_HEAD + CLIENT.1), (half, CLIENT.1))
         });
         let places = replicas.chain(clients).collect();
-        Layout { size, places, n_replicas, frames }
+        Layout { size, nodes: places, n_replicas, sites: frames }
     }
 
     /// Returns whether a client is placed next to this replica.
     pub fn is_beside(&self, client: u8, replica: u8) -> bool {
-        let (n_sites, n_replicas) = (self.frames.len() as u8, self.n_replicas.max(1));
+        let (n_sites, n_replicas) = (self.sites.len() as u8, self.n_replicas.max(1));
         match n_sites {
             0 => client % n_replicas == replica,
             _ => client % n_sites * (n_replicas / n_sites) == replica,
@@ -226,18 +226,18 @@ impl Layout {
     }
 
     /// Returns an endpoint's box, or the first node's if the endpoint does not exist.
-    pub fn place(&self, endpoint: Endpoint) -> Place {
+    pub fn node(&self, endpoint: Endpoint) -> NodeBox {
         let at = match endpoint {
             Endpoint::Replica(replica) => usize::from(replica),
             Endpoint::Client(client) => usize::from(self.n_replicas) + usize::from(client),
         };
         let nowhere = place(endpoint, (0, 0), (0, 0));
-        self.places.get(at).or(self.places.first()).copied().unwrap_or(nowhere)
+        self.nodes.get(at).or(self.nodes.first()).copied().unwrap_or(nowhere)
     }
 }
 
 /// Places a replica within its site, the first above the others.
-fn replica_at(replica: u8, sites: Sites, frame: Frame, size: Size) -> Place {
+fn replica_at(replica: u8, sites: Sites, frame: SiteBox, size: Size) -> NodeBox {
     let (nth, n_below) = (i32::from(replica % sites.size), i32::from(sites.size) - 1);
     let is_lower = sites.n == 3 && sites.of_replica(replica) == 1;
     let is_first = nth == 0;
@@ -269,8 +269,8 @@ fn replica_at(replica: u8, sites: Sites, frame: Frame, size: Size) -> Place {
     place(Endpoint::Replica(replica), (x, top + (bottom - top) * share / 100), half)
 }
 
-fn place(endpoint: Endpoint, (x, y): (i32, i32), (half_width, half_height): (i32, i32)) -> Place {
-    Place { endpoint, x, y, half_width, half_height, port: 0 }
+fn place(endpoint: Endpoint, (x, y): (i32, i32), (half_width, half_height): (i32, i32)) -> NodeBox {
+    NodeBox { endpoint, x, y, half_width, half_height, port: 0 }
 }
 
 /// Returns half the size of a replica's card, which shrinks as the cluster grows.
@@ -324,7 +324,7 @@ fn spread(angles: &[i32], (all, n_replicas): (&[i32], u8), size: Size, inset: (i
 }
 
 /// Places clients in a row above and a row below the replicas, each from left to right.
-fn rows(angles: &[i32], size: Size) -> Vec<Place> {
+fn rows(angles: &[i32], size: Size) -> Vec<NodeBox> {
     let is_upper = |angle: i32| sine(angle) <= 0;
     let place_of = |(client, angle): (usize, &i32)| {
         let row: Vec<(i32, usize)> = (0..angles.len())
@@ -392,12 +392,12 @@ mod tests {
     fn every_card_is_within_the_picture_and_on_no_other() {
         for layout in every_layout() {
             let Size { width, height } = layout.size;
-            for (i, place) in layout.places.iter().enumerate() {
-                let Place { x, y, half_width, half_height, .. } = *place;
+            for (i, place) in layout.nodes.iter().enumerate() {
+                let NodeBox { x, y, half_width, half_height, .. } = *place;
                 let is_within =
                     x >= half_width && x + half_width <= width && y >= half_height && y + half_height <= height;
                 assert!(is_within, "{place:?} in {layout:?}");
-                for other in &layout.places[..i] {
+                for other in &layout.nodes[..i] {
                     let is_apart = (x - other.x).abs() >= half_width + other.half_width
                         || (y - other.y).abs() >= half_height + other.half_height;
                     assert!(is_apart, "{place:?} on {other:?} of {:?}", layout.size);
@@ -409,7 +409,7 @@ mod tests {
     #[test]
     fn one_or_two_replicas_stand_in_the_middle() {
         for size in [Size::WIDE, Size::SMALL, Size::LOW, Size::BESIDE, Size::LOW_BESIDE] {
-            let middle = |replicas| Layout::new(replicas, 2, size).place(Endpoint::Replica(0)).y - size.height / 2;
+            let middle = |replicas| Layout::new(replicas, 2, size).node(Endpoint::Replica(0)).y - size.height / 2;
             assert_eq!((middle(1), middle(2)), (0, 0), "{size:?}");
         }
     }
@@ -417,7 +417,7 @@ mod tests {
     #[test]
     fn an_endpoint_that_is_not_there_is_no_panic() {
         let layout = Layout::new(1, 0, Size::SMALL);
-        assert_eq!(layout.place(Endpoint::Client(5)).endpoint, Endpoint::Replica(0));
+        assert_eq!(layout.node(Endpoint::Client(5)).endpoint, Endpoint::Replica(0));
     }
 
     #[test]

@@ -4,8 +4,8 @@
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::tick::Tick;
 
-use super::layout::{Layout, Place};
-use crate::viz::playback::trace_index::{Film, lost_from};
+use super::layout::{Layout, NodeBox};
+use crate::viz::playback::trace_index::{TraceIndex, lost_from};
 
 /// A message's state at one time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub struct Glyph {
 
 /// The path of a message from its sender to its receiver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Flight {
+pub struct MessagePath {
     pub message: MessageId,
     lane: [(i32, i32); 2],
     sent: Tick,
@@ -46,9 +46,9 @@ const DOOR: i32 = 11;
 
 impl Layout {
     /// Returns a message's path.
-    pub fn flight(&self, film: &Film, message: MessageId) -> Flight {
+    pub fn message_path(&self, film: &TraceIndex, message: MessageId) -> MessagePath {
         let journey = film.recording().journey(message);
-        Flight {
+        MessagePath {
             message,
             lane: self.lane(journey.from, journey.to),
             sent: journey.sent,
@@ -58,8 +58,8 @@ impl Layout {
     }
 
     /// Returns the glyph in an animation slot. `is_still` (reduced motion) pins moving messages to the midpoint.
-    pub fn glyph(&self, film: &Film, slot: usize, at: Tick, is_still: bool) -> Option<Glyph> {
-        film.seen(slot, at).map(|message| self.flight(film, message).glyph(at, is_still))
+    pub fn glyph(&self, film: &TraceIndex, slot: usize, at: Tick, is_still: bool) -> Option<Glyph> {
+        film.message_in_slot(slot, at).map(|message| self.message_path(film, message).glyph(at, is_still))
     }
 
     /// Returns the point at `share`/4096 of the path, in tenths.
@@ -69,11 +69,11 @@ impl Layout {
 
     /// Returns the ends of the right-hand lane, in tenths.
     fn lane(&self, from: Endpoint, to: Endpoint) -> [(i32, i32); 2] {
-        let (from, to) = (self.place(from).joint(), self.place(to).joint());
+        let (from, to) = (self.node(from).joint(), self.node(to).joint());
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let length = (dx * dx + dy * dy).isqrt().max(1);
         let (side_x, side_y) = (-dy * LANE * 10 / length, dx * LANE * 10 / length);
-        let door = |place: Place, (dx, dy): (i32, i32)| {
+        let door = |place: NodeBox, (dx, dy): (i32, i32)| {
             let (x, y) = border(place, (dx, dy), length);
             (x + side_x, y + side_y)
         };
@@ -85,7 +85,7 @@ impl Layout {
     }
 }
 
-impl Flight {
+impl MessagePath {
     /// Returns the trail from the start of the path to a point on it, shifted onto the link, in tenths.
     pub fn behind(&self, (x, y): (i32, i32)) -> [(i32, i32); 2] {
         let [(x0, y0), (x1, y1)] = self.lane;
@@ -120,7 +120,7 @@ fn along([(x0, y0), (x1, y1)]: [(i32, i32); 2], share: i32) -> (i32, i32) {
 }
 
 /// Returns where a ray from the centre leaves the card, in tenths.
-fn border(place: Place, (dx, dy): (i32, i32), length: i32) -> (i32, i32) {
+fn border(place: NodeBox, (dx, dy): (i32, i32), length: i32) -> (i32, i32) {
     let (half_width, half_height) = (place.half_width + DOOR, place.half_height + DOOR);
     // The nearer of the two sides that the line crosses, as a length along the line in tenths.
     let along = |half: i32, d: i32| if d == 0 { i32::MAX } else { half * 10 * length / d.abs() };
@@ -138,7 +138,7 @@ mod tests {
     #[test]
     fn a_message_stays_within_the_picture_and_off_the_cards_of_its_ends() {
         for layout in every_layout() {
-            for (from, to) in layout.places.iter().flat_map(|from| layout.places.iter().map(move |to| (from, to))) {
+            for (from, to) in layout.nodes.iter().flat_map(|from| layout.nodes.iter().map(move |to| (from, to))) {
                 if from == to {
                     continue;
                 }
@@ -153,7 +153,7 @@ mod tests {
         let layout = Layout::new(3, 3, Size::WIDE);
         let (from, to) = (Endpoint::Replica(0), Endpoint::Replica(1));
         let [(x0, y0), (x1, y1)] = [0, WAY].map(|share| layout.on_the_way(from, to, share));
-        for (place, (x, y)) in [(layout.place(from), (x0, y0)), (layout.place(to), (x1, y1))] {
+        for (place, (x, y)) in [(layout.node(from), (x0, y0)), (layout.node(to), (x1, y1))] {
             let is_off =
                 (x - place.x * 10).abs() > place.half_width * 10 || (y - place.y * 10).abs() > place.half_height * 10;
             assert!(is_off, "{x} {y} at {place:?}");
@@ -170,9 +170,9 @@ mod tests {
 
     #[test]
     fn a_message_moves_evenly_waits_at_the_door_and_lies_where_it_was_lost() {
-        let film = small_run().film();
+        let film = small_run().index();
         let layout = Layout::new(3, 2, Size::WIDE);
-        let at = |message: u32, at: Tick| layout.flight(&film, MessageId(message)).glyph(at, false);
+        let at = |message: u32, at: Tick| layout.message_path(&film, MessageId(message)).glyph(at, false);
         let (r0, r1) = (Endpoint::Replica(0), Endpoint::Replica(1));
         let place = |glyph: Glyph| (glyph.x, glyph.y);
         assert_eq!(place(at(1, Tick(2_500))), layout.on_the_way(r0, r1, WAY / 2));
@@ -186,8 +186,8 @@ mod tests {
 
     #[test]
     fn where_nothing_may_glide_a_message_stands_in_the_middle_of_its_way() {
-        let film = small_run().film();
-        let flight = Layout::new(3, 2, Size::WIDE).flight(&film, MessageId(1));
+        let film = small_run().index();
+        let flight = Layout::new(3, 2, Size::WIDE).message_path(&film, MessageId(1));
         let places: Vec<Glyph> = [1_000, 2_000, 3_999].map(|us| flight.glyph(Tick(us), true)).to_vec();
         assert!(places.iter().all(|glyph| *glyph == places[0]), "{places:?}");
     }

@@ -15,14 +15,14 @@ use faultline_model::trace::Recording;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::Cluster;
-use super::controls::{Desk, Selected};
+use super::ClusterView;
+use super::controls::{ClusterControls, Selection};
 use super::layout::Layout;
-use super::message_path::{Flight, Glyph, Phase};
-use super::nodes::{fitting, is_overwritten};
-use crate::viz::message_style::{Kind, kind_of, push_tenths, tenths};
+use super::message_path::{Glyph, MessagePath, Phase};
+use super::nodes::{is_overwritten, shorten_after};
+use crate::viz::message_style::{MessageStyle, format_tenths, push_tenths, style_of};
 use crate::viz::playback::Playhead;
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::trace_index::TraceIndex;
 
 /// CSS classes of the mark styles, in paint order.
 const LOOKS: [&str; 9] = ["way", "way write", "word", "value old", "value", "lost", "crack", "held", "ring"];
@@ -68,7 +68,7 @@ impl Sign {
         match carried.or(read) {
             Some(value) => {
                 let look = if is_overwritten(recording, &value, journey.sent) { OLD } else { NEW };
-                Sign { look, text: fitting(&value, "=", 7) }
+                Sign { look, text: shorten_after(&value, "=", 7) }
             }
             None if label.contains(':') => Sign { look: WORD, text: "!".to_owned() },
             None if label.ends_with(" no") || label == "Refused" => Sign { look: WORD, text: "no".to_owned() },
@@ -84,11 +84,11 @@ impl Sign {
 
 /// The message marks at one time.
 struct Marks {
-    film: Rc<Film>,
-    kinds: &'static [Kind],
+    film: Rc<TraceIndex>,
+    kinds: &'static [MessageStyle],
     layout: Layout,
     /// Per slot, the cached path and sign of the message last shown.
-    known: Vec<Option<(Flight, Sign)>>,
+    known: Vec<Option<(MessagePath, Sign)>>,
     /// SVG path data for each style.
     paths: [String; LOOKS.len()],
     texts: Vec<Text>,
@@ -105,7 +105,7 @@ struct Text {
 }
 
 impl Marks {
-    fn new(film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout) -> Marks {
+    fn new(film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout) -> Marks {
         Marks {
             film: film.clone(),
             kinds,
@@ -120,7 +120,8 @@ impl Marks {
     fn draw(&mut self, at: Tick, is_still: bool, chosen: Option<MessageId>) {
         self.paths.iter_mut().for_each(String::clear);
         self.texts.clear();
-        let seen: Vec<_> = (0..self.known.len()).filter_map(|slot| Some((slot, self.film.seen(slot, at)?))).collect();
+        let seen: Vec<_> =
+            (0..self.known.len()).filter_map(|slot| Some((slot, self.film.message_in_slot(slot, at)?))).collect();
         for (slot, message) in &seen {
             let (flight, sign) = self.look_up(*slot, *message);
             let glyph = flight.glyph(at, is_still);
@@ -132,18 +133,18 @@ impl Marks {
         }
     }
 
-    fn look_up(&mut self, slot: usize, message: MessageId) -> (Flight, Sign) {
+    fn look_up(&mut self, slot: usize, message: MessageId) -> (MessagePath, Sign) {
         if let Some(known) = self.known[slot].as_ref().filter(|(flight, _)| flight.message == message) {
             return known.clone();
         }
-        let is_answer = kind_of(&self.film, self.kinds, message).is_answer;
+        let is_answer = style_of(&self.film, self.kinds, message).is_reply;
         let sign = Sign::of(self.film.recording(), message, is_answer);
-        let known = (self.layout.flight(&self.film, message), sign);
+        let known = (self.layout.message_path(&self.film, message), sign);
         self.known[slot] = Some(known.clone());
         known
     }
 
-    fn mark(&mut self, flight: &Flight, sign: &Sign, glyph: Glyph, is_small: bool) {
+    fn mark(&mut self, flight: &MessagePath, sign: &Sign, glyph: Glyph, is_small: bool) {
         let Glyph { x, y, phase, message } = glyph;
         let is_lost = phase == Phase::Lost;
         let (half, height) = if is_small { (60, 60) } else { (sign.half_width(), 100) };
@@ -203,7 +204,7 @@ fn circle(data: &mut String, (x, y): (i32, i32), radius: i32) {
 }
 
 /// Renders the marks at `at` without animation.
-pub fn still_marks(film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout, at: Tick) -> Html {
+pub fn static_marks(film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout, at: Tick) -> Html {
     let mut marks = Marks::new(film, kinds, layout);
     marks.draw(at, false, None);
     let path =
@@ -211,26 +212,26 @@ pub fn still_marks(film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout, at:
     let paths = LOOKS.iter().zip(&marks.paths).filter(|(_, data)| !data.is_empty());
     let text = |text: &Text| {
         let ((x, y), class) = (text.place, text.class);
-        html! { <text key={text.message.0} {class} x={tenths(x)} y={tenths(y)}>{ text.text.clone() }</text> }
+        html! { <text key={text.message.0} {class} x={format_tenths(x)} y={format_tenths(y)}>{ text.text.clone() }</text> }
     };
     html! { <g class="flying">{ for paths.map(path) }{ for marks.texts.iter().map(text) }</g> }
 }
 
 /// Renders the animated marks in a layer above the cluster.
-pub fn moving_marks(cluster: &Cluster, layout: &Layout, playhead: &Playhead, desk: &Desk) -> Html {
-    let Cluster { film, kinds, label, .. } = *cluster;
+pub fn moving_marks(cluster: &ClusterView, layout: &Layout, playhead: &Playhead, desk: &ClusterControls) -> Html {
+    let ClusterView { index: film, styles: kinds, label, .. } = *cluster;
     let chosen = match desk.selected() {
-        Some(Selected::Message(message)) => Some(message),
+        Some(Selection::Message(message)) => Some(message),
         _ => None,
     };
     let layer = NodeRef::default();
     let size = layout.size;
     // The layer's state persists across renders, which never touch its elements.
-    let layers = playhead.keep(format!("marks {label}"), || RefCell::new(Layer::of(film, kinds, layout)));
+    let layers = playhead.cached(format!("marks {label}"), || RefCell::new(Layer::of(film, kinds, layout)));
     layers.borrow_mut().turn_to(film, kinds, layout);
     {
         let layer = layer.clone();
-        playhead.watch(move |at, is_still| layers.borrow_mut().show(&layer, at, is_still, chosen));
+        playhead.on_frame(move |at, is_still| layers.borrow_mut().show(&layer, at, is_still, chosen));
     }
     html! {
         <svg class="cluster-picture above" aria-hidden="true" viewBox={format!("0 0 {} {}", size.width, size.height)}>
@@ -254,14 +255,14 @@ struct Layer {
 }
 
 impl Layer {
-    fn of(film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout) -> Layer {
+    fn of(film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout) -> Layer {
         let shown = vec![None; TEXTS_MAX + 1];
         let marks = Marks::new(film, kinds, layout);
         Layer { marks, layer: None, elements: Vec::new(), is_drawn: [true; LOOKS.len()], shown }
     }
 
     /// Switches to another run or layout.
-    fn turn_to(&mut self, film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout) {
+    fn turn_to(&mut self, film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout) {
         if !Rc::ptr_eq(&self.marks.film, film) || self.marks.layout != *layout {
             self.marks = Marks::new(film, kinds, layout);
             // Invalidate the texts, which belong to the old run.
@@ -295,8 +296,8 @@ impl Layer {
 /// Updates or clears a text element.
 fn write(element: &Element, shown: &mut Option<(MessageId, &'static str)>, text: Option<&Text>) {
     if let Some(text) = text {
-        set(element, "x", &tenths(text.place.0));
-        set(element, "y", &tenths(text.place.1));
+        set(element, "x", &format_tenths(text.place.0));
+        set(element, "y", &format_tenths(text.place.1));
     }
     let next = text.map(|text| (text.message, text.class));
     if *shown != next {
@@ -322,7 +323,7 @@ fn set(element: &Element, name: &str, value: &str) {
 }
 
 /// Returns the message whose mark is at a position, if any.
-pub fn message_at(film: &Film, layout: &Layout, at: Tick, (x, y): (i32, i32)) -> Option<MessageId> {
+pub fn message_at(film: &TraceIndex, layout: &Layout, at: Tick, (x, y): (i32, i32)) -> Option<MessageId> {
     let glyphs = (0..film.n_slots()).filter_map(|slot| layout.glyph(film, slot, at, false));
     let distance = |glyph: &Glyph| {
         let (dx, dy) = (glyph.x / 10 - x, glyph.y / 10 - y);
@@ -338,10 +339,10 @@ mod tests {
     use crate::viz::message_style::Shape;
     use crate::viz::test_trace::{ms, small_run};
 
-    const KINDS: &[Kind] = &[Kind { word: "Fetched", shape: Shape::Diamond, is_answer: true }];
+    const KINDS: &[MessageStyle] = &[MessageStyle { label: "Fetched", shape: Shape::Diamond, is_reply: true }];
 
     fn drawn(at: Tick, chosen: Option<MessageId>) -> Marks {
-        let film = small_run().film();
+        let film = small_run().index();
         let mut marks = Marks::new(&film, KINDS, &Layout::new(3, 2, Size::WIDE));
         marks.draw(at, false, chosen);
         marks
@@ -373,9 +374,9 @@ mod tests {
 
     #[test]
     fn a_message_is_found_where_its_mark_is() {
-        let film = small_run().film();
+        let film = small_run().index();
         let layout = Layout::new(3, 2, Size::WIDE);
-        let glyph = layout.flight(&film, MessageId(1)).glyph(ms(2), false);
+        let glyph = layout.message_path(&film, MessageId(1)).glyph(ms(2), false);
         let (x, y) = (glyph.x / 10, glyph.y / 10);
         assert_eq!(message_at(&film, &layout, ms(2), (x + 5, y - 5)), Some(MessageId(1)));
         assert_eq!(message_at(&film, &layout, ms(2), (x + 40, y)), None);

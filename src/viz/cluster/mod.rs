@@ -21,32 +21,32 @@ use faultline_model::tick::Tick;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::captions::named;
-use super::cluster::controls::{Desk, Selected};
+use super::captions::with_display_names;
+use super::cluster::controls::{ClusterControls, Selection};
 use super::cluster::edges::links;
-use super::cluster::layout::{Frame, Layout, Size};
-pub use super::cluster::messages::still_marks;
+use super::cluster::layout::{Layout, SiteBox, Size};
+pub use super::cluster::messages::static_marks;
 use super::cluster::messages::{message_at, moving_marks};
 use super::cluster::nodes::card;
-pub use super::cluster::nodes::{briefly, fitting, outdated, speech};
+pub use super::cluster::nodes::{shorten_after, shorten_speech, speech, stale_lines};
 use super::cluster::state::ClusterState;
-pub use super::message_style::{Kind, Shape, legend};
+pub use super::message_style::{MessageStyle, Shape, legend};
 use super::playback::Playhead;
-use super::playback::trace_index::Film;
+use super::playback::trace_index::TraceIndex;
 use super::strings;
-use crate::platform::browser::IS_LIVE;
+use crate::platform::browser::IS_BROWSER;
 use crate::ui::widgets::by_key;
 
 /// Inputs of the cluster view.
-pub struct Cluster<'a> {
-    pub film: &'a Rc<Film>,
+pub struct ClusterView<'a> {
+    pub index: &'a Rc<TraceIndex>,
     /// Styles of the protocol's message types.
-    pub kinds: &'static [Kind],
+    pub styles: &'static [MessageStyle],
     /// Each replica's stored values, as short lines.
     pub holdings: &'a [Vec<String>],
     pub size: Size,
     /// The operations that violate a property, each with the time at which that became visible.
-    pub wrong: &'a [(OpId, Tick)],
+    pub violating: &'a [(OpId, Tick)],
     /// The replicas' data centres, if there are several.
     pub sites: Option<Sites>,
     /// Accessible name, unique on the page.
@@ -54,38 +54,44 @@ pub struct Cluster<'a> {
 }
 
 /// Renders the interactive cluster view at the playhead.
-pub fn cluster(cluster: &Cluster, playhead: &Playhead, desk: &Desk) -> Html {
+pub fn cluster(cluster: &ClusterView, playhead: &Playhead, controls: &ClusterControls) -> Html {
     let layout = layout_of(cluster);
     // When prerendering, messages are part of the SVG. In the browser they are on a separate layer, so that the SVG is
     // not repainted.
-    let marks = match IS_LIVE {
+    let marks = match IS_BROWSER {
         true => Html::default(),
-        false => still_marks(cluster.film, cluster.kinds, &layout, playhead.at),
+        false => static_marks(cluster.index, cluster.styles, &layout, playhead.at),
     };
-    let picture = drawing(cluster, &layout, playhead.at, desk, marks);
-    animated(cluster, &layout, playhead, desk, picture)
+    let picture = drawing(cluster, &layout, playhead.at, controls, marks);
+    animated(cluster, &layout, playhead, controls, picture)
 }
 
 /// Adds the animated message layer and pointer handling to a drawing: a click selects, and a drag draws a partition.
-pub fn animated(cluster: &Cluster, layout: &Layout, playhead: &Playhead, desk: &Desk, picture: Html) -> Html {
-    let stroke = playhead.keep(format!("stroke {}", cluster.label), Stroke::default);
+pub fn animated(
+    cluster: &ClusterView,
+    layout: &Layout,
+    playhead: &Playhead,
+    controls: &ClusterControls,
+    picture: Html,
+) -> Html {
+    let stroke = playhead.cached(format!("stroke {}", cluster.label), Stroke::default);
     let onclick = {
-        let (desk, stroke, layout) = (desk.clone(), stroke.clone(), layout.clone());
-        let (film, playhead) = (cluster.film.clone(), playhead.clone());
+        let (controls, stroke, layout) = (controls.clone(), stroke.clone(), layout.clone());
+        let (index, playhead) = (cluster.index.clone(), playhead.clone());
         Callback::from(move |event: MouseEvent| {
             // Ignore the click that ends a drag.
             if stroke.is_line.take() {
                 return;
             }
-            let place = place_of(&event, layout.size).filter(|_| desk.cut().is_none());
-            let message = place.and_then(|place| message_at(&film, &layout, playhead.now(), place));
-            if let Some(selected) = message.map(Selected::Message).or_else(|| picked(&event)) {
-                desk.pick(selected);
+            let place = place_of(&event, layout.size).filter(|_| controls.partition().is_none());
+            let message = place.and_then(|place| message_at(&index, &layout, playhead.now(), place));
+            if let Some(selected) = message.map(Selection::Message).or_else(|| picked(&event)) {
+                controls.select(selected);
             }
         })
     };
-    let draws = drawing_cut(&stroke, layout, desk);
-    let above = if IS_LIVE { moving_marks(cluster, layout, playhead, desk) } else { Html::default() };
+    let draws = partition_drag_handler(&stroke, layout, controls);
+    let above = if IS_BROWSER { moving_marks(cluster, layout, playhead, controls) } else { Html::default() };
     html! {
         <div class="cluster" role="group" tabindex="0" aria-label={strings::CLUSTER} onkeydown={playhead.on_key()}
             {onclick} onpointerdown={draws.clone()} onpointermove={draws.clone()} onpointerup={draws}>
@@ -107,10 +113,10 @@ struct Stroke {
 const LINE_MIN: i32 = 20;
 
 /// Handles the drag that draws a partition. Nodes beyond the line go to side B.
-fn drawing_cut(stroke: &Rc<Stroke>, layout: &Layout, desk: &Desk) -> Callback<PointerEvent> {
-    let (stroke, layout, desk) = (stroke.clone(), layout.clone(), desk.clone());
+fn partition_drag_handler(stroke: &Rc<Stroke>, layout: &Layout, controls: &ClusterControls) -> Callback<PointerEvent> {
+    let (stroke, layout, controls) = (stroke.clone(), layout.clone(), controls.clone());
     Callback::from(move |event: PointerEvent| {
-        let (Some(cut), Some((x, y))) = (desk.cut(), place_of(&event, layout.size)) else { return };
+        let (Some(cut), Some((x, y))) = (controls.partition(), place_of(&event, layout.size)) else { return };
         match (event.type_().as_str(), stroke.from.get()) {
             ("pointerdown", _) => {
                 stroke.from.set(Some((x, y)));
@@ -118,7 +124,7 @@ fn drawing_cut(stroke: &Rc<Stroke>, layout: &Layout, desk: &Desk) -> Callback<Po
             }
             ("pointermove", Some((x0, y0))) if (x - x0).abs() + (y - y0).abs() >= LINE_MIN => {
                 stroke.is_line.set(true);
-                desk.set_cut(Some(cut.along([(x0, y0), (x, y)], &layout.places)));
+                controls.set_partition(Some(cut.split_by_line([(x0, y0), (x, y)], &layout.nodes)));
             }
             ("pointerup", _) => stroke.from.set(None),
             _ => {}
@@ -138,41 +144,41 @@ fn place_of(event: &MouseEvent, size: Size) -> Option<(i32, i32)> {
 }
 
 /// Renders the cluster view without interaction.
-pub fn still_cluster(cluster: &Cluster, at: Tick) -> Html {
+pub fn static_cluster(cluster: &ClusterView, at: Tick) -> Html {
     let layout = layout_of(cluster);
-    let marks = still_marks(cluster.film, cluster.kinds, &layout, at);
-    drawing(cluster, &layout, at, &Desk::default(), marks)
+    let marks = static_marks(cluster.index, cluster.styles, &layout, at);
+    drawing(cluster, &layout, at, &ClusterControls::default(), marks)
 }
 
 /// Returns the selection's position, in percent of the view's width and height.
-pub fn place_of_chosen(cluster: &Cluster, chosen: Selected, at: Tick) -> (i32, i32) {
-    place_in(&layout_of(cluster), cluster.film, chosen, at)
+pub fn selection_position(cluster: &ClusterView, chosen: Selection, at: Tick) -> (i32, i32) {
+    selection_position_in(&layout_of(cluster), cluster.index, chosen, at)
 }
 
 /// Like [`selection_position`], for any layout.
-pub fn place_in(layout: &Layout, film: &Film, chosen: Selected, at: Tick) -> (i32, i32) {
+pub fn selection_position_in(layout: &Layout, index: &TraceIndex, chosen: Selection, at: Tick) -> (i32, i32) {
     let middle = |endpoint| {
-        let place = layout.place(endpoint);
+        let place = layout.node(endpoint);
         (place.x, place.y)
     };
     let (x, y) = match chosen {
-        Selected::Replica(replica) => middle(Endpoint::Replica(replica)),
-        Selected::Client(client) => middle(Endpoint::Client(client)),
-        Selected::Link(from, to) => {
+        Selection::Replica(replica) => middle(Endpoint::Replica(replica)),
+        Selection::Client(client) => middle(Endpoint::Client(client)),
+        Selection::Link(from, to) => {
             let ((x0, y0), (x1, y1)) = (middle(from), middle(to));
             (x0.midpoint(x1), y0.midpoint(y1))
         }
-        Selected::Message(message) if (message.0 as usize) < film.recording().journeys().len() => {
-            let glyph = layout.flight(film, message).glyph(at, false);
+        Selection::Message(message) if (message.0 as usize) < index.recording().journeys().len() => {
+            let glyph = layout.message_path(index, message).glyph(at, false);
             (glyph.x / 10, glyph.y / 10)
         }
-        Selected::Message(_) => (layout.size.width / 2, layout.size.height / 2),
+        Selection::Message(_) => (layout.size.width / 2, layout.size.height / 2),
     };
     (x * 100 / layout.size.width, y * 100 / layout.size.height)
 }
 
-fn layout_of(cluster: &Cluster) -> Layout {
-    let recording = cluster.film.recording();
+fn layout_of(cluster: &ClusterView) -> Layout {
+    let recording = cluster.index.recording();
     // Omit clients that send no requests, except for Ana and Ben.
     let n_active = recording.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
     let n_clients = n_active.max(cluster.sites.map_or(2, |sites| sites.n)).min(recording.n_clients());
@@ -183,30 +189,30 @@ fn layout_of(cluster: &Cluster) -> Layout {
 }
 
 /// Renders the cluster's text description.
-pub fn summary(film: &Film, at: Tick) -> Html {
-    let state = ClusterState::on(film, at);
-    html! { <p class="summary">{ strings::summary(film, &state, at) }</p> }
+pub fn summary(index: &TraceIndex, at: Tick) -> Html {
+    let state = ClusterState::from_index(index, at);
+    html! { <p class="summary">{ strings::summary(index, &state, at) }</p> }
 }
 
-fn drawing(cluster: &Cluster, layout: &Layout, at: Tick, desk: &Desk, marks: Html) -> Html {
+fn drawing(cluster: &ClusterView, layout: &Layout, at: Tick, controls: &ClusterControls, marks: Html) -> Html {
     let Size { width, height } = layout.size;
-    let state = ClusterState::on(cluster.film, at);
-    let summary = named(&strings::summary(cluster.film, &state, at));
-    let old = outdated(cluster.film.recording(), cluster.holdings, at);
+    let state = ClusterState::from_index(cluster.index, at);
+    let summary = with_display_names(&strings::summary(cluster.index, &state, at));
+    let old = stale_lines(cluster.index.recording(), cluster.holdings, at);
     html! {
-        <svg class={classes!("cluster-picture", desk.cut().is_some().then_some("cutting"))} role="img"
+        <svg class={classes!("cluster-picture", controls.partition().is_some().then_some("cutting"))} role="img"
             aria-label={format!("{}. {summary}", cluster.label)} viewBox={format!("0 0 {width} {height}")}>
-            { by_key(layout.frames.iter().enumerate().map(site)) }
-            { links(cluster.film, layout, &state, desk) }
-            { by_key(layout.places.iter().map(|place| card(place, cluster, &old, &state, at, desk))) }
+            { by_key(layout.sites.iter().enumerate().map(site)) }
+            { links(cluster.index, layout, &state, controls) }
+            { by_key(layout.nodes.iter().map(|place| card(place, cluster, &old, &state, at, controls))) }
             { marks }
         </svg>
     }
 }
 
 /// Renders a site's box and name.
-fn site((at, frame): (usize, &Frame)) -> Html {
-    let Frame { x, y, width, height } = *frame;
+fn site((at, frame): (usize, &SiteBox)) -> Html {
+    let SiteBox { x, y, width, height } = *frame;
     html! {
         <g key={at} class="site">
             <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="10" />
@@ -216,9 +222,9 @@ fn site((at, frame): (usize, &Frame)) -> Html {
 }
 
 /// Returns the element that was clicked.
-fn picked(event: &MouseEvent) -> Option<Selected> {
+fn picked(event: &MouseEvent) -> Option<Selection> {
     let hit = event.target_dyn_into::<Element>()?.closest("[data-pick]").ok()??;
-    Selected::of_name(&hit.get_attribute("data-pick")?)
+    Selection::from_name(&hit.get_attribute("data-pick")?)
 }
 
 #[cfg(test)]
@@ -227,7 +233,7 @@ mod tests {
     use crate::ssg::render;
     use crate::viz::test_trace::{ms, small_run};
 
-    const KINDS: &[Kind] = &[Kind { word: "Fetch", shape: Shape::Diamond, is_answer: false }];
+    const KINDS: &[MessageStyle] = &[MessageStyle { label: "Fetch", shape: Shape::Diamond, is_reply: false }];
 
     #[derive(Properties, PartialEq)]
     struct PageProps {
@@ -236,18 +242,18 @@ mod tests {
 
     #[component]
     fn Page(props: &PageProps) -> Html {
-        let film = small_run().film();
+        let index = small_run().index();
         let holdings = vec![vec!["x=7".to_owned()], ["a=1", "b=2", "c=3", "d=4", "e=5"].map(str::to_owned).to_vec()];
-        let picture = Cluster {
-            film: &film,
-            kinds: KINDS,
+        let picture = ClusterView {
+            index: &index,
+            styles: KINDS,
             holdings: &holdings,
             size: Size::WIDE,
-            wrong: &[],
+            violating: &[],
             sites: None,
             label: "Cluster",
         };
-        cluster(&picture, &Playhead::standing(std::slice::from_ref(&film), props.at), &Desk::default())
+        cluster(&picture, &Playhead::paused(std::slice::from_ref(&index), props.at), &ClusterControls::default())
     }
 
     fn page(at: Tick) -> String {

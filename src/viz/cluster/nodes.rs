@@ -9,11 +9,11 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use yew::prelude::*;
 
-use super::Cluster;
-use super::controls::Desk;
-use super::layout::Place;
+use super::ClusterView;
+use super::controls::ClusterControls;
+use super::layout::NodeBox;
 use super::state::{ClusterState, ReplicaState};
-use crate::viz::avatar::{Mood, face};
+use crate::viz::avatar::{Expression, face};
 use crate::viz::strings;
 
 /// Width of a character on a card.
@@ -21,7 +21,7 @@ const LETTER: i32 = 7;
 const LINE: i32 = 15;
 
 /// Returns the lines on replicas' cards that are older than another replica's value for the same key.
-pub fn outdated(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick) -> Vec<String> {
+pub fn stale_lines(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick) -> Vec<String> {
     let mut lines: Vec<&String> = holdings.iter().flatten().collect();
     lines.sort();
     lines.dedup();
@@ -63,8 +63,15 @@ pub fn is_overwritten(recording: &dyn Recording, line: &str, at: Tick) -> bool {
     written.enumerate().find(|(_, written)| written == value).is_some_and(|(n_later, _)| n_later > 0)
 }
 
-pub fn card(place: &Place, cluster: &Cluster, old: &[String], state: &ClusterState, at: Tick, desk: &Desk) -> Html {
-    let (name, class, side) = desk.standing(place.endpoint);
+pub fn card(
+    place: &NodeBox,
+    cluster: &ClusterView,
+    old: &[String],
+    state: &ClusterState,
+    at: Tick,
+    desk: &ClusterControls,
+) -> Html {
+    let (name, class, side) = desk.node_attributes(place.endpoint);
     let transform = format!("translate({} {})", place.x, place.y);
     let content = match place.endpoint {
         Endpoint::Replica(replica) => replica_card(place, replica, cluster, old, state),
@@ -82,7 +89,7 @@ pub fn card(place: &Place, cluster: &Cluster, old: &[String], state: &ClusterSta
     }
 }
 
-fn frame(class: &'static str, place: &Place, radius: i32) -> Html {
+fn frame(class: &'static str, place: &NodeBox, radius: i32) -> Html {
     let (width, height) = (place.half_width, place.half_height);
     html! {
         <rect {class} x={(-width).to_string()} y={(-height).to_string()} width={(2 * width).to_string()}
@@ -95,7 +102,7 @@ fn text_at(class: &'static str, x: i32, y: i32, text: String) -> Html {
 }
 
 /// Returns how many characters fit on a card.
-fn n_letters(place: &Place) -> usize {
+fn n_letters(place: &NodeBox) -> usize {
     ((2 * place.half_width - 8) / LETTER).max(2) as usize
 }
 
@@ -107,7 +114,7 @@ const LARGE_LETTER: i32 = 11;
 /// Renders a value card centred on a point: solid if it is the latest, dashed if stale.
 fn value((x, y): (i32, i32), text: &str, is_old: bool, is_large: bool, room: i32) -> Html {
     let (letter, padding, height, drop) = if is_large { (LARGE_LETTER, 18, 42, 7) } else { (LETTER, 8, 14, 4) };
-    let text = fitting(text, "=", ((room - padding) / letter).max(2) as usize);
+    let text = shorten_after(text, "=", ((room - padding) / letter).max(2) as usize);
     let width = text.chars().count() as i32 * letter + padding;
     let class = classes!("value", is_old.then_some("old"), is_large.then_some("large"));
     html! {
@@ -119,10 +126,10 @@ fn value((x, y): (i32, i32), text: &str, is_old: bool, is_large: bool, room: i32
     }
 }
 
-fn replica_card(place: &Place, replica: u8, cluster: &Cluster, old: &[String], state: &ClusterState) -> Html {
+fn replica_card(place: &NodeBox, replica: u8, cluster: &ClusterView, old: &[String], state: &ClusterState) -> Html {
     let Some(own) = state.replicas.get(usize::from(replica)) else { return Html::default() };
     let held: &[String] = cluster.holdings.get(usize::from(replica)).map_or(&[], Vec::as_slice);
-    let name = strings::called(Endpoint::Replica(replica));
+    let name = strings::display_name(Endpoint::Replica(replica));
     let title = format!("{name}, {}: {}", strings::replica_state(own), strings::list(held.iter().cloned()));
     let (width, height) = (place.half_width, place.half_height);
     let class = match (own.is_up, own.term) {
@@ -153,10 +160,10 @@ fn replica_card(place: &Place, replica: u8, cluster: &Cluster, old: &[String], s
 const ROOMY: i32 = 55;
 
 /// Renders the name on the left, the values on the right and the status above.
-fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
+fn roomy(place: &NodeBox, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
     let (width, height) = (place.half_width, place.half_height);
     let role = own.term.map(|_| strings::LEADER.to_owned());
-    let troubles = strings::troubles(own).into_iter();
+    let troubles = strings::fault_labels(own).into_iter();
     let above = if own.is_up { strings::list(role.into_iter().chain(troubles)) } else { strings::DOWN.to_owned() };
     let above_class = if own.is_up && own.term.is_some() { "role" } else { "trouble" };
     let n_max = (2 * height / LINE - 1).max(1) as usize;
@@ -169,7 +176,7 @@ fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &
     let room = 2 * width - 48;
     let middle = width - 6 - room / 2;
     // Enlarge a single value so that it is legible from a distance.
-    let is_large = matches!(lines.as_slice(), [text] if fitting(text, "=", 9).len() <= 9);
+    let is_large = matches!(lines.as_slice(), [text] if shorten_after(text, "=", 9).len() <= 9);
     let top = -(lines.len() as i32 - 1) * LINE / 2;
     let line = |(at, text): (i32, &String)| match text.contains('=') {
         true => value((middle, top + at * LINE), text, old.contains(text), is_large, room),
@@ -178,7 +185,7 @@ fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &
     html! {
         <>
             { text_at(if own.is_up { above_class } else { "down-word" }, 0, -height - 7, above) }
-            { text_at("letter", 24 - width, 6, strings::called(Endpoint::Replica(replica))) }
+            { text_at("letter", 24 - width, 6, strings::display_name(Endpoint::Replica(replica))) }
             { text_at("id", 24 - width, 22, Endpoint::Replica(replica).to_string()) }
             <g>{ for (0..).zip(&lines).map(line) }</g>
         </>
@@ -186,7 +193,7 @@ fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &
 }
 
 /// Renders everything as stacked lines.
-fn compact(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
+fn compact(place: &NodeBox, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
     let n_lines = usize::try_from((2 * place.half_height - 8) / LINE - 1).unwrap_or_default();
     let (role, lines) = card_lines(own, held, n_lines);
     let top = 5 - lines.len() as i32 * LINE / 2;
@@ -204,7 +211,7 @@ fn compact(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old:
 fn name_line(endpoint: Endpoint, x: i32, y: i32, role: &str) -> Html {
     html! {
         <text class="name" x={x.to_string()} y={y.to_string()}>
-            { strings::called(endpoint) }<tspan class="id" dx="4">{ endpoint.to_string() }</tspan>{ role }
+            { strings::display_name(endpoint) }<tspan class="id" dx="4">{ endpoint.to_string() }</tspan>{ role }
         </text>
     }
 }
@@ -217,7 +224,7 @@ fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec
         true => {
             // The card fits only the number; the tooltip has the full text.
             let short = |trouble: String| trouble.strip_prefix("clock ").map_or_else(|| trouble.clone(), str::to_owned);
-            let troubles = strings::troubles(own).into_iter().map(short);
+            let troubles = strings::fault_labels(own).into_iter().map(short);
             let troubles = strings::list(troubles);
             lines.extend((!troubles.is_empty()).then_some(("trouble", troubles)));
             lines.extend(held.iter().map(|line| (HELD, line.clone())));
@@ -241,10 +248,10 @@ fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec
 /// Width of the face on a client's card.
 const FACE: i32 = 30;
 
-fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Html {
-    let name = strings::called(Endpoint::Client(client));
+fn client_card(place: &NodeBox, client: u8, cluster: &ClusterView, state: &ClusterState, at: Tick) -> Html {
+    let name = strings::display_name(Endpoint::Client(client));
     let newest = state.clients.get(usize::from(client)).copied().flatten();
-    let operation = newest.and_then(|op| cluster.film.recording().operations().get(op.0 as usize));
+    let operation = newest.and_then(|op| cluster.index.recording().operations().get(op.0 as usize));
     let is_answered = operation.is_some_and(|operation| operation.returned.is_some_and(|returned| returned <= at));
     let lost = lost_write(client, cluster, state, at);
     let utterance = match (&lost, operation) {
@@ -253,17 +260,17 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
         (None, None) => String::new(),
     };
     let whole = operation.map_or(String::new(), |operation| match is_answered {
-        true => format!("{name}: {}, {}", operation.action.about(operation.key), strings::answer(operation)),
-        false => format!("{name}: {} …", operation.action.about(operation.key)),
+        true => format!("{name}: {}, {}", operation.action.describe(operation.key), strings::answer(operation)),
+        false => format!("{name}: {} …", operation.action.describe(operation.key)),
     });
     let is_robbed = lost.is_some();
     let is_write = operation.is_some_and(|operation| matches!(operation.action, Command::Write(_)));
-    let is_wrong = !is_write && cluster.wrong.iter().any(|(op, seen)| Some(*op) == newest && *seen <= at);
+    let is_wrong = !is_write && cluster.violating.iter().any(|(op, seen)| Some(*op) == newest && *seen <= at);
     let mood = match operation {
-        Some(_) if is_wrong || is_robbed => Mood::Bad,
-        Some(operation) if is_answered && operation.outcome.is_answer() => Mood::Good,
-        Some(_) if is_answered => Mood::Bad,
-        _ => Mood::Calm,
+        Some(_) if is_wrong || is_robbed => Expression::Bad,
+        Some(operation) if is_answered && operation.outcome.is_answer() => Expression::Good,
+        Some(_) if is_answered => Expression::Bad,
+        _ => Expression::Calm,
     };
     let title = if whole.is_empty() { name } else { whole };
     let look = classes!("person", mood.class(), (client % 2 == 1).then_some("ben"));
@@ -276,7 +283,7 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
                 <g class={look} transform="translate(0 4) scale(.85)">{ face(client, mood) }</g>
                 { name_line(Endpoint::Client(client), 0, 61, "") }
                 <circle class="port" cx={place.port.to_string()} r="4" />
-                <g class={if mood == Mood::Bad { "bubble wrong" } else { "bubble" }}>
+                <g class={if mood == Expression::Bad { "bubble wrong" } else { "bubble" }}>
                     <path d={bubble} /><path d={tail} />
                     { text_at("said", 0, -53, utterance) }
                 </g>
@@ -285,24 +292,24 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
     }
     // A narrow card has no space for a face.
     let x = if place.half_width >= 50 { FACE / 2 } else { 0 };
-    let middle = Place { half_width: place.half_width - x, ..*place };
+    let middle = NodeBox { half_width: place.half_width - x, ..*place };
     let transform = format!("translate({} 1) scale(.36)", x - place.half_width);
     html! {
         <>
             <title>{ title }</title>
-            { frame(if mood == Mood::Bad { "card client wrong" } else { "card client" }, place, 6) }
+            { frame(if mood == Expression::Bad { "card client wrong" } else { "card client" }, place, 6) }
             <g class={look} {transform}>{ if x > 0 { face(client, mood) } else { Html::default() } }</g>
             { name_line(Endpoint::Client(client), x, if utterance.is_empty() { 5 } else { -3 }, "") }
-            { text_at("said", x, 13, briefly(&utterance, n_letters(&middle))) }
+            { text_at("said", x, 13, shorten_speech(&utterance, n_letters(&middle))) }
         </>
     }
 }
 
 /// Returns a client's latest write to a key, as `x=2`, if it was acknowledged and no running server has it. Writes that
 /// the client has overwritten do not count.
-fn lost_write(client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Option<String> {
-    let operations = cluster.film.recording().operations();
-    let wrong = cluster.wrong.iter().filter(|(_, seen)| *seen <= at);
+fn lost_write(client: u8, cluster: &ClusterView, state: &ClusterState, at: Tick) -> Option<String> {
+    let operations = cluster.index.recording().operations();
+    let wrong = cluster.violating.iter().filter(|(_, seen)| *seen <= at);
     let own = wrong.filter_map(|(op, _)| operations.get(op.0 as usize)).filter(|operation| operation.client == client);
     let is_replaced = |by_now: &Operation| {
         let later = operations.iter().filter(|operation| operation.id > by_now.id && operation.invoked <= at);
@@ -353,7 +360,7 @@ pub fn speech(operation: &Operation, is_answered: bool) -> String {
 }
 
 /// Shortens speech to `n_max` characters by dropping the key, then the verb. The value matters most.
-pub fn briefly(utterance: &str, n_max: usize) -> String {
+pub fn shorten_speech(utterance: &str, n_max: usize) -> String {
     let (verb, rest) = utterance.split_once(' ').unwrap_or(("", utterance));
     let value = rest.split_once('=').map_or(rest, |(_, value)| value);
     let shorter = match utterance.strip_prefix("What is ") {
@@ -366,7 +373,7 @@ pub fn briefly(utterance: &str, n_max: usize) -> String {
 }
 
 /// Shortens text to `n_max` characters, first dropping everything up to `mark`.
-pub fn fitting(text: &str, mark: &str, n_max: usize) -> String {
+pub fn shorten_after(text: &str, mark: &str, n_max: usize) -> String {
     let is_long = text.chars().count() > n_max;
     let rest = text.split_once(mark).filter(|_| is_long).map(|(_, rest)| rest);
     shorten(rest.unwrap_or(text), n_max)
@@ -386,7 +393,7 @@ mod tests {
 
     #[test]
     fn a_narrow_card_keeps_the_value() {
-        let check = |utterance, n_max, expected| assert_eq!(briefly(utterance, n_max), expected);
+        let check = |utterance, n_max, expected| assert_eq!(shorten_speech(utterance, n_max), expected);
         check("Saved x=1", 11, "Saved x=1");
         check("Saved title=sea", 11, "Saved sea");
         check("Got sea and sun", 11, "sea and sun");

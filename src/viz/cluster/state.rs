@@ -3,13 +3,13 @@
 //! It is derived from the run's steps, and no protocol can change it. Leadership is as reported by the replicas.
 
 use faultline_model::ids::{Endpoint, MessageId, OpId};
-use faultline_model::leadership::{Reign, reigns};
-use faultline_model::network::each;
-use faultline_model::scenario::{Action, Links, Step, Wait};
+use faultline_model::leadership::{LeadershipInterval, leadership_intervals};
+use faultline_model::network::for_each_link;
+use faultline_model::scenario::{Action, HoldTarget, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Recording};
 
-use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::trace_index::TraceIndex;
 
 /// A replica's faults and leadership.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -25,21 +25,21 @@ pub struct ReplicaState {
 
 /// A fault that lasts for an interval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Trouble {
+pub enum FaultKind {
     /// A replica is down.
     Down(u8),
     /// A replica is slow.
     Slow(u8),
     /// Some links are partitioned.
-    Cut,
+    Partition,
     /// Some messages are held.
     Held,
 }
 
 /// A fault and the interval in which it is active.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Span {
-    pub trouble: Trouble,
+pub struct FaultSpan {
+    pub fault: FaultKind,
     pub from: Tick,
     /// `None` if it lasts until the end of the run.
     pub to: Option<Tick>,
@@ -68,14 +68,14 @@ impl LinkSet {
     }
 
     fn add(&mut self, links: &Links) {
-        each(links, &mut |from, to| self.0[from.index()] |= 1 << to.index());
+        for_each_link(links, &mut |from, to| self.0[from.index()] |= 1 << to.index());
     }
 
     /// Removes the given links, or all links for `None`.
     fn remove(&mut self, links: Option<&Links>) {
         match links {
             None => *self = LinkSet::NONE,
-            Some(links) => each(links, &mut |from, to| self.0[from.index()] &= !(1 << to.index())),
+            Some(links) => for_each_link(links, &mut |from, to| self.0[from.index()] &= !(1 << to.index())),
         }
     }
 }
@@ -88,24 +88,24 @@ impl ClusterState {
             EventKind::Step(step) => recording.steps().get(usize::from(step)),
             _ => None,
         });
-        ClusterState::after(recording, at, steps, &reigns(recording))
+        ClusterState::after(recording, at, steps, &leadership_intervals(recording))
     }
 
     /// Like [`Self::at`], but uses the index to visit only the steps.
-    pub fn on(film: &Film, at: Tick) -> ClusterState {
-        ClusterState::after(film.recording(), at, film.steps_until(at).map(|(_, step)| step), film.reigns())
+    pub fn from_index(index: &TraceIndex, at: Tick) -> ClusterState {
+        ClusterState::after(index.recording(), at, index.steps_until(at).map(|(_, step)| step), index.leaderships())
     }
 
     fn after<'a>(
         recording: &dyn Recording,
         at: Tick,
         steps: impl Iterator<Item = &'a Step>,
-        reigns: &[Reign],
+        leaderships: &[LeadershipInterval],
     ) -> ClusterState {
-        let mut state = ClusterState::sound(recording);
-        steps.for_each(|step| state.take(recording, &step.deed));
-        for reign in reigns.iter().filter(|reign| reign.is_at(at)) {
-            state.change(reign.replica, |replica| replica.term = Some(reign.term));
+        let mut state = ClusterState::initial(recording);
+        steps.for_each(|step| state.apply(recording, &step.deed));
+        for leadership in leaderships.iter().filter(|leadership| leadership.is_at(at)) {
+            state.change(leadership.replica, |replica| replica.term = Some(leadership.term));
         }
         let operations = recording.operations();
         let n_invoked = operations.partition_point(|operation| operation.invoked <= at);
@@ -123,7 +123,7 @@ impl ClusterState {
     }
 
     /// Returns the state before the first step.
-    fn sound(recording: &dyn Recording) -> ClusterState {
+    fn initial(recording: &dyn Recording) -> ClusterState {
         let up = ReplicaState { is_up: true, slow: Tick::ZERO, skew_us: 0, term: None };
         ClusterState {
             replicas: vec![up; recording.n_replicas().into()],
@@ -135,54 +135,54 @@ impl ClusterState {
     }
 
     /// Returns all fault intervals of a run, sorted by start.
-    pub fn spans(film: &Film) -> Vec<Span> {
-        let mut state = ClusterState::sound(film.recording());
-        let mut spans: Vec<Span> = Vec::new();
-        for (at, step) in film.steps_until(film.end()) {
-            let before = state.troubles();
-            state.take(film.recording(), &step.deed);
-            let after = state.troubles();
+    pub fn fault_spans(index: &TraceIndex) -> Vec<FaultSpan> {
+        let mut state = ClusterState::initial(index.recording());
+        let mut spans: Vec<FaultSpan> = Vec::new();
+        for (at, step) in index.steps_until(index.end()) {
+            let before = state.faults();
+            state.apply(index.recording(), &step.deed);
+            let after = state.faults();
             for span in &mut spans {
-                if span.to.is_none() && !after.contains(&span.trouble) {
+                if span.to.is_none() && !after.contains(&span.fault) {
                     span.to = Some(at);
                 }
             }
-            let new = after.into_iter().filter(|trouble| !before.contains(trouble));
-            spans.extend(new.map(|trouble| Span { trouble, from: at, to: None }));
+            let new = after.into_iter().filter(|fault| !before.contains(fault));
+            spans.extend(new.map(|fault| FaultSpan { fault, from: at, to: None }));
         }
         spans
     }
 
-    fn troubles(&self) -> Vec<Trouble> {
+    fn faults(&self) -> Vec<FaultKind> {
         let replicas = (0..).zip(&self.replicas);
-        let mut troubles: Vec<Trouble> =
-            replicas.clone().filter(|(_, state)| !state.is_up).map(|(replica, _)| Trouble::Down(replica)).collect();
-        troubles
-            .extend(replicas.filter(|(_, state)| state.slow > Tick::ZERO).map(|(replica, _)| Trouble::Slow(replica)));
-        troubles.extend(self.has_cut().then_some(Trouble::Cut));
-        troubles.extend(self.has_hold().then_some(Trouble::Held));
-        troubles
+        let mut faults: Vec<FaultKind> =
+            replicas.clone().filter(|(_, state)| !state.is_up).map(|(replica, _)| FaultKind::Down(replica)).collect();
+        faults
+            .extend(replicas.filter(|(_, state)| state.slow > Tick::ZERO).map(|(replica, _)| FaultKind::Slow(replica)));
+        faults.extend(self.has_cut().then_some(FaultKind::Partition));
+        faults.extend(self.has_hold().then_some(FaultKind::Held));
+        faults
     }
 
-    fn take(&mut self, recording: &dyn Recording, deed: &Action) {
-        match deed {
+    fn apply(&mut self, recording: &dyn Recording, action: &Action) {
+        match action {
             Action::Crash(replica) => self.change(*replica, |state| state.is_up = false),
             Action::Restart(replica) => self.change(*replica, |state| state.is_up = true),
             Action::Slow(replica, by) => self.change(*replica, |state| state.slow = *by),
             Action::Skew(replica, by) => self.change(*replica, |state| state.skew_us = *by),
             Action::Partition(links) => self.cut.add(links),
             Action::Heal(links) => self.cut.remove(links.as_ref()),
-            Action::Hold(Wait::Links(links)) => self.held.add(links),
-            Action::Hold(Wait::Message(message)) => self.held_alone.push(*message),
+            Action::Hold(HoldTarget::Links(links)) => self.held.add(links),
+            Action::Hold(HoldTarget::Message(message)) => self.held_alone.push(*message),
             Action::Release(None) => {
                 self.held.remove(None);
                 self.held_alone.clear();
             }
-            Action::Release(Some(Wait::Message(message))) => self.held_alone.retain(|held| held != message),
-            Action::Release(Some(Wait::Links(links))) => {
+            Action::Release(Some(HoldTarget::Message(message))) => self.held_alone.retain(|held| held != message),
+            Action::Release(Some(HoldTarget::Links(links))) => {
                 self.held.remove(Some(links));
                 // Releasing a link also releases the messages held individually on it.
-                each(links, &mut |from, to| {
+                for_each_link(links, &mut |from, to| {
                     self.held_alone.retain(|held| {
                         recording.journeys().get(held.0 as usize).is_none_or(|it| (it.from, it.to) != (from, to))
                     });
@@ -232,7 +232,7 @@ impl ClusterState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::viz::test_trace::{ByHand, ms, small_run};
+    use crate::viz::test_trace::{TestTrace, ms, small_run};
 
     fn end(text: &str) -> Endpoint {
         text.parse().expect("an endpoint")
@@ -240,9 +240,9 @@ mod tests {
 
     /// Checks the partitioned and held links after all steps, written as `r0>r1`.
     fn check(steps: &str, cut: &str, held: &str) {
-        let film = ByHand::new(3, 1, steps).film();
-        let state = ClusterState::on(&film, film.end());
-        assert_eq!(state, ClusterState::at(film.recording(), film.end()), "{steps}");
+        let index = TestTrace::new(3, 1, steps).index();
+        let state = ClusterState::from_index(&index, index.end());
+        assert_eq!(state, ClusterState::at(index.recording(), index.end()), "{steps}");
         let ends = ["r0", "r1", "r2", "c0"];
         let links = |is_so: &dyn Fn(Endpoint, Endpoint) -> bool| {
             let all = ends.iter().flat_map(|from| ends.iter().map(move |to| (from, to)));
@@ -264,11 +264,13 @@ mod tests {
     }
 
     #[test]
-    fn a_message_that_is_held_by_itself_is_let_go_by_itself_with_its_link_or_with_all() {
+    fn a_held_message_is_released_by_id_by_link_or_with_all() {
         let is_held = |steps: &str| {
-            let film = ByHand::new(3, 1, steps);
-            let film = film.message("r0 > r1", "Store", (0, 9), faultline_model::trace::Fate::Underway, None).film();
-            ClusterState::on(&film, ms(9)).is_held_alone(MessageId(0))
+            let index = TestTrace::new(3, 1, steps);
+            let index = index
+                .message("r0 > r1", "Store", (0, 9), faultline_model::trace::DeliveryStatus::Underway, None)
+                .index();
+            ClusterState::from_index(&index, ms(9)).is_held_alone(MessageId(0))
         };
         assert!(is_held("1 hold m0"));
         assert!(is_held("1 hold m0;2 release r1 > r0"));
@@ -279,33 +281,33 @@ mod tests {
 
     #[test]
     fn replicas_are_as_the_steps_left_them() {
-        let film = ByHand::new(3, 1, "1 crash r2;2 slow r1 30;3 skew r0 -50;4 restart r2;5 crash r9").film();
-        let state = ClusterState::on(&film, ms(3));
+        let index = TestTrace::new(3, 1, "1 crash r2;2 slow r1 30;3 skew r0 -50;4 restart r2;5 crash r9").index();
+        let state = ClusterState::from_index(&index, ms(3));
         assert_eq!([0, 1, 2].map(|replica| state.replicas[replica].is_up), [true, true, false]);
         assert_eq!((state.replicas[1].slow, state.replicas[0].skew_us), (ms(30), -50_000));
-        assert!(ClusterState::on(&film, ms(5)).replicas[2].is_up);
+        assert!(ClusterState::from_index(&index, ms(5)).replicas[2].is_up);
     }
 
     #[test]
     fn a_client_is_known_by_its_newest_operation() {
-        let film = small_run().read(0, 13, None).film();
-        let ops = |at| ClusterState::on(&film, at).clients;
+        let index = small_run().read(0, 13, None).index();
+        let ops = |at| ClusterState::from_index(&index, at).clients;
         assert_eq!(ops(ms(2)), [Some(OpId(0)), None]);
         assert_eq!(ops(ms(3)), [Some(OpId(0)), Some(OpId(1))]);
         assert_eq!(ops(ms(13)), [Some(OpId(2)), Some(OpId(1))]);
     }
 
     #[test]
-    fn troubles_last_from_the_deed_to_its_end() {
-        let film = small_run().film();
-        let spans = ClusterState::spans(&film).into_iter().map(|span| (span.trouble, span.from, span.to));
+    fn fault_spans_last_from_injection_to_repair() {
+        let index = small_run().index();
+        let spans = ClusterState::fault_spans(&index).into_iter().map(|span| (span.fault, span.from, span.to));
         let expected = [
-            (Trouble::Held, ms(0), Some(ms(9))),
-            (Trouble::Cut, ms(2), Some(ms(11))),
-            (Trouble::Down(2), ms(5), Some(ms(10))),
+            (FaultKind::Held, ms(0), Some(ms(9))),
+            (FaultKind::Partition, ms(2), Some(ms(11))),
+            (FaultKind::Down(2), ms(5), Some(ms(10))),
         ];
         assert_eq!(spans.collect::<Vec<_>>(), expected);
-        let slow = ByHand::new(1, 1, "0 slow r0 5;1 heal").film();
-        assert_eq!(ClusterState::spans(&slow)[0], Span { trouble: Trouble::Slow(0), from: ms(0), to: None });
+        let slow = TestTrace::new(1, 1, "0 slow r0 5;1 heal").index();
+        assert_eq!(ClusterState::fault_spans(&slow)[0], FaultSpan { fault: FaultKind::Slow(0), from: ms(0), to: None });
     }
 }

@@ -11,7 +11,7 @@ use faultline_model::placement::ring::{Arc, Handover};
 /// Side length of the square drawing, in SVG units.
 pub const EDGE: i32 = 420;
 /// Number of node styles: eight colours in each of three patterns.
-pub const N_LOOKS: usize = 24;
+pub const N_STYLES: usize = 24;
 /// Laps with more arcs have no token ticks, because they would overlap.
 const TICKS_MAX: usize = 256;
 /// An arc is labelled if it covers at least 1/`LABEL_PART` of the ring.
@@ -26,14 +26,14 @@ const KEYS: f64 = 114.0;
 const WALK: f64 = 106.0;
 
 /// Returns a node's style index, below [`N_STYLES`].
-pub fn look(node: u16) -> usize {
-    usize::from(node) % N_LOOKS
+pub fn node_style(node: u16) -> usize {
+    usize::from(node) % N_STYLES
 }
 
 /// All arcs of one style, as one path.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Band {
-    pub look: usize,
+    pub style: usize,
     pub path: String,
 }
 
@@ -59,7 +59,7 @@ pub struct KeyVm {
 
 /// The layout of a ring before and after a change.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RingVm {
+pub struct RingLayout {
     pub before: Vec<Band>,
     pub after: Vec<Band>,
     /// The arcs that change owner, as one path.
@@ -80,59 +80,60 @@ pub struct Dot {
 
 /// A range of the ring and its owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Part {
+struct Segment {
     from: u64,
     to: u64,
     owner: u16,
 }
 
 /// Lays out a ring. Each lap must have at least one arc.
-pub fn ring(before: &[Arc], after: &[Arc], handovers: &[Handover], keys: &[Dot]) -> RingVm {
-    let parts = |lap: &[Arc]| merged(lap.iter().map(|arc| Part { from: arc.start, to: arc.end, owner: arc.node }));
-    let (parts_before, parts_after) = (parts(before), parts(after));
+pub fn ring_layout(before: &[Arc], after: &[Arc], handovers: &[Handover], keys: &[Dot]) -> RingLayout {
+    let segments =
+        |lap: &[Arc]| merged(lap.iter().map(|arc| Segment { from: arc.start, to: arc.end, owner: arc.node }));
+    let (segments_before, segments_after) = (segments(before), segments(after));
     let mut moved = String::new();
-    for part in merged(handovers.iter().map(|it| Part { from: it.start, to: it.end, owner: 0 })) {
-        curve(&mut moved, part, MOVED);
+    for segment in merged(handovers.iter().map(|it| Segment { from: it.start, to: it.end, owner: 0 })) {
+        curve(&mut moved, segment, MOVED);
     }
-    RingVm {
-        before: bands(&parts_before, BEFORE),
-        after: bands(&parts_after, AFTER),
+    RingLayout {
+        before: bands(&segments_before, BEFORE),
+        after: bands(&segments_after, AFTER),
         moved,
         ticks: ticks(before, after),
-        labels: labels(&parts_after),
+        labels: labels(&segments_after),
         keys: keys.iter().enumerate().map(|(at, key)| key_vm(at, *key, after)).collect(),
     }
 }
 
 /// Returns the arc that contains a position.
-fn arc_of(lap: &[Arc], place: u64) -> Option<&Arc> {
+fn arc_of(lap: &[Arc], position: u64) -> Option<&Arc> {
     // Subtracting one from the clockwise distances lets a whole turn fit in a `u64`.
     let is_within = |arc: &&Arc| {
-        let offset = place.wrapping_sub(arc.start).wrapping_sub(1);
+        let offset = position.wrapping_sub(arc.start).wrapping_sub(1);
         offset <= arc.end.wrapping_sub(arc.start).wrapping_sub(1)
     };
     lap.iter().find(is_within)
 }
 
 /// Merges adjacent segments with the same owner.
-fn merged(parts: impl Iterator<Item = Part>) -> Vec<Part> {
-    let mut merged: Vec<Part> = Vec::new();
-    for part in parts {
+fn merged(segments: impl Iterator<Item = Segment>) -> Vec<Segment> {
+    let mut merged: Vec<Segment> = Vec::new();
+    for segment in segments {
         match merged.last_mut() {
-            Some(last) if last.owner == part.owner && last.to == part.from => last.to = part.to,
-            _ => merged.push(part),
+            Some(last) if last.owner == segment.owner && last.to == segment.from => last.to = segment.to,
+            _ => merged.push(segment),
         }
     }
     merged
 }
 
 /// Returns one path for each style in use.
-fn bands(parts: &[Part], radius: f64) -> Vec<Band> {
-    let mut paths = vec![String::new(); N_LOOKS];
-    for part in parts {
-        curve(&mut paths[look(part.owner)], *part, radius);
+fn bands(segments: &[Segment], radius: f64) -> Vec<Band> {
+    let mut paths = vec![String::new(); N_STYLES];
+    for segment in segments {
+        curve(&mut paths[node_style(segment.owner)], *segment, radius);
     }
-    let bands = paths.into_iter().enumerate().map(|(look, path)| Band { look, path });
+    let bands = paths.into_iter().enumerate().map(|(style, path)| Band { style, path });
     bands.filter(|band| !band.path.is_empty()).collect()
 }
 
@@ -152,13 +153,13 @@ fn ticks(before: &[Arc], after: &[Arc]) -> String {
 }
 
 /// Places a label at the middle of each large segment.
-fn labels(parts: &[Part]) -> Vec<Label> {
-    let length = |part: &Part| part.to.wrapping_sub(part.from).wrapping_sub(1);
-    let large = parts.iter().filter(|part| length(part) >= u64::MAX / LABEL_PART);
+fn labels(segments: &[Segment]) -> Vec<Label> {
+    let length = |segment: &Segment| segment.to.wrapping_sub(segment.from).wrapping_sub(1);
+    let large = segments.iter().filter(|segment| length(segment) >= u64::MAX / LABEL_PART);
     large
-        .map(|part| {
-            let (x, y) = point(part.from.wrapping_add(length(part) / 2), LABEL);
-            Label { node: part.owner, x, y }
+        .map(|segment| {
+            let (x, y) = point(segment.from.wrapping_add(length(segment) / 2), LABEL);
+            Label { node: segment.owner, x, y }
         })
         .collect()
 }
@@ -167,7 +168,7 @@ fn key_vm(at: usize, key: Dot, after: &[Arc]) -> KeyVm {
     let mut walk = String::new();
     let end = arc_of(after, key.hash).map(|arc| arc.end).filter(|end| *end != key.hash);
     if let Some(end) = end {
-        curve(&mut walk, Part { from: key.hash, to: end, owner: 0 }, WALK);
+        curve(&mut walk, Segment { from: key.hash, to: end, owner: 0 }, WALK);
         let (x, y) = point(end, BEFORE - 9.0);
         walk.push_str(&format!("L{x} {y}"));
     }
@@ -176,21 +177,21 @@ fn key_vm(at: usize, key: Dot, after: &[Arc]) -> KeyVm {
 }
 
 /// Appends an arc in two halves, because a single SVG arc of a whole turn would not be drawn.
-fn curve(path: &mut String, part: Part, radius: f64) {
-    let length = part.to.wrapping_sub(part.from).wrapping_sub(1);
-    let middle = part.from.wrapping_add(length / 2).wrapping_add(1);
-    let (x, y) = point(part.from, radius);
+fn curve(path: &mut String, segment: Segment, radius: f64) {
+    let length = segment.to.wrapping_sub(segment.from).wrapping_sub(1);
+    let middle = segment.from.wrapping_add(length / 2).wrapping_add(1);
+    let (x, y) = point(segment.from, radius);
     path.push_str(&format!("M{x} {y}"));
     let r = units(radius);
-    for end in [middle, part.to] {
+    for end in [middle, segment.to] {
         let (x, y) = point(end, radius);
         path.push_str(&format!("A{r} {r} 0 0 1 {x} {y}"));
     }
 }
 
 /// Returns the coordinates of a position at the given radius.
-fn point(place: u64, radius: f64) -> (String, String) {
-    let (sine, cosine) = sine_and_cosine(place);
+fn point(position: u64, radius: f64) -> (String, String) {
+    let (sine, cosine) = sine_and_cosine(position);
     let middle = f64::from(EDGE) / 2.0;
     (units(middle + sine * radius), units(middle - cosine * radius))
 }
@@ -203,11 +204,11 @@ fn units(length: f64) -> String {
 
 /// Returns the sine and cosine of a position's angle. Unlike the platform's functions, the result is bit-identical
 /// natively and in wasm.
-fn sine_and_cosine(place: u64) -> (f64, f64) {
+fn sine_and_cosine(position: u64) -> (f64, f64) {
     const QUARTER: f64 = std::f64::consts::FRAC_PI_2;
-    let within = ((place << 2) >> 11) as f64 / (1_u64 << 53) as f64 * QUARTER;
+    let within = ((position << 2) >> 11) as f64 / (1_u64 << 53) as f64 * QUARTER;
     let (s, c) = (sine(within), sine(QUARTER - within));
-    match place >> 62 {
+    match position >> 62 {
         0 => (s, c),
         1 => (c, -s),
         2 => (-s, -c),
@@ -233,8 +234,8 @@ mod tests {
     }
 
     #[test]
-    fn places_go_clockwise_from_the_top() {
-        let at = |place| point(place, 100.0);
+    fn positions_go_clockwise_from_the_top() {
+        let at = |position| point(position, 100.0);
         let of = |x: &str, y: &str| (x.to_owned(), y.to_owned());
         assert_eq!(at(0), of("210.0", "110.0"));
         assert_eq!(at(QUARTER), of("310.0", "210.0"));
@@ -244,35 +245,35 @@ mod tests {
     }
 
     #[test]
-    fn a_place_belongs_to_the_arc_that_it_lies_in_and_the_last_goes_round_the_end() {
+    fn arc_lookup_wraps_around() {
         let lap = [arc(300, 100, 0), arc(100, 200, 1), arc(200, 300, 2)];
-        let owners = [0, 100, 101, 200, 300, 301].map(|place| arc_of(&lap, place).map(|arc| arc.node));
+        let owners = [0, 100, 101, 200, 300, 301].map(|position| arc_of(&lap, position).map(|arc| arc.node));
         assert_eq!(owners, [0, 0, 1, 1, 2, 0].map(Some));
         assert_eq!(arc_of(&[arc(7, 7, 3)], 5).map(|arc| arc.node), Some(3));
     }
 
     #[test]
-    fn neighbours_of_one_owner_are_one_path_and_what_changes_hands_is_between_the_laps() {
+    fn adjacent_arcs_merge_and_handovers_lie_between_the_laps() {
         let (end, middle) = (3 * QUARTER, 2 * QUARTER);
         let before = [arc(end, QUARTER, 0), arc(QUARTER, middle, 1), arc(middle, end, 1)];
         let after = [arc(end, QUARTER, 0), arc(QUARTER, middle, 2), arc(middle, end, 1)];
         let handover = Handover { start: QUARTER, end: middle, from: 1, to: 2, permille: 1_000 };
-        let vm = ring(&before, &after, &[handover], &[]);
+        let layout = ring_layout(&before, &after, &[handover], &[]);
         let pieces =
-            |bands: &[Band]| bands.iter().map(|band| (band.look, band.path.matches('M').count())).collect::<Vec<_>>();
-        assert_eq!(pieces(&vm.before), [(0, 1), (1, 1)]);
-        assert_eq!(pieces(&vm.after), [(0, 1), (1, 1), (2, 1)]);
+            |bands: &[Band]| bands.iter().map(|band| (band.style, band.path.matches('M').count())).collect::<Vec<_>>();
+        assert_eq!(pieces(&layout.before), [(0, 1), (1, 1)]);
+        assert_eq!(pieces(&layout.after), [(0, 1), (1, 1), (2, 1)]);
         let mut expected = String::new();
-        curve(&mut expected, Part { from: QUARTER, to: middle, owner: 0 }, MOVED);
-        assert_eq!(vm.moved, expected);
-        assert_eq!(vm.labels.iter().map(|label| label.node).collect::<Vec<_>>(), [0, 2, 1]);
+        curve(&mut expected, Segment { from: QUARTER, to: middle, owner: 0 }, MOVED);
+        assert_eq!(layout.moved, expected);
+        assert_eq!(layout.labels.iter().map(|label| label.node).collect::<Vec<_>>(), [0, 2, 1]);
     }
 
     #[test]
     fn a_key_walks_to_the_end_of_its_arc() {
         let lap = [arc(3 * QUARTER, QUARTER, 0), arc(QUARTER, 3 * QUARTER, 1)];
         let dots = [QUARTER + 1, QUARTER].map(|hash| Dot { hash, is_moved: false });
-        let keys = ring(&lap, &lap, &[], &dots).keys;
+        let keys = ring_layout(&lap, &lap, &[], &dots).keys;
         assert!(keys[0].walk.starts_with('M') && keys[1].walk.is_empty());
     }
 
@@ -280,10 +281,10 @@ mod tests {
     fn many_arcs_are_a_bounded_number_of_paths_without_ticks_and_labels() {
         let width = u64::MAX / 720;
         let lap: Vec<Arc> = (0..720_u64).map(|at| arc(at * width, (at + 1) * width, (at * 7 % 1_000) as u16)).collect();
-        let vm = ring(&lap, &lap, &[], &[]);
-        let length: usize = vm.before.iter().chain(&vm.after).map(|band| band.path.len()).sum();
+        let layout = ring_layout(&lap, &lap, &[], &[]);
+        let length: usize = layout.before.iter().chain(&layout.after).map(|band| band.path.len()).sum();
         assert!(
-            vm.before.len() <= N_LOOKS && vm.labels.is_empty() && vm.ticks.is_empty() && length < 120_000,
+            layout.before.len() <= N_STYLES && layout.labels.is_empty() && layout.ticks.is_empty() && length < 120_000,
             "{length}"
         );
     }

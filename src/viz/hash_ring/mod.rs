@@ -4,15 +4,15 @@
 
 pub mod layout;
 
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use super::hash_ring::layout::{Band, EDGE, KeyVm, Label, RingVm};
+use super::hash_ring::layout::{Band, EDGE, KeyVm, Label, RingLayout};
 
 /// A ring's layout with its labels and selection.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Ring<'a> {
-    pub vm: &'a RingVm,
+pub struct RingView<'a> {
+    pub vm: &'a RingLayout,
     /// The text alternative.
     pub label: String,
     /// Text in the centre: a number, and lines below it.
@@ -24,14 +24,14 @@ pub struct Ring<'a> {
 }
 
 /// Renders the ring. `on_select` receives the index of a clicked key.
-pub fn ring(ring: &Ring, on_select: Option<&Callback<usize>>) -> Html {
+pub fn ring(ring: &RingView, on_select: Option<&Callback<usize>>) -> Html {
     let vm = ring.vm;
     let band = |(at, band): (usize, &Band)| {
-        html! { <path key={at} class={format!("arc look-{}", band.look)} d={band.path.clone()} /> }
+        html! { <path key={at} class={format!("arc look-{}", band.style)} d={band.path.clone()} /> }
     };
     let label = |(at, label): (usize, &Label)| {
-        let class = format!("node-name look-{}", super::hash_ring::layout::look(label.node));
-        html! { <text key={at} {class} x={label.x.clone()} y={label.y.clone()}>{ letters(label.node) }</text> }
+        let class = format!("node-name look-{}", super::hash_ring::layout::node_style(label.node));
+        html! { <text key={at} {class} x={label.x.clone()} y={label.y.clone()}>{ node_label(label.node) }</text> }
     };
     html! {
         <svg class="ring" role="img" aria-label={ring.label.clone()} viewBox={format!("0 0 {EDGE} {EDGE}")}>
@@ -56,7 +56,7 @@ fn middle_line((at, line): (usize, &String)) -> Html {
     html! { <text key={at} {class} x={middle.to_string()} y={y.to_string()}>{ line }</text> }
 }
 
-fn dot(ring: &Ring, key: &KeyVm, on_select: Option<&Callback<usize>>) -> Html {
+fn dot(ring: &RingView, key: &KeyVm, on_select: Option<&Callback<usize>>) -> Html {
     let is_selected = ring.selected == Some(key.at);
     let class = classes!("key", key.is_moved.then_some("is-moved"), is_selected.then_some("selected"));
     let onclick = on_select.map(|on_select| {

@@ -10,9 +10,9 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-use super::speed::own_speed;
-use crate::platform::browser::{self, IS_LIVE};
-use crate::viz::playback::trace_index::Film;
+use super::speed::default_speed;
+use crate::platform::browser::{self, IS_BROWSER};
+use crate::viz::playback::trace_index::TraceIndex;
 
 /// Minimum and maximum interval between renders during playback, in milliseconds.
 const REDRAW_MS: (f64, f64) = (100.0, 600.0);
@@ -34,11 +34,11 @@ const SOON_MS: u32 = 60;
 type OnFrame = Closure<dyn FnMut(f64)>;
 
 /// A cache entry: its name, its value, and whether the current render uses it.
-type Kept = (String, Rc<dyn Any>, bool);
+type CacheEntry = (String, Rc<dyn Any>, bool);
 
 /// A segment of a run to play automatically.
 #[derive(Debug, Clone, Copy)]
-pub struct Part {
+pub struct PlaySegment {
     /// The start; `None` for the playhead, or for zero if the playhead is at the end.
     pub from: Option<Tick>,
     /// The end; `None` for the end of the run.
@@ -48,11 +48,11 @@ pub struct Part {
 }
 
 /// An animation callback. It receives the time, and whether motion is reduced.
-pub type Mover = Box<dyn Fn(Tick, bool)>;
+pub type FrameCallback = Box<dyn Fn(Tick, bool)>;
 
 /// Playback state that persists across renders.
 #[derive(Default)]
-pub struct Clock {
+pub struct PlaybackClock {
     pub at: Cell<Tick>,
     /// The position last given by or reported to the caller.
     agreed: Cell<Option<Tick>>,
@@ -60,14 +60,14 @@ pub struct Clock {
     is_still: Cell<bool>,
     /// The speed that the user chose, in simulated microseconds per second.
     pub speed: Cell<Option<u64>>,
-    films: RefCell<Vec<Rc<Film>>>,
-    pub movers: RefCell<Vec<Mover>>,
+    films: RefCell<Vec<Rc<TraceIndex>>>,
+    pub movers: RefCell<Vec<FrameCallback>>,
     pub lookers: RefCell<Vec<Box<dyn Fn()>>>,
     look: RefCell<Option<Timeout>>,
-    kept: RefCell<Vec<Kept>>,
+    kept: RefCell<Vec<CacheEntry>>,
     pub update: RefCell<Option<UseForceUpdateHandle>>,
     /// The segment to play on the next render.
-    asked: Cell<Option<Part>>,
+    asked: Cell<Option<PlaySegment>>,
     /// The end and speed of the segment being played.
     part: Cell<Option<(Tick, u64)>>,
     on_rest: RefCell<Callback<Tick>>,
@@ -87,18 +87,18 @@ pub struct Clock {
     still_ms: Cell<f64>,
 }
 
-impl Clock {
+impl PlaybackClock {
     /// Creates a paused clock for tests.
     #[cfg(test)]
-    pub fn standing(films: &[Rc<Film>], at: Tick) -> Clock {
-        let clock = Clock::default();
+    pub fn paused(films: &[Rc<TraceIndex>], at: Tick) -> PlaybackClock {
+        let clock = PlaybackClock::default();
         *clock.films.borrow_mut() = films.to_vec();
         clock.at.set(at.min(clock.end()));
         clock
     }
 
     /// Updates the clock for a new render, and seeks if `at` has changed.
-    pub fn begin_rendering(self: &Rc<Self>, films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) {
+    pub fn begin_rendering(self: &Rc<Self>, films: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tick>) {
         *self.films.borrow_mut() = films.to_vec();
         self.on_rest.borrow_mut().clone_from(on_rest);
         self.movers.borrow_mut().clear();
@@ -111,21 +111,21 @@ impl Clock {
         }
         self.at.set(self.at.get().min(self.end()));
         match self.asked.take() {
-            Some(part) => self.begin_part(part),
+            Some(part) => self.play_segment(part),
             None => self.drawn_at.set(self.at.get()),
         }
     }
 
     /// Plays a segment, or jumps to its end under reduced motion.
-    pub fn begin_part(self: &Rc<Self>, Part { from, until, lasts_ms }: Part) {
+    pub fn play_segment(self: &Rc<Self>, PlaySegment { from, until, lasts_ms }: PlaySegment) {
         self.pause();
         let (at, end) = (self.at.get(), self.end());
         let ends = until.unwrap_or(end).min(end);
         let from = from.unwrap_or(if at < ends { at } else { Tick::ZERO });
         self.at.set(ends);
-        if from < ends && !browser::wants_no_motion() {
+        if from < ends && !browser::prefers_reduced_motion() {
             self.at.set(from);
-            let pace = lasts_ms.map_or_else(|| own_speed(end), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
+            let pace = lasts_ms.map_or_else(|| default_speed(end), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
             // A longer run may arrive later.
             self.part.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
             self.play();
@@ -134,15 +134,15 @@ impl Clock {
     }
 
     /// See [`super::Playhead::request_segment`].
-    pub fn ask_for_part(&self, part: Part) {
-        if IS_LIVE {
+    pub fn request_segment(&self, part: PlaySegment) {
+        if IS_BROWSER {
             self.asked.set(Some(part));
             self.redraw();
         }
     }
 
     /// See [`super::Playhead::cached`].
-    pub fn keep<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
+    pub fn cached<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
         let mut kept = self.kept.borrow_mut();
         if let Some((_, thing, is_used)) = kept.iter_mut().find(|(other, _, _)| *other == name)
             && let Ok(thing) = thing.clone().downcast()
@@ -160,7 +160,7 @@ impl Clock {
     pub fn replay_soon(self: &Rc<Self>) {
         let clock = Rc::downgrade(self);
         let replay = move || {
-            if let Some(clock) = clock.upgrade().filter(|_| !browser::wants_no_motion()) {
+            if let Some(clock) = clock.upgrade().filter(|_| !browser::prefers_reduced_motion()) {
                 clock.pause();
                 clock.at.set(Tick::ZERO);
                 clock.play();
@@ -175,7 +175,7 @@ impl Clock {
     }
 
     pub fn speed(&self) -> u64 {
-        self.speed.get().unwrap_or_else(|| own_speed(self.end()))
+        self.speed.get().unwrap_or_else(|| default_speed(self.end()))
     }
 
     /// Returns the playback speed in simulated microseconds per second.
@@ -197,7 +197,7 @@ impl Clock {
         self.stop_after(after).is_some_and(|stop| stop <= until)
     }
 
-    pub fn go(&self, at: Tick) {
+    pub fn seek(&self, at: Tick) {
         self.at.set(at.min(self.end()));
         self.move_all();
         self.redraw();
@@ -237,7 +237,7 @@ impl Clock {
     /// Reports the position to the caller, unless the playhead moves again soon.
     pub fn settle(&self) {
         let (at, on_rest) = (self.at.get(), self.on_rest.borrow().clone());
-        if !IS_LIVE || self.agreed.get() == Some(at) {
+        if !IS_BROWSER || self.agreed.get() == Some(at) {
             return;
         }
         *self.rest.borrow_mut() = Some(Timeout::new(REST_MS, move || on_rest.emit(at)));
@@ -259,7 +259,7 @@ impl Clock {
         }
         *self.rest.borrow_mut() = None;
         self.is_playing.set(true);
-        self.is_still.set(browser::wants_no_motion());
+        self.is_still.set(browser::prefers_reduced_motion());
         self.framed_ms.set(f64::NAN);
         self.rest_us.set(0.0);
         // Show the first event without delay.
@@ -329,7 +329,7 @@ impl Clock {
         }
         self.still_ms.set(0.0);
         // The default speed shows every event; only faster speeds skip some.
-        let ahead = if self.speed() > own_speed(self.end()) { self.speed() * STILL_MS as u64 / 1_000 } else { 0 };
+        let ahead = if self.speed() > default_speed(self.end()) { self.speed() * STILL_MS as u64 / 1_000 } else { 0 };
         let reached = self.stop_before(at + Tick(ahead + 1)).filter(|stop| *stop > at);
         reached.or_else(|| self.stop_after(at)).unwrap_or(self.end())
     }
@@ -340,9 +340,9 @@ mod tests {
     use super::*;
     use crate::viz::test_trace::{ms, small_run};
 
-    fn clock(at: Tick) -> Clock {
-        let clock = Clock::default();
-        clock.films.borrow_mut().push(small_run().film());
+    fn clock(at: Tick) -> PlaybackClock {
+        let clock = PlaybackClock::default();
+        clock.films.borrow_mut().push(small_run().index());
         clock.at.set(at);
         clock
     }

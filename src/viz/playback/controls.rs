@@ -8,47 +8,47 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::trace_index::Film;
+use super::trace_index::TraceIndex;
 use super::{Playhead, speeds};
-use crate::platform::browser::IS_LIVE;
+use crate::platform::browser::IS_BROWSER;
 use crate::ui::widgets::select;
-use crate::viz::captions::plainly;
+use crate::viz::captions::event_caption;
 use crate::viz::strings;
 
 /// Number of distinguishable positions of the scrubber's thumb.
-const STOPS_SEEN: u64 = 200;
+const THUMB_POSITIONS: u64 = 200;
 
 const BACK: &str = "M11 3v10l-8-5z";
 const PLAY: &str = "M4 2v12l9-6z";
 const PAUSE: &str = "M3 3h3.5v10h-3.5zM9.5 3h3.5v10h-3.5z";
-const ON: &str = "M5 3v10l8-5z";
+const FORWARD: &str = "M5 3v10l8-5z";
 
 /// Renders the playback controls for these runs. The first run supplies the scrubber's marks and text.
-pub fn timeline(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
-    let button = |name: &'static str, sign: &'static str, act: fn(&Playhead)| {
+pub fn playback_controls(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
+    let button = |name: &'static str, icon_path: &'static str, act: fn(&Playhead)| {
         let playhead = playhead.clone();
         let onclick = Callback::from(move |_| act(&playhead));
-        html! { <button key={name} type="button" {onclick} aria-label={name} title={name}>{ icon(sign) }</button> }
+        html! { <button key={name} type="button" {onclick} aria-label={name} title={name}>{ icon(icon_path) }</button> }
     };
     html! {
         <div class="timeline" role="group" aria-label={strings::TIMELINE}>
             <div class="transport">
                 { play_button(playhead) }
                 { button(strings::STEP_BACK, BACK, |playhead| playhead.step(false)) }
-                { button(strings::STEP_ON, ON, |playhead| playhead.step(true)) }
+                { button(strings::STEP_ON, FORWARD, |playhead| playhead.step(true)) }
             </div>
-            <div class="along">{ scrubber(playhead, films) }</div>
+            <div class="along">{ scrubber(playhead, indexes) }</div>
         </div>
     }
 }
 
 fn play_button(playhead: &Playhead) -> Html {
-    let (name, sign) = if playhead.is_playing { (strings::PAUSE, PAUSE) } else { (strings::PLAY, PLAY) };
+    let (name, icon_path) = if playhead.is_playing { (strings::PAUSE, PAUSE) } else { (strings::PLAY, PLAY) };
     let onclick = {
         let playhead = playhead.clone();
         Callback::from(move |_| playhead.toggle())
     };
-    html! { <button key="play" type="button" class="primary play" {onclick}>{ icon(sign) }{ name }</button> }
+    html! { <button key="play" type="button" class="primary play" {onclick}>{ icon(icon_path) }{ name }</button> }
 }
 
 /// Renders an icon as SVG, because not every system has glyphs for these symbols.
@@ -56,9 +56,9 @@ fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-fn scrubber(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
-    let (slider, shown) = (NodeRef::default(), NodeRef::default());
-    follow(playhead, &slider, &shown);
+fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
+    let (slider, output) = (NodeRef::default(), NodeRef::default());
+    follow_playhead(playhead, &slider, &output);
     let oninput = {
         let playhead = playhead.clone();
         Callback::from(move |event: InputEvent| {
@@ -69,11 +69,12 @@ fn scrubber(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
         })
     };
     let (at, end) = (playhead.at, playhead.end);
-    let value_text = films.first().map_or_else(|| strings::at(at), |film| strings::here(film, at));
-    let text = if IS_LIVE {
+    let value_text =
+        indexes.first().map_or_else(|| strings::format_time(at), |index| strings::playhead_caption(index, at));
+    let text = if IS_BROWSER {
         Html::default()
     } else {
-        html! { { strings::place(at, end) } }
+        html! { { strings::playhead_position(at, end) } }
     };
     html! {
         <div class="scrubber">
@@ -81,28 +82,28 @@ fn scrubber(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
                 <input ref={slider} type="range" min="0" max={end.0.max(1).to_string()} step="1"
                     value={at.0.to_string()} aria-label={strings::PLAYHEAD} aria-valuetext={value_text} {oninput}
                     onkeydown={slider_keys(playhead)} />
-                { for films.first().map(|film| marks(film, end)) }
+                { for indexes.first().map(|index| marks(index, end)) }
             </span>
-            <output ref={shown}>{ text }</output>
+            <output ref={output}>{ text }</output>
         </div>
     }
 }
 
 /// Updates the scrubber and its text on each frame. Moving the thumb forces a layout, so it is skipped unless the
 /// change is visible.
-fn follow(playhead: &Playhead, slider: &NodeRef, shown: &NodeRef) {
-    let (slider, shown, end) = (slider.clone(), shown.clone(), playhead.end);
+fn follow_playhead(playhead: &Playhead, slider: &NodeRef, output: &NodeRef) {
+    let (slider, output, end) = (slider.clone(), output.clone(), playhead.end);
     let seen = Cell::new(u64::MAX);
-    playhead.watch(move |at, _| {
-        let place = at.0.saturating_mul(STOPS_SEEN) / end.0.max(1);
-        if seen.replace(place) == place && at != end {
+    playhead.on_frame(move |at, _| {
+        let position = at.0.saturating_mul(THUMB_POSITIONS) / end.0.max(1);
+        if seen.replace(position) == position && at != end {
             return;
         }
         if let Some(slider) = slider.cast::<HtmlInputElement>() {
             slider.set_value(&at.0.to_string());
         }
-        if let Some(shown) = shown.get() {
-            shown.set_text_content(Some(&strings::place(at, end)));
+        if let Some(output) = output.get() {
+            output.set_text_content(Some(&strings::playhead_position(at, end)));
         }
     });
 }
@@ -116,7 +117,7 @@ fn slider_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
             "ArrowDown" => "ArrowLeft".to_owned(),
             key => key.to_owned(),
         };
-        if playhead.take_key(&key) {
+        if playhead.handle_key(&key) {
             event.prevent_default();
             event.stop_propagation();
         }
@@ -124,25 +125,25 @@ fn slider_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
 }
 
 /// Renders the steps along the scrubber: tall marks for faults, short ones for requests.
-fn marks(film: &Film, end: Tick) -> Html {
-    let (mut faults, mut asks) = (String::new(), String::new());
-    for (at, step) in film.steps_until(end) {
+fn marks(index: &TraceIndex, end: Tick) -> Html {
+    let (mut faults, mut requests) = (String::new(), String::new());
+    for (at, step) in index.steps_until(end) {
         let x = at.0.saturating_mul(1_000) / end.0.max(1);
         match step.deed {
-            Action::Ask(_) => asks.push_str(&format!("M{x} 3v4")),
+            Action::Ask(_) => requests.push_str(&format!("M{x} 3v4")),
             _ => faults.push_str(&format!("M{x} 0v10")),
         }
     }
     html! {
         <svg class="marks" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true">
-            <path class="ask" d={asks} />
+            <path class="ask" d={requests} />
             <path class="fault-mark" d={faults} />
         </svg>
     }
 }
 
 /// Renders the speed selector.
-pub fn speed(playhead: &Playhead) -> Html {
+pub fn speed_select(playhead: &Playhead) -> Html {
     let options = speeds(playhead.end).into_iter();
     let options: Vec<_> = options.map(|speed| (speed.to_string(), strings::speed(speed))).collect();
     let on_select = {
@@ -157,12 +158,12 @@ pub fn speed(playhead: &Playhead) -> Html {
 }
 
 /// Renders the caption of the latest event. Screen readers announce it only while paused.
-pub fn caption(playhead: &Playhead, film: &Film) -> Html {
-    let newest = film.newest(playhead.at);
+pub fn caption(playhead: &Playhead, index: &TraceIndex) -> Html {
+    let newest = index.latest_event(playhead.at);
     let live = if playhead.is_playing { "off" } else { "polite" };
     let (at, sentence) = newest.map_or_else(
-        || (strings::at(Tick::ZERO), strings::NOTHING_YET.to_owned()),
-        |event| (strings::about(event.at), plainly(film.recording(), event)),
+        || (strings::format_time(Tick::ZERO), strings::NOTHING_YET.to_owned()),
+        |event| (strings::format_time_rounded(event.at), event_caption(index.recording(), event)),
     );
     html! { <p class="caption" aria-live={live}><b>{ at }</b>{ " " }<span>{ sentence }</span></p> }
 }

@@ -7,11 +7,11 @@ use faultline_model::history::Operation;
 use faultline_model::ids::MessageId;
 use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, Journey, Recording};
+use faultline_model::trace::{Event, EventKind, MessageRecord, Recording};
 
-use super::trace_index::Film;
+use super::trace_index::TraceIndex;
 
-struct Diary {
+struct EventList {
     events: Vec<Event>,
     sentences: Vec<String>,
     fingerprint: String,
@@ -20,19 +20,19 @@ struct Diary {
 
 /// Builds a trace index with a playhead stop at each time. `stops` must be sorted, and those with an empty sentence get
 /// no log line.
-pub fn film(stops: Vec<(Tick, String)>, fingerprint: String, end: Tick) -> Rc<Film> {
+pub fn index_from_events(stops: Vec<(Tick, String)>, fingerprint: String, end: Tick) -> Rc<TraceIndex> {
     let noted = |note: usize| EventKind::Noted { replica: 0, note: note as u32 };
     let events = stops.iter().enumerate().map(|(at, stop)| Event { at: stop.0, what: noted(at) }).collect();
     let sentences = stops.into_iter().map(|(_, sentence)| sentence).collect();
-    Film::of(Rc::new(Diary { events, sentences, fingerprint, end }))
+    TraceIndex::new(Rc::new(EventList { events, sentences, fingerprint, end }))
 }
 
-impl Recording for Diary {
+impl Recording for EventList {
     fn events(&self) -> &[Event] {
         &self.events
     }
 
-    fn journeys(&self) -> &[Journey] {
+    fn journeys(&self) -> &[MessageRecord] {
         &[]
     }
 

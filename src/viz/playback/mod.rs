@@ -20,11 +20,11 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use self::clock::Clock;
-pub use self::clock::Part;
+pub use self::clock::PlaySegment;
+use self::clock::PlaybackClock;
 pub use self::speed::speeds;
-use super::playback::trace_index::Film;
-use crate::platform::browser::IS_LIVE;
+use super::playback::trace_index::TraceIndex;
+use crate::platform::browser::IS_BROWSER;
 
 /// The playhead, as of its component's last render.
 #[derive(Clone)]
@@ -35,20 +35,20 @@ pub struct Playhead {
     pub end: Tick,
     /// Simulated microseconds per second.
     pub speed: u64,
-    clock: Rc<Clock>,
+    clock: Rc<PlaybackClock>,
 }
 
 /// Returns a shared playhead for these runs. It seeks whenever `at` changes, and `on_rest` receives any other position
 /// at which it stops.
 #[hook]
-pub fn use_playhead(films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) -> Playhead {
-    let clock = use_memo((), |()| Clock::default());
+pub fn use_playhead(indexes: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tick>) -> Playhead {
+    let clock = use_memo((), |()| PlaybackClock::default());
     *clock.update.borrow_mut() = Some(use_force_update());
     {
         let clock = clock.clone();
         use_effect_with((), move |()| move || clock.end_frames());
     }
-    clock.begin_rendering(films, at, on_rest);
+    clock.begin_rendering(indexes, at, on_rest);
     {
         // Rendering resets animated nodes, so move them back into position.
         let clock = clock.clone();
@@ -57,17 +57,17 @@ pub fn use_playhead(films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) -> P
             clock.look_soon();
         });
     }
-    Playhead::of(&clock)
+    Playhead::from_clock(&clock)
 }
 
 impl Playhead {
     /// Creates a paused playhead for tests.
     #[cfg(test)]
-    pub fn standing(films: &[Rc<Film>], at: Tick) -> Playhead {
-        Playhead::of(&Rc::new(Clock::standing(films, at)))
+    pub fn paused(indexes: &[Rc<TraceIndex>], at: Tick) -> Playhead {
+        Playhead::from_clock(&Rc::new(PlaybackClock::paused(indexes, at)))
     }
 
-    fn of(clock: &Rc<Clock>) -> Playhead {
+    fn from_clock(clock: &Rc<PlaybackClock>) -> Playhead {
         Playhead {
             at: clock.at.get(),
             is_playing: clock.is_playing.get(),
@@ -78,22 +78,22 @@ impl Playhead {
     }
 
     /// Calls `callback` after this render, and on every animation frame until the next one.
-    pub fn watch(&self, mover: impl Fn(Tick, bool) + 'static) {
-        if IS_LIVE {
-            self.clock.movers.borrow_mut().push(Box::new(mover));
+    pub fn on_frame(&self, callback: impl Fn(Tick, bool) + 'static) {
+        if IS_BROWSER {
+            self.clock.movers.borrow_mut().push(Box::new(callback));
         }
     }
 
     /// Calls the function soon after this render has been painted, when it is safe to measure layout.
-    pub fn watch_last(&self, look: impl Fn() + 'static) {
-        if IS_LIVE {
+    pub fn after_paint(&self, look: impl Fn() + 'static) {
+        if IS_BROWSER {
             self.clock.lookers.borrow_mut().push(Box::new(look));
         }
     }
 
     /// Caches a value across renders, for as long as each render requests it by the same name.
-    pub fn keep<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
-        self.clock.keep(name, make)
+    pub fn cached<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
+        self.clock.cached(name, make)
     }
 
     /// Returns the current position, which may be newer than the last render.
@@ -102,28 +102,28 @@ impl Playhead {
     }
 
     /// Pauses and seeks to `at`.
-    pub fn go(&self, at: Tick) {
+    pub fn seek(&self, at: Tick) {
         self.clock.pause();
-        self.clock.go(at);
+        self.clock.seek(at);
     }
 
     /// Seeks to `at` without pausing, for dragging.
     pub fn scrub(&self, at: Tick) {
-        self.clock.go(at);
+        self.clock.seek(at);
     }
 
     /// Seeks to the next or previous event.
     pub fn step(&self, is_forward: bool) {
         let at = self.clock.at.get();
         let stop = if is_forward { self.clock.stop_after(at) } else { self.clock.stop_before(at) };
-        self.go(stop.unwrap_or(if is_forward { self.clock.end() } else { Tick::ZERO }));
+        self.seek(stop.unwrap_or(if is_forward { self.clock.end() } else { Tick::ZERO }));
     }
 
     /// Seeks to the last event at least `by` earlier, but not before `from`.
     pub fn go_back(&self, by: Tick, from: Tick) {
         let wanted = Tick(self.now().0.saturating_sub(by.0)).max(from);
         let stop = self.clock.stop_before(wanted + Tick(1));
-        self.go(stop.unwrap_or(from).max(from));
+        self.seek(stop.unwrap_or(from).max(from));
     }
 
     /// Toggles playback, restarting if the playhead is at the end.
@@ -145,16 +145,16 @@ impl Playhead {
     }
 
     /// Requests a render, and then plays a segment of whichever run is current. For use in event handlers.
-    pub fn ask_for_part(&self, part: Part) {
-        self.clock.ask_for_part(part);
+    pub fn request_segment(&self, part: PlaySegment) {
+        self.clock.request_segment(part);
     }
 
     /// Starts playing a segment before anything is drawn. For use during a render.
-    pub fn playing(self, part: Part) -> Playhead {
-        if IS_LIVE {
-            self.clock.begin_part(part);
+    pub fn playing(self, part: PlaySegment) -> Playhead {
+        if IS_BROWSER {
+            self.clock.play_segment(part);
         }
-        Playhead::of(&self.clock)
+        Playhead::from_clock(&self.clock)
     }
 
     /// Sets the speed in simulated microseconds per second.
@@ -168,20 +168,20 @@ impl Playhead {
         let playhead = self.clone();
         Callback::from(move |event: KeyboardEvent| {
             let is_modified = event.ctrl_key() || event.meta_key() || event.alt_key();
-            if !is_modified && !is_in_control(&event) && playhead.take_key(&event.key()) {
+            if !is_modified && !is_in_control(&event) && playhead.handle_key(&event.key()) {
                 event.prevent_default();
             }
         })
     }
 
     /// Handles a playback key, and returns whether it was one.
-    pub fn take_key(&self, key: &str) -> bool {
+    pub fn handle_key(&self, key: &str) -> bool {
         match key {
             " " => self.toggle(),
             "ArrowLeft" => self.step(false),
             "ArrowRight" => self.step(true),
-            "Home" => self.go(Tick::ZERO),
-            "End" => self.go(self.end),
+            "Home" => self.seek(Tick::ZERO),
+            "End" => self.seek(self.end),
             _ => return false,
         }
         true
@@ -201,9 +201,9 @@ mod tests {
 
     #[test]
     fn steps_go_to_the_next_and_to_the_previous_event_and_stay_within_the_run() {
-        let playhead = Playhead::standing(&[small_run().film()], Tick(5_500));
+        let playhead = Playhead::paused(&[small_run().index()], Tick(5_500));
         let after = |key: &str| {
-            assert!(playhead.take_key(key), "{key}");
+            assert!(playhead.handle_key(key), "{key}");
             playhead.clock.at.get()
         };
         assert_eq!(after("ArrowRight"), ms(7));
@@ -212,12 +212,12 @@ mod tests {
         assert_eq!(after("ArrowLeft"), ms(0));
         assert_eq!(after("End"), ms(12));
         assert_eq!(after("ArrowRight"), ms(12));
-        assert!(!playhead.take_key("x"));
+        assert!(!playhead.handle_key("x"));
     }
 
     #[test]
     fn a_few_moves_lead_back_to_where_a_part_began() {
-        let playhead = Playhead::standing(&[small_run().film()], ms(12));
+        let playhead = Playhead::paused(&[small_run().index()], ms(12));
         let places: Vec<Tick> = (0..4)
             .map(|_| {
                 playhead.go_back(ms(3), Tick(2_500));
@@ -229,8 +229,8 @@ mod tests {
 
     #[test]
     fn what_is_kept_is_made_once() {
-        let playhead = Playhead::standing(&[], Tick::ZERO);
-        let first = playhead.keep("a".to_owned(), || 1);
-        assert_eq!((*first, *playhead.keep("a".to_owned(), || 2), *playhead.keep("b".to_owned(), || 3)), (1, 1, 3));
+        let playhead = Playhead::paused(&[], Tick::ZERO);
+        let first = playhead.cached("a".to_owned(), || 1);
+        assert_eq!((*first, *playhead.cached("a".to_owned(), || 2), *playhead.cached("b".to_owned(), || 3)), (1, 1, 3));
     }
 }

@@ -8,14 +8,14 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::slider::Drag;
-use crate::ui::widgets::changing;
-use crate::viz::playback::tween::use_time;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::playback::tween::use_tween;
 use crate::viz::strings::{PAUSE, PLAY};
 
 const TIME: &str = "Time";
 
 #[derive(Properties)]
-pub struct PlayedProps {
+pub struct PlayerProps {
     /// Identifies the run.
     pub run: usize,
     /// Identifies all other inputs of the visualisation.
@@ -31,7 +31,7 @@ pub struct PlayedProps {
 }
 
 /// Ignores `draw`, which is a new closure on every render.
-impl PartialEq for PlayedProps {
+impl PartialEq for PlayerProps {
     fn eq(&self, other: &Self) -> bool {
         (self.run, &self.look, self.at, self.end) == (other.run, &other.look, other.at, other.end)
     }
@@ -39,10 +39,10 @@ impl PartialEq for PlayedProps {
 
 /// A visualisation with playback controls.
 #[component]
-pub fn Played(props: &PlayedProps) -> Html {
-    let PlayedProps { end, .. } = *props;
+pub fn Player(props: &PlayerProps) -> Html {
+    let PlayerProps { end, .. } = *props;
     let at = props.at.min(end);
-    let time = use_time(at);
+    let time = use_tween(at);
     {
         let (time, is_dragged) = (time.clone(), props.drag.get());
         use_effect_with((props.run, at), move |_| {
@@ -54,7 +54,7 @@ pub fn Played(props: &PlayedProps) -> Html {
     let onclick = {
         let time = time.clone();
         Callback::from(move |_: MouseEvent| match time.is_playing() {
-            true => time.stand(time.at),
+            true => time.pause_at(time.at),
             false => time.play_briefly(if time.at < end { time.at } else { Tick::ZERO }, end),
         })
     };
@@ -62,7 +62,7 @@ pub fn Played(props: &PlayedProps) -> Html {
         let time = time.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            time.stand(Tick(field.value_as_number() as u64));
+            time.pause_at(Tick(field.value_as_number() as u64));
         })
     };
     let now = time.at.min(end);
@@ -70,7 +70,7 @@ pub fn Played(props: &PlayedProps) -> Html {
         <div class="squared played">
             { props.draw.emit(now) }
             <div class="player">
-                <button type="button" {onclick}>{ changing(if time.is_playing() { PAUSE } else { PLAY }) }</button>
+                <button type="button" {onclick}>{ dynamic_text(if time.is_playing() { PAUSE } else { PLAY }) }</button>
                 <input type="range" aria-label={TIME} aria-valuetext={now.to_string()} min="0" max={end.0.to_string()}
                     step="any" value={now.0.to_string()} {oninput} />
             </div>

@@ -15,19 +15,19 @@ pub fn x_of(at: Tick, end: Tick, [left, right]: [i32; 2]) -> i32 {
 }
 
 /// Returns the drawing clipped at the playhead, and the playhead line. The bounds are left, right, top and bottom.
-pub fn reached(
+pub fn reveal(
     playhead: Option<&Playhead>,
     [at, end]: [Tick; 2],
     [left, right, top, bottom]: [i32; 4],
-    drawn: Html,
+    drawing: Html,
 ) -> [Html; 2] {
-    let [part, line] = [(); 2].map(|()| NodeRef::default());
+    let [clip, line] = [(); 2].map(|()| NodeRef::default());
     if let Some(playhead) = playhead {
-        let (part, line) = (part.clone(), line.clone());
-        playhead.watch(move |at, _| {
+        let (clip, line) = (clip.clone(), line.clone());
+        playhead.on_frame(move |at, _| {
             let x = x_of(at, end, [left, right]);
-            set(&part, "width", &(x - left).max(1).to_string());
-            set(&line, "transform", &moved(x, 0));
+            set_attribute(&clip, "width", &(x - left).max(1).to_string());
+            set_attribute(&line, "transform", &translate(x, 0));
         });
     }
     let x = x_of(at, end, [left, right]);
@@ -35,24 +35,24 @@ pub fn reached(
     let view = format!("{left} {} {} {height}", top - MARGIN, right - left);
     [
         html! {
-            <svg ref={part} x={left.to_string()} y={(top - MARGIN).to_string()} width={width.to_string()}
+            <svg ref={clip} x={left.to_string()} y={(top - MARGIN).to_string()} width={width.to_string()}
                 height={height.to_string()} viewBox={view} preserveAspectRatio="xMinYMin slice">
-                { drawn }
+                { drawing }
             </svg>
         },
         html! {
-            <path ref={line} class="playhead" transform={moved(x, 0)} d={format!("M0 {}V{}", top - MARGIN, bottom + MARGIN)} />
+            <path ref={line} class="playhead" transform={translate(x, 0)} d={format!("M0 {}V{}", top - MARGIN, bottom + MARGIN)} />
         },
     ]
 }
 
 /// Returns an SVG `transform` that translates by (x, y).
-pub fn moved(x: i32, y: i32) -> String {
+pub fn translate(x: i32, y: i32) -> String {
     format!("translate({x} {y})")
 }
 
 /// Sets an attribute directly in the DOM, bypassing Yew.
-pub fn set(node: &NodeRef, name: &str, value: &str) {
+pub fn set_attribute(node: &NodeRef, name: &str, value: &str) {
     if let Some(element) = node.cast::<Element>() {
         // Fails only for an invalid attribute name.
         let _ = element.set_attribute(name, value);

@@ -8,18 +8,18 @@ const SECONDS: u64 = 8;
 /// Returns the selectable speeds in simulated microseconds per second: 1, 2 and 5 times the powers of ten around the
 /// default.
 pub fn speeds(end: Tick) -> Vec<u64> {
-    let own = own_speed(end);
-    ladder().filter(|speed| *speed * 10 >= own && *speed <= own * 5).collect()
+    let own = default_speed(end);
+    round_speeds().filter(|speed| *speed * 10 >= own && *speed <= own * 5).collect()
 }
 
 /// Returns the speed at which a run lasts about [`SECONDS`].
-pub fn own_speed(end: Tick) -> u64 {
-    ladder().find(|speed| speed * SECONDS >= end.0).unwrap_or(SPEED_MAX)
+pub fn default_speed(end: Tick) -> u64 {
+    round_speeds().find(|speed| speed * SECONDS >= end.0).unwrap_or(SPEED_MAX)
 }
 
 const SPEED_MAX: u64 = 1_000_000_000_000;
 
-fn ladder() -> impl Iterator<Item = u64> {
+fn round_speeds() -> impl Iterator<Item = u64> {
     (1..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power))).chain([SPEED_MAX])
 }
 
@@ -31,7 +31,7 @@ mod tests {
     #[test]
     fn a_run_lasts_some_eight_seconds_at_its_own_speed() {
         for end_us in [100, 12_000, 83_000, 1_000_000, 60_000_000, 30 * Tick::DAY.0] {
-            let speed = own_speed(Tick(end_us));
+            let speed = default_speed(Tick(end_us));
             let seconds = end_us as f64 / speed as f64;
             assert!(speed == 10 || (3.1..=8.0).contains(&seconds), "{end_us} µs last {seconds} s");
             assert!(speeds(Tick(end_us)).contains(&speed));

@@ -9,61 +9,61 @@ use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::leadership::{Reign, reigns};
+use faultline_model::leadership::{LeadershipInterval, leadership_intervals};
 use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
+use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
 
-static NUMBER: AtomicU32 = AtomicU32::new(0);
+static NEXT_ID: AtomicU32 = AtomicU32::new(0);
 
 /// Maximum number of messages visible at once. More would be unreadable.
 pub const SLOTS_MAX: usize = 150;
 
 /// A trace with the indexes that playback needs. Built once per run, not per frame.
-pub struct Film {
+pub struct TraceIndex {
     recording: Rc<dyn Recording>,
-    number: u32,
+    id: u32,
     /// Indices of the events that are steps.
     steps: Vec<u32>,
-    reigns: Vec<Reign>,
+    leaderships: Vec<LeadershipInterval>,
     /// Running maximum of the time until which each message is visible.
-    seen_until: Vec<Tick>,
+    visible_until: Vec<Tick>,
     stops: Vec<Tick>,
     lines: Vec<u32>,
     slots: Vec<Vec<MessageId>>,
     /// Whether routine messages such as pings are shown.
-    has_routine: bool,
+    shows_routine: bool,
     /// Adjacency matrix: one bit for each pair of endpoints that exchange a message.
-    ways: [u64; Endpoint::COUNT],
+    adjacency: [u64; Endpoint::COUNT],
     end: Tick,
 }
 
-impl Film {
+impl TraceIndex {
     /// Indexes a trace, hiding routine messages, which would bury the important ones.
-    pub fn of(recording: Rc<dyn Recording>) -> Rc<Film> {
-        Film::made(recording, false)
+    pub fn new(recording: Rc<dyn Recording>) -> Rc<TraceIndex> {
+        TraceIndex::build(recording, false)
     }
 
     /// Returns an index of the same trace that includes routine messages.
-    pub fn with_routine(&self) -> Rc<Film> {
-        Film::made(self.recording.clone(), true)
+    pub fn with_routine(&self) -> Rc<TraceIndex> {
+        TraceIndex::build(self.recording.clone(), true)
     }
 
     /// Returns whether any message is hidden.
-    pub fn is_abridged(&self) -> bool {
+    pub fn hides_messages(&self) -> bool {
         let sent = || (0..).map(MessageId).take(self.recording.journeys().len());
-        !self.has_routine && sent().any(|message| self.recording.is_routine(message))
+        !self.shows_routine && sent().any(|message| self.recording.is_routine(message))
     }
 
     /// Returns whether a message is shown.
     pub fn shows(&self, message: MessageId) -> bool {
-        self.has_routine || !self.recording.is_routine(message)
+        self.shows_routine || !self.recording.is_routine(message)
     }
 
-    fn made(recording: Rc<dyn Recording>, has_routine: bool) -> Rc<Film> {
+    fn build(recording: Rc<dyn Recording>, shows_routine: bool) -> Rc<TraceIndex> {
         let mut stops: Vec<Tick> = Vec::new();
         let (mut lines, mut steps) = (Vec::new(), Vec::new());
-        let is_shown = |message: MessageId| has_routine || !recording.is_routine(message);
+        let is_shown = |message: MessageId| shows_routine || !recording.is_routine(message);
         for (at, event) in (0..).zip(recording.events()) {
             if event.what.message().is_some_and(|message| !is_shown(message)) {
                 continue;
@@ -80,35 +80,35 @@ impl Film {
         }
         let end = recording.end().max(stops.last().copied().unwrap_or_default());
         let mut latest = Tick::ZERO;
-        let seen_until = recording.journeys().iter().map(|journey| {
-            latest = latest.max(seen_until(journey));
+        let visible_until = recording.journeys().iter().map(|record| {
+            latest = latest.max(disappears_at(record));
             latest
         });
-        let seen_until = seen_until.collect();
-        let slots = slots(recording.journeys(), is_shown);
-        let mut ways = [0; Endpoint::COUNT];
-        for journey in recording.journeys() {
-            ways[journey.from.index()] |= 1 << journey.to.index();
-            ways[journey.to.index()] |= 1 << journey.from.index();
+        let visible_until = visible_until.collect();
+        let slots = assign_slots(recording.journeys(), is_shown);
+        let mut adjacency = [0; Endpoint::COUNT];
+        for record in recording.journeys() {
+            adjacency[record.from.index()] |= 1 << record.to.index();
+            adjacency[record.to.index()] |= 1 << record.from.index();
         }
-        Rc::new(Film {
-            number: NUMBER.fetch_add(1, Ordering::Relaxed),
-            reigns: reigns(&*recording),
+        Rc::new(TraceIndex {
+            id: NEXT_ID.fetch_add(1, Ordering::Relaxed),
+            leaderships: leadership_intervals(&*recording),
             recording,
             steps,
-            seen_until,
+            visible_until,
             stops,
             lines,
             slots,
-            has_routine,
-            ways,
+            shows_routine,
+            adjacency,
             end,
         })
     }
 
     /// Returns a unique id, for use in memoisation keys.
-    pub fn number(&self) -> u32 {
-        self.number
+    pub fn id(&self) -> u32 {
+        self.id
     }
 
     /// Returns the steps executed up to and including `at`, with their times.
@@ -121,14 +121,14 @@ impl Film {
     }
 
     /// Returns a range of message indices that includes all those visible between two times.
-    pub fn around(&self, from: Tick, to: Tick) -> Range<usize> {
-        let first = self.seen_until.partition_point(|until| *until < from);
-        first..self.recording.journeys().partition_point(|journey| journey.sent <= to).max(first)
+    pub fn messages_near(&self, from: Tick, to: Tick) -> Range<usize> {
+        let first = self.visible_until.partition_point(|until| *until < from);
+        first..self.recording.journeys().partition_point(|record| record.sent <= to).max(first)
     }
 
     /// Returns the leadership intervals; empty for leaderless protocols.
-    pub fn reigns(&self) -> &[Reign] {
-        &self.reigns
+    pub fn leaderships(&self) -> &[LeadershipInterval] {
+        &self.leaderships
     }
 
     /// Returns the underlying trace.
@@ -173,18 +173,18 @@ impl Film {
     }
 
     /// Returns the event of the latest log line at `at`.
-    pub fn newest(&self, at: Tick) -> Option<&Event> {
+    pub fn latest_event(&self, at: Tick) -> Option<&Event> {
         self.line(self.n_lines_until(at).checked_sub(1)?)
     }
 
     /// Returns the messages in flight or held at `at`, in send order.
     pub fn in_flight(&self, at: Tick) -> Vec<MessageId> {
-        let journeys = self.recording.journeys();
-        let n_sent = journeys.partition_point(|journey| journey.sent <= at);
-        let is_underway = |journey: &Journey| journey.ended.is_none_or(|ended| ended > at);
+        let records = self.recording.journeys();
+        let n_sent = records.partition_point(|record| record.sent <= at);
+        let is_underway = |record: &MessageRecord| record.ended.is_none_or(|ended| ended > at);
         (0..)
-            .zip(&journeys[..n_sent])
-            .filter(|(_, journey)| is_underway(journey))
+            .zip(&records[..n_sent])
+            .filter(|(_, record)| is_underway(record))
             .map(|(id, _)| MessageId(id))
             .filter(|message| self.shows(*message))
             .collect()
@@ -192,7 +192,7 @@ impl Film {
 
     /// Returns whether the two endpoints exchange any message, in either direction.
     pub fn has_message_between(&self, a: Endpoint, b: Endpoint) -> bool {
-        self.ways[a.index()] >> b.index() & 1 == 1
+        self.adjacency[a.index()] >> b.index() & 1 == 1
     }
 
     /// Returns the largest number of messages visible at once.
@@ -201,39 +201,39 @@ impl Film {
     }
 
     /// Returns the message visible in a slot at `at`.
-    pub fn seen(&self, slot: usize, at: Tick) -> Option<MessageId> {
+    pub fn message_in_slot(&self, slot: usize, at: Tick) -> Option<MessageId> {
         let messages = &self.slots[slot];
         let n_sent = messages.partition_point(|message| self.recording.journey(*message).sent <= at);
         let message = messages[n_sent.checked_sub(1)?];
-        (at < seen_until(self.recording.journey(message))).then_some(message)
+        (at < disappears_at(self.recording.journey(message))).then_some(message)
     }
 }
 
 /// Returns the time from which a lost message is drawn as lost.
-pub fn lost_from(journey: &Journey) -> Option<Tick> {
-    match (journey.fate, journey.ended) {
-        (Fate::Underway | Fate::Delivered, _) | (_, None) => None,
-        (_, Some(ended)) if ended == journey.sent => Some(Tick(journey.sent.0.midpoint(journey.due.0))),
+pub fn lost_from(record: &MessageRecord) -> Option<Tick> {
+    match (record.fate, record.ended) {
+        (DeliveryStatus::Underway | DeliveryStatus::Delivered, _) | (_, None) => None,
+        (_, Some(ended)) if ended == record.sent => Some(Tick(record.sent.0.midpoint(record.due.0))),
         (_, ended) => ended,
     }
 }
 
 /// Returns when a message stops being visible.
-fn seen_until(journey: &Journey) -> Tick {
-    let linger = Tick(((journey.due.0 - journey.sent.0) / 3).max(1));
-    match lost_from(journey) {
+fn disappears_at(record: &MessageRecord) -> Tick {
+    let linger = Tick(((record.due.0 - record.sent.0) / 3).max(1));
+    match lost_from(record) {
         Some(from) => from + linger,
-        None => journey.ended.unwrap_or(Tick(u64::MAX)),
+        None => record.ended.unwrap_or(Tick(u64::MAX)),
     }
 }
 
 /// Assigns each message the first free slot. A message that finds none is not drawn.
-fn slots(journeys: &[Journey], is_shown: impl Fn(MessageId) -> bool) -> Vec<Vec<MessageId>> {
+fn assign_slots(records: &[MessageRecord], is_shown: impl Fn(MessageId) -> bool) -> Vec<Vec<MessageId>> {
     let mut slots: Vec<Vec<MessageId>> = Vec::new();
     let mut free_from: Vec<Tick> = Vec::new();
-    for (id, journey) in (0..).zip(journeys).filter(|(id, _)| is_shown(MessageId(*id))) {
-        let until = seen_until(journey);
-        if let Some(slot) = free_from.iter().position(|free| *free <= journey.sent) {
+    for (id, record) in (0..).zip(records).filter(|(id, _)| is_shown(MessageId(*id))) {
+        let until = disappears_at(record);
+        if let Some(slot) = free_from.iter().position(|free| *free <= record.sent) {
             slots[slot].push(MessageId(id));
             free_from[slot] = until;
         } else if slots.len() < SLOTS_MAX {
@@ -247,64 +247,66 @@ fn slots(journeys: &[Journey], is_shown: impl Fn(MessageId) -> bool) -> Vec<Vec<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::viz::test_trace::{ByHand, ms, small_run};
+    use crate::viz::test_trace::{TestTrace, ms, small_run};
 
     #[test]
     fn the_playhead_stops_at_each_time_once() {
-        let film = small_run().film();
+        let index = small_run().index();
         let mut stops = vec![Tick::ZERO];
-        while let Some(next) = film.stop_after(stops[stops.len() - 1]) {
+        while let Some(next) = index.stop_after(stops[stops.len() - 1]) {
             stops.push(next);
         }
         assert_eq!(stops, [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 12].map(ms));
-        assert_eq!(film.stop_before(ms(4)), Some(ms(3)));
-        assert_eq!(film.stop_before(ms(6)), Some(ms(5)));
-        assert_eq!((film.stop_before(Tick::ZERO), film.stop_after(film.end())), (None, None));
+        assert_eq!(index.stop_before(ms(4)), Some(ms(3)));
+        assert_eq!(index.stop_before(ms(6)), Some(ms(5)));
+        assert_eq!((index.stop_before(Tick::ZERO), index.stop_after(index.end())), (None, None));
     }
 
     #[test]
-    fn the_newest_line_is_the_last_one_that_has_happened() {
-        let film = small_run().film();
-        let newest = |at| film.newest(at).map(|event| film.recording().sentence(event));
+    fn latest_event_is_the_last_line_so_far() {
+        let index = small_run().index();
+        let newest = |at| index.latest_event(at).map(|event| index.recording().sentence(event));
         assert_eq!(newest(ms(6)).as_deref(), Some("crash r2"));
         assert_eq!(newest(ms(11)).as_deref(), Some("heal"));
-        assert_eq!(ByHand::new(1, 1, "5 heal").film().newest(ms(4)), None);
+        assert_eq!(TestTrace::new(1, 1, "5 heal").index().latest_event(ms(4)), None);
     }
 
     #[test]
-    fn no_two_messages_of_a_slot_are_seen_at_once_and_none_is_forgotten() {
-        let film = small_run().film();
+    fn every_visible_message_has_a_slot() {
+        let index = small_run().index();
         for half_ms in 0..30 {
             let at = Tick(half_ms * 500);
-            let seen: Vec<MessageId> = (0..film.n_slots()).filter_map(|slot| film.seen(slot, at)).collect();
-            for (id, journey) in (0..).zip(film.recording().journeys()) {
-                let is_seen = journey.sent <= at && at < seen_until(journey);
+            let seen: Vec<MessageId> =
+                (0..index.n_slots()).filter_map(|slot| index.message_in_slot(slot, at)).collect();
+            for (id, record) in (0..).zip(index.recording().journeys()) {
+                let is_seen = record.sent <= at && at < disappears_at(record);
                 assert_eq!(seen.contains(&MessageId(id)), is_seen, "m{id} at {at:?}");
             }
         }
     }
 
     #[test]
-    fn what_is_lost_at_once_is_seen_until_the_middle_of_its_way() {
-        let film = small_run().film();
-        assert_eq!(lost_from(film.recording().journey(MessageId(2))), Some(ms(4)));
-        assert_eq!(lost_from(film.recording().journey(MessageId(4))), Some(ms(8)), "lost where it arrives");
-        assert_eq!(lost_from(film.recording().journey(MessageId(3))), None);
+    fn a_message_lost_when_sent_is_drawn_up_to_the_midpoint() {
+        let index = small_run().index();
+        assert_eq!(lost_from(index.recording().journey(MessageId(2))), Some(ms(4)));
+        assert_eq!(lost_from(index.recording().journey(MessageId(4))), Some(ms(8)), "lost where it arrives");
+        assert_eq!(lost_from(index.recording().journey(MessageId(3))), None);
     }
 
     #[test]
-    fn in_flight_is_what_has_neither_arrived_nor_been_lost() {
-        let film = small_run().film();
-        assert_eq!(film.in_flight(ms(3)), [MessageId(1)], "the cut link loses at once");
-        assert_eq!(film.in_flight(ms(8)), [MessageId(3), MessageId(5)], "at the door, and under way");
-        assert_eq!(film.in_flight(ms(12)), [MessageId(5)]);
+    fn in_flight_excludes_delivered_and_lost_messages() {
+        let index = small_run().index();
+        assert_eq!(index.in_flight(ms(3)), [MessageId(1)], "a partitioned link drops messages when they are sent");
+        assert_eq!(index.in_flight(ms(8)), [MessageId(3), MessageId(5)], "one held, one in flight");
+        assert_eq!(index.in_flight(ms(12)), [MessageId(5)]);
     }
 
     #[test]
-    fn more_messages_than_anybody_can_see_are_no_harm() {
-        let many = (0..SLOTS_MAX as u64 + 50)
-            .fold(ByHand::new(2, 1, ""), |run, _| run.message("r0 > r1", "Gossip", (0, 9), Fate::Delivered, Some(9)));
-        let film = many.film();
-        assert_eq!((film.n_slots(), film.in_flight(ms(5)).len()), (SLOTS_MAX, SLOTS_MAX + 50));
+    fn slots_are_capped() {
+        let many = (0..SLOTS_MAX as u64 + 50).fold(TestTrace::new(2, 1, ""), |run, _| {
+            run.message("r0 > r1", "Gossip", (0, 9), DeliveryStatus::Delivered, Some(9))
+        });
+        let index = many.index();
+        assert_eq!((index.n_slots(), index.in_flight(ms(5)).len()), (SLOTS_MAX, SLOTS_MAX + 50));
     }
 }

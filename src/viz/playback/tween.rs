@@ -21,13 +21,13 @@ type Target = (Tick, f64, u32);
 
 /// An animated time value.
 #[derive(Clone)]
-pub struct Time {
+pub struct Tween {
     pub at: Tick,
     target: UseStateHandle<Option<Target>>,
     at_handle: UseStateHandle<Tick>,
 }
 
-impl Time {
+impl Tween {
     /// Plays from `from` to `to` at the standard speed.
     pub fn play(&self, from: Tick, to: Tick) {
         self.play_at(SPEED, from, to);
@@ -40,7 +40,7 @@ impl Time {
 
     fn play_at(&self, speed: f64, from: Tick, to: Tick) {
         let n_plays = self.target.map_or(0, |(_, _, n)| n) + 1;
-        self.at_handle.set(if browser::wants_no_motion() { to } else { from });
+        self.at_handle.set(if browser::prefers_reduced_motion() { to } else { from });
         self.target.set(Some((to, speed, n_plays)));
     }
 
@@ -50,7 +50,7 @@ impl Time {
     }
 
     /// Pauses at `at`.
-    pub fn stand(&self, at: Tick) {
+    pub fn pause_at(&self, at: Tick) {
         self.target.set(None);
         self.at_handle.set(at);
     }
@@ -58,7 +58,7 @@ impl Time {
 
 /// Creates a tween that is paused at `at`.
 #[hook]
-pub fn use_time(at: Tick) -> Time {
+pub fn use_tween(at: Tick) -> Tween {
     let at = use_state(|| at);
     let target = use_state(|| None);
     let frame = use_mut_ref(|| None::<AnimationFrame>);
@@ -82,5 +82,5 @@ pub fn use_time(at: Tick) -> Time {
             *frame.borrow_mut() = next;
         });
     }
-    Time { at: *at, target, at_handle: at }
+    Tween { at: *at, target, at_handle: at }
 }

@@ -13,7 +13,7 @@ const GAP: f64 = 5.0;
 
 /// The fixed bounds of the visualisation, its queues and its servers.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Layout {
+pub struct QueueGeometry {
     pub is_narrow: bool,
     pub size: (f64, f64),
     left: f64,
@@ -25,7 +25,7 @@ pub struct Layout {
     cell: f64,
 }
 
-const WIDE: Layout = Layout {
+const WIDE: QueueGeometry = QueueGeometry {
     is_narrow: false,
     size: (900.0, 264.0),
     left: 196.0,
@@ -35,7 +35,7 @@ const WIDE: Layout = Layout {
     servers: (716.0, 884.0),
     cell: 27.0,
 };
-const NARROW: Layout = Layout {
+const NARROW: QueueGeometry = QueueGeometry {
     is_narrow: true,
     size: (390.0, 318.0),
     left: 30.0,
@@ -67,14 +67,14 @@ pub struct Server {
 
 /// The queue visualisation at one instant.
 #[derive(Debug, Clone, PartialEq)]
-pub struct PictureVm {
-    pub layout: Layout,
+pub struct QueueViewModel {
+    pub layout: QueueGeometry,
     pub cards: Vec<Card>,
     pub servers: Vec<Server>,
     /// The y coordinate of each queue.
     pub lanes: Vec<f64>,
     /// For each overflowing queue, its y coordinate and the number of requests not drawn.
-    pub more: Vec<(f64, usize)>,
+    pub overflow: Vec<(f64, usize)>,
     /// Numbers of waiting and of served requests, including those not drawn.
     pub n_waiting: usize,
     pub n_served: usize,
@@ -82,55 +82,61 @@ pub struct PictureVm {
     pub n_hidden: u16,
 }
 
-impl Layout {
+impl QueueGeometry {
     /// Returns the wide or narrow geometry.
-    pub fn of(is_narrow: bool) -> Layout {
+    pub fn new(is_narrow: bool) -> QueueGeometry {
         if is_narrow { NARROW } else { WIDE }
     }
 
     /// Returns the x range of the links, from the left end of the queues to the servers.
-    pub fn cable(&self) -> (f64, f64) {
+    pub fn link_span(&self) -> (f64, f64) {
         (self.left, self.servers.0)
     }
 }
 
 /// Returns the length of the window that can be played back.
-pub fn end_of(setup: &Setup) -> Tick {
+pub fn window_length(setup: &Setup) -> Tick {
     Tick(setup.service.0 * WINDOW_SERVICES)
 }
 
 /// Lays out the run at `at` after the end of the warm-up.
-pub fn picture(setup: &Setup, outcome: &QueueOutcome, at: Tick, promise: Tick, is_narrow: bool) -> PictureVm {
-    let layout = Layout::of(is_narrow);
-    let now = outcome.counted_from + at.min(end_of(setup));
+pub fn queue_view_model(
+    setup: &Setup,
+    outcome: &QueueOutcome,
+    at: Tick,
+    latency_target: Tick,
+    is_narrow: bool,
+) -> QueueViewModel {
+    let layout = QueueGeometry::new(is_narrow);
+    let now = outcome.counted_from + at.min(window_length(setup));
     let present: Vec<&Request> =
         outcome.window.iter().filter(|request| request.arrived <= now && now < request.done).collect();
     let n_shown = setup.n_queues.min(QUEUES_SHOWN);
     let height = (layout.bottom - layout.top) / f64::from(n_shown);
     let middle = |queue: u16| layout.top + (f64::from(queue) + 0.5) * height;
     let n_waiting = present.iter().filter(|request| request.began > now).count();
-    let mut vm = PictureVm {
+    let mut vm = QueueViewModel {
         layout,
         cards: Vec::new(),
         servers: Vec::new(),
         lanes: (0..n_shown).map(middle).collect(),
-        more: Vec::new(),
+        overflow: Vec::new(),
         n_waiting,
         n_served: present.len() - n_waiting,
         n_hidden: setup.n_queues - n_shown,
     };
     for queue in 0..n_shown {
-        let lane = Lane { layout, middle: middle(queue), height, now, promise };
+        let lane = Lane { layout, middle: middle(queue), height, now, latency_target };
         let of_queue = |request: &&&Request| request.queue == queue;
         let waiting: Vec<&Request> =
             present.iter().filter(of_queue).filter(|request| request.began > now).copied().collect();
-        vm.more.extend(lane.queue(&waiting, &mut vm.cards).map(|n| (lane.middle, n)));
+        vm.overflow.extend(lane.queue(&waiting, &mut vm.cards).map(|n| (lane.middle, n)));
         for server in 0..setup.n_servers {
-            let place = lane.server(server, setup.n_servers);
+            let rect = lane.server(server, setup.n_servers);
             let served =
                 present.iter().filter(of_queue).find(|request| request.began <= now && request.server == server);
-            vm.cards.extend(served.map(|request| lane.inside(request, &place)));
-            vm.servers.push(place);
+            vm.cards.extend(served.map(|request| lane.inside(request, &rect)));
+            vm.servers.push(rect);
         }
     }
     vm
@@ -138,27 +144,27 @@ pub fn picture(setup: &Setup, outcome: &QueueOutcome, at: Tick, promise: Tick, i
 
 /// The horizontal band of one queue.
 struct Lane {
-    layout: Layout,
+    layout: QueueGeometry,
     middle: f64,
     height: f64,
     now: Tick,
-    promise: Tick,
+    latency_target: Tick,
 }
 
 impl Lane {
     fn card(&self, request: &Request, x: f64, y: f64, size: f64) -> Card {
-        Card { x, y, size, is_late: self.now - request.arrived > self.promise }
+        Card { x, y, size, is_late: self.now - request.arrived > self.latency_target }
     }
 
     /// Lines up the waiting requests in as many rows as needed. Returns how many do not fit, if any.
     fn queue(&self, waiting: &[&Request], cards: &mut Vec<Card>) -> Option<usize> {
-        let Layout { left, right, cell, .. } = self.layout;
+        let QueueGeometry { left, right, cell, .. } = self.layout;
         let cell = cell.min(self.height);
         let (n_columns, rows_max) = (((right - left) / cell) as usize, (self.height / cell) as usize);
         let n_rows = waiting.len().div_ceil(n_columns).clamp(1, rows_max.max(1));
-        let room = n_columns * n_rows;
+        let capacity = n_columns * n_rows;
         // Leave the last columns free for the overflow count.
-        let n_drawn = if waiting.len() > room { room - 2 * n_rows } else { waiting.len() };
+        let n_drawn = if waiting.len() > capacity { capacity - 2 * n_rows } else { waiting.len() };
         for (at, request) in waiting.iter().take(n_drawn).enumerate() {
             let (column, row) = ((at / n_rows) as f64, (at % n_rows) as f64);
             let x = right - (column + 0.5) * cell;
@@ -187,9 +193,9 @@ impl Lane {
     }
 
     /// Places the request that a server is serving.
-    fn inside(&self, request: &Request, of: &Server) -> Card {
-        let size = (of.height.min(of.width) * 0.62).min(self.layout.cell * 1.8);
-        self.card(request, of.x + of.width / 2.0, of.y + of.height / 2.0, size)
+    fn inside(&self, request: &Request, server: &Server) -> Card {
+        let size = (server.height.min(server.width) * 0.62).min(self.layout.cell * 1.8);
+        self.card(request, server.x + server.width / 2.0, server.y + server.height / 2.0, size)
     }
 }
 
@@ -203,12 +209,12 @@ mod tests {
     }
 
     #[test]
-    fn everything_that_is_present_is_drawn_or_counted_and_stays_in_the_picture() {
+    fn every_request_is_drawn_in_bounds_or_counted() {
         for setup in [setup(1, 1, 95), setup(10, 1, 90), setup(1, 100, 99), setup(100, 1, 95), setup(10, 20, 80)] {
             let outcome = run(&setup);
             for (at, is_narrow) in [(0, true), (3, false), (9, true), (500, false)] {
-                let vm = picture(&setup, &outcome, Tick(at * Tick::SECOND.0), Tick::SECOND, is_narrow);
-                let n_more: usize = vm.more.iter().map(|(_, n)| n).sum();
+                let vm = queue_view_model(&setup, &outcome, Tick(at * Tick::SECOND.0), Tick::SECOND, is_narrow);
+                let n_more: usize = vm.overflow.iter().map(|(_, n)| n).sum();
                 if vm.n_hidden == 0 {
                     assert_eq!(vm.cards.len() + n_more, vm.n_waiting + vm.n_served, "{setup:?} at {at} s");
                 }
@@ -226,7 +232,7 @@ mod tests {
         let setup = setup(1, 5, 80);
         let outcome = run(&setup);
         for ms in (0..10_000).step_by(37) {
-            let vm = picture(&setup, &outcome, Tick(ms * 1_000), Tick::SECOND, false);
+            let vm = queue_view_model(&setup, &outcome, Tick(ms * 1_000), Tick::SECOND, false);
             assert!(vm.n_waiting == 0 || vm.n_served == 5, "{} wait at {ms} ms, {} served", vm.n_waiting, vm.n_served);
         }
     }

@@ -6,52 +6,52 @@ use faultline_model::queueing::{QueueOutcome, Setup};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::avatar::{Mood, face};
-use super::queue::layout::{Card, PictureVm, Server, picture};
+use super::avatar::{Expression, face};
+use super::queue::layout::{Card, QueueViewModel, Server, queue_view_model};
 use crate::ui::format::fixed;
 
 const A_REQUEST: &str = "is one request";
 const ERRORS: &str = "answers with errors";
 
 /// Inputs of the queue visualisation.
-pub struct Queue<'a> {
+pub struct QueueView<'a> {
     pub setup: &'a Setup,
     pub outcome: &'a QueueOutcome,
     /// Time since the end of the warm-up.
     pub at: Tick,
     /// The latency target. Requests that exceed it are highlighted.
-    pub promise: Tick,
-    pub mood: Mood,
+    pub latency_target: Tick,
+    pub expression: Expression,
     /// The two lines of Ana's speech bubble.
-    pub says: (String, &'static str),
+    pub speech: (String, &'static str),
     /// The run's result in a sentence.
     pub description: String,
     pub is_narrow: bool,
 }
 
 /// Renders the queue visualisation.
-pub fn queue(of: &Queue) -> Html {
-    let vm = picture(of.setup, of.outcome, of.at, of.promise, of.is_narrow);
+pub fn queue(view: &QueueView) -> Html {
+    let vm = queue_view_model(view.setup, view.outcome, view.at, view.latency_target, view.is_narrow);
     let (width, height) = vm.layout.size;
     html! {
         <svg class="people-picture queue-picture" viewBox={format!("0 0 {width} {height}")} role="img"
-            aria-label={label(of, &vm)}>
-            { cables(&vm) }
-            { servers(of.setup, &vm) }
+            aria-label={label(view, &vm)}>
+            { links(&vm) }
+            { servers(view.setup, &vm) }
             <g>{ for vm.cards.iter().enumerate().map(card) }</g>
-            { numbers(&vm) }
-            { key(&vm, of.promise) }
-            { ana(of) }
+            { overflow_counts(&vm) }
+            { legend(&vm, view.latency_target) }
+            { ana(view) }
         </svg>
     }
 }
 
 /// Returns the text alternative.
-fn label(of: &Queue, vm: &PictureVm) -> String {
-    let n = of.setup.n_queues * of.setup.n_servers;
+fn label(view: &QueueView, vm: &QueueViewModel) -> String {
+    let n = view.setup.n_queues * view.setup.n_servers;
     let waiting = if vm.n_waiting == 1 { "1 request is" } else { "requests are" };
     let number = if vm.n_waiting == 1 { String::new() } else { format!("{} ", vm.n_waiting) };
-    format!("{} of {n} servers busy, {number}{waiting} waiting. {}", vm.n_served, of.description)
+    format!("{} of {n} servers busy, {number}{waiting} waiting. {}", vm.n_served, view.description)
 }
 
 fn card((at, card): (usize, &Card)) -> Html {
@@ -63,8 +63,8 @@ fn card((at, card): (usize, &Card)) -> Html {
     }
 }
 
-fn cables(vm: &PictureVm) -> Html {
-    let (left, right) = vm.layout.cable();
+fn links(vm: &QueueViewModel) -> Html {
+    let (left, right) = vm.layout.link_span();
     let lanes: String = vm.lanes.iter().map(|y| format!("M{left} {}H{right}", fixed(*y, 1))).collect();
     let ends = vm.lanes.first().zip(vm.lanes.last());
     let trunk = ends.map(|(first, last)| format!("M{left} {}V{}", fixed(*first, 1), fixed(*last, 1)));
@@ -79,13 +79,13 @@ fn cables(vm: &PictureVm) -> Html {
 }
 
 /// Renders the servers. All their outlines share two paths.
-fn servers(setup: &Setup, vm: &PictureVm) -> Html {
+fn servers(setup: &Setup, vm: &QueueViewModel) -> Html {
     let (mut thin, mut thick) = (String::new(), String::new());
     for Server { x, y, width, height, .. } in &vm.servers {
-        let over = if *height > 40.0 { 4.0 } else { 0.0 };
+        let overshoot = if *height > 40.0 { 4.0 } else { 0.0 };
         let [left, top, right, bottom] = [*x, *y, x + width, y + height].map(|at| fixed(at, 1));
         let [before, above, after, below] =
-            [x - over, y - over, x + width + over, y + height + over].map(|at| fixed(at, 1));
+            [x - overshoot, y - overshoot, x + width + overshoot, y + height + overshoot].map(|at| fixed(at, 1));
         thin += &format!("M{before} {top}H{after}M{left} {above}V{below}");
         thick += &format!("M{before} {bottom}H{after}M{right} {above}V{below}");
     }
@@ -98,13 +98,13 @@ fn servers(setup: &Setup, vm: &PictureVm) -> Html {
             { for vm.servers.iter().enumerate().map(fill) }
             <path class="thin" d={thin} />
             <path class="thick" d={thick} />
-            { trouble(setup, vm) }
+            { fault_label(setup, vm) }
         </g>
     }
 }
 
 /// Labels a faulty first server: inside it if slow, or in front of it if failing, since it then has no queue.
-fn trouble(setup: &Setup, vm: &PictureVm) -> Html {
+fn fault_label(setup: &Setup, vm: &QueueViewModel) -> Html {
     let Some(first) = vm.servers.first().filter(|_| setup.is_failing || setup.slowness > 1) else {
         return Html::default();
     };
@@ -117,16 +117,16 @@ fn trouble(setup: &Setup, vm: &PictureVm) -> Html {
 }
 
 /// Renders the number of waiting requests that do not fit.
-fn numbers(vm: &PictureVm) -> Html {
-    let x = fixed(vm.layout.cable().0 + 4.0, 1);
+fn overflow_counts(vm: &QueueViewModel) -> Html {
+    let x = fixed(vm.layout.link_span().0 + 4.0, 1);
     let more = |(at, (y, n)): (usize, &(f64, usize))| {
         html! { <text key={at} class="start more" x={x.clone()} y={fixed(y + 5.0, 1)} font-size="14">{ format!("+ {n}") }</text> }
     };
-    html! { <g>{ for vm.more.iter().enumerate().map(more) }</g> }
+    html! { <g>{ for vm.overflow.iter().enumerate().map(more) }</g> }
 }
 
 /// Renders the legend, which explains late requests once there are any.
-fn key(vm: &PictureVm, promise: Tick) -> Html {
+fn legend(vm: &QueueViewModel, latency_target: Tick) -> Html {
     let (x, y, size) = if vm.layout.is_narrow { (92.0, 92.0, 13.0) } else { (216.0, 18.0, 18.0) };
     let has_late = vm.cards.iter().any(|card| card.is_late);
     let text_x = fixed(x + size, 0);
@@ -134,16 +134,16 @@ fn key(vm: &PictureVm, promise: Tick) -> Html {
         <g>
             { card((0, &Card { x, y, size, is_late: has_late })) }
             <text class="start soft" x={text_x} y={fixed(y + 5.0, 0)} font-size="15">
-                { if has_late { format!("has taken more than {promise}") } else { A_REQUEST.to_owned() } }
+                { if has_late { format!("has taken more than {latency_target}") } else { A_REQUEST.to_owned() } }
             </text>
         </g>
     }
 }
 
 /// Renders Ana, who represents all clients.
-fn ana(of: &Queue) -> Html {
-    let Queue { mood, is_narrow, .. } = *of;
-    let (text, below) = &of.says;
+fn ana(view: &QueueView) -> Html {
+    let QueueView { expression, is_narrow, .. } = *view;
+    let (text, below) = &view.speech;
     let ((x, y), scale) = if is_narrow { ((42, 46), "0.8") } else { ((90, 166), "1.1") };
     let port = if is_narrow { (42, 92) } else { (150, 146) };
     let (bubble, tail, text_at, below_at) = match is_narrow {
@@ -151,9 +151,9 @@ fn ana(of: &Queue) -> Html {
         false => ((12, 22, 156, 72), "M79 93L90 109L101 93", (90, 54), (90, 80)),
     };
     html! {
-        <g class={classes!("person", "ana", mood.class())}>
-            <g transform={format!("translate({x} {y}) scale({scale})")}>{ face(0, mood) }</g>
-            <g class={classes!("bubble", mood.class())}>
+        <g class={classes!("person", "ana", expression.class())}>
+            <g transform={format!("translate({x} {y}) scale({scale})")}>{ face(0, expression) }</g>
+            <g class={classes!("bubble", expression.class())}>
                 <rect x={bubble.0.to_string()} y={bubble.1.to_string()} width={bubble.2.to_string()}
                     height={bubble.3.to_string()} rx="7" />
                 <path d={tail} />

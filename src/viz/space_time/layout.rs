@@ -6,11 +6,11 @@
 
 use faultline_model::ids::{Endpoint, MessageId, OpId};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{EventKind, Fate, Journey};
+use faultline_model::trace::{DeliveryStatus, EventKind, MessageRecord};
 
 use crate::viz::chart::axis;
-use crate::viz::cluster::state::{ClusterState, Span, Trouble};
-use crate::viz::playback::trace_index::{Film, lost_from};
+use crate::viz::cluster::state::{ClusterState, FaultKind, FaultSpan};
+use crate::viz::playback::trace_index::{TraceIndex, lost_from};
 
 /// The interval of a run that is shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub struct Window {
 
 /// The way a message's arrow ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum End {
+pub enum ArrowEnd {
     /// With a head.
     Arrived,
     /// With a cross.
@@ -38,7 +38,7 @@ pub struct Arrow {
     pub to: (i32, i32),
     /// The x coordinate at which a held message is released.
     pub waits_until: Option<i32>,
-    pub end: End,
+    pub end: ArrowEnd,
 }
 
 /// A client's operation, as a bar.
@@ -49,20 +49,20 @@ pub struct Bar {
     pub x: i32,
     pub width: i32,
     /// Width available for the label.
-    pub room: i32,
+    pub label_width: i32,
 }
 
 /// The horizontal extent of a fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Stretch {
-    pub trouble: Trouble,
+pub struct FaultBand {
+    pub fault: FaultKind,
     pub x: i32,
     pub width: i32,
 }
 
 /// The layout of a space-time diagram.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SpaceTime {
+pub struct SpaceTimeLayout {
     pub window: Window,
     pub width: i32,
     pub height: i32,
@@ -73,7 +73,7 @@ pub struct SpaceTime {
     pub bars: Vec<Bar>,
     /// Decisions noted by replicas: the log line and position of each.
     pub notes: Vec<(usize, (i32, i32))>,
-    pub stretches: Vec<Stretch>,
+    pub faults: Vec<FaultBand>,
     /// Axis ticks and their x coordinates.
     pub ticks: Vec<(Tick, i32)>,
     n_replicas: usize,
@@ -90,20 +90,20 @@ const MESSAGES_EASY: u64 = 40;
 
 impl Window {
     /// Returns the window of the whole run.
-    pub fn whole(film: &Film) -> Window {
-        Window { from: Tick::ZERO, to: film.end().max(Tick(1)) }
+    pub fn whole(index: &TraceIndex) -> Window {
+        Window { from: Tick::ZERO, to: index.end().max(Tick(1)) }
     }
 
     /// Returns a window around `at` with about [`MESSAGES_EASY`] messages. Short runs are shown whole.
-    pub fn near(film: &Film, at: Tick) -> Window {
-        let journeys = film.recording().journeys();
-        let n_messages = journeys.len() as u64;
-        let end = film.end().max(Tick(1));
+    pub fn near(index: &TraceIndex, at: Tick) -> Window {
+        let records = index.recording().journeys();
+        let n_messages = records.len() as u64;
+        let end = index.end().max(Tick(1));
         if n_messages <= MESSAGES_EASY * 3 / 2 {
-            return Window::whole(film);
+            return Window::whole(index);
         }
         // Estimate the message rate from the interquartile range of send times, which ignores long idle periods.
-        let (first, last) = (journeys[journeys.len() / 4].sent, journeys[journeys.len() * 3 / 4].sent);
+        let (first, last) = (records[records.len() / 4].sent, records[records.len() * 3 / 4].sent);
         let busy = (last.0 - first.0).max(1);
         let quarter = (busy * MESSAGES_EASY / (n_messages / 2) / 4).max(250);
         // Except at the ends of the run, the playhead stays in the middle two quarters of the window.
@@ -116,8 +116,8 @@ impl Window {
     /// Maps a time to an x coordinate in tenths. Times outside the window map outside the diagram.
     fn x(self, at: Tick, width: i32) -> i32 {
         let length = i128::from(self.to.0 - self.from.0).max(1);
-        let room = i128::from(width - GUTTER - MARGIN) * 10;
-        let x = (i128::from(at.0) - i128::from(self.from.0)) * room / length;
+        let extent = i128::from(width - GUTTER - MARGIN) * 10;
+        let x = (i128::from(at.0) - i128::from(self.from.0)) * extent / length;
         i32::try_from(x.clamp(-FAR, FAR)).unwrap_or_default() + GUTTER * 10
     }
 }
@@ -126,10 +126,10 @@ const MARGIN: i32 = 10;
 /// A bound beyond any diagram's width, in tenths.
 const FAR: i128 = 1_000_000;
 
-impl SpaceTime {
+impl SpaceTimeLayout {
     /// Lays out a window of a run.
-    pub fn new(film: &Film, window: Window, width: i32) -> SpaceTime {
-        let recording = film.recording();
+    pub fn new(index: &TraceIndex, window: Window, width: i32) -> SpaceTimeLayout {
+        let recording = index.recording();
         let n_lanes = i32::from(recording.n_replicas()) + i32::from(recording.n_clients());
         let lane_height = match n_lanes {
             0..=7 => 34,
@@ -140,7 +140,7 @@ impl SpaceTime {
         let middle = |at: i32| HEAD + lane_height * at + lane_height / 2;
         let lanes: Vec<(Endpoint, i32)> =
             clients.chain((0..recording.n_replicas()).map(Endpoint::Replica)).zip((0..).map(middle)).collect();
-        let mut picture = SpaceTime {
+        let mut layout = SpaceTimeLayout {
             window,
             width,
             height: HEAD + lane_height * n_lanes + FOOT,
@@ -149,17 +149,19 @@ impl SpaceTime {
             arrows: Vec::new(),
             bars: Vec::new(),
             notes: Vec::new(),
-            stretches: Vec::new(),
+            faults: Vec::new(),
             ticks: ticks(window, width),
             n_replicas: recording.n_replicas().into(),
         };
-        let messages =
-            film.around(window.from, window.to).map(|id| MessageId(id as u32)).filter(|message| film.shows(*message));
-        picture.arrows = messages.filter_map(|message| picture.arrow(message, recording.journey(message))).collect();
-        picture.bars = picture.bars(film);
-        picture.notes = picture.notes(film);
-        picture.stretches = ClusterState::spans(film).iter().filter_map(|span| picture.stretch(span)).collect();
-        picture
+        let messages = index
+            .messages_near(window.from, window.to)
+            .map(|id| MessageId(id as u32))
+            .filter(|message| index.shows(*message));
+        layout.arrows = messages.filter_map(|message| layout.arrow(message, recording.journey(message))).collect();
+        layout.bars = layout.bars(index);
+        layout.notes = layout.notes(index);
+        layout.faults = ClusterState::fault_spans(index).iter().filter_map(|span| layout.fault_band(span)).collect();
+        layout
     }
 
     /// Maps a time to an x coordinate in tenths.
@@ -169,8 +171,8 @@ impl SpaceTime {
 
     /// Maps a horizontal position, from 0 to 1, to a time.
     pub fn time_at(&self, share: f64) -> Tick {
-        let room = f64::from(self.width - GUTTER - MARGIN);
-        let along = ((share * f64::from(self.width) - f64::from(GUTTER)) / room).clamp(0.0, 1.0);
+        let extent = f64::from(self.width - GUTTER - MARGIN);
+        let along = ((share * f64::from(self.width) - f64::from(GUTTER)) / extent).clamp(0.0, 1.0);
         let length = (self.window.to.0 - self.window.from.0) as f64;
         Tick(self.window.from.0 + (along * length + 0.5) as u64)
     }
@@ -185,70 +187,70 @@ impl SpaceTime {
         self.lanes.get(at).map_or(HEAD, |(_, y)| *y)
     }
 
-    fn arrow(&self, message: MessageId, journey: &Journey) -> Option<Arrow> {
-        let (start, door) = (self.lane(journey.from), self.lane(journey.to));
-        let lost = lost_from(journey);
-        let last = lost.or(journey.ended).unwrap_or(self.window.to).max(journey.sent);
-        if last < self.window.from || journey.sent > self.window.to {
+    fn arrow(&self, message: MessageId, record: &MessageRecord) -> Option<Arrow> {
+        let (start, destination) = (self.lane(record.from), self.lane(record.to));
+        let lost = lost_from(record);
+        let last = lost.or(record.ended).unwrap_or(self.window.to).max(record.sent);
+        if last < self.window.from || record.sent > self.window.to {
             return None;
         }
-        let until = lost.unwrap_or(journey.due).min(journey.due);
+        let until = lost.unwrap_or(record.due).min(record.due);
         let share = |y: i32| {
-            let (done, whole) = (until.0 - journey.sent.0, (journey.due.0 - journey.sent.0).max(1));
+            let (done, whole) = (until.0 - record.sent.0, (record.due.0 - record.sent.0).max(1));
             start + i32::try_from(i128::from(y - start) * i128::from(done) / i128::from(whole)).unwrap_or_default()
         };
-        let is_held = journey.was_held && lost.is_none_or(|lost| lost > journey.due);
-        let (end, y) = match (lost, journey.fate) {
-            (Some(_), _) => (End::Lost, share(door)),
-            (None, Fate::Underway) => (End::Open, door),
-            (None, _) => (End::Arrived, door),
+        let is_held = record.was_held && lost.is_none_or(|lost| lost > record.due);
+        let (end, y) = match (lost, record.fate) {
+            (Some(_), _) => (ArrowEnd::Lost, share(destination)),
+            (None, DeliveryStatus::Underway) => (ArrowEnd::Open, destination),
+            (None, _) => (ArrowEnd::Arrived, destination),
         };
         Some(Arrow {
             message,
-            from: (self.x(journey.sent), start),
+            from: (self.x(record.sent), start),
             to: (self.x(until), y),
-            waits_until: is_held.then(|| self.x(journey.ended.unwrap_or(self.window.to))),
+            waits_until: is_held.then(|| self.x(record.ended.unwrap_or(self.window.to))),
             end,
         })
     }
 
-    fn bars(&self, film: &Film) -> Vec<Bar> {
+    fn bars(&self, index: &TraceIndex) -> Vec<Bar> {
         let right = (self.width - MARGIN) * 10;
         let mut bars: Vec<Bar> = Vec::new();
-        for operation in film.recording().operations() {
-            let until = operation.returned.unwrap_or(film.end());
+        for operation in index.recording().operations() {
+            let until = operation.returned.unwrap_or(index.end());
             if until < self.window.from || operation.invoked > self.window.to {
                 continue;
             }
             let lane = self.lane(Endpoint::Client(operation.client));
             let x = self.x(operation.invoked).max(GUTTER * 10);
             if let Some(before) = bars.iter_mut().rev().find(|bar| bar.lane == lane) {
-                before.room = x - before.x - 40;
+                before.label_width = x - before.x - 40;
             }
             let width = (self.x(until).min(right) - x).max(30);
-            bars.push(Bar { op: operation.id, lane, x, width, room: right - x });
+            bars.push(Bar { op: operation.id, lane, x, width, label_width: right - x });
         }
         bars
     }
 
-    fn notes(&self, film: &Film) -> Vec<(usize, (i32, i32))> {
-        let first = film.n_lines_until(Tick(self.window.from.0.saturating_sub(1)));
-        let last = film.n_lines_until(self.window.to);
+    fn notes(&self, index: &TraceIndex) -> Vec<(usize, (i32, i32))> {
+        let first = index.n_lines_until(Tick(self.window.from.0.saturating_sub(1)));
+        let last = index.n_lines_until(self.window.to);
         let note = |line: usize| {
-            let event = film.line(line)?;
+            let event = index.line(line)?;
             let EventKind::Noted { replica, .. } = event.what else { return None };
             Some((line, (self.x(event.at), self.lane(Endpoint::Replica(replica)))))
         };
         (first..last).filter_map(note).collect()
     }
 
-    fn stretch(&self, span: &Span) -> Option<Stretch> {
+    fn fault_band(&self, span: &FaultSpan) -> Option<FaultBand> {
         let to = span.to.unwrap_or(self.window.to);
         if to < self.window.from || span.from > self.window.to {
             return None;
         }
         let (x, end) = (self.x(span.from.max(self.window.from)), self.x(to.min(self.window.to)));
-        Some(Stretch { trouble: span.trouble, x, width: (end - x).max(10) })
+        Some(FaultBand { fault: span.fault, x, width: (end - x).max(10) })
     }
 }
 
@@ -264,38 +266,38 @@ fn ticks(window: Window, width: i32) -> Vec<(Tick, i32)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::viz::test_trace::{ByHand, ms, small_run};
+    use crate::viz::test_trace::{TestTrace, ms, small_run};
 
     /// Returns a run with one message per millisecond.
-    fn long_run(n_messages: u64) -> std::rc::Rc<Film> {
-        let run = (0..n_messages).fold(ByHand::new(3, 2, ""), |run, at| {
-            run.message("r0 > r1", "Store", (at, at + 3), Fate::Delivered, Some(at + 3))
+    fn long_run(n_messages: u64) -> std::rc::Rc<TraceIndex> {
+        let run = (0..n_messages).fold(TestTrace::new(3, 2, ""), |run, at| {
+            run.message("r0 > r1", "Store", (at, at + 3), DeliveryStatus::Delivered, Some(at + 3))
         });
-        run.film()
+        run.index()
     }
 
     #[test]
-    fn a_place_of_the_picture_is_the_time_that_stands_there() {
-        let film = small_run().film();
-        let picture = SpaceTime::new(&film, Window::whole(&film), 700);
+    fn time_at_inverts_x() {
+        let index = small_run().index();
+        let layout = SpaceTimeLayout::new(&index, Window::whole(&index), 700);
         for at in 0..=12 {
-            let x = picture.x(ms(at));
-            let back = picture.time_at(f64::from(x) / 10.0 / 700.0);
+            let x = layout.x(ms(at));
+            let back = layout.time_at(f64::from(x) / 10.0 / 700.0);
             assert!(back.0.abs_diff(at * 1_000) < 10, "{at} ms at {x} is {back:?}");
         }
-        assert_eq!((picture.time_at(0.0), picture.time_at(1.0)), (Tick::ZERO, ms(12)));
+        assert_eq!((layout.time_at(0.0), layout.time_at(1.0)), (Tick::ZERO, ms(12)));
     }
 
     #[test]
     fn a_short_run_is_shown_whole() {
-        let film = small_run().film();
-        assert_eq!(Window::near(&film, ms(5)), Window::whole(&film));
+        let index = small_run().index();
+        assert_eq!(Window::near(&index, ms(5)), Window::whole(&index));
     }
 
     #[test]
-    fn the_window_of_a_long_run_holds_the_playhead_and_stands_still_for_a_while() {
-        let film = long_run(500);
-        let windows: Vec<Window> = (0..=film.end().0 / 1_000).map(|at| Window::near(&film, ms(at))).collect();
+    fn the_window_contains_the_playhead_and_moves_rarely() {
+        let index = long_run(500);
+        let windows: Vec<Window> = (0..=index.end().0 / 1_000).map(|at| Window::near(&index, ms(at))).collect();
         for (at, window) in (0..).zip(&windows) {
             assert!(window.from <= ms(at) && ms(at) <= window.to, "{at} ms in {window:?}");
             assert!(window.to.0 - window.from.0 >= 35_000, "{window:?}");
@@ -305,57 +307,57 @@ mod tests {
     }
 
     #[test]
-    fn a_long_silence_does_not_widen_the_window() {
-        let length = |film: &Film| {
-            let window = Window::near(film, ms(20));
+    fn an_idle_period_does_not_widen_the_window() {
+        let length = |index: &TraceIndex| {
+            let window = Window::near(index, ms(20));
             window.to.0 - window.from.0
         };
-        let run = (0..500).fold(ByHand::new(3, 2, "60000 heal"), |run, at| {
-            run.message("r0 > r1", "Store", (at, at + 3), Fate::Delivered, Some(at + 3))
+        let run = (0..500).fold(TestTrace::new(3, 2, "60000 heal"), |run, at| {
+            run.message("r0 > r1", "Store", (at, at + 3), DeliveryStatus::Delivered, Some(at + 3))
         });
-        assert_eq!(length(&run.film()), length(&long_run(500)));
+        assert_eq!(length(&run.index()), length(&long_run(500)));
     }
 
     #[test]
     fn only_messages_of_the_window_are_drawn() {
-        let film = long_run(500);
+        let index = long_run(500);
         let window = Window { from: ms(100), to: ms(140) };
-        let picture = SpaceTime::new(&film, window, 700);
-        let drawn: Vec<u32> = picture.arrows.iter().map(|arrow| arrow.message.0).collect();
+        let layout = SpaceTimeLayout::new(&index, window, 700);
+        let drawn: Vec<u32> = layout.arrows.iter().map(|arrow| arrow.message.0).collect();
         assert_eq!(drawn, (97..=140).collect::<Vec<u32>>());
     }
 
     #[test]
     fn arrows_end_as_their_messages_did() {
-        let film = small_run().film();
-        let picture = SpaceTime::new(&film, Window::whole(&film), 700);
-        let ends: Vec<End> = picture.arrows.iter().map(|arrow| arrow.end).collect();
-        use End::{Arrived, Lost, Open};
+        let index = small_run().index();
+        let layout = SpaceTimeLayout::new(&index, Window::whole(&index), 700);
+        let ends: Vec<ArrowEnd> = layout.arrows.iter().map(|arrow| arrow.end).collect();
+        use ArrowEnd::{Arrived, Lost, Open};
         assert_eq!(ends, [Arrived, Arrived, Lost, Arrived, Lost, Open, Arrived]);
-        assert_eq!(picture.arrows[3].waits_until, Some(picture.x(ms(9))), "it waited at the door");
-        let lost = picture.arrows[2];
-        let (r0, r2) = (picture.lane(Endpoint::Replica(0)), picture.lane(Endpoint::Replica(2)));
-        assert_eq!(lost.to, (picture.x(ms(4)), r0.midpoint(r2)), "in the middle of its way");
+        assert_eq!(layout.arrows[3].waits_until, Some(layout.x(ms(9))), "it was held");
+        let lost = layout.arrows[2];
+        let (r0, r2) = (layout.lane(Endpoint::Replica(0)), layout.lane(Endpoint::Replica(2)));
+        assert_eq!(lost.to, (layout.x(ms(4)), r0.midpoint(r2)), "at the midpoint");
     }
 
     #[test]
-    fn every_lane_bar_and_tick_is_within_the_picture() {
-        let film = small_run().film();
+    fn lanes_bars_and_ticks_stay_within_the_diagram() {
+        let index = small_run().index();
         for width in [360, 740, 1_180] {
-            let picture = SpaceTime::new(&film, Window::whole(&film), width);
-            assert!(picture.lanes.iter().all(|(_, y)| (HEAD..picture.height - FOOT).contains(y)));
-            assert!(picture.ticks.iter().all(|(_, x)| (GUTTER * 10..=width * 10).contains(x)));
-            assert!(picture.bars.iter().all(|bar| bar.x >= GUTTER * 10 && bar.x + bar.width <= width * 10));
-            assert!(picture.stretches.iter().all(|it| it.x >= GUTTER * 10 && it.x + it.width <= width * 10));
-            assert_eq!(picture.lanes.len(), 5);
+            let layout = SpaceTimeLayout::new(&index, Window::whole(&index), width);
+            assert!(layout.lanes.iter().all(|(_, y)| (HEAD..layout.height - FOOT).contains(y)));
+            assert!(layout.ticks.iter().all(|(_, x)| (GUTTER * 10..=width * 10).contains(x)));
+            assert!(layout.bars.iter().all(|bar| bar.x >= GUTTER * 10 && bar.x + bar.width <= width * 10));
+            assert!(layout.faults.iter().all(|it| it.x >= GUTTER * 10 && it.x + it.width <= width * 10));
+            assert_eq!(layout.lanes.len(), 5);
         }
     }
 
     #[test]
     fn the_text_of_a_bar_ends_before_the_next_bar() {
-        let film = small_run().read(0, 12, None).film();
-        let picture = SpaceTime::new(&film, Window::whole(&film), 740);
-        let [first, _, third] = picture.bars[..] else { panic!("three bars, not {:?}", picture.bars) };
-        assert!(first.x + first.room < third.x, "{first:?} {third:?}");
+        let index = small_run().read(0, 12, None).index();
+        let layout = SpaceTimeLayout::new(&index, Window::whole(&index), 740);
+        let [first, _, third] = layout.bars[..] else { panic!("three bars, not {:?}", layout.bars) };
+        assert!(first.x + first.label_width < third.x, "{first:?} {third:?}");
     }
 }

@@ -12,54 +12,60 @@ use faultline_model::scenario::ms;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::cluster::controls::Desk;
+use super::cluster::controls::ClusterControls;
 use super::cluster::nodes::shorten;
-use super::cluster::state::Trouble;
-use super::message_style::{Kind, kind_of, tenths};
+use super::cluster::state::FaultKind;
+use super::message_style::{MessageStyle, format_tenths, style_of};
 use super::playback::Playhead;
-use super::playback::trace_index::Film;
-use super::space_time::layout::{Arrow, Bar, End, FOOT, GUTTER, HEAD, SpaceTime, Stretch, Window};
+use super::playback::trace_index::TraceIndex;
+use super::space_time::layout::{Arrow, ArrowEnd, Bar, FOOT, FaultBand, GUTTER, HEAD, SpaceTimeLayout, Window};
 use super::strings;
-use crate::ui::memo::{Late, Still};
+use crate::ui::memo::{Deferred, Memo};
 
 /// Maximum number of messages with hover targets.
 const HITS_MAX: usize = 120;
 /// Maximum number of messages with labels.
 const LABELS_MAX: usize = 14;
 /// Width of a character, in tenths.
-const LETTER: i32 = 64;
+const CHAR_WIDTH: i32 = 64;
 
 /// Renders the diagram, `width` units wide, with its zoom buttons.
-pub fn space_time(film: &Rc<Film>, kinds: &'static [Kind], playhead: &Playhead, desk: &Desk, width: i32) -> Html {
-    let window = match desk.is_whole() {
-        true => Window::whole(film),
-        false => Window::near(film, playhead.at),
+pub fn space_time(
+    index: &Rc<TraceIndex>,
+    styles: &'static [MessageStyle],
+    playhead: &Playhead,
+    controls: &ClusterControls,
+    width: i32,
+) -> Html {
+    let window = match controls.is_whole() {
+        true => Window::whole(index),
+        false => Window::near(index, playhead.at),
     };
-    let name = format!("space-time {} {} {} {width}", film.number(), window.from.0, window.to.0);
-    let picture = playhead.keep(name.clone(), || SpaceTime::new(film, window, width));
+    let name = format!("space-time {} {} {} {width}", index.id(), window.from.0, window.to.0);
+    let layout = playhead.cached(name.clone(), || SpaceTimeLayout::new(index, window, width));
     let onclick = {
-        let (playhead, picture) = (playhead.clone(), picture.clone());
+        let (playhead, layout) = (playhead.clone(), layout.clone());
         Callback::from(move |event: MouseEvent| {
             let target = event.target_dyn_into::<Element>();
             if let Some(svg) = target.and_then(|target| target.closest(".space-time").ok()?) {
                 let area = svg.get_bounding_client_rect();
                 let share = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-                playhead.go(picture.time_at(share));
+                playhead.seek(layout.time_at(share));
             }
         })
     };
-    let now = now(&picture, playhead);
-    let late = Late { place: ".space-time-box", is_playing: playhead.is_playing };
+    let now = playhead_overlay(&layout, playhead);
+    let deferred = Deferred { selector: ".space-time-box", is_playing: playhead.is_playing };
     let view = {
-        let film = film.clone();
-        Callback::from(move |()| drawing(&film, kinds, &picture))
+        let index = index.clone();
+        Callback::from(move |()| render(&index, styles, &layout))
     };
     html! {
         <div class="space-time-box" role="group" tabindex="0" aria-label={strings::SPACE_TIME}
             onkeydown={playhead.on_key()}>
-            { zoom(film, desk) }
+            { zoom(index, controls) }
             <div class="stack" {onclick}>
-                <Still stamp={name} {view} {late} />
+                <Memo memo_key={name} {view} {deferred} />
                 { now }
             </div>
         </div>
@@ -67,14 +73,14 @@ pub fn space_time(film: &Rc<Film>, kinds: &'static [Kind], playhead: &Playhead, 
 }
 
 /// Renders the playhead and a veil over the future. It moves by CSS transform, so the browser does not repaint.
-fn now(picture: &Rc<SpaceTime>, playhead: &Playhead) -> Html {
+fn playhead_overlay(layout: &Rc<SpaceTimeLayout>, playhead: &Playhead) -> Html {
     let line = NodeRef::default();
     {
-        let (line, picture) = (line.clone(), picture.clone());
-        playhead.watch(move |at, _| {
+        let (line, layout) = (line.clone(), layout.clone());
+        playhead.on_frame(move |at, _| {
             if let Some(line) = line.cast::<HtmlElement>() {
                 // In hundredths of a percent of the diagram's width.
-                let share = i64::from(picture.x(at)) * 1_000 / i64::from(picture.width.max(1));
+                let share = i64::from(layout.x(at)) * 1_000 / i64::from(layout.width.max(1));
                 let moved = format!("translateX({}.{:02}%)", share / 100, share % 100);
                 // Fails only for read-only styles.
                 let _ = line.style().set_property("transform", &moved);
@@ -85,14 +91,14 @@ fn now(picture: &Rc<SpaceTime>, playhead: &Playhead) -> Html {
 }
 
 /// Renders the choice between a window and the whole run, hidden if they are the same.
-fn zoom(film: &Film, desk: &Desk) -> Html {
-    let is_short = Window::near(film, film.end()) == Window::whole(film);
+fn zoom(index: &TraceIndex, controls: &ClusterControls) -> Html {
+    let is_short = Window::near(index, index.end()) == Window::whole(index);
     let choice = |name: &'static str, is_whole: bool| {
         let onclick = {
-            let desk = desk.clone();
-            Callback::from(move |_| desk.set_whole(is_whole))
+            let controls = controls.clone();
+            Callback::from(move |_| controls.set_whole(is_whole))
         };
-        let is_pressed = (desk.is_whole() == is_whole).to_string();
+        let is_pressed = (controls.is_whole() == is_whole).to_string();
         html! { <button key={name} type="button" {onclick} aria-pressed={is_pressed}>{ name }</button> }
     };
     html! {
@@ -103,117 +109,119 @@ fn zoom(film: &Film, desk: &Desk) -> Html {
     }
 }
 
-fn drawing(film: &Rc<Film>, kinds: &[Kind], picture: &SpaceTime) -> Html {
-    let SpaceTime { width, height, .. } = *picture;
+fn render(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLayout) -> Html {
+    let SpaceTimeLayout { width, height, .. } = *layout;
     let plot_width = width - GUTTER;
-    let description = strings::space_time(film, picture);
-    let is_easy = picture.arrows.len() <= HITS_MAX;
+    let description = strings::space_time(index, layout);
+    let is_sparse = layout.arrows.len() <= HITS_MAX;
     // The nested SVG clips whatever lies outside the window.
     html! {
-        <svg class={if is_easy { "space-time" } else { "space-time dense" }} role="img" aria-label={description}
+        <svg class={if is_sparse { "space-time" } else { "space-time dense" }} role="img" aria-label={description}
             viewBox={format!("0 0 {width} {height}")}>
-            { lane_lines(picture) }
+            { lane_lines(layout) }
             <svg x={GUTTER.to_string()} width={plot_width.to_string()} height={height.to_string()}
                 viewBox={format!("{GUTTER} 0 {plot_width} {height}")}>
-                { for stretches(picture) }
-                { arrows(film, kinds, picture) }
-                { for picture.bars.iter().map(|bar| operation(bar, film)) }
-                { notes(film, picture) }
-                if is_easy {
-                    <g class="hits">{ for picture.arrows.iter().map(|arrow| hit(arrow, film)) }</g>
+                { for fault_bands(layout) }
+                { arrows(index, styles, layout) }
+                { for layout.bars.iter().map(|bar| operation(bar, index)) }
+                { notes(index, layout) }
+                if is_sparse {
+                    <g class="hits">{ for layout.arrows.iter().map(|arrow| hit(arrow, index)) }</g>
                 } else {
                     <g></g>
                 }
             </svg>
-            { axis(picture) }
+            { axis(layout) }
         </svg>
     }
 }
 
-fn lane_lines(picture: &SpaceTime) -> Html {
-    let lines: String = picture.lanes.iter().map(|(_, y)| format!("M{GUTTER} {y}H{}", picture.width)).collect();
+fn lane_lines(layout: &SpaceTimeLayout) -> Html {
+    let lines: String = layout.lanes.iter().map(|(_, y)| format!("M{GUTTER} {y}H{}", layout.width)).collect();
     let name = |(endpoint, y): &(Endpoint, i32)| {
         let name = endpoint.to_string();
         let (x, y) = ((GUTTER - 8).to_string(), (y + 4).to_string());
         html! { <text key={name.clone()} class="lane" {x} {y}>{ name }</text> }
     };
-    html! { <g class="lanes"><path d={lines} />{ for picture.lanes.iter().map(name) }</g> }
+    html! { <g class="lanes"><path d={lines} />{ for layout.lanes.iter().map(name) }</g> }
 }
 
-fn axis(picture: &SpaceTime) -> Html {
-    let y = picture.height - FOOT;
-    let lines: String = picture.ticks.iter().map(|(_, x)| format!("M{} {y}v5", tenths(*x))).collect();
+fn axis(layout: &SpaceTimeLayout) -> Html {
+    let y = layout.height - FOOT;
+    let lines: String = layout.ticks.iter().map(|(_, x)| format!("M{} {y}v5", format_tenths(*x))).collect();
     let label = |(at, (tick, x)): (usize, &(faultline_model::tick::Tick, i32))| {
-        let unit = if at + 1 == picture.ticks.len() { " ms" } else { "" };
-        let (x, y, text) = (tenths(*x), (y + 18).to_string(), format!("{}{unit}", ms(*tick)));
+        let unit = if at + 1 == layout.ticks.len() { " ms" } else { "" };
+        let (x, y, text) = (format_tenths(*x), (y + 18).to_string(), format!("{}{unit}", ms(*tick)));
         html! { <text key={at} class="tick" {x} {y}>{ text }</text> }
     };
     html! {
         <g class="axis" aria-hidden="true">
-            <path d={format!("M{GUTTER} {y}H{}{lines}", picture.width)} />
-            { for picture.ticks.iter().enumerate().map(label) }
+            <path d={format!("M{GUTTER} {y}H{}{lines}", layout.width)} />
+            { for layout.ticks.iter().enumerate().map(label) }
         </g>
     }
 }
 
 /// Renders the fault bands, those across all lanes below those of one lane.
-fn stretches(picture: &SpaceTime) -> impl Iterator<Item = Html> {
-    let is_wide = |stretch: &Stretch| matches!(stretch.trouble, Trouble::Cut | Trouble::Held);
-    let (wide, narrow): (Vec<&Stretch>, Vec<&Stretch>) = picture.stretches.iter().partition(|it| is_wide(it));
-    wide.into_iter().chain(narrow).enumerate().map(|(at, stretch)| trouble(at, stretch, picture))
+fn fault_bands(layout: &SpaceTimeLayout) -> impl Iterator<Item = Html> {
+    let is_wide = |band: &FaultBand| matches!(band.fault, FaultKind::Partition | FaultKind::Held);
+    let (wide, narrow): (Vec<&FaultBand>, Vec<&FaultBand>) = layout.faults.iter().partition(|it| is_wide(it));
+    wide.into_iter().chain(narrow).enumerate().map(|(at, band)| fault_band(at, band, layout))
 }
 
 /// Renders a fault. A crash shades one lane, and a partition all of them.
-fn trouble(at: usize, stretch: &Stretch, picture: &SpaceTime) -> Html {
-    let (x, width) = (tenths(stretch.x), tenths(stretch.width));
-    let half = picture.lane_height / 2;
-    let of_lane = |replica: u8| (picture.lane(Endpoint::Replica(replica)) - half + 1, 2 * half - 2);
-    let (class, name, (y, height)) = match stretch.trouble {
-        Trouble::Down(replica) => ("down", strings::DOWN, of_lane(replica)),
-        Trouble::Slow(replica) => ("slow", strings::SLOW, of_lane(replica)),
-        Trouble::Cut => ("cut", strings::CUT, (0, picture.height - FOOT)),
-        Trouble::Held => ("held", strings::HELD, (0, HEAD)),
+fn fault_band(at: usize, band: &FaultBand, layout: &SpaceTimeLayout) -> Html {
+    let (x, width) = (format_tenths(band.x), format_tenths(band.width));
+    let half = layout.lane_height / 2;
+    let of_lane = |replica: u8| (layout.lane(Endpoint::Replica(replica)) - half + 1, 2 * half - 2);
+    let (class, name, (y, height)) = match band.fault {
+        FaultKind::Down(replica) => ("down", strings::DOWN, of_lane(replica)),
+        FaultKind::Slow(replica) => ("slow", strings::SLOW, of_lane(replica)),
+        FaultKind::Partition => ("cut", strings::CUT, (0, layout.height - FOOT)),
+        FaultKind::Held => ("held", strings::HELD, (0, HEAD)),
     };
-    let text_y = if matches!(stretch.trouble, Trouble::Cut | Trouble::Held) { 12 } else { y + 11 };
-    let has_room = stretch.width > name.len() as i32 * LETTER + 60;
+    let text_y = if matches!(band.fault, FaultKind::Partition | FaultKind::Held) { 12 } else { y + 11 };
+    let text_fits = band.width > name.len() as i32 * CHAR_WIDTH + 60;
     html! {
         <g key={at} class={classes!("trouble", class)}>
             <rect x={x.clone()} y={y.to_string()} {width} height={height.to_string()} />
-            <text x={tenths(stretch.x + 40)} y={text_y.to_string()}>{ if has_room { name } else { "" } }</text>
+            <text x={format_tenths(band.x + 40)} y={text_y.to_string()}>{ if text_fits { name } else { "" } }</text>
         </g>
     }
 }
 
 /// Renders the arrows, with one path for the lines and one for the heads of each message type.
-fn arrows(film: &Rc<Film>, kinds: &[Kind], picture: &SpaceTime) -> Html {
-    let mut by_kind: Vec<(Kind, String, String)> = Vec::new();
+fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLayout) -> Html {
+    let mut by_style: Vec<(MessageStyle, String, String)> = Vec::new();
     let (mut crosses, mut waits) = (String::new(), String::new());
     let mut labels = Vec::new();
-    let n_labels = if picture.arrows.len() <= LABELS_MAX { LABELS_MAX } else { 0 };
-    for arrow in &picture.arrows {
-        let kind = kind_of(film, kinds, arrow.message);
-        let known = by_kind.iter().position(|(other, _, _)| *other == kind).unwrap_or_else(|| {
-            by_kind.push((kind, String::new(), String::new()));
-            by_kind.len() - 1
+    let n_labels = if layout.arrows.len() <= LABELS_MAX { LABELS_MAX } else { 0 };
+    for arrow in &layout.arrows {
+        let style = style_of(index, styles, arrow.message);
+        let known = by_style.iter().position(|(other, _, _)| *other == style).unwrap_or_else(|| {
+            by_style.push((style, String::new(), String::new()));
+            by_style.len() - 1
         });
-        let (_, lines, heads) = &mut by_kind[known];
+        let (_, lines, heads) = &mut by_style[known];
         lines.push_str(&line(arrow));
         if let Some(until) = arrow.waits_until {
-            let (x, y) = (tenths(arrow.to.0), arrow.to.1);
-            waits.push_str(&format!("M{x} {y}H{}M{x} {}v10m4-10v10", tenths(until), y - 5));
+            let (x, y) = (format_tenths(arrow.to.0), arrow.to.1);
+            waits.push_str(&format!("M{x} {y}H{}M{x} {}v10m4-10v10", format_tenths(until), y - 5));
         }
         match arrow.end {
-            End::Arrived => heads.push_str(&head(arrow)),
-            End::Lost => crosses.push_str(&format!("M{} {}l8 8m0-8l-8 8", tenths(arrow.to.0 - 40), arrow.to.1 - 4)),
-            End::Open => {}
+            ArrowEnd::Arrived => heads.push_str(&head(arrow)),
+            ArrowEnd::Lost => {
+                crosses.push_str(&format!("M{} {}l8 8m0-8l-8 8", format_tenths(arrow.to.0 - 40), arrow.to.1 - 4))
+            }
+            ArrowEnd::Open => {}
         }
         if labels.len() < n_labels {
-            labels.push(label(arrow, film));
+            labels.push(label(arrow, index));
         }
     }
-    let of_kind = |(kind, lines, heads): (Kind, String, String)| {
+    let render_style = |(style, lines, heads): (MessageStyle, String, String)| {
         html! {
-            <g key={kind.word} class={classes!("glyph", kind.shape.class(), kind.is_answer.then_some("hollow"))}>
+            <g key={style.label} class={classes!("glyph", style.shape.class(), style.is_reply.then_some("hollow"))}>
                 <path class="way" d={lines} />
                 <path class="head" d={heads} />
             </g>
@@ -221,7 +229,7 @@ fn arrows(film: &Rc<Film>, kinds: &[Kind], picture: &SpaceTime) -> Html {
     };
     html! {
         <g class="arrows">
-            { for by_kind.into_iter().map(of_kind) }
+            { for by_style.into_iter().map(render_style) }
             <path key="waits" class="waits" d={waits} />
             <path key="crosses" class="crosses" d={crosses} />
             <g key="labels" class="labels">{ for labels }</g>
@@ -231,7 +239,7 @@ fn arrows(film: &Rc<Film>, kinds: &[Kind], picture: &SpaceTime) -> Html {
 
 fn line(arrow: &Arrow) -> String {
     let ((x0, y0), (x1, y1)) = (arrow.from, arrow.to);
-    format!("M{} {y0}L{} {y1}", tenths(x0), tenths(x1))
+    format!("M{} {y0}L{} {y1}", format_tenths(x0), format_tenths(x1))
 }
 
 /// Returns the arrowhead, aligned with the arrow.
@@ -246,58 +254,62 @@ fn head(arrow: &Arrow) -> String {
         (part(dx), part(dy))
     };
     let ((ax, ay), (wx, wy)) = (along(80), along(32));
-    let point = |x: i32, y: i32| format!("{} {}", tenths(x), tenths(y));
+    let point = |x: i32, y: i32| format!("{} {}", format_tenths(x), format_tenths(y));
     format!("M{}L{}L{}z", point(x1, y1), point(x1 - ax - wy, y1 - ay + wx), point(x1 - ax + wy, y1 - ay - wx))
 }
 
-fn label(arrow: &Arrow, film: &Film) -> Html {
+fn label(arrow: &Arrow, index: &TraceIndex) -> Html {
     // Place the label before the midpoint, so that the labels of crossing arrows do not overlap.
     let (x, y) =
         (arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5, arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5);
     html! {
-        <text key={arrow.message.0} x={tenths(x + 50)} y={(y + 3).to_string()}>
-            { film.recording().label(arrow.message) }
+        <text key={arrow.message.0} x={format_tenths(x + 50)} y={(y + 3).to_string()}>
+            { index.recording().label(arrow.message) }
         </text>
     }
 }
 
-fn hit(arrow: &Arrow, film: &Film) -> Html {
-    let journey = film.recording().journey(arrow.message);
-    let title =
-        format!("{} ms: {} ({})", ms(journey.sent), strings::flight(film, arrow.message), strings::fate(journey));
+fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {
+    let record = index.recording().journey(arrow.message);
+    let title = format!(
+        "{} ms: {} ({})",
+        ms(record.sent),
+        strings::message_summary(index, arrow.message),
+        strings::delivery_status(record)
+    );
     html! { <path key={arrow.message.0} class="hit" d={line(arrow)}><title>{ title }</title></path> }
 }
 
-fn operation(bar: &Bar, film: &Film) -> Html {
-    let Some(operation) = film.recording().operations().get(bar.op.0 as usize) else { return Html::default() };
-    let asked = operation.to_string();
-    let asked = asked.split_once(' ').map_or("", |(_, asked)| asked);
+fn operation(bar: &Bar, index: &TraceIndex) -> Html {
+    let Some(operation) = index.recording().operations().get(bar.op.0 as usize) else { return Html::default() };
+    let request = operation.to_string();
+    let request = request.split_once(' ').map_or("", |(_, request)| request);
     let (class, sign) = match operation.outcome.is_answer() {
         true => ("bar", ""),
         false => ("bar failed", "✗ "),
     };
-    let text = format!("{sign}{asked} → {}", strings::answer(operation));
-    let n_max = usize::try_from((bar.room - 60) / LETTER).unwrap_or_default();
-    let shown = if n_max < 3 { String::new() } else { shorten(&text, n_max) };
+    let text = format!("{sign}{request} → {}", strings::answer(operation));
+    let n_max = usize::try_from((bar.label_width - 60) / CHAR_WIDTH).unwrap_or_default();
+    let label_text = if n_max < 3 { String::new() } else { shorten(&text, n_max) };
     html! {
         <g key={bar.op.0} {class}>
             <title>{ format!("{} ms: {text}", ms(operation.invoked)) }</title>
-            <rect x={tenths(bar.x)} y={(bar.lane - 8).to_string()} width={tenths(bar.width)} height="16" rx="4" />
-            <text x={tenths(bar.x + 50)} y={(bar.lane + 4).to_string()}>{ shown }</text>
+            <rect x={format_tenths(bar.x)} y={(bar.lane - 8).to_string()} width={format_tenths(bar.width)} height="16" rx="4" />
+            <text x={format_tenths(bar.x + 50)} y={(bar.lane + 4).to_string()}>{ label_text }</text>
         </g>
     }
 }
 
-fn notes(film: &Film, picture: &SpaceTime) -> Html {
+fn notes(index: &TraceIndex, layout: &SpaceTimeLayout) -> Html {
     let all: String =
-        picture.notes.iter().map(|(_, (x, y))| format!("M{} {}l4 4l-4 4l-4-4z", tenths(*x), y - 4)).collect();
+        layout.notes.iter().map(|(_, (x, y))| format!("M{} {}l4 4l-4 4l-4-4z", format_tenths(*x), y - 4)).collect();
     let note = |(line, (x, y)): &(usize, (i32, i32))| {
-        let event = film.line(*line)?;
-        let title = format!("{} ms: {}", ms(event.at), film.recording().sentence(event));
-        let (cx, cy) = (tenths(*x), y.to_string());
+        let event = index.line(*line)?;
+        let title = format!("{} ms: {}", ms(event.at), index.recording().sentence(event));
+        let (cx, cy) = (format_tenths(*x), y.to_string());
         Some(html! { <circle key={*line} class="hit" {cx} {cy} r="6"><title>{ title }</title></circle> })
     };
-    let is_easy = picture.notes.len() <= HITS_MAX;
-    let hits = picture.notes.iter().filter(|_| is_easy).filter_map(note);
+    let is_sparse = layout.notes.len() <= HITS_MAX;
+    let hits = layout.notes.iter().filter(|_| is_sparse).filter_map(note);
     html! { <g class="notes"><path d={all} />{ for hits }</g> }
 }

@@ -75,6 +75,6 @@ pub fn replay(n: u8) -> usize {
 
 fn drawn(n: u8) -> Samples {
     let mut samples = Samples::new(black_box(Latency::LnkdSsd), 1);
-    assert!(samples.grow(n, N_TRIALS, u32::MAX), "nothing is left to draw");
+    assert!(samples.grow(n, N_TRIALS, u32::MAX), "sampling completes in one call");
     samples
 }

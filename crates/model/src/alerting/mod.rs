@@ -26,8 +26,9 @@ mod tests;
 
 use crate::tick::Tick;
 
-pub use false_positives::{N_MONTHS, QuietMonths};
-pub use run::{AlarmJob, AlarmOutcome, Counts, first_after};
+pub use crate::deprecated::in_alerting::*;
+pub use false_positives::{FalsePositiveJob, N_MONTHS};
+pub use run::{AlertJob, AlertOutcome, Counts, first_after};
 
 /// The SLO period.
 pub const PERIOD: Tick = Tick(30 * Tick::DAY.0);
@@ -36,7 +37,7 @@ const SLOTS_MAX: u64 = 43_200;
 
 /// A multiwindow burn-rate alerting rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Rule {
+pub struct AlertRule {
     pub long: Tick,
     pub short: Tick,
     /// The burn rate, in tenths.
@@ -46,15 +47,15 @@ pub struct Rule {
 }
 
 /// The rules of the SRE Workbook, fastest first.
-pub const RULES: [Rule; 3] = [
-    Rule { long: Tick::HOUR, short: Tick(5 * Tick::MINUTE.0), rate_tenths: 144, is_page: true },
-    Rule { long: Tick(6 * Tick::HOUR.0), short: Tick(30 * Tick::MINUTE.0), rate_tenths: 60, is_page: true },
-    Rule { long: Tick(3 * Tick::DAY.0), short: Tick(6 * Tick::HOUR.0), rate_tenths: 10, is_page: false },
+pub const RULES: [AlertRule; 3] = [
+    AlertRule { long: Tick::HOUR, short: Tick(5 * Tick::MINUTE.0), rate_tenths: 144, is_page: true },
+    AlertRule { long: Tick(6 * Tick::HOUR.0), short: Tick(30 * Tick::MINUTE.0), rate_tenths: 60, is_page: true },
+    AlertRule { long: Tick(3 * Tick::DAY.0), short: Tick(6 * Tick::HOUR.0), rate_tenths: 10, is_page: false },
 ];
 
 /// A segment of the error curve: from `from` onwards, `failing_ppm` requests per million fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct ErrorSegment {
     pub from: Tick,
     pub failing_ppm: u32,
 }
@@ -67,7 +68,7 @@ pub struct Settings {
     /// Error rate that the SLO allows, in parts per million.
     pub allowed_ppm: u32,
     /// The error curve, sorted by time. No request fails before the first segment.
-    pub curve: Vec<Part>,
+    pub curve: Vec<ErrorSegment>,
     /// Whether each of the [`RULES`] is enabled.
     pub has_rule: [bool; 3],
     /// Whether the rules also check their short windows.
@@ -81,7 +82,7 @@ pub struct Settings {
 
 /// Closed-form detection time of a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Closed {
+pub enum ClosedForm {
     /// The rule fires this long after the first errors.
     After(Tick),
     /// The error rate is too low, or the errors stop too soon.
@@ -96,14 +97,14 @@ impl Settings {
 
     /// Returns the error rate at the given time, in parts per million.
     pub fn failing_ppm(&self, at: Tick) -> u32 {
-        let n_begun = self.curve.partition_point(|part| part.from <= at);
+        let n_begun = self.curve.partition_point(|segment| segment.from <= at);
         n_begun.checked_sub(1).map_or(0, |last| self.curve[last].failing_ppm)
     }
 
     /// Returns the span from the first to the last moment at which the error rate exceeds the SLO, including any gaps.
-    pub fn trouble(&self) -> Option<[Tick; 2]> {
-        let is_bad = |part: &Part| part.failing_ppm > self.allowed_ppm && part.from < self.end;
-        let first = self.curve.iter().find(|part| is_bad(part))?;
+    pub fn incident_span(&self) -> Option<[Tick; 2]> {
+        let is_bad = |segment: &ErrorSegment| segment.failing_ppm > self.allowed_ppm && segment.from < self.end;
+        let first = self.curve.iter().find(|segment| is_bad(segment))?;
         let last = self.curve.iter().rposition(is_bad)?;
         let until = self.curve.get(last + 1).map_or(self.end, |next| next.from.min(self.end));
         Some([first.from, until])
@@ -117,12 +118,12 @@ impl Settings {
     /// Computes when a rule fires: long window × burn rate × allowed error rate / error rate, and not before enough
     /// requests have failed. Returns `None` if the error rate is not constant, since there is then no formula. Errors
     /// at the end of the run are assumed to continue for ever.
-    pub fn closed(&self, rule: &Rule) -> Option<Closed> {
-        let [from, until] = self.trouble()?;
+    pub fn closed_form(&self, rule: &AlertRule) -> Option<ClosedForm> {
+        let [from, until] = self.incident_span()?;
         let ppm = self.failing_ppm(from);
-        let is_constant = self.curve.iter().all(|part| match part.from {
-            at if at < from || at >= until => part.failing_ppm == 0,
-            _ => part.failing_ppm == ppm,
+        let is_constant = self.curve.iter().all(|segment| match segment.from {
+            at if at < from || at >= until => segment.failing_ppm == 0,
+            _ => segment.failing_ppm == ppm,
         });
         if !is_constant {
             return None;
@@ -134,14 +135,6 @@ impl Settings {
         let after = Tick(burnt.max(failed) as u64);
         let lasts = until == self.end || after < until - from;
         let is_reached = tenths < failing && lasts && failed <= u128::from(rule.long.0);
-        Some(if is_reached { Closed::After(after) } else { Closed::Never })
+        Some(if is_reached { ClosedForm::After(after) } else { ClosedForm::Never })
     }
 }
-
-/// Deprecated alias of [`AlertOutcome`].
-#[deprecated(note = "now `AlarmOutcome`")]
-pub type Outcome = AlarmOutcome;
-
-/// Deprecated alias of [`AlertJob`].
-#[deprecated(note = "now `AlarmJob`")]
-pub type Run = AlarmJob;

@@ -5,7 +5,7 @@ use rand_xoshiro::rand_core::Rng;
 use super::{RULES, Settings};
 use crate::job::Job;
 use crate::maths::binomial::Binomial;
-use crate::prng::{self, Fnv1a, Stream, short_name};
+use crate::prng::{self, Fnv1a, SimRng, base32_id};
 use crate::tick::Tick;
 
 /// Request and failure counts over time.
@@ -19,9 +19,10 @@ pub struct Counts {
 
 /// Result of an alerting run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AlarmOutcome {
+pub struct AlertOutcome {
     pub counts: Counts,
     /// Firing intervals of each of the [`RULES`].
+    #[doc(alias = "firing")]
     pub rings: [Vec<[Tick; 2]>; 3],
 }
 
@@ -30,7 +31,7 @@ impl Counts {
     /// last rule's long window.
     pub fn within(&self, at: Tick, window: Tick) -> [u64; 2] {
         let now = self.slots_until(at);
-        [self.failed_within(now, self.slots_in(window)), self.asked_within(now, self.slots_in(window))]
+        [self.failed_within(now, self.slots_in(window)), self.requests_within(now, self.slots_in(window))]
     }
 
     /// Returns the cumulative failures at `at`, saturating. Above a million requests an hour, use [`Counts::n_failed`].
@@ -56,7 +57,7 @@ impl Counts {
         self.failed[now] - self.failed[now.saturating_sub(length)]
     }
 
-    fn asked_within(&self, now: usize, length: usize) -> u64 {
+    fn requests_within(&self, now: usize, length: usize) -> u64 {
         // Offset the origin by the longest window, so that no window starts before zero.
         let end = RULES[2].long.0 + now as u64 * self.slot.0;
         let until = |at: u64| u64::from(self.per_hour) * (at / Tick::SECOND.0) / 3_600;
@@ -64,20 +65,20 @@ impl Counts {
     }
 }
 
-impl AlarmOutcome {
+impl AlertOutcome {
     /// Returns the intervals during which a paging rule fired. Overlapping intervals are merged into one page.
-    pub fn calls(&self) -> Vec<[Tick; 2]> {
+    pub fn pages(&self) -> Vec<[Tick; 2]> {
         let pages = RULES.iter().zip(&self.rings).filter(|(rule, _)| rule.is_page);
-        let mut rings: Vec<[Tick; 2]> = pages.flat_map(|(_, rings)| rings.iter().copied()).collect();
-        rings.sort_unstable();
-        let mut calls: Vec<[Tick; 2]> = Vec::new();
-        for [from, until] in rings {
-            match calls.last_mut() {
+        let mut intervals: Vec<[Tick; 2]> = pages.flat_map(|(_, intervals)| intervals.iter().copied()).collect();
+        intervals.sort_unstable();
+        let mut merged: Vec<[Tick; 2]> = Vec::new();
+        for [from, until] in intervals {
+            match merged.last_mut() {
                 Some(last) if from <= last[1] => last[1] = last[1].max(until),
-                _ => calls.push([from, until]),
+                _ => merged.push([from, until]),
             }
         }
-        calls
+        merged
     }
 
     /// Returns a short hash of the outcome.
@@ -88,7 +89,7 @@ impl AlarmOutcome {
             hash.word(from.0);
             hash.word(until.0);
         }
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }
 
@@ -98,76 +99,76 @@ pub fn first_after(spans: &[[Tick; 2]], at: Tick) -> Option<Tick> {
 }
 
 /// An alerting run as a resumable job. One unit of work is one slot.
-pub struct AlarmJob {
+pub struct AlertJob {
     settings: Settings,
-    luck: Stream,
+    rng: SimRng,
     n_slots: usize,
     /// The long and the short window of each rule, in slots.
     windows: [[usize; 2]; 3],
-    outcome: AlarmOutcome,
+    outcome: AlertOutcome,
     /// Cache of recent distributions. Two suffice because request counts of slots differ by at most one.
-    known: [Option<((u32, u32), Binomial)>; 2],
+    binomials: [Option<((u32, u32), Binomial)>; 2],
 }
 
-impl AlarmJob {
-    pub fn new(settings: &Settings) -> AlarmJob {
-        AlarmJob::in_slots(settings, settings.slot())
+impl AlertJob {
+    pub fn new(settings: &Settings) -> AlertJob {
+        AlertJob::with_slot(settings, settings.slot())
     }
 
     /// Creates a run with a custom evaluation interval, which must divide every window.
-    pub(super) fn in_slots(settings: &Settings, slot: Tick) -> AlarmJob {
+    pub(super) fn with_slot(settings: &Settings, slot: Tick) -> AlertJob {
         let n_slots = (settings.end.0 / slot.0) as usize;
         let mut failed = Vec::with_capacity(n_slots + 1);
         failed.push(0);
-        AlarmJob {
-            luck: prng::stream(settings.seed, "alarm", ""),
+        AlertJob {
+            rng: prng::stream(settings.seed, "alarm", ""),
             n_slots,
             windows: RULES.map(|rule| [rule.long, rule.short].map(|window| (window.0 / slot.0) as usize)),
-            outcome: AlarmOutcome {
+            outcome: AlertOutcome {
                 counts: Counts { per_hour: settings.per_hour, slot, failed },
                 rings: Default::default(),
             },
-            known: [None, None],
+            binomials: [None, None],
             settings: settings.clone(),
         }
     }
 
     /// Samples the number of failures in the slot that begins at `at`.
-    fn fail(&mut self, at: Tick) -> u32 {
+    fn sample_failures(&mut self, at: Tick) -> u32 {
         // Draw exactly one word per slot, so that different settings are compared on the same random numbers.
-        let word = self.luck.next_u64();
+        let word = self.rng.next_u64();
         let counts = &self.outcome.counts;
-        let asked = counts.asked_within(counts.failed.len(), 1) as u32;
-        let key = (asked, self.settings.failing_ppm(at));
-        let known = &mut self.known[asked as usize % 2];
-        if known.as_ref().is_none_or(|(of, _)| *of != key) {
-            *known = Some((key, Binomial::new(key.0, key.1)));
+        let n_requests = counts.requests_within(counts.failed.len(), 1) as u32;
+        let key = (n_requests, self.settings.failing_ppm(at));
+        let cached = &mut self.binomials[n_requests as usize % 2];
+        if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
+            *cached = Some((key, Binomial::new(key.0, key.1)));
         }
-        known.as_ref().map_or(0, |(_, binomial)| binomial.draw(word))
+        cached.as_ref().map_or(0, |(_, binomial)| binomial.draw(word))
     }
 
     /// Evaluates all rules at the end of a slot.
-    fn look(&mut self, now: Tick) {
+    fn evaluate(&mut self, now: Tick) {
         let slot = self.outcome.counts.slot;
-        for at in (0..RULES.len()).filter(|at| self.settings.has_rule[*at]) {
-            if !self.rings(at) {
+        for rule in (0..RULES.len()).filter(|rule| self.settings.has_rule[*rule]) {
+            if !self.is_firing(rule) {
                 continue;
             }
             // The alert fires at least until the next evaluation, which may be after the end of the run.
             let until = now + slot;
-            match self.outcome.rings[at].last_mut() {
+            match self.outcome.rings[rule].last_mut() {
                 Some(last) if last[1] == now => last[1] = until,
-                _ => self.outcome.rings[at].push([now, until]),
+                _ => self.outcome.rings[rule].push([now, until]),
             }
         }
     }
 
     /// Returns whether the rule with this index fires now.
-    fn rings(&self, at: usize) -> bool {
-        let (settings, counts, [long, short]) = (&self.settings, &self.outcome.counts, self.windows[at]);
+    fn is_firing(&self, rule: usize) -> bool {
+        let (settings, counts, [long, short]) = (&self.settings, &self.outcome.counts, self.windows[rule]);
         let now = counts.failed.len() - 1;
-        let limit = u64::from(RULES[at].rate_tenths * settings.allowed_ppm);
-        let is_burning = |window: usize, failed: u64| failed * 10_000_000 > limit * counts.asked_within(now, window);
+        let limit = u64::from(RULES[rule].rate_tenths * settings.allowed_ppm);
+        let is_burning = |window: usize, failed: u64| failed * 10_000_000 > limit * counts.requests_within(now, window);
         let [in_long, in_short] = [long, short].map(|window| counts.failed_within(now, window));
         in_long >= u64::from(settings.n_failed_min.max(1))
             && is_burning(long, in_long)
@@ -175,22 +176,22 @@ impl AlarmJob {
     }
 }
 
-impl Job for AlarmJob {
-    type Output = AlarmOutcome;
+impl Job for AlertJob {
+    type Output = AlertOutcome;
 
-    fn advance(&mut self, units: u32) -> Option<AlarmOutcome> {
+    fn advance(&mut self, units: u32) -> Option<AlertOutcome> {
         for _ in 0..units {
             let n_done = self.outcome.counts.failed.len() - 1;
             let slot = self.outcome.counts.slot;
             let now = Tick(n_done as u64 * slot.0);
             if n_done == self.n_slots {
-                let AlarmOutcome { counts, rings } = &mut self.outcome;
+                let AlertOutcome { counts, rings } = &mut self.outcome;
                 let counts = Counts { failed: std::mem::take(&mut counts.failed), ..*counts };
-                return Some(AlarmOutcome { counts, rings: std::mem::take(rings) });
+                return Some(AlertOutcome { counts, rings: std::mem::take(rings) });
             }
-            let failed = self.outcome.counts.failed[n_done] + u64::from(self.fail(now));
+            let failed = self.outcome.counts.failed[n_done] + u64::from(self.sample_failures(now));
             self.outcome.counts.failed.push(failed);
-            self.look(now + slot);
+            self.evaluate(now + slot);
         }
         None
     }

@@ -7,6 +7,7 @@ use std::fmt;
 
 use super::name::NAME_CHARS_MAX;
 use super::{Block, BlockPath, Diagram, DiagramError, Name, REPLICAS_MAX, Spec, SpecError, Specs};
+pub use crate::deprecated::in_block_diagram_edit::*;
 
 /// An edit operation on a diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,28 +31,28 @@ pub enum Edit {
         /// The block to replace.
         path: BlockPath,
         /// The replacement.
-        with: Part,
+        with: ComponentRef,
     },
     /// Insert a component in series after a block.
     InsertAfter {
         /// The block to insert after.
         path: BlockPath,
         /// The component to insert.
-        part: Part,
+        part: ComponentRef,
     },
     /// Insert a component in series before a block.
     InsertBefore {
         /// The block to insert before.
         path: BlockPath,
         /// The component to insert.
-        part: Part,
+        part: ComponentRef,
     },
     /// Add a component in parallel with a block; a parallel or k-of-n group gains a member.
     AddBeside {
         /// The block to add an alternative to.
         path: BlockPath,
         /// The component to add.
-        part: Part,
+        part: ComponentRef,
     },
     /// Replicate a block, or change its replica counts; `n` = 1 removes the replication.
     Replicate {
@@ -91,7 +92,7 @@ pub enum Edit {
 
 /// The component that an edit inserts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum ComponentRef {
     /// A new component.
     New(Name, Spec),
     /// Another occurrence of an existing component.
@@ -149,8 +150,8 @@ pub(super) fn fresh_name(diagram: &Diagram, stem: &Name) -> Name {
     let bare = stem.as_str().trim_end_matches(|c: char| c.is_ascii_digit());
     let numbered = (2..).map(|i| {
         let number = format!("{i}");
-        let kept: String = bare.chars().take(NAME_CHARS_MAX - number.len()).collect();
-        kept + &number
+        let prefix: String = bare.chars().take(NAME_CHARS_MAX - number.len()).collect();
+        prefix + &number
     });
     // A name starts with a letter, so the bare stem is never empty and some number is free: diagrams are finite.
     let fresh = numbered.filter_map(|text| text.parse().ok()).find(|name| diagram.spec(name).is_none());
@@ -178,13 +179,13 @@ enum Kind {
 }
 
 pub(super) fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, EditError> {
-    changed(diagram, edit).map_err(|error| *error)
+    apply_boxed(diagram, edit).map_err(|error| *error)
 }
 
 /// Result of an edit step. The error is boxed because it is propagated through every step.
-type Changed<T> = Result<T, Box<EditError>>;
+type EditResult<T> = Result<T, Box<EditError>>;
 
-fn changed(diagram: &Diagram, edit: &Edit) -> Changed<Edited> {
+fn apply_boxed(diagram: &Diagram, edit: &Edit) -> EditResult<Edited> {
     let mut root = Node::from_block(diagram.root().clone());
     let mut specs = diagram.specs().clone();
     match edit {
@@ -197,18 +198,18 @@ fn changed(diagram: &Diagram, edit: &Edit) -> Changed<Edited> {
             root.select_first(name);
         }
         Edit::Rename { from, to } => rename(&mut root, &mut specs, from, to)?,
-        Edit::Replace { path, with } => *root.at(path)? = new_part(&mut specs, with)?,
-        Edit::InsertAfter { path, part } => {
-            let part = new_part(&mut specs, part)?;
-            root.at(path)?.join(Kind::Series, part, Toward::End);
+        Edit::Replace { path, with } => *root.at(path)? = new_leaf(&mut specs, with)?,
+        Edit::InsertAfter { path, part: component } => {
+            let component = new_leaf(&mut specs, component)?;
+            root.at(path)?.join(Kind::Series, component, Toward::End);
         }
-        Edit::InsertBefore { path, part } => {
-            let part = new_part(&mut specs, part)?;
-            root.at(path)?.join(Kind::Series, part, Toward::Start);
+        Edit::InsertBefore { path, part: component } => {
+            let component = new_leaf(&mut specs, component)?;
+            root.at(path)?.join(Kind::Series, component, Toward::Start);
         }
-        Edit::AddBeside { path, part } => {
-            let part = new_part(&mut specs, part)?;
-            add_beside(&mut root, path, part)?;
+        Edit::AddBeside { path, part: component } => {
+            let component = new_leaf(&mut specs, component)?;
+            add_beside(&mut root, path, component)?;
         }
         Edit::Replicate { path, k, n } => replicate(root.at(path)?, *k, *n)?,
         Edit::SetK { path, k } => set_k(root.at(path)?, *k)?,
@@ -219,14 +220,14 @@ fn changed(diagram: &Diagram, edit: &Edit) -> Changed<Edited> {
     finish(root, specs)
 }
 
-fn finish(root: Node, specs: Specs) -> Changed<Edited> {
-    let root = root.normal().map_err(EditError::Diagram)?;
+fn finish(root: Node, specs: Specs) -> EditResult<Edited> {
+    let root = root.normalise().map_err(EditError::Diagram)?;
     let selection = root.selected_path().unwrap_or_default();
-    let diagram = Diagram::of(root.into_block(), specs).map_err(EditError::Diagram)?;
+    let diagram = Diagram::from_specs(root.into_block(), specs).map_err(EditError::Diagram)?;
     Ok(Edited { diagram, selection })
 }
 
-fn rename(root: &mut Node, specs: &mut Specs, from: &Name, to: &Name) -> Changed<()> {
+fn rename(root: &mut Node, specs: &mut Specs, from: &Name, to: &Name) -> EditResult<()> {
     if from != to && specs.contains_key(to) {
         return Err(EditError::NameTaken(to.clone()).into());
     }
@@ -238,38 +239,40 @@ fn rename(root: &mut Node, specs: &mut Specs, from: &Name, to: &Name) -> Changed
 }
 
 /// Returns the component as a selected leaf, adding a new component's spec to the table.
-fn new_part(specs: &mut Specs, part: &Part) -> Changed<Node> {
-    let name = match part {
-        Part::New(name, _) if specs.contains_key(name) => return Err(EditError::NameTaken(name.clone()).into()),
-        Part::New(name, spec) => {
+fn new_leaf(specs: &mut Specs, component: &ComponentRef) -> EditResult<Node> {
+    let name = match component {
+        ComponentRef::New(name, _) if specs.contains_key(name) => return Err(EditError::NameTaken(name.clone()).into()),
+        ComponentRef::New(name, spec) => {
             spec.check().map_err(EditError::Spec)?;
             specs.insert(name.clone(), spec.clone());
             name
         }
-        Part::Existing(name) if !specs.contains_key(name) => return Err(EditError::NoComponent(name.clone()).into()),
-        Part::Existing(name) => name,
+        ComponentRef::Existing(name) if !specs.contains_key(name) => {
+            return Err(EditError::NoComponent(name.clone()).into());
+        }
+        ComponentRef::Existing(name) => name,
     };
     Ok(Node { is_selected: true, shape: Shape::Component(name.clone()) })
 }
 
-fn add_beside(root: &mut Node, path: &BlockPath, part: Node) -> Changed<()> {
+fn add_beside(root: &mut Node, path: &BlockPath, component: Node) -> EditResult<()> {
     // Adding beside a k-of-n group, or beside one of its members, adds a member to that group.
     let own_is_k = matches!(root.at(path)?.shape, Shape::Group(Kind::KOfN(_), _));
     if let (false, Some((parent, i))) = (own_is_k, path.parent())
         && let Shape::Group(Kind::KOfN(_), members) = &mut root.at(&parent)?.shape
     {
-        members.insert(i + 1, part);
+        members.insert(i + 1, component);
         return Ok(());
     }
     let node = root.at(path)?;
     match &mut node.shape {
-        Shape::Group(Kind::Parallel | Kind::KOfN(_), members) => members.push(part),
-        _ => node.join(Kind::Parallel, part, Toward::End),
+        Shape::Group(Kind::Parallel | Kind::KOfN(_), members) => members.push(component),
+        _ => node.join(Kind::Parallel, component, Toward::End),
     }
     Ok(())
 }
 
-fn replicate(node: &mut Node, k: u8, n: u8) -> Changed<()> {
+fn replicate(node: &mut Node, k: u8, n: u8) -> EditResult<()> {
     if n > REPLICAS_MAX {
         return Err(EditError::Diagram(DiagramError::TooManyReplicas(n.into())).into());
     }
@@ -284,7 +287,7 @@ fn replicate(node: &mut Node, k: u8, n: u8) -> Changed<()> {
     Ok(())
 }
 
-fn set_k(node: &mut Node, k: u8) -> Changed<()> {
+fn set_k(node: &mut Node, k: u8) -> EditResult<()> {
     let n = match &node.shape {
         Shape::Group(_, members) => members.len() as u64,
         Shape::Replicas(_, n, _) => u64::from(*n),
@@ -303,7 +306,7 @@ fn set_k(node: &mut Node, k: u8) -> Changed<()> {
     Ok(())
 }
 
-fn unwrap(root: &mut Node, path: &BlockPath) -> Changed<()> {
+fn unwrap(root: &mut Node, path: &BlockPath) -> EditResult<()> {
     let node = root.at(path)?;
     match node.take().shape {
         Shape::Component(_) => Err(EditError::NothingToUnwrap.into()),
@@ -320,7 +323,7 @@ fn unwrap(root: &mut Node, path: &BlockPath) -> Changed<()> {
 }
 
 /// Splices a series' members into its parent group, if there is one.
-fn unwrap_series(root: &mut Node, path: &BlockPath, mut members: Vec<Node>) -> Changed<()> {
+fn unwrap_series(root: &mut Node, path: &BlockPath, mut members: Vec<Node>) -> EditResult<()> {
     let (parent, i) = path.parent().ok_or(EditError::NothingToUnwrap)?;
     let Shape::Group(_, siblings) = &mut root.at(&parent)?.shape else { return Err(EditError::NothingToUnwrap.into()) };
     if let Some(first) = members.first_mut() {
@@ -330,7 +333,7 @@ fn unwrap_series(root: &mut Node, path: &BlockPath, mut members: Vec<Node>) -> C
     Ok(())
 }
 
-fn remove(root: &mut Node, path: &BlockPath) -> Changed<()> {
+fn remove(root: &mut Node, path: &BlockPath) -> EditResult<()> {
     root.at(path)?;
     let (parent_path, i) = path.parent().ok_or(EditError::LastComponent)?;
     let parent = root.at(&parent_path)?;
@@ -351,7 +354,7 @@ fn remove(root: &mut Node, path: &BlockPath) -> Changed<()> {
     }
 }
 
-fn move_block(root: &mut Node, path: &BlockPath, toward: Toward) -> Changed<()> {
+fn move_block(root: &mut Node, path: &BlockPath, toward: Toward) -> EditResult<()> {
     root.at(path)?.is_selected = true;
     let edge = match toward {
         Toward::Start => EditError::AlreadyFirst,
@@ -369,7 +372,7 @@ fn move_block(root: &mut Node, path: &BlockPath, toward: Toward) -> Changed<()> 
 
 /// Converts a block to normal form.
 pub(super) fn normal_form(block: Block) -> Result<Block, DiagramError> {
-    Node::from_block(block).normal().map(Node::into_block)
+    Node::from_block(block).normalise().map(Node::into_block)
 }
 
 impl Node {
@@ -396,7 +399,7 @@ impl Node {
         }
     }
 
-    fn at(&mut self, path: &BlockPath) -> Changed<&mut Node> {
+    fn at(&mut self, path: &BlockPath) -> EditResult<&mut Node> {
         let mut node = self;
         for &step in &path.0 {
             node = node.children_mut().get_mut(usize::from(step)).ok_or(EditError::NoBlock)?;
@@ -410,11 +413,11 @@ impl Node {
     }
 
     /// Wraps this node and another in a new group; `toward` gives the other's position.
-    fn join(&mut self, kind: Kind, part: Node, toward: Toward) {
+    fn join(&mut self, kind: Kind, component: Node, toward: Toward) {
         let node = self.take();
         let members = match toward {
-            Toward::Start => vec![part, node],
-            Toward::End => vec![node, part],
+            Toward::Start => vec![component, node],
+            Toward::End => vec![node, component],
         };
         self.shape = Shape::Group(kind, members);
     }
@@ -463,32 +466,32 @@ impl Node {
     }
 
     /// Converts the node to normal form. The selection stays on whatever remains of the selected node.
-    fn normal(self) -> Result<Node, DiagramError> {
+    fn normalise(self) -> Result<Node, DiagramError> {
         let is_selected = self.is_selected;
         let node = match self.shape {
             Shape::Component(_) => self,
-            Shape::Group(kind, members) => normal_group(kind, members)?,
-            Shape::Replicas(k, n, of) => normal_replicas(k, n, *of)?,
+            Shape::Group(kind, members) => normalise_group(kind, members)?,
+            Shape::Replicas(k, n, of) => normalise_replicas(k, n, *of)?,
         };
         Ok(Node { is_selected: is_selected || node.is_selected, ..node })
     }
 }
 
-fn normal_replicas(k: u8, n: u8, of: Node) -> Result<Node, DiagramError> {
+fn normalise_replicas(k: u8, n: u8, of: Node) -> Result<Node, DiagramError> {
     if k < 1 || k > n {
         return Err(DiagramError::BadK(k.into(), n.into()));
     }
     if n > REPLICAS_MAX {
         return Err(DiagramError::TooManyReplicas(n.into()));
     }
-    let of = of.normal()?;
+    let of = of.normalise()?;
     match n {
         1 => Ok(of),
         _ => Ok(Node { is_selected: false, shape: Shape::Replicas(k, n, Box::new(of)) }),
     }
 }
 
-fn normal_group(kind: Kind, members: Vec<Node>) -> Result<Node, DiagramError> {
+fn normalise_group(kind: Kind, members: Vec<Node>) -> Result<Node, DiagramError> {
     let n = members.len() as u64;
     let kind = match kind {
         Kind::KOfN(k) if k < 1 || u64::from(k) > n => return Err(DiagramError::BadK(k.into(), n)),
@@ -497,7 +500,7 @@ fn normal_group(kind: Kind, members: Vec<Node>) -> Result<Node, DiagramError> {
     };
     let mut flat: Vec<Node> = Vec::new();
     for member in members {
-        let member = member.normal()?;
+        let member = member.normalise()?;
         match member.shape {
             Shape::Group(inner, grandchildren) if inner == kind && !matches!(kind, Kind::KOfN(_)) => {
                 let first = flat.len();

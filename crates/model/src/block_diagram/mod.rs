@@ -19,7 +19,8 @@ pub mod structure;
 
 use std::fmt;
 
-pub use edit::{Edit, EditError, Edited, Part, Toward};
+pub use crate::deprecated::in_block_diagram::*;
+pub use edit::{ComponentRef, Edit, EditError, Edited, Toward};
 pub use name::{Name, NameError};
 pub use notation::{NotationError, NotationErrorKind};
 pub use spec::{Spec, SpecError};
@@ -130,10 +131,10 @@ impl Diagram {
     /// # Errors
     /// Fails if a limit is exceeded, a spec is missing or out of range, or a replicated name also appears elsewhere.
     pub fn new(root: Block, specs: impl IntoIterator<Item = (Name, Spec)>) -> Result<Diagram, DiagramError> {
-        Diagram::of(root, specs.into_iter().collect())
+        Diagram::from_specs(root, specs.into_iter().collect())
     }
 
-    fn of(root: Block, mut specs: Specs) -> Result<Diagram, DiagramError> {
+    fn from_specs(root: Block, mut specs: Specs) -> Result<Diagram, DiagramError> {
         structure::check_raw_depth(&root)?;
         let root = edit::normal_form(root)?;
         structure::check(&root)?;

@@ -111,14 +111,14 @@ mod tests {
     }
 
     #[test]
-    fn names_are_letters_and_then_some() {
+    fn valid_names_parse() {
         for name in ["a", "db1", "data.store-2", "größe", "名前", "of1", "abcdefghijklmnopqrstuvwx"] {
             check(name, Ok(()));
         }
     }
 
     #[test]
-    fn what_is_no_name_is_named_with_the_fix() {
+    fn invalid_names_are_reported_with_a_fix() {
         check("", Err("expected a name, such as `app`, but there is none"));
         check("1a", Err("expected a name that starts with a letter, such as `app2`, not `1a`"));
         check("a b", Err("expected a name of letters, digits, `_`, `-` and `.`, not `a b`: it holds ` `"));

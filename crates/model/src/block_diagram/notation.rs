@@ -69,15 +69,15 @@ pub enum NotationErrorKind {
 /// # Errors
 /// The error points at the first invalid character.
 pub fn parse_spec(text: &str) -> Result<Spec, NotationError> {
-    spec_alone(text).map_err(|error| *error)
+    parse_spec_boxed(text).map_err(|error| *error)
 }
 
-fn spec_alone(text: &str) -> Parsed<Spec> {
+fn parse_spec_boxed(text: &str) -> ParseResult<Spec> {
     let mut parser = Parser::new(text)?;
-    parser.space();
+    parser.skip_whitespace();
     let start = parser.pos;
     match parser.spec()? {
-        Some(spec) => parser.end("the end").map(|()| spec),
+        Some(spec) => parser.expect_end("the end").map(|()| spec),
         None => {
             Err(parser.expected_at(start, "a value such as `99.9%`, `3 nines`, `down 5m/year` or `mtbf 1000h mttr 4h`"))
         }
@@ -88,26 +88,26 @@ impl FromStr for Diagram {
     type Err = NotationError;
 
     fn from_str(text: &str) -> Result<Diagram, NotationError> {
-        diagram(text).map_err(|error| *error)
+        parse_diagram(text).map_err(|error| *error)
     }
 }
 
-fn diagram(text: &str) -> Parsed<Diagram> {
+fn parse_diagram(text: &str) -> ParseResult<Diagram> {
     let mut parser = Parser::new(text)?;
     let root = parser.parallel(0)?;
-    parser.end("`>`, `|` or the end")?;
-    let root = super::edit::normal_form(root).map_err(|error| parser.whole(error))?;
+    parser.expect_end("`>`, `|` or the end")?;
+    let root = super::edit::normal_form(root).map_err(|error| parser.diagram_error(error))?;
     if let Some((i, name)) = super::structure::shared_mention(&root) {
-        let at = parser.mentions.get(i).map_or(parser.all(), |mention| mention.1.clone());
-        return Err(fault(at, DiagramError::SharedWithReplicas(name).into()));
+        let at = parser.mentions.get(i).map_or(parser.full_span(), |mention| mention.1.clone());
+        return Err(error_at(at, DiagramError::SharedWithReplicas(name).into()));
     }
     for (name, at) in &parser.mentions {
         if !parser.specs.contains_key(name) {
-            return Err(fault(at.clone(), DiagramError::NoSpec(name.clone()).into()));
+            return Err(error_at(at.clone(), DiagramError::NoSpec(name.clone()).into()));
         }
     }
     let specs = std::mem::take(&mut parser.specs);
-    Diagram::of(root, specs).map_err(|error| parser.whole(error))
+    Diagram::from_specs(root, specs).map_err(|error| parser.diagram_error(error))
 }
 
 /// Recursive-descent parser. Recursion is bounded by the nesting limit for parentheses.
@@ -119,28 +119,28 @@ struct Parser {
 }
 
 /// Result of a grammar rule. The error is boxed because it is propagated through every rule.
-type Parsed<T> = Result<T, Box<NotationError>>;
+type ParseResult<T> = Result<T, Box<NotationError>>;
 
-fn fault(at: Range<usize>, kind: NotationErrorKind) -> Box<NotationError> {
+fn error_at(at: Range<usize>, kind: NotationErrorKind) -> Box<NotationError> {
     Box::new(NotationError { at, kind })
 }
 
 impl Parser {
-    fn new(text: &str) -> Parsed<Parser> {
+    fn new(text: &str) -> ParseResult<Parser> {
         let chars: Vec<char> = text.chars().take(TEXT_CHARS_MAX + 1).collect();
         if chars.len() > TEXT_CHARS_MAX {
             let n = text.chars().count();
-            return Err(fault(TEXT_CHARS_MAX..n, DiagramError::TooLong(n).into()));
+            return Err(error_at(TEXT_CHARS_MAX..n, DiagramError::TooLong(n).into()));
         }
         Ok(Parser { chars, pos: 0, specs: Specs::new(), mentions: Vec::new() })
     }
 
-    fn parallel(&mut self, depth: usize) -> Parsed<Block> {
+    fn parallel(&mut self, depth: usize) -> ParseResult<Block> {
         let members = self.alternatives(depth)?;
         Ok(Block::Parallel(members))
     }
 
-    fn alternatives(&mut self, depth: usize) -> Parsed<Vec<Block>> {
+    fn alternatives(&mut self, depth: usize) -> ParseResult<Vec<Block>> {
         let mut members = vec![self.series(depth)?];
         while self.eat('|') {
             members.push(self.series(depth)?);
@@ -148,7 +148,7 @@ impl Parser {
         Ok(members)
     }
 
-    fn series(&mut self, depth: usize) -> Parsed<Block> {
+    fn series(&mut self, depth: usize) -> ParseResult<Block> {
         let mut members = vec![self.item(depth)?];
         while self.eat('>') {
             members.push(self.item(depth)?);
@@ -156,15 +156,15 @@ impl Parser {
         Ok(Block::Series(members))
     }
 
-    fn item(&mut self, depth: usize) -> Parsed<Block> {
+    fn item(&mut self, depth: usize) -> ParseResult<Block> {
         match self.peek() {
             Some(c) if c.is_ascii_digit() => self.k_of(depth),
-            _ => self.simple(depth, "a component such as `app 99.9%`, a group in parentheses, or `2 of 3 app 99.9%`"),
+            _ => self.primary(depth, "a component such as `app 99.9%`, a group in parentheses, or `2 of 3 app 99.9%`"),
         }
     }
 
     /// Parses a component or a parenthesised group.
-    fn simple(&mut self, depth: usize, expected: &'static str) -> Parsed<Block> {
+    fn primary(&mut self, depth: usize, expected: &'static str) -> ParseResult<Block> {
         match self.peek() {
             Some('(') => self.parentheses(depth).map(Block::Parallel),
             Some(c) if is_name_start(c) => self.component(),
@@ -172,11 +172,11 @@ impl Parser {
         }
     }
 
-    fn parentheses(&mut self, depth: usize) -> Parsed<Vec<Block>> {
+    fn parentheses(&mut self, depth: usize) -> ParseResult<Vec<Block>> {
         let open = self.pos;
         self.pos += 1;
         if depth == DEPTH_MAX {
-            return Err(fault(open..open + 1, DiagramError::TooDeep.into()));
+            return Err(error_at(open..open + 1, DiagramError::TooDeep.into()));
         }
         let members = self.alternatives(depth + 1)?;
         match self.eat(')') {
@@ -185,7 +185,7 @@ impl Parser {
         }
     }
 
-    fn k_of(&mut self, depth: usize) -> Parsed<Block> {
+    fn k_of(&mut self, depth: usize) -> ParseResult<Block> {
         let start = self.pos;
         let k = self.whole_number("a whole number such as the 2 in `2 of 3 app`")?;
         if !self.eat_word("of") {
@@ -206,33 +206,33 @@ impl Parser {
         let n = self.whole_number("a whole number such as the 3 in `2 of 3 app`")?;
         let k = self.checked_k(start, k, n)?;
         if n > REPLICAS_MAX.into() {
-            return Err(fault(n_start..self.pos, DiagramError::TooManyReplicas(n).into()));
+            return Err(error_at(n_start..self.pos, DiagramError::TooManyReplicas(n).into()));
         }
-        self.space();
+        self.skip_whitespace();
         let of =
-            self.simple(depth, "what is replicated: a component such as `app 99.9%`, or a group in parentheses")?;
+            self.primary(depth, "what is replicated: a component such as `app 99.9%`, or a group in parentheses")?;
         Ok(Block::Replicas { k, n: n as u8, of: Box::new(of) })
     }
 
-    fn checked_k(&self, start: usize, k: u64, n: u64) -> Parsed<u8> {
+    fn checked_k(&self, start: usize, k: u64, n: u64) -> ParseResult<u8> {
         match u8::try_from(k) {
             Ok(small) if k >= 1 && k <= n => Ok(small),
-            _ => Err(fault(start..self.pos, DiagramError::BadK(k, n).into())),
+            _ => Err(error_at(start..self.pos, DiagramError::BadK(k, n).into())),
         }
     }
 
-    fn component(&mut self) -> Parsed<Block> {
+    fn component(&mut self) -> ParseResult<Block> {
         let (start, word) = (self.pos, self.name_words());
         let at = start..self.pos;
-        let name: Name = word.parse().map_err(|error| fault(at.clone(), NotationErrorKind::Name(error)))?;
+        let name: Name = word.parse().map_err(|error| error_at(at.clone(), NotationErrorKind::Name(error)))?;
         self.mentions.push((name.clone(), at));
-        self.space();
+        self.skip_whitespace();
         let start = self.pos;
         if let Some(spec) = self.spec()? {
             match self.specs.get(&name) {
                 Some(first) if *first != spec => {
                     let kind = NotationErrorKind::OtherSpec(name, first.clone());
-                    return Err(fault(start..self.pos, kind));
+                    return Err(error_at(start..self.pos, kind));
                 }
                 _ => self.specs.insert(name.clone(), spec),
             }
@@ -243,11 +243,11 @@ impl Parser {
     }
 
     /// Parses a spec, if one starts here.
-    fn spec(&mut self) -> Parsed<Option<Spec>> {
-        self.space();
+    fn spec(&mut self) -> ParseResult<Option<Spec>> {
+        self.skip_whitespace();
         let start = self.pos;
         let spec = if self.peek().is_some_and(|c| c.is_ascii_digit()) {
-            self.share()?
+            self.availability()?
         } else if self.eat_word("down") {
             let down = self.duration()?;
             let per = self.period()?;
@@ -260,16 +260,16 @@ impl Parser {
             return Ok(None);
         };
         let end = self.pos;
-        spec.check().map_err(|error| fault(start..end, NotationErrorKind::Spec(error)))?;
+        spec.check().map_err(|error| error_at(start..end, NotationErrorKind::Spec(error)))?;
         Ok(Some(spec))
     }
 
     /// Parses a percentage or a number of nines.
-    fn share(&mut self) -> Parsed<Spec> {
+    fn availability(&mut self) -> ParseResult<Spec> {
         let start = self.pos;
         let text = self.take_while(is_number_part);
         let number: Decimal =
-            text.parse().map_err(|error| fault(start..self.pos, NotationErrorKind::Decimal(error)))?;
+            text.parse().map_err(|error| error_at(start..self.pos, NotationErrorKind::Decimal(error)))?;
         if self.eat('%') {
             Ok(Spec::Percent { up: number, mttr: self.repair()? })
         } else if self.eat_word("nines") {
@@ -281,19 +281,19 @@ impl Parser {
         }
     }
 
-    fn repair(&mut self) -> Parsed<Option<Tick>> {
+    fn repair(&mut self) -> ParseResult<Option<Tick>> {
         match self.eat_word("mttr") {
             true => self.duration().map(Some),
             false => Ok(None),
         }
     }
 
-    fn period(&mut self) -> Parsed<Period> {
+    fn period(&mut self) -> ParseResult<Period> {
         const EXPECTED: &str = "a period: `/year`, `/month`, `/week` or `/day`";
         if !self.eat('/') {
             return Err(self.expected_here(EXPECTED));
         }
-        self.space();
+        self.skip_whitespace();
         for period in Period::ALL {
             if self.eat_word(period.word()) {
                 return Ok(period);
@@ -303,39 +303,39 @@ impl Parser {
     }
 
     /// Parses numbers that are each followed by a unit, allowing spaces between them.
-    fn duration(&mut self) -> Parsed<Tick> {
-        self.space();
+    fn duration(&mut self) -> ParseResult<Tick> {
+        self.skip_whitespace();
         let (start, mut end) = (self.pos, self.pos);
         while self.peek().is_some_and(|c| c.is_ascii_digit()) {
             self.take_while(is_number_part);
             end = self.pos;
-            self.space();
+            self.skip_whitespace();
             if !is_reserved(&self.peek_word()) && self.peek().is_some_and(char::is_alphabetic) {
                 self.take_while(char::is_alphabetic);
                 end = self.pos;
             }
-            self.space();
+            self.skip_whitespace();
         }
         if start == end {
             return Err(self.expected_at(start, "a duration such as `8h45m` or `1.5h`"));
         }
         let text: String = self.chars[start..end].iter().collect();
-        parse_duration(&text).map_err(|error| fault(start..end, NotationErrorKind::Duration(error)))
+        parse_duration(&text).map_err(|error| error_at(start..end, NotationErrorKind::Duration(error)))
     }
 
-    fn whole_number(&mut self, expected: &'static str) -> Parsed<u64> {
+    fn whole_number(&mut self, expected: &'static str) -> ParseResult<u64> {
         let start = self.pos;
         let digits = self.take_while(is_number_part);
         match digits.parse() {
             Ok(number) => Ok(number),
             Err(_) => {
-                let kind = NotationErrorKind::Expected { expected, found: Some(shortened(&digits)) };
-                Err(fault(start..self.pos, kind))
+                let kind = NotationErrorKind::Expected { expected, found: Some(truncate(&digits)) };
+                Err(error_at(start..self.pos, kind))
             }
         }
     }
 
-    fn end(&mut self, expected: &'static str) -> Parsed<()> {
+    fn expect_end(&mut self, expected: &'static str) -> ParseResult<()> {
         match self.peek() {
             None => Ok(()),
             Some(_) => Err(self.expected_here(expected)),
@@ -344,7 +344,7 @@ impl Parser {
 
     /// Skips whitespace and returns the next character.
     fn peek(&mut self) -> Option<char> {
-        self.space();
+        self.skip_whitespace();
         self.chars.get(self.pos).copied()
     }
 
@@ -357,21 +357,21 @@ impl Parser {
     /// Consumes the keyword and any leading whitespace if it comes next, ignoring case.
     fn eat_word(&mut self, word: &str) -> bool {
         let before = self.pos;
-        self.space();
+        self.skip_whitespace();
         let is_here = self.peek_word().eq_ignore_ascii_case(word);
         self.pos = if is_here { self.pos + word.len() } else { before };
         is_here
     }
 
     fn peek_word(&self) -> String {
-        self.ahead(char::is_alphabetic).iter().collect()
+        self.peek_while(char::is_alphabetic).iter().collect()
     }
 
     /// Parses a name, joining space-separated words with `_`.
     fn name_words(&mut self) -> String {
         let mut name = self.take_while(is_name_part);
         while !is_reserved(&name) && self.has_further_word() {
-            self.space();
+            self.skip_whitespace();
             name.push('_');
             name += &self.take_while(is_name_part);
         }
@@ -381,7 +381,7 @@ impl Parser {
     /// Returns whether the name continues after whitespace. A number continues it only before a spec, as in `zone 1
     /// 99.9%`.
     fn has_further_word(&self) -> bool {
-        let space = self.ahead(char::is_whitespace).len();
+        let space = self.peek_while(char::is_whitespace).len();
         let rest = &self.chars[self.pos + space..];
         let n_word = rest.iter().take_while(|&&c| is_name_part(c)).count();
         let word: String = rest[..n_word].iter().collect();
@@ -395,40 +395,40 @@ impl Parser {
     }
 
     fn take_while(&mut self, accepts: fn(char) -> bool) -> String {
-        let taken = self.ahead(accepts);
+        let taken = self.peek_while(accepts);
         let (n, text) = (taken.len(), taken.iter().collect());
         self.pos += n;
         text
     }
 
-    fn space(&mut self) {
-        self.pos += self.ahead(char::is_whitespace).len();
+    fn skip_whitespace(&mut self) {
+        self.pos += self.peek_while(char::is_whitespace).len();
     }
 
     /// Returns the longest prefix of the remaining input that `accepts` matches.
-    fn ahead(&self, accepts: fn(char) -> bool) -> &[char] {
+    fn peek_while(&self, accepts: fn(char) -> bool) -> &[char] {
         let rest = &self.chars[self.pos..];
         let n = rest.iter().position(|&c| !accepts(c)).unwrap_or(rest.len());
         &rest[..n]
     }
 
-    fn all(&self) -> Range<usize> {
+    fn full_span(&self) -> Range<usize> {
         0..self.chars.len()
     }
 
-    fn whole(&self, error: DiagramError) -> Box<NotationError> {
-        fault(self.all(), error.into())
+    fn diagram_error(&self, error: DiagramError) -> Box<NotationError> {
+        error_at(self.full_span(), error.into())
     }
 
     fn expected_here(&mut self, expected: &'static str) -> Box<NotationError> {
-        self.space();
+        self.skip_whitespace();
         self.expected_at(self.pos, expected)
     }
 
     /// Like [`Parser::expected_here`], but does not advance. For an error that is built before it is known to be
     /// needed.
     fn missing_here(&self, expected: &'static str) -> Box<NotationError> {
-        self.expected_at(self.pos + self.ahead(char::is_whitespace).len(), expected)
+        self.expected_at(self.pos + self.peek_while(char::is_whitespace).len(), expected)
     }
 
     fn expected_at(&self, start: usize, expected: &'static str) -> Box<NotationError> {
@@ -436,8 +436,8 @@ impl Parser {
         let n_word = rest.iter().take_while(|&&c| is_name_part(c)).count();
         let found: String = rest.iter().take(n_word.max(1)).collect();
         let at = start..start + found.chars().count();
-        let found = (!found.is_empty()).then(|| shortened(&found));
-        fault(at, NotationErrorKind::Expected { expected, found })
+        let found = (!found.is_empty()).then(|| truncate(&found));
+        error_at(at, NotationErrorKind::Expected { expected, found })
     }
 }
 
@@ -446,7 +446,7 @@ fn is_number_part(c: char) -> bool {
 }
 
 /// Truncates a token for use in an error message.
-fn shortened(text: &str) -> String {
+fn truncate(text: &str) -> String {
     const CHARS_MAX: usize = 30;
     match text.chars().count() {
         n if n > CHARS_MAX => text.chars().take(CHARS_MAX).chain(['…']).collect(),
@@ -456,7 +456,7 @@ fn shortened(text: &str) -> String {
 
 impl fmt::Display for Diagram {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut writer = Writer { specs: Some(self.specs()), given: Vec::new() };
+        let mut writer = Writer { specs: Some(self.specs()), written: Vec::new() };
         writer.write(f, self.root())
     }
 }
@@ -464,7 +464,7 @@ impl fmt::Display for Diagram {
 /// Writes the notation without specs.
 impl fmt::Display for Block {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Writer { specs: None, given: Vec::new() }.write(f, self)
+        Writer { specs: None, written: Vec::new() }.write(f, self)
     }
 }
 
@@ -472,7 +472,7 @@ impl fmt::Display for Block {
 struct Writer<'a> {
     specs: Option<&'a Specs>,
     /// The specs written so far, compared by address because different components may have equal specs.
-    given: Vec<&'a Spec>,
+    written: Vec<&'a Spec>,
 }
 
 impl<'a> Writer<'a> {
@@ -516,8 +516,8 @@ impl<'a> Writer<'a> {
     fn component(&mut self, f: &mut fmt::Formatter<'_>, name: &'a Name) -> fmt::Result {
         write!(f, "{name}")?;
         match self.specs.and_then(|specs| specs.get(name)) {
-            Some(spec) if !self.given.iter().any(|given| std::ptr::eq(*given, spec)) => {
-                self.given.push(spec);
+            Some(spec) if !self.written.iter().any(|given| std::ptr::eq(*given, spec)) => {
+                self.written.push(spec);
                 write!(f, " {spec}")
             }
             _ => Ok(()),

@@ -27,17 +27,17 @@ impl Specs {
 
     /// Returns the spec for `name`.
     pub fn get(&self, name: &Name) -> Option<&Spec> {
-        self.place(name).ok().map(|i| &self.0[i].1)
+        self.search(name).ok().map(|i| &self.0[i].1)
     }
 
     /// Returns whether `name` has a spec.
     pub fn contains_key(&self, name: &Name) -> bool {
-        self.place(name).is_ok()
+        self.search(name).is_ok()
     }
 
     /// Sets the spec for `name`, replacing any previous one.
     pub fn insert(&mut self, name: Name, spec: Spec) {
-        match self.place(&name) {
+        match self.search(&name) {
             Ok(i) => self.0[i].1 = spec,
             Err(i) => self.0.insert(i, (name, spec)),
         }
@@ -45,7 +45,7 @@ impl Specs {
 
     /// Removes `name` and returns its spec.
     pub fn remove(&mut self, name: &Name) -> Option<Spec> {
-        self.place(name).ok().map(|i| self.0.remove(i).1)
+        self.search(name).ok().map(|i| self.0.remove(i).1)
     }
 
     /// Keeps these names only.
@@ -54,7 +54,7 @@ impl Specs {
     }
 
     /// Returns the index of `name`, or the index at which to insert it.
-    fn place(&self, name: &Name) -> Result<usize, usize> {
+    fn search(&self, name: &Name) -> Result<usize, usize> {
         self.0.binary_search_by(|(other, _)| other.cmp(name))
     }
 }
@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_stand_in_order_and_once() {
+    fn entries_are_sorted_and_unique() {
         let rows = [("b", "1%"), ("a", "2%"), ("c", "3%"), ("b", "4%")];
         let row = |(name, spec): (&str, &str)| (name.parse::<Name>().expect(name), spec.parse::<Spec>().expect(spec));
         let mut specs: Specs = rows.into_iter().map(row).collect();

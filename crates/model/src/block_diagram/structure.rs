@@ -73,12 +73,12 @@ struct Mention<'a> {
     name: &'a Name,
     /// Pre-order index of the first occurrence of the same name.
     first: usize,
-    around: Around,
+    scope: ReplicaScope,
 }
 
 /// The replica groups that enclose an occurrence.
 #[derive(Clone, Copy)]
-struct Around {
+struct ReplicaScope {
     /// The innermost group, numbered from 1 in pre-order; 0 if there is none.
     innermost: usize,
     /// Product of the groups' replica counts.
@@ -87,24 +87,24 @@ struct Around {
 
 /// Returns all component occurrences in pre-order.
 fn mentions(root: &Block) -> Vec<Mention<'_>> {
-    fn walk<'a>(block: &'a Block, around: Around, n_replicas: &mut usize, mentions: &mut Vec<Mention<'a>>) {
+    fn walk<'a>(block: &'a Block, scope: ReplicaScope, n_replicas: &mut usize, mentions: &mut Vec<Mention<'a>>) {
         let inside = match block {
             Block::Component(name) => {
                 let first = mentions.iter().position(|other| other.name == name).unwrap_or(mentions.len());
-                return mentions.push(Mention { name, first, around });
+                return mentions.push(Mention { name, first, scope });
             }
             Block::Replicas { n, .. } => {
                 *n_replicas += 1;
-                Around { innermost: *n_replicas, copies: around.copies.saturating_mul((*n).into()) }
+                ReplicaScope { innermost: *n_replicas, copies: scope.copies.saturating_mul((*n).into()) }
             }
-            _ => around,
+            _ => scope,
         };
         for child in block.children() {
             walk(child, inside, n_replicas, mentions);
         }
     }
     let mut mentions = Vec::new();
-    walk(root, Around { innermost: 0, copies: 1 }, &mut 0, &mut mentions);
+    walk(root, ReplicaScope { innermost: 0, copies: 1 }, &mut 0, &mut mentions);
     mentions
 }
 
@@ -114,7 +114,7 @@ pub(super) fn shared_mention(root: &Block) -> Option<(usize, Name)> {
 }
 
 fn first_shared(mentions: &[Mention<'_>]) -> Option<(usize, Name)> {
-    let is_shared = |one: &Mention<'_>| one.around.innermost != mentions[one.first].around.innermost;
+    let is_shared = |mention: &Mention<'_>| mention.scope.innermost != mentions[mention.first].scope.innermost;
     let i = mentions.iter().position(is_shared)?;
     Some((i, mentions[i].name.clone()))
 }
@@ -126,10 +126,10 @@ pub(super) fn check(root: &Block) -> Result<(), DiagramError> {
         return Err(DiagramError::SharedWithReplicas(name));
     }
     let (mut n_components, mut n_mentions) = (0u64, 0u64);
-    for (i, one) in mentions.iter().enumerate() {
-        n_mentions = n_mentions.saturating_add(one.around.copies);
-        if one.first == i {
-            n_components = n_components.saturating_add(one.around.copies);
+    for (i, mention) in mentions.iter().enumerate() {
+        n_mentions = n_mentions.saturating_add(mention.scope.copies);
+        if mention.first == i {
+            n_components = n_components.saturating_add(mention.scope.copies);
         }
     }
     if n_components > COMPONENTS_MAX {
@@ -225,8 +225,8 @@ fn groups(diagram: &Diagram, instances: &[Instance]) -> Vec<Vec<usize>> {
         };
         for mut names in candidates {
             names.retain(|name| !grouped.contains(name));
-            let struck = |&i: &usize| names.contains(&&instances[i].name);
-            let group: Vec<usize> = (0..instances.len()).filter(struck).collect();
+            let is_member = |&i: &usize| names.contains(&&instances[i].name);
+            let group: Vec<usize> = (0..instances.len()).filter(is_member).collect();
             if group.len() > 1 {
                 grouped.extend(names);
                 groups.push(group);

@@ -10,34 +10,34 @@ const NEVER: u64 = u64::MAX;
 
 /// A cache that knows all future requests.
 pub(super) struct Belady {
-    room: u32,
+    capacity: u32,
     len: u32,
     /// For each request, the index of the next request for the same key.
     next: Vec<u32>,
     /// Next-use time of each key that has been requested.
-    needed: Vec<u64>,
-    is_here: Vec<bool>,
+    next_use: Vec<u64>,
+    is_cached: Vec<bool>,
     /// Max-heap of cached keys by next use. Each hit pushes a new entry; outdated ones are skipped on eviction.
     heap: BinaryHeap<(u64, u32)>,
     now: u32,
 }
 
 impl Belady {
-    pub fn new(room: u32, n_keys: u32, to_come: &[u32]) -> Belady {
+    pub fn new(capacity: u32, n_keys: u32, future_requests: &[u32]) -> Belady {
         let mut last = vec![u32::MAX; n_keys as usize];
-        let mut next: Vec<u32> = Vec::with_capacity(to_come.len());
-        for (at, key) in to_come.iter().enumerate().rev() {
+        let mut next: Vec<u32> = Vec::with_capacity(future_requests.len());
+        for (at, key) in future_requests.iter().enumerate().rev() {
             next.push(std::mem::replace(&mut last[*key as usize], at as u32));
         }
         next.reverse();
-        let (needed, is_here) = (vec![NEVER; n_keys as usize], vec![false; n_keys as usize]);
-        Belady { room, len: 0, next, needed, is_here, heap: BinaryHeap::new(), now: 0 }
+        let (next_use, is_cached) = (vec![NEVER; n_keys as usize], vec![false; n_keys as usize]);
+        Belady { capacity, len: 0, next, next_use, is_cached, heap: BinaryHeap::new(), now: 0 }
     }
 
-    fn throw_out(&mut self) {
-        while let Some((needed, key)) = self.heap.pop() {
-            if self.is_here[key as usize] && self.needed[key as usize] == needed {
-                self.is_here[key as usize] = false;
+    fn evict(&mut self) {
+        while let Some((next_use, key)) = self.heap.pop() {
+            if self.is_cached[key as usize] && self.next_use[key as usize] == next_use {
+                self.is_cached[key as usize] = false;
                 self.len -= 1;
                 return;
             }
@@ -50,28 +50,28 @@ impl Cache for Belady {
         let next = self.next.get(self.now as usize).copied().unwrap_or(u32::MAX);
         self.now += 1;
         // Ties between keys that are never used again are broken by key, so eviction is deterministic.
-        self.needed[key as usize] = if next == u32::MAX { NEVER } else { next.into() };
-        let is_hit = self.is_here[key as usize];
+        self.next_use[key as usize] = if next == u32::MAX { NEVER } else { next.into() };
+        let is_hit = self.is_cached[key as usize];
         if is_hit {
-            self.heap.push((self.needed[key as usize], key));
+            self.heap.push((self.next_use[key as usize], key));
         }
         is_hit
     }
 
     fn put(&mut self, key: u32) {
-        if self.is_here[key as usize] {
+        if self.is_cached[key as usize] {
             return;
         }
-        if self.len == self.room {
-            self.throw_out();
+        if self.len == self.capacity {
+            self.evict();
         }
-        self.is_here[key as usize] = true;
+        self.is_cached[key as usize] = true;
         self.len += 1;
-        self.heap.push((self.needed[key as usize], key));
+        self.heap.push((self.next_use[key as usize], key));
     }
 
     fn has(&self, key: u32) -> bool {
-        self.is_here[key as usize]
+        self.is_cached[key as usize]
     }
 
     fn len(&self) -> u32 {

@@ -13,7 +13,8 @@
 use std::collections::VecDeque;
 
 use super::workload::{Requests, Workload};
-use super::{Cache, Rule, cache};
+use super::{Cache, EvictionPolicy, cache};
+pub use crate::deprecated::in_caching_cold_start::*;
 use crate::job::Job;
 
 /// Time at which the cache is flushed, in seconds.
@@ -21,7 +22,7 @@ pub const EMPTIED_S: u32 = 30;
 /// End of the run in seconds: four minutes after the flush.
 pub const END_S: u32 = 270;
 /// Client timeout, in microseconds.
-pub const PATIENCE_US: u64 = 1_000_000;
+pub const CLIENT_TIMEOUT_US: u64 = 1_000_000;
 /// Queueing delay above which load shedding rejects a query, in microseconds.
 pub const SHORT_QUEUE_US: u64 = 500_000;
 /// Maximum simulated request rate, per second.
@@ -31,10 +32,10 @@ const N_WARM_UP: u32 = 400_000;
 
 /// Configuration of a cold-start run: workload, cache and database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Site {
+pub struct ColdStartConfig {
     pub workload: Workload,
     /// Eviction policy. Must not be Bélády's, which would need to know when responses arrive.
-    pub rule: Rule,
+    pub rule: EvictionPolicy,
     /// Cache capacity, in keys.
     pub room: u32,
     /// Database throughput in queries per second, at least 1.
@@ -42,15 +43,18 @@ pub struct Site {
     /// Database utilisation while the cache is warm, in percent.
     pub busy_percent: u8,
     /// Mitigations that are enabled.
-    pub cures: Cures,
+    pub cures: Mitigations,
 }
 
 /// Mitigations for a cold start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Cures {
+pub struct Mitigations {
     /// Load shedding: the database immediately rejects a query that would wait more than half a second.
+    #[doc(alias = "load_shedding")]
     pub has_short_queue: bool,
     /// Request coalescing: while the first client waits for a key, later ones share its query.
+    #[doc(alias = "request_coalescing")]
+    #[doc(alias = "single_flight")]
     pub asks_once: bool,
     /// Whether responses are cached even after their client has timed out.
     pub keeps_late: bool,
@@ -58,7 +62,7 @@ pub struct Cures {
 
 /// Statistics for one second of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Second {
+pub struct SecondStats {
     /// Number of requests.
     pub asked: u32,
     /// Cache hits.
@@ -77,41 +81,41 @@ pub struct Second {
 
 /// Result of a cold-start run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MorningOutcome {
+pub struct ColdStartOutcome {
     /// Requests per second.
     pub rate: u32,
     /// Hit ratio of the warm cache, in parts per million.
     pub warm_ppm: u32,
-    pub seconds: Vec<Second>,
+    pub seconds: Vec<SecondStats>,
 }
 
 /// Starts a run at the request rate that gives the configured database utilisation.
-pub fn run(site: Site) -> Running {
-    run_at(site, None)
+pub fn run(config: ColdStartConfig) -> ColdStartJob {
+    run_at(config, None)
 }
 
 /// Starts a run at `rate` requests per second, capped at [`RATE_MAX`]. With `None`, behaves like [`run`].
-pub fn run_at(site: Site, rate: Option<u32>) -> Running {
-    let n_keys = site.workload.n_keys.max(1);
-    let mut cache = cache(site.rule, site.room, n_keys, &[]);
+pub fn run_at(config: ColdStartConfig, rate: Option<u32>) -> ColdStartJob {
+    let n_keys = config.workload.n_keys.max(1);
+    let mut cache = cache(config.rule, config.room, n_keys, &[]);
     // Insert the most popular keys last, so that the cache starts nearly warm.
     (0..n_keys).rev().for_each(|key| cache.put(key));
-    Running {
-        site,
+    ColdStartJob {
+        config,
         rate,
-        requests: Requests::new(site.workload),
+        requests: Requests::new(config.workload),
         cache,
         n_warmed: 0,
         n_missed: 0,
-        n_asked: 0,
-        database: Database::new(site.capacity, if site.cures.asks_once { n_keys } else { 0 }),
-        outcome: MorningOutcome { rate: 0, warm_ppm: 0, seconds: Vec::new() },
+        n_requests: 0,
+        database: Database::new(config.capacity, if config.cures.asks_once { n_keys } else { 0 }),
+        outcome: ColdStartOutcome { rate: 0, warm_ppm: 0, seconds: Vec::new() },
     }
 }
 
 /// A cold-start run as a resumable job. One unit of work is one request.
-pub struct Running {
-    site: Site,
+pub struct ColdStartJob {
+    config: ColdStartConfig,
     /// Explicit request rate per second, if any.
     rate: Option<u32>,
     requests: Requests,
@@ -119,12 +123,12 @@ pub struct Running {
     /// Warm-up requests so far, and the misses in the second half of the warm-up.
     n_warmed: u32,
     n_missed: u32,
-    n_asked: u64,
+    n_requests: u64,
     database: Database,
-    outcome: MorningOutcome,
+    outcome: ColdStartOutcome,
 }
 
-impl Running {
+impl ColdStartJob {
     /// Issues one warm-up request, and sets the request rate after the last.
     fn warm_up(&mut self) {
         let key = self.requests.draw();
@@ -135,7 +139,7 @@ impl Running {
         self.n_warmed += 1;
         if self.n_warmed == N_WARM_UP {
             let (counted, missed) = (u64::from(N_WARM_UP / 2), u64::from(self.n_missed.max(1)));
-            let rate = u64::from(self.site.capacity) * u64::from(self.site.busy_percent) * counted / (100 * missed);
+            let rate = u64::from(self.config.capacity) * u64::from(self.config.busy_percent) * counted / (100 * missed);
             let rate = self.rate.map_or(rate, u64::from);
             self.outcome.rate = rate.clamp(1, RATE_MAX.into()) as u32;
             self.outcome.warm_ppm = 1_000_000 - (u64::from(self.n_missed) * 1_000_000 / counted) as u32;
@@ -143,52 +147,52 @@ impl Running {
     }
 
     /// Issues one client request. Returns whether it was the last of the run.
-    fn ask(&mut self) -> bool {
+    fn request(&mut self) -> bool {
         let rate = u64::from(self.outcome.rate);
-        let (now_us, second) = (self.n_asked * 1_000_000 / rate, self.n_asked / rate);
+        let (now_us, second) = (self.n_requests * 1_000_000 / rate, self.n_requests / rate);
         self.fill(now_us);
-        if self.n_asked.is_multiple_of(rate) {
+        if self.n_requests.is_multiple_of(rate) {
             self.begin_second(now_us, second as u32);
         }
-        self.n_asked += 1;
+        self.n_requests += 1;
         let key = self.requests.draw();
         let is_hit = self.cache.ask(key);
-        let answer = if is_hit { Some(now_us) } else { self.database.ask(key, now_us, self.site.cures) };
-        if let Some(seen) = self.outcome.seconds.last_mut() {
-            seen.asked += 1;
-            seen.hits += u32::from(is_hit);
-            seen.refused += u32::from(answer.is_none());
-            seen.in_time += u32::from(answer.is_some_and(|at_us| at_us <= now_us + PATIENCE_US));
+        let answer = if is_hit { Some(now_us) } else { self.database.submit(key, now_us, self.config.cures) };
+        if let Some(stats) = self.outcome.seconds.last_mut() {
+            stats.asked += 1;
+            stats.hits += u32::from(is_hit);
+            stats.refused += u32::from(answer.is_none());
+            stats.in_time += u32::from(answer.is_some_and(|at_us| at_us <= now_us + CLIENT_TIMEOUT_US));
         }
-        self.n_asked == rate * u64::from(END_S)
+        self.n_requests == rate * u64::from(END_S)
     }
 
     /// Caches the responses that the database has completed by `now_us`.
     fn fill(&mut self, now_us: u64) {
-        while let Some(question) = self.database.answered(now_us) {
-            if self.site.cures.keeps_late || question.done_us <= question.asked_us + PATIENCE_US {
-                self.cache.put(question.key);
+        while let Some(query) = self.database.pop_completed(now_us) {
+            if self.config.cures.keeps_late || query.done_us <= query.arrived_us + CLIENT_TIMEOUT_US {
+                self.cache.put(query.key);
             }
         }
     }
 
     fn begin_second(&mut self, now_us: u64, second: u32) {
         if second == EMPTIED_S {
-            self.cache = cache(self.site.rule, self.site.room, self.site.workload.n_keys.max(1), &[]);
+            self.cache = cache(self.config.rule, self.config.room, self.config.workload.n_keys.max(1), &[]);
         }
-        let [waiting, stale] = self.database.waiting(now_us);
-        self.outcome.seconds.push(Second { waiting, stale, cached: self.cache.len(), ..Second::default() });
+        let [waiting, stale] = self.database.backlog(now_us);
+        self.outcome.seconds.push(SecondStats { waiting, stale, cached: self.cache.len(), ..SecondStats::default() });
     }
 }
 
-impl Job for Running {
-    type Output = MorningOutcome;
+impl Job for ColdStartJob {
+    type Output = ColdStartOutcome;
 
-    fn advance(&mut self, units: u32) -> Option<MorningOutcome> {
+    fn advance(&mut self, units: u32) -> Option<ColdStartOutcome> {
         for _ in 0..units.max(1) {
             if self.n_warmed < N_WARM_UP {
                 self.warm_up();
-            } else if self.ask() {
+            } else if self.request() {
                 return Some(self.outcome.clone());
             }
         }
@@ -197,75 +201,71 @@ impl Job for Running {
 
     fn done_permille(&self) -> u16 {
         let all = u64::from(N_WARM_UP) + u64::from(self.outcome.rate) * u64::from(END_S);
-        ((u64::from(self.n_warmed) + self.n_asked) * 1_000 / all) as u16
+        ((u64::from(self.n_warmed) + self.n_requests) * 1_000 / all) as u16
     }
 }
 
 /// A pending database query.
-struct Question {
+struct Query {
     key: u32,
     done_us: u64,
-    asked_us: u64,
+    arrived_us: u64,
 }
 
 /// A single FIFO server with a constant service time.
 struct Database {
-    answer_us: u64,
+    service_us: u64,
     /// Time at which the queue will be empty.
     free_us: u64,
-    questions: VecDeque<Question>,
+    queue: VecDeque<Query>,
     /// Number of completed queries.
     n_answered: u64,
     /// With request coalescing, the sequence number (from 1) of the latest query for each key.
-    asked: Vec<u64>,
+    latest_query: Vec<u64>,
 }
 
 impl Database {
-    fn new(capacity: u32, n_asked_once: u32) -> Database {
+    fn new(capacity: u32, n_coalesced_keys: u32) -> Database {
         Database {
-            answer_us: (1_000_000 / u64::from(capacity.max(1))).max(1),
+            service_us: (1_000_000 / u64::from(capacity.max(1))).max(1),
             free_us: 0,
-            questions: VecDeque::new(),
+            queue: VecDeque::new(),
             n_answered: 0,
-            asked: vec![0; n_asked_once as usize],
+            latest_query: vec![0; n_coalesced_keys as usize],
         }
     }
 
     /// Submits a query. Returns its completion time, or `None` if it is rejected.
-    fn ask(&mut self, key: u32, now_us: u64, cures: Cures) -> Option<u64> {
-        let number = self.asked.get(key as usize).copied().unwrap_or_default();
+    fn submit(&mut self, key: u32, now_us: u64, mitigations: Mitigations) -> Option<u64> {
+        let number = self.latest_query.get(key as usize).copied().unwrap_or_default();
         if let Some(at) = number.checked_sub(self.n_answered + 1) {
-            let question = &self.questions[at as usize];
-            if now_us <= question.asked_us + PATIENCE_US {
-                return Some(question.done_us);
+            let query = &self.queue[at as usize];
+            if now_us <= query.arrived_us + CLIENT_TIMEOUT_US {
+                return Some(query.done_us);
             }
         }
         let begun_us = self.free_us.max(now_us);
-        if cures.has_short_queue && begun_us > now_us + SHORT_QUEUE_US {
+        if mitigations.has_short_queue && begun_us > now_us + SHORT_QUEUE_US {
             return None;
         }
-        self.free_us = begun_us + self.answer_us;
-        self.questions.push_back(Question { key, done_us: self.free_us, asked_us: now_us });
-        if let Some(number) = self.asked.get_mut(key as usize) {
-            *number = self.n_answered + self.questions.len() as u64;
+        self.free_us = begun_us + self.service_us;
+        self.queue.push_back(Query { key, done_us: self.free_us, arrived_us: now_us });
+        if let Some(number) = self.latest_query.get_mut(key as usize) {
+            *number = self.n_answered + self.queue.len() as u64;
         }
         Some(self.free_us)
     }
 
     /// Removes and returns the oldest query if it has completed.
-    fn answered(&mut self, now_us: u64) -> Option<Question> {
-        let is_done = self.questions.front().is_some_and(|question| question.done_us <= now_us);
+    fn pop_completed(&mut self, now_us: u64) -> Option<Query> {
+        let is_done = self.queue.front().is_some_and(|query| query.done_us <= now_us);
         self.n_answered += u64::from(is_done);
-        if is_done { self.questions.pop_front() } else { None }
+        if is_done { self.queue.pop_front() } else { None }
     }
 
     /// Returns the queue length, and the number of queued queries whose client has timed out.
-    fn waiting(&self, now_us: u64) -> [u32; 2] {
-        let n_stale = self.questions.partition_point(|question| question.asked_us + PATIENCE_US < now_us);
-        [self.questions.len(), n_stale].map(|n| n as u32)
+    fn backlog(&self, now_us: u64) -> [u32; 2] {
+        let n_stale = self.queue.partition_point(|query| query.arrived_us + CLIENT_TIMEOUT_US < now_us);
+        [self.queue.len(), n_stale].map(|n| n as u32)
     }
 }
-
-/// Deprecated alias of [`ColdStartOutcome`].
-#[deprecated(note = "now `MorningOutcome`")]
-pub type Outcome = MorningOutcome;

@@ -5,7 +5,8 @@
 //! since a page needs millions of requests at once.
 
 use super::workload::{Requests, Workload};
-use super::{Cache, Rule, cache};
+use super::{Cache, EvictionPolicy, cache};
+pub use crate::deprecated::in_caching_hits::*;
 use crate::job::Job;
 
 /// Number of batches of counted requests. Their variance gives the confidence interval (batch means).
@@ -15,9 +16,9 @@ const WARM_UP: usize = 2;
 
 /// Hit counts of one cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Counted {
+pub struct HitCounts {
     /// Eviction policy.
-    pub rule: Rule,
+    pub rule: EvictionPolicy,
     /// Cache capacity, in keys.
     pub room: u32,
     /// Hits in each batch.
@@ -26,7 +27,7 @@ pub struct Counted {
     pub batch: u32,
 }
 
-impl Counted {
+impl HitCounts {
     /// Returns the hit ratio in parts per million.
     pub fn ppm(&self) -> u32 {
         let hits: u64 = self.hits.iter().copied().map(u64::from).sum();
@@ -35,51 +36,51 @@ impl Counted {
 }
 
 /// Starts a job that sends the same requests, at least 100, to a cache of each given policy and capacity.
-pub fn count(workload: Workload, n_requests: u32, caches: Vec<(Rule, u32)>) -> Counting {
+pub fn count(workload: Workload, n_requests: u32, caches: Vec<(EvictionPolicy, u32)>) -> HitCountJob {
     let n_requests = n_requests.max(100) as usize;
-    Counting {
+    HitCountJob {
         n_keys: workload.n_keys.max(1),
         n_requests,
         source: Requests::new(workload),
         requests: Vec::with_capacity(n_requests),
         caches,
-        asked: None,
+        current: None,
         at: 0,
-        counted: Vec::new(),
+        results: Vec::new(),
     }
 }
 
 /// Resumable job that counts hits. One unit of work is one request to one cache.
-pub struct Counting {
+pub struct HitCountJob {
     n_keys: u32,
     n_requests: usize,
     source: Requests,
     /// Generated up front, because Bélády's policy needs all of them.
     requests: Vec<u32>,
-    caches: Vec<(Rule, u32)>,
+    caches: Vec<(EvictionPolicy, u32)>,
     /// The cache being measured, and the index of its next request.
-    asked: Option<Box<dyn Cache>>,
+    current: Option<Box<dyn Cache>>,
     at: usize,
-    counted: Vec<Counted>,
+    results: Vec<HitCounts>,
 }
 
-impl Counting {
+impl HitCountJob {
     /// Sends up to `units` more requests to the current cache. Returns whether it has had them all.
-    fn ask(&mut self, rule: Rule, room: u32, units: usize) -> bool {
+    fn measure(&mut self, policy: EvictionPolicy, capacity: u32, units: usize) -> bool {
         let warm = self.n_requests / WARM_UP;
         let batch = (self.n_requests - warm) / N_BATCHES;
-        let asked = self.asked.get_or_insert_with(|| {
-            self.counted.push(Counted { rule, room, hits: [0; N_BATCHES], batch: batch as u32 });
-            cache(rule, room, self.n_keys, &self.requests)
+        let current = self.current.get_or_insert_with(|| {
+            self.results.push(HitCounts { rule: policy, room: capacity, hits: [0; N_BATCHES], batch: batch as u32 });
+            cache(policy, capacity, self.n_keys, &self.requests)
         });
-        let Some(counted) = self.counted.last_mut() else { return true };
+        let Some(counts) = self.results.last_mut() else { return true };
         let end = (warm + N_BATCHES * batch).min(self.at.saturating_add(units));
         for at in self.at..end {
             let key = self.requests[at];
-            if !asked.ask(key) {
-                asked.put(key);
+            if !current.ask(key) {
+                current.put(key);
             } else if let Some(at) = at.checked_sub(warm) {
-                counted.hits[at / batch] += 1;
+                counts.hits[at / batch] += 1;
             }
         }
         self.at = end;
@@ -87,10 +88,10 @@ impl Counting {
     }
 }
 
-impl Job for Counting {
-    type Output = Vec<Counted>;
+impl Job for HitCountJob {
+    type Output = Vec<HitCounts>;
 
-    fn advance(&mut self, units: u32) -> Option<Vec<Counted>> {
+    fn advance(&mut self, units: u32) -> Option<Vec<HitCounts>> {
         let units = units.max(1) as usize;
         let n_left = self.n_requests - self.requests.len();
         if n_left > 0 {
@@ -98,17 +99,17 @@ impl Job for Counting {
             self.requests.extend((0..n_left.min(units)).map(|_| source.draw()));
             return None;
         }
-        let at = self.counted.len() - usize::from(self.asked.is_some());
-        if let Some((rule, room)) = self.caches.get(at).copied()
-            && self.ask(rule, room, units)
+        let at = self.results.len() - usize::from(self.current.is_some());
+        if let Some((policy, capacity)) = self.caches.get(at).copied()
+            && self.measure(policy, capacity, units)
         {
-            (self.asked, self.at) = (None, 0);
+            (self.current, self.at) = (None, 0);
         }
-        (self.asked.is_none() && self.counted.len() == self.caches.len()).then(|| std::mem::take(&mut self.counted))
+        (self.current.is_none() && self.results.len() == self.caches.len()).then(|| std::mem::take(&mut self.results))
     }
 
     fn done_permille(&self) -> u16 {
-        let n_done = self.counted.len() - usize::from(self.asked.is_some());
+        let n_done = self.results.len() - usize::from(self.current.is_some());
         let done = (self.requests.len() + n_done * self.n_requests + self.at) as u64;
         (done * 1_000 / ((self.caches.len() as u64 + 1) * self.n_requests as u64)) as u16
     }

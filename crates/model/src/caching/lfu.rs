@@ -9,11 +9,11 @@ use super::Cache;
 
 /// A perfect-LFU cache.
 pub(super) struct Lfu {
-    room: u32,
+    capacity: u32,
     len: u32,
     /// Per key, the access count in the high 32 bits and the last access time in the low 32.
     uses: Vec<u64>,
-    is_here: Vec<bool>,
+    is_cached: Vec<bool>,
     /// Cached keys by `uses`, complemented to make a min-heap. Entries are updated lazily: `uses` only grows, so
     /// eviction finds the true minimum by re-pushing outdated entries.
     heap: BinaryHeap<(u64, u32)>,
@@ -24,16 +24,16 @@ pub(super) struct Lfu {
 const USE: u64 = 1 << 32;
 
 impl Lfu {
-    pub fn new(room: u32, n_keys: u32) -> Lfu {
+    pub fn new(capacity: u32, n_keys: u32) -> Lfu {
         let n = n_keys as usize;
-        Lfu { room, len: 0, uses: vec![0; n], is_here: vec![false; n], heap: BinaryHeap::new(), now: 0 }
+        Lfu { capacity, len: 0, uses: vec![0; n], is_cached: vec![false; n], heap: BinaryHeap::new(), now: 0 }
     }
 
-    fn throw_out(&mut self) {
+    fn evict(&mut self) {
         while let Some((seen, key)) = self.heap.pop() {
             let uses = !self.uses[key as usize];
             if seen == uses {
-                self.is_here[key as usize] = false;
+                self.is_cached[key as usize] = false;
                 self.len -= 1;
                 return;
             }
@@ -47,23 +47,23 @@ impl Cache for Lfu {
         self.now += 1;
         let uses = &mut self.uses[key as usize];
         *uses = (*uses / USE + 1) * USE + self.now;
-        self.is_here[key as usize]
+        self.is_cached[key as usize]
     }
 
     fn put(&mut self, key: u32) {
-        if self.is_here[key as usize] {
+        if self.is_cached[key as usize] {
             return;
         }
-        if self.len == self.room {
-            self.throw_out();
+        if self.len == self.capacity {
+            self.evict();
         }
-        self.is_here[key as usize] = true;
+        self.is_cached[key as usize] = true;
         self.len += 1;
         self.heap.push((!self.uses[key as usize], key));
     }
 
     fn has(&self, key: u32) -> bool {
-        self.is_here[key as usize]
+        self.is_cached[key as usize]
     }
 
     fn len(&self) -> u32 {

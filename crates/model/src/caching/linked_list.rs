@@ -4,48 +4,48 @@
 const NONE: u32 = u32::MAX;
 
 /// A circular doubly linked list of distinct keys, with a sentinel between the oldest and the newest.
-pub(super) struct Line {
+pub(super) struct KeyList {
     /// Links to the neighbours of each key and of the sentinel.
     newer: Vec<u32>,
     older: Vec<u32>,
-    gap: u32,
+    sentinel: u32,
     len: u32,
 }
 
-impl Line {
+impl KeyList {
     /// Creates an empty list for keys below `n_keys`.
-    pub fn new(n_keys: u32) -> Line {
+    pub fn new(n_keys: u32) -> KeyList {
         let mut neighbours = vec![NONE; n_keys as usize + 1];
         neighbours[n_keys as usize] = n_keys;
-        Line { newer: neighbours.clone(), older: neighbours, gap: n_keys, len: 0 }
+        KeyList { newer: neighbours.clone(), older: neighbours, sentinel: n_keys, len: 0 }
     }
 
     pub fn len(&self) -> u32 {
         self.len
     }
 
-    pub fn has(&self, key: u32) -> bool {
+    pub fn contains(&self, key: u32) -> bool {
         self.newer[key as usize] != NONE
     }
 
     /// Returns the oldest key. The list must not be empty.
     pub fn oldest(&self) -> u32 {
-        self.newer[self.gap as usize]
+        self.newer[self.sentinel as usize]
     }
 
     /// Returns the next newer key, wrapping from the newest to the oldest.
     pub fn newer(&self, key: u32) -> u32 {
         match self.newer[key as usize] {
-            next if next == self.gap => self.oldest(),
+            next if next == self.sentinel => self.oldest(),
             next => next,
         }
     }
 
     /// Appends a key as the newest. It must not be in the list.
     pub fn push(&mut self, key: u32) {
-        let next = self.older[self.gap as usize];
-        (self.older[key as usize], self.newer[key as usize]) = (next, self.gap);
-        (self.newer[next as usize], self.older[self.gap as usize]) = (key, key);
+        let next = self.older[self.sentinel as usize];
+        (self.older[key as usize], self.newer[key as usize]) = (next, self.sentinel);
+        (self.newer[next as usize], self.older[self.sentinel as usize]) = (key, key);
         self.len += 1;
     }
 
@@ -58,7 +58,7 @@ impl Line {
     }
 
     /// Makes a key in the list the newest.
-    pub fn renew(&mut self, key: u32) {
+    pub fn move_to_newest(&mut self, key: u32) {
         self.remove(key);
         self.push(key);
     }

@@ -1,50 +1,50 @@
 //! Eviction policies that use a single linked list: FIFO, LRU, CLOCK and SIEVE.
 
-use super::linked_list::Line;
-use super::{Cache, Rule};
+use super::linked_list::KeyList;
+use super::{Cache, EvictionPolicy};
 
 /// A cache backed by one linked list of keys.
-pub(super) struct Queue {
-    rule: Rule,
-    room: u32,
-    line: Line,
+pub(super) struct ListCache {
+    policy: EvictionPolicy,
+    capacity: u32,
+    list: KeyList,
     /// Reference bits: whether each key was used since CLOCK or SIEVE last passed it.
     is_used: Vec<bool>,
     /// SIEVE's hand: the next eviction candidate.
     hand: Option<u32>,
 }
 
-impl Queue {
-    pub fn new(rule: Rule, room: u32, n_keys: u32) -> Queue {
-        Queue { rule, room, line: Line::new(n_keys), is_used: vec![false; n_keys as usize], hand: None }
+impl ListCache {
+    pub fn new(policy: EvictionPolicy, capacity: u32, n_keys: u32) -> ListCache {
+        ListCache { policy, capacity, list: KeyList::new(n_keys), is_used: vec![false; n_keys as usize], hand: None }
     }
 
-    fn throw_out(&mut self) {
-        let mut key = self.hand.take().unwrap_or_else(|| self.line.oldest());
+    fn evict(&mut self) {
+        let mut key = self.hand.take().unwrap_or_else(|| self.list.oldest());
         while std::mem::take(&mut self.is_used[key as usize]) {
-            key = match self.rule {
-                Rule::Sieve => self.line.newer(key),
+            key = match self.policy {
+                EvictionPolicy::Sieve => self.list.newer(key),
                 _ => {
-                    self.line.renew(key);
-                    self.line.oldest()
+                    self.list.move_to_newest(key);
+                    self.list.oldest()
                 }
             };
         }
-        if self.rule == Rule::Sieve {
+        if self.policy == EvictionPolicy::Sieve {
             // After the newest key, the hand restarts at whichever key is oldest at the next eviction.
-            self.hand = Some(self.line.newer(key)).filter(|next| *next != self.line.oldest());
+            self.hand = Some(self.list.newer(key)).filter(|next| *next != self.list.oldest());
         }
-        self.line.remove(key);
+        self.list.remove(key);
     }
 }
 
-impl Cache for Queue {
+impl Cache for ListCache {
     fn ask(&mut self, key: u32) -> bool {
-        let is_hit = self.line.has(key);
+        let is_hit = self.list.contains(key);
         if is_hit {
-            match self.rule {
-                Rule::Fifo => {}
-                Rule::Lru => self.line.renew(key),
+            match self.policy {
+                EvictionPolicy::Fifo => {}
+                EvictionPolicy::Lru => self.list.move_to_newest(key),
                 _ => self.is_used[key as usize] = true,
             }
         }
@@ -52,20 +52,20 @@ impl Cache for Queue {
     }
 
     fn put(&mut self, key: u32) {
-        if self.line.has(key) {
+        if self.list.contains(key) {
             return;
         }
-        if self.line.len() == self.room {
-            self.throw_out();
+        if self.list.len() == self.capacity {
+            self.evict();
         }
-        self.line.push(key);
+        self.list.push(key);
     }
 
     fn has(&self, key: u32) -> bool {
-        self.line.has(key)
+        self.list.contains(key)
     }
 
     fn len(&self) -> u32 {
-        self.line.len()
+        self.list.len()
     }
 }

@@ -29,7 +29,7 @@ pub mod workload;
 
 /// The policy that chooses which entry a full cache evicts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rule {
+pub enum EvictionPolicy {
     /// First in, first out.
     Fifo,
     /// Least recently used.
@@ -46,20 +46,30 @@ pub enum Rule {
     Belady,
 }
 
-impl Rule {
+impl EvictionPolicy {
     /// All policies.
-    pub const ALL: [Rule; 7] = [Rule::Fifo, Rule::Lru, Rule::Clock, Rule::Sieve, Rule::S3Fifo, Rule::Lfu, Rule::Belady];
+    pub const ALL: [EvictionPolicy; 7] = [
+        EvictionPolicy::Fifo,
+        EvictionPolicy::Lru,
+        EvictionPolicy::Clock,
+        EvictionPolicy::Sieve,
+        EvictionPolicy::S3Fifo,
+        EvictionPolicy::Lfu,
+        EvictionPolicy::Belady,
+    ];
 }
 
 /// A fixed-capacity cache of keys with an eviction policy.
 pub trait Cache {
     /// Looks up a key and records the access. Returns whether it was a hit.
+    #[doc(alias = "get")]
     fn ask(&mut self, key: u32) -> bool;
 
     /// Inserts a key, evicting another if the cache is full. Does nothing if the key is cached.
     fn put(&mut self, key: u32);
 
     /// Returns whether a key is cached, without recording an access.
+    #[doc(alias = "contains")]
     fn has(&self, key: u32) -> bool;
 
     /// Returns the number of cached keys.
@@ -73,13 +83,15 @@ pub trait Cache {
 
 /// Creates an empty cache for keys below `n_keys`, with a capacity of at least one. Only [`EvictionPolicy::Belady`]
 /// reads `future_requests`, which must then be exactly the lookups that follow.
-pub fn cache(rule: Rule, room: u32, n_keys: u32, to_come: &[u32]) -> Box<dyn Cache> {
-    let room = room.max(1);
-    match rule {
-        Rule::Fifo | Rule::Lru | Rule::Clock | Rule::Sieve => Box::new(list_policies::Queue::new(rule, room, n_keys)),
-        Rule::S3Fifo => Box::new(s3fifo::S3Fifo::new(room, n_keys)),
-        Rule::Lfu => Box::new(lfu::Lfu::new(room, n_keys)),
-        Rule::Belady => Box::new(belady::Belady::new(room, n_keys, to_come)),
+pub fn cache(policy: EvictionPolicy, capacity: u32, n_keys: u32, future_requests: &[u32]) -> Box<dyn Cache> {
+    let capacity = capacity.max(1);
+    match policy {
+        EvictionPolicy::Fifo | EvictionPolicy::Lru | EvictionPolicy::Clock | EvictionPolicy::Sieve => {
+            Box::new(list_policies::ListCache::new(policy, capacity, n_keys))
+        }
+        EvictionPolicy::S3Fifo => Box::new(s3fifo::S3Fifo::new(capacity, n_keys)),
+        EvictionPolicy::Lfu => Box::new(lfu::Lfu::new(capacity, n_keys)),
+        EvictionPolicy::Belady => Box::new(belady::Belady::new(capacity, n_keys, future_requests)),
     }
 }
 

@@ -5,69 +5,69 @@
 //! to the main queue.
 
 use super::Cache;
-use super::linked_list::Line;
+use super::linked_list::KeyList;
 
 /// Cap on a key's access counter.
 const USES_MAX: u8 = 3;
 /// Accesses needed for promotion from the small queue to the main queue.
-const USES_TO_MOVE: u8 = 2;
+const USES_TO_PROMOTE: u8 = 2;
 
 /// An S3-FIFO cache.
 pub(super) struct S3Fifo {
-    room: u32,
-    small: Line,
-    main: Line,
+    capacity: u32,
+    small: KeyList,
+    main: KeyList,
     /// Keys recently evicted from the small queue.
-    ghosts: Line,
+    ghosts: KeyList,
     uses: Vec<u8>,
 }
 
 impl S3Fifo {
-    pub fn new(room: u32, n_keys: u32) -> S3Fifo {
-        let line = || Line::new(n_keys);
-        S3Fifo { room, small: line(), main: line(), ghosts: line(), uses: vec![0; n_keys as usize] }
+    pub fn new(capacity: u32, n_keys: u32) -> S3Fifo {
+        let list = || KeyList::new(n_keys);
+        S3Fifo { capacity, small: list(), main: list(), ghosts: list(), uses: vec![0; n_keys as usize] }
     }
 
-    fn room_of_small(&self) -> u32 {
-        (self.room / 10).max(1)
+    fn small_capacity(&self) -> u32 {
+        (self.capacity / 10).max(1)
     }
 
     /// Evicts until there is space for one key.
-    fn throw_out(&mut self) {
-        while self.len() >= self.room {
-            if self.small.len() >= self.room_of_small() || self.main.len() == 0 {
-                self.leave_small();
+    fn evict(&mut self) {
+        while self.len() >= self.capacity {
+            if self.small.len() >= self.small_capacity() || self.main.len() == 0 {
+                self.evict_small();
             } else {
-                self.leave_main();
+                self.evict_main();
             }
         }
     }
 
     /// Promotes or evicts the oldest key of the small queue.
-    fn leave_small(&mut self) {
+    fn evict_small(&mut self) {
         let key = self.small.oldest();
         self.small.remove(key);
-        if std::mem::take(&mut self.uses[key as usize]) >= USES_TO_MOVE {
+        if std::mem::take(&mut self.uses[key as usize]) >= USES_TO_PROMOTE {
             self.main.push(key);
         } else {
-            self.remember(key);
+            self.add_ghost(key);
         }
     }
 
     /// Evicts the oldest key of the main queue, or reinserts it with a decremented counter if that is not zero.
-    fn leave_main(&mut self) {
+    fn evict_main(&mut self) {
         let key = self.main.oldest();
         match self.uses[key as usize].checked_sub(1) {
             Some(left) => {
                 self.uses[key as usize] = left;
-                self.main.renew(key);
+                self.main.move_to_newest(key);
             }
             None => self.main.remove(key),
         }
     }
 
-    fn remember(&mut self, key: u32) {
-        if self.ghosts.len() >= (self.room - self.room_of_small()).max(1) {
+    fn add_ghost(&mut self, key: u32) {
+        if self.ghosts.len() >= (self.capacity - self.small_capacity()).max(1) {
             self.ghosts.remove(self.ghosts.oldest());
         }
         self.ghosts.push(key);
@@ -88,16 +88,16 @@ impl Cache for S3Fifo {
         if self.has(key) {
             return;
         }
-        let is_known = self.ghosts.has(key);
-        if is_known {
+        let is_ghost = self.ghosts.contains(key);
+        if is_ghost {
             self.ghosts.remove(key);
         }
-        self.throw_out();
-        if is_known { &mut self.main } else { &mut self.small }.push(key);
+        self.evict();
+        if is_ghost { &mut self.main } else { &mut self.small }.push(key);
     }
 
     fn has(&self, key: u32) -> bool {
-        self.small.has(key) || self.main.has(key)
+        self.small.contains(key) || self.main.contains(key)
     }
 
     fn len(&self) -> u32 {

@@ -2,8 +2,9 @@
 
 use rand_xoshiro::rand_core::Rng;
 
+pub use crate::deprecated::in_caching_workload::*;
 use crate::maths::zipf;
-use crate::prng::{self, Stream};
+use crate::prng::{self, SimRng};
 
 /// Number of requests between popularity shifts or scans.
 pub const PERIOD: u32 = 20_000;
@@ -14,7 +15,7 @@ pub const SCAN: u32 = 4_000;
 
 /// Pattern of key popularity over time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Habit {
+pub enum AccessPattern {
     /// Stable popularity.
     Stay,
     /// The most popular keys are replaced periodically.
@@ -31,7 +32,7 @@ pub struct Workload {
     /// The exponent of Zipf's law in hundredths.
     pub zipf: u16,
     /// Access pattern.
-    pub habit: Habit,
+    pub habit: AccessPattern,
     pub seed: u64,
 }
 
@@ -42,7 +43,7 @@ pub struct Requests {
     sums: Vec<u64>,
     /// The key of each rank, from the most popular one.
     keys: Vec<u32>,
-    stream: Stream,
+    rng: SimRng,
     /// Number of requests so far in this period.
     at: u32,
     scanned: u32,
@@ -56,8 +57,8 @@ impl Requests {
             sum += u64::from(zipf::weight(rank, workload.zipf));
             sum
         });
-        let (sums, stream) = (sums.collect(), prng::stream(workload.seed, "cache", "requests"));
-        Requests { workload, sums, keys: (0..n).collect(), stream, at: 0, scanned: 0 }
+        let (sums, rng) = (sums.collect(), prng::stream(workload.seed, "cache", "requests"));
+        Requests { workload, sums, keys: (0..n).collect(), rng, at: 0, scanned: 0 }
     }
 
     /// Returns the next requested key.
@@ -65,30 +66,30 @@ impl Requests {
         self.at += 1;
         if self.at > PERIOD {
             self.at = 1;
-            if self.workload.habit == Habit::Change {
-                self.change();
+            if self.workload.habit == AccessPattern::Change {
+                self.shift_popularity();
             }
         }
-        if self.workload.habit == Habit::Scan && self.at > PERIOD - SCAN {
+        if self.workload.habit == AccessPattern::Scan && self.at > PERIOD - SCAN {
             self.scanned = (self.scanned + 1) % self.keys.len() as u32;
             return self.keys[self.scanned as usize];
         }
         let total = self.sums[self.sums.len() - 1];
-        let drawn = below(total, &mut self.stream);
-        self.keys[self.sums.partition_point(|sum| *sum <= drawn)]
+        let sample = random_below(total, &mut self.rng);
+        self.keys[self.sums.partition_point(|sum| *sum <= sample)]
     }
 
     /// Swaps each of the most popular keys with a random key.
-    fn change(&mut self) {
+    fn shift_popularity(&mut self) {
         let n = self.keys.len() as u64;
         for rank in 0..FAVOURITES.min(n as u32) {
-            let other = below(n, &mut self.stream);
+            let other = random_below(n, &mut self.rng);
             self.keys.swap(rank as usize, other as usize);
         }
     }
 }
 
 /// Returns a uniformly random number below `limit`.
-fn below(limit: u64, stream: &mut Stream) -> u64 {
-    ((u128::from(stream.next_u64()) * u128::from(limit)) >> 64) as u64
+fn random_below(limit: u64, rng: &mut SimRng) -> u64 {
+    ((u128::from(rng.next_u64()) * u128::from(limit)) >> 64) as u64
 }

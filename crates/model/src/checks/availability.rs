@@ -7,7 +7,8 @@
 //!
 //! Clients instead count every request that they sent. [`request_counts`] reports both views.
 
-use super::{Kind, Property, Verdict, Violation};
+use super::{Property, Verdict, Violation, ViolationKind};
+pub use crate::deprecated::in_checks_availability::*;
 use crate::history::{Operation, Outcome};
 use crate::scenario::Action;
 use crate::tick::Tick;
@@ -15,7 +16,7 @@ use crate::trace::{Event, EventKind, Recording};
 
 /// Counts of requests and responses. Requests still pending at the end of the run are excluded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub struct Shares {
+pub struct RequestCounts {
     /// Requests that clients sent.
     pub n_asked: usize,
     /// Sent requests that were served.
@@ -27,44 +28,44 @@ pub struct Shares {
 }
 
 /// Checks every request that reached a non-failing replica.
-pub fn judge(recording: &dyn Recording) -> Verdict {
+pub fn check(recording: &dyn Recording) -> Verdict {
     let received = received(recording);
     let found = received.iter().filter(|request| !request.outcome.is_answer()).map(|request| {
         let at = request.returned.unwrap_or_else(|| recording.end());
-        Violation { at, operations: vec![request.id], kind: Kind::Unanswered }
+        Violation { at, operations: vec![request.id], kind: ViolationKind::Unanswered }
     });
     Verdict::new(Property::Available, received.len(), found.collect())
 }
 
 /// Counts the requests that were sent, received and served.
-pub fn shares(recording: &dyn Recording) -> Shares {
-    let asked: Vec<&Operation> = settled(recording).collect();
+pub fn request_counts(recording: &dyn Recording) -> RequestCounts {
+    let sent: Vec<&Operation> = completed(recording).collect();
     let received = received(recording);
     let n_answered = |requests: &[&Operation]| requests.iter().filter(|request| request.outcome.is_answer()).count();
-    Shares {
-        n_asked: asked.len(),
-        n_answered: n_answered(&asked),
+    RequestCounts {
+        n_asked: sent.len(),
+        n_answered: n_answered(&sent),
         n_received: received.len(),
         n_received_answered: n_answered(&received),
     }
 }
 
-fn settled(recording: &dyn Recording) -> impl Iterator<Item = &Operation> {
+fn completed(recording: &dyn Recording) -> impl Iterator<Item = &Operation> {
     recording.operations().iter().filter(|request| request.outcome != Outcome::Pending)
 }
 
 /// Returns the requests that reached a replica which did not crash before the operation ended.
 fn received(recording: &dyn Recording) -> Vec<&Operation> {
-    let crashes: Vec<(u8, Tick)> = recording.events().iter().filter_map(|event| crash(recording, event)).collect();
+    let crashes: Vec<(u8, Tick)> = recording.events().iter().filter_map(|event| as_crash(recording, event)).collect();
     let has_crashed = |request: &Operation, from: Tick| {
         let during = from..=request.returned.unwrap_or_else(|| recording.end());
         crashes.iter().any(|(replica, at)| *replica == request.replica && during.contains(at))
     };
-    settled(recording).filter(|request| request.received.is_some_and(|from| !has_crashed(request, from))).collect()
+    completed(recording).filter(|request| request.received.is_some_and(|from| !has_crashed(request, from))).collect()
 }
 
 /// Returns the replica and time if the event is a crash.
-fn crash(recording: &dyn Recording, event: &Event) -> Option<(u8, Tick)> {
+fn as_crash(recording: &dyn Recording, event: &Event) -> Option<(u8, Tick)> {
     let EventKind::Step(step) = event.what else { return None };
     match recording.steps()[usize::from(step)].deed {
         Action::Crash(replica) => Some((replica, event.at)),
@@ -74,25 +75,25 @@ fn crash(recording: &dyn Recording, event: &Event) -> Option<(u8, Tick)> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::test_history::{history, violations};
+    use super::super::test_history::{format_verdict, parse_history};
     use super::*;
     use crate::ids::MessageId;
     use crate::scenario::{Step, parse_steps};
-    use crate::trace::Journey;
+    use crate::trace::MessageRecord;
     use expect_test::{Expect, expect};
 
     /// A recording with only a history and crashes.
-    struct Seen {
+    struct FakeRecording {
         operations: Vec<Operation>,
         steps: Vec<Step>,
         events: Vec<Event>,
     }
 
-    impl Recording for Seen {
+    impl Recording for FakeRecording {
         fn events(&self) -> &[Event] {
             &self.events
         }
-        fn journeys(&self) -> &[Journey] {
+        fn journeys(&self) -> &[MessageRecord] {
             &[]
         }
         fn operations(&self) -> &[Operation] {
@@ -126,22 +127,22 @@ mod tests {
 
     /// Checks a history in which client i uses replica i. Every request arrives after 0.5 ms, except those indexed by
     /// `lost`.
-    fn check(text: &str, steps: &str, lost: &[usize], expect: Expect) {
-        let mut operations = history(text);
-        for (place, request) in operations.iter_mut().enumerate() {
-            request.received = Some(request.invoked + Tick(500)).filter(|_| !lost.contains(&place));
+    fn assert_verdict(text: &str, steps: &str, lost: &[usize], expect: Expect) {
+        let mut operations = parse_history(text);
+        for (index, request) in operations.iter_mut().enumerate() {
+            request.received = Some(request.invoked + Tick(500)).filter(|_| !lost.contains(&index));
         }
         let steps = parse_steps(steps).0;
-        let events = steps.iter().zip(0..).map(|(step, place)| Event { at: step.at, what: EventKind::Step(place) });
-        let seen = Seen { operations, events: events.collect(), steps };
-        let Shares { n_asked, n_answered, n_received, n_received_answered } = shares(&seen);
+        let events = steps.iter().zip(0..).map(|(step, index)| Event { at: step.at, what: EventKind::Step(index) });
+        let recording = FakeRecording { operations, events: events.collect(), steps };
+        let RequestCounts { n_asked, n_answered, n_received, n_received_answered } = request_counts(&recording);
         let counts = format!("{n_answered} of {n_asked} asked, {n_received_answered} of {n_received} received");
-        expect.assert_eq(&format!("{}\n{counts}", violations(text, |_| judge(&seen))));
+        expect.assert_eq(&format!("{}\n{counts}", format_verdict(text, |_| check(&recording))));
     }
 
     #[test]
-    fn done_and_declined_are_answers_and_a_refusal_is_none() {
-        check(
+    fn done_and_declined_count_as_served_but_refused_does_not() {
+        assert_verdict(
             "c0 write b=1 @1..2 done; c1 withdraw b=9 @3..4 declined 1; c2 read b @3..5 refused; \
              c0 read b @4..6 failed; c1 read b @5..8 timed out",
             "",
@@ -156,8 +157,8 @@ mod tests {
     }
 
     #[test]
-    fn a_request_that_never_arrived_is_not_the_systems_fault() {
-        check(
+    fn a_request_that_never_arrived_is_not_counted() {
+        assert_verdict(
             "c0 read x @1..8 timed out",
             "",
             &[0],
@@ -168,9 +169,9 @@ mod tests {
     }
 
     #[test]
-    fn a_replica_that_crashed_before_it_answered_is_excused() {
+    fn a_request_whose_replica_crashed_is_not_counted() {
         let text = "c0 read x @1..8 timed out; c1 read x @1..8 timed out; c2 read x @1..4 timed out";
-        check(
+        assert_verdict(
             text,
             "3 crash r0; 0.5 crash r1; 1 restart r1; 5 crash r2",
             &[],
@@ -183,8 +184,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_still_open_is_not_counted() {
-        check(
+    fn a_pending_request_is_not_counted() {
+        assert_verdict(
             "c0 read x @1..; c1 read x @1..2 nothing",
             "",
             &[],

@@ -11,61 +11,62 @@
 //! A write without provenance is assumed to have seen the values in its response and every write that completed before
 //! it began, because a history alone reveals no more.
 
-use super::Past;
+use super::WriteOrder;
+pub use crate::deprecated::in_checks_causal_past::*;
 use crate::history::{Command, Operation};
 use crate::ids::OpId;
 use crate::protocol::Origin;
 
 /// The "had seen" relation between the writes of a history.
-pub struct Sight<'a> {
-    past: &'a Past<'a>,
+pub struct CausalPast<'a> {
+    write_order: &'a WriteOrder<'a>,
     /// Origins by operation. A duplicated request may run twice and so have several.
     origins: Vec<Vec<&'a Origin>>,
 }
 
-impl<'a> Sight<'a> {
+impl<'a> CausalPast<'a> {
     /// Builds the relation. `origins` must come from all replicas, including those that are down.
-    pub fn of(past: &'a Past<'a>, origins: &'a [Origin]) -> Sight<'a> {
-        let mut of = vec![Vec::new(); past.operations.len()];
+    pub fn new(write_order: &'a WriteOrder<'a>, origins: &'a [Origin]) -> CausalPast<'a> {
+        let mut by_op = vec![Vec::new(); write_order.operations.len()];
         for origin in origins {
-            if let Some(of) = of.get_mut(origin.write.0 as usize) {
-                of.push(origin);
+            if let Some(by_op) = by_op.get_mut(origin.write.0 as usize) {
+                by_op.push(origin);
             }
         }
-        Sight { past, origins: of }
+        CausalPast { write_order, origins: by_op }
     }
 
     /// Returns the writes that `write` had seen directly.
     pub fn seen(&self, write: &Operation) -> Vec<OpId> {
         let replaces = matches!(write.action, Command::Write(_));
-        let older = || self.past.writes_to(write).map(|old| old.id);
+        let older = || self.write_order.writes_to(write).map(|old| old.id);
         let origins = &self.origins[write.id.0 as usize];
         if origins.is_empty() {
             // The value read by an add or withdrawal without a response is unknown.
             let is_blind = replaces || !write.outcome.is_answer();
             let found = write.outcome.seen().iter().map(|seen| seen.write);
-            return found.chain(older().filter(|old| is_blind && self.past.is_newer(write.id, *old))).collect();
+            return found.chain(older().filter(|old| is_blind && self.write_order.is_newer(write.id, *old))).collect();
         }
         let found = origins.iter().flat_map(|origin| &origin.found).copied();
         let known = write.after.iter().copied().filter(|_| replaces);
-        found.chain(known).chain(older().filter(|old| replaces && self.has_met(write.id, *old))).collect()
+        found.chain(known).chain(older().filter(|old| replaces && self.quorums_overlap(write.id, *old))).collect()
     }
 
     /// Returns whether `old` completed before `new` began and some replica acknowledged both.
-    fn has_met(&self, new: OpId, old: OpId) -> bool {
+    fn quorums_overlap(&self, new: OpId, old: OpId) -> bool {
         let confirmed_by =
             |write: OpId| self.origins[write.0 as usize].iter().fold(0, |all, origin| all | origin.confirmed_by);
-        confirmed_by(new) & confirmed_by(old) != 0 && self.past.is_done_before(old, new)
+        confirmed_by(new) & confirmed_by(old) != 0 && self.write_order.is_done_before(old, new)
     }
 
     /// Returns, for each operation, whether it is one of `from` or in their transitive causal past.
-    pub fn reach(&self, from: impl IntoIterator<Item = OpId>) -> Vec<bool> {
-        let mut reached = vec![false; self.past.operations.len()];
-        let mut open: Vec<OpId> = from.into_iter().collect();
-        while let Some(id) = open.pop() {
-            let Some(write) = self.past.get(id) else { continue };
+    pub fn reachable(&self, from: impl IntoIterator<Item = OpId>) -> Vec<bool> {
+        let mut reached = vec![false; self.write_order.operations.len()];
+        let mut stack: Vec<OpId> = from.into_iter().collect();
+        while let Some(id) = stack.pop() {
+            let Some(write) = self.write_order.get(id) else { continue };
             if !std::mem::replace(&mut reached[id.0 as usize], true) {
-                open.extend(self.seen(write).into_iter().filter(|seen| !reached[seen.0 as usize]));
+                stack.extend(self.seen(write).into_iter().filter(|seen| !reached[seen.0 as usize]));
             }
         }
         reached

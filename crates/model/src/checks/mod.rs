@@ -36,13 +36,13 @@ pub mod write_order;
 use std::fmt;
 use std::fmt::Write;
 
-pub use causal_past::Sight;
-pub use write_order::Past;
+pub use causal_past::CausalPast;
+pub use write_order::WriteOrder;
 
 pub use crate::deprecated::in_checks::*;
-use crate::history::{Operation, Seen, Value};
-use crate::ids::{OpId, Word};
-use crate::protocol::{Holding, Origin};
+use crate::history::{Operation, ReadValue, Value};
+use crate::ids::{OpId, ShortStr};
+use crate::protocol::{Origin, StoredValue};
 use crate::scenario::ms;
 use crate::tick::Tick;
 use crate::trace::Recording;
@@ -86,6 +86,7 @@ pub struct Verdict {
     pub property: Property,
     pub finding: Finding,
     /// Number of items checked (writes, reads, operations, keys or requests). If it is 0, the property holds vacuously.
+    #[doc(alias = "n_checked")]
     pub n_judged: usize,
     /// Violations, ordered by the time they became observable.
     pub violations: Vec<Violation>,
@@ -98,12 +99,12 @@ pub struct Violation {
     pub at: Tick,
     /// The witnesses, in the order documented on [`ViolationKind`]. The offending operation comes first.
     pub operations: Vec<OpId>,
-    pub kind: Kind,
+    pub kind: ViolationKind,
 }
 
 /// The kind of a violation. Each variant lists its witnesses in brackets.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ViolationKind {
     /// `[write]` was acknowledged, but no live replica stores it or a write that had seen it. They store `held`
     /// instead.
     AckedWriteLost { held: Vec<Value> },
@@ -116,7 +117,7 @@ pub enum Kind {
     /// The [`Reason`] documents the witnesses.
     NotLinearizable(Explanation),
     /// `[]`: these replicas serve different values.
-    Diverged { key: Word, left: Served, right: Served },
+    Diverged { key: ShortStr, left: Served, right: Served },
     /// `[request]` reached a replica that stayed up, but was not served.
     Unanswered,
     /// `[read, earlier read, write]`, with both reads by one client: the earlier read returned a value that causally
@@ -148,6 +149,7 @@ pub enum Reason {
     /// `[read, earlier read]`: new-old inversion; the earlier read returned the newer value.
     OldAfterNew,
     /// `[operation, other operation]`: lost update; both modified the value of the same write.
+    #[doc(alias = "LostUpdate")]
     SameBefore,
     /// `[stuck]`: there is no simpler witness, but the register cannot have had the value that it saw.
     NoPlace,
@@ -162,9 +164,9 @@ pub struct Served {
 
 impl Verdict {
     /// Creates a verdict from violations in any order.
-    pub(crate) fn new(property: Property, n_judged: usize, found: Vec<Violation>) -> Verdict {
-        let mut violations: Vec<Violation> = Vec::with_capacity(found.len());
-        for violation in found {
+    pub(crate) fn new(property: Property, n_judged: usize, unsorted: Vec<Violation>) -> Verdict {
+        let mut violations: Vec<Violation> = Vec::with_capacity(unsorted.len());
+        for violation in unsorted {
             let at = violations.partition_point(|earlier| earlier.at <= violation.at);
             violations.insert(at, violation);
         }
@@ -200,49 +202,49 @@ impl Violation {
         if let Some(first) = first {
             let _ = write!(text, "{first} at {}", ms(first.invoked));
         }
-        let _ = self.kind.predicate(&mut text, first, second, third);
+        let _ = self.kind.write_predicate(&mut text, first, second, third);
         text
     }
 }
 
-impl Kind {
+impl ViolationKind {
     /// Writes the rest of the sentence whose subject is the first witness.
-    fn predicate(
+    fn write_predicate(
         &self,
         text: &mut String,
         first: Option<&Operation>,
         second: Option<&Operation>,
         third: Option<&Operation>,
     ) -> fmt::Result {
-        let saw = first.map(|first| saw(first.outcome.seen())).unwrap_or_default();
-        let missed = second.map(|write| format!("{write} was done at {}", ended(write))).unwrap_or_default();
+        let saw = first.map(|first| format_seen(first.outcome.seen())).unwrap_or_default();
+        let missed = second.map(|write| format!("{write} was done at {}", return_time(write))).unwrap_or_default();
         let earlier = second.map(|read| format!("{read} at {} saw", ms(read.invoked))).unwrap_or_default();
-        let other = second.map(|read| self::saw(read.outcome.seen())).unwrap_or_default();
+        let other = second.map(|read| self::format_seen(read.outcome.seen())).unwrap_or_default();
         match self {
-            Kind::AckedWriteLost { held } => {
-                write!(text, " was done, and is lost: the replicas that are up hold {}", list(held.iter()))
+            ViolationKind::AckedWriteLost { held } => {
+                write!(text, " was done, and is lost: the replicas that are up hold {}", join_and(held.iter()))
             }
-            Kind::StaleRead => write!(text, " saw {saw}, though {missed}"),
-            Kind::ReadYourWrites => write!(text, " saw {saw}, though its own {missed}"),
-            Kind::MonotonicReads => write!(text, " saw {saw}, though {earlier} {other}, which is newer"),
-            Kind::Diverged { key, left, right } => {
-                let (left_values, right_values) = (list(left.values.iter()), list(right.values.iter()));
+            ViolationKind::StaleRead => write!(text, " saw {saw}, though {missed}"),
+            ViolationKind::ReadYourWrites => write!(text, " saw {saw}, though its own {missed}"),
+            ViolationKind::MonotonicReads => write!(text, " saw {saw}, though {earlier} {other}, which is newer"),
+            ViolationKind::Diverged { key, left, right } => {
+                let (left_values, right_values) = (join_and(left.values.iter()), join_and(right.values.iter()));
                 let (left, right) = (left.replica, right.replica);
                 write!(text, "{key} is {left_values} at r{left}, and {right_values} at r{right}")
             }
-            Kind::Unanswered => {
+            ViolationKind::Unanswered => {
                 let outcome = first.map(|first| first.outcome.to_string()).unwrap_or_default();
                 write!(text, " reached a replica that stayed up, and was not answered: {outcome}")
             }
-            Kind::ConsistentPrefix => {
+            ViolationKind::ConsistentPrefix => {
                 let cause = third.map(Operation::to_string).unwrap_or_default();
                 write!(text, " saw {saw}, though {earlier} {other}, which came after {cause}")
             }
-            Kind::TwoLeaders { left, right } => {
+            ViolationKind::TwoLeaders { left, right } => {
                 let other = second.map(|write| format!("{write} at {}", ms(write.invoked))).unwrap_or_default();
                 write!(text, " was acknowledged by r{left}, and {other} by r{right}, while both led")
             }
-            Kind::NotLinearizable(why) => match why.reason {
+            ViolationKind::NotLinearizable(explanation) => match explanation.reason {
                 Reason::Siblings if first.is_some_and(|first| is_merged(first.outcome.seen())) => {
                     write!(text, " saw {saw}, merged from several writes, where one copy has the last one")
                 }
@@ -251,8 +253,8 @@ impl Kind {
                 Reason::OldAfterNew => write!(text, " saw {saw}, though {earlier} {other} before, which is newer"),
                 Reason::SameBefore => write!(text, " saw {saw}, which {earlier} too, and both changed it"),
                 Reason::NoPlace => {
-                    let holds = why.could_hold.iter().map(|value| value.as_ref());
-                    write!(text, " saw {saw}, where one copy would hold {}", choice(holds))
+                    let holds = explanation.could_hold.iter().map(|value| value.as_ref());
+                    write!(text, " saw {saw}, where one copy would hold {}", join_or(holds))
                 }
             },
         }
@@ -263,72 +265,72 @@ impl Kind {
 ///
 /// `replicas` holds each replica's final stored values and whether it is up. The first `n_homes` replicas store every
 /// key; the others store only hints. [`check_with_origins`] also takes write provenance, and so finds more lost writes.
-pub fn judge_all(recording: &dyn Recording, replicas: &[(Vec<Holding>, bool)], n_homes: usize) -> Vec<Verdict> {
-    judge_with(recording, &[], replicas, n_homes)
+pub fn check_all(recording: &dyn Recording, replicas: &[(Vec<StoredValue>, bool)], n_homes: usize) -> Vec<Verdict> {
+    check_with_origins(recording, &[], replicas, n_homes)
 }
 
 /// Like [`check_all`], with write provenance: the final [`Protocol::origins`](crate::protocol::Protocol::origins) of
 /// every replica, including those that are down.
-pub fn judge_with(
+pub fn check_with_origins(
     recording: &dyn Recording,
     origins: &[Origin],
-    replicas: &[(Vec<Holding>, bool)],
+    replicas: &[(Vec<StoredValue>, bool)],
     n_homes: usize,
 ) -> Vec<Verdict> {
-    judge_awaiting(recording, origins, replicas, &[], n_homes)
+    check_with_awaited(recording, origins, replicas, &[], n_homes)
 }
 
 /// Like [`check_with_origins`], with the final [`Protocol::awaited`](crate::protocol::Protocol::awaited) values.
 /// Without them, writes that are merely unavailable are reported as lost.
-pub fn judge_awaiting(
+pub fn check_with_awaited(
     recording: &dyn Recording,
     origins: &[Origin],
-    replicas: &[(Vec<Holding>, bool)],
-    awaited: &[Holding],
+    replicas: &[(Vec<StoredValue>, bool)],
+    awaited: &[StoredValue],
     n_homes: usize,
 ) -> Vec<Verdict> {
-    let past = Past::of(recording.operations());
+    let write_order = WriteOrder::new(recording.operations());
     vec![
-        acked_write_lost::judge_awaiting(&past, origins, replicas, awaited, recording.end()),
-        stale_read::judge(&past),
-        read_your_writes::judge(&past),
-        monotonic_reads::judge(&past),
-        linearizable::judge(&past),
-        converged::judge(&replicas[..replicas.len().min(n_homes)], recording.end()),
-        availability::judge(recording),
+        acked_write_lost::check_with_awaited(&write_order, origins, replicas, awaited, recording.end()),
+        stale_read::check(&write_order),
+        read_your_writes::check(&write_order),
+        monotonic_reads::check(&write_order),
+        linearizable::check(&write_order),
+        converged::check(&replicas[..replicas.len().min(n_homes)], recording.end()),
+        availability::check(recording),
     ]
 }
 
 /// Formats an operation's return time in milliseconds.
-fn ended(operation: &Operation) -> String {
+fn return_time(operation: &Operation) -> String {
     operation.returned.map(ms).unwrap_or_default()
 }
 
-fn saw(seen: &[Seen]) -> String {
-    let is_new = |(at, new): &(usize, &Seen)| !seen[..*at].iter().any(|old| old.value == new.value);
-    list(seen.iter().enumerate().filter(is_new).map(|(_, seen)| &seen.value))
+fn format_seen(seen: &[ReadValue]) -> String {
+    let is_new = |(at, new): &(usize, &ReadValue)| !seen[..*at].iter().any(|old| old.value == new.value);
+    join_and(seen.iter().enumerate().filter(is_new).map(|(_, seen)| &seen.value))
 }
 
 /// Returns whether the values read are all equal, as when siblings were merged.
-fn is_merged(seen: &[Seen]) -> bool {
+fn is_merged(seen: &[ReadValue]) -> bool {
     seen.windows(2).all(|pair| pair[0].value == pair[1].value)
 }
 
 /// Formats `1 and 2`, or `nothing`.
-fn list<'a>(values: impl Iterator<Item = &'a Value>) -> String {
+fn join_and<'a>(values: impl Iterator<Item = &'a Value>) -> String {
     join(values.map(|value| value.to_string()), " and ")
 }
 
 /// Formats `1 or nothing`.
-fn choice<'a>(values: impl Iterator<Item = Option<&'a Value>>) -> String {
-    join(values.map(|value| list(value.into_iter())), " or ")
+fn join_or<'a>(values: impl Iterator<Item = Option<&'a Value>>) -> String {
+    join(values.map(|value| join_and(value.into_iter())), " or ")
 }
 
-fn join(parts: impl Iterator<Item = String>, link: &str) -> String {
+fn join(parts: impl Iterator<Item = String>, separator: &str) -> String {
     let mut text = String::new();
     for part in parts {
         if !text.is_empty() {
-            text += link;
+            text += separator;
         }
         text += &part;
     }

@@ -8,12 +8,13 @@
 //! B, then A again has gone back once, whichever is newer.
 
 use super::write_order::{has_read, is_before};
-use super::{Kind, Past, Property, Verdict, Violation};
-use crate::history::{Operation, Seen};
+use super::{Property, Verdict, Violation, ViolationKind, WriteOrder};
+pub use crate::deprecated::in_checks_monotonic_reads::*;
+use crate::history::{Operation, ReadValue};
 
 /// Checks every read by a client that has read the key before. The witness is the earlier read with the newest value.
-pub fn judge(past: &Past<'_>) -> Verdict {
-    let reads: Vec<&Operation> = past.operations.iter().filter(|operation| has_read(operation)).collect();
+pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
+    let reads: Vec<&Operation> = write_order.operations.iter().filter(|operation| has_read(operation)).collect();
     let mut n_judged = 0;
     let mut found = Vec::new();
     for (i, read) in reads.iter().enumerate() {
@@ -21,32 +22,36 @@ pub fn judge(past: &Past<'_>) -> Verdict {
             |other: &&Operation| other.client == read.client && other.key == read.key && is_before(other, read);
         let earlier: Vec<&Operation> = reads[..i].iter().copied().filter(is_earlier).collect();
         n_judged += usize::from(!earlier.is_empty());
-        if let Some(witness) = newer(past, read, &earlier).or_else(|| left(read, &earlier)) {
+        if let Some(witness) = newer_read(write_order, read, &earlier).or_else(|| intervening_read(read, &earlier)) {
             let at = read.returned.unwrap_or(read.invoked);
-            found.push(Violation { at, operations: vec![read.id, witness.id], kind: Kind::MonotonicReads });
+            found.push(Violation { at, operations: vec![read.id, witness.id], kind: ViolationKind::MonotonicReads });
         }
     }
     Verdict::new(Property::MonotonicReads, n_judged, found)
 }
 
 /// Returns the last earlier read that returned the newest write that `read` missed.
-pub(super) fn newer<'a>(past: &Past<'a>, read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation> {
+pub(super) fn newer_read<'a>(
+    write_order: &WriteOrder<'a>,
+    read: &Operation,
+    earlier: &[&'a Operation],
+) -> Option<&'a Operation> {
     let mut known: Vec<&Operation> = Vec::new();
-    for write in earlier.iter().flat_map(|other| other.outcome.seen()).filter_map(|seen| past.get(seen.write)) {
+    for write in earlier.iter().flat_map(|other| other.outcome.seen()).filter_map(|seen| write_order.get(seen.write)) {
         if !known.iter().any(|other| other.id == write.id) {
             known.push(write);
         }
     }
-    let missed = past.missed(read.outcome.seen(), &known)?;
+    let missed = write_order.missed(read.outcome.seen(), &known)?;
     earlier.iter().rev().copied().find(|other| other.outcome.seen().iter().any(|seen| seen.write == missed.id))
 }
 
 /// Detects an A, B, A pattern: returns the last earlier read that had moved on from the value `read` returns.
-fn left<'a>(read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation> {
+fn intervening_read<'a>(read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation> {
     let [seen] = read.outcome.seen() else { return None };
     let has = |other: &Operation| other.outcome.seen().contains(seen);
     let first = earlier.iter().position(|other| has(other))?;
-    let is_other = |other: &Seen| other.write != seen.write && other.value != seen.value;
+    let is_other = |other: &ReadValue| other.write != seen.write && other.value != seen.value;
     earlier[first..].iter().rev().copied().find(|other| {
         let seen = other.outcome.seen();
         !seen.is_empty() && seen.iter().all(is_other)
@@ -55,17 +60,17 @@ fn left<'a>(read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation
 
 #[cfg(test)]
 mod tests {
-    use super::super::test_history::violations;
+    use super::super::test_history::format_verdict;
     use super::*;
     use expect_test::{Expect, expect};
 
-    fn check(history: &str, expect: Expect) {
-        expect.assert_eq(&violations(history, judge));
+    fn assert_verdict(history: &str, expect: Expect) {
+        expect.assert_eq(&format_verdict(history, check));
     }
 
     #[test]
-    fn reads_that_go_forward_are_fine() {
-        check(
+    fn reads_that_go_forward_are_monotonic() {
+        assert_verdict(
             "c0 write x=1 @1..2 done; c0 write x=2 @3..4 done; c1 read x @2..3 nothing; c1 read x @3..5 1; \
              c1 read x @6..7 2",
             expect!["2 judged"],
@@ -73,8 +78,8 @@ mod tests {
     }
 
     #[test]
-    fn a_read_that_goes_back_is_told() {
-        check(
+    fn a_read_that_goes_back_is_a_violation() {
+        assert_verdict(
             "c0 write x=1 @1..2 done; c0 write x=2 @3..9 done; c1 read x @4..5 2; c1 read x @5..6 1; \
              c1 read x @6..7 nothing",
             expect![[r#"
@@ -85,8 +90,8 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_write_that_is_seen_and_then_not_goes_back() {
-        check(
+    fn a_failed_write_that_appears_and_vanishes_is_a_violation() {
+        assert_verdict(
             "c0 write x=1 @1..2 done; c0 write x=2 @3..4 failed; c1 read x @5..6 2; c1 read x @7..8 1",
             expect![[r#"
                 8 [o3 o2] c1 read x at 7 saw 1, though c1 read x at 5 saw 2, which is newer
@@ -96,17 +101,17 @@ mod tests {
 
     #[test]
     fn two_clients_may_disagree() {
-        check(
+        assert_verdict(
             "c0 write x=1 @1..2 done; c0 write x=2 @3..9 done; c1 read x @4..5 2; c2 read x @5..6 1",
             expect!["0 judged"],
         );
     }
 
     #[test]
-    fn of_two_concurrent_writes_either_may_be_newer_but_not_both() {
+    fn concurrent_writes_may_be_ordered_either_way_but_not_both() {
         let writes = "c0 write x=1 @1..4 done; c1 write x=2 @2..4 done; c2 read x @5..6 1; c2 read x @6..7 2";
-        check(writes, expect!["1 judged"]);
-        check(
+        assert_verdict(writes, expect!["1 judged"]);
+        assert_verdict(
             &format!("{writes}; c2 read x @7..8 1"),
             expect![[r#"
                 8 [o4 o3] c2 read x at 7 saw 1, though c2 read x at 6 saw 2, which is newer

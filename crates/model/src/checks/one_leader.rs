@@ -7,10 +7,11 @@
 //!
 //! The acknowledging replica is the sender of the response message.
 
-use super::{Kind, Property, Verdict, Violation};
+use super::{Property, Verdict, Violation, ViolationKind};
+pub use crate::deprecated::in_checks_one_leader::*;
 use crate::history::Operation;
 use crate::ids::Endpoint;
-use crate::leadership::{Reign, reigns};
+use crate::leadership::{LeadershipInterval, leadership_intervals};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Recording};
 
@@ -24,21 +25,24 @@ struct Ack<'a> {
 
 /// Checks every write that a leader acknowledged. The witnesses for two overlapping leaders are the first write of each
 /// during the overlap.
-pub fn judge(recording: &dyn Recording) -> Verdict {
-    let (reigns, acks) = (reigns(recording), acks(recording));
-    let is_of = |ack: &Ack<'_>, reign: &Reign| ack.replica == reign.replica && reign.is_at(ack.at);
+pub fn check(recording: &dyn Recording) -> Verdict {
+    let (intervals, acks) = (leadership_intervals(recording), acks(recording));
+    let is_during =
+        |ack: &Ack<'_>, interval: &LeadershipInterval| ack.replica == interval.replica && interval.is_at(ack.at);
     let mut found = Vec::new();
-    for (i, right) in reigns.iter().enumerate() {
-        for left in reigns[..i].iter().filter(|left| left.replica != right.replica && left.overlaps(right)) {
-            let first = |own: &Reign, other: &Reign| acks.iter().find(|ack| is_of(ack, own) && other.is_at(ack.at));
+    for (i, right) in intervals.iter().enumerate() {
+        for left in intervals[..i].iter().filter(|left| left.replica != right.replica && left.overlaps(right)) {
+            let first = |own: &LeadershipInterval, other: &LeadershipInterval| {
+                acks.iter().find(|ack| is_during(ack, own) && other.is_at(ack.at))
+            };
             if let (Some(one), Some(other)) = (first(left, right), first(right, left)) {
                 let at = one.write.returned.max(other.write.returned).unwrap_or_default();
-                let kind = Kind::TwoLeaders { left: one.replica, right: other.replica };
+                let kind = ViolationKind::TwoLeaders { left: one.replica, right: other.replica };
                 found.push(Violation { at, operations: vec![one.write.id, other.write.id], kind });
             }
         }
     }
-    let n_judged = acks.iter().filter(|ack| reigns.iter().any(|reign| is_of(ack, reign))).count();
+    let n_judged = acks.iter().filter(|ack| intervals.iter().any(|interval| is_during(ack, interval))).count();
     Verdict::new(Property::OneLeader, n_judged, found)
 }
 
@@ -48,12 +52,12 @@ fn acks(recording: &dyn Recording) -> Vec<Ack<'_>> {
     let mut acks = Vec::new();
     for pair in recording.events().windows(2) {
         let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].what, pair[1].what) else { continue };
-        let (journey, write) = (recording.journey(message), &recording.operations()[op.0 as usize]);
-        if let (Endpoint::Replica(replica), Endpoint::Client(_)) = (journey.from, journey.to)
+        let (record, write) = (recording.journey(message), &recording.operations()[op.0 as usize]);
+        if let (Endpoint::Replica(replica), Endpoint::Client(_)) = (record.from, record.to)
             && write.action.is_write()
             && write.outcome.is_done()
         {
-            acks.push(Ack { write, replica, at: journey.sent });
+            acks.push(Ack { write, replica, at: record.sent });
         }
     }
     acks
@@ -68,14 +72,14 @@ mod tests {
     use expect_test::{Expect, expect};
 
     /// Checks a run of three replicas with a ping every 20 ms and a failure timeout of 30 ms.
-    fn check(acks: u8, fencing: bool, steps: &str, expect: Expect) {
+    fn assert_verdict(acks: u8, fencing: bool, steps: &str, expect: Expect) {
         let (ping, timeout) = (Tick(20_000), Tick(30_000));
         let failover = Failover { ping, timeout, majority: true, fencing, startup: Tick::ZERO };
         let protocol = SingleLeader { acks, failover: Some(failover), ..SingleLeader::new(3) };
-        let patience = Tick(50_000);
-        let setup = Setup { n_clients: 3, patience, steps: parse_steps(steps).0, ..Setup::default() };
+        let client_timeout = Tick(50_000);
+        let setup = Setup { n_clients: 3, patience: client_timeout, steps: parse_steps(steps).0, ..Setup::default() };
         let trace = run(&protocol, &setup).trace;
-        let verdict = judge(&trace);
+        let verdict = check(&trace);
         let mut text = String::new();
         for violation in &verdict.violations {
             text += &format!("{} {}\n", ms(violation.at), violation.sentence(&trace.operations));
@@ -83,22 +87,28 @@ mod tests {
         expect.assert_eq(&format!("{text}{} judged", verdict.n_judged));
     }
 
-    const CUT: &str = "1 write c0 r0 x=1; 5 partition r0 c0 | r1 r2 c1 c2; 6 write c0 r0 x=2; 100 write c1 r1 x=3;";
+    const PARTITION: &str =
+        "1 write c0 r0 x=1; 5 partition r0 c0 | r1 r2 c1 c2; 6 write c0 r0 x=2; 100 write c1 r1 x=3;";
 
     #[test]
-    fn one_who_leads_after_the_other_is_no_split_brain() {
-        check(0, true, "1 write c0 r0 x=1; 5 crash r0; 100 write c1 r1 x=2; 110 write c0 r1 x=3", expect!["3 judged"]);
+    fn consecutive_leaders_are_not_a_split_brain() {
+        assert_verdict(
+            0,
+            true,
+            "1 write c0 r0 x=1; 5 crash r0; 100 write c1 r1 x=2; 110 write c0 r1 x=3",
+            expect!["3 judged"],
+        );
     }
 
     #[test]
-    fn an_old_leader_that_nobody_asks_does_no_harm() {
-        check(0, true, CUT, expect!["3 judged"]);
+    fn an_idle_stale_leader_is_not_a_split_brain() {
+        assert_verdict(0, true, PARTITION, expect!["3 judged"]);
     }
 
     #[test]
-    fn two_that_take_writes_at_the_same_time_are_a_split_brain() {
-        let steps = format!("{CUT} 101 write c0 r0 x=4; 102 write c0 r0 x=5");
-        check(
+    fn two_leaders_acknowledging_writes_are_a_split_brain() {
+        let steps = format!("{PARTITION} 101 write c0 r0 x=4; 102 write c0 r0 x=5");
+        assert_verdict(
             0,
             true,
             &steps,
@@ -109,15 +119,15 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_that_waits_for_a_follower_acknowledges_nothing_on_its_own() {
-        let steps = format!("{CUT} 101 write c0 r0 x=4; 120 heal; 200 write c0 r0 x=5");
-        check(1, true, &steps, expect!["3 judged"]);
+    fn synchronous_replication_stops_an_isolated_leader() {
+        let steps = format!("{PARTITION} 101 write c0 r0 x=4; 120 heal; 200 write c0 r0 x=5");
+        assert_verdict(1, true, &steps, expect!["3 judged"]);
     }
 
     #[test]
-    fn without_fencing_both_go_on_when_the_cut_is_healed() {
-        let steps = format!("{CUT} 120 heal; 200 write c0 r0 x=5; 201 write c2 r2 x=6");
-        check(
+    fn without_fencing_both_leaders_continue_after_the_heal() {
+        let steps = format!("{PARTITION} 120 heal; 200 write c0 r0 x=5; 201 write c2 r2 x=6");
+        assert_verdict(
             1,
             false,
             &steps,

@@ -8,32 +8,32 @@
 //!
 //! Replicas' stored values are separated by bars: `x=1 y=2 | down x=1 and 2 | hint x=1`.
 
-use super::{Finding, Past, Verdict};
-use crate::history::{Command, History, Operation, Outcome, Seen, Value};
-use crate::ids::{OpId, Word};
-use crate::protocol::Holding;
-use crate::scenario::{Action, Ask, Step, ms};
+use super::{Finding, Verdict, WriteOrder};
+use crate::history::{Command, History, Operation, Outcome, ReadValue, Value};
+use crate::ids::{OpId, ShortStr};
+use crate::protocol::StoredValue;
+use crate::scenario::{Action, ClientRequest, Step, ms};
 use crate::tick::Tick;
 
-pub(super) fn history(text: &str) -> History {
+pub(super) fn parse_history(text: &str) -> History {
     let lines = text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty());
-    let mut history: History = lines.clone().zip(0..).map(|(line, id)| asked(line, OpId(id))).collect();
-    for (line, place) in lines.zip(0..) {
+    let mut history: History = lines.clone().zip(0..).map(|(line, id)| parse_operation(line, OpId(id))).collect();
+    for (line, index) in lines.zip(0..) {
         let answer = line.split_once("..").expect(line).1.split_once(' ').map_or("", |(_, answer)| answer);
-        let outcome = outcome(&history, history[place].key, answer);
-        history[place].outcome = if history[place].returned.is_some() { outcome } else { Outcome::Pending };
+        let outcome = parse_outcome(&history, history[index].key, answer);
+        history[index].outcome = if history[index].returned.is_some() { outcome } else { Outcome::Pending };
     }
-    for place in 0..history.len() {
-        history[place].after = after(&history, &history[place]);
+    for index in 0..history.len() {
+        history[index].after = dependencies(&history, &history[index]);
     }
     history
 }
 
 /// Parses each replica's stored values and whether it is up.
-pub(super) fn holdings(past: &Past<'_>, text: &str) -> Vec<(Vec<Holding>, bool)> {
+pub(super) fn parse_replicas(write_order: &WriteOrder<'_>, text: &str) -> Vec<(Vec<StoredValue>, bool)> {
     let replica = |text: &str| {
         let (text, is_up) = text.trim().strip_prefix("down").map_or((text, true), |text| (text, false));
-        let (mut held, mut is_hint, mut key) = (Vec::new(), false, None);
+        let (mut stored, mut is_hint, mut key) = (Vec::new(), false, None);
         for word in text.split_whitespace().filter(|word| *word != "and") {
             let (name, value) = word.split_once('=').unwrap_or((key.unwrap_or_default(), word));
             if word == "hint" {
@@ -41,21 +41,21 @@ pub(super) fn holdings(past: &Past<'_>, text: &str) -> Vec<(Vec<Holding>, bool)>
                 continue;
             }
             key = Some(name);
-            let name: Word = name.parse().expect(word);
-            let Seen { value, write } = seen(past.operations, name, value);
-            held.push(Holding { key: name, value, write, about: String::new(), is_hint });
+            let name: ShortStr = name.parse().expect(word);
+            let ReadValue { value, write } = parse_read_value(write_order.operations, name, value);
+            stored.push(StoredValue { key: name, value, write, about: String::new(), is_hint });
             is_hint = false;
         }
-        (held, is_up)
+        (stored, is_up)
     };
     text.split('|').map(replica).collect()
 }
 
 /// Checks a history and formats the verdict: one line per violation (time, witnesses, sentence), then the number of
 /// items checked.
-pub(super) fn violations(text: &str, judge: impl Fn(&Past<'_>) -> Verdict) -> String {
-    let operations = history(text);
-    let verdict = judge(&Past::of(&operations));
+pub(super) fn format_verdict(text: &str, checker: impl Fn(&WriteOrder<'_>) -> Verdict) -> String {
+    let operations = parse_history(text);
+    let verdict = checker(&WriteOrder::new(&operations));
     let mut lines = Vec::new();
     for violation in &verdict.violations {
         let names: Vec<String> = violation.operations.iter().map(OpId::to_string).collect();
@@ -67,12 +67,14 @@ pub(super) fn violations(text: &str, judge: impl Fn(&Past<'_>) -> Verdict) -> St
     lines.join("\n")
 }
 
-fn asked(line: &str, id: OpId) -> Operation {
-    let (asked, timing) = line.split_once(" @").expect(line);
-    let (client, deed) = asked.split_once(' ').expect(line);
-    let (verb, rest) = deed.split_once(' ').expect(line);
+fn parse_operation(line: &str, id: OpId) -> Operation {
+    let (request, timing) = line.split_once(" @").expect(line);
+    let (client, command) = request.split_once(' ').expect(line);
+    let (verb, rest) = command.split_once(' ').expect(line);
     let step: Step = format!("0 {verb} {client} {rest}").parse().expect(line);
-    let Action::Ask(Ask { client, key, action: Some(action), .. }) = step.deed else { panic!("no operation: {line}") };
+    let Action::Ask(ClientRequest { client, key, action: Some(action), .. }) = step.deed else {
+        panic!("no operation: {line}")
+    };
     let (invoked, end) = timing.split_once("..").expect(line);
     let tick = |text: &str| text.parse().map(|ms: u64| Tick(ms * 1_000));
     let returned = end.split(' ').next().and_then(|end| tick(end).ok());
@@ -82,10 +84,10 @@ fn asked(line: &str, id: OpId) -> Operation {
     Operation { id, client, replica: client, key, action, invoked, received: None, returned, outcome, after }
 }
 
-fn outcome(history: &[Operation], key: Word, answer: &str) -> Outcome {
+fn parse_outcome(history: &[Operation], key: ShortStr, answer: &str) -> Outcome {
     let all = |text: &str| match text {
         "nothing" => Vec::new(),
-        _ => text.split(" and ").map(|text| seen(history, key, text)).collect(),
+        _ => text.split(" and ").map(|text| parse_read_value(history, key, text)).collect(),
     };
     let (first, rest) = answer.split_once(' ').unwrap_or((answer, "nothing"));
     match first {
@@ -99,11 +101,11 @@ fn outcome(history: &[Operation], key: Word, answer: &str) -> Outcome {
     }
 }
 
-fn seen(history: &[Operation], key: Word, text: &str) -> Seen {
+fn parse_read_value(history: &[Operation], key: ShortStr, text: &str) -> ReadValue {
     let (text, write) = text.split_once(':').map_or((text, None), |(text, write)| (text, Some(&write[1..])));
     let value = match (text.strip_prefix('{').and_then(|text| text.strip_suffix('}')), text.parse()) {
         (Some(words), _) => {
-            let words: Vec<Word> = words.split(',').map(|word| word.parse().expect(text)).collect();
+            let words: Vec<ShortStr> = words.split(',').map(|word| word.parse().expect(text)).collect();
             Value::union(&[], &words)
         }
         (None, Ok(number)) => Value::Number(number),
@@ -112,11 +114,11 @@ fn seen(history: &[Operation], key: Word, text: &str) -> Seen {
     let is_source = |other: &&Operation| other.key == key && other.action == Command::Write(value.clone());
     let source = || history.iter().rev().find(is_source).expect(text).id;
     let write = write.map_or_else(source, |write| OpId(write.parse().expect(text)));
-    Seen { value, write }
+    ReadValue { value, write }
 }
 
 /// Returns the writes that the operation's client had read or made, as the simulator records them.
-fn after(history: &[Operation], operation: &Operation) -> Vec<OpId> {
+fn dependencies(history: &[Operation], operation: &Operation) -> Vec<OpId> {
     let is_earlier =
         |other: &&Operation| other.id < operation.id && other.client == operation.client && other.key == operation.key;
     let mut after = Vec::new();

@@ -8,21 +8,22 @@
 //! began and C depends on B, then A completed before C began. So every chain reduces to causal edges followed by at
 //! most one real-time edge.
 
-use crate::history::{Command, Operation, Seen, Value};
+pub use crate::deprecated::in_checks_write_order::*;
+use crate::history::{Command, Operation, ReadValue, Value};
 use crate::ids::OpId;
 use crate::tick::Tick;
 
 /// A history with the happens-before order of its writes.
-pub struct Past<'a> {
+pub struct WriteOrder<'a> {
     pub operations: &'a [Operation],
     /// The writes in invocation order.
     writes: Vec<OpId>,
     /// Each operation's index in `writes`, or `usize::MAX` for a read.
-    places: Vec<usize>,
+    write_indices: Vec<usize>,
     /// For each write, a bit set of the writes that it causally depends on.
-    known: Vec<Vec<u64>>,
+    dependencies: Vec<Vec<u64>>,
     /// For each write, the earliest completion time of a write that depends on it.
-    overtaken: Vec<Option<Tick>>,
+    superseded_at: Vec<Option<Tick>>,
 }
 
 /// Returns whether `first` returned before `second` was invoked. A client's next operation may start on the same tick
@@ -38,38 +39,40 @@ pub fn has_read(operation: &Operation) -> bool {
     operation.outcome.is_answer() && !matches!(operation.action, Command::Write(_))
 }
 
-impl<'a> Past<'a> {
+impl<'a> WriteOrder<'a> {
     /// Computes the order for a history. Each operation's id must be its index.
-    pub fn of(operations: &'a [Operation]) -> Past<'a> {
+    pub fn new(operations: &'a [Operation]) -> WriteOrder<'a> {
         let writes = operations.iter().filter(|operation| operation.action.is_write());
-        let mut past = Past {
+        let mut order = WriteOrder {
             operations,
             writes: writes.map(|write| write.id).collect(),
-            places: vec![usize::MAX; operations.len()],
-            known: Vec::new(),
-            overtaken: Vec::new(),
+            write_indices: vec![usize::MAX; operations.len()],
+            dependencies: Vec::new(),
+            superseded_at: Vec::new(),
         };
-        past.overtaken.resize(past.writes.len(), None);
-        for (place, write) in past.writes.iter().enumerate() {
-            past.places[write.0 as usize] = place;
+        order.superseded_at.resize(order.writes.len(), None);
+        for (index, write) in order.writes.iter().enumerate() {
+            order.write_indices[write.0 as usize] = index;
         }
-        for place in 0..past.writes.len() {
-            let row = past.row(place);
-            past.overtake(place, &row);
-            past.known.push(row);
+        for index in 0..order.writes.len() {
+            let row = order.dependency_set(index);
+            order.supersede(index, &row);
+            order.dependencies.push(row);
         }
-        past
+        order
     }
 
     /// Computes a write's transitive dependencies from those of earlier writes.
-    fn row(&self, place: usize) -> Vec<u64> {
-        let mut row = vec![0; place.div_ceil(64)];
+    fn dependency_set(&self, index: usize) -> Vec<u64> {
+        let mut row = vec![0; index.div_ceil(64)];
         // Start with the latest dependency, which usually includes all the others.
-        for earlier in self.operations[self.writes[place].0 as usize].after.iter().rev() {
-            let Some(at) = self.places.get(earlier.0 as usize).copied().filter(|at| *at < place) else { continue };
+        for earlier in self.operations[self.writes[index].0 as usize].after.iter().rev() {
+            let Some(at) = self.write_indices.get(earlier.0 as usize).copied().filter(|at| *at < index) else {
+                continue;
+            };
             if !has_bit(&row, at) {
                 row[at / 64] |= 1 << (at % 64);
-                for (bits, more) in row.iter_mut().zip(&self.known[at]) {
+                for (bits, more) in row.iter_mut().zip(&self.dependencies[at]) {
                     *bits |= more;
                 }
             }
@@ -78,10 +81,10 @@ impl<'a> Past<'a> {
     }
 
     /// Updates `superseded_at` for the dependencies of an acknowledged write.
-    fn overtake(&mut self, place: usize, row: &[u64]) {
-        let write = &self.operations[self.writes[place].0 as usize];
+    fn supersede(&mut self, index: usize, row: &[u64]) {
+        let write = &self.operations[self.writes[index].0 as usize];
         let Some(end) = write.returned.filter(|_| write.outcome.is_done()) else { return };
-        for (_, first) in self.overtaken.iter_mut().enumerate().filter(|(old, _)| has_bit(row, *old)) {
+        for (_, first) in self.superseded_at.iter_mut().enumerate().filter(|(old, _)| has_bit(row, *old)) {
             *first = Some(first.map_or(end, |first| first.min(end)));
         }
     }
@@ -103,8 +106,9 @@ impl<'a> Past<'a> {
         if new == old || first.key != second.key {
             return false;
         }
-        let is_overtaken = self.place(old).and_then(|old| self.overtaken[old]).is_some_and(|at| at < second.invoked);
-        self.is_done_before(old, new) || is_overtaken || self.knows(new, old)
+        let is_superseded =
+            self.write_index(old).and_then(|old| self.superseded_at[old]).is_some_and(|at| at < second.invoked);
+        self.is_done_before(old, new) || is_superseded || self.depends_on(new, old)
     }
 
     /// Returns whether `old` was acknowledged before `new` was invoked.
@@ -113,20 +117,21 @@ impl<'a> Past<'a> {
         first.outcome.is_done() && is_before(first, second)
     }
 
-    fn place(&self, write: OpId) -> Option<usize> {
-        self.places.get(write.0 as usize).copied().filter(|place| *place != usize::MAX)
+    fn write_index(&self, write: OpId) -> Option<usize> {
+        self.write_indices.get(write.0 as usize).copied().filter(|index| *index != usize::MAX)
     }
 
-    fn knows(&self, new: OpId, old: OpId) -> bool {
-        let (Some(new), Some(old)) = (self.place(new), self.place(old)) else { return false };
-        has_bit(&self.known[new], old)
+    fn depends_on(&self, new: OpId, old: OpId) -> bool {
+        let (Some(new), Some(old)) = (self.write_index(new), self.write_index(old)) else { return false };
+        has_bit(&self.dependencies[new], old)
     }
 
     /// Returns the newest of `writes` that a read missed, provided that every value in `seen` is older than one of
     /// them.
-    pub fn missed(&self, seen: &[Seen], writes: &[&'a Operation]) -> Option<&'a Operation> {
+    pub fn missed(&self, seen: &[ReadValue], writes: &[&'a Operation]) -> Option<&'a Operation> {
         let is_absent = |write: &Operation| !seen.iter().any(|seen| has_effect_of(&seen.value, write));
-        let is_missed_by = |seen: &Seen, write: &Operation| self.is_newer(write.id, seen.write) && is_absent(write);
+        let is_missed_by =
+            |seen: &ReadValue, write: &Operation| self.is_newer(write.id, seen.write) && is_absent(write);
         if !seen.iter().all(|seen| writes.iter().any(|write| is_missed_by(seen, write))) {
             return None;
         }
@@ -149,33 +154,33 @@ pub fn has_effect_of(value: &Value, write: &Operation) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::test_history::history;
+    use super::super::test_history::parse_history;
     use super::*;
 
     /// Asserts the ordered pairs of writes, written `o1>o0` if o1 is newer.
     fn check(text: &str, expect: &str) {
-        let operations = history(text);
-        let past = Past::of(&operations);
-        let pairs = past.writes.iter().flat_map(|new| past.writes.iter().map(move |old| (*new, *old)));
-        let newer = pairs.filter(|(new, old)| past.is_newer(*new, *old)).map(|(new, old)| format!("{new}>{old}"));
+        let operations = parse_history(text);
+        let order = WriteOrder::new(&operations);
+        let pairs = order.writes.iter().flat_map(|new| order.writes.iter().map(move |old| (*new, *old)));
+        let newer = pairs.filter(|(new, old)| order.is_newer(*new, *old)).map(|(new, old)| format!("{new}>{old}"));
         assert_eq!(newer.collect::<Vec<_>>().join(" "), expect, "{text}");
     }
 
     #[test]
-    fn what_was_done_before_is_older_and_what_overlaps_is_not() {
+    fn completed_writes_precede_later_ones_but_not_overlapping_ones() {
         check("c0 write x=1 @1..2 done; c1 write x=2 @3..5 done; c2 write x=3 @4..6 done", "o1>o0 o2>o0");
         check("c0 write x=1 @1..2 done; c0 write x=2 @2..3 done; c1 write x=3 @3..4 done", "o1>o0 o2>o0");
         check("c0 write x=1 @1..2 done; c1 write y=2 @3..4 done", "");
     }
 
     #[test]
-    fn what_failed_is_older_than_nothing_until_somebody_has_read_it() {
+    fn a_failed_write_precedes_nothing_until_it_is_read() {
         check("c0 write x=1 @1..2 failed; c1 write x=2 @3..4 done", "");
         check("c0 write x=1 @1..2 failed; c1 read x @3..4 1; c1 write x=2 @5..6 done", "o2>o0");
     }
 
     #[test]
-    fn what_comes_after_somebody_who_had_read_it_is_newer_too() {
+    fn the_order_is_transitive_through_reads() {
         let read = "c0 write x=1 @1..2 failed; c1 read x @3..4 1; c1 write x=2 @5..6 done";
         check(&format!("{read}; c2 write x=3 @7..8 done"), "o2>o0 o3>o0 o3>o2");
         check(&format!("{read}; c2 write x=3 @5..8 done"), "o2>o0");

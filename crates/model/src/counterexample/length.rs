@@ -32,7 +32,7 @@ mod tests {
     use crate::world::{Setup, run};
 
     #[test]
-    fn requests_and_faults_count_and_mending_at_the_end_does_not() {
+    fn requests_and_faults_count_but_the_final_heal_does_not() {
         for (steps, expect) in [
             ("", (0, 0)),
             ("0 write c0 r0 x=1;30 read c1 r1 x", (2, 0)),

@@ -44,26 +44,27 @@ use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
-use deep_search::GoOn;
-pub use deep_search::Long;
+pub use deep_search::DeepSearch;
+pub(crate) use deep_search::DeepSearchJob;
 pub use length::length;
 pub use schedule::Scope;
-use schedule::{Cost, Next, Story, after};
-use visited::Known;
+use schedule::{Cost, Schedule, Successors, next_ms};
+use visited::VisitedSet;
 
 use crate::checks::Property;
+pub use crate::deprecated::in_counterexample::*;
 use crate::history::Operation;
 use crate::ids::{CLIENTS_MAX, Endpoint};
 use crate::job::Job;
 use crate::protocol::Protocol;
-use crate::scenario::{AT_MAX, Action, Step, Wait};
+use crate::scenario::{AT_MAX, Action, HoldTarget, Step};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Trace};
 use crate::world::{Run, Setup, TIME_MAX, World, run};
 
 /// The input of a counterexample search.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Question<P: Protocol> {
+pub struct SearchSpec<P: Protocol> {
     pub protocol: P,
     /// The network and client timeout. Its steps are ignored.
     pub setup: Setup,
@@ -72,13 +73,14 @@ pub struct Question<P: Protocol> {
     pub property: Property,
     pub scope: Scope,
     /// Enables the deep search, which runs after the short schedules.
-    pub long: Option<Long<P>>,
+    #[doc(alias = "deep_search")]
+    pub long: Option<DeepSearch<P>>,
 }
 
 /// The result of a counterexample search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Answer {
+pub struct SearchResult {
     /// The shortest counterexample, or `None` if the scope contains none.
     pub found: Option<Counterexample>,
     /// The scope actually covered. It may be smaller than requested if the search found a violation or reached its
@@ -103,103 +105,103 @@ pub struct Counterexample {
 
 /// An incremental counterexample search, driven as a [`Job`].
 pub struct Search<P: Protocol> {
-    question: Question<P>,
-    known: Known,
-    ahead: BTreeMap<Cost, VecDeque<Story>>,
-    n_ahead: u32,
+    spec: SearchSpec<P>,
+    visited: VisitedSet,
+    frontier: BTreeMap<Cost, VecDeque<Schedule>>,
+    n_queued: u32,
     n_runs: u32,
     /// The deep search, once it has started.
-    long: Option<Box<dyn GoOn<P>>>,
+    deep: Option<Box<dyn DeepSearchJob<P>>>,
 }
 
 /// Cost of one run in [`Job`] units.
-const UNITS_A_RUN: u32 = 60;
+const UNITS_PER_RUN: u32 = 60;
 /// Maximum number of queued schedules, which take about 150 MB.
-const STORIES_MAX: u32 = 1_000_000;
+const SCHEDULES_MAX: u32 = 1_000_000;
 /// Step limit of the short schedules when a deep search follows. At this scope they have one delayed message.
 const N_STEPS_SHORT: u8 = 3;
 /// Extra steps that the deep search gets beyond the requested scope: without reads, and with reads.
-const N_STEPS_MORE: (u8, u8) = (5, 3);
+const N_STEPS_EXTRA: (u8, u8) = (5, 3);
 
 impl<P: Protocol<Replica: Debug>> Search<P> {
     /// Creates a search that starts from the empty schedule.
-    pub fn new(mut question: Question<P>) -> Search<P> {
-        let scope = &mut question.scope;
-        if question.long.is_some() && deep_search::is_suited(question.property) && scope.n_steps >= N_STEPS_SHORT {
-            let has_reads = question.property != Property::NoAckedWriteLost;
-            let n_more = if has_reads { N_STEPS_MORE.1 } else { N_STEPS_MORE.0 };
+    pub fn new(mut spec: SearchSpec<P>) -> Search<P> {
+        let scope = &mut spec.scope;
+        if spec.long.is_some() && deep_search::supports(spec.property) && scope.n_steps >= N_STEPS_SHORT {
+            let has_reads = spec.property != Property::NoAckedWriteLost;
+            let n_more = if has_reads { N_STEPS_EXTRA.1 } else { N_STEPS_EXTRA.0 };
             (scope.n_late, scope.n_long) = (scope.n_steps - N_STEPS_SHORT + 1, scope.n_steps + n_more);
             scope.n_steps = N_STEPS_SHORT;
         }
-        let (known, ahead) = (Known::default(), BTreeMap::new());
-        let mut search = Search { question, known, ahead, n_ahead: 0, n_runs: 0, long: None };
-        search.push(Story::of(search.question.scope));
+        let (visited, frontier) = (VisitedSet::default(), BTreeMap::new());
+        let mut search = Search { spec, visited, frontier, n_queued: 0, n_runs: 0, deep: None };
+        search.push(Schedule::new(search.spec.scope));
         search
     }
 
-    fn answer(&self, found: Option<Counterexample>, n_long: u8) -> Answer {
-        Answer { found, scope: Scope { n_long, ..self.question.scope }, n_runs: self.n_runs().0 }
+    fn result(&self, found: Option<Counterexample>, n_long: u8) -> SearchResult {
+        SearchResult { found, scope: Scope { n_long, ..self.spec.scope }, n_runs: self.n_runs().0 }
     }
 
     /// Returns the number of schedules run and the number still queued.
     fn n_runs(&self) -> (u32, u32) {
-        let (n_long, n_ahead) = self.long.as_ref().map_or((0, self.n_ahead), |long| long.n_runs());
-        (self.n_runs + n_long, n_ahead)
+        let (n_long, n_queued) = self.deep.as_ref().map_or((0, self.n_queued), |long| long.n_runs());
+        (self.n_runs + n_long, n_queued)
     }
 
-    fn push(&mut self, story: Story) {
-        self.n_ahead += 1;
-        self.ahead.entry(story.cost()).or_default().push_back(story);
+    fn push(&mut self, schedule: Schedule) {
+        self.n_queued += 1;
+        self.frontier.entry(schedule.cost()).or_default().push_back(schedule);
     }
 
-    fn pop(&mut self) -> Option<Story> {
-        let mut cheapest = self.ahead.first_entry()?;
-        let story = cheapest.get_mut().pop_front();
+    fn pop(&mut self) -> Option<Schedule> {
+        let mut cheapest = self.frontier.first_entry()?;
+        let schedule = cheapest.get_mut().pop_front();
         if cheapest.get().is_empty() {
             cheapest.remove();
         }
-        self.n_ahead -= 1;
-        story
+        self.n_queued -= 1;
+        schedule
     }
 
     /// Runs a schedule. Returns a counterexample if it violates the property, and queues its successors otherwise.
-    fn try_story(&mut self, story: &Story) -> Option<Counterexample> {
+    fn try_schedule(&mut self, schedule: &Schedule) -> Option<Counterexample> {
         self.n_runs += 1;
-        let (question, is_early) = (&self.question, check::is_early(self.question.property));
-        let setup = question.setup_with(story.steps(question.setup.n_replicas));
-        let mut world = World::new(&question.protocol, &setup);
-        world.advance_until_calm();
-        let is_broken = is_early && check::is_broken(question.property, world.trace());
-        let mut next = Next { question, story, stories: Vec::new() };
-        next.with_late(world.trace());
+        let (spec, is_prefix_checkable) = (&self.spec, check::is_prefix_checkable(self.spec.property));
+        let setup = spec.setup_with(schedule.steps(spec.setup.n_replicas));
+        let mut world = World::new(&spec.protocol, &setup);
+        world.advance_until_quiescent();
+        let is_violated = is_prefix_checkable && check::is_violated_so_far(spec.property, world.trace());
+        let mut next = Successors { spec, schedule, schedules: Vec::new() };
+        next.add_delays(world.trace());
         // After the last step, only delaying a message can change a property that is checked on prefixes.
-        let is_over = is_early && story.n_steps == question.scope.n_steps;
-        let is_new = is_over || self.known.insert(state_hash::fingerprint(&world, story.standing()));
-        let moments = if is_new { moments(&mut world, story.is_troubled(), is_over) } else { Vec::new() };
-        if is_broken || !is_early && story.has_asked_enough(question.property) {
-            let found = match story.is_mended() {
+        let is_last_step = is_prefix_checkable && schedule.n_steps == spec.scope.n_steps;
+        let is_new = is_last_step || self.visited.insert(state_hash::fingerprint(&world, schedule.state_key()));
+        let points = if is_new { branch_points(&mut world, schedule.has_faults(), is_last_step) } else { Vec::new() };
+        if is_violated || !is_prefix_checkable && schedule.has_enough_requests(spec.property) {
+            let found = match schedule.is_healed() {
                 // With nothing to heal or release, this run is already the complete one.
-                true => moments.first().and_then(|_| question.judged(story, world.run_out())),
-                false => moments.iter().find_map(|(at, _)| question.ended(story, *at)),
+                true => points.first().and_then(|_| spec.check_run(schedule, world.run_to_end())),
+                false => points.iter().find_map(|(at, _)| spec.check_healed(schedule, *at)),
             };
             if found.is_some() {
                 return found;
             }
         }
-        next.with_scene(&moments);
-        next.stories.into_iter().for_each(|story| self.push(story));
+        next.add_phases(&points);
+        next.schedules.into_iter().for_each(|schedule| self.push(schedule));
         None
     }
 }
 
-impl<P: Protocol> Question<P> {
+impl<P: Protocol> SearchSpec<P> {
     /// Creates a specification with a scope that is quick to search, assuming that all replicas start out symmetric.
-    pub fn new(protocol: P, setup: Setup, n_homes: u8, property: Property) -> Question<P> {
+    pub fn new(protocol: P, setup: Setup, n_homes: u8, property: Property) -> SearchSpec<P> {
         let setup = Setup { steps: Vec::new(), n_clients: CLIENTS_MAX, ..setup };
         // A prefix violation needs two writes and two reads, which leaves no budget for delayed messages.
         let (n_steps, n_late) = if property == Property::ConsistentPrefix { (4, 0) } else { (2, 3) };
         let scope = Scope { n_steps, n_late, n_long: 0, special: 0, can_stand: false };
-        Question { protocol, setup, n_homes, property, scope, long: None }
+        SearchSpec { protocol, setup, n_homes, property, scope, long: None }
     }
 
     fn setup_with(&self, steps: Vec<Step>) -> Setup {
@@ -207,94 +209,98 @@ impl<P: Protocol> Question<P> {
     }
 
     /// Heals the network and releases delayed messages after `at`, runs to the end, and returns any violation.
-    fn ended(&self, story: &Story, at: Tick) -> Option<Counterexample> {
-        let steps = story.mended(at, self.setup.n_replicas);
-        self.judged(story, run(&self.protocol, &self.setup_with(steps)))
+    fn check_healed(&self, schedule: &Schedule, at: Tick) -> Option<Counterexample> {
+        let steps = schedule.healed_steps(at, self.setup.n_replicas);
+        self.check_run(schedule, run(&self.protocol, &self.setup_with(steps)))
     }
 
     /// Returns a counterexample if the finished run violates the property.
-    fn judged(&self, story: &Story, done: Run<P>) -> Option<Counterexample> {
-        if !check::is_violated(self.property, &self.protocol, &done, self.n_homes) {
+    fn check_run(&self, schedule: &Schedule, finished: Run<P>) -> Option<Counterexample> {
+        if !check::is_violated(self.property, &self.protocol, &finished, self.n_homes) {
             return None;
         }
-        let Trace { steps, journeys, operations, .. } = done.trace;
+        let Trace { steps, journeys, operations, .. } = finished.trace;
         let late = steps.iter().filter_map(|step| match step.deed {
-            Action::Hold(Wait::Message(message)) => journeys.get(message.0 as usize),
+            Action::Hold(HoldTarget::Message(message)) => journeys.get(message.0 as usize),
             _ => None,
         });
-        let late = late.map(|journey| (journey.from, journey.to)).collect();
-        Some(Counterexample { steps, n_steps: story.n_steps, late, operations })
+        let late = late.map(|record| (record.from, record.to)).collect();
+        Some(Counterexample { steps, n_steps: schedule.n_steps, late, operations })
     }
 }
 
 impl<P: Protocol<Replica: Debug>> Job for Search<P> {
-    type Output = Answer;
+    type Output = SearchResult;
 
-    fn advance(&mut self, units: u32) -> Option<Answer> {
-        for _ in 0..(units / UNITS_A_RUN).max(1) {
-            if let Some(story) = self.pop() {
-                let found = self.try_story(&story);
+    fn advance(&mut self, units: u32) -> Option<SearchResult> {
+        for _ in 0..(units / UNITS_PER_RUN).max(1) {
+            if let Some(schedule) = self.pop() {
+                let found = self.try_schedule(&schedule);
                 if found.is_some() {
-                    return Some(self.answer(found, 0));
+                    return Some(self.result(found, 0));
                 }
-                if self.n_ahead > STORIES_MAX {
+                if self.n_queued > SCHEDULES_MAX {
                     // More would not fit in a phone's memory. Only the shorter schedules have then been fully covered.
-                    self.question.scope.n_steps = story.n_steps.saturating_sub(1);
-                    (self.ahead, self.n_ahead) = (BTreeMap::new(), 0);
+                    self.spec.scope.n_steps = schedule.n_steps.saturating_sub(1);
+                    (self.frontier, self.n_queued) = (BTreeMap::new(), 0);
                 }
                 continue;
             }
-            if self.long.is_none() {
-                self.known = Known::default();
-                self.long = self.question.long_search();
+            if self.deep.is_none() {
+                self.visited = VisitedSet::default();
+                self.deep = self.spec.deep_search();
             }
-            match self.long.as_mut().map(|long| long.go_on(&self.question)) {
-                None => return Some(self.answer(None, 0)),
+            match self.deep.as_mut().map(|long| long.go_on(&self.spec)) {
+                None => return Some(self.result(None, 0)),
                 Some(ControlFlow::Continue(())) => {}
                 Some(ControlFlow::Break(Ok(found))) => {
                     let n_long = found.n_steps;
-                    return Some(self.answer(Some(found), n_long));
+                    return Some(self.result(Some(found), n_long));
                 }
-                Some(ControlFlow::Break(Err(n_long))) => return Some(self.answer(None, n_long)),
+                Some(ControlFlow::Break(Err(n_long))) => return Some(self.result(None, n_long)),
             }
         }
         None
     }
 
     fn done_permille(&self) -> u16 {
-        let (n_runs, n_ahead) = self.n_runs();
-        (u64::from(n_runs) * 1_000 / u64::from(n_runs + n_ahead).max(1)) as u16
+        let (n_runs, n_queued) = self.n_runs();
+        (u64::from(n_runs) * 1_000 / u64::from(n_runs + n_queued).max(1)) as u16
     }
 }
 
 /// Returns the times at which the next phase may begin, each with the number of messages sent by then. They are: when
 /// all clients have responses but messages are still in flight; when all messages have arrived; and when all timeouts
 /// have fired and background activity has settled.
-fn moments<P: Protocol>(world: &mut World<'_, P>, is_troubled: bool, is_over: bool) -> Vec<(Tick, u32)> {
-    let sent_by = |trace: &Trace<P>, at: Tick| trace.journeys.partition_point(|it| it.sent < after(at)) as u32;
+fn branch_points<P: Protocol>(world: &mut World<'_, P>, has_faults: bool, is_last_step: bool) -> Vec<(Tick, u32)> {
+    let sent_by = |trace: &Trace<P>, at: Tick| trace.journeys.partition_point(|it| it.sent < next_ms(at)) as u32;
     let answered = |trace: &Trace<P>| trace.operations.iter().filter_map(|operation| operation.returned).max();
     let trace = world.trace();
-    let calm = trace.events.last().map_or(Tick::ZERO, |event| event.at);
-    let last = trace.events.iter().rfind(|event| matches!(event.what, EventKind::Step(_))).map_or(calm, |step| step.at);
-    let is_underway = |at: Tick| {
-        let news = schedule::sent(trace, 0).into_iter().filter(|(_, is_reply)| !is_reply);
-        news.map(|(message, _)| trace.journeys[message.0 as usize]).any(|it| it.sent <= at && it.due > after(at))
+    let quiescent_at = trace.events.last().map_or(Tick::ZERO, |event| event.at);
+    let last = trace
+        .events
+        .iter()
+        .rfind(|event| matches!(event.what, EventKind::Step(_)))
+        .map_or(quiescent_at, |step| step.at);
+    let is_in_flight = |at: Tick| {
+        let requests = schedule::sent_messages(trace, 0).into_iter().filter(|(_, is_reply)| !is_reply);
+        requests.map(|(message, _)| trace.journeys[message.0 as usize]).any(|it| it.sent <= at && it.due > next_ms(at))
     };
-    let mut moments = Vec::new();
-    let is_awaited = world.is_awaited();
-    if !is_over && !is_awaited {
-        moments.extend(answered(trace).filter(|at| is_underway(*at)).map(|at| (at, sent_by(trace, at))));
+    let mut points = Vec::new();
+    let has_pending_ops = world.has_pending_ops();
+    if !is_last_step && !has_pending_ops {
+        points.extend(answered(trace).filter(|at| is_in_flight(*at)).map(|at| (at, sent_by(trace, at))));
     }
-    moments.push((calm, sent_by(trace, calm)));
-    if !is_over && (is_troubled || is_awaited) {
+    points.push((quiescent_at, sent_by(trace, quiescent_at)));
+    if !is_last_step && (has_faults || has_pending_ops) {
         world.advance(TIME_MAX);
         let done = world.trace();
-        let later = answered(done).filter(|_| is_awaited).into_iter().chain([world.end()]);
-        moments.extend(later.map(|at| (at, sent_by(done, at))));
+        let later = answered(done).filter(|_| has_pending_ops).into_iter().chain([world.end()]);
+        points.extend(later.map(|at| (at, sent_by(done, at))));
     }
     // The next step cannot precede the last one, and a time beyond `AT_MAX` cannot be written in a URL.
-    moments.retain(|(at, _)| *at >= last && after(*at) <= AT_MAX);
-    moments
+    points.retain(|(at, _)| *at >= last && next_ms(*at) <= AT_MAX);
+    points
 }
 
 #[cfg(test)]

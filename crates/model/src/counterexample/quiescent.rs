@@ -17,17 +17,17 @@
 use std::cell::{Cell, RefCell};
 use std::fmt::Debug;
 
-use super::Question;
+use super::SearchSpec;
 use super::check;
-use super::schedule::{Move, word};
+use super::schedule::{Move, key_name};
 use super::state_hash::digest;
-use super::symmetry::{n_down_max, named, parts};
-use super::visited::Known;
+use super::symmetry::{n_down_max, partition_sides, representatives};
+use super::visited::VisitedSet;
 use crate::checks::Property;
 use crate::history::{Command, Operation, Outcome, Value};
-use crate::ids::{CLIENTS_MAX, OpId, Word};
-use crate::prng::{Fnv1a, Stream, stream};
-use crate::protocol::{Answer, Effect, Effects, Outbox, Protocol, Request};
+use crate::ids::{CLIENTS_MAX, OpId, ShortStr};
+use crate::prng::{Fnv1a, SimRng, stream};
+use crate::protocol::{Answer, Effect, EffectSink, Outbox, Protocol, Request};
 use crate::tick::Tick;
 use crate::version::VersionVector;
 
@@ -39,9 +39,11 @@ const MESSAGES_MAX: usize = 1_000;
 const ELECTIONS_MAX: u8 = 2;
 
 /// The transition function over quiescent states, for one search.
-pub struct Cluster<'a, P: Protocol> {
-    pub question: &'a Question<P>,
+pub struct QuiescentCluster<'a, P: Protocol> {
+    #[doc(alias = "spec")]
+    pub question: &'a SearchSpec<P>,
     /// Timers of at most this duration, such as heartbeats, fire after each step. Longer ones never fire.
+    #[doc(alias = "heartbeat")]
     pub beat: Tick,
     pub scratch: Scratch<P>,
 }
@@ -49,93 +51,93 @@ pub struct Cluster<'a, P: Protocol> {
 /// Pools and caches that are reused across steps.
 pub struct Scratch<P: Protocol> {
     /// Cloned for every handler call, so that all draws are the same.
-    luck: Stream,
+    rng: SimRng,
     /// Number of steps taken so far.
-    n_editions: Cell<u64>,
+    n_revisions: Cell<u64>,
     /// Pool of states that can be overwritten.
-    #[expect(clippy::vec_box, reason = "a state goes in and out at each step, and a box is quicker to move")]
-    spare: RefCell<Vec<Box<Rest<P>>>>,
+    #[expect(clippy::vec_box, reason = "states enter and leave the pool at every step, and a box is cheaper to move")]
+    spare: RefCell<Vec<Box<QuiescentState<P>>>>,
     /// Bitmask of the writes that a server stores, cached by its fingerprint. Used only in searches without reads,
     /// where every request is a write.
-    holds: RefCell<Known<u32>>,
+    stored_writes: RefCell<VisitedSet<u32>>,
 }
 
 impl<P: Protocol> Default for Scratch<P> {
     fn default() -> Scratch<P> {
-        let (n_editions, spare, holds) = Default::default();
-        Scratch { luck: stream(0, "rest", ""), n_editions, spare, holds }
+        let (n_revisions, spare, stored_writes) = Default::default();
+        Scratch { rng: stream(0, "rest", ""), n_revisions, spare, stored_writes }
     }
 }
 
 /// The cluster's state between two steps.
-pub struct Rest<P: Protocol> {
+pub struct QuiescentState<P: Protocol> {
     pub servers: Vec<Server<P>>,
-    around: Around<P>,
+    env: Environment<P>,
     /// Buffers for the messages and timers being handled. Empty between steps.
-    arriving: Vec<Letter<P>>,
+    arriving: Vec<Envelope<P>>,
     expiring: Vec<(u8, P::Timer)>,
 }
 
 /// A replica's state, with derived values that are cached until it changes.
 pub struct Server<P: Protocol> {
     pub state: P::Replica,
-    edition: u64,
-    print: Cell<Option<u64>>,
-    holds: Cell<Option<u32>>,
+    revision: u64,
+    hash: Cell<Option<u64>>,
+    stored_writes: Cell<Option<u32>>,
 }
 
 /// Everything except the servers: the state that their handlers' effects change.
-struct Around<P: Protocol> {
+struct Environment<P: Protocol> {
     /// Messages in flight during a step.
-    mail: Vec<Letter<P>>,
+    in_flight: Vec<Envelope<P>>,
     /// Timers that fire after the next step, each with its replica.
     timers: Vec<(u8, P::Timer)>,
     operations: Vec<Operation>,
     /// The revision of each operation. `revision` is that of the current step.
-    editions: Vec<u64>,
-    edition: u64,
+    revisions: Vec<u64>,
+    revision: u64,
     /// Bitmask of the acknowledged writes.
-    done: u32,
+    acked: u32,
     /// Bitmasks of the servers that are touched by a move, down, on the minority side of a partition, and leader.
     touched: u32,
     down: u32,
-    cut: u32,
-    leads: u32,
+    partition: u32,
+    leaders: u32,
     now: Tick,
     /// See [`QuiescentCluster::heartbeat`].
-    beat: Tick,
+    heartbeat: Tick,
 }
 
 /// A message with its sender and receiver.
-type Letter<P> = (u8, u8, <P as Protocol>::Message);
+type Envelope<P> = (u8, u8, <P as Protocol>::Message);
 
-impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
-    pub fn new(question: &'a Question<P>, beat: Tick) -> Cluster<'a, P> {
-        Cluster { question, beat, scratch: Scratch::default() }
+impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
+    pub fn new(spec: &'a SearchSpec<P>, heartbeat: Tick) -> QuiescentCluster<'a, P> {
+        QuiescentCluster { question: spec, beat: heartbeat, scratch: Scratch::default() }
     }
 
     /// Returns the initial state.
-    pub fn start(&self) -> Rest<P> {
+    pub fn start(&self) -> QuiescentState<P> {
         let n = self.question.setup.n_replicas;
-        let edition = self.next_edition();
-        let server = |id| Server::new(self.question.protocol.replica(id), edition);
-        let around = Around { edition, touched: self.question.scope.special, ..Around::new(self.beat) };
-        let mut rest = Rest::new((0..n).map(server).collect(), around);
-        (0..n).for_each(|id| self.handle(&mut rest.servers, &mut rest.around, id, P::on_start));
-        self.calm(&mut rest);
-        rest
+        let revision = self.next_revision();
+        let server = |id| Server::new(self.question.protocol.replica(id), revision);
+        let env = Environment { revision, touched: self.question.scope.special, ..Environment::new(self.beat) };
+        let mut state = QuiescentState::new((0..n).map(server).collect(), env);
+        (0..n).for_each(|id| self.handle(&mut state.servers, &mut state.env, id, P::on_start));
+        self.quiesce(&mut state);
+        state
     }
 
     /// Returns the moves that are enabled in a state.
-    pub fn moves(&self, Rest { around: rest, .. }: &Rest<P>) -> Vec<Move> {
-        let Question { setup, n_homes, property, .. } = self.question;
-        let client = rest.operations.len() as u8;
+    pub fn moves(&self, QuiescentState { env, .. }: &QuiescentState<P>) -> Vec<Move> {
+        let SearchSpec { setup, n_homes, property, .. } = self.question;
+        let client = env.operations.len() as u8;
         // Reads cannot affect durability, and are pointless before the first write.
         let has_reads = *property != Property::NoAckedWriteLost && client > 0;
         let mut moves = Vec::with_capacity(5 * usize::from(setup.n_replicas));
-        let named = named(rest.touched, *n_homes, setup.n_replicas);
-        for replica in (0..setup.n_replicas).filter(|it| named >> it & 1 == 1) {
-            if rest.down >> replica & 1 == 1 {
+        let candidates = representatives(env.touched, *n_homes, setup.n_replicas);
+        for replica in (0..setup.n_replicas).filter(|it| candidates >> it & 1 == 1) {
+            if env.down >> replica & 1 == 1 {
                 moves.push(Move::Restart(replica));
                 continue;
             }
@@ -143,87 +145,87 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
                 moves.push(Move::Write { client, replica, key: 0 });
                 moves.extend(has_reads.then_some(Move::Read { client, replica, key: 0 }));
             }
-            if rest.down.count_ones() < u32::from(n_down_max(setup.n_replicas)) {
+            if env.down.count_ones() < u32::from(n_down_max(setup.n_replicas)) {
                 moves.push(Move::Crash(replica));
             }
-            if rest.leads >> replica & 1 == 0 {
-                moves.push(Move::Stand(replica));
+            if env.leaders >> replica & 1 == 0 {
+                moves.push(Move::ElectionTimeout(replica));
             }
         }
-        match rest.cut {
-            0 => moves.extend(parts(setup, rest.touched).into_iter().map(Move::Cut)),
+        match env.partition {
+            0 => moves.extend(partition_sides(setup, env.touched).into_iter().map(Move::Partition)),
             _ => moves.push(Move::Heal),
         }
         moves
     }
 
     /// Returns the state after a move and one round of heartbeats.
-    pub fn after(&self, rest: &Rest<P>, happens: Move) -> Box<Rest<P>> {
+    pub fn successor(&self, state: &QuiescentState<P>, next_move: Move) -> Box<QuiescentState<P>> {
         let spare = self.scratch.spare.borrow_mut().pop();
         let mut next = spare.unwrap_or_else(|| {
-            let server = |it: &Server<P>| Server::new(it.state.clone(), it.edition);
-            Box::new(Rest::new(rest.servers.iter().map(server).collect(), Around::new(self.beat)))
+            let server = |it: &Server<P>| Server::new(it.state.clone(), it.revision);
+            Box::new(QuiescentState::new(state.servers.iter().map(server).collect(), Environment::new(self.beat)))
         });
-        next.copy(rest);
-        self.step(&mut next, happens);
+        next.copy_from(state);
+        self.step(&mut next, next_move);
         next
     }
 
     /// Returns a state from [`successor`](QuiescentCluster::successor) to the pool.
-    pub fn recycle(&self, rest: Box<Rest<P>>) {
-        self.scratch.spare.borrow_mut().push(rest);
+    pub fn recycle(&self, state: Box<QuiescentState<P>>) {
+        self.scratch.spare.borrow_mut().push(state);
     }
 
-    fn step(&self, rest: &mut Rest<P>, happens: Move) {
-        let Rest { servers, around, .. } = rest;
-        (around.now, around.edition) = (around.now + PAUSE, self.next_edition());
-        around.touched |= happens.touches();
-        match happens {
+    fn step(&self, state: &mut QuiescentState<P>, next_move: Move) {
+        let QuiescentState { servers, env, .. } = state;
+        (env.now, env.revision) = (env.now + PAUSE, self.next_revision());
+        env.touched |= next_move.touches();
+        match next_move {
             Move::Write { client, replica, key } | Move::Read { client, replica, key } => {
-                let request = around.ask(client, replica, word(key), matches!(happens, Move::Write { .. }));
-                if around.down >> replica & 1 == 0 {
-                    self.handle(servers, around, replica, |it, server, out| it.on_request(server, &request, out));
+                let request = env.invoke(client, replica, key_name(key), matches!(next_move, Move::Write { .. }));
+                if env.down >> replica & 1 == 0 {
+                    self.handle(servers, env, replica, |it, server, out| it.on_request(server, &request, out));
                 }
             }
             Move::Crash(id) => {
-                (around.down, around.leads) = (around.down | 1 << id, around.leads & !(1 << id));
-                around.timers.retain(|(of, _)| *of != id);
-                self.handle(servers, around, id, |it, server, _| it.on_crash(server));
+                (env.down, env.leaders) = (env.down | 1 << id, env.leaders & !(1 << id));
+                env.timers.retain(|(owner, _)| *owner != id);
+                self.handle(servers, env, id, |it, server, _| it.on_crash(server));
             }
             Move::Restart(id) => {
-                around.down &= !(1 << id);
-                self.handle(servers, around, id, P::on_start);
+                env.down &= !(1 << id);
+                self.handle(servers, env, id, P::on_start);
             }
-            Move::Stand(id) => self.handle(servers, around, id, P::on_stand),
-            Move::Cut(apart) => around.cut = apart,
-            Move::Heal => around.cut = 0,
-            Move::Late(_) | Move::Release => {}
+            Move::ElectionTimeout(id) => self.handle(servers, env, id, P::on_stand),
+            Move::Partition(side) => env.partition = side,
+            Move::Heal => env.partition = 0,
+            Move::Delay(_) | Move::Release => {}
         }
-        self.calm(rest);
+        self.quiesce(state);
     }
 
     /// Delivers all messages, fires the short timers, and delivers the messages that they send.
-    fn calm(&self, rest: &mut Rest<P>) {
-        self.deliver(rest);
-        let Rest { servers, around, expiring, .. } = rest;
-        while let Some(timer) = around.timers.pop() {
+    fn quiesce(&self, state: &mut QuiescentState<P>) {
+        self.deliver(state);
+        let QuiescentState { servers, env, expiring, .. } = state;
+        while let Some(timer) = env.timers.pop() {
             expiring.push(timer);
         }
         while let Some((id, timer)) = expiring.pop() {
-            self.handle(servers, around, id, |it, server, out| it.on_timer(server, timer, out));
+            self.handle(servers, env, id, |it, server, out| it.on_timer(server, timer, out));
         }
-        self.deliver(rest);
+        self.deliver(state);
     }
 
     /// Delivers messages in sending order until none is in flight.
-    fn deliver(&self, Rest { servers, around, arriving, .. }: &mut Rest<P>) {
+    fn deliver(&self, QuiescentState { servers, env, arriving, .. }: &mut QuiescentState<P>) {
         let mut n_left = MESSAGES_MAX;
-        while !around.mail.is_empty() {
-            std::mem::swap(arriving, &mut around.mail);
+        while !env.in_flight.is_empty() {
+            std::mem::swap(arriving, &mut env.in_flight);
             let n_arriving = arriving.len().min(n_left);
             for (from, to, message) in &arriving[..n_arriving] {
-                if around.down >> to & 1 == 0 && around.cut >> from & 1 == around.cut >> to & 1 {
-                    self.handle(servers, around, *to, |it, server, out| it.on_message(server, *from, message, out));
+                if env.down >> to & 1 == 0 && env.partition >> from & 1 == env.partition >> to & 1 {
+                    self.handle(servers, env, *to, |it, server, out| it.on_message(server, *from, message, out));
                 }
             }
             n_left -= n_arriving;
@@ -234,59 +236,59 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
     fn handle(
         &self,
         servers: &mut [Server<P>],
-        around: &mut Around<P>,
+        env: &mut Environment<P>,
         id: u8,
         call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>),
     ) {
         let (n_replicas, server) = (servers.len() as u8, &mut servers[usize::from(id)]);
-        (server.edition, server.print, server.holds) = (around.edition, Cell::new(None), Cell::new(None));
-        let luck = &mut self.scratch.luck.clone();
-        let mut out = Outbox { me: id, n_replicas, clock: around.now, luck, effects: around };
+        (server.revision, server.hash, server.stored_writes) = (env.revision, Cell::new(None), Cell::new(None));
+        let rng = &mut self.scratch.rng.clone();
+        let mut out = Outbox { me: id, n_replicas, clock: env.now, rng, effects: env };
         call(&self.question.protocol, &mut server.state, &mut out);
     }
 
-    fn next_edition(&self) -> u64 {
-        self.scratch.n_editions.replace(self.scratch.n_editions.get() + 1)
+    fn next_revision(&self) -> u64 {
+        self.scratch.n_revisions.replace(self.scratch.n_revisions.get() + 1)
     }
 }
 
-impl<P: Protocol> Effects<P> for Around<P> {
-    fn carry_out(&mut self, id: u8, effect: Effect<P>) {
+impl<P: Protocol> EffectSink<P> for Environment<P> {
+    fn apply_effect(&mut self, id: u8, effect: Effect<P>) {
         match effect {
-            Effect::Send(to, message) => self.mail.push((id, to, message)),
+            Effect::Send(to, message) => self.in_flight.push((id, to, message)),
             Effect::Timer(delay, timer) | Effect::Background(delay, timer) => {
-                if delay <= self.beat {
+                if delay <= self.heartbeat {
                     self.timers.push((id, timer));
                 }
             }
             Effect::Answer(_, answer) => self.answer(answer),
-            Effect::Lead(_) => self.leads |= 1 << id,
-            Effect::Follow => self.leads &= !(1 << id),
+            Effect::Lead(_) => self.leaders |= 1 << id,
+            Effect::Follow => self.leaders &= !(1 << id),
             Effect::Note(_) => {}
         }
     }
 }
 
 // Property checks.
-impl<P: Protocol<Replica: Debug, Timer: Clone>> Cluster<'_, P> {
+impl<P: Protocol<Replica: Debug, Timer: Clone>> QuiescentCluster<'_, P> {
     /// Returns whether the property is violated if, with no further steps, the network heals and timeouts fire.
-    pub fn is_broken(&self, rest: &Rest<P>) -> bool {
+    pub fn is_violated(&self, state: &QuiescentState<P>) -> bool {
         match self.question.property {
-            Property::NoAckedWriteLost => self.loses(rest, ELECTIONS_MAX),
-            early => {
-                let Around { operations, now, .. } = &rest.around;
-                let is_news = |it: &Operation| it.returned == Some(*now) && !it.action.is_write();
-                operations.iter().any(is_news) && check::is_seen_broken(early, operations)
+            Property::NoAckedWriteLost => self.can_lose_write(state, ELECTIONS_MAX),
+            property => {
+                let Environment { operations, now, .. } = &state.env;
+                let is_new_read = |it: &Operation| it.returned == Some(*now) && !it.action.is_write();
+                operations.iter().any(is_new_read) && check::is_violated_by_history(property, operations)
             }
         }
     }
 
     /// Returns whether an acknowledged write can end up on no live server.
-    fn loses(&self, rest: &Rest<P>, n_elections: u8) -> bool {
-        let Around { done, down, cut, leads, .. } = rest.around;
+    fn can_lose_write(&self, state: &QuiescentState<P>, n_elections: u8) -> bool {
+        let Environment { acked: done, down, partition, leaders, .. } = state.env;
         let up = || (0..self.question.setup.n_replicas).filter(|id| down >> id & 1 == 0);
-        let held = up().map(|id| self.holds(&rest.servers[usize::from(id)]));
-        let (by_any, by_all) = held.fold((0, u32::MAX), |(any, all), it| (any | it, all & it));
+        let stored = up().map(|id| self.stored_writes(&state.servers[usize::from(id)]));
+        let (by_any, by_all) = stored.fold((0, u32::MAX), |(any, all), it| (any | it, all & it));
         if done & !by_any != 0 {
             return true;
         }
@@ -294,94 +296,111 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> Cluster<'_, P> {
         if done & !by_all == 0 {
             return false;
         }
-        let loses_after = |happens: Move, n_elections: u8| {
-            let next = self.after(rest, happens);
-            let loses = self.loses(&next, n_elections);
+        let loses_after = |next_move: Move, n_elections: u8| {
+            let next = self.successor(state, next_move);
+            let loses = self.can_lose_write(&next, n_elections);
             self.recycle(next);
             loses
         };
-        if cut != 0 {
+        if partition != 0 {
             return loses_after(Move::Heal, n_elections);
         }
-        leads == 0 && n_elections > 0 && up().any(|id| loses_after(Move::Stand(id), n_elections - 1))
+        leaders == 0 && n_elections > 0 && up().any(|id| loses_after(Move::ElectionTimeout(id), n_elections - 1))
     }
 
     /// Returns a bitmask of the writes that a server stores, or that precede one of those in its log.
-    fn holds(&self, server: &Server<P>) -> u32 {
-        let find_out = || {
+    fn stored_writes(&self, server: &Server<P>) -> u32 {
+        let compute = || {
             let protocol = &self.question.protocol;
-            let held = protocol.holdings(&server.state).iter().fold(0, |all, it| all | 1 << it.write.0);
+            let stored = protocol.holdings(&server.state).iter().fold(0, |all, it| all | 1 << it.write.0);
             let with = |all: u32, it: &OpId| all | 1 << it.0;
-            protocol.origins(&server.state).iter().rev().fold(held, |all, origin| {
+            protocol.origins(&server.state).iter().rev().fold(stored, |all, origin| {
                 if all >> origin.write.0 & 1 == 1 { origin.found.iter().fold(all, with) } else { all }
             })
         };
-        let holds = server.holds.get();
-        let holds = holds.unwrap_or_else(|| self.scratch.holds.borrow_mut().get_or(server.print(), find_out));
-        server.holds.set(Some(holds));
-        holds
+        let stored_writes = server.stored_writes.get();
+        let stored_writes = stored_writes.unwrap_or_else(|| {
+            self.scratch.stored_writes.borrow_mut().get_or_insert_with(server.state_hash(), compute)
+        });
+        server.stored_writes.set(Some(stored_writes));
+        stored_writes
     }
 }
 
 impl<P: Protocol> Server<P> {
-    fn new(state: P::Replica, edition: u64) -> Server<P> {
-        Server { state, edition, print: Cell::new(None), holds: Cell::new(None) }
+    fn new(state: P::Replica, revision: u64) -> Server<P> {
+        Server { state, revision, hash: Cell::new(None), stored_writes: Cell::new(None) }
     }
 }
 
 impl<P: Protocol<Replica: Debug>> Server<P> {
-    fn print(&self) -> u64 {
-        let print = self.print.get().unwrap_or_else(|| digest::<P>(&self.state));
-        self.print.set(Some(print));
-        print
+    fn state_hash(&self) -> u64 {
+        let hash = self.hash.get().unwrap_or_else(|| digest::<P>(&self.state));
+        self.hash.set(Some(hash));
+        hash
     }
 }
 
-impl<P: Protocol<Timer: Clone>> Rest<P> {
-    fn new(servers: Vec<Server<P>>, around: Around<P>) -> Rest<P> {
-        Rest { servers, around, arriving: Vec::new(), expiring: Vec::new() }
+impl<P: Protocol<Timer: Clone>> QuiescentState<P> {
+    fn new(servers: Vec<Server<P>>, env: Environment<P>) -> QuiescentState<P> {
+        QuiescentState { servers, env, arriving: Vec::new(), expiring: Vec::new() }
     }
 
     /// Overwrites this state with another state of the same cluster.
-    fn copy(&mut self, other: &Rest<P>) {
+    fn copy_from(&mut self, other: &QuiescentState<P>) {
         for (own, theirs) in self.servers.iter_mut().zip(&other.servers) {
-            if own.edition != theirs.edition {
+            if own.revision != theirs.revision {
                 own.state.clone_from(&theirs.state);
             }
-            (own.edition, own.print, own.holds) = (theirs.edition, theirs.print.clone(), theirs.holds.clone());
+            (own.revision, own.hash, own.stored_writes) =
+                (theirs.revision, theirs.hash.clone(), theirs.stored_writes.clone());
         }
-        self.around.copy(&other.around);
+        self.env.copy_from(&other.env);
     }
 }
 
-impl<P: Protocol> Around<P> {
-    fn new(beat: Tick) -> Around<P> {
-        let (mail, timers, operations, editions, edition, done, touched, down, cut, leads, now) = Default::default();
-        Around { mail, timers, operations, editions, edition, done, touched, down, cut, leads, now, beat }
+impl<P: Protocol> Environment<P> {
+    fn new(heartbeat: Tick) -> Environment<P> {
+        let (in_flight, timers, operations, revisions, revision, done, touched, down, partition, leaders, now) =
+            Default::default();
+        Environment {
+            in_flight,
+            timers,
+            operations,
+            revisions,
+            revision,
+            acked: done,
+            touched,
+            down,
+            partition,
+            leaders,
+            now,
+            heartbeat,
+        }
     }
 
-    fn copy(&mut self, other: &Around<P>)
+    fn copy_from(&mut self, other: &Environment<P>)
     where
         P::Timer: Clone,
     {
         self.timers.clear();
         other.timers.iter().for_each(|timer| self.timers.push(timer.clone()));
-        let n_same = self.editions.iter().zip(&other.editions).take_while(|(own, theirs)| own == theirs).count();
+        let n_same = self.revisions.iter().zip(&other.revisions).take_while(|(own, theirs)| own == theirs).count();
         self.operations.truncate(n_same);
-        self.editions.truncate(n_same);
+        self.revisions.truncate(n_same);
         for at in n_same..other.operations.len() {
             self.operations.push(other.operations[at].clone());
-            self.editions.push(other.editions[at]);
+            self.revisions.push(other.revisions[at]);
         }
-        (self.done, self.touched, self.down) = (other.done, other.touched, other.down);
-        (self.cut, self.leads, self.now) = (other.cut, other.leads, other.now);
+        (self.acked, self.touched, self.down) = (other.acked, other.touched, other.down);
+        (self.partition, self.leaders, self.now) = (other.partition, other.leaders, other.now);
     }
 
     /// Invokes an operation from a fresh client.
-    fn ask(&mut self, client: u8, replica: u8, key: Word, is_write: bool) -> Request {
+    fn invoke(&mut self, client: u8, replica: u8, key: ShortStr, is_write: bool) -> Request {
         let op = OpId(self.operations.len() as u32);
         let action = if is_write { Command::Write(Value::Number(i64::from(op.0))) } else { Command::Read };
-        self.editions.push(self.edition);
+        self.revisions.push(self.revision);
         self.operations.push(Operation {
             id: op,
             client,
@@ -400,20 +419,20 @@ impl<P: Protocol> Around<P> {
     fn answer(&mut self, Answer { op, outcome, .. }: Answer) {
         let operation = &mut self.operations[op.0 as usize];
         if operation.returned.is_none() {
-            self.editions[op.0 as usize] = self.edition;
-            self.done |= u32::from(operation.action.is_write() && outcome.is_done()) << op.0;
+            self.revisions[op.0 as usize] = self.revision;
+            self.acked |= u32::from(operation.action.is_write() && outcome.is_done()) << op.0;
             (operation.returned, operation.outcome) = (Some(self.now), outcome);
         }
     }
 }
 
-impl<P: Protocol<Replica: Debug>> Rest<P> {
+impl<P: Protocol<Replica: Debug>> QuiescentState<P> {
     /// Returns a hash that is equal for states with the same future behaviour.
     pub fn fingerprint(&self) -> u64 {
         let mut hash = Fnv1a::default();
-        self.servers.iter().for_each(|server| hash.word(server.print()));
-        let Around { operations, down, cut, .. } = &self.around;
-        hash.word(u64::from(*down) << 32 | u64::from(*cut));
+        self.servers.iter().for_each(|server| hash.word(server.state_hash()));
+        let Environment { operations, down, partition, .. } = &self.env;
+        hash.word(u64::from(*down) << 32 | u64::from(*partition));
         for (at, operation) in operations.iter().enumerate() {
             // Hash each response by its position among the invocations; it precedes those of later steps.
             let n_before = |end: Tick| (at + operations[at..].iter().take_while(|it| it.invoked <= end).count()) as u64;
@@ -421,6 +440,6 @@ impl<P: Protocol<Replica: Debug>> Rest<P> {
             let seen = if operation.action.is_write() { &[] } else { operation.outcome.seen() };
             seen.iter().for_each(|seen| hash.word(u64::from(seen.write.0) + 1));
         }
-        hash.mixed()
+        hash.finalize()
     }
 }

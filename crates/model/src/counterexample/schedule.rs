@@ -1,14 +1,14 @@
 //! Candidate schedules of the counterexample search, and the generation of their successors.
 
-use super::Question;
-use super::symmetry::{n_down_max, named, parts};
+use super::SearchSpec;
+use super::symmetry::{n_down_max, partition_sides, representatives};
 use crate::checks::Property;
 use crate::history::{Command, Value};
-use crate::ids::{Endpoint, MessageId, Word};
+use crate::ids::{Endpoint, MessageId, ShortStr};
 use crate::protocol::Protocol;
-use crate::scenario::{Action, Ask, Links, Step, Wait};
+use crate::scenario::{Action, ClientRequest, HoldTarget, Links, Step};
 use crate::tick::Tick;
-use crate::trace::{EventKind, Fate, Recording, Trace};
+use crate::trace::{DeliveryStatus, EventKind, Recording, Trace};
 
 /// Bounds of a counterexample search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,11 +45,11 @@ pub enum Move {
     },
     Crash(u8),
     Restart(u8),
-    Stand(u8),
+    ElectionTimeout(u8),
     /// Partitions the replicas in this bitmask from the rest.
-    Cut(u32),
+    Partition(u32),
     Heal,
-    Late(u32),
+    Delay(u32),
     Release,
 }
 
@@ -58,34 +58,34 @@ impl Move {
     pub fn touches(self) -> u32 {
         match self {
             Move::Write { replica, .. } | Move::Read { replica, .. } => 1 << replica,
-            Move::Crash(replica) | Move::Restart(replica) | Move::Stand(replica) => 1 << replica,
-            Move::Cut(apart) => apart,
-            Move::Heal | Move::Late(_) | Move::Release => 0,
+            Move::Crash(replica) | Move::Restart(replica) | Move::ElectionTimeout(replica) => 1 << replica,
+            Move::Partition(side) => side,
+            Move::Heal | Move::Delay(_) | Move::Release => 0,
         }
     }
 }
 
 /// A candidate scenario: moves with their times in microseconds.
 #[derive(Clone, Debug, Default)]
-pub struct Story {
+pub struct Schedule {
     moves: Vec<(u32, Move)>,
     pub n_steps: u8,
     pub n_late: u8,
     /// Bitmask of the replicas that some move has affected.
     touched: u32,
     /// Id of the first message that may still be delayed in this phase.
-    late_from: u32,
+    delay_from: u32,
     /// Bitmask of the crashed replicas. `partition` is that of one side of the current partition.
     down: u32,
-    cut: u32,
+    partition: u32,
     /// Whether delayed messages are still held.
-    has_late: bool,
+    has_delayed: bool,
 }
 
-impl Story {
+impl Schedule {
     /// Creates the empty schedule.
-    pub fn of(scope: Scope) -> Story {
-        Story { touched: scope.special, ..Story::default() }
+    pub fn new(scope: Scope) -> Schedule {
+        Schedule { touched: scope.special, ..Schedule::default() }
     }
 
     pub fn cost(&self) -> Cost {
@@ -95,19 +95,19 @@ impl Story {
     /// Converts the schedule to scenario steps. Each write gets a unique value.
     pub fn steps(&self, n_replicas: u8) -> Vec<Step> {
         let mut n_writes = 0;
-        let step = |(at, happens): &(u32, Move)| {
-            let action = match *happens {
+        let step = |(at, next_move): &(u32, Move)| {
+            let action = match *next_move {
                 Move::Write { client, replica, key } => {
                     n_writes += 1;
-                    ask(client, replica, key, Command::Write(Value::Number(n_writes)))
+                    request_action(client, replica, key, Command::Write(Value::Number(n_writes)))
                 }
-                Move::Read { client, replica, key } => ask(client, replica, key, Command::Read),
+                Move::Read { client, replica, key } => request_action(client, replica, key, Command::Read),
                 Move::Crash(replica) => Action::Crash(replica),
                 Move::Restart(replica) => Action::Restart(replica),
-                Move::Stand(replica) => Action::Stand(replica),
-                Move::Cut(servers) => Action::Partition(between(servers, n_replicas)),
+                Move::ElectionTimeout(replica) => Action::Stand(replica),
+                Move::Partition(servers) => Action::Partition(links_between(servers, n_replicas)),
                 Move::Heal => Action::Heal(None),
-                Move::Late(message) => Action::Hold(Wait::Message(MessageId(message))),
+                Move::Delay(message) => Action::Hold(HoldTarget::Message(MessageId(message))),
                 Move::Release => Action::Release(None),
             };
             Step::once(Tick((*at).into()), action)
@@ -116,52 +116,56 @@ impl Story {
     }
 
     /// Like [`Self::steps`], but releases delayed messages and heals the network after `at`.
-    pub fn mended(&self, at: Tick, n_replicas: u8) -> Vec<Step> {
+    pub fn healed_steps(&self, at: Tick, n_replicas: u8) -> Vec<Step> {
         let mut steps = self.steps(n_replicas);
-        let ends = [(self.has_late, Action::Release(None)), (self.cut != 0, Action::Heal(None))];
-        steps.extend(ends.into_iter().filter(|(is_due, _)| *is_due).map(|(_, end)| Step::once(after(at), end)));
+        let ends = [(self.has_delayed, Action::Release(None)), (self.partition != 0, Action::Heal(None))];
+        steps.extend(ends.into_iter().filter(|(is_due, _)| *is_due).map(|(_, end)| Step::once(next_ms(at), end)));
         steps
     }
 
     /// Returns the schedule extended by one move. Messages from id `delay_from` on may then be delayed.
-    pub fn then(&self, at: Tick, happens: Move, late_from: u32) -> Story {
-        let mut next = Story { late_from, touched: self.touched | happens.touches(), ..self.and(at.0 as u32, happens) };
-        match happens {
+    pub fn then(&self, at: Tick, next_move: Move, delay_from: u32) -> Schedule {
+        let mut next = Schedule {
+            delay_from,
+            touched: self.touched | next_move.touches(),
+            ..self.with_move(at.0 as u32, next_move)
+        };
+        match next_move {
             Move::Crash(replica) | Move::Restart(replica) => next.down ^= 1 << replica,
-            Move::Cut(apart) => next.cut = apart,
-            Move::Heal => next.cut = 0,
-            Move::Late(_) | Move::Release => next.has_late = false,
-            Move::Write { .. } | Move::Read { .. } | Move::Stand(_) => {}
+            Move::Partition(side) => next.partition = side,
+            Move::Heal => next.partition = 0,
+            Move::Delay(_) | Move::Release => next.has_delayed = false,
+            Move::Write { .. } | Move::Read { .. } | Move::ElectionTimeout(_) => {}
         }
-        next.n_steps += u8::from(happens != Move::Release);
+        next.n_steps += u8::from(next_move != Move::Release);
         next
     }
 
     /// Returns a copy with one more move and no spare capacity.
-    fn and(&self, at: u32, happens: Move) -> Story {
+    fn with_move(&self, at: u32, next_move: Move) -> Schedule {
         let mut moves = Vec::with_capacity(self.moves.len() + 1);
         moves.extend_from_slice(&self.moves);
-        moves.push((at, happens));
-        Story { moves, ..*self }
+        moves.push((at, next_move));
+        Schedule { moves, ..*self }
     }
 
     /// Returns the part of the search state that the simulator's state does not include.
-    pub fn standing(&self) -> (u32, bool, u8) {
-        (self.cut, self.has_late, self.n_late)
+    pub fn state_key(&self) -> (u32, bool, u8) {
+        (self.partition, self.has_delayed, self.n_late)
     }
 
     /// Returns whether there is no partition and no held message.
-    pub fn is_mended(&self) -> bool {
-        !self.has_late && self.cut == 0
+    pub fn is_healed(&self) -> bool {
+        !self.has_delayed && self.partition == 0
     }
 
     /// Returns whether a fault is active or a message is held, in which case waiting for timeouts may change the state.
-    pub fn is_troubled(&self) -> bool {
-        !self.is_mended() || self.down != 0
+    pub fn has_faults(&self) -> bool {
+        !self.is_healed() || self.down != 0
     }
 
     /// Returns whether the schedule has the minimum number of reads and writes needed to violate the property.
-    pub fn has_asked_enough(&self, property: Property) -> bool {
+    pub fn has_enough_requests(&self, property: Property) -> bool {
         self.n_missing(property) == 0
     }
 
@@ -173,13 +177,13 @@ impl Story {
     }
 
     /// Returns whether the schedule could still violate the property within `n_steps_max` steps.
-    fn may_break(&self, property: Property, n_steps_max: u8) -> bool {
+    fn may_violate(&self, property: Property, n_steps_max: u8) -> bool {
         let n_left = n_steps_max - self.n_steps;
-        self.n_missing(property) <= n_left && (n_left > 0 || self.ends_well(property))
+        self.n_missing(property) <= n_left && (n_left > 0 || self.last_move_may_violate(property))
     }
 
     /// Returns whether the last move could reveal a violation. For read guarantees it must be a suitable read.
-    fn ends_well(&self, property: Property) -> bool {
+    fn last_move_may_violate(&self, property: Property) -> bool {
         let Some(((_, last), before)) = self.moves.split_last() else { return true };
         match (property, last) {
             (Property::Available, _) | (_, Move::Release) => true,
@@ -210,99 +214,103 @@ fn n_needed(property: Property) -> (u8, u8) {
 }
 
 /// Generator of a schedule's successors.
-pub struct Next<'a, P: Protocol> {
-    pub question: &'a Question<P>,
-    pub story: &'a Story,
-    pub stories: Vec<Story>,
+pub struct Successors<'a, P: Protocol> {
+    pub spec: &'a SearchSpec<P>,
+    pub schedule: &'a Schedule,
+    pub schedules: Vec<Schedule>,
 }
 
-impl<P: Protocol> Next<'_, P> {
-    fn named(&self) -> u32 {
-        named(self.story.touched, self.question.n_homes, self.question.setup.n_replicas)
+impl<P: Protocol> Successors<'_, P> {
+    fn representatives(&self) -> u32 {
+        representatives(self.schedule.touched, self.spec.n_homes, self.spec.setup.n_replicas)
     }
 
     /// Adds the successors that delay one more message of the last phase.
-    pub fn with_late(&mut self, trace: &Trace<P>) {
-        let Some((at, _)) = self.story.moves.last().copied() else { return };
-        if self.story.n_late == self.question.scope.n_late {
+    pub fn add_delays(&mut self, trace: &Trace<P>) {
+        let Some((at, _)) = self.schedule.moves.last().copied() else { return };
+        if self.schedule.n_late == self.spec.scope.n_late {
             return;
         }
-        for (message, is_reply) in sent(trace, self.story.late_from) {
-            let journey = trace.journeys[message.0 as usize];
-            let (Endpoint::Replica(from), Endpoint::Replica(to)) = (journey.from, journey.to) else { continue };
-            if is_reply || journey.fate != Fate::Delivered || trace.is_routine(message) || self.named() >> to & 1 == 0 {
+        for (message, is_reply) in sent_messages(trace, self.schedule.delay_from) {
+            let record = trace.journeys[message.0 as usize];
+            let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { continue };
+            if is_reply
+                || record.fate != DeliveryStatus::Delivered
+                || trace.is_routine(message)
+                || self.representatives() >> to & 1 == 0
+            {
                 continue;
             }
-            let mut next = self.story.and(at, Move::Late(message.0));
-            (next.n_late, next.late_from, next.has_late) = (next.n_late + 1, message.0 + 1, true);
+            let mut next = self.schedule.with_move(at, Move::Delay(message.0));
+            (next.n_late, next.delay_from, next.has_delayed) = (next.n_late + 1, message.0 + 1, true);
             next.touched |= 1 << from | 1 << to;
-            self.stories.push(next);
+            self.schedules.push(next);
         }
     }
 
     /// Adds the successors that start a new phase at one of `points`, each a time and the number of messages sent by
     /// then.
-    pub fn with_scene(&mut self, moments: &[(Tick, u32)]) {
-        let (scope, last) = (self.question.scope, self.story.moves.last().copied());
+    pub fn add_phases(&mut self, points: &[(Tick, u32)]) {
+        let (scope, last) = (self.spec.scope, self.schedule.moves.last().copied());
         // Message ids follow sending order, so a new step must not come before a delayed message was sent.
         let has_kept_numbers =
-            |(_, n_messages): &&(Tick, u32)| self.story.n_late == 0 || self.story.late_from <= *n_messages;
-        for (at, n_messages) in moments.iter().filter(has_kept_numbers).map(|(at, n)| (after(*at), *n)) {
-            if self.story.has_late {
+            |(_, n_messages): &&(Tick, u32)| self.schedule.n_late == 0 || self.schedule.delay_from <= *n_messages;
+        for (at, n_messages) in points.iter().filter(has_kept_numbers).map(|(at, n)| (next_ms(*at), *n)) {
+            if self.schedule.has_delayed {
                 self.push(at, Move::Release, n_messages);
             }
-            if self.story.n_steps < scope.n_steps {
-                self.with_step(at, n_messages);
+            if self.schedule.n_steps < scope.n_steps {
+                self.add_steps(at, n_messages);
             }
         }
         // Concurrent requests: a second client sends at the same time as the last one.
         if let Some((at, Move::Write { .. } | Move::Read { .. })) = last
-            && self.story.n_steps < scope.n_steps
+            && self.schedule.n_steps < scope.n_steps
         {
-            self.with_request(Tick(at.into()), self.story.late_from);
+            self.add_requests(Tick(at.into()), self.schedule.delay_from);
         }
     }
 
-    fn with_step(&mut self, at: Tick, n_messages: u32) {
-        self.with_request(at, n_messages);
-        let Story { down, cut, .. } = *self.story;
-        for replica in 0..self.question.setup.n_replicas {
+    fn add_steps(&mut self, at: Tick, n_messages: u32) {
+        self.add_requests(at, n_messages);
+        let Schedule { down, partition, .. } = *self.schedule;
+        for replica in 0..self.spec.setup.n_replicas {
             if down >> replica & 1 == 1 {
                 self.push(at, Move::Restart(replica), n_messages);
-            } else if self.named() >> replica & 1 == 1 {
-                if down.count_ones() < u32::from(n_down_max(self.question.setup.n_replicas)) {
+            } else if self.representatives() >> replica & 1 == 1 {
+                if down.count_ones() < u32::from(n_down_max(self.spec.setup.n_replicas)) {
                     self.push(at, Move::Crash(replica), n_messages);
                 }
-                if self.question.scope.can_stand {
-                    self.push(at, Move::Stand(replica), n_messages);
+                if self.spec.scope.can_stand {
+                    self.push(at, Move::ElectionTimeout(replica), n_messages);
                 }
             }
         }
-        if cut != 0 {
+        if partition != 0 {
             return self.push(at, Move::Heal, n_messages);
         }
-        for apart in parts(&self.question.setup, self.story.touched) {
-            self.push(at, Move::Cut(apart), n_messages);
+        for side in partition_sides(&self.spec.setup, self.schedule.touched) {
+            self.push(at, Move::Partition(side), n_messages);
         }
     }
 
-    fn with_request(&mut self, at: Tick, n_messages: u32) {
-        let asked = |(_, it): &(u32, Move)| match it {
+    fn add_requests(&mut self, at: Tick, n_messages: u32) {
+        let requests = |(_, it): &(u32, Move)| match it {
             Move::Write { client, key, .. } | Move::Read { client, key, .. } => Some((*client, *key)),
             _ => None,
         };
-        let asked = || self.story.moves.iter().filter_map(asked);
-        let n_clients = asked().map(|(client, _)| client + 1).max().unwrap_or(0);
-        let property = self.question.property;
+        let requests = || self.schedule.moves.iter().filter_map(requests);
+        let n_clients = requests().map(|(client, _)| client + 1).max().unwrap_or(0);
+        let property = self.spec.property;
         // Unless the property is a session guarantee, use a fresh client, which is never busy.
-        let is_personal =
+        let is_session_guarantee =
             matches!(property, Property::ReadYourWrites | Property::MonotonicReads | Property::ConsistentPrefix);
-        let first = if is_personal { 0 } else { n_clients };
+        let first = if is_session_guarantee { 0 } else { n_clients };
         // Only consistent prefix involves several keys, and by symmetry the first request uses the first key.
-        let n_keys = if property == Property::ConsistentPrefix { 1 + asked().count().min(1) as u8 } else { 1 };
-        let named = self.named();
+        let n_keys = if property == Property::ConsistentPrefix { 1 + requests().count().min(1) as u8 } else { 1 };
+        let candidates = self.representatives();
         for (client, key) in (first..=n_clients).flat_map(|client| (0..n_keys).map(move |key| (client, key))) {
-            for replica in (0..self.question.setup.n_replicas).filter(|replica| named >> replica & 1 == 1) {
+            for replica in (0..self.spec.setup.n_replicas).filter(|replica| candidates >> replica & 1 == 1) {
                 self.push(at, Move::Write { client, replica, key }, n_messages);
                 // A read before the first write can only violate availability.
                 if n_clients > 0 || property == Property::Available {
@@ -312,49 +320,49 @@ impl<P: Protocol> Next<'_, P> {
         }
     }
 
-    fn push(&mut self, at: Tick, happens: Move, late_from: u32) {
-        let next = self.story.then(at, happens, late_from);
-        if next.may_break(self.question.property, self.question.scope.n_steps) {
-            self.stories.push(next);
+    fn push(&mut self, at: Tick, next_move: Move, delay_from: u32) {
+        let next = self.schedule.then(at, next_move, delay_from);
+        if next.may_violate(self.spec.property, self.spec.scope.n_steps) {
+            self.schedules.push(next);
         }
     }
 }
 
 /// Returns the next whole millisecond after `at`, which keeps the steps' text short.
-pub fn after(at: Tick) -> Tick {
+pub fn next_ms(at: Tick) -> Tick {
     Tick((at.0 / 1_000 + 1) * 1_000)
 }
 
-fn ask(client: u8, replica: u8, key: u8, action: Command) -> Action {
-    Action::Ask(Ask { client, replica: Some(replica), key: word(key), action: Some(action) })
+fn request_action(client: u8, replica: u8, key: u8, action: Command) -> Action {
+    Action::Ask(ClientRequest { client, replica: Some(replica), key: key_name(key), action: Some(action) })
 }
 
 /// Returns the name of the key with this index.
-pub fn word(key: u8) -> Word {
-    Word::letter([b'x', b'y'][usize::from(key)])
+pub fn key_name(key: u8) -> ShortStr {
+    ShortStr::from_letter([b'x', b'y'][usize::from(key)])
 }
 
 /// Returns the links between the replicas in the bitmask and all others.
-fn between(servers: u32, n_replicas: u8) -> Links {
-    let those = |is_in: bool| {
+fn links_between(servers: u32, n_replicas: u8) -> Links {
+    let group = |is_in: bool| {
         let among = move |replica: &u8| (servers >> replica & 1 == 1) == is_in;
         (0..n_replicas).filter(among).map(Endpoint::Replica).collect()
     };
-    Links::Between(vec![those(true), those(false)])
+    Links::Between(vec![group(true), group(false)])
 }
 
 /// Returns the messages from id `from` on, each with whether it is an immediate reply to a delivered message.
-pub fn sent<P: Protocol>(trace: &Trace<P>, from: u32) -> Vec<(MessageId, bool)> {
+pub fn sent_messages<P: Protocol>(trace: &Trace<P>, from: u32) -> Vec<(MessageId, bool)> {
     let mut arrived = None;
     let mut sent = Vec::new();
     for event in &trace.events {
         match event.what {
             EventKind::Delivered(message) => arrived = Some((event.at, message)),
             EventKind::Sent(message) if message.0 >= from => {
-                let journey = trace.journey(message);
+                let record = trace.journey(message);
                 let is_reply = arrived.is_some_and(|(at, cause)| {
                     let cause = trace.journey(cause);
-                    at == event.at && (cause.from, cause.to) == (journey.to, journey.from)
+                    at == event.at && (cause.from, cause.to) == (record.to, record.from)
                 });
                 sent.push((message, is_reply));
             }

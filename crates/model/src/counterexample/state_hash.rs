@@ -10,37 +10,37 @@ use crate::history::Operation;
 use crate::ids::MessageId;
 use crate::prng::Fnv1a;
 use crate::protocol::Protocol;
-use crate::trace::{Fate, Recording};
+use crate::trace::{DeliveryStatus, Recording};
 use crate::world::World;
 
 /// A number with at least this many digits is taken to be random. The latest possible time has one digit fewer.
-const DRAWN_LEN: usize = 10;
+const RANDOM_DIGITS_MIN: usize = 10;
 
 /// A `fmt::Write` sink that hashes its input and collects times separately.
 #[derive(Default)]
-struct Printer {
+struct DebugHasher {
     hash: Fnv1a,
     times: Vec<u64>,
     /// Whether the next number is a time, which `Debug` prints as `Tick(5000)`.
     is_time: bool,
 }
 
-impl Write for Printer {
+impl Write for DebugHasher {
     fn write_str(&mut self, text: &str) -> fmt::Result {
         match text.as_bytes() {
             [b'T', b'i', b'c', b'k'] => self.is_time = true,
             [b'('] if self.is_time => {}
             _ if std::mem::take(&mut self.is_time) => self.times.extend(text.parse::<u64>()),
-            text => self.take(text),
+            text => self.hash_token(text),
         }
         Ok(())
     }
 }
 
-impl Printer {
+impl DebugHasher {
     /// Hashes one formatted token by its first and last eight bytes. Only identifiers are longer than 16 bytes.
-    fn take(&mut self, text: &[u8]) {
-        if text.len() >= DRAWN_LEN && text[0].is_ascii_digit() {
+    fn hash_token(&mut self, text: &[u8]) {
+        if text.len() >= RANDOM_DIGITS_MIN && text[0].is_ascii_digit() {
             return;
         }
         let last = match (text.first_chunk(), text.last_chunk()) {
@@ -54,9 +54,9 @@ impl Printer {
     }
 
     /// Hashes the same information as formatting the operation would, but much faster.
-    fn take_operation(&mut self, operation: &Operation) {
+    fn hash_operation(&mut self, operation: &Operation) {
         let Operation { id: _, client, replica, key, action, invoked, received, returned, outcome, after } = operation;
-        self.take(&[*client, *replica]);
+        self.hash_token(&[*client, *replica]);
         self.hash.word(key.bits());
         for time in [Some(*invoked), *received, *returned] {
             self.hash.word(time.is_some().into());
@@ -67,33 +67,33 @@ impl Printer {
 }
 
 /// Hashes the state that a schedule has reached. `extra` is the schedule's own part of that state.
-pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, more: impl Debug) -> u64 {
-    let mut printer = Printer::default();
+pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, extra: impl Debug) -> u64 {
+    let mut hasher = DebugHasher::default();
     for (replica, is_up) in world.replicas() {
-        let _ = write!(printer, "{replica:?}{is_up}");
+        let _ = write!(hasher, "{replica:?}{is_up}");
     }
     let trace = world.trace();
-    trace.operations.iter().for_each(|operation| printer.take_operation(operation));
-    let _ = write!(printer, "{more:?}");
-    for (message, journey) in (0..).zip(&trace.journeys).filter(|(_, journey)| journey.fate == Fate::Underway) {
-        let _ = write!(printer, "{}{}{}", journey.from, journey.to, trace.label(MessageId(message)));
+    trace.operations.iter().for_each(|operation| hasher.hash_operation(operation));
+    let _ = write!(hasher, "{extra:?}");
+    for (message, record) in (0..).zip(&trace.journeys).filter(|(_, record)| record.fate == DeliveryStatus::Underway) {
+        let _ = write!(hasher, "{}{}{}", record.from, record.to, trace.label(MessageId(message)));
     }
-    let Printer { mut hash, times, .. } = printer;
+    let DebugHasher { mut hash, times, .. } = hasher;
     let mut order = times.clone();
     order.sort_unstable();
     order.dedup();
     times.iter().for_each(|time| hash.word(order.partition_point(|earlier| earlier < time) as u64));
-    hash.mixed()
+    hash.finalize()
 }
 
 /// Hashes a replica, with the protocol's own digest if it has one.
 pub fn digest<P: Protocol<Replica: Debug>>(server: &P::Replica) -> u64 {
-    P::digest(server).unwrap_or_else(|| printed(server))
+    P::digest(server).unwrap_or_else(|| debug_hash(server))
 }
 
 /// Hashes a value's `Debug` output, ignoring times.
-pub fn printed(of: &impl Debug) -> u64 {
-    let mut printer = Printer::default();
-    let _ = write!(printer, "{of:?}");
-    printer.hash.mixed()
+pub fn debug_hash(value: &impl Debug) -> u64 {
+    let mut hasher = DebugHasher::default();
+    let _ = write!(hasher, "{value:?}");
+    hasher.hash.finalize()
 }

@@ -1,6 +1,6 @@
 //! Tests of the counterexample search, against exhaustive search on small scopes.
 
-use super::quiescent::{Cluster, Rest};
+use super::quiescent::{QuiescentCluster, QuiescentState};
 use super::schedule::Move;
 use super::*;
 use crate::history::Command;
@@ -9,22 +9,22 @@ use crate::job;
 use crate::maths::latency::Latency;
 use crate::network::NetworkSetup;
 use crate::protocols::leaderless::Leaderless;
-use crate::protocols::raft::{Raft, Rule, Rules};
-use crate::scenario::{Action, Wait, parse_steps, write_steps};
+use crate::protocols::raft::{Raft, SafetyRule, SafetyRules};
+use crate::scenario::{Action, HoldTarget, parse_steps, write_steps};
 use expect_test::{Expect, expect};
 
 /// Returns a specification with the quorum lab's settings.
-fn quorum(protocol: Leaderless, property: Property, n_steps: u8, n_late: u8) -> Question<Leaderless> {
+fn quorum(protocol: Leaderless, property: Property, n_steps: u8, n_late: u8) -> SearchSpec<Leaderless> {
     let latency = Latency::Uniform { min: Tick(2_000), max: Tick(8_000) };
-    asked(protocol, latency, property, (n_steps, n_late))
+    leaderless_spec(protocol, latency, property, (n_steps, n_late))
 }
 
-fn asked(
+fn leaderless_spec(
     protocol: Leaderless,
     latency: Latency,
     property: Property,
     (n_steps, n_late): (u8, u8),
-) -> Question<Leaderless> {
+) -> SearchSpec<Leaderless> {
     let setup = Setup {
         n_replicas: protocol.n_replicas(),
         n_clients: 6,
@@ -34,46 +34,47 @@ fn asked(
         ..Setup::default()
     };
     let scope = Scope { n_steps, n_late, n_long: 0, special: 0, can_stand: false };
-    Question { n_homes: protocol.n, protocol, setup, property, scope, long: None }
+    SearchSpec { n_homes: protocol.n, protocol, setup, property, scope, long: None }
 }
 
 /// Exhaustive search without reductions, over every replica, message and client.
-struct Everything<'a, P: Protocol> {
-    question: &'a Question<P>,
+struct BruteForce<'a, P: Protocol> {
+    spec: &'a SearchSpec<P>,
 }
 
-impl<P: Protocol> Everything<'_, P> {
+impl<P: Protocol> BruteForce<'_, P> {
     /// Returns the cost of the shortest schedule that violates the property.
     fn shortest(&mut self) -> Option<(u8, u8)> {
-        let Scope { n_steps, n_late, .. } = self.question.scope;
+        let Scope { n_steps, n_late, .. } = self.spec.scope;
         let costs = (0..=n_steps).flat_map(|steps| (0..=n_late).map(move |late| (steps, late)));
-        costs.into_iter().find(|(steps, late)| self.breaks(&mut Vec::new(), (*steps, *late), 0))
+        costs.into_iter().find(|(steps, late)| self.violates(&mut Vec::new(), (*steps, *late), 0))
     }
 
-    fn breaks(&mut self, story: &mut Vec<Step>, (steps, late): (u8, u8), from: u32) -> bool {
-        let question = self.question;
-        let setup = question.setup_with(story.clone());
-        let mut world = World::new(&question.protocol, &setup);
-        world.advance_until_calm();
+    fn violates(&mut self, schedule: &mut Vec<Step>, (steps, late): (u8, u8), from: u32) -> bool {
+        let spec = self.spec;
+        let setup = spec.setup_with(schedule.clone());
+        let mut world = World::new(&spec.protocol, &setup);
+        world.advance_until_quiescent();
         let messages: Vec<u32> = (from..)
             .zip(world.trace().journeys.iter().skip(from as usize))
             .filter(|(_, it)| it.from.replica().is_some() && it.to.replica().is_some())
             .map(|(message, _)| message)
             .collect();
-        let calm = world.trace().events.last().map_or(Tick::ZERO, |event| event.at);
+        let quiescent_at = world.trace().events.last().map_or(Tick::ZERO, |event| event.at);
         world.advance(TIME_MAX);
         let done = world.finish().trace;
         let answered = done.operations.iter().filter_map(|operation| operation.returned).max();
-        let mut times: Vec<Tick> = answered.into_iter().chain([calm, done.end]).collect();
+        let mut times: Vec<Tick> = answered.into_iter().chain([quiescent_at, done.end]).collect();
         times.sort();
         times.dedup();
         if steps == 0 && late == 0 {
-            return times.iter().any(|at| self.is_broken_at_the_end(story, *at));
+            return times.iter().any(|at| self.is_violated_after_heal(schedule, *at));
         }
-        let last = story.last().map(|step| step.at);
+        let last = schedule.last().map(|step| step.at);
         for message in messages.into_iter().filter(|_| late > 0) {
-            let hold = Action::Hold(Wait::Message(MessageId(message)));
-            if self.goes_on(story, Step::once(last.unwrap_or_default(), hold), (steps, late - 1), message + 1) {
+            let hold = Action::Hold(HoldTarget::Message(MessageId(message)));
+            if self.violates_after(schedule, Step::once(last.unwrap_or_default(), hold), (steps, late - 1), message + 1)
+            {
                 return true;
             }
         }
@@ -81,18 +82,18 @@ impl<P: Protocol> Everything<'_, P> {
             let at = Tick((at.0 / 1_000 + 1) * 1_000);
             (at, done.journeys.partition_point(|it| it.sent < at) as u32)
         });
-        let is_ask = story.last().is_some_and(|step| matches!(step.deed, Action::Ask(_)));
+        let is_request = schedule.last().is_some_and(|step| matches!(step.deed, Action::Ask(_)));
         // A delayed message must have been sent by then, or its id would refer to a different message.
         let times = times.filter(|(_, n_sent)| from <= *n_sent);
-        let times: Vec<_> = times.chain(last.filter(|_| is_ask).map(|at| (at, from))).collect();
+        let times: Vec<_> = times.chain(last.filter(|_| is_request).map(|at| (at, from))).collect();
         for (at, from) in times {
-            if story.last().is_some_and(|step| matches!(step.deed, Action::Hold(_)))
-                && self.goes_on(story, Step::once(at, Action::Release(None)), (steps, late), from)
+            if schedule.last().is_some_and(|step| matches!(step.deed, Action::Hold(_)))
+                && self.violates_after(schedule, Step::once(at, Action::Release(None)), (steps, late), from)
             {
                 return true;
             }
-            for action in self.all(story).into_iter().filter(|_| steps > 0) {
-                if self.goes_on(story, Step::once(at, action), (steps - 1, late), from) {
+            for action in self.next_actions(schedule).into_iter().filter(|_| steps > 0) {
+                if self.violates_after(schedule, Step::once(at, action), (steps - 1, late), from) {
                     return true;
                 }
             }
@@ -100,42 +101,42 @@ impl<P: Protocol> Everything<'_, P> {
         false
     }
 
-    fn goes_on(&mut self, story: &mut Vec<Step>, step: Step, left: (u8, u8), from: u32) -> bool {
-        story.push(step);
-        let breaks = self.breaks(story, left, from);
-        story.pop();
+    fn violates_after(&mut self, schedule: &mut Vec<Step>, step: Step, left: (u8, u8), from: u32) -> bool {
+        schedule.push(step);
+        let breaks = self.violates(schedule, left, from);
+        schedule.pop();
         breaks
     }
 
     /// Returns every possible next step, including no-ops.
-    fn all(&self, story: &[Step]) -> Vec<Action> {
-        let asks = story.iter().filter(|step| matches!(step.deed, Action::Ask(_))).count() as u8;
+    fn next_actions(&self, schedule: &[Step]) -> Vec<Action> {
+        let n_requests = schedule.iter().filter(|step| matches!(step.deed, Action::Ask(_))).count() as u8;
         let is_write = |step: &&Step| matches!(&step.deed, Action::Ask(ask) if ask.action != Some(Command::Read));
-        let value = story.iter().filter(is_write).count() + 1;
+        let value = schedule.iter().filter(is_write).count() + 1;
         let text = |r: u8| {
             let others: Vec<String> = (0..3).filter(|it| *it != r).map(|it| format!("r{it}")).collect();
             let faults = format!("0 crash r{r};0 restart r{r};0 partition r{r} | {}", others.join(" "));
-            (0..=asks).fold(faults, |text, c| format!("{text};0 read c{c} r{r} x;0 write c{c} r{r} x={value}"))
+            (0..=n_requests).fold(faults, |text, c| format!("{text};0 read c{c} r{r} x;0 write c{c} r{r} x={value}"))
         };
         let steps = (0..3).flat_map(|r| parse_steps(&text(r)).0).map(|step| step.deed);
         // At most one of the three replicas may be down.
-        let n = |is: fn(&Action) -> bool| story.iter().filter(|step| is(&step.deed)).count();
+        let n = |is: fn(&Action) -> bool| schedule.iter().filter(|step| is(&step.deed)).count();
         let is_one_down = n(|it| matches!(it, Action::Crash(_))) > n(|it| matches!(it, Action::Restart(_)));
-        let may_be = |it: &Action| !is_one_down || !matches!(it, Action::Crash(_));
-        steps.chain([Action::Heal(None)]).filter(may_be).collect()
+        let is_enabled = |it: &Action| !is_one_down || !matches!(it, Action::Crash(_));
+        steps.chain([Action::Heal(None)]).filter(is_enabled).collect()
     }
 
-    fn is_broken_at_the_end(&mut self, story: &[Step], at: Tick) -> bool {
+    fn is_violated_after_heal(&mut self, schedule: &[Step], at: Tick) -> bool {
         let at = Tick((at.0 / 1_000 + 1) * 1_000);
         let ends = [Action::Release(None), Action::Heal(None)].map(|end| Step::once(at, end));
-        let steps = story.iter().cloned().chain(ends).collect();
-        let question = self.question;
-        let done = run(&question.protocol, &question.setup_with(steps));
-        check::is_violated(question.property, &question.protocol, &done, question.n_homes)
+        let steps = schedule.iter().cloned().chain(ends).collect();
+        let spec = self.spec;
+        let done = run(&spec.protocol, &spec.setup_with(steps));
+        check::is_violated(spec.property, &spec.protocol, &done, spec.n_homes)
     }
 }
 
-const PROMISES: [Property; 7] = [
+const PROPERTIES: [Property; 7] = [
     Property::NoAckedWriteLost,
     Property::NoStaleRead,
     Property::ReadYourWrites,
@@ -146,14 +147,14 @@ const PROMISES: [Property; 7] = [
 ];
 
 #[test]
-fn no_shorter_story_breaks_a_promise_than_the_one_that_is_found() {
+fn search_finds_the_shortest_counterexample() {
     // Use constant latency, or random draws would break the symmetry between replicas.
     let latency = Latency::Constant(Tick(2_000));
     for (r, w) in [(1, 1), (2, 2)] {
-        for (property, scope) in PROMISES.into_iter().flat_map(|it| [(it, (1, 2)), (it, (2, 1))]) {
-            let question = asked(Leaderless::new(3, r, w), latency, property, scope);
-            let shortest = Everything { question: &question }.shortest();
-            let found = job::run(Search::new(question.clone())).found;
+        for (property, scope) in PROPERTIES.into_iter().flat_map(|it| [(it, (1, 2)), (it, (2, 1))]) {
+            let spec = leaderless_spec(Leaderless::new(3, r, w), latency, property, scope);
+            let shortest = BruteForce { spec: &spec }.shortest();
+            let found = job::run(Search::new(spec.clone())).found;
             let found = found.map(|found| (found.n_steps, found.late.len() as u8));
             assert_eq!(found, shortest, "R={r} W={w} {property} {scope:?}");
         }
@@ -161,30 +162,30 @@ fn no_shorter_story_breaks_a_promise_than_the_one_that_is_found() {
 }
 
 /// Asserts the counterexample found and a bound on the number of runs. A slow phone manages about 1,500 runs a second.
-fn check(protocol: Leaderless, property: Property, n_runs_max: u32, expect: Expect) {
-    let answer = job::run(Search::new(quorum(protocol, property, 3, 3)));
-    expect.assert_eq(&answer.found.map(|found| write_steps(&found.steps)).unwrap_or_default());
-    assert!(answer.n_runs <= n_runs_max, "{} runs", answer.n_runs);
+fn assert_search(protocol: Leaderless, property: Property, n_runs_max: u32, expect: Expect) {
+    let result = job::run(Search::new(quorum(protocol, property, 3, 3)));
+    expect.assert_eq(&result.found.map(|found| write_steps(&found.steps)).unwrap_or_default());
+    assert!(result.n_runs <= n_runs_max, "{} runs", result.n_runs);
 }
 
 #[test]
-fn the_four_limits_of_quorums_are_found_from_their_settings() {
+fn search_finds_the_four_limitations_of_quorums() {
     let strict = Leaderless::new(3, 2, 2);
-    check(
+    assert_search(
         strict.clone(),
         Property::Linearizable,
         2_500,
         expect!["1 write c0 r0 x=1;1 hold m1;1 hold m2;8 read c1 r0 x;21 read c2 r1 x;37 release"],
     );
-    check(
+    assert_search(
         strict.clone(),
         Property::MonotonicReads,
         2_500,
         expect!["1 write c0 r0 x=1;1 hold m1;1 hold m2;8 read c1 r0 x;21 read c1 r1 x;37 release"],
     );
-    check(strict.clone(), Property::NoAckedWriteLost, 50, expect!["1 write c0 r0 x=1;1 write c1 r1 x=2"]);
+    assert_search(strict.clone(), Property::NoAckedWriteLost, 50, expect!["1 write c0 r0 x=1;1 write c1 r1 x=2"]);
     let sloppy = Leaderless { spares: 1, has_hints: true, ..strict };
-    check(
+    assert_search(
         sloppy,
         Property::NoStaleRead,
         1_000,
@@ -193,16 +194,16 @@ fn the_four_limits_of_quorums_are_found_from_their_settings() {
 }
 
 #[test]
-fn what_holds_is_excluded_and_not_found() {
-    check(Leaderless::new(3, 2, 2), Property::NoStaleRead, 15_000, expect![""]);
+fn no_counterexample_is_found_for_a_property_that_holds() {
+    assert_search(Leaderless::new(3, 2, 2), Property::NoStaleRead, 15_000, expect![""]);
 }
 
 // Deep search.
 
-const BEAT: Tick = Tick(50_000);
+const HEARTBEAT: Tick = Tick(50_000);
 
 /// Returns a specification with the Raft lab's settings.
-fn raft(rules: Rules, property: Property, n_long: u8) -> Question<Raft> {
+fn raft(rules: SafetyRules, property: Property, n_long: u8) -> SearchSpec<Raft> {
     let latency = Latency::Uniform { min: Tick(1_000), max: Tick(10_000) };
     let setup = Setup {
         network: NetworkSetup { latency, ..NetworkSetup::default() },
@@ -210,69 +211,74 @@ fn raft(rules: Rules, property: Property, n_long: u8) -> Question<Raft> {
         settle: Tick(400_000),
         ..Setup::default()
     };
-    let question = Question::new(Raft { rules, ..Raft::new(3) }, setup, 3, property);
-    let scope = Scope { n_long, special: 1, can_stand: true, ..question.scope };
-    Question { scope, long: Some(Long::new(BEAT)), ..question }
+    let spec = SearchSpec::new(Raft { rules, ..Raft::new(3) }, setup, 3, property);
+    let scope = Scope { n_long, special: 1, can_stand: true, ..spec.scope };
+    SearchSpec { scope, long: Some(DeepSearch::new(HEARTBEAT)), ..spec }
 }
 
 /// Runs only the deep search. Returns its counterexample, or the depth up to which there is none.
-fn long(question: &Question<Raft>) -> Result<Counterexample, u8> {
-    let mut search = question.long_search().expect("long stories are asked for");
+fn run_deep_search(spec: &SearchSpec<Raft>) -> Result<Counterexample, u8> {
+    let mut search = spec.deep_search().expect("the deep search is enabled");
     loop {
-        if let ControlFlow::Break(end) = search.go_on(question) {
+        if let ControlFlow::Break(end) = search.go_on(spec) {
             return end;
         }
     }
 }
 
 /// Returns whether `n_left` more moves can violate the property, by brute force without reductions or a visited set.
-fn breaks(cluster: &Cluster<'_, Raft>, rest: &Rest<Raft>, story: &mut Vec<Move>, n_left: u8) -> bool {
+fn can_violate(
+    cluster: &QuiescentCluster<'_, Raft>,
+    state: &QuiescentState<Raft>,
+    schedule: &mut Vec<Move>,
+    n_left: u8,
+) -> bool {
     if n_left == 0 {
-        return cluster.is_broken(rest);
+        return cluster.is_violated(state);
     }
-    let count = |is: fn(&Move) -> bool| story.iter().filter(|it| is(it)).count();
+    let count = |is: fn(&Move) -> bool| schedule.iter().filter(|it| is(it)).count();
     let client = count(|it| matches!(it, Move::Write { .. } | Move::Read { .. })) as u8;
     let is_one_down = count(|it| matches!(it, Move::Crash(_))) > count(|it| matches!(it, Move::Restart(_)));
-    let is_cut = count(|it| matches!(it, Move::Cut(_))) > count(|it| matches!(it, Move::Heal));
-    let last_crash = story.iter().rev().find_map(|it| if let Move::Crash(of) = it { Some(*of) } else { None });
+    let is_partitioned = count(|it| matches!(it, Move::Partition(_))) > count(|it| matches!(it, Move::Heal));
+    let last_crash = schedule.iter().rev().find_map(|it| if let Move::Crash(of) = it { Some(*of) } else { None });
     let is_down = |replica: u8| is_one_down && last_crash == Some(replica);
     let moves = (0..3).flat_map(|replica| {
-        let asked = [Move::Write { client, replica, key: 0 }, Move::Read { client, replica, key: 0 }];
-        let up = [Move::Crash(replica), Move::Stand(replica), Move::Cut(1 << replica)];
-        let may_be = move |it: &Move| match it {
+        let requests = [Move::Write { client, replica, key: 0 }, Move::Read { client, replica, key: 0 }];
+        let up = [Move::Crash(replica), Move::ElectionTimeout(replica), Move::Partition(1 << replica)];
+        let is_enabled = move |it: &Move| match it {
             Move::Crash(_) => !is_one_down,
-            Move::Stand(_) => !is_down(replica),
-            Move::Cut(_) => !is_cut,
+            Move::ElectionTimeout(_) => !is_down(replica),
+            Move::Partition(_) => !is_partitioned,
             _ => true,
         };
         let restart = is_down(replica).then_some(Move::Restart(replica));
-        asked.into_iter().chain(up.into_iter().filter(may_be)).chain(restart)
+        requests.into_iter().chain(up.into_iter().filter(is_enabled)).chain(restart)
     });
-    moves.chain(is_cut.then_some(Move::Heal)).collect::<Vec<_>>().into_iter().any(|happens| {
-        story.push(happens);
-        let breaks = breaks(cluster, &cluster.after(rest, happens), story, n_left - 1);
-        story.pop();
+    moves.chain(is_partitioned.then_some(Move::Heal)).collect::<Vec<_>>().into_iter().any(|next_move| {
+        schedule.push(next_move);
+        let breaks = can_violate(cluster, &cluster.successor(state, next_move), schedule, n_left - 1);
+        schedule.pop();
         breaks
     })
 }
 
 #[test]
-fn no_shorter_long_story_breaks_a_promise_than_the_one_that_is_found() {
+fn deep_search_finds_the_shortest_counterexample() {
     const N_STEPS: u8 = 4;
-    for rules in Rule::ALL.map(Rules::without).into_iter().chain([Rules::ALL]) {
+    for rules in SafetyRule::ALL.map(SafetyRules::without).into_iter().chain([SafetyRules::ALL]) {
         for property in [Property::NoAckedWriteLost, Property::NoStaleRead] {
-            let question = raft(rules, property, N_STEPS);
-            let cluster = Cluster::new(&question, BEAT);
-            let shortest = (1..=N_STEPS).find(|n| breaks(&cluster, &cluster.start(), &mut Vec::new(), *n));
-            let found = long(&question).map(|found| found.n_steps);
+            let spec = raft(rules, property, N_STEPS);
+            let cluster = QuiescentCluster::new(&spec, HEARTBEAT);
+            let shortest = (1..=N_STEPS).find(|n| can_violate(&cluster, &cluster.start(), &mut Vec::new(), *n));
+            let found = run_deep_search(&spec).map(|found| found.n_steps);
             assert_eq!(found, shortest.ok_or(N_STEPS), "{rules:?} {property}");
         }
     }
 }
 
 #[test]
-fn figure_eight_of_the_raft_paper_is_found_from_the_rule_that_is_off() {
-    let found = long(&raft(Rules::without(Rule::OwnTerm), Property::NoAckedWriteLost, 8));
+fn deep_search_finds_figure_8_of_the_raft_paper() {
+    let found = run_deep_search(&raft(SafetyRules::without(SafetyRule::OwnTerm), Property::NoAckedWriteLost, 8));
     let steps = found.map(|found| write_steps(&found.steps).replace(';', "\n")).unwrap_or_default();
     expect![[r#"
         69 partition r0 | r1 r2
@@ -288,49 +294,54 @@ fn figure_eight_of_the_raft_paper_is_found_from_the_rule_that_is_off() {
 }
 
 #[test]
-fn the_digest_of_a_raft_server_tells_apart_what_printing_does() {
+fn raft_digest_distinguishes_the_same_states_as_debug_output() {
     use std::collections::BTreeSet;
 
-    use super::state_hash::printed;
+    use super::state_hash::debug_hash;
     use crate::protocols::raft::Replica;
 
-    fn walk(cluster: &Cluster<'_, Raft>, rest: &Rest<Raft>, n_left: u8, meet: &mut dyn FnMut(&Replica)) {
-        rest.servers.iter().for_each(|server| meet(&server.state));
-        for happens in cluster.moves(rest).into_iter().filter(|_| n_left > 0) {
-            walk(cluster, &cluster.after(rest, happens), n_left - 1, meet);
+    fn walk(
+        cluster: &QuiescentCluster<'_, Raft>,
+        state: &QuiescentState<Raft>,
+        n_left: u8,
+        visit: &mut dyn FnMut(&Replica),
+    ) {
+        state.servers.iter().for_each(|server| visit(&server.state));
+        for next_move in cluster.moves(state).into_iter().filter(|_| n_left > 0) {
+            walk(cluster, &cluster.successor(state, next_move), n_left - 1, visit);
         }
     }
     for has_pre_vote in [false, true] {
-        let mut question = raft(Rules::ALL, Property::NoAckedWriteLost, 4);
-        question.protocol.has_pre_vote = has_pre_vote;
-        let (cluster, mut pairs) = (Cluster::new(&question, BEAT), BTreeSet::new());
+        let mut spec = raft(SafetyRules::ALL, Property::NoAckedWriteLost, 4);
+        spec.protocol.has_pre_vote = has_pre_vote;
+        let (cluster, mut pairs) = (QuiescentCluster::new(&spec, HEARTBEAT), BTreeSet::new());
         walk(&cluster, &cluster.start(), 4, &mut |server| {
-            pairs.insert((Raft::digest(server), printed(server)));
+            pairs.insert((Raft::digest(server), debug_hash(server)));
         });
-        let (digests, prints): (BTreeSet<_>, BTreeSet<_>) = pairs.iter().copied().unzip();
+        let (digests, debug_hashes): (BTreeSet<_>, BTreeSet<_>) = pairs.iter().copied().unzip();
         assert!(pairs.len() > 100);
-        assert_eq!([digests.len(), prints.len()], [pairs.len(); 2]);
+        assert_eq!([digests.len(), debug_hashes.len()], [pairs.len(); 2]);
     }
 }
 
 #[test]
-fn a_state_that_is_written_over_an_old_one_is_the_same_as_a_new_one() {
-    let question = raft(Rules::without(Rule::KeepLog), Property::NoStaleRead, 4);
-    let summary = |rest: &Rest<Raft>| {
-        let servers: Vec<_> = rest.servers.iter().map(|server| &server.state).collect();
-        (format!("{servers:?}"), rest.fingerprint())
+fn a_recycled_state_equals_a_fresh_one() {
+    let spec = raft(SafetyRules::without(SafetyRule::KeepLog), Property::NoStaleRead, 4);
+    let summary = |state: &QuiescentState<Raft>| {
+        let servers: Vec<_> = state.servers.iter().map(|server| &server.state).collect();
+        (format!("{servers:?}"), state.fingerprint())
     };
-    let (thrifty, mut luck) = (Cluster::new(&question, BEAT), crate::prng::stream(1, "test", ""));
-    let start = thrifty.start();
+    let (pooled, mut rng) = (QuiescentCluster::new(&spec, HEARTBEAT), crate::prng::stream(1, "test", ""));
+    let start = pooled.start();
     for _ in 0..300 {
-        let fresh = Cluster::new(&question, BEAT);
-        let (mut old, mut new) = (thrifty.after(&start, Move::Heal), fresh.after(&fresh.start(), Move::Heal));
+        let fresh = QuiescentCluster::new(&spec, HEARTBEAT);
+        let (mut old, mut new) = (pooled.successor(&start, Move::Heal), fresh.successor(&fresh.start(), Move::Heal));
         for _ in 0..10 {
             let moves = fresh.moves(&new);
-            let happens = moves[(crate::prng::uniform_53(&mut luck) % moves.len() as u64) as usize];
-            new = fresh.after(&new, happens);
-            let next = thrifty.after(&old, happens);
-            thrifty.recycle(std::mem::replace(&mut old, next));
+            let next_move = moves[(crate::prng::uniform_53(&mut rng) % moves.len() as u64) as usize];
+            new = fresh.successor(&new, next_move);
+            let next = pooled.successor(&old, next_move);
+            pooled.recycle(std::mem::replace(&mut old, next));
             assert_eq!(summary(&old), summary(&new));
         }
     }

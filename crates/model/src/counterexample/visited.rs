@@ -4,60 +4,60 @@
 //! so no result depends on its order.
 
 /// Marks an empty slot. A fingerprint with this value is treated as the next higher one.
-const FREE: u64 = 0;
+const EMPTY: u64 = 0;
 /// Initial number of slots. The capacity is always a power of two.
-const PLACES_MIN: usize = 1 << 10;
+const SLOTS_MIN: usize = 1 << 10;
 
 /// A set of fingerprints, optionally with a value for each.
 #[derive(Default)]
-pub struct Known<T = ()> {
-    places: Vec<(u64, T)>,
+pub struct VisitedSet<T = ()> {
+    slots: Vec<(u64, T)>,
     len: usize,
 }
 
-impl<T: Copy + Default> Known<T> {
+impl<T: Copy + Default> VisitedSet<T> {
     pub fn len(&self) -> usize {
         self.len
     }
 
     /// Returns the fingerprint's value, computing and inserting it if it is absent.
-    pub fn get_or(&mut self, print: u64, find_out: impl FnOnce() -> T) -> T {
-        if self.len * 4 >= self.places.len() * 3 {
+    pub fn get_or_insert_with(&mut self, hash: u64, compute: impl FnOnce() -> T) -> T {
+        if self.len * 4 >= self.slots.len() * 3 {
             self.grow();
         }
-        let print = print.max(FREE + 1);
-        let at = self.place(print);
-        if self.places[at].0 == FREE {
-            self.places[at] = (print, find_out());
+        let hash = hash.max(EMPTY + 1);
+        let at = self.probe(hash);
+        if self.slots[at].0 == EMPTY {
+            self.slots[at] = (hash, compute());
             self.len += 1;
         }
-        self.places[at].1
+        self.slots[at].1
     }
 
     /// Returns the fingerprint's slot, or the empty slot where it belongs (linear probing).
-    fn place(&self, print: u64) -> usize {
-        let last = self.places.len() - 1;
-        let mut at = print as usize & last;
-        while self.places[at].0 != FREE && self.places[at].0 != print {
-            at = (at + 1) & last;
+    fn probe(&self, hash: u64) -> usize {
+        let mask = self.slots.len() - 1;
+        let mut at = hash as usize & mask;
+        while self.slots[at].0 != EMPTY && self.slots[at].0 != hash {
+            at = (at + 1) & mask;
         }
         at
     }
 
     fn grow(&mut self) {
-        let free = vec![(FREE, T::default()); PLACES_MIN.max(2 * self.places.len())];
-        for entry in std::mem::replace(&mut self.places, free).into_iter().filter(|(print, _)| *print != FREE) {
-            let at = self.place(entry.0);
-            self.places[at] = entry;
+        let empty = vec![(EMPTY, T::default()); SLOTS_MIN.max(2 * self.slots.len())];
+        for entry in std::mem::replace(&mut self.slots, empty).into_iter().filter(|(hash, _)| *hash != EMPTY) {
+            let at = self.probe(entry.0);
+            self.slots[at] = entry;
         }
     }
 }
 
-impl Known {
+impl VisitedSet {
     /// Inserts a fingerprint and returns whether it was new.
-    pub fn insert(&mut self, print: u64) -> bool {
+    pub fn insert(&mut self, hash: u64) -> bool {
         let before = self.len;
-        self.get_or(print, || ());
+        self.get_or_insert_with(hash, || ());
         self.len > before
     }
 }
@@ -67,11 +67,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_stay_when_the_table_grows_and_when_all_want_its_last_place() {
-        let mut known = Known::default();
-        let prints = || (0..3_000_u64).map(|nth| nth << 32 | 0xffff_ffff).chain([FREE]);
-        prints().for_each(|print| assert_eq!(known.get_or(print, || !print), !print));
-        prints().for_each(|print| assert_eq!(known.get_or(print, || unreachable!("it is known")), !print));
-        assert_eq!(known.len(), 3_001);
+    fn values_survive_growth_and_collisions_on_the_last_slot() {
+        let mut visited = VisitedSet::default();
+        let hashes = || (0..3_000_u64).map(|nth| nth << 32 | 0xffff_ffff).chain([EMPTY]);
+        hashes().for_each(|hash| assert_eq!(visited.get_or_insert_with(hash, || !hash), !hash));
+        hashes()
+            .for_each(|hash| assert_eq!(visited.get_or_insert_with(hash, || unreachable!("already inserted")), !hash));
+        assert_eq!(visited.len(), 3_001);
     }
 }

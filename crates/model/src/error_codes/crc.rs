@@ -4,6 +4,8 @@
 //! undetected if and only if it is a multiple of the generator. Whether a few flipped bits can form such a multiple
 //! depends on how far apart they can be, that is, on the message length ([`undetected_error`]).
 
+pub use crate::deprecated::in_error_codes_crc::*;
+
 /// A generator polynomial in reflected form (lowest power in the highest bit). The x³² term is implicit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Polynomial(u32);
@@ -37,38 +39,38 @@ pub fn checksum(bytes: &[u8]) -> u32 {
 /// Finds the shortest undetected error pattern with `n_flips` bits (3 to 5). Returns the bit positions, counting back
 /// from the checksum's last bit, which is position 0 and always flipped. Returns `None` if there is no such pattern at
 /// any message length.
-pub fn unnoticed(polynomial: Polynomial, n_flips: u32) -> Option<Vec<u32>> {
+pub fn undetected_error(polynomial: Polynomial, n_flips: u32) -> Option<Vec<u32>> {
     // If the generator has an even number of terms (including the implicit one), so do all its multiples.
     let is_even = polynomial.0.count_ones() % 2 == 1;
     if is_even && n_flips % 2 == 1 {
         return None;
     }
-    let places = |n| search(&polynomial.remainders(n), n_flips);
-    (9..).find_map(|doublings| places(1 << doublings))
+    let positions = |n| search(&polynomial.remainders(n), n_flips);
+    (9..).find_map(|doublings| positions(1 << doublings))
 }
 
 /// Meet-in-the-middle search for the shortest pattern that includes position 0 and whose remainders XOR to zero.
 fn search(remainders: &[u32], n_flips: u32) -> Option<Vec<u32>> {
-    let mut known: Vec<(u32, [u32; 2])> = sums(remainders, if n_flips > 4 { 2 } else { 1 }).collect();
-    known.sort_unstable();
+    let mut table: Vec<(u32, [u32; 2])> = sums(remainders, if n_flips > 4 { 2 } else { 1 }).collect();
+    table.sort_unstable();
     // A prefilter on the top 16 bits rejects most lookups without a binary search.
-    let mut is_there = vec![false; 1 << 16];
-    for (sum, _) in &known {
-        is_there[(sum >> 16) as usize] = true;
+    let mut filter = vec![false; 1 << 16];
+    for (sum, _) in &table {
+        filter[(sum >> 16) as usize] = true;
     }
     let mut best: Option<Vec<u32>> = None;
     for (sum, others) in sums(remainders, if n_flips > 3 { 2 } else { 1 }) {
         let wanted = sum ^ remainders[0];
-        if !is_there[(wanted >> 16) as usize] {
+        if !filter[(wanted >> 16) as usize] {
             continue;
         }
-        let from = known.partition_point(|(sum, _)| *sum < wanted);
-        for (_, found) in known[from..].iter().take_while(|(sum, _)| *sum == wanted) {
-            let mut places: Vec<u32> = [0].into_iter().chain(others).chain(*found).collect();
-            places.sort_unstable();
-            places.dedup();
-            if places.len() as u32 == n_flips && best.as_ref().is_none_or(|best| places.last() < best.last()) {
-                best = Some(places);
+        let from = table.partition_point(|(sum, _)| *sum < wanted);
+        for (_, found) in table[from..].iter().take_while(|(sum, _)| *sum == wanted) {
+            let mut positions: Vec<u32> = [0].into_iter().chain(others).chain(*found).collect();
+            positions.sort_unstable();
+            positions.dedup();
+            if positions.len() as u32 == n_flips && best.as_ref().is_none_or(|best| positions.last() < best.last()) {
+                best = Some(positions);
             }
         }
     }
@@ -89,9 +91,9 @@ fn sums(remainders: &[u32], size: usize) -> impl Iterator<Item = (u32, [u32; 2])
 
 /// Returns the longest message, in bits, for which every error of `n_flips` bits (3 to 5) is detected, or `None` if
 /// that holds at any length.
-pub fn longest(polynomial: Polynomial, n_flips: u32) -> Option<u32> {
+pub fn max_protected_bits(polynomial: Polynomial, n_flips: u32) -> Option<u32> {
     // The shortest block with an undetected error spans the whole pattern, and 32 of its bits are the checksum.
-    unnoticed(polynomial, n_flips)?.last().map(|last| last - 32)
+    undetected_error(polynomial, n_flips)?.last().map(|last| last - 32)
 }
 
 #[cfg(test)]
@@ -99,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn checksums_are_the_published_one_and_those_of_another_program() {
+    fn checksums_match_the_check_value_and_crc32fast() {
         assert_eq!(checksum(b"123456789"), 0xcbf4_3926);
         for text in ["", "a", "Pay $100", "Some bits changed on the way."] {
             assert_eq!(checksum(text.as_bytes()), crc32fast::hash(text.as_bytes()), "{text}");
@@ -107,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_are_safe_up_to_the_published_lengths() {
+    fn protected_lengths_match_published_values() {
         // Koopman, "32-bit cyclic redundancy codes for Internet applications" (2002).
         let table = [
             (IEEE, 3, Some(91_607)),
@@ -117,12 +119,12 @@ mod tests {
             (CASTAGNOLI, 4, Some(5_243)),
         ];
         for (polynomial, n_flips, expected) in table {
-            assert_eq!(longest(polynomial, n_flips), expected, "{n_flips} flips, {polynomial:?}");
+            assert_eq!(max_protected_bits(polynomial, n_flips), expected, "{n_flips} flips, {polynomial:?}");
         }
     }
 
     #[test]
-    fn seven_changed_bits_are_always_noticed_in_a_short_message() {
+    fn seven_bit_errors_are_always_detected_in_a_short_message() {
         // Any undetected error can be shifted so that it includes the last bit. Two sets of at most three other bits
         // would then cancel that bit.
         let remainders = IEEE.remainders(96);
@@ -140,14 +142,14 @@ mod tests {
     }
 
     #[test]
-    fn the_shortest_unnoticed_change_leaves_the_checksum_as_it_was() {
-        let places = unnoticed(IEEE, 4).expect("there is one");
-        let last = places.last().expect("there are four");
+    fn shortest_undetected_error_preserves_the_checksum() {
+        let positions = undetected_error(IEEE, 4).expect("there is one");
+        let last = positions.last().expect("there are four");
         let mut bytes = vec![0_u8; 376];
         let before = checksum(&bytes);
-        for place in &places {
+        for position in &positions {
             // Bits are transmitted least significant first.
-            bytes[(last - place) as usize / 8] ^= 1 << ((last - place) % 8);
+            bytes[(last - position) as usize / 8] ^= 1 << ((last - position) % 8);
         }
         assert_eq!(checksum(&bytes), before);
     }

@@ -5,7 +5,7 @@
 //! After a double-bit error it identifies neither position; an overall parity bit distinguishes the two cases. A
 //! triple-bit error looks like a single-bit error elsewhere.
 
-use super::{Block, N_BITS, Reading};
+use super::{Block, DecodeResult, N_BITS};
 
 /// The highest bit position.
 pub const PLACES: u32 = 71;
@@ -26,18 +26,18 @@ pub fn check(message: u64) -> u8 {
 }
 
 /// Decodes a block, correcting one flipped bit or detecting two.
-pub fn read(Block { message, check: received }: Block) -> Reading {
+pub fn read(Block { message, check: received }: Block) -> DecodeResult {
     let is_odd = (message.count_ones() + received.count_ones()) % 2 == 1;
-    let place = (check(message) ^ received as u8) & !PARITY;
-    match (place, is_odd) {
-        (0, false) => Reading::Fine,
+    let syndrome = (check(message) ^ received as u8) & !PARITY;
+    match (syndrome, is_odd) {
+        (0, false) => DecodeResult::Fine,
         // Only a check bit changed.
-        (_, true) if place == 0 || place.is_power_of_two() => Reading::Repaired(message),
-        (_, true) => match places().position(|other| other == place) {
-            Some(at) => Reading::Repaired(message ^ 1 << (N_BITS as usize - 1 - at)),
-            None => Reading::Wrong,
+        (_, true) if syndrome == 0 || syndrome.is_power_of_two() => DecodeResult::Repaired(message),
+        (_, true) => match places().position(|other| other == syndrome) {
+            Some(at) => DecodeResult::Repaired(message ^ 1 << (N_BITS as usize - 1 - at)),
+            None => DecodeResult::Wrong,
         },
-        _ => Reading::Wrong,
+        _ => DecodeResult::Wrong,
     }
 }
 
@@ -46,12 +46,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_has_a_place_for_each_of_its_bits() {
+    fn every_message_bit_has_a_position() {
         assert_eq!(places().count(), N_BITS as usize);
     }
 
     #[test]
-    fn two_changed_bits_are_always_noticed() {
+    fn double_bit_errors_are_always_detected() {
         let flips: Vec<Block> = (0..64)
             .map(|bit| Block { message: 1 << bit, check: 0 })
             .chain((0..8).map(|bit| Block { message: 0, check: 1 << bit }))
@@ -59,7 +59,7 @@ mod tests {
         for (at, a) in flips.iter().enumerate() {
             for b in &flips[at + 1..] {
                 let received = Block { message: a.message ^ b.message, check: a.check ^ b.check };
-                assert_eq!(read(received), Reading::Wrong, "{a:?} {b:?}");
+                assert_eq!(read(received), DecodeResult::Wrong, "{a:?} {b:?}");
             }
         }
     }

@@ -40,6 +40,7 @@ pub enum Code {
 pub const CODES: [Code; 5] = [Code::Parity, Code::Sum, Code::Crc, Code::Hamming, Code::ReedSolomon];
 
 /// A codeword (a message with its check bits), or a mask of the bits flipped in one. Big-endian.
+#[doc(alias = "codeword")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Block {
     pub message: u64,
@@ -49,7 +50,7 @@ pub struct Block {
 
 /// Result of decoding a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub enum DecodeResult {
     /// The check bits match.
     Fine,
     /// An error was detected and not corrected.
@@ -75,7 +76,7 @@ pub enum CheckOutcome {
 
 impl CheckOutcome {
     /// Returns whether the receiver accepts a wrong message (silent corruption).
-    pub fn is_fooled(self) -> bool {
+    pub fn is_silent_corruption(self) -> bool {
         matches!(self, CheckOutcome::Unnoticed | CheckOutcome::Misrepaired)
     }
 }
@@ -103,30 +104,32 @@ impl Code {
 
     /// Decodes a block in which the last `n_lost` message bytes are erased, ignoring their contents. Only Reed–Solomon
     /// can recover erasures.
-    pub fn read(self, block: Block, n_lost: u32) -> Reading {
+    #[doc(alias = "decode")]
+    pub fn read(self, block: Block, n_lost: u32) -> DecodeResult {
         match self {
             Code::ReedSolomon => reed_solomon::read(block, n_lost),
-            _ if n_lost > 0 => Reading::Wrong,
+            _ if n_lost > 0 => DecodeResult::Wrong,
             Code::Hamming => hamming::read(block),
-            _ if self.check(block.message) == block.check => Reading::Fine,
-            _ => Reading::Wrong,
+            _ if self.check(block.message) == block.check => DecodeResult::Fine,
+            _ => DecodeResult::Wrong,
         }
     }
 
     /// Simulates sending a message with the given bit flips and its last `n_lost` bytes erased. Returns the outcome and
     /// the message that the receiver accepts, if any.
-    pub fn judge(self, message: u64, flips: Block, n_lost: u32) -> (CheckOutcome, Option<u64>) {
+    pub fn transmit(self, message: u64, flips: Block, n_lost: u32) -> (CheckOutcome, Option<u64>) {
         let received = Block { message: message ^ flips.message, check: self.check(message) ^ flips.check };
         match self.read(received, n_lost) {
-            Reading::Fine if received.message == message => (CheckOutcome::Unchanged, Some(message)),
-            Reading::Fine => (CheckOutcome::Unnoticed, Some(received.message)),
-            Reading::Wrong => (CheckOutcome::Noticed, None),
-            Reading::Repaired(repaired) if repaired == message => (CheckOutcome::Repaired, Some(message)),
-            Reading::Repaired(repaired) => (CheckOutcome::Misrepaired, Some(repaired)),
+            DecodeResult::Fine if received.message == message => (CheckOutcome::Unchanged, Some(message)),
+            DecodeResult::Fine => (CheckOutcome::Unnoticed, Some(received.message)),
+            DecodeResult::Wrong => (CheckOutcome::Noticed, None),
+            DecodeResult::Repaired(repaired) if repaired == message => (CheckOutcome::Repaired, Some(message)),
+            DecodeResult::Repaired(repaired) => (CheckOutcome::Misrepaired, Some(repaired)),
         }
     }
 }
 
+pub use crate::deprecated::in_error_codes::*;
 /// Former name of [`CheckOutcome`].
 pub use CheckOutcome as Outcome;
 
@@ -138,11 +141,11 @@ mod tests {
 
     fn outcomes(received: &[u8; 8]) -> [CheckOutcome; 5] {
         let flips = Block { message: SENT ^ u64::from_be_bytes(*received), check: 0 };
-        CODES.map(|code| code.judge(SENT, flips, 0).0)
+        CODES.map(|code| code.transmit(SENT, flips, 0).0)
     }
 
     #[test]
-    fn each_code_is_fooled_by_something_that_a_better_one_notices() {
+    fn weaker_codes_miss_errors_that_stronger_ones_detect() {
         use CheckOutcome::{Misrepaired, Noticed, Repaired, Unchanged, Unnoticed};
         let table = [
             (b"Pay $100", [Unchanged; 5]),
@@ -157,14 +160,14 @@ mod tests {
     }
 
     #[test]
-    fn a_single_changed_bit_fools_nobody_wherever_it_is() {
+    fn every_single_bit_error_is_detected_or_corrected() {
         for code in CODES {
             let can_repair = matches!(code, Code::Hamming | Code::ReedSolomon);
             let expected = if can_repair { CheckOutcome::Repaired } else { CheckOutcome::Noticed };
             let in_message = (0..N_BITS).map(|bit| Block { message: 1 << bit, check: 0 });
             let in_check = (0..code.n_check()).map(|bit| Block { message: 0, check: 1 << bit });
             for flips in in_message.chain(in_check) {
-                assert_eq!(code.judge(SENT, flips, 0).0, expected, "{code:?} {flips:?}");
+                assert_eq!(code.transmit(SENT, flips, 0).0, expected, "{code:?} {flips:?}");
             }
         }
     }

@@ -8,12 +8,12 @@
 //!
 //! The field, its generator and the roots are those of QR codes (ISO/IEC 18004).
 
-use super::{Block, N_CHARACTERS, Reading};
+use super::{Block, DecodeResult, N_CHARACTERS};
 
 /// Number of check bytes.
 const N_CHECK: usize = 4;
 /// Block length in bytes.
-const N_ALL: usize = N_CHARACTERS as usize + N_CHECK;
+const BLOCK_LEN: usize = N_CHARACTERS as usize + N_CHECK;
 
 /// Powers of 2 in GF(256).
 static POWERS: [u8; 255] = {
@@ -36,7 +36,7 @@ static LOGARITHMS: [u8; 256] = {
     logarithms
 };
 
-fn times(a: u8, b: u8) -> u8 {
+fn multiply(a: u8, b: u8) -> u8 {
     let logarithm = |number: u8| usize::from(LOGARITHMS[usize::from(number)]);
     if a == 0 || b == 0 { 0 } else { POWERS[(logarithm(a) + logarithm(b)) % 255] }
 }
@@ -47,8 +47,8 @@ fn inverse(number: u8) -> u8 {
 }
 
 /// Returns the error locator of a position in a block of `n` bytes.
-fn root(place: usize, n: usize) -> u8 {
-    POWERS[n - 1 - place]
+fn root(position: usize, n: usize) -> u8 {
+    POWERS[n - 1 - position]
 }
 
 /// The syndromes of a block; all zero for a valid codeword.
@@ -60,8 +60,8 @@ struct Syndromes<const N: usize> {
 }
 
 impl<const N: usize> Syndromes<N> {
-    fn of(block: &[u8]) -> Self {
-        let sum = |power: u8| block.iter().fold(0, |sum, character| times(sum, power) ^ character);
+    fn new(block: &[u8]) -> Self {
+        let sum = |power: u8| block.iter().fold(0, |sum, byte| multiply(sum, power) ^ byte);
         Syndromes { sums: std::array::from_fn(|at| sum(POWERS[at])), n: N }
     }
 
@@ -73,80 +73,80 @@ impl<const N: usize> Syndromes<N> {
     fn without(mut self, root: u8) -> Self {
         self.n -= 1;
         for at in 0..self.n {
-            self.sums[at] = self.sums[at + 1] ^ times(root, self.sums[at]);
+            self.sums[at] = self.sums[at + 1] ^ multiply(root, self.sums[at]);
         }
         self
     }
 }
 
 /// Finds at most `n_max` of the `possible` positions that account for the syndromes.
-fn wrong_places(syndromes: Syndromes<N_CHECK>, possible: &[usize], n_max: usize) -> Option<Vec<usize>> {
+fn locate_errors(syndromes: Syndromes<N_CHECK>, possible: &[usize], n_max: usize) -> Option<Vec<usize>> {
     if syndromes.are_zero() {
         return Some(Vec::new());
     }
     if n_max == 0 {
         return None;
     }
-    possible.iter().enumerate().find_map(|(at, place)| {
-        let mut places = wrong_places(syndromes.without(root(*place, N_ALL)), &possible[..at], n_max - 1)?;
-        places.push(*place);
-        Some(places)
+    possible.iter().enumerate().find_map(|(at, position)| {
+        let mut positions = locate_errors(syndromes.without(root(*position, BLOCK_LEN)), &possible[..at], n_max - 1)?;
+        positions.push(*position);
+        Some(positions)
     })
 }
 
 /// Corrects the bytes at the given positions, of which there are at most `N`.
-fn repair<const N: usize>(block: &mut [u8], places: &[usize]) {
-    let (n, syndromes) = (block.len(), Syndromes::<N>::of(block));
-    for place in places {
-        let own = root(*place, n);
-        let others = || places.iter().filter(|other| *other != place).map(|other| root(*other, n));
+fn repair<const N: usize>(block: &mut [u8], positions: &[usize]) {
+    let (n, syndromes) = (block.len(), Syndromes::<N>::new(block));
+    for position in positions {
+        let own = root(*position, n);
+        let others = || positions.iter().filter(|other| *other != position).map(|other| root(*other, n));
         // Eliminating another position also multiplies this position's error by the sum of the two roots.
         let left = others().fold(syndromes, Syndromes::without).sums[0];
-        let factor = others().fold(1, |factor, other| times(factor, own ^ other));
-        block[*place] ^= times(left, inverse(factor));
+        let factor = others().fold(1, |factor, other| multiply(factor, own ^ other));
+        block[*position] ^= multiply(left, inverse(factor));
     }
 }
 
 /// Computes the check bytes of a message.
 pub fn check(message: u64) -> u32 {
-    let mut all = characters(Block { message, check: 0 });
+    let mut all = to_bytes(Block { message, check: 0 });
     repair::<N_CHECK>(&mut all, &[8, 9, 10, 11]);
-    block(all).check
+    from_bytes(all).check
 }
 
 /// Decodes a block in which the last `n_lost` message bytes are erased.
-pub fn read(received: Block, n_lost: u32) -> Reading {
+pub fn read(received: Block, n_lost: u32) -> DecodeResult {
     let n_lost = n_lost as usize;
     if n_lost > N_CHECK {
-        return Reading::Wrong;
+        return DecodeResult::Wrong;
     }
-    let mut all = characters(received);
-    let syndromes = Syndromes::<N_CHECK>::of(&all);
+    let mut all = to_bytes(received);
+    let syndromes = Syndromes::<N_CHECK>::new(&all);
     if n_lost == 0 && syndromes.are_zero() {
-        return Reading::Fine;
+        return DecodeResult::Fine;
     }
     let first_lost = N_CHARACTERS as usize - n_lost;
     let (lost, others): (Vec<usize>, Vec<usize>) =
-        (0..N_ALL).partition(|place| (first_lost..N_CHARACTERS as usize).contains(place));
-    let left = lost.iter().fold(syndromes, |left, place| left.without(root(*place, N_ALL)));
-    match wrong_places(left, &others, left.n / 2) {
-        Some(places) => {
-            repair::<N_CHECK>(&mut all, &[places, lost].concat());
-            Reading::Repaired(block(all).message)
+        (0..BLOCK_LEN).partition(|position| (first_lost..N_CHARACTERS as usize).contains(position));
+    let left = lost.iter().fold(syndromes, |left, position| left.without(root(*position, BLOCK_LEN)));
+    match locate_errors(left, &others, left.n / 2) {
+        Some(positions) => {
+            repair::<N_CHECK>(&mut all, &[positions, lost].concat());
+            DecodeResult::Repaired(from_bytes(all).message)
         }
-        None => Reading::Wrong,
+        None => DecodeResult::Wrong,
     }
 }
 
-fn characters(Block { message, check }: Block) -> [u8; N_ALL] {
-    let mut all = [0; N_ALL];
+fn to_bytes(Block { message, check }: Block) -> [u8; BLOCK_LEN] {
+    let mut all = [0; BLOCK_LEN];
     all[..8].copy_from_slice(&message.to_be_bytes());
     all[8..].copy_from_slice(&check.to_be_bytes());
     all
 }
 
-fn block(all: [u8; N_ALL]) -> Block {
-    let number = |characters: &[u8]| characters.iter().fold(0, |number, character| number << 8 | u64::from(*character));
+fn from_bytes(all: [u8; BLOCK_LEN]) -> Block {
+    let number = |bytes: &[u8]| bytes.iter().fold(0, |number, byte| number << 8 | u64::from(*byte));
     Block { message: number(&all[..8]), check: number(&all[8..]) as u32 }
 }
 
@@ -156,7 +156,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn the_check_characters_are_those_of_a_published_qr_code() {
+    fn check_bytes_match_a_published_qr_code() {
         // "Reed–Solomon codes for coders", Wikiversity: the data of a version 1-M QR code and its ten check bytes.
         let data = [0x40, 0xd2, 0x75, 0x47, 0x76, 0x17, 0x32, 0x06, 0x27, 0x26, 0x96, 0xc6, 0xc6, 0x96, 0x70, 0xec];
         let mut all = [0; 26];
@@ -167,24 +167,24 @@ mod tests {
 
     proptest! {
         #[test]
-        fn two_wrong_characters_are_repaired(message: u64, a in 0..12_usize, b in 0..12_usize, by: [u8; 2]) {
+        fn corrects_two_errors(message: u64, a in 0..12_usize, b in 0..12_usize, by: [u8; 2]) {
             let sent = Block { message, check: check(message) };
-            let mut all = characters(sent);
+            let mut all = to_bytes(sent);
             all[a] ^= by[0];
             all[b] ^= by[1];
-            let expected = if block(all) == sent { Reading::Fine } else { Reading::Repaired(message) };
-            prop_assert_eq!(read(block(all), 0), expected);
+            let expected = if from_bytes(all) == sent { DecodeResult::Fine } else { DecodeResult::Repaired(message) };
+            prop_assert_eq!(read(from_bytes(all), 0), expected);
         }
 
         #[test]
-        fn four_lost_characters_are_filled_in_and_two_beside_a_wrong_one(message: u64, garbage: u32, at in 0..6_usize) {
+        fn corrects_four_erasures_or_two_erasures_and_one_error(message: u64, garbage: u32, at in 0..6_usize) {
             let sent = Block { message, check: check(message) };
             let four = Block { message: message ^ u64::from(garbage), ..sent };
-            prop_assert_eq!(read(four, 4), Reading::Repaired(message));
-            let mut all = characters(Block { message: message ^ u64::from(garbage >> 16), ..sent });
+            prop_assert_eq!(read(four, 4), DecodeResult::Repaired(message));
+            let mut all = to_bytes(Block { message: message ^ u64::from(garbage >> 16), ..sent });
             all[at] ^= 0x55;
-            prop_assert_eq!(read(block(all), 2), Reading::Repaired(message));
-            prop_assert_eq!(read(four, 5), Reading::Wrong);
+            prop_assert_eq!(read(from_bytes(all), 2), DecodeResult::Repaired(message));
+            prop_assert_eq!(read(four, 5), DecodeResult::Wrong);
         }
     }
 }

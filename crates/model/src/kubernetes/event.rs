@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::{DEADLINE_S, Trouble, Version};
-use crate::placement::ring::letters;
+use super::{DEADLINE_S, Incident, Version};
+use crate::placement::ring::node_label;
 
 /// A timestamped event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub struct Event {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
     Trouble {
-        trouble: Trouble,
+        trouble: Incident,
         version: Version,
         node: u8,
         times: u8,
@@ -81,22 +81,22 @@ impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             EventKind::Trouble { trouble, version, node, times } => match (trouble, version) {
-                (Trouble::Silent, _) => write!(f, "node {} falls silent", letters(node.into())),
-                (Trouble::Load, _) => write!(f, "{times} times as many requests come"),
-                (Trouble::Update, Version::Good) => write!(f, "a new version is rolled out"),
-                (Trouble::Update, Version::Slow) => {
+                (Incident::Silent, _) => write!(f, "node {} falls silent", node_label(node.into())),
+                (Incident::Load, _) => write!(f, "{times} times as many requests come"),
+                (Incident::Update, Version::Good) => write!(f, "a new version is rolled out"),
+                (Incident::Update, Version::Slow) => {
                     write!(f, "a new version is rolled out, which needs twice the work")
                 }
-                (Trouble::Update, Version::Broken) => write!(f, "a new version is rolled out, which never gets ready"),
-                (Trouble::Database, _) => write!(f, "the database is slow"),
-                (Trouble::Bug, _) => write!(f, "a bug crashes every pod"),
+                (Incident::Update, Version::Broken) => write!(f, "a new version is rolled out, which never gets ready"),
+                (Incident::Database, _) => write!(f, "the database is slow"),
+                (Incident::Bug, _) => write!(f, "a bug crashes every pod"),
             },
             EventKind::DatabaseWell => write!(f, "the database is quick again"),
             EventKind::Noticed { node } => {
-                write!(f, "node {} is “not ready”, and gets no more requests", letters(node.into()))
+                write!(f, "node {} is “not ready”, and gets no more requests", node_label(node.into()))
             }
             EventKind::Deleted { node, n } => {
-                write!(f, "{} on node {} can be replaced now", pods(n, ""), letters(node.into()))
+                write!(f, "{} on node {} can be replaced now", pods(n, ""), node_label(node.into()))
             }
             EventKind::Scaled { from, to, busy_percent } => {
                 write!(f, "the autoscaler wants {to} pods instead of {from}, because they are {busy_percent} % busy")

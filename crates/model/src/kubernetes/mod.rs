@@ -33,16 +33,16 @@ pub use event::{Event, EventKind};
 pub use run::run;
 
 pub use crate::deprecated::in_kubernetes::*;
-use crate::prng::{Fnv1a, short_name};
+use crate::prng::{Fnv1a, base32_id};
 
 /// Units of work that one CPU does per second (millicores).
 pub const PROCESSOR: u32 = 1_000;
 /// Start of the incident, in seconds.
-pub const TROUBLE_S: u32 = 60;
+pub const INCIDENT_S: u32 = 60;
 /// Interval between a node's lease renewals, in seconds.
 pub const LEASE_S: u32 = 10;
 /// Interval between the node controller's checks, in seconds.
-pub const LOOK_S: u32 = 5;
+pub const NODE_MONITOR_S: u32 = 5;
 /// The autoscaler's sync period in seconds, which is also how long a pod must be ready before it counts.
 pub const SCALE_S: u32 = 15;
 /// The autoscaler's maximum replica count.
@@ -52,7 +52,7 @@ pub const DEADLINE_S: u32 = 600;
 
 /// The fault or change that occurs a minute into the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum Incident {
     /// The last node becomes permanently unreachable.
     Silent,
     /// The request rate grows by a factor of `load_times`.
@@ -89,7 +89,8 @@ pub struct Settings {
     /// Container start-up time, in seconds; 1 to 300.
     pub start_s: u16,
     /// The incident to simulate.
-    pub trouble: Trouble,
+    #[doc(alias = "incident")]
+    pub trouble: Incident,
     /// Load factor of [`Incident::Load`]; 2 to 10.
     pub load_times: u8,
     pub version: Version,
@@ -101,6 +102,7 @@ pub struct Settings {
     pub toleration_s: u16,
     /// Timer phase: how many seconds earlier than the worst case the node failure is detected. It depends on the node's
     /// last lease renewal and the controller's next check; at most [`LEASE_S`] + [`NODE_MONITOR_S`].
+    #[doc(alias = "phase")]
     pub luck_s: u8,
     /// Whether a readiness probe keeps requests away from a pod until it has started.
     pub has_readiness: bool,
@@ -128,7 +130,7 @@ impl Settings {
         busy_permille: 600,
         limit: 1,
         start_s: 30,
-        trouble: Trouble::Silent,
+        trouble: Incident::Silent,
         load_times: 10,
         version: Version::Good,
         slow_s: 300,
@@ -146,8 +148,8 @@ impl Settings {
     };
 
     /// Returns the offered load in the given second, in units of work.
-    pub fn asked(&self, second: u32) -> u32 {
-        let is_more = self.trouble == Trouble::Load && second >= TROUBLE_S;
+    pub fn offered_load(&self, second: u32) -> u32 {
+        let is_more = self.trouble == Incident::Load && second >= INCIDENT_S;
         let times = if is_more { self.load_times.into() } else { 1 };
         u32::from(self.n_pods) * u32::from(self.busy_permille) * times
     }
@@ -155,7 +157,7 @@ impl Settings {
 
 /// State of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub enum PodPhase {
     /// The container is running but cannot serve yet.
     Starting,
     Working,
@@ -167,12 +169,13 @@ pub enum Stage {
 
 /// State of a pod in one second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PodMoment {
+pub struct PodSnapshot {
     /// Unique within a run.
     pub id: u16,
     pub node: u8,
-    pub stage: Stage,
+    pub stage: PodPhase,
     /// Whether the pod is ready, and so receives requests.
+    #[doc(alias = "is_ready")]
     pub is_asked: bool,
     /// Whether the pod runs the new version.
     pub is_new: bool,
@@ -182,7 +185,7 @@ pub struct PodMoment {
 
 /// State of the cluster in one second.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct Snapshot {
     /// Offered load, in units of work.
     pub asked: u32,
     /// Work of the requests that failed.
@@ -190,13 +193,13 @@ pub struct Moment {
     /// Desired replica count.
     pub n_wanted: u8,
     /// Pods in order of creation.
-    pub pods: Vec<PodMoment>,
+    pub pods: Vec<PodSnapshot>,
 }
 
-impl Moment {
+impl Snapshot {
     /// Returns the number of pods that can serve requests.
     pub fn n_working(&self) -> usize {
-        self.pods.iter().filter(|pod| pod.stage == Stage::Working).count()
+        self.pods.iter().filter(|pod| pod.stage == PodPhase::Working).count()
     }
 
     /// Returns the error rate in thousandths.
@@ -207,66 +210,64 @@ impl Moment {
 
 /// Result of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PlatformOutcome {
+pub struct KubernetesOutcome {
     /// One snapshot per second.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<Snapshot>,
     pub events: Vec<Event>,
 }
 
-impl PlatformOutcome {
+impl KubernetesOutcome {
     /// Returns the length of a total outage that would fail the same share of requests, in milliseconds.
-    pub fn felt_ms(&self) -> u32 {
-        let us = |moment: &Moment| u64::from(moment.failed) * 1_000_000 / u64::from(moment.asked.max(1));
+    pub fn equivalent_downtime_ms(&self) -> u32 {
+        let us = |snapshot: &Snapshot| u64::from(snapshot.failed) * 1_000_000 / u64::from(snapshot.asked.max(1));
         (self.moments.iter().map(us).sum::<u64>() / 1_000) as u32
     }
 
     /// Returns the seconds from the incident to the last failed request: 0 if none failed, `None` if they still fail at
     /// the end.
-    pub fn answered_after_s(&self) -> Option<u32> {
-        self.good_after_s(|moment| moment.failed == 0)
+    pub fn errors_end_after_s(&self) -> Option<u32> {
+        self.stable_after_s(|snapshot| snapshot.failed == 0)
     }
 
     /// Returns the seconds from the incident until exactly the desired pods are working, all on one version; `None` if
     /// that never happens.
-    pub fn whole_after_s(&self) -> Option<u32> {
-        self.good_after_s(|moment| {
-            let n_new = moment.pods.iter().filter(|pod| pod.is_new).count();
-            let is_one_version = n_new == 0 || n_new == moment.pods.len();
-            is_one_version && moment.n_working() == moment.pods.len() && moment.pods.len() == moment.n_wanted.into()
+    pub fn converged_after_s(&self) -> Option<u32> {
+        self.stable_after_s(|snapshot| {
+            let n_new = snapshot.pods.iter().filter(|pod| pod.is_new).count();
+            let is_one_version = n_new == 0 || n_new == snapshot.pods.len();
+            is_one_version
+                && snapshot.n_working() == snapshot.pods.len()
+                && snapshot.pods.len() == snapshot.n_wanted.into()
         })
     }
 
     /// Returns the seconds from the incident until a condition holds for the rest of the run.
-    fn good_after_s(&self, is_good: impl Fn(&Moment) -> bool) -> Option<u32> {
-        let n_good = self.moments.iter().rev().take_while(|moment| is_good(moment)).count();
+    fn stable_after_s(&self, is_good: impl Fn(&Snapshot) -> bool) -> Option<u32> {
+        let n_good = self.moments.iter().rev().take_while(|snapshot| is_good(snapshot)).count();
         let from_s = (self.moments.len() - n_good) as u32;
-        (n_good > 0).then(|| from_s.saturating_sub(TROUBLE_S))
+        (n_good > 0).then(|| from_s.saturating_sub(INCIDENT_S))
     }
 
     /// Returns the lowest number of working pods in any second.
     pub fn n_working_min(&self) -> usize {
-        self.moments.iter().map(Moment::n_working).min().unwrap_or_default()
+        self.moments.iter().map(Snapshot::n_working).min().unwrap_or_default()
     }
 
     /// Returns a short hash of all snapshots.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
-        for moment in &self.moments {
-            hash.word(u64::from(moment.asked) << 32 | u64::from(moment.failed));
-            for pod in &moment.pods {
+        for snapshot in &self.moments {
+            hash.word(u64::from(snapshot.asked) << 32 | u64::from(snapshot.failed));
+            for pod in &snapshot.pods {
                 let flags = (pod.stage as u64) << 2 | u64::from(pod.is_asked) << 1 | u64::from(pod.is_new);
                 hash.word(
                     u64::from(pod.id) << 32 | u64::from(pod.load_percent) << 16 | u64::from(pod.node) << 8 | flags,
                 );
             }
         }
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }
-
-/// Deprecated alias of [`KubernetesOutcome`].
-#[deprecated(note = "now `PlatformOutcome`")]
-pub type Outcome = PlatformOutcome;
 
 #[cfg(test)]
 mod tests;

@@ -1,42 +1,42 @@
 //! The simulation loop: runs the kubelet, node controller, autoscaler and Deployment controller once per second.
 
-use super::closed_form::{unnoticed_s, update_room};
+use super::closed_form::{detection_s, rollout_limits};
 use super::{
-    DEADLINE_S, Event, EventKind, Moment, PODS_MAX, PROCESSOR, PlatformOutcome, PodMoment, SCALE_S, Settings, Stage,
-    TROUBLE_S, Trouble, Version,
+    DEADLINE_S, Event, EventKind, INCIDENT_S, Incident, KubernetesOutcome, PODS_MAX, PROCESSOR, PodPhase, PodSnapshot,
+    SCALE_S, Settings, Snapshot, Version,
 };
 
 /// Initial and maximum restart backoff, in seconds.
-const PAUSE_S: u32 = 10;
-const PAUSE_MAX_S: u32 = 300;
+const BACKOFF_S: u32 = 10;
+const BACKOFF_MAX_S: u32 = 300;
 
 /// Runs the simulation.
-pub fn run(settings: &Settings) -> PlatformOutcome {
-    let mut platform = Platform::new(settings);
+pub fn run(settings: &Settings) -> KubernetesOutcome {
+    let mut cluster = Cluster::new(settings);
     for second in 0..settings.end_s.into() {
-        platform.second = second;
-        platform.trouble();
-        platform.start();
-        platform.probe();
-        platform.watch_node();
-        platform.serve();
-        platform.scale();
-        platform.deploy();
+        cluster.second = second;
+        cluster.inject_incident();
+        cluster.start();
+        cluster.probe();
+        cluster.watch_node();
+        cluster.serve();
+        cluster.scale();
+        cluster.deploy();
     }
-    PlatformOutcome { moments: platform.moments, events: platform.events }
+    KubernetesOutcome { moments: cluster.snapshots, events: cluster.events }
 }
 
-struct Platform<'a> {
+struct Cluster<'a> {
     settings: &'a Settings,
     second: u32,
     pods: Vec<Pod>,
     n_wanted: u32,
-    n_made: u16,
+    n_created: u16,
     /// Whether the failed node has been marked not ready.
-    is_noticed: bool,
+    is_not_ready: bool,
     /// Time of the rolling update's last progress; `None` if no update is running.
-    moved_on_s: Option<u32>,
-    moments: Vec<Moment>,
+    last_progress_s: Option<u32>,
+    snapshots: Vec<Snapshot>,
     events: Vec<Event>,
 }
 
@@ -48,7 +48,7 @@ struct Pod {
     /// Consecutive liveness probe failures.
     n_failures: u8,
     /// Backoff for the next restart, and the time at which it was set.
-    pause: Option<(u32, u32)>,
+    backoff: Option<(u32, u32)>,
 }
 
 #[derive(Clone, Copy)]
@@ -58,45 +58,45 @@ enum State {
     /// Working since the given second.
     Working(u32),
     /// Backing off until the given second.
-    Paused(u32),
+    BackingOff(u32),
 }
 
-impl<'a> Platform<'a> {
-    fn new(settings: &'a Settings) -> Platform<'a> {
-        let mut platform = Platform {
+impl<'a> Cluster<'a> {
+    fn new(settings: &'a Settings) -> Cluster<'a> {
+        let mut cluster = Cluster {
             settings,
             second: 0,
             pods: Vec::new(),
             n_wanted: settings.n_pods.into(),
-            n_made: 0,
-            is_noticed: false,
-            moved_on_s: None,
-            moments: Vec::new(),
+            n_created: 0,
+            is_not_ready: false,
+            last_progress_s: None,
+            snapshots: Vec::new(),
             events: Vec::new(),
         };
         for _ in 0..settings.n_pods {
-            platform.make(false, State::Working(0));
+            cluster.create_pod(false, State::Working(0));
         }
-        platform
+        cluster
     }
 
-    fn note(&mut self, kind: EventKind) {
+    fn record(&mut self, kind: EventKind) {
         self.events.push(Event { at_s: self.second, what: kind });
     }
 
     /// Records an event about `n` pods, unless `n` is zero.
-    fn note_some(&mut self, n: usize, kind_of: fn(u8) -> EventKind) {
+    fn record_if_any(&mut self, n: usize, kind_of: fn(u8) -> EventKind) {
         if n > 0 {
-            self.note(kind_of(n as u8));
+            self.record(kind_of(n as u8));
         }
     }
 
-    fn is_on(&self, trouble: Trouble) -> bool {
-        self.settings.trouble == trouble && self.second >= TROUBLE_S
+    fn is_active(&self, incident: Incident) -> bool {
+        self.settings.trouble == incident && self.second >= INCIDENT_S
     }
 
     fn is_database_slow(&self) -> bool {
-        self.is_on(Trouble::Database) && self.second < TROUBLE_S + u32::from(self.settings.slow_s)
+        self.is_active(Incident::Database) && self.second < INCIDENT_S + u32::from(self.settings.slow_s)
     }
 
     /// Returns the node that fails in [`Incident::Silent`].
@@ -105,29 +105,29 @@ impl<'a> Platform<'a> {
     }
 
     fn is_unreachable(&self, pod: &Pod) -> bool {
-        self.is_on(Trouble::Silent) && pod.node == self.last_node()
+        self.is_active(Incident::Silent) && pod.node == self.last_node()
     }
 
     /// Starts or ends the incident when it is due.
-    fn trouble(&mut self) {
-        let Settings { trouble, version, load_times: times, slow_s, .. } = *self.settings;
-        if self.second == TROUBLE_S {
-            self.note(EventKind::Trouble { trouble, version, node: self.last_node(), times });
-            self.moved_on_s = (trouble == Trouble::Update).then_some(self.second);
-            if trouble == Trouble::Bug {
+    fn inject_incident(&mut self) {
+        let Settings { trouble: incident, version, load_times: times, slow_s, .. } = *self.settings;
+        if self.second == INCIDENT_S {
+            self.record(EventKind::Trouble { trouble: incident, version, node: self.last_node(), times });
+            self.last_progress_s = (incident == Incident::Update).then_some(self.second);
+            if incident == Incident::Bug {
                 let all = (0..self.pods.len()).collect();
                 self.end_containers(all, |n| EventKind::Crashed { n });
             }
         }
-        if trouble == Trouble::Database && self.second == TROUBLE_S + u32::from(slow_s) {
-            self.note(EventKind::DatabaseWell);
+        if incident == Incident::Database && self.second == INCIDENT_S + u32::from(slow_s) {
+            self.record(EventKind::DatabaseWell);
         }
     }
 
     /// Advances containers whose start-up or backoff has finished.
     fn start(&mut self) {
         let (second, started_s) = (self.second, self.second + u32::from(self.settings.start_s));
-        let has_bug = self.is_on(Trouble::Bug);
+        let has_bug = self.is_active(Incident::Bug);
         let (mut n_working, mut crashed) = (0, Vec::new());
         for at in 0..self.pods.len() {
             if self.is_unreachable(&self.pods[at]) {
@@ -140,31 +140,31 @@ impl<'a> Platform<'a> {
                     pod.state = State::Working(second);
                     n_working += 1;
                 }
-                State::Paused(until) if until <= second => {
-                    let before = pod.pause.map_or(PAUSE_S, |(pause, _)| pause);
-                    pod.pause = Some(((2 * before).min(PAUSE_MAX_S), second));
+                State::BackingOff(until) if until <= second => {
+                    let before = pod.backoff.map_or(BACKOFF_S, |(pause, _)| pause);
+                    pod.backoff = Some(((2 * before).min(BACKOFF_MAX_S), second));
                     pod.state = State::Starting(Some(started_s));
                 }
                 _ => {}
             }
         }
-        self.note_some(n_working, |n| EventKind::Started { n });
-        if n_working > 0 && self.moved_on_s.is_some() {
-            self.moved_on_s = Some(second);
+        self.record_if_any(n_working, |n| EventKind::Started { n });
+        if n_working > 0 && self.last_progress_s.is_some() {
+            self.last_progress_s = Some(second);
         }
         self.end_containers(crashed, |n| EventKind::Crashed { n });
     }
 
     /// Runs the liveness probes that are due, staggered by pod id.
     fn probe(&mut self) {
-        if !self.settings.asks_database || self.settings.trouble != Trouble::Database {
+        if !self.settings.asks_database || self.settings.trouble != Incident::Database {
             return;
         }
         let (is_slow, period_s) = (self.is_database_slow(), u32::from(self.settings.probe_s));
         let mut dead = Vec::new();
         for (at, pod) in self.pods.iter_mut().enumerate() {
-            let is_asked = (self.second + u32::from(pod.id)).is_multiple_of(period_s);
-            if !is_asked || !matches!(pod.state, State::Working(_)) {
+            let is_due = (self.second + u32::from(pod.id)).is_multiple_of(period_s);
+            if !is_due || !matches!(pod.state, State::Working(_)) {
                 continue;
             }
             pod.n_failures = if is_slow { pod.n_failures + 1 } else { 0 };
@@ -177,59 +177,60 @@ impl<'a> Platform<'a> {
 
     /// Records that these containers exited, and schedules their restarts.
     fn end_containers(&mut self, ended: Vec<usize>, kind_of: fn(u8) -> EventKind) {
-        self.note_some(ended.len(), kind_of);
+        self.record_if_any(ended.len(), kind_of);
         let (second, start_s) = (self.second, u32::from(self.settings.start_s));
-        let mut pauses: Vec<(u16, u8)> = Vec::new();
+        let mut backoffs: Vec<(u16, u8)> = Vec::new();
         for at in ended {
             let pod = &mut self.pods[at];
             pod.n_failures = 0;
             // The backoff resets once a container has run for long enough.
-            let pause_s = pod.pause.filter(|(_, set_s)| second - set_s <= 2 * PAUSE_MAX_S).map(|(pause_s, _)| pause_s);
+            let pause_s =
+                pod.backoff.filter(|(_, set_s)| second - set_s <= 2 * BACKOFF_MAX_S).map(|(pause_s, _)| pause_s);
             match pause_s {
-                Some(pause_s) => pod.state = State::Paused(second + pause_s),
+                Some(pause_s) => pod.state = State::BackingOff(second + pause_s),
                 None => {
-                    pod.pause = Some((PAUSE_S, second));
+                    pod.backoff = Some((BACKOFF_S, second));
                     pod.state = State::Starting(Some(second + start_s));
                 }
             }
             let pause_s = pause_s.unwrap_or_default() as u16;
-            match pauses.iter_mut().find(|(other, _)| *other == pause_s) {
+            match backoffs.iter_mut().find(|(other, _)| *other == pause_s) {
                 Some((_, n)) => *n += 1,
-                None => pauses.push((pause_s, 1)),
+                None => backoffs.push((pause_s, 1)),
             }
         }
-        for (pause_s, n) in pauses {
-            self.note(EventKind::Pausing { n, pause_s });
+        for (pause_s, n) in backoffs {
+            self.record(EventKind::Pausing { n, pause_s });
         }
     }
 
     /// Runs the node controller: marks the failed node not ready, and later evicts its pods.
     fn watch_node(&mut self) {
-        if !self.is_on(Trouble::Silent) {
+        if !self.is_active(Incident::Silent) {
             return;
         }
         let node = self.last_node();
-        let noticed_s = TROUBLE_S + unnoticed_s(self.settings)[1] - u32::from(self.settings.luck_s);
-        if self.second == noticed_s {
-            self.is_noticed = true;
-            self.note(EventKind::Noticed { node });
+        let detected_s = INCIDENT_S + detection_s(self.settings)[1] - u32::from(self.settings.luck_s);
+        if self.second == detected_s {
+            self.is_not_ready = true;
+            self.record(EventKind::Noticed { node });
         }
-        if self.second == noticed_s + u32::from(self.settings.toleration_s) {
+        if self.second == detected_s + u32::from(self.settings.toleration_s) {
             let n_before = self.pods.len();
             self.pods.retain(|pod| pod.node != node);
             let n = (n_before - self.pods.len()) as u8;
-            self.note(EventKind::Deleted { node, n });
+            self.record(EventKind::Deleted { node, n });
         }
     }
 
     /// Returns whether Kubernetes considers the pod ready, and so sends it requests.
-    fn is_asked(&self, pod: &Pod) -> bool {
+    fn is_ready(&self, pod: &Pod) -> bool {
         let is_ready = match pod.state {
             State::Working(_) => true,
             State::Starting(_) => !self.settings.has_readiness,
-            State::Paused(_) => false,
+            State::BackingOff(_) => false,
         };
-        is_ready && !(self.is_noticed && self.is_unreachable(pod))
+        is_ready && !(self.is_not_ready && self.is_unreachable(pod))
     }
 
     /// Returns a pod's capacity per second, in units of the old version's work.
@@ -240,31 +241,31 @@ impl<'a> Platform<'a> {
 
     /// Distributes this second's requests over the ready pods and records a snapshot.
     fn serve(&mut self) {
-        let asked = self.settings.asked(self.second);
-        let n_asked = self.pods.iter().filter(|pod| self.is_asked(pod)).count() as u32;
+        let load = self.settings.offered_load(self.second);
+        let n_ready = self.pods.iter().filter(|pod| self.is_ready(pod)).count() as u32;
         let (mut answered, mut nth) = (0, 0);
         let pods = self.pods.iter().map(|pod| {
             let stage = match pod.state {
-                _ if self.is_unreachable(pod) => Stage::Unreachable,
-                State::Starting(_) => Stage::Starting,
-                State::Working(_) => Stage::Working,
-                State::Paused(_) => Stage::Paused,
+                _ if self.is_unreachable(pod) => PodPhase::Unreachable,
+                State::Starting(_) => PodPhase::Starting,
+                State::Working(_) => PodPhase::Working,
+                State::BackingOff(_) => PodPhase::Paused,
             };
-            let (is_asked, capacity) = (self.is_asked(pod), self.capacity(pod));
+            let (is_asked, capacity) = (self.is_ready(pod), self.capacity(pod));
             let mut share = 0;
             if is_asked {
                 // The first pods take the remainder.
-                share = asked / n_asked + u32::from(nth < asked % n_asked);
+                share = load / n_ready + u32::from(nth < load % n_ready);
                 nth += 1;
             }
-            if stage == Stage::Working {
+            if stage == PodPhase::Working {
                 answered += share.min(capacity);
             }
             let load_percent = (share * 100 / capacity) as u16;
-            PodMoment { id: pod.id, node: pod.node, stage, is_asked, is_new: pod.is_new, load_percent }
+            PodSnapshot { id: pod.id, node: pod.node, stage, is_asked, is_new: pod.is_new, load_percent }
         });
-        let pods: Vec<PodMoment> = pods.collect();
-        self.moments.push(Moment { asked, failed: asked - answered, n_wanted: self.n_wanted as u8, pods });
+        let pods: Vec<PodSnapshot> = pods.collect();
+        self.snapshots.push(Snapshot { asked: load, failed: load - answered, n_wanted: self.n_wanted as u8, pods });
     }
 
     /// Runs the horizontal pod autoscaler if it is due.
@@ -274,9 +275,10 @@ impl<'a> Platform<'a> {
             return;
         }
         let limit = u32::from(self.settings.limit) * 100;
-        let Some(moment) = self.moments.last() else { return };
+        let Some(snapshot) = self.snapshots.last() else { return };
         let counts = |pod: &Pod| matches!(pod.state, State::Working(since) if since + SCALE_S <= self.second);
-        let seen = self.pods.iter().zip(&moment.pods).filter(|(pod, now)| counts(pod) && now.stage == Stage::Working);
+        let seen =
+            self.pods.iter().zip(&snapshot.pods).filter(|(pod, now)| counts(pod) && now.stage == PodPhase::Working);
         // In percent of a CPU.
         let used: Vec<u32> = seen.map(|(_, now)| u32::from(now.load_percent).min(100) * limit / 100).collect();
         let sum: u32 = used.iter().sum();
@@ -290,38 +292,38 @@ impl<'a> Platform<'a> {
         if to > from {
             self.n_wanted = to;
             let busy_percent = (sum / used.len().max(1) as u32) as u16;
-            self.note(EventKind::Scaled { from: from as u8, to: to as u8, busy_percent });
+            self.record(EventKind::Scaled { from: from as u8, to: to as u8, busy_percent });
         }
     }
 
     /// Runs the Deployment controller: continues a rolling update, or creates missing pods.
     fn deploy(&mut self) {
-        if self.moved_on_s.is_some() {
+        if self.last_progress_s.is_some() {
             return self.update();
         }
-        let is_new = self.is_on(Trouble::Update);
+        let is_new = self.is_active(Incident::Update);
         let n_missing = self.n_wanted.saturating_sub(self.pods.len() as u32);
-        self.make_some(n_missing, is_new);
+        self.create_pods(n_missing, is_new);
     }
 
     /// Advances the rolling update as far as `maxSurge` and `maxUnavailable` allow.
     fn update(&mut self) {
-        let [surge, unavailable] = update_room(self.settings, self.n_wanted);
+        let [surge, unavailable] = rollout_limits(self.settings, self.n_wanted);
         let n_new = self.pods.iter().filter(|pod| pod.is_new).count() as u32;
-        let room = (self.n_wanted + surge).saturating_sub(self.pods.len() as u32);
-        let n_made = room.min(self.n_wanted.saturating_sub(n_new));
-        self.make_some(n_made, true);
-        let n_ready = self.pods.iter().filter(|pod| self.is_asked(pod)).count() as u32;
+        let headroom = (self.n_wanted + surge).saturating_sub(self.pods.len() as u32);
+        let n_created = headroom.min(self.n_wanted.saturating_sub(n_new));
+        self.create_pods(n_created, true);
+        let n_ready = self.pods.iter().filter(|pod| self.is_ready(pod)).count() as u32;
         let n_deleted = self.delete_old(n_ready.saturating_sub(self.n_wanted - unavailable));
-        if n_made + n_deleted > 0 {
-            self.moved_on_s = Some(self.second);
+        if n_created + n_deleted > 0 {
+            self.last_progress_s = Some(self.second);
         }
-        let n_waiting = self.pods.iter().filter(|pod| pod.is_new && !self.is_asked(pod)).count();
+        let n_waiting = self.pods.iter().filter(|pod| pod.is_new && !self.is_ready(pod)).count();
         if self.pods.iter().all(|pod| pod.is_new) && n_waiting == 0 && n_new >= self.n_wanted {
-            self.moved_on_s = None;
-            self.note(EventKind::Updated);
-        } else if self.moved_on_s == self.second.checked_sub(DEADLINE_S) {
-            self.note(EventKind::Stuck { n: n_waiting as u8 });
+            self.last_progress_s = None;
+            self.record(EventKind::Updated);
+        } else if self.last_progress_s == self.second.checked_sub(DEADLINE_S) {
+            self.record(EventKind::Stuck { n: n_waiting as u8 });
         }
     }
 
@@ -333,24 +335,24 @@ impl<'a> Platform<'a> {
             n += u32::from(is_deleted);
             !is_deleted
         });
-        self.note_some(n as usize, |n| EventKind::Replaced { n });
+        self.record_if_any(n as usize, |n| EventKind::Replaced { n });
         n
     }
 
-    fn make_some(&mut self, n: u32, is_new: bool) {
+    fn create_pods(&mut self, n: u32, is_new: bool) {
         let is_broken = is_new && self.settings.version == Version::Broken;
         let until = (!is_broken).then_some(self.second + u32::from(self.settings.start_s));
-        let n_made = (0..n).filter(|_| self.make(is_new, State::Starting(until))).count();
-        self.note_some(n_made, |n| EventKind::Made { n });
+        let n_created = (0..n).filter(|_| self.create_pod(is_new, State::Starting(until))).count();
+        self.record_if_any(n_created, |n| EventKind::Made { n });
     }
 
     /// Creates a pod on the ready node with the fewest pods. Returns whether there was such a node.
-    fn make(&mut self, is_new: bool, state: State) -> bool {
-        let is_free = |node: &u8| !(self.is_noticed && *node == self.last_node());
+    fn create_pod(&mut self, is_new: bool, state: State) -> bool {
+        let is_free = |node: &u8| !(self.is_not_ready && *node == self.last_node());
         let n_on = |node: &u8| self.pods.iter().filter(|pod| pod.node == *node).count();
         let Some(node) = (0..self.settings.n_nodes).filter(is_free).min_by_key(n_on) else { return false };
-        self.pods.push(Pod { id: self.n_made, node, is_new, state, n_failures: 0, pause: None });
-        self.n_made += 1;
+        self.pods.push(Pod { id: self.n_created, node, is_new, state, n_failures: 0, backoff: None });
+        self.n_created += 1;
         true
     }
 }

@@ -3,16 +3,16 @@
 use expect_test::{Expect, expect};
 use proptest::prelude::*;
 
-use super::closed_form::{answered_s, enough_s, replaced_s, unnoticed_s, update_room};
+use super::closed_form::{detection_s, recovery_s, replaced_s, rollout_limits, scale_up_s};
 use super::*;
 
 /// Nine pods on three nodes, one of which fails.
 const SILENT: Settings = Settings { n_pods: 9, ..Settings::DEFAULT };
 /// The load grows from two CPUs to twenty.
 const GROWTH: Settings =
-    Settings { trouble: Trouble::Load, n_pods: 3, busy_permille: 667, target_percent: Some(80), ..Settings::DEFAULT };
-const UPDATE: Settings = Settings { trouble: Trouble::Update, busy_permille: 850, ..Settings::DEFAULT };
-const BUG: Settings = Settings { trouble: Trouble::Bug, end_s: 3_600, ..Settings::DEFAULT };
+    Settings { trouble: Incident::Load, n_pods: 3, busy_permille: 667, target_percent: Some(80), ..Settings::DEFAULT };
+const UPDATE: Settings = Settings { trouble: Incident::Update, busy_permille: 850, ..Settings::DEFAULT };
+const BUG: Settings = Settings { trouble: Incident::Bug, end_s: 3_600, ..Settings::DEFAULT };
 
 fn check(settings: &Settings, expect: Expect) {
     let events: Vec<String> = run(settings).events.iter().map(Event::to_string).collect();
@@ -20,19 +20,19 @@ fn check(settings: &Settings, expect: Expect) {
 }
 
 /// Returns the time of the first matching event, in seconds after the incident.
-fn first(outcome: &PlatformOutcome, is_it: fn(&EventKind) -> bool) -> Option<u32> {
-    outcome.events.iter().find(|event| is_it(&event.what)).map(|event| event.at_s - TROUBLE_S)
+fn first(outcome: &KubernetesOutcome, predicate: fn(&EventKind) -> bool) -> Option<u32> {
+    outcome.events.iter().find(|event| predicate(&event.what)).map(|event| event.at_s - INCIDENT_S)
 }
 
 #[test]
-fn a_silent_node_is_noticed_in_40_to_55_s_and_its_pods_are_replaced_after_340_to_355_s() {
-    for (luck_s, noticed_s, deleted_s) in [(0, 55, 355), (15, 40, 340)] {
-        let outcome = run(&Settings { luck_s, ..SILENT });
+fn failed_node_is_detected_in_40_to_55_s_and_evicted_300_s_later() {
+    for (phase_s, noticed_s, deleted_s) in [(0, 55, 355), (15, 40, 340)] {
+        let outcome = run(&Settings { luck_s: phase_s, ..SILENT });
         assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. })), Some(noticed_s));
         assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Deleted { .. })), Some(deleted_s));
-        assert_eq!(outcome.answered_after_s(), Some(noticed_s), "a third of the requests fail until then");
-        assert_eq!(outcome.whole_after_s(), Some(deleted_s + 30));
-        assert_eq!(outcome.felt_ms() / 100, noticed_s * 10 / 3);
+        assert_eq!(outcome.errors_end_after_s(), Some(noticed_s), "a third of the requests fail until then");
+        assert_eq!(outcome.converged_after_s(), Some(deleted_s + 30));
+        assert_eq!(outcome.equivalent_downtime_ms() / 100, noticed_s * 10 / 3);
     }
     check(
         &SILENT,
@@ -46,26 +46,26 @@ fn a_silent_node_is_noticed_in_40_to_55_s_and_its_pods_are_replaced_after_340_to
 }
 
 #[test]
-fn two_busy_nodes_cannot_do_the_work_of_three_until_the_pods_are_replaced() {
+fn two_busy_nodes_are_overloaded_until_pods_are_replaced() {
     let outcome = run(&Settings { busy_permille: 800, ..SILENT });
-    assert_eq!(outcome.answered_after_s(), Some(385));
-    let at = |second: u32| &outcome.moments[(TROUBLE_S + second) as usize];
-    assert_eq!([at(54), at(55), at(384)].map(Moment::failed_permille), [333, 166, 166]);
+    assert_eq!(outcome.errors_end_after_s(), Some(385));
+    let at = |second: u32| &outcome.moments[(INCIDENT_S + second) as usize];
+    assert_eq!([at(54), at(55), at(384)].map(Snapshot::failed_permille), [333, 166, 166]);
     assert_eq!(at(55).pods[0].load_percent, 120);
 }
 
 #[test]
-fn ten_times_the_load_has_enough_pods_after_345_s_and_sooner_with_room_to_grow() {
+fn tenfold_load_takes_345_s_to_scale_and_less_with_headroom() {
     let outcome = run(&GROWTH);
     let asked = outcome.events.iter().filter_map(|event| match event.what {
         EventKind::Scaled { to, .. } => Some(to),
         _ => None,
     });
     assert_eq!(asked.collect::<Vec<_>>(), [4, 5, 7, 9, 12, 15, 19, 24]);
-    assert_eq!((outcome.answered_after_s(), outcome.felt_ms().div_ceil(1_000)), (Some(345), 181));
-    assert_eq!(run(&Settings { limit: 2, ..GROWTH }).answered_after_s(), Some(75));
-    assert_eq!(run(&Settings { target_percent: Some(50), ..GROWTH }).answered_after_s(), Some(120));
-    assert_eq!(run(&Settings { target_percent: None, ..GROWTH }).answered_after_s(), None);
+    assert_eq!((outcome.errors_end_after_s(), outcome.equivalent_downtime_ms().div_ceil(1_000)), (Some(345), 181));
+    assert_eq!(run(&Settings { limit: 2, ..GROWTH }).errors_end_after_s(), Some(75));
+    assert_eq!(run(&Settings { target_percent: Some(50), ..GROWTH }).errors_end_after_s(), Some(120));
+    assert_eq!(run(&Settings { target_percent: None, ..GROWTH }).errors_end_after_s(), None);
 }
 
 #[test]
@@ -92,80 +92,86 @@ fn an_update_leaves_at_least_3_of_3_3_of_4_and_8_of_10_pods() {
         122 s: every pod has the new version"#]],
     );
     let outcome = run(&UPDATE);
-    assert_eq!(outcome.moments[TROUBLE_S as usize + 2].pods[0].load_percent, 106);
-    assert!(outcome.felt_ms() > 0 && run(&Settings { busy_permille: 800, ..UPDATE }).felt_ms() == 0);
+    assert_eq!(outcome.moments[INCIDENT_S as usize + 2].pods[0].load_percent, 106);
+    assert!(
+        outcome.equivalent_downtime_ms() > 0
+            && run(&Settings { busy_permille: 800, ..UPDATE }).equivalent_downtime_ms() == 0
+    );
 }
 
 #[test]
-fn without_a_readiness_probe_an_update_stops_the_service_until_the_pods_have_started() {
+fn update_without_a_readiness_probe_causes_an_outage() {
     let outcome = run(&Settings { has_readiness: false, busy_permille: 600, ..UPDATE });
-    assert_eq!((outcome.n_working_min(), outcome.moments[TROUBLE_S as usize + 20].failed_permille()), (0, 1_000));
-    assert_eq!(run(&Settings { busy_permille: 600, ..UPDATE }).felt_ms(), 0);
+    assert_eq!((outcome.n_working_min(), outcome.moments[INCIDENT_S as usize + 20].failed_permille()), (0, 1_000));
+    assert_eq!(run(&Settings { busy_permille: 600, ..UPDATE }).equivalent_downtime_ms(), 0);
 }
 
 #[test]
-fn a_broken_version_stops_at_eight_old_and_five_new_pods_and_stays_there() {
+fn broken_version_stalls_at_eight_old_and_five_new_pods() {
     let outcome = run(&Settings { version: Version::Broken, ..UPDATE });
-    let last = outcome.moments.last().expect("a moment");
+    let last = outcome.moments.last().expect("a snapshot");
     let n_new = last.pods.iter().filter(|pod| pod.is_new).count();
-    assert_eq!((last.pods.len() - n_new, n_new, outcome.whole_after_s()), (8, 5, None));
+    assert_eq!((last.pods.len() - n_new, n_new, outcome.converged_after_s()), (8, 5, None));
     assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Stuck { .. })), Some(601));
 }
 
 #[test]
-fn a_version_that_needs_twice_the_work_is_rolled_out_all_the_same() {
+fn slow_version_is_still_rolled_out() {
     let outcome = run(&Settings { version: Version::Slow, busy_permille: 600, ..UPDATE });
-    assert_eq!((outcome.answered_after_s(), outcome.moments.last().map(Moment::failed_permille)), (None, Some(166)));
-    assert!(outcome.whole_after_s().is_some());
+    assert_eq!(
+        (outcome.errors_end_after_s(), outcome.moments.last().map(Snapshot::failed_permille)),
+        (None, Some(166))
+    );
+    assert!(outcome.converged_after_s().is_some());
 }
 
 #[test]
-fn a_bug_is_restarted_for_ever_after_pauses_of_10_to_300_s() {
+fn crash_loop_backs_off_from_10_to_300_s() {
     let outcome = run(&BUG);
-    let pauses = outcome.events.iter().filter_map(|event| match event.what {
+    let backoffs = outcome.events.iter().filter_map(|event| match event.what {
         EventKind::Pausing { pause_s, n: 10 } => Some(pause_s),
         _ => None,
     });
-    let pauses: Vec<u16> = pauses.collect();
-    assert_eq!(pauses[..8], [0, 10, 20, 40, 80, 160, 300, 300]);
-    assert!(pauses[8..].iter().all(|pause| *pause == 300) && outcome.answered_after_s().is_none());
+    let backoffs: Vec<u16> = backoffs.collect();
+    assert_eq!(backoffs[..8], [0, 10, 20, 40, 80, 160, 300, 300]);
+    assert!(backoffs[8..].iter().all(|pause| *pause == 300) && outcome.errors_end_after_s().is_none());
 }
 
 #[test]
-fn a_probe_that_asks_the_database_restarts_every_pod_though_all_of_them_work() {
-    let slow = Settings { trouble: Trouble::Database, ..Settings::DEFAULT };
-    assert_eq!(run(&slow).felt_ms(), 0);
+fn liveness_probe_on_the_database_restarts_healthy_pods() {
+    let slow = Settings { trouble: Incident::Database, ..Settings::DEFAULT };
+    assert_eq!(run(&slow).equivalent_downtime_ms(), 0);
     let outcome = run(&Settings { asks_database: true, ..slow });
     let killed = first(&outcome, |kind| matches!(kind, EventKind::Killed { .. }));
     assert!(killed.is_some_and(|after| (20..30).contains(&after)), "three failures, 10 s apart");
     assert_eq!(outcome.n_working_min(), 0);
     // The outage outlasts its cause.
-    assert!(outcome.answered_after_s() > Some(slow.slow_s.into()));
+    assert!(outcome.errors_end_after_s() > Some(slow.slow_s.into()));
 }
 
 #[test]
-fn the_update_always_has_room_to_begin() {
+fn update_starts_even_if_both_limits_are_zero() {
     let without = Settings { surge_percent: 0, unavailable_percent: 0, ..UPDATE };
-    assert_eq!((update_room(&without, 10), update_room(&UPDATE, 10)), ([0, 1], [3, 2]));
-    assert!(run(&without).whole_after_s().is_some());
+    assert_eq!((rollout_limits(&without, 10), rollout_limits(&UPDATE, 10)), ([0, 1], [3, 2]));
+    assert!(run(&without).converged_after_s().is_some());
 }
 
 fn any_settings() -> impl Strategy<Value = Settings> {
-    let trouble = prop_oneof![
-        Just(Trouble::Silent),
-        Just(Trouble::Load),
-        Just(Trouble::Update),
-        Just(Trouble::Database),
-        Just(Trouble::Bug)
+    let incident = prop_oneof![
+        Just(Incident::Silent),
+        Just(Incident::Load),
+        Just(Incident::Update),
+        Just(Incident::Database),
+        Just(Incident::Bug)
     ];
     let version = prop_oneof![Just(Version::Good), Just(Version::Slow), Just(Version::Broken)];
     let sizes = (1_u8..=10, 1_u8..=50, 10_u16..=1_000, 1_u8..=10, 1_u16..=300, 2_u8..=10);
     let waits = (20_u16..=300, 0_u16..=600, 0_u8..=15, 0_u16..=900);
     let probes = (any::<bool>(), any::<bool>(), 1_u8..=60, 1_u8..=10);
     let changes = (0_u8..=100, 0_u8..=100, prop::option::of(50_u8..=90), 61_u16..=1_800);
-    (trouble, version, sizes, waits, probes, changes).prop_map(|(trouble, version, sizes, waits, probes, changes)| {
+    (incident, version, sizes, waits, probes, changes).prop_map(|(incident, version, sizes, waits, probes, changes)| {
         let (n_nodes, n_pods, busy_permille, limit, start_s, load_times) = sizes;
-        let (grace_s, toleration_s, luck_s, slow_s) = waits;
+        let (grace_s, toleration_s, phase_s, slow_s) = waits;
         let (has_readiness, asks_database, probe_s, n_failures) = probes;
         let (surge_percent, unavailable_percent, target_percent, end_s) = changes;
         Settings {
@@ -174,13 +180,13 @@ fn any_settings() -> impl Strategy<Value = Settings> {
             busy_permille,
             limit,
             start_s,
-            trouble,
+            trouble: incident,
             load_times,
             version,
             slow_s,
             grace_s,
             toleration_s,
-            luck_s,
+            luck_s: phase_s,
             has_readiness,
             asks_database,
             probe_s,
@@ -194,14 +200,14 @@ fn any_settings() -> impl Strategy<Value = Settings> {
 }
 
 #[test]
-fn pods_that_start_within_a_second_fail_no_request_although_nothing_asks_whether_they_are_ready() {
+fn one_second_start_needs_no_readiness_probe() {
     let settings = Settings {
         n_nodes: 2,
         n_pods: 2,
         busy_permille: 10,
         limit: 1,
         start_s: 1,
-        trouble: Trouble::Silent,
+        trouble: Incident::Silent,
         grace_s: 20,
         toleration_s: 8,
         luck_s: 7,
@@ -210,59 +216,59 @@ fn pods_that_start_within_a_second_fail_no_request_although_nothing_asks_whether
         end_s: 1_800,
         ..Settings::DEFAULT
     };
-    assert_eq!((answered_s(&settings), run(&settings).answered_after_s()), ([10, 25], Some(18)));
+    assert_eq!((recovery_s(&settings), run(&settings).errors_end_after_s()), ([10, 25], Some(18)));
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
-    fn nothing_fails_before_the_trouble_and_never_more_than_is_asked(settings in any_settings()) {
+    fn no_failures_before_the_incident_and_never_more_than_the_load(settings in any_settings()) {
         // Without a readiness probe, pods that the autoscaler adds before the incident would fail requests.
         let outcome = run(&Settings { has_readiness: true, ..settings });
         prop_assert_eq!(outcome.moments.len(), usize::from(settings.end_s));
-        for (second, moment) in outcome.moments.iter().enumerate() {
-            prop_assert!(moment.failed <= moment.asked);
-            prop_assert!(second >= TROUBLE_S as usize || moment.failed == 0);
+        for (second, snapshot) in outcome.moments.iter().enumerate() {
+            prop_assert!(snapshot.failed <= snapshot.asked);
+            prop_assert!(second >= INCIDENT_S as usize || snapshot.failed == 0);
         }
     }
 
     #[test]
-    fn the_closed_forms_hold_for_a_silent_node(settings in any_settings()) {
-        let settings = Settings { trouble: Trouble::Silent, target_percent: None, end_s: 1_800, ..settings };
+    fn closed_forms_hold_for_a_node_failure(settings in any_settings()) {
+        let settings = Settings { trouble: Incident::Silent, target_percent: None, end_s: 1_800, ..settings };
         prop_assume!(settings.n_nodes > 1 && settings.n_pods >= settings.n_nodes);
         let outcome = run(&settings);
         let noticed = first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. }));
-        let [least, most] = unnoticed_s(&settings);
+        let [least, most] = detection_s(&settings);
         prop_assert!(noticed.is_some_and(|noticed| (least..=most).contains(&noticed)));
-        let [least, most] = answered_s(&settings);
-        prop_assert!(outcome.answered_after_s().is_some_and(|answered| (least..=most).contains(&answered)));
+        let [least, most] = recovery_s(&settings);
+        prop_assert!(outcome.errors_end_after_s().is_some_and(|answered| (least..=most).contains(&answered)));
         let [least, most] = replaced_s(&settings);
-        prop_assert!(outcome.whole_after_s().is_some_and(|whole| (least..=most).contains(&whole)));
+        prop_assert!(outcome.converged_after_s().is_some_and(|whole| (least..=most).contains(&whole)));
     }
 
     #[test]
-    fn the_closed_form_says_when_the_autoscaler_has_made_enough(settings in any_settings()) {
-        let settings = Settings { trouble: Trouble::Load, end_s: 3_600, has_readiness: true, ..settings };
+    fn closed_form_predicts_the_scale_up_time(settings in any_settings()) {
+        let settings = Settings { trouble: Incident::Load, end_s: 3_600, has_readiness: true, ..settings };
         let target = settings.target_percent.unwrap_or(80);
         // Start below the target, so that nothing scales before the incident.
         let busy_permille = settings.busy_permille.min(u16::from(target) * 10);
         let settings = Settings { target_percent: Some(target), busy_permille, ..settings };
-        let (closed, run) = (enough_s(&settings), run(&settings).answered_after_s());
+        let (predicted, run) = (scale_up_s(&settings), run(&settings).errors_end_after_s());
         if u16::from(settings.limit) * 100 <= 2 * u16::from(target) {
-            prop_assert_eq!(closed, run);
+            prop_assert_eq!(predicted, run);
         } else {
-            prop_assert!(run <= closed && run.is_some() == closed.is_some(), "{:?} and {:?}", run, closed);
+            prop_assert!(run <= predicted && run.is_some() == predicted.is_some(), "{:?} and {:?}", run, predicted);
         }
     }
 
     #[test]
-    fn an_update_never_has_more_or_fewer_pods_than_it_may(settings in any_settings()) {
-        let settings = Settings { trouble: Trouble::Update, target_percent: None, has_readiness: true, ..settings };
-        let [surge, unavailable] = update_room(&settings, settings.n_pods.into());
-        for moment in run(&settings).moments {
-            prop_assert!(moment.pods.len() <= usize::from(settings.n_pods) + surge as usize);
-            prop_assert!(moment.n_working() + unavailable as usize >= settings.n_pods.into());
+    fn update_respects_max_surge_and_max_unavailable(settings in any_settings()) {
+        let settings = Settings { trouble: Incident::Update, target_percent: None, has_readiness: true, ..settings };
+        let [surge, unavailable] = rollout_limits(&settings, settings.n_pods.into());
+        for snapshot in run(&settings).moments {
+            prop_assert!(snapshot.pods.len() <= usize::from(settings.n_pods) + surge as usize);
+            prop_assert!(snapshot.n_working() + unavailable as usize >= settings.n_pods.into());
         }
     }
 }

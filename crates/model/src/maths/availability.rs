@@ -16,7 +16,7 @@ use std::fmt;
 
 use super::bdd::{Bdd, DOWN, Ref, TooLarge, UP};
 use super::failure_processes::{Process, Processes};
-use super::probability::Chance;
+use super::probability::Probability;
 use crate::block_diagram::structure::Op;
 use crate::block_diagram::{Diagram, Name, REPLICAS_MAX, Structure};
 use crate::decimal::Decimal;
@@ -40,7 +40,7 @@ pub struct BetaError(pub Decimal);
 #[derive(Clone, Debug, PartialEq)]
 pub struct Evaluation {
     /// Availability of the whole system.
-    pub system: Chance,
+    pub system: Probability,
     /// Results for each component, in order of first occurrence.
     pub components: Vec<ComponentResult>,
     /// Instance ids of each common-cause group, even if β is 0.
@@ -57,7 +57,7 @@ pub struct ComponentResult {
     /// The component's name.
     pub name: Name,
     /// Availability of a single instance.
-    pub own: Chance,
+    pub own: Probability,
     /// Number of replicas.
     pub n_instances: usize,
     /// Birnbaum importance of one instance, from 0 to 1: the probability that the system is up if and only if this
@@ -84,7 +84,7 @@ pub struct ReplicasAnswer {
     /// The number of replicas needed.
     pub needed: ReplicasNeeded,
     /// The availability of k of n for n = k, …, k + 6 (at most [`REPLICAS_MAX`]).
-    pub table: Vec<(u8, Chance)>,
+    pub table: Vec<(u8, Probability)>,
 }
 
 /// The number of replicas needed to reach a target availability.
@@ -95,7 +95,7 @@ pub enum ReplicasNeeded {
     /// No number suffices, because common-cause failures alone miss the target.
     Never {
         /// Upper bound on the availability, 1 − βq.
-        ceiling: Chance,
+        ceiling: Probability,
     },
     /// More than [`REPLICAS_MAX`].
     TooMany,
@@ -108,19 +108,19 @@ pub enum ReplicasNeeded {
 pub fn evaluate(diagram: &Diagram, common_cause: CommonCause) -> Result<Evaluation, EvaluateError> {
     let structure = diagram.structure();
     let processes = Processes::new(diagram, &structure, common_cause);
-    let chances: Vec<Chance> = processes.all.iter().map(|process| process.chance).collect();
+    let probabilities: Vec<Probability> = processes.all.iter().map(|process| process.probability).collect();
     let mut bdd = Bdd::new();
     let root = compile(&mut bdd, &structure, &processes, None)?;
-    let system = bdd.chance(root, &chances);
-    let importances = bdd.importances(root, &chances)?;
-    let exact = Exact { diagram, structure: &structure, processes: &processes, chances, bdd, root };
+    let system = bdd.probability(root, &probabilities);
+    let importances = bdd.importances(root, &probabilities)?;
+    let evaluator = Evaluator { diagram, structure: &structure, processes: &processes, probabilities, bdd, root };
     let names = diagram.names().into_iter();
-    let components: Result<Vec<_>, _> = names.map(|name| exact.component(name, &importances)).collect();
+    let components: Result<Vec<_>, _> = names.map(|name| evaluator.component(name, &importances)).collect();
     let mut components = components?;
     rank(&mut components);
     let ids = |group: &Vec<usize>| group.iter().map(|&i| structure.instances[i].id.clone()).collect();
     let groups = structure.groups.iter().map(ids).collect();
-    let n_bdd_nodes = exact.bdd.size(root);
+    let n_bdd_nodes = evaluator.bdd.size(root);
     let processes = processes.all.into_iter().zip(importances).collect();
     Ok(Evaluation { system, components, groups, n_bdd_nodes, processes })
 }
@@ -144,16 +144,16 @@ impl Evaluation {
 /// Finds how many replicas, of which `k` must be up, reach a target availability.
 ///
 /// The β-factor applies only to two or more replicas. `k` is clamped to between 1 and [`REPLICAS_MAX`].
-pub fn replicas_for_target(own: Chance, k: u8, common_cause: CommonCause, target: Chance) -> ReplicasAnswer {
+pub fn replicas_for_target(own: Probability, k: u8, common_cause: CommonCause, target: Probability) -> ReplicasAnswer {
     let k = k.clamp(1, REPLICAS_MAX);
     let available = |n: u8| replicated(own, k, n, common_cause);
     // Three replicas at 99 % give 99.9999 %; rounding error must not demand a fourth.
-    let reaches = |chance: Chance| chance.down <= target.down * (1.0 + 1e-12);
+    let reaches = |probability: Probability| probability.down <= target.down * (1.0 + 1e-12);
     let table = (k..=REPLICAS_MAX).take(7).map(|n| (n, available(n))).collect();
     let shared = common_cause.shared_part(own);
     let needed = match (k..=REPLICAS_MAX).find(|&n| reaches(available(n))) {
         Some(n) => ReplicasNeeded::Enough(n),
-        None if own.up <= 0.0 => ReplicasNeeded::Never { ceiling: Chance::DOWN },
+        None if own.up <= 0.0 => ReplicasNeeded::Never { ceiling: Probability::DOWN },
         // The ceiling itself is approached but never reached.
         None if shared.down >= target.down => ReplicasNeeded::Never { ceiling: shared },
         None => ReplicasNeeded::TooMany,
@@ -162,12 +162,12 @@ pub fn replicas_for_target(own: Chance, k: u8, common_cause: CommonCause, target
 }
 
 /// Returns the availability of `k` of `n` replicas.
-fn replicated(own: Chance, k: u8, n: u8, common_cause: CommonCause) -> Chance {
+fn replicated(own: Probability, k: u8, n: u8, common_cause: CommonCause) -> Probability {
     if n == 1 || common_cause == CommonCause::NONE {
-        return Chance::at_least(k.into(), &vec![own; n.into()]);
+        return Probability::at_least(k.into(), &vec![own; n.into()]);
     }
-    let independent = Chance::at_least(k.into(), &vec![common_cause.own_part(own); n.into()]);
-    Chance::series([common_cause.shared_part(own), independent])
+    let independent = Probability::at_least(k.into(), &vec![common_cause.own_part(own); n.into()]);
+    Probability::series([common_cause.shared_part(own), independent])
 }
 
 impl CommonCause {
@@ -191,20 +191,20 @@ impl CommonCause {
     }
 
     /// Returns β as `up` and 1 − β as `down`.
-    fn share(self) -> Chance {
-        Chance::from_parts(self.beta_percent.digits().into(), self.beta_percent.complement(100).unwrap_or(0))
+    fn share(self) -> Probability {
+        Probability::from_parts(self.beta_percent.digits().into(), self.beta_percent.complement(100).unwrap_or(0))
     }
 
     /// Returns the independent part of a group member's availability: U = (1 − β)q, A = p + βq.
-    pub(super) fn own_part(self, own: Chance) -> Chance {
+    pub(super) fn own_part(self, own: Probability) -> Probability {
         let beta = self.share();
-        Chance { up: (own.up + beta.up * own.down).min(1.0), down: beta.down * own.down }
+        Probability { up: (own.up + beta.up * own.down).min(1.0), down: beta.down * own.down }
     }
 
     /// Returns the common-cause part for a group with this mean availability: U = βq, A = (1 − β) + βp.
-    pub(super) fn shared_part(self, mean: Chance) -> Chance {
+    pub(super) fn shared_part(self, mean: Probability) -> Probability {
         let beta = self.share();
-        Chance { up: (beta.down + beta.up * mean.up).min(1.0), down: beta.up * mean.down }
+        Probability { up: (beta.down + beta.up * mean.up).min(1.0), down: beta.up * mean.down }
     }
 }
 
@@ -247,22 +247,22 @@ fn instance_up(bdd: &mut Bdd, processes: &Processes, i: usize) -> Result<Ref, To
 }
 
 /// Shared state for computing per-component results.
-struct Exact<'a> {
+struct Evaluator<'a> {
     diagram: &'a Diagram,
     structure: &'a Structure,
     processes: &'a Processes,
-    chances: Vec<Chance>,
+    probabilities: Vec<Probability>,
     bdd: Bdd,
     root: Ref,
 }
 
-impl Exact<'_> {
+impl Evaluator<'_> {
     fn component(&self, name: Name, importances: &[f64]) -> Result<ComponentResult, EvaluateError> {
         let all = 0..self.structure.instances.len();
         let instances: Vec<usize> = all.filter(|&i| self.structure.instances[i].name == name).collect();
         // Replicas are symmetric, so the first represents them all.
         let first = self.processes.own[instances[0]];
-        let own = self.diagram.spec(&name).map_or(Chance::UP, Chance::of);
+        let own = self.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
         let gain = match instances.as_slice() {
             // For a single instance without a common cause, U − U(perfect) = q·importance.
             [i] if self.processes.shared[*i].is_none() => own.down * importances[first],
@@ -282,19 +282,19 @@ impl Exact<'_> {
     /// Returns the availability gained if all these instances of a component never failed.
     fn gain(&self, name: &Name, instances: &[usize]) -> Result<f64, EvaluateError> {
         let causes: Vec<usize> = instances.iter().filter_map(|&i| self.processes.shared[i]).collect();
-        let strikes_others = |&cause: &usize| {
+        let affects_others = |&cause: &usize| {
             let mut all = self.processes.shared.iter().enumerate();
             all.any(|(i, shared)| *shared == Some(cause) && !instances.contains(&i))
         };
-        if causes.iter().any(strikes_others) {
+        if causes.iter().any(affects_others) {
             // The common cause still affects the siblings, so it cannot be made perfect along with the component.
             let mut bdd = self.bdd.clone();
             let better = compile(&mut bdd, self.structure, self.processes, Some(name))?;
-            return Ok(bdd.gain(better, self.root, &self.chances, &[])?);
+            return Ok(bdd.gain(better, self.root, &self.probabilities, &[])?);
         }
         let own = instances.iter().map(|&i| self.processes.own[i]);
         let perfect: Vec<usize> = own.chain(causes).collect();
-        Ok(self.bdd.gain(self.root, self.root, &self.chances, &perfect)?)
+        Ok(self.bdd.gain(self.root, self.root, &self.probabilities, &perfect)?)
     }
 }
 

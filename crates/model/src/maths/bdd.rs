@@ -12,7 +12,7 @@
 use std::fmt;
 
 use super::memo::Memo;
-use super::probability::Chance;
+use super::probability::Probability;
 
 /// Maximum number of nodes in one BDD. Memo tables may hold four times as many entries.
 pub const NODES_MAX: usize = 50_000;
@@ -81,7 +81,7 @@ impl Bdd {
         }
         let top = [f, g, h].map(|at| self.at(at).variable).into_iter().min().unwrap_or(NO_VARIABLE);
         // The depth of this recursion is at most the number of variables.
-        let [(f_down, f_up), (g_down, g_up), (h_down, h_up)] = [f, g, h].map(|at| self.branches(at, top));
+        let [(f_down, f_up), (g_down, g_up), (h_down, h_up)] = [f, g, h].map(|at| self.cofactors(at, top));
         let if_down = self.ite(f_down, g_down, h_down)?;
         let if_up = self.ite(f_up, g_up, h_up)?;
         let result = self.node(top, if_down, if_up)?;
@@ -126,8 +126,8 @@ impl Bdd {
     ///
     /// # Panics
     /// Panics if `variables` has no entry for a variable of the function.
-    pub fn chance(&self, root: Ref, variables: &[Chance]) -> Chance {
-        self.chances(root, variables)[root.0 as usize]
+    pub fn probability(&self, root: Ref, variables: &[Probability]) -> Probability {
+        self.probabilities(root, variables)[root.0 as usize]
     }
 
     /// Returns each variable's Birnbaum importance: the probability that the function is up if and only if the variable
@@ -138,7 +138,7 @@ impl Bdd {
     ///
     /// # Errors
     /// Fails if the memo table exceeds its limit.
-    pub fn importances(&self, root: Ref, variables: &[Chance]) -> Result<Vec<f64>, TooLarge> {
+    pub fn importances(&self, root: Ref, variables: &[Probability]) -> Result<Vec<f64>, TooLarge> {
         let mut gains = Gains::new(self, root, root, variables, &[]);
         let mut reached = vec![0.0; root.0 as usize + 1];
         reached[root.0 as usize] = 1.0;
@@ -164,23 +164,23 @@ impl Bdd {
     ///
     /// # Errors
     /// Fails if the memo table exceeds its limit.
-    pub fn gain(&self, better: Ref, worse: Ref, variables: &[Chance], perfect: &[usize]) -> Result<f64, TooLarge> {
+    pub fn gain(&self, better: Ref, worse: Ref, variables: &[Probability], perfect: &[usize]) -> Result<f64, TooLarge> {
         Gains::new(self, better, worse, variables, perfect).gain(better, worse)
     }
 
     /// Returns the probabilities of all nodes up to `root`.
-    fn chances(&self, root: Ref, variables: &[Chance]) -> Vec<Chance> {
+    fn probabilities(&self, root: Ref, variables: &[Probability]) -> Vec<Probability> {
         let n = (root.0 as usize + 1).max(2);
-        let mut chances = vec![Chance::DOWN, Chance::UP];
+        let mut probabilities = vec![Probability::DOWN, Probability::UP];
         for node in &self.nodes[2..n] {
             let own = variables[node.variable as usize];
-            let (low, high) = (chances[node.if_down.0 as usize], chances[node.if_up.0 as usize]);
-            chances.push(Chance {
+            let (low, high) = (probabilities[node.if_down.0 as usize], probabilities[node.if_up.0 as usize]);
+            probabilities.push(Probability {
                 up: (own.down * low.up + own.up * high.up).min(1.0),
                 down: (own.down * low.down + own.up * high.down).min(1.0),
             });
         }
-        chances
+        probabilities
     }
 
     fn at(&self, at: Ref) -> Node {
@@ -188,7 +188,7 @@ impl Bdd {
     }
 
     /// Returns the function's cofactors with the variable down and up.
-    fn branches(&self, at: Ref, variable: u32) -> (Ref, Ref) {
+    fn cofactors(&self, at: Ref, variable: u32) -> (Ref, Ref) {
         match self.at(at) {
             node if node.variable == variable => (node.if_down, node.if_up),
             _ => (at, at),
@@ -217,30 +217,30 @@ impl Bdd {
 /// Memoised computation of the probability that one function is up while a weaker one is down.
 struct Gains<'a> {
     bdd: &'a Bdd,
-    variables: &'a [Chance],
+    variables: &'a [Probability],
     is_perfect: Vec<bool>,
     /// No variable from this index on is perfect.
     imperfect_from: u32,
-    better: Vec<Chance>,
-    worse: Vec<Chance>,
+    better: Vec<Probability>,
+    worse: Vec<Probability>,
     /// Maps a pair of nodes to its index in `results`.
     memo: Memo,
-    known: Vec<f64>,
+    results: Vec<f64>,
 }
 
 impl Gains<'_> {
-    fn new<'a>(bdd: &'a Bdd, better: Ref, worse: Ref, variables: &'a [Chance], perfect: &[usize]) -> Gains<'a> {
+    fn new<'a>(bdd: &'a Bdd, better: Ref, worse: Ref, variables: &'a [Probability], perfect: &[usize]) -> Gains<'a> {
         let mut improved = variables.to_vec();
-        perfect.iter().for_each(|&variable| improved[variable] = Chance::UP);
+        perfect.iter().for_each(|&variable| improved[variable] = Probability::UP);
         Gains {
             bdd,
             variables,
             is_perfect: (0..variables.len()).map(|variable| perfect.contains(&variable)).collect(),
             imperfect_from: perfect.iter().max().map_or(0, |&last| last as u32 + 1),
-            better: bdd.chances(better, &improved),
-            worse: bdd.chances(worse, variables),
+            better: bdd.probabilities(better, &improved),
+            worse: bdd.probabilities(worse, variables),
             memo: Memo::new(),
-            known: Vec::new(),
+            results: Vec::new(),
         }
     }
 
@@ -255,18 +255,18 @@ impl Gains<'_> {
         }
         let key = [better.0, worse.0, 0];
         if let Some(i) = self.memo.get(key) {
-            return Ok(self.known[i as usize]);
+            return Ok(self.results[i as usize]);
         }
-        let (better_down, better_up) = self.bdd.branches(better, top);
-        let (worse_down, worse_up) = self.bdd.branches(worse, top);
+        let (better_down, better_up) = self.bdd.cofactors(better, top);
+        let (worse_down, worse_up) = self.bdd.cofactors(worse, top);
         let better_down = if self.is_perfect[top as usize] { better_up } else { better_down };
         let own = self.variables[top as usize];
         let gain = own.down * self.gain(better_down, worse_down)? + own.up * self.gain(better_up, worse_up)?;
-        if self.known.len() >= 4 * NODES_MAX {
+        if self.results.len() >= 4 * NODES_MAX {
             return Err(TooLarge);
         }
-        self.memo.insert(key, self.known.len() as u32);
-        self.known.push(gain);
+        self.memo.insert(key, self.results.len() as u32);
+        self.results.push(gain);
         Ok(gain)
     }
 }
@@ -307,16 +307,16 @@ mod tests {
         for k in 0..=6 {
             let f = bdd.at_least(k, &members).expect("small");
             for states in 0u32..32 {
-                let is_up: Vec<Chance> =
-                    (0..5).map(|i| if states >> i & 1 == 1 { Chance::UP } else { Chance::DOWN }).collect();
-                let expect = if states.count_ones() as usize >= k { Chance::UP } else { Chance::DOWN };
-                assert_eq!(bdd.chance(f, &is_up), expect, "{k} of {states:05b}");
+                let is_up: Vec<Probability> =
+                    (0..5).map(|i| if states >> i & 1 == 1 { Probability::UP } else { Probability::DOWN }).collect();
+                let expect = if states.count_ones() as usize >= k { Probability::UP } else { Probability::DOWN };
+                assert_eq!(bdd.probability(f, &is_up), expect, "{k} of {states:05b}");
             }
         }
     }
 
     #[test]
-    fn a_function_that_needs_too_many_nodes_is_refused() {
+    fn too_many_nodes_is_an_error() {
         // Σ xᵢ·yᵢ with all x before all y: 2ⁿ nodes in this order.
         let mut bdd = Bdd::new();
         let pairs = (0..20).try_fold(DOWN, |sum, i| {

@@ -4,7 +4,7 @@
 //! underflows. It uses only the four basic operations, which give the same results on every platform.
 
 /// Counts whose probability relative to the mode is below this are omitted.
-const LEAST: f64 = 1e-18;
+const WEIGHT_MIN: f64 = 1e-18;
 
 /// A binomial distribution, tabulated for sampling.
 #[derive(Clone, Debug)]
@@ -12,21 +12,21 @@ pub struct Binomial {
     /// The smallest count in the table.
     first: u32,
     /// The CDF scaled to 2⁶⁴, for every count but the last.
-    up_to: Vec<u64>,
+    cdf: Vec<u64>,
 }
 
 impl Binomial {
     /// Creates the distribution of `n` trials with a success probability of `ppm` parts per million.
     pub fn new(n: u32, ppm: u32) -> Binomial {
         if n == 0 || ppm == 0 || ppm >= 1_000_000 {
-            return Binomial { first: if ppm == 0 { 0 } else { n }, up_to: Vec::new() };
+            return Binomial { first: if ppm == 0 { 0 } else { n }, cdf: Vec::new() };
         }
         let mode = (u64::from(n) + 1) * u64::from(ppm) / 1_000_000;
         let mode = (mode as u32).min(n);
         let odds = f64::from(ppm) / f64::from(1_000_000 - ppm);
         let mut weights = Vec::new();
         let (mut weight, mut first) = (1.0, mode);
-        while first > 0 && weight > LEAST {
+        while first > 0 && weight > WEIGHT_MIN {
             weight *= f64::from(first) / f64::from(n - first + 1) / odds;
             weights.push(weight);
             first -= 1;
@@ -34,7 +34,7 @@ impl Binomial {
         weights.reverse();
         weights.push(1.0);
         let (mut weight, mut last) = (1.0, mode);
-        while last < n && weight > LEAST {
+        while last < n && weight > WEIGHT_MIN {
             weight *= f64::from(n - last) / f64::from(last + 1) * odds;
             weights.push(weight);
             last += 1;
@@ -42,17 +42,17 @@ impl Binomial {
         let all: f64 = weights.iter().sum();
         let mut sum = 0.0;
         weights.pop();
-        let up_to = weights.iter().map(|weight| {
+        let cdf = weights.iter().map(|weight| {
             sum += weight;
             // Scale to 2^64; the cast saturates.
             (sum / all * 18_446_744_073_709_551_616.0) as u64
         });
-        Binomial { first, up_to: up_to.collect() }
+        Binomial { first, cdf: cdf.collect() }
     }
 
     /// Maps a uniformly random word to a number of successes.
     pub fn draw(&self, word: u64) -> u32 {
-        self.first + self.up_to.partition_point(|limit| *limit <= word) as u32
+        self.first + self.cdf.partition_point(|limit| *limit <= word) as u32
     }
 }
 
@@ -63,7 +63,7 @@ mod tests {
     use rand_xoshiro::rand_core::Rng;
 
     #[test]
-    fn chances_are_those_of_pascals_triangle() {
+    fn probabilities_match_pascals_triangle() {
         // Three fair trials: 1, 3, 3, 1 out of 8.
         let three = Binomial::new(3, 500_000);
         let (eighth, rounding) = (u64::MAX / 8, 1 << 16);
@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_or_everything_hits_where_there_is_no_doubt() {
+    fn degenerate_distributions_are_constant() {
         for word in [0, 1, u64::MAX] {
             assert_eq!(
                 [(9, 0), (9, 1_000_000), (0, 500_000)].map(|(n, ppm)| Binomial::new(n, ppm).draw(word)),
@@ -84,17 +84,17 @@ mod tests {
     }
 
     #[test]
-    fn mean_and_spread_are_those_of_the_formula() {
-        let mut words = prng::stream(1, "test", "binomial");
+    fn sample_mean_and_variance_match_the_formulae() {
+        let mut rng = prng::stream(1, "test", "binomial");
         for (n, ppm) in [(1, 1_000), (17, 500), (1_667, 10_000), (16_667, 500_000), (100_000, 999_000)] {
-            let of = Binomial::new(n, ppm);
+            let binomial = Binomial::new(n, ppm);
             const DRAWS: u32 = 40_000;
             let (mut sum, mut squares) = (0.0, 0.0);
             let mean = f64::from(n) * f64::from(ppm) / 1e6;
             for _ in 0..DRAWS {
-                let off = f64::from(of.draw(words.next_u64())) - mean;
-                sum += off;
-                squares += off * off;
+                let deviation = f64::from(binomial.draw(rng.next_u64())) - mean;
+                sum += deviation;
+                squares += deviation * deviation;
             }
             let variance = mean * (1.0 - f64::from(ppm) / 1e6);
             let error = (variance / f64::from(DRAWS)).sqrt();

@@ -5,15 +5,15 @@
 //! shared queue (M/M/n, [`queueing`](super::queueing)). Recovery from an outage has no formula; it comes from one
 //! seeded run of [`retry_storm`](crate::retry_storm), and so is subject to sampling noise.
 
-use super::queueing::{Closed, response};
-use super::storm::telling_end;
+use super::queueing::{ClosedForm, response};
+use super::storm::conclusive_end;
 use crate::retry_storm::{Recovery, Settings};
 use crate::tick::Tick;
 
 /// Target utilisation in percent. Above it, queues grow quickly.
-const BUSY_WELL: u64 = 75;
+const UTILISATION_TARGET: u64 = 75;
 /// Utilisation in percent at which more servers are needed.
-const BUSY_MAX: u64 = 85;
+const UTILISATION_MAX: u64 = 85;
 /// Maximum number of servers in a run. Larger fleets are simulated as this many faster servers.
 pub const SERVERS_MAX: u32 = 100;
 /// Duration of the simulated outage, its start time, and the maximum length of the run.
@@ -48,34 +48,35 @@ pub struct Service {
 
 impl Service {
     /// Returns the utilisation in percent, which exceeds 100 if the servers are overloaded.
+    #[doc(alias = "utilisation")]
     pub fn busy_percent(&self) -> u64 {
-        (self.work_a_second() * 100).div_ceil(u64::from(self.servers) * Tick::SECOND.0)
+        (self.work_per_second() * 100).div_ceil(u64::from(self.servers) * Tick::SECOND.0)
     }
 
     /// Returns the microseconds of work that arrive per second.
-    fn work_a_second(&self) -> u64 {
+    fn work_per_second(&self) -> u64 {
         u64::from(self.load) * self.work.0
     }
 
     /// Returns the smallest number of servers for which the queue is stable.
-    pub fn least(&self) -> u32 {
-        (self.work_a_second() / Tick::SECOND.0) as u32 + 1
+    pub fn servers_min(&self) -> u32 {
+        (self.work_per_second() / Tick::SECOND.0) as u32 + 1
     }
 
     /// Returns the recommended number of servers: 75 % utilisation, with at least one spare.
-    pub fn advised(&self) -> u32 {
-        let well = (self.work_a_second() * 100).div_ceil(BUSY_WELL * Tick::SECOND.0) as u32;
-        well.max(self.least() + 1)
+    pub fn servers_recommended(&self) -> u32 {
+        let at_target = (self.work_per_second() * 100).div_ceil(UTILISATION_TARGET * Tick::SECOND.0) as u32;
+        at_target.max(self.servers_min() + 1)
     }
 
     /// Returns whether the servers keep up with the load.
-    pub fn holds(&self) -> bool {
-        self.servers >= self.least()
+    pub fn is_stable(&self) -> bool {
+        self.servers >= self.servers_min()
     }
 
     /// Returns the service with the recommended number of servers if it is overloaded, and otherwise unchanged.
-    pub fn holding(self) -> Service {
-        if self.holds() { self } else { Service { servers: self.advised(), ..self } }
+    pub fn stabilised(self) -> Service {
+        if self.is_stable() { self } else { Service { servers: self.servers_recommended(), ..self } }
     }
 
     /// Returns the maximum throughput, in requests per second.
@@ -90,11 +91,11 @@ impl Service {
 
     /// Returns the load at which more servers are needed.
     pub fn load_max(&self) -> u64 {
-        self.capacity() * BUSY_MAX / 100
+        self.capacity() * UTILISATION_MAX / 100
     }
 
-    fn responses(&self) -> Option<Closed> {
-        let servers = u16::try_from(self.servers).ok().filter(|_| self.holds())?;
+    fn responses(&self) -> Option<ClosedForm> {
+        let servers = u16::try_from(self.servers).ok().filter(|_| self.is_stable())?;
         Some(response(servers, f64::from(self.load), self.work))
     }
 
@@ -104,6 +105,7 @@ impl Service {
     }
 
     /// Returns a quantile of the response time, given in parts per million, or `None` if the servers are overloaded.
+    #[doc(alias = "quantile")]
     pub fn within(&self, ppm: u32) -> Option<Tick> {
         self.responses()?.quantile(ppm)
     }
@@ -121,7 +123,7 @@ impl Service {
                 .responses()
                 .is_some_and(|all| all.slower(self.timeout).is_some_and(|s| s <= 0.01))
         };
-        let (mut low, mut high) = (self.least() - 1, 2 * self.advised() + 10);
+        let (mut low, mut high) = (self.servers_min() - 1, 2 * self.servers_recommended() + 10);
         if !is_in_time(high) {
             return None;
         }
@@ -143,33 +145,33 @@ impl Service {
     }
 
     /// Returns the number of failed requests in an hour that should page someone.
-    pub fn alarm(&self) -> u64 {
+    pub fn alert_threshold(&self) -> u64 {
         (u64::from(self.load) * 3_600 * ERRORS_PPM * BURN_TENTHS).div_ceil(10_000_000)
     }
 
     /// Returns the settings for simulating a ten-second outage, optionally mitigated by a retry budget and a bounded
     /// queue.
-    pub fn outage(&self, is_cured: bool) -> Settings {
+    pub fn outage(&self, is_mitigated: bool) -> Settings {
         let [lasts, from, longest] = OUTAGE;
         let settings = Settings {
             asked_per_s: self.load,
             timeout: self.timeout,
             n_tries: self.tries,
-            budget_percent: is_cured.then_some(BUDGET_PERCENT),
-            queue_max: is_cured.then(|| self.queue()),
+            budget_percent: is_mitigated.then_some(BUDGET_PERCENT),
+            queue_max: is_mitigated.then(|| self.queue()),
             n_servers: self.servers.min(SERVERS_MAX) as u8,
             capacity_per_s: self.capacity_of_run(),
             trouble_at: from,
             trouble_for: lasts,
             ..Settings::DEFAULT
         };
-        Settings { end: telling_end(&settings).min(longest), ..settings }
+        Settings { end: conclusive_end(&settings).min(longest), ..settings }
     }
 
     /// Returns the recommended queue limit: a length that drains within half the timeout.
     pub fn queue(&self) -> u32 {
-        let emptied = self.capacity() * self.timeout.0 / Tick::SECOND.0 / 2;
-        QUEUES.into_iter().rev().find(|queue| u64::from(*queue) <= emptied).unwrap_or(QUEUES[0])
+        let drained = self.capacity() * self.timeout.0 / Tick::SECOND.0 / 2;
+        QUEUES.into_iter().rev().find(|queue| u64::from(*queue) <= drained).unwrap_or(QUEUES[0])
     }
 }
 

@@ -4,6 +4,7 @@
 //! depends only on an 8-bit sum (`counts`). CRC-32 and Reed–Solomon are exact up to their guaranteed number of bits.
 //! Beyond that, random patterns are sampled, with a confidence interval.
 
+pub use crate::deprecated::in_maths_codes::*;
 use crate::error_codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
 use crate::maths::confidence::Share;
 use crate::prng::stream;
@@ -14,7 +15,7 @@ pub const N_SAMPLED: u32 = 10_000;
 
 /// A fraction of all error patterns.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Part {
+pub enum Fraction {
     /// Counted exactly, or guaranteed by the code.
     Exact(f64),
     Sampled(Share),
@@ -22,18 +23,18 @@ pub enum Part {
 
 /// Fractions of all error patterns that lead to each outcome.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Parts {
+pub struct OutcomeRates {
     /// The error is corrected.
-    pub repaired: Part,
+    pub repaired: Fraction,
     /// The error is detected but not corrected.
-    pub noticed: Part,
+    pub noticed: Fraction,
     /// Silent corruption: the receiver accepts a wrong message.
-    pub fooled: Part,
+    pub fooled: Fraction,
 }
 
 /// Returns the outcome rates when the last `n_lost` message bytes are erased and `n_flips` (at least 1) of the other
 /// bits flip.
-pub fn parts(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
+pub fn outcome_rates(code: Code, message: u64, n_flips: u32, n_lost: u32) -> OutcomeRates {
     let always = |outcome| exact(|other| if other == outcome { 1.0 } else { 0.0 });
     match code {
         Code::ReedSolomon if 2 * n_flips + n_lost <= 4 => always(CheckOutcome::Repaired),
@@ -46,10 +47,10 @@ pub fn parts(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
             0 => CheckOutcome::Unnoticed,
             _ => CheckOutcome::Noticed,
         }),
-        Code::Hamming => counted(&counts(hamming_effects(), n_flips, |a, b| a ^ b), |place| match place {
+        Code::Hamming => counted(&counts(hamming_effects(), n_flips, |a, b| a ^ b), |syndrome| match syndrome {
             _ if n_flips == 1 => CheckOutcome::Repaired,
             0 if n_flips.is_multiple_of(2) => CheckOutcome::Unnoticed,
-            place if n_flips % 2 == 1 && u32::from(place) <= hamming::PLACES => CheckOutcome::Misrepaired,
+            syndrome if n_flips % 2 == 1 && u32::from(syndrome) <= hamming::PLACES => CheckOutcome::Misrepaired,
             _ => CheckOutcome::Noticed,
         }),
         Code::Crc if n_flips < crc::DISTANCE => always(CheckOutcome::Noticed),
@@ -57,11 +58,11 @@ pub fn parts(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
     }
 }
 
-fn exact(part: impl Fn(CheckOutcome) -> f64) -> Parts {
-    Parts {
-        repaired: Part::Exact(part(CheckOutcome::Repaired)),
-        noticed: Part::Exact(part(CheckOutcome::Noticed)),
-        fooled: Part::Exact(part(CheckOutcome::Unnoticed) + part(CheckOutcome::Misrepaired)),
+fn exact(fraction: impl Fn(CheckOutcome) -> f64) -> OutcomeRates {
+    OutcomeRates {
+        repaired: Fraction::Exact(fraction(CheckOutcome::Repaired)),
+        noticed: Fraction::Exact(fraction(CheckOutcome::Noticed)),
+        fooled: Fraction::Exact(fraction(CheckOutcome::Unnoticed) + fraction(CheckOutcome::Misrepaired)),
     }
 }
 
@@ -95,7 +96,7 @@ fn counts(effects: impl Iterator<Item = u8>, n_flips: u32, add: fn(u8, u8) -> u8
     counts[n_flips as usize]
 }
 
-fn counted(counts: &[f64; 256], outcome: impl Fn(u8) -> CheckOutcome) -> Parts {
+fn counted(counts: &[f64; 256], outcome: impl Fn(u8) -> CheckOutcome) -> OutcomeRates {
     let all: f64 = counts.iter().sum();
     exact(|wanted| {
         let ways = (0..=u8::MAX).zip(counts).filter(|(sum, _)| outcome(*sum) == wanted);
@@ -103,31 +104,35 @@ fn counted(counts: &[f64; 256], outcome: impl Fn(u8) -> CheckOutcome) -> Parts {
     })
 }
 
-fn sampled(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
-    let mut luck = stream(1, "codes", "flips");
+fn sampled(code: Code, message: u64, n_flips: u32, n_lost: u32) -> OutcomeRates {
+    let mut rng = stream(1, "codes", "flips");
     // The lowest bits belong to the last bytes, which are erased.
     let first = u64::from(8 * n_lost);
     let n_bits = u64::from(N_BITS + code.n_check()) - first;
     let mut flips = || {
         let mut flips = Block::default();
         while flips.message.count_ones() + flips.check.count_ones() < n_flips {
-            match first + luck.next_u64() % n_bits {
+            match first + rng.next_u64() % n_bits {
                 bit @ 0..64 => flips.message |= 1 << bit,
                 bit => flips.check |= 1 << (bit - 64),
             }
         }
         flips
     };
-    let [mut repaired, mut noticed, mut fooled] = [Share { hits: 0, trials: N_SAMPLED }; 3];
+    let [mut repaired, mut detected, mut corrupted] = [Share { hits: 0, trials: N_SAMPLED }; 3];
     for _ in 0..N_SAMPLED {
-        let share = match code.judge(message, flips(), n_lost).0 {
+        let share = match code.transmit(message, flips(), n_lost).0 {
             CheckOutcome::Unchanged | CheckOutcome::Repaired => &mut repaired,
-            CheckOutcome::Noticed => &mut noticed,
-            CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => &mut fooled,
+            CheckOutcome::Noticed => &mut detected,
+            CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => &mut corrupted,
         };
         share.hits += 1;
     }
-    Parts { repaired: Part::Sampled(repaired), noticed: Part::Sampled(noticed), fooled: Part::Sampled(fooled) }
+    OutcomeRates {
+        repaired: Fraction::Sampled(repaired),
+        noticed: Fraction::Sampled(detected),
+        fooled: Fraction::Sampled(corrupted),
+    }
 }
 
 #[cfg(test)]
@@ -137,15 +142,15 @@ mod tests {
 
     const SENT: u64 = u64::from_be_bytes(*b"Pay $100");
 
-    fn value(part: Part) -> f64 {
-        match part {
-            Part::Exact(value) => value,
-            Part::Sampled(share) => share.value().up,
+    fn value(fraction: Fraction) -> f64 {
+        match fraction {
+            Fraction::Exact(value) => value,
+            Fraction::Sampled(share) => share.value().up,
         }
     }
 
     /// Calls `each` with every way to flip `n` of the bits from `from` onwards.
-    fn ways(n: u32, from: u32, bits: u32, flips: Block, each: &mut dyn FnMut(Block)) {
+    fn for_each_pattern(n: u32, from: u32, bits: u32, flips: Block, each: &mut dyn FnMut(Block)) {
         if n == 0 {
             return each(flips);
         }
@@ -154,37 +159,37 @@ mod tests {
                 0..64 => Block { message: flips.message | 1 << bit, ..flips },
                 _ => Block { check: flips.check | 1 << (bit - 64), ..flips },
             };
-            ways(n - 1, bit + 1, bits, flips, each);
+            for_each_pattern(n - 1, bit + 1, bits, flips, each);
         }
     }
 
     #[test]
-    fn memory_repairs_three_changed_bits_wrongly_in_76_percent_of_all_ways() {
-        let parts = parts(Code::Hamming, SENT, 3, 0);
-        assert!((value(parts.fooled) - 0.760).abs() < 5e-4, "{parts:?}");
+    fn hamming_miscorrects_76_percent_of_triple_bit_errors() {
+        let rates = outcome_rates(Code::Hamming, SENT, 3, 0);
+        assert!((value(rates.fooled) - 0.760).abs() < 5e-4, "{rates:?}");
     }
 
     #[test]
-    fn what_is_counted_or_sampled_agrees_with_trying_all_ways() {
+    fn rates_match_exhaustive_enumeration() {
         for (code, n_flips) in CODES.into_iter().flat_map(|code| (1..=3).map(move |n| (code, n))) {
-            let [mut n, mut repaired, mut fooled] = [0_u32; 3];
-            ways(n_flips, 0, N_BITS + code.n_check(), Block::default(), &mut |flips| {
-                let outcome = code.judge(SENT, flips, 0).0;
+            let [mut n, mut repaired, mut corrupted] = [0_u32; 3];
+            for_each_pattern(n_flips, 0, N_BITS + code.n_check(), Block::default(), &mut |flips| {
+                let outcome = code.transmit(SENT, flips, 0).0;
                 n += 1;
                 repaired += u32::from(outcome == CheckOutcome::Repaired);
-                fooled += u32::from(outcome.is_fooled());
+                corrupted += u32::from(outcome.is_silent_corruption());
             });
-            let parts = parts(code, SENT, n_flips, 0);
-            for (part, hits) in [(parts.repaired, repaired), (parts.fooled, fooled)] {
+            let rates = outcome_rates(code, SENT, n_flips, 0);
+            for (fraction, hits) in [(rates.repaired, repaired), (rates.fooled, corrupted)] {
                 let share = f64::from(hits) / f64::from(n);
-                let is_close = match part {
-                    Part::Exact(value) => (value - share).abs() < 1e-12,
-                    Part::Sampled(sample) => {
+                let is_close = match fraction {
+                    Fraction::Exact(value) => (value - share).abs() < 1e-12,
+                    Fraction::Sampled(sample) => {
                         let (low, high) = sample.interval95();
                         low.up <= share && share <= high.up
                     }
                 };
-                assert!(is_close, "{code:?}, {n_flips} flips: {part:?}, not {share}");
+                assert!(is_close, "{code:?}, {n_flips} flips: {fraction:?}, not {share}");
             }
         }
     }

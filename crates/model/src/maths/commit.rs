@@ -6,13 +6,13 @@
 //! doubt with probability 1 − e^(−mean). [`sample`] simulates the same.
 
 use crate::maths::confidence::{Mean, Share};
-use crate::maths::service_time::waited;
+use crate::maths::service_time::exponential_f64;
 use crate::prng::stream;
 use crate::tick::Tick;
 
 /// Returns how long a transaction is in doubt, given the one-way message delay and the fsync time.
-pub fn span(journey: Tick, forced_write: Tick) -> Tick {
-    Tick(2 * journey.0 + forced_write.0)
+pub fn span(delay: Tick, fsync: Tick) -> Tick {
+    Tick(2 * delay.0 + fsync.0)
 }
 
 /// Returns the mean number of transactions in doubt, if `per_second` start each second.
@@ -38,9 +38,9 @@ pub struct Sample {
 pub fn sample(per_second: u32, span: Tick, n_crashes: u32, seed: u64) -> Sample {
     let mut starts = stream(seed, "commit", "starts");
     let mean_gap = Tick::SECOND.0 as f64 / f64::from(per_second.max(1));
-    let mut gap = || waited(mean_gap, &mut starts);
+    let mut gap = || exponential_f64(mean_gap, &mut starts);
     // Look back from the crash: transactions that started within the span are in doubt.
-    let mut n_waiting = || {
+    let mut n_in_doubt = || {
         let (mut before, mut n) = (gap(), 0_u32);
         while before < span.0 as f64 {
             n += 1;
@@ -48,9 +48,12 @@ pub fn sample(per_second: u32, span: Tick, n_crashes: u32, seed: u64) -> Sample 
         }
         n
     };
-    let counts: Vec<u32> = (0..n_crashes).map(|_| n_waiting()).collect();
+    let counts: Vec<u32> = (0..n_crashes).map(|_| n_in_doubt()).collect();
     let hits = counts.iter().filter(|n| **n > 0).count() as u32;
-    Sample { in_doubt: Mean::of(counts.iter().map(|n| f64::from(*n))), any: Share { hits, trials: n_crashes } }
+    Sample {
+        in_doubt: Mean::from_samples(counts.iter().map(|n| f64::from(*n))),
+        any: Share { hits, trials: n_crashes },
+    }
 }
 
 #[cfg(test)]

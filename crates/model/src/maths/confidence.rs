@@ -10,7 +10,7 @@
 //! A [`Share`] counts successes in independent trials. Its interval is Wilson's (1927), which stays within 0 to 1, is
 //! never empty, and keeps its coverage even if nearly all trials succeed or fail.
 
-use super::probability::Chance;
+use super::probability::Probability;
 use crate::tick::Tick;
 
 /// Number of outages below which the interval is only approximate.
@@ -22,9 +22,9 @@ pub enum Interval {
     /// Student's t over the years, clamped to 0..=1.
     Student {
         /// The lower end.
-        low: Chance,
+        low: Probability,
         /// The upper end.
-        high: Chance,
+        high: Probability,
     },
     /// The system was never down, so only an upper bound on the outage rate is known.
     NoOutageSeen {
@@ -46,6 +46,7 @@ pub struct Mean {
 }
 
 /// A sample proportion: successes in independent trials.
+#[doc(alias = "proportion")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Share {
     /// Number of successes, at most `trials`.
@@ -59,12 +60,12 @@ const Z_975: f64 = 1.959_963_984_540_054;
 
 impl Share {
     /// Returns the proportion of successes as `up`; 1 if there were no trials.
-    pub fn value(self) -> Chance {
-        Chance::from_parts(self.hits.into(), self.trials.saturating_sub(self.hits).into())
+    pub fn value(self) -> Probability {
+        Probability::from_parts(self.hits.into(), self.trials.saturating_sub(self.hits).into())
     }
 
     /// Returns the lower and upper ends of the 95 % confidence interval; see [`wilson`].
-    pub fn interval95(self) -> (Chance, Chance) {
+    pub fn interval95(self) -> (Probability, Probability) {
         wilson(self.hits, self.trials)
     }
 }
@@ -74,9 +75,9 @@ impl Share {
 /// The ends solve (p − h/n)² = z²·p(1 − p)/n. To avoid cancellation, the upper root is computed as a sum of positive
 /// terms, the lower from the product of the roots, and the complements likewise from the failures. With no trials the
 /// interval is 0 to 1.
-pub fn wilson(hits: u32, trials: u32) -> (Chance, Chance) {
+pub fn wilson(hits: u32, trials: u32) -> (Probability, Probability) {
     if trials == 0 {
-        return (Chance::DOWN, Chance::UP);
+        return (Probability::DOWN, Probability::UP);
     }
     let n = f64::from(trials);
     let (hits, misses) = (f64::from(hits.min(trials)), f64::from(trials.saturating_sub(hits)));
@@ -84,12 +85,12 @@ pub fn wilson(hits: u32, trials: u32) -> (Chance, Chance) {
     let spread = Z_975 * (hits * misses / n + square / 4.0).sqrt();
     let upper = |count: f64| ((count + (square / 2.0 + spread)) / (n + square)).min(1.0);
     let lower = |count: f64| count * count / (n * (count + (square / 2.0 + spread)));
-    (Chance { up: lower(hits), down: upper(misses) }, Chance { up: upper(hits), down: lower(misses) })
+    (Probability { up: lower(hits), down: upper(misses) }, Probability { up: upper(hits), down: lower(misses) })
 }
 
 impl Mean {
     /// Computes the mean and interval of independent samples. Returns `None` for fewer than two.
-    pub fn of(values: impl Iterator<Item = f64> + Clone) -> Option<Mean> {
+    pub fn from_samples(values: impl Iterator<Item = f64> + Clone) -> Option<Mean> {
         let n = values.clone().count();
         if n < 2 {
             return None;
@@ -108,23 +109,23 @@ impl Mean {
 
 impl Interval {
     /// Computes the interval from the downtimes of independent years and their total number of outages.
-    pub fn of(downtimes: &[Tick], n_outages: u64) -> Interval {
+    pub fn from_downtimes(downtimes: &[Tick], n_outages: u64) -> Interval {
         let n = downtimes.len();
         if n_outages == 0 {
             return Interval::NoOutageSeen { rate_max_per_year: -libm::log(0.05) / n.max(1) as f64 };
         }
         let shares = || downtimes.iter().map(|down| down.0 as f64 / Tick::YEAR.0 as f64);
-        let Some(mean) = Mean::of(shares()) else { return Interval::OneYearOnly };
+        let Some(mean) = Mean::from_samples(shares()) else { return Interval::OneYearOnly };
         Interval::Student {
-            low: Chance::from_down(mean.value + mean.half),
-            high: Chance::from_down(mean.value - mean.half),
+            low: Probability::from_down(mean.value + mean.half),
+            high: Probability::from_down(mean.value - mean.half),
         }
     }
 
     /// Returns whether the interval contains a probability, or `None` if it has no ends.
-    pub fn contains(self, chance: Chance) -> Option<bool> {
+    pub fn contains(self, probability: Probability) -> Option<bool> {
         match self {
-            Interval::Student { low, high } => Some(high.down <= chance.down && chance.down <= low.down),
+            Interval::Student { low, high } => Some(high.down <= probability.down && probability.down <= low.down),
             Interval::NoOutageSeen { .. } | Interval::OneYearOnly => None,
         }
     }
@@ -177,18 +178,20 @@ mod tests {
     #[test]
     fn interval_of_two_years_is_that_of_the_formula() {
         let years = [Tick(Tick::YEAR.0 / 100), Tick(Tick::YEAR.0 / 100 * 3)];
-        let Interval::Student { low, high } = Interval::of(&years, 5) else { panic!("two years have a spread") };
+        let Interval::Student { low, high } = Interval::from_downtimes(&years, 5) else {
+            panic!("two years have a spread")
+        };
         assert!((low.down - (0.02 + 12.706_204_736 * 0.01)).abs() < 1e-9);
-        assert_eq!(high, Chance::UP);
+        assert_eq!(high, Probability::UP);
     }
 
     #[test]
     fn no_outage_gives_a_bound_and_one_year_no_interval() {
-        let Interval::NoOutageSeen { rate_max_per_year } = Interval::of(&[Tick::ZERO; 100], 0) else {
+        let Interval::NoOutageSeen { rate_max_per_year } = Interval::from_downtimes(&[Tick::ZERO; 100], 0) else {
             panic!("nothing was seen")
         };
         assert!((rate_max_per_year - 0.02996).abs() < 1e-5);
-        assert_eq!(Interval::of(&[Tick::HOUR], 1), Interval::OneYearOnly);
+        assert_eq!(Interval::from_downtimes(&[Tick::HOUR], 1), Interval::OneYearOnly);
     }
 
     #[test]
@@ -204,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn wilson_holds_the_share_and_mirrors_its_complement() {
+    fn wilson_contains_the_estimate_and_is_symmetric() {
         for trials in [1, 2, 9, 100, 100_000, u32::MAX] {
             for hits in [0, 1, trials / 3, trials / 2, trials - 1, trials] {
                 let ((low, high), value) = (wilson(hits, trials), Share { hits, trials }.value());
@@ -215,6 +218,6 @@ mod tests {
                 assert_eq!((mirrored_low.inverted(), mirrored_high.inverted()), (high, low));
             }
         }
-        assert_eq!(wilson(0, 0), (Chance::DOWN, Chance::UP));
+        assert_eq!(wilson(0, 0), (Probability::DOWN, Probability::UP));
     }
 }

@@ -5,8 +5,9 @@
 //! the processing time is exponential with mean m, it exceeds the visibility timeout v with probability e^(−v/m), and a
 //! second server gets the message. Each formula has a simulation as an independent check.
 
+pub use crate::deprecated::in_maths_delivery::*;
 use crate::maths::confidence::{Mean, Share};
-use crate::maths::service_time::waited;
+use crate::maths::service_time::exponential_f64;
 use crate::prng::{stream, uniform_53};
 use crate::tick::Tick;
 
@@ -19,8 +20,8 @@ pub fn deliveries(loss_percent: u8) -> f64 {
 }
 
 /// Returns the probability that an exponential processing time of mean `work` exceeds the visibility timeout.
-pub fn handed_out_again(hidden: Tick, work: Tick) -> f64 {
-    if work == Tick::ZERO { 0.0 } else { libm::exp(-(hidden.0 as f64) / work.0 as f64) }
+pub fn redelivery_probability(visibility_timeout: Tick, work: Tick) -> f64 {
+    if work == Tick::ZERO { 0.0 } else { libm::exp(-(visibility_timeout.0 as f64) / work.0 as f64) }
 }
 
 /// Simulates the deliveries per message. Deliveries and acknowledgements are lost with the same probability, below 100
@@ -40,13 +41,13 @@ pub fn sample_deliveries(loss_percent: u8, n_messages: u32, seed: u64) -> Option
         }
     };
     let counts: Vec<u32> = (0..n_messages).map(|_| n_delivered()).collect();
-    Mean::of(counts.iter().map(|n| f64::from(*n)))
+    Mean::from_samples(counts.iter().map(|n| f64::from(*n)))
 }
 
 /// Simulates messages with exponential processing times, and counts those that are redelivered.
-pub fn sample_again(hidden: Tick, work: Tick, n_messages: u32, seed: u64) -> Share {
+pub fn sample_redeliveries(visibility_timeout: Tick, work: Tick, n_messages: u32, seed: u64) -> Share {
     let mut times = stream(seed, "delivery", "work");
-    let mut is_slow = || waited(work.0 as f64, &mut times) > hidden.0 as f64;
+    let mut is_slow = || exponential_f64(work.0 as f64, &mut times) > visibility_timeout.0 as f64;
     Share { hits: (0..n_messages).filter(|_| is_slow()).count() as u32, trials: n_messages }
 }
 
@@ -54,10 +55,10 @@ pub fn sample_again(hidden: Tick, work: Tick, n_messages: u32, seed: u64) -> Sha
 mod tests {
     use super::*;
 
-    const HIDDEN: Tick = Tick(30 * Tick::SECOND.0);
+    const VISIBILITY_TIMEOUT: Tick = Tick(30 * Tick::SECOND.0);
 
     #[test]
-    fn a_message_comes_as_often_as_the_formula_says() {
+    fn simulated_deliveries_match_the_formula() {
         for (loss, expected) in [(0, 1.0), (1, 1.010), (10, 1.111), (30, 1.429)] {
             assert!((deliveries(loss) - expected).abs() < 5e-4, "{loss} %");
             let sampled = sample_deliveries(loss, 400_000, 1).expect("there were messages");
@@ -67,12 +68,12 @@ mod tests {
     }
 
     #[test]
-    fn slow_work_is_handed_out_as_often_as_the_formula_says() {
+    fn simulated_redeliveries_match_the_formula() {
         for (mean_s, percent, tolerance) in [(0, 0.0, 0.0), (5, 0.25, 0.005), (10, 5.0, 0.05), (20, 22.0, 0.5)] {
             let work = Tick(mean_s * Tick::SECOND.0);
-            let exact = handed_out_again(HIDDEN, work);
+            let exact = redelivery_probability(VISIBILITY_TIMEOUT, work);
             assert!((exact * 100.0 - percent).abs() <= tolerance, "{mean_s} s: {exact}");
-            let (low, high) = sample_again(HIDDEN, work, 100_000, 1).interval95();
+            let (low, high) = sample_redeliveries(VISIBILITY_TIMEOUT, work, 100_000, 1).interval95();
             assert!(low.up <= exact && exact <= high.up, "{mean_s} s: {exact} in {low:?} to {high:?}");
         }
     }

@@ -11,8 +11,8 @@ const LIMB: u64 = 1_000_000_000;
 
 /// Rounds a number from 0 to 1 to the form d.ddd·10^e, and returns (dddd, e).
 pub(super) fn four_digits(value: f64) -> (u64, i32) {
-    let (mantissa, shift) = parts(value);
-    let limbs = whole(mantissa, shift);
+    let (mantissa, shift) = decompose(value);
+    let limbs = to_limbs(mantissa, shift);
     // Rounding depends only on the top two limbs and on whether any non-zero digit follows.
     let (first, second) = (limbs[limbs.len() - 1], limbs[limbs.len() - 2]);
     let n_first = first.to_string().len();
@@ -20,10 +20,10 @@ pub(super) fn four_digits(value: f64) -> (u64, i32) {
     let unit = 10u64.pow(n_first as u32 + 5);
     let both = first * LIMB + second;
     let (head, rest) = (both / unit, both % unit);
-    let follows = limbs[..limbs.len() - 2].iter().any(|&limb| limb > 0);
+    let has_more_digits = limbs[..limbs.len() - 2].iter().any(|&limb| limb > 0);
     let is_up = match rest.cmp(&(unit / 2)) {
         Ordering::Less => false,
-        Ordering::Equal => follows || head % 2 == 1,
+        Ordering::Equal => has_more_digits || head % 2 == 1,
         Ordering::Greater => true,
     };
     match head + u64::from(is_up) {
@@ -33,7 +33,7 @@ pub(super) fn four_digits(value: f64) -> (u64, i32) {
 }
 
 /// Decomposes a float below 2^53 into the m and s of m·2^−s.
-fn parts(value: f64) -> (u64, u32) {
+fn decompose(value: f64) -> (u64, u32) {
     const MANTISSA_BITS: u32 = 52;
     let bits = value.to_bits();
     let (fraction, exponent) = (bits & ((1 << MANTISSA_BITS) - 1), (bits >> MANTISSA_BITS) as u32 & 0x7ff);
@@ -44,7 +44,7 @@ fn parts(value: f64) -> (u64, u32) {
 }
 
 /// Returns m·5^s as little-endian limbs: at least two, with no leading zero limb unless there are exactly two.
-fn whole(m: u64, s: u32) -> Vec<u64> {
+fn to_limbs(m: u64, s: u32) -> Vec<u64> {
     let mut limbs = vec![m % LIMB, m / LIMB];
     let mut left = s;
     while left > 0 {
@@ -76,9 +76,9 @@ mod tests {
 
     #[test]
     fn digits_are_those_of_the_standard_library() {
-        let mut stream = prng::stream(1, "test", "digits");
+        let mut rng = prng::stream(1, "test", "digits");
         for _ in 0..5_000 {
-            let share = prng::uniform_53(&mut stream) as f64 / (1u64 << 53) as f64;
+            let share = prng::uniform_53(&mut rng) as f64 / (1u64 << 53) as f64;
             // Sample uniformly in the value, and uniformly in its logarithm down to the subnormals.
             check(share);
             let any = f64::from_bits((share * 1.0f64.to_bits() as f64) as u64);

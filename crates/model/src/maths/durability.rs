@@ -7,13 +7,13 @@
 //! these two losses.
 
 use crate::maths::confidence::Mean;
-use crate::maths::service_time::waited;
+use crate::maths::service_time::exponential_f64;
 use crate::prng::stream;
 use crate::tick::Tick;
 
 /// Returns the durable writes per second with group commit, or `None` if writes never wait for an fsync.
-pub fn saved_per_second(n_together: u32, force: Tick, n_forces: u32) -> Option<u64> {
-    (u64::from(n_together) * Tick::SECOND.0).checked_div(force.0 * u64::from(n_forces))
+pub fn saved_per_second(group_size: u32, fsync: Tick, n_fsyncs: u32) -> Option<u64> {
+    (u64::from(group_size) * Tick::SECOND.0).checked_div(fsync.0 * u64::from(n_fsyncs))
 }
 
 /// Returns the mean number of writes that a power cut loses with one fsync per `period`.
@@ -36,31 +36,31 @@ pub fn checkpoint_cost(cost: Tick, interval: Tick, mtbf: Tick) -> f64 {
 
 /// Simulates the writes lost in `n_cuts` power cuts under Poisson arrivals.
 pub fn sample_lost(per_second: u32, period: Tick, n_cuts: u32, seed: u64) -> Option<Mean> {
-    let mut luck = stream(seed, "saving", "changes");
+    let mut rng = stream(seed, "saving", "changes");
     let gap = Tick::SECOND.0 as f64 / f64::from(per_second.max(1));
     let lost = |cut: u32| {
         // Spread the cuts evenly over the period, so that only the arrivals are random.
-        let since_force = period.0 as f64 * (f64::from(cut) + 0.5) / f64::from(n_cuts);
-        let (mut before, mut n) = (waited(gap, &mut luck), 0_u32);
-        while before < since_force {
+        let since_fsync = period.0 as f64 * (f64::from(cut) + 0.5) / f64::from(n_cuts);
+        let (mut before, mut n) = (exponential_f64(gap, &mut rng), 0_u32);
+        while before < since_fsync {
             n += 1;
-            before += waited(gap, &mut luck);
+            before += exponential_f64(gap, &mut rng);
         }
         f64::from(n)
     };
-    Mean::of((0..n_cuts).map(lost).collect::<Vec<_>>().into_iter())
+    Mean::from_samples((0..n_cuts).map(lost).collect::<Vec<_>>().into_iter())
 }
 
 /// Estimates [`checkpoint_cost`] by simulating `n_failures` failures.
 pub fn sample_cost(cost: Tick, interval: Tick, mtbf: Tick, n_failures: u32, seed: u64) -> Option<Mean> {
-    let mut luck = stream(seed, "saving", "failures");
+    let mut rng = stream(seed, "saving", "failures");
     let [cost, interval, mtbf] = [cost, interval, mtbf].map(|span| span.0 as f64);
     let lost = |_| {
-        let until_failure = waited(mtbf, &mut luck);
+        let until_failure = exponential_f64(mtbf, &mut rng);
         let n_checkpoints = libm::floor(until_failure / (interval + cost));
         (until_failure - n_checkpoints * interval) / mtbf
     };
-    Mean::of((0..n_failures).map(lost).collect::<Vec<_>>().into_iter())
+    Mean::from_samples((0..n_failures).map(lost).collect::<Vec<_>>().into_iter())
 }
 
 #[cfg(test)]
@@ -69,13 +69,13 @@ mod tests {
     use crate::maths::estimates::checkpoint_interval;
 
     #[test]
-    fn a_force_for_fifty_saves_fifty_times_as_many() {
-        let force = Tick(5 * Tick::MILLISECOND.0);
+    fn group_commit_of_fifty_gives_fifty_times_the_throughput() {
+        let fsync = Tick(5 * Tick::MILLISECOND.0);
         let table = [(1, 1, Some(200)), (50, 1, Some(10_000)), (1, 2, Some(100)), (1, 0, None)];
-        for (n_together, n_forces, expected) in table {
-            assert_eq!(saved_per_second(n_together, force, n_forces), expected, "{n_together}, {n_forces}");
+        for (group_size, n_fsyncs, expected) in table {
+            assert_eq!(saved_per_second(group_size, fsync, n_fsyncs), expected, "{group_size}, {n_fsyncs}");
         }
-        assert_eq!(saved_per_second(1, Tick::ZERO, 1), None, "a force that takes no time is no limit");
+        assert_eq!(saved_per_second(1, Tick::ZERO, 1), None, "an fsync that takes no time is no limit");
     }
 
     #[test]
@@ -89,7 +89,7 @@ mod tests {
 
     /// Computed independently: 37.9 minutes, which cost 2.6 %.
     #[test]
-    fn youngs_interval_costs_what_simulated_failures_cost() {
+    fn cost_of_youngs_interval_matches_simulation() {
         let (cost, mtbf) = (Tick(30 * Tick::SECOND.0), Tick::DAY);
         let best = checkpoint_interval(cost, mtbf);
         assert!((best.0 as f64 / Tick::MINUTE.0 as f64 - 37.9).abs() < 0.06);

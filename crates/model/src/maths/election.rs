@@ -1,5 +1,7 @@
 //! Closed forms for Raft's commit latency and for the probability of an uncontested election.
 
+pub use crate::deprecated::in_maths_election::*;
+
 /// Returns the mean time until the `k`-th fastest of `n` replies with exponential latencies of the given mean (Rényi
 /// 1953): mean · Σ 1/i, for i from n − k + 1 to n. A leader of 2k + 1 servers waits for k of 2k.
 pub fn kth_answer(mean: f64, k: u8, n: u8) -> f64 {
@@ -8,8 +10,8 @@ pub fn kth_answer(mean: f64, k: u8, n: u8) -> f64 {
 
 /// Returns the probability that no other of `n` servers times out before the first candidate's vote request arrives,
 /// with election timeouts uniform over a range of length `spread`: (1 − latency / spread)ⁿ.
-pub fn first_is_alone(question: f64, spread: f64, n: u8) -> f64 {
-    let free = 1.0 - question / spread;
+pub fn uncontested_probability(latency: f64, spread: f64, n: u8) -> f64 {
+    let free = 1.0 - latency / spread;
     if free > 0.0 { libm::pow(free, f64::from(n)) } else { 0.0 }
 }
 
@@ -30,17 +32,17 @@ mod tests {
     }
 
     #[test]
-    fn the_first_is_alone_as_often_as_in_a_sample() {
-        let mut luck = stream(1, "election", "");
-        for (question, spread, n) in [(5, 50, 4), (5, 150, 4), (10, 150, 2)] {
-            let is_alone = |_: &u32| {
-                let mut waits: Vec<u64> = (0..n).map(|_| luck.next_u64() % (spread * 1_000)).collect();
-                waits.sort();
-                waits[1] - waits[0] >= question * 1_000
+    fn uncontested_probability_matches_sampling() {
+        let mut rng = stream(1, "election", "");
+        for (latency, spread, n) in [(5, 50, 4), (5, 150, 4), (10, 150, 2)] {
+            let is_uncontested = |_: &u32| {
+                let mut timeouts: Vec<u64> = (0..n).map(|_| rng.next_u64() % (spread * 1_000)).collect();
+                timeouts.sort();
+                timeouts[1] - timeouts[0] >= latency * 1_000
             };
-            let hits = (0..20_000_u32).filter(is_alone).count() as u32;
+            let hits = (0..20_000_u32).filter(is_uncontested).count() as u32;
             let (low, high) = Share { hits, trials: 20_000 }.interval95();
-            let exact = first_is_alone(question as f64, spread as f64, n as u8);
+            let exact = uncontested_probability(latency as f64, spread as f64, n as u8);
             assert!(low.up - 0.004 < exact && exact < high.up + 0.004, "{n}: {exact}, {hits}");
         }
     }

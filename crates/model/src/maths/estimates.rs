@@ -3,7 +3,7 @@
 //! Each function is one formula with its source. Rates are per second, and counts may be fractional. The results are
 //! means and bounds; for distributions, use the crate's simulators.
 
-use super::probability::Chance;
+use super::probability::Probability;
 use crate::tick::Tick;
 
 const SECOND_US: f64 = 1_000_000.0;
@@ -16,19 +16,19 @@ pub fn in_flight(rate: f64, time: Tick) -> f64 {
 
 /// M/M/1 response time, T = S/(1 − ρ), for mean service time S and ρ = `utilisation.up` (Kleinrock, Queueing Systems I,
 /// 1975). Returns `None` at full utilisation, where the queue grows without bound.
-pub fn response_time(service: Tick, utilisation: Chance) -> Option<Tick> {
+pub fn response_time(service: Tick, utilisation: Probability) -> Option<Tick> {
     (utilisation.down > 0.0).then(|| Tick(libm::round(service.0 as f64 / utilisation.down) as u64))
 }
 
 /// Tail latency amplification, 1 − (1 − p)ⁿ: the probability that at least one of `n` parallel calls is slow, if each
 /// is independently slow with probability p = `one.up` (Dean and Barroso, The Tail at Scale, 2013).
-pub fn slowest_of(one: Chance, n: u32) -> Chance {
-    Chance::parallel(std::iter::repeat_n(one, n as usize))
+pub fn slowest_of(one: Probability, n: u32) -> Probability {
+    Probability::parallel(std::iter::repeat_n(one, n as usize))
 }
 
 /// Mean read latency through a cache with hit ratio h, h·t₁ + (1 − h)·t₂ (the average memory access time of Hennessy
 /// and Patterson, Computer Architecture). Here `miss` is the total latency of a miss, not the penalty.
-pub fn cached_time(hits: Chance, hit: Tick, miss: Tick) -> Tick {
+pub fn cached_time(hits: Probability, hit: Tick, miss: Tick) -> Tick {
     Tick(libm::round(hits.up * hit.0 as f64 + hits.down * miss.0 as f64) as u64)
 }
 
@@ -77,7 +77,7 @@ pub fn gossip_rounds(n: u32) -> f64 {
 
 /// Error budget, U·r: how many of `requests` may fail at the given availability target (Beyer and others 2016, chapter
 /// 3).
-pub fn failures_allowed(availability: Chance, requests: f64) -> f64 {
+pub fn failures_allowed(availability: Probability, requests: f64) -> f64 {
     availability.down * requests
 }
 
@@ -94,14 +94,17 @@ mod tests {
     #[test]
     fn formulae_give_the_published_figures() {
         // Dean and Barroso: with 1 % of servers slow and a fan-out of 100, 63 % of requests are slow.
-        assert_eq!(slowest_of(Chance::from_up(0.01), 100).percent(), "63.4");
-        assert_eq!(slowest_of(Chance::from_up(0.01), 100).down, Chance::series([Chance::from_up(0.99); 100]).up);
+        assert_eq!(slowest_of(Probability::from_up(0.01), 100).percent(), "63.4");
+        assert_eq!(
+            slowest_of(Probability::from_up(0.01), 100).down,
+            Probability::series([Probability::from_up(0.99); 100]).up
+        );
         // Beyer and others: three layers of four attempts each are 64.
         assert_eq!(retries_in_layers(4, 3), Some(64));
         close(in_flight(200.0, Tick(50_000)), 10.0);
-        assert_eq!(response_time(Tick::SECOND, Chance::from_up(0.75)), Some(Tick(4_000_000)));
-        assert_eq!(response_time(Tick::SECOND, Chance::UP), None);
-        assert_eq!(cached_time(Chance::from_up(0.5), Tick(1_000), Tick(9_000)), Tick(5_000));
+        assert_eq!(response_time(Tick::SECOND, Probability::from_up(0.75)), Some(Tick(4_000_000)));
+        assert_eq!(response_time(Tick::SECOND, Probability::UP), None);
+        assert_eq!(cached_time(Probability::from_up(0.5), Tick(1_000), Tick(9_000)), Tick(5_000));
         assert_eq!(drain_time(600.0, 90.0, 100.0), Some(Tick(60_000_000)));
         assert_eq!(drain_time(600.0, 100.0, 100.0), None);
         assert_eq!(backoff(Tick(100), 4), Some(Tick(100 + 200 + 400 + 800)));
@@ -110,20 +113,20 @@ mod tests {
         close(storage_overhead(10, 4).expect("there are data"), 1.4);
         assert_eq!(checkpoint_interval(Tick(50), Tick(10_000)), Tick(1_000));
         close(gossip_rounds(1_024), 10.0 + libm::log(1024.0));
-        close(failures_allowed(Chance::from_parts(999, 1), 1e6), 1_000.0);
+        close(failures_allowed(Probability::from_parts(999, 1), 1e6), 1_000.0);
     }
 
     #[test]
-    fn rumours_that_are_told_at_random_take_about_as_many_rounds_as_the_formula_says() {
+    fn simulated_gossip_matches_the_formula() {
         const N: usize = 2_000;
-        let mut stream = prng::stream(1, "test", "rumour");
+        let mut rng = prng::stream(1, "test", "rumour");
         let mut n_rounds = 0;
         for _ in 0..40 {
             let mut knows = vec![false; N];
             knows[0] = true;
             while knows.contains(&false) {
-                let n_telling = knows.iter().filter(|knows| **knows).count();
-                (0..n_telling).for_each(|_| knows[stream.next_u64() as usize % N] = true);
+                let n_informed = knows.iter().filter(|knows| **knows).count();
+                (0..n_informed).for_each(|_| knows[rng.next_u64() as usize % N] = true);
                 n_rounds += 1;
             }
         }
@@ -132,10 +135,10 @@ mod tests {
     }
 
     #[test]
-    fn a_single_queue_waits_as_long_as_the_formula_says() {
-        let mut stream = prng::stream(2, "test", "queue");
+    fn simulated_mm1_queue_matches_the_formula() {
+        let mut rng = prng::stream(2, "test", "queue");
         let mut exponential =
-            |mean: f64| -> f64 { -libm::log(prng::uniform_53(&mut stream) as f64 / (1u64 << 53) as f64) * mean };
+            |mean: f64| -> f64 { -libm::log(prng::uniform_53(&mut rng) as f64 / (1u64 << 53) as f64) * mean };
         let (mut waited, mut total) = (0.0f64, 0.0);
         const N: u32 = 400_000;
         for _ in 0..N {
@@ -143,7 +146,7 @@ mod tests {
             total += waited + service;
             waited = (waited + service - exponential(1.0)).max(0.0);
         }
-        let closed = response_time(Tick(600_000), Chance::from_up(0.6)).expect("not full").0 as f64 / SECOND_US;
-        assert!((total / f64::from(N) / closed - 1.0).abs() < 0.03, "{} against {closed}", total / f64::from(N));
+        let predicted = response_time(Tick(600_000), Probability::from_up(0.6)).expect("not full").0 as f64 / SECOND_US;
+        assert!((total / f64::from(N) / predicted - 1.0).abs() < 0.03, "{} against {predicted}", total / f64::from(N));
     }
 }

@@ -8,7 +8,7 @@
 //! [`Structure::groups`] defines the groups. An instance outside any group has only its own process.
 
 use super::availability::CommonCause;
-use super::probability::Chance;
+use super::probability::Probability;
 use crate::block_diagram::{Diagram, Structure};
 use crate::tick::Tick;
 
@@ -20,7 +20,7 @@ pub(super) struct Process {
     /// Whether it is a common cause.
     pub is_shared: bool,
     /// Steady-state availability. A common cause is "up" while it is not active.
-    pub chance: Chance,
+    pub probability: Probability,
     /// The members' mean times to repair, where specified.
     mttrs: Vec<Option<Tick>>,
 }
@@ -45,10 +45,10 @@ impl Process {
     /// Returns the mean failures per year: one every MTBF + MTTR = MTTR / U. Zero if the process is always up or always
     /// down.
     pub fn failures_per_year(&self, default_mttr: Tick) -> f64 {
-        if self.chance.up <= 0.0 {
+        if self.probability.up <= 0.0 {
             return 0.0;
         }
-        Tick::YEAR.0 as f64 * self.chance.down / self.mttr(default_mttr).0 as f64
+        Tick::YEAR.0 as f64 * self.probability.down / self.mttr(default_mttr).0 as f64
     }
 }
 
@@ -56,22 +56,22 @@ impl Processes {
     pub fn new(diagram: &Diagram, structure: &Structure, common_cause: CommonCause) -> Processes {
         let n = structure.instances.len();
         let mut processes = Processes { all: Vec::new(), own: Vec::new(), shared: vec![None; n] };
-        let is_struck = common_cause != CommonCause::NONE;
+        let has_common_cause = common_cause != CommonCause::NONE;
         for (i, instance) in structure.instances.iter().enumerate() {
-            let (chance, mttr) = own(diagram, structure, i);
-            let group = structure.groups.iter().find(|group| is_struck && group.contains(&i));
-            let process = Process { id: instance.id.clone(), is_shared: false, chance, mttrs: vec![mttr] };
+            let (probability, mttr) = instance_parameters(diagram, structure, i);
+            let group = structure.groups.iter().find(|group| has_common_cause && group.contains(&i));
+            let process = Process { id: instance.id.clone(), is_shared: false, probability, mttrs: vec![mttr] };
             if let Some(group) = group
                 && group.first() == Some(&i)
             {
                 for &member in group {
                     processes.shared[member] = Some(processes.all.len());
                 }
-                processes.all.push(shared(diagram, structure, group, common_cause));
+                processes.all.push(common_cause_process(diagram, structure, group, common_cause));
             }
             processes.own.push(processes.all.len());
             processes.all.push(match group {
-                Some(_) => Process { chance: common_cause.own_part(chance), ..process },
+                Some(_) => Process { probability: common_cause.own_part(probability), ..process },
                 None => process,
             });
         }
@@ -79,30 +79,38 @@ impl Processes {
     }
 }
 
-fn own(diagram: &Diagram, structure: &Structure, i: usize) -> (Chance, Option<Tick>) {
+fn instance_parameters(diagram: &Diagram, structure: &Structure, i: usize) -> (Probability, Option<Tick>) {
     // A valid diagram has a spec for every name.
-    diagram.spec(&structure.instances[i].name).map_or((Chance::UP, None), |spec| (Chance::of(spec), spec.mttr()))
+    diagram
+        .spec(&structure.instances[i].name)
+        .map_or((Probability::UP, None), |spec| (Probability::from_spec(spec), spec.mttr()))
 }
 
-fn shared(diagram: &Diagram, structure: &Structure, group: &[usize], common_cause: CommonCause) -> Process {
-    let (chances, mttrs): (Vec<Chance>, _) = group.iter().map(|&i| own(diagram, structure, i)).unzip();
-    let chance = common_cause.shared_part(geometric_mean(&chances));
-    Process { id: structure.instances[group[0]].id.clone(), is_shared: true, chance, mttrs }
+fn common_cause_process(
+    diagram: &Diagram,
+    structure: &Structure,
+    group: &[usize],
+    common_cause: CommonCause,
+) -> Process {
+    let (probabilities, mttrs): (Vec<Probability>, _) =
+        group.iter().map(|&i| instance_parameters(diagram, structure, i)).unzip();
+    let probability = common_cause.shared_part(geometric_mean(&probabilities));
+    Process { id: structure.instances[group[0]].id.clone(), is_shared: true, probability, mttrs }
 }
 
 /// Returns the probability whose `down` is the geometric mean of the members'.
-fn geometric_mean(members: &[Chance]) -> Chance {
-    let first = members.first().copied().unwrap_or(Chance::UP);
-    if members.iter().all(|one| *one == first) {
+fn geometric_mean(members: &[Probability]) -> Probability {
+    let first = members.first().copied().unwrap_or(Probability::UP);
+    if members.iter().all(|member| *member == first) {
         return first;
     }
-    let logarithm = |one: &Chance| match one.down {
-        down if down > 0.5 => libm::log1p(-one.up),
+    let logarithm = |member: &Probability| match member.down {
+        down if down > 0.5 => libm::log1p(-member.up),
         down => libm::log(down),
     };
     // This is −∞ if a member never fails, in which case there is no common-cause failure.
     let mean = members.iter().map(logarithm).sum::<f64>() / members.len() as f64;
-    Chance { up: -libm::expm1(mean), down: libm::exp(mean) }
+    Probability { up: -libm::expm1(mean), down: libm::exp(mean) }
 }
 
 #[cfg(test)]
@@ -111,10 +119,10 @@ mod tests {
 
     #[test]
     fn geometric_mean_of_unlike_members() {
-        let mean = geometric_mean(&[Chance::from_down(1e-2), Chance::from_down(1e-4)]);
+        let mean = geometric_mean(&[Probability::from_down(1e-2), Probability::from_down(1e-4)]);
         assert!((mean.down / 1e-3 - 1.0).abs() < 1e-14, "{mean:?}");
-        assert_eq!(geometric_mean(&[Chance::UP, Chance::from_down(0.1)]), Chance::UP);
-        let down = geometric_mean(&[Chance::DOWN, Chance { up: 1e-20, down: 1.0 }]);
+        assert_eq!(geometric_mean(&[Probability::UP, Probability::from_down(0.1)]), Probability::UP);
+        let down = geometric_mean(&[Probability::DOWN, Probability { up: 1e-20, down: 1.0 }]);
         assert!((down.up / 5e-21 - 1.0).abs() < 1e-14, "{down:?}");
     }
 
@@ -127,7 +135,7 @@ mod tests {
         assert_eq!(ids, [("lb", false), ("app#1", true), ("app#1", false), ("app#2", false), ("app#3", false)]);
         assert_eq!(processes.own, [0, 2, 3, 4]);
         assert_eq!(processes.shared, [None, Some(1), Some(1), Some(1)]);
-        assert!((processes.all[1].chance.down - 0.01).abs() < 1e-15);
-        assert!((processes.all[2].chance.down - 0.09).abs() < 1e-15);
+        assert!((processes.all[1].probability.down - 0.01).abs() < 1e-15);
+        assert!((processes.all[2].probability.down - 0.09).abs() < 1e-15);
     }
 }

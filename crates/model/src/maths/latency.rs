@@ -24,7 +24,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::prng::{Stream, uniform_53};
+use crate::prng::{SimRng, uniform_53};
 use crate::tick::{DurationError, Tick, parse_duration, split_at_dots};
 
 /// The four legs of one write and one read.
@@ -125,8 +125,8 @@ impl Latency {
     ///
     /// `is_remote` means that the replica and the coordinator are in different data centres. It affects only
     /// [`Latency::Wan`].
-    pub fn draw_ms(self, leg: Leg, is_remote: bool, stream: &mut Stream) -> f64 {
-        let u = uniform_53(stream) as f64 / UNIT_53;
+    pub fn draw_ms(self, leg: Leg, is_remote: bool, rng: &mut SimRng) -> f64 {
+        let u = uniform_53(rng) as f64 / UNIT_53;
         match self {
             Latency::Constant(latency) => milliseconds(latency),
             Latency::Uniform { min, max } => milliseconds(max) - milliseconds(max - min) * u,
@@ -140,8 +140,8 @@ impl Latency {
     /// Samples the latency of a leg in whole microseconds, consuming one word of the RNG.
     ///
     /// The result is at most [`DRAWN_MAX`], and at least a microsecond unless the latency is a constant zero.
-    pub fn draw(self, leg: Leg, is_remote: bool, stream: &mut Stream) -> Tick {
-        let ms = self.draw_ms(leg, is_remote, stream);
+    pub fn draw(self, leg: Leg, is_remote: bool, rng: &mut SimRng) -> Tick {
+        let ms = self.draw_ms(leg, is_remote, rng);
         match self {
             Latency::Constant(latency) => latency,
             _ => Tick((libm::round(ms * 1000.0) as u64).clamp(1, DRAWN_MAX.0)),
@@ -274,10 +274,10 @@ mod tests {
 
     const LEGS: [Leg; 4] = [Leg::Write, Leg::Ack, Leg::Read, Leg::Reply];
 
-    fn check(input: &str, latency: Latency, typed: &str) {
+    fn check(input: &str, latency: Latency, canonical: &str) {
         assert_eq!(input.parse(), Ok(latency), "{input}");
-        assert_eq!(latency.to_string(), typed, "{input}");
-        assert_eq!(typed.parse(), Ok(latency), "{typed} reads back");
+        assert_eq!(latency.to_string(), canonical, "{input}");
+        assert_eq!(canonical.parse(), Ok(latency), "{canonical} reads back");
     }
 
     fn check_error(input: &str, expect: &str) {
@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn latencies_as_people_write_them() {
+    fn notation_round_trips() {
         check("5ms", Latency::Constant(Tick(5000)), "5ms");
         check(" 0 s ", Latency::Constant(Tick::ZERO), "0s");
         check("60s", Latency::Constant(LATENCY_MAX), "1m");
@@ -315,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_latency_is_named() {
+    fn invalid_latencies_are_reported() {
         let names = "or one of `lnkd-ssd`, `lnkd-disk`, `ymmr` or `wan`";
         let unknown =
             |text: &str| format!("expected a latency such as `5ms`, `2ms..8ms` or `exp 5ms`, {names}, not `{text}`");
@@ -333,23 +333,23 @@ mod tests {
     #[test]
     fn every_draw_takes_one_word() {
         for latency in samples() {
-            let (mut drawn, mut counted) = (prng::stream(1, "test", "words"), prng::stream(1, "test", "words"));
+            let (mut sampled, mut reference) = (prng::stream(1, "test", "words"), prng::stream(1, "test", "words"));
             for leg in LEGS.into_iter().cycle().take(1000) {
-                latency.draw(leg, true, &mut drawn);
-                uniform_53(&mut counted);
-                assert_eq!(drawn, counted, "{latency}");
+                latency.draw(leg, true, &mut sampled);
+                uniform_53(&mut reference);
+                assert_eq!(sampled, reference, "{latency}");
             }
         }
     }
 
     #[test]
-    fn only_a_constant_of_none_takes_no_time_and_no_tail_is_endless() {
+    fn samples_are_bounded_and_positive_unless_constant_zero() {
         for latency in samples() {
-            let mut stream = prng::stream(2, "test", "range");
+            let mut rng = prng::stream(2, "test", "range");
             for leg in LEGS.into_iter().cycle().take(40_000) {
-                let drawn = latency.draw(leg, false, &mut stream);
+                let sampled = latency.draw(leg, false, &mut rng);
                 let least = u64::from(latency != Latency::Constant(Tick::ZERO));
-                assert!((least..=DRAWN_MAX.0).contains(&drawn.0), "{latency} gave {drawn}");
+                assert!((least..=DRAWN_MAX.0).contains(&sampled.0), "{latency} gave {sampled}");
             }
         }
         assert!(DISK_WRITE.inverse(1.0 / UNIT_53).is_finite());
@@ -357,7 +357,7 @@ mod tests {
     }
 
     /// The CDF, written from the definitions independently of the sampler.
-    fn at_most(latency: Latency, leg: Leg, ms: f64) -> f64 {
+    fn cdf(latency: Latency, leg: Leg, ms: f64) -> f64 {
         let pareto = |min: f64, shape: f64| if ms < min { 0.0 } else { 1.0 - libm::pow(min / ms, shape) };
         let exponential = |rate: f64| 1.0 - libm::exp(-rate * ms);
         match (latency, leg) {
@@ -380,11 +380,11 @@ mod tests {
             |latency: &Latency| !matches!(latency, Latency::Constant(_)) && latency.mean_ms(LEGS[0], false) > 0.0;
         for latency in samples().into_iter().filter(spread) {
             for leg in LEGS {
-                let mut stream = prng::stream(3, "test", "distribution");
-                let mut drawn: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, false, &mut stream)).collect();
-                drawn.sort_by(f64::total_cmp);
-                let gap = |(i, &ms): (usize, &f64)| (at_most(latency, leg, ms) - i as f64 / N as f64).abs();
-                let greatest = drawn.iter().enumerate().map(gap).fold(0.0, f64::max);
+                let mut rng = prng::stream(3, "test", "distribution");
+                let mut sampled: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, false, &mut rng)).collect();
+                sampled.sort_by(f64::total_cmp);
+                let gap = |(i, &ms): (usize, &f64)| (cdf(latency, leg, ms) - i as f64 / N as f64).abs();
+                let greatest = sampled.iter().enumerate().map(gap).fold(0.0, f64::max);
                 // Kolmogorov–Smirnov test: the statistic exceeds 1.95/√n with probability 0.001.
                 assert!(greatest < 1.95 / (N as f64).sqrt(), "{latency} {leg:?}: off by {greatest}");
             }
@@ -396,15 +396,18 @@ mod tests {
         const N: usize = 200_000;
         for latency in samples() {
             // The spinning-disk write has infinite variance, so only the distribution test covers it.
-            let judged = LEGS.into_iter().filter(|&leg| !std::ptr::eq(latency.mixture(leg), &DISK_WRITE));
-            for leg in judged {
-                let mut stream = prng::stream(4, "test", "mean");
-                let drawn: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, true, &mut stream)).collect();
-                let mean = drawn.iter().sum::<f64>() / N as f64;
-                let variance = drawn.iter().map(|ms| (ms - mean) * (ms - mean)).sum::<f64>() / N as f64;
+            let checked = LEGS.into_iter().filter(|&leg| !std::ptr::eq(latency.mixture(leg), &DISK_WRITE));
+            for leg in checked {
+                let mut rng = prng::stream(4, "test", "mean");
+                let sampled: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, true, &mut rng)).collect();
+                let mean = sampled.iter().sum::<f64>() / N as f64;
+                let variance = sampled.iter().map(|ms| (ms - mean) * (ms - mean)).sum::<f64>() / N as f64;
                 let error = (variance / N as f64).sqrt();
-                let closed = latency.mean_ms(leg, true);
-                assert!((mean - closed).abs() <= 4.0 * error + 1e-9, "{latency} {leg:?}: {mean} against {closed}");
+                let predicted = latency.mean_ms(leg, true);
+                assert!(
+                    (mean - predicted).abs() <= 4.0 * error + 1e-9,
+                    "{latency} {leg:?}: {mean} against {predicted}"
+                );
             }
         }
         assert!((Latency::LnkdDisk.mean_ms(Leg::Write, false) - 4.569_331_083).abs() < 1e-6);
@@ -420,12 +423,12 @@ mod tests {
     }
 
     #[test]
-    fn draws_are_the_same_for_ever() {
+    fn samples_match_golden_values() {
         let mut text = String::new();
         for latency in samples() {
-            let mut stream = prng::stream(7, "link", "r0-r1");
-            let drawn = LEGS.map(|leg| latency.draw(leg, true, &mut stream).0.to_string());
-            text.push_str(&format!("{latency}: {} µs\n", drawn.join(", ")));
+            let mut rng = prng::stream(7, "link", "r0-r1");
+            let sampled = LEGS.map(|leg| latency.draw(leg, true, &mut rng).0.to_string());
+            text.push_str(&format!("{latency}: {} µs\n", sampled.join(", ")));
         }
         expect![[r#"
             0s: 0, 0, 0, 0 µs

@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn variation_is_that_of_the_definition() {
+    fn cv_matches_its_definition() {
         let table: [(&[u64], &[u16], u32); 7] = [
             (&[5, 5, 5], &[1, 1, 1], 0),
             (&[10, 20], &[1, 2], 0),

@@ -3,17 +3,18 @@
 //! SWIM's timeouts follow HashiCorp's memberlist (`util.go` and `suspicion.go`): a suspicion lasts longer in a larger
 //! cluster, and much longer while it is unconfirmed. φ is that of Hayashibara and others (2004).
 
-use super::probability::Chance;
+use super::probability::Probability;
+pub use crate::deprecated::in_maths_membership::*;
 use crate::tick::Tick;
 
 /// Ratio of an unconfirmed suspicion's timeout to the minimum timeout.
-const ALONE: u64 = 6;
+const UNCONFIRMED_MULTIPLIER: u64 = 6;
 
 /// Returns the minimum suspicion timeout in a cluster of `n` nodes: `multiplier` × max(1, log₁₀ n) probe intervals.
-pub fn shortest_suspicion(patience: u8, n: u32, interval: Tick) -> Tick {
+pub fn shortest_suspicion(multiplier: u8, n: u32, interval: Tick) -> Tick {
     let scale = libm::log10(f64::from(n.max(10)));
     // Rounded to thousandths, as in memberlist.
-    Tick(u64::from(patience) * interval.0 * (libm::round(scale * 1_000.0) as u64) / 1_000)
+    Tick(u64::from(multiplier) * interval.0 * (libm::round(scale * 1_000.0) as u64) / 1_000)
 }
 
 /// Returns the suspicion timeout after `n_confirmed` of `n_wanted` confirmations. It falls logarithmically from six
@@ -23,27 +24,27 @@ pub fn suspicion(shortest: Tick, n_confirmed: u8, n_wanted: u8) -> Tick {
         return shortest;
     }
     let share = libm::log(f64::from(n_confirmed) + 1.0) / libm::log(f64::from(n_wanted) + 1.0);
-    let longer = (shortest.0 * (ALONE - 1)) as f64;
+    let longer = (shortest.0 * (UNCONFIRMED_MULTIPLIER - 1)) as f64;
     Tick(shortest.0 + (longer * (1.0 - share)) as u64)
 }
 
 /// Returns the probability that one probe suspects a healthy node if each message is lost with probability p =
 /// `loss.up`: (1 − (1 − p)²)·(1 − (1 − p)⁴)ᵏ. The direct ping takes two messages, and each of the k indirect pings
 /// takes four.
-pub fn accused(loss: Chance, n_helpers: u8) -> Chance {
+pub fn false_positive_probability(loss: Probability, n_helpers: u8) -> Probability {
     let fails = |n_messages: f64| -libm::expm1(n_messages * libm::log1p(-loss.up));
-    Chance::from_up(fails(2.0) * libm::pow(fails(4.0), f64::from(n_helpers)))
+    Probability::from_up(fails(2.0) * libm::pow(fails(4.0), f64::from(n_helpers)))
 }
 
 /// Returns the mean seconds between false positives in a cluster of `n` nodes that each send one probe per interval.
 /// Infinite if no messages are lost.
-pub fn between_accusations(accused: Chance, n: u32, interval: Tick) -> f64 {
-    interval.0 as f64 / Tick::SECOND.0 as f64 / (f64::from(n) * accused.up)
+pub fn between_false_positives(false_positive: Probability, n: u32, interval: Tick) -> f64 {
+    interval.0 as f64 / Tick::SECOND.0 as f64 / (f64::from(n) * false_positive.up)
 }
 
 /// Returns the mean number of rounds until a crashed node is first probed, if every other node probes one random node
 /// per round: 1/(1 − (1 − 1/(n−1))ⁿ⁻¹) (Das, Gupta and Motivala 2002). It approaches e/(e − 1).
-pub fn rounds_until_asked(n: u32) -> f64 {
+pub fn rounds_until_probed(n: u32) -> f64 {
     let others = f64::from(n.max(2) - 1);
     1.0 / (1.0 - libm::pow(1.0 - 1.0 / others, others))
 }
@@ -59,7 +60,7 @@ pub enum Intervals {
 
 /// Returns the quantile with tail probability 10⁻ᵠ, in millionths of a standard deviation (normal) or of the mean
 /// (exponential).
-pub fn surprise(phi: u8, intervals: Intervals) -> u64 {
+pub fn phi_quantile(phi: u8, intervals: Intervals) -> u64 {
     let log = f64::from(phi) * core::f64::consts::LN_10;
     let times = match intervals {
         Intervals::Exponential => log,
@@ -82,9 +83,9 @@ const DEVIATION_MIN: Tick = Tick(100_000);
 
 /// Returns the time without a heartbeat after which φ reaches its threshold, given the threshold's [`phi_quantile`] and
 /// the count (at least 1), sum and sum of squares of the observed intervals in milliseconds.
-pub fn silence(surprise: u64, intervals: Intervals, (n, sum, squares): (u64, u64, u64)) -> Tick {
+pub fn phi_timeout(quantile: u64, intervals: Intervals, (n, sum, squares): (u64, u64, u64)) -> Tick {
     let mean = sum as f64 / n as f64;
-    let times = surprise as f64 / 1e6;
+    let times = quantile as f64 / 1e6;
     let limit_ms = match intervals {
         Intervals::Exponential => mean * times,
         Intervals::Normal => {
@@ -105,35 +106,35 @@ mod tests {
         assert_eq!([3, 10, 100, 1_000].map(shortest), [4, 4, 8, 12].map(|s| Tick(s * 1_000_000)));
         let lasts = [0, 1, 2, 3].map(|n| suspicion(Tick(4_000_000), n, 2).0 / 1_000);
         assert_eq!(lasts, [24_000, 11_381, 4_000, 4_000]);
-        assert_eq!(suspicion(Tick(4_000_000), 0, 0), Tick(4_000_000), "nobody is there who could confirm it");
+        assert_eq!(suspicion(Tick(4_000_000), 0, 0), Tick(4_000_000), "no other node can confirm it");
     }
 
     #[test]
-    fn helpers_make_accusations_of_healthy_nodes_rare() {
+    fn indirect_probes_make_false_positives_rare() {
         // Computed by an independent script: 2.0 %, 0.078 %, 1.2 × 10⁻⁶; every 0.5 s, 13 s, 2 h 17 min.
         let table = [(0, 0.0199, 0.503), (1, 7.841e-4, 12.75), (3, 1.2175e-6, 8_213.0)];
-        for (n_helpers, chance, seconds) in table {
-            let found = accused(Chance::from_up(0.01), n_helpers);
-            assert!((found.up / chance - 1.0).abs() < 1e-3, "{n_helpers}: {found:?}");
-            let between = between_accusations(found, 100, Tick::SECOND);
+        for (n_helpers, probability, seconds) in table {
+            let found = false_positive_probability(Probability::from_up(0.01), n_helpers);
+            assert!((found.up / probability - 1.0).abs() < 1e-3, "{n_helpers}: {found:?}");
+            let between = between_false_positives(found, 100, Tick::SECOND);
             assert!((between / seconds - 1.0).abs() < 2e-3, "{n_helpers}: {between}");
         }
     }
 
     #[test]
-    fn somebody_asks_as_soon_in_a_large_cluster() {
+    fn rounds_until_probed_barely_grow_with_cluster_size() {
         for (n, rounds) in [(2, 1.0), (10, 1.530), (1_000, 1.582)] {
-            assert!((rounds_until_asked(n) - rounds).abs() < 0.001, "{n}");
+            assert!((rounds_until_probed(n) - rounds).abs() < 0.001, "{n}");
         }
     }
 
     #[test]
-    fn the_same_phi_means_another_silence_by_what_is_assumed() {
+    fn phi_timeout_depends_on_the_assumed_distribution() {
         // Ten heartbeats, one second apart.
-        let seen = (10, 10_000, 10_000_000);
-        let after = |intervals| silence(surprise(8, intervals), intervals, seen).0 / 10_000;
+        let moments = (10, 10_000, 10_000_000);
+        let after = |intervals| phi_timeout(phi_quantile(8, intervals), intervals, moments).0 / 10_000;
         assert_eq!([Intervals::Normal, Intervals::Exponential].map(after), [156, 1_842]);
         // φ = 1 is a tail probability of 0.1; compare with the published normal quantile.
-        assert_eq!(surprise(1, Intervals::Normal) / 100, 12_815);
+        assert_eq!(phi_quantile(1, Intervals::Normal) / 100, 12_815);
     }
 }

@@ -25,16 +25,16 @@ impl Memo {
     }
 
     pub fn get(&self, key: Key) -> Option<u32> {
-        self.slots[self.slot(key)].map(|(_, number)| number)
+        self.slots[self.slot(key)].map(|(_, value)| value)
     }
 
-    pub fn insert(&mut self, key: Key, number: u32) {
+    pub fn insert(&mut self, key: Key, value: u32) {
         if 4 * (self.len + 1) > 3 * self.slots.len() {
             self.grow();
         }
         let i = self.slot(key);
         self.len += usize::from(self.slots[i].is_none());
-        self.slots[i] = Some((key, number));
+        self.slots[i] = Some((key, value));
     }
 
     fn grow(&mut self) {
@@ -63,12 +63,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_put_in_comes_out() {
+    fn inserted_values_are_found() {
         let mut memo = Memo::new();
         let keys: Vec<Key> = (0..1000).map(|i| [i % 7, i, 1000 - i]).collect();
-        for (number, &key) in (0..).zip(&keys) {
+        for (value, &key) in (0..).zip(&keys) {
             assert_eq!(memo.get(key), None);
-            memo.insert(key, number);
+            memo.insert(key, value);
         }
         memo.insert(keys[3], 5000);
         assert_eq!((memo.len(), memo.get(keys[3]), memo.get([0, 0, 0])), (1000, Some(5000), None));

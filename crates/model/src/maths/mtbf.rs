@@ -5,7 +5,8 @@
 //! a constant failure rate, the reliability R(t) = e^(−t/MTBF) is the probability of running for a time t without a
 //! failure.
 
-use super::probability::Chance;
+use super::probability::Probability;
+pub use crate::deprecated::in_maths_mtbf::*;
 use crate::tick::Tick;
 
 /// Mean time between failures and mean time to repair.
@@ -17,17 +18,14 @@ pub struct MeanTimes {
     pub mttr: Tick,
 }
 
-#[deprecated(note = "now `MeanTimes`")]
-pub type Rhythm = MeanTimes;
-
 /// Returns the reliability R(t) = e^(−t/MTBF) as `up`: the probability of no failure within `t` at a constant failure
 /// rate.
-pub fn reliability(mtbf: Tick, t: Tick) -> Chance {
+pub fn reliability(mtbf: Tick, t: Tick) -> Probability {
     if mtbf == Tick::ZERO {
-        return if t == Tick::ZERO { Chance::UP } else { Chance::DOWN };
+        return if t == Tick::ZERO { Probability::UP } else { Probability::DOWN };
     }
     let x = t.0 as f64 / mtbf.0 as f64;
-    Chance { up: libm::exp(-x), down: -libm::expm1(-x) }
+    Probability { up: libm::exp(-x), down: -libm::expm1(-x) }
 }
 
 /// Returns the outages in a mean year of 8765.82 h: one year divided by MTBF + MTTR.
@@ -36,19 +34,19 @@ pub fn outages_per_year(times: MeanTimes) -> f64 {
 }
 
 /// Returns the MTBF and MTTR that give an availability with this many outages a year, or `None` for zero outages.
-pub fn same_availability(chance: Chance, outages_per_year: f64) -> Option<MeanTimes> {
+pub fn same_availability(availability: Probability, outages_per_year: f64) -> Option<MeanTimes> {
     if outages_per_year.is_nan() || outages_per_year <= 0.0 {
         return None;
     }
     let cycle = Tick::YEAR.0 as f64 / outages_per_year;
     let part = |share: f64| Tick(libm::round(cycle * share) as u64);
-    Some(MeanTimes { mtbf: part(chance.up), mttr: part(chance.down) })
+    Some(MeanTimes { mtbf: part(availability.up), mttr: part(availability.down) })
 }
 
 /// Returns the mean times that give an availability at this MTTR (MTBF = MTTR·A/U), or `None` if it never fails.
-pub fn at_repair_time(chance: Chance, mttr: Tick) -> Option<MeanTimes> {
-    (chance.down > 0.0).then(|| {
-        let mtbf = mttr.0 as f64 * (chance.up / chance.down);
+pub fn at_repair_time(availability: Probability, mttr: Tick) -> Option<MeanTimes> {
+    (availability.down > 0.0).then(|| {
+        let mtbf = mttr.0 as f64 * (availability.up / availability.down);
         MeanTimes { mtbf: Tick(libm::round(mtbf) as u64), mttr }
     })
 }

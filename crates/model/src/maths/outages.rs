@@ -18,10 +18,11 @@ use std::fmt;
 use super::availability::CommonCause;
 use super::confidence::{Interval, N_OUTAGES_ROUGH};
 use super::failure_processes::{Process, Processes};
-use super::probability::Chance;
+use super::probability::Probability;
 use crate::block_diagram::structure::Op;
 use crate::block_diagram::{Diagram, Instance, Structure};
-use crate::prng::{self, Fnv1a, Stream};
+pub use crate::deprecated::in_maths_outages::*;
+use crate::prng::{self, Fnv1a, SimRng};
 use crate::tick::Tick;
 
 /// Maximum number of simulated years.
@@ -54,9 +55,9 @@ pub struct Simulation {
     /// System outages that began during a year; used for the outage rate.
     pub n_outages_begun: u64,
     /// The system's outages in the first year.
-    pub system: Bars,
+    pub system: OutageTimeline,
     /// Each instance's outages in the first year, including common-cause ones, in the order of [`Diagram::instances`].
-    pub instances: Vec<Bars>,
+    pub instances: Vec<OutageTimeline>,
     /// The mean availability's 95 % confidence interval.
     pub interval: Interval,
     fingerprint: u64,
@@ -64,7 +65,7 @@ pub struct Simulation {
 
 /// Outages of the system or of one instance during the first year.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Bars {
+pub struct OutageTimeline {
     /// The instance's id; empty for the system.
     pub id: String,
     /// The first [`BARS_MAX`] outage intervals, sorted and disjoint.
@@ -103,20 +104,21 @@ impl Settings {
 pub fn simulate(diagram: &Diagram, settings: &Settings) -> Result<Simulation, SimulateError> {
     let structure = diagram.structure();
     let processes = Processes::new(diagram, &structure, settings.common_cause);
-    let n_years = years(&processes, settings)?;
-    let mut sources: Vec<Source> = processes.all.iter().map(|process| Source::new(process, settings)).collect();
-    let wiring = Wiring::new(&structure, &processes);
-    let mut run = OutageRun::default();
+    let n_years = years_within_budget(&processes, settings)?;
+    let mut sources: Vec<EventSource> =
+        processes.all.iter().map(|process| EventSource::new(process, settings)).collect();
+    let network = CounterNetwork::new(&structure, &processes);
+    let mut totals = OutageTotals::default();
     let mut year = Year::default();
     for i in 0..n_years {
         year.draw(&mut sources);
         if i == 0 {
-            run.first_year = rows(&structure, &processes, &year);
+            totals.first_year = instance_timelines(&structure, &processes, &year);
         }
         year.merge();
-        run.play(&wiring, &year);
+        totals.play(&network, &year);
     }
-    Ok(run.finish())
+    Ok(totals.finish())
 }
 
 impl Simulation {
@@ -126,10 +128,10 @@ impl Simulation {
     }
 
     /// Returns the mean availability over all years.
-    pub fn mean(&self) -> Chance {
+    pub fn mean(&self) -> Probability {
         let down: u128 = self.downtimes.iter().map(|down| u128::from(down.0)).sum();
         let all = u128::from(Tick::YEAR.0) * self.downtimes.len() as u128;
-        Chance::from_parts(all - down, down)
+        Probability::from_parts(all - down, down)
     }
 
     /// Returns the mean number of system outages per year.
@@ -149,11 +151,11 @@ impl Simulation {
 
     /// Returns the first 35 bits of the fingerprint as seven lower-case characters of Crockford's base 32.
     pub fn fingerprint_text(&self) -> String {
-        prng::short_name(self.fingerprint)
+        prng::base32_id(self.fingerprint)
     }
 }
 
-impl Bars {
+impl OutageTimeline {
     /// Returns the number of outages whose intervals were not stored.
     pub fn n_not_kept(&self) -> u64 {
         self.n_outages - self.down.len() as u64
@@ -172,7 +174,7 @@ impl Bars {
 }
 
 /// Returns how many years fit into the event budget.
-fn years(processes: &Processes, settings: &Settings) -> Result<u32, SimulateError> {
+fn years_within_budget(processes: &Processes, settings: &Settings) -> Result<u32, SimulateError> {
     let rate = |process: &Process| process.failures_per_year(settings.default_mttr);
     let events_per_year: f64 = processes.all.iter().map(|process| 2.0 * rate(process)).sum();
     if events_per_year > f64::from(EVENTS_MAX) {
@@ -204,30 +206,30 @@ impl Event {
 }
 
 /// Generator of one process's failures and repairs.
-struct Source {
-    stream: Stream,
-    chance: Chance,
+struct EventSource {
+    rng: SimRng,
+    probability: Probability,
     /// Mean times in microseconds.
     mtbf: f64,
     mttr: f64,
 }
 
-impl Source {
-    fn new(process: &Process, settings: &Settings) -> Source {
+impl EventSource {
+    fn new(process: &Process, settings: &Settings) -> EventSource {
         let purpose = if process.is_shared { "common-cause" } else { "component" };
         let mttr = process.mttr(settings.default_mttr).0 as f64;
-        let chance = process.chance;
-        Source {
-            stream: prng::stream(settings.seed, purpose, &process.id),
-            chance,
-            mtbf: mttr * (chance.up / chance.down),
+        let probability = process.probability;
+        EventSource {
+            rng: prng::stream(settings.seed, purpose, &process.id),
+            probability,
+            mtbf: mttr * (probability.up / probability.down),
             mttr,
         }
     }
 
     /// Samples uniformly from (0, 1].
     fn uniform(&mut self) -> f64 {
-        prng::uniform_53(&mut self.stream) as f64 / (1u64 << 53) as f64
+        prng::uniform_53(&mut self.rng) as f64 / (1u64 << 53) as f64
     }
 
     /// Samples an exponential time in whole microseconds, clamped to between 1 and a year.
@@ -237,11 +239,11 @@ impl Source {
     }
 
     /// Appends one year's events. Returns whether the process is up at the start of the year.
-    fn year(&mut self, process: usize, events: &mut Vec<Event>) -> bool {
-        if self.chance.down <= 0.0 || self.chance.up <= 0.0 {
-            return self.chance.down <= 0.0;
+    fn sample_year(&mut self, process: usize, events: &mut Vec<Event>) -> bool {
+        if self.probability.down <= 0.0 || self.probability.up <= 0.0 {
+            return self.probability.down <= 0.0;
         }
-        let starts_up = self.uniform() > self.chance.down;
+        let starts_up = self.uniform() > self.probability.down;
         let (mut is_up, mut tick) = (starts_up, 0);
         loop {
             tick += self.exponential(if is_up { self.mtbf } else { self.mttr });
@@ -268,12 +270,12 @@ struct Year {
 }
 
 impl Year {
-    fn draw(&mut self, sources: &mut [Source]) {
+    fn draw(&mut self, sources: &mut [EventSource]) {
         self.events.clear();
         self.starts_up.clear();
         self.ends.clear();
         for (i, source) in sources.iter_mut().enumerate() {
-            self.starts_up.push(source.year(i, &mut self.events));
+            self.starts_up.push(source.sample_year(i, &mut self.events));
             self.ends.push(self.events.len());
         }
     }
@@ -319,10 +321,10 @@ fn merge(left: &[Event], right: &[Event], into: &mut Vec<Event>) {
 /// The structure as a network of k-of-n counters, so that an event updates only the nodes it affects.
 ///
 /// A node is up while at least `k` of its inputs are. The first nodes are the processes.
-struct Wiring {
+struct CounterNetwork {
     nodes: Vec<Counter>,
     /// The nodes that each node is an input of, once per occurrence.
-    feeds: Vec<Vec<u32>>,
+    parents: Vec<Vec<u32>>,
     root: usize,
 }
 
@@ -338,14 +340,14 @@ impl Counter {
     }
 }
 
-impl Wiring {
+impl CounterNetwork {
     /// Creates the network with everything up.
-    fn new(structure: &Structure, processes: &Processes) -> Wiring {
+    fn new(structure: &Structure, processes: &Processes) -> CounterNetwork {
         let nodes = vec![Counter { k: 1, n_up: 1 }; processes.all.len()];
-        let mut wiring = Wiring { feeds: vec![Vec::new(); nodes.len()], nodes, root: 0 };
+        let mut network = CounterNetwork { parents: vec![Vec::new(); nodes.len()], nodes, root: 0 };
         let instances: Vec<usize> = (0..structure.instances.len())
             .map(|i| match processes.shared[i] {
-                Some(shared) => wiring.join(2, &[shared, processes.own[i]]),
+                Some(shared) => network.add_node(2, &[shared, processes.own[i]]),
                 None => processes.own[i],
             })
             .collect();
@@ -355,57 +357,57 @@ impl Wiring {
                 Op::Instance(i) => instances[i],
                 Op::AtLeast { k, n } => {
                     let members = stack.split_off(stack.len() - usize::from(n));
-                    wiring.join(k, &members)
+                    network.add_node(k, &members)
                 }
             };
             stack.push(node);
         }
-        wiring.root = stack.pop().unwrap_or(0);
-        wiring
+        network.root = stack.pop().unwrap_or(0);
+        network
     }
 
-    fn join(&mut self, k: u16, members: &[usize]) -> usize {
+    fn add_node(&mut self, k: u16, members: &[usize]) -> usize {
         let node = self.nodes.len();
         self.nodes.push(Counter { k, n_up: members.len() as u16 });
-        self.feeds.push(Vec::new());
-        members.iter().for_each(|&member| self.feeds[member].push(node as u32));
+        self.parents.push(Vec::new());
+        members.iter().for_each(|&member| self.parents[member].push(node as u32));
         node
     }
 
     /// Propagates a node's state change to its parents. Recursion is bounded by the diagram's depth.
-    fn turn(&self, counters: &mut [Counter], node: usize, goes_up: bool) {
-        for &fed in &self.feeds[node] {
-            let counter = &mut counters[fed as usize];
+    fn propagate(&self, counters: &mut [Counter], node: usize, goes_up: bool) {
+        for &parent in &self.parents[node] {
+            let counter = &mut counters[parent as usize];
             let was_up = counter.is_up();
             counter.n_up = if goes_up { counter.n_up + 1 } else { counter.n_up - 1 };
             if counter.is_up() != was_up {
-                self.turn(counters, fed as usize, goes_up);
+                self.propagate(counters, parent as usize, goes_up);
             }
         }
     }
 
-    fn turn_process(&self, counters: &mut [Counter], process: usize, goes_up: bool) {
+    fn set_process(&self, counters: &mut [Counter], process: usize, goes_up: bool) {
         counters[process].n_up = goes_up.into();
-        self.turn(counters, process, goes_up);
+        self.propagate(counters, process, goes_up);
     }
 }
 
 /// Builds a year's outage timeline from state observations.
-struct Watch {
-    bars: Bars,
+struct OutageRecorder {
+    timeline: OutageTimeline,
     down_since: Option<u64>,
 }
 
-impl Watch {
-    fn new(id: &str, starts_up: bool) -> Watch {
-        let bars = Bars { id: id.into(), ..Bars::default() };
-        Watch { bars, down_since: (!starts_up).then_some(0) }
+impl OutageRecorder {
+    fn new(id: &str, starts_up: bool) -> OutageRecorder {
+        let timeline = OutageTimeline { id: id.into(), ..OutageTimeline::default() };
+        OutageRecorder { timeline, down_since: (!starts_up).then_some(0) }
     }
 
-    fn see(&mut self, tick: u64, is_up: bool) {
+    fn observe(&mut self, tick: u64, is_up: bool) {
         match self.down_since {
             Some(since) if is_up => {
-                self.bars.add(since, tick);
+                self.timeline.add(since, tick);
                 self.down_since = None;
             }
             None if !is_up => self.down_since = Some(tick),
@@ -413,9 +415,9 @@ impl Watch {
         }
     }
 
-    fn year_end(mut self) -> Bars {
-        self.see(Tick::YEAR.0, true);
-        self.bars
+    fn year_end(mut self) -> OutageTimeline {
+        self.observe(Tick::YEAR.0, true);
+        self.timeline
     }
 }
 
@@ -426,57 +428,57 @@ fn is_followed(events: &[Event], i: usize) -> bool {
 
 /// Totals accumulated over the simulated years.
 #[derive(Default)]
-struct OutageRun {
+struct OutageTotals {
     downtimes: Vec<Tick>,
     n_outages: u64,
     n_outages_begun: u64,
-    system: Bars,
-    first_year: Vec<Bars>,
+    system: OutageTimeline,
+    first_year: Vec<OutageTimeline>,
     hash: Fnv1a,
 }
 
-impl OutageRun {
+impl OutageTotals {
     /// Processes one year's events.
-    fn play(&mut self, wiring: &Wiring, year: &Year) {
-        let mut counters = wiring.nodes.clone();
+    fn play(&mut self, network: &CounterNetwork, year: &Year) {
+        let mut counters = network.nodes.clone();
         let downs = year.starts_up.iter().enumerate().filter(|(_, up)| !**up);
-        downs.for_each(|(process, _)| wiring.turn_process(&mut counters, process, false));
-        let starts_up = counters[wiring.root].is_up();
-        let mut watch = Watch::new("", starts_up);
+        downs.for_each(|(process, _)| network.set_process(&mut counters, process, false));
+        let starts_up = counters[network.root].is_up();
+        let mut recorder = OutageRecorder::new("", starts_up);
         for (i, event) in year.events.iter().enumerate() {
             let process = event.process();
             let goes_up = !counters[process].is_up();
-            wiring.turn_process(&mut counters, process, goes_up);
+            network.set_process(&mut counters, process, goes_up);
             self.hash.word(event.0);
             if !is_followed(&year.events, i) {
-                watch.see(event.tick(), counters[wiring.root].is_up());
+                recorder.observe(event.tick(), counters[network.root].is_up());
             }
         }
-        let bars = watch.year_end();
-        self.hash.word(bars.down_total.0);
-        self.downtimes.push(bars.down_total);
-        self.n_outages += bars.n_outages;
-        self.n_outages_begun += bars.n_outages - u64::from(!starts_up);
+        let timeline = recorder.year_end();
+        self.hash.word(timeline.down_total.0);
+        self.downtimes.push(timeline.down_total);
+        self.n_outages += timeline.n_outages;
+        self.n_outages_begun += timeline.n_outages - u64::from(!starts_up);
         if self.downtimes.len() == 1 {
-            self.system = bars;
+            self.system = timeline;
         }
     }
 
     fn finish(self) -> Simulation {
         Simulation {
-            interval: Interval::of(&self.downtimes, self.n_outages),
+            interval: Interval::from_downtimes(&self.downtimes, self.n_outages),
             downtimes: self.downtimes,
             n_outages: self.n_outages,
             n_outages_begun: self.n_outages_begun,
             system: self.system,
             instances: self.first_year,
-            fingerprint: self.hash.mixed(),
+            fingerprint: self.hash.finalize(),
         }
     }
 }
 
 /// Returns each instance's timeline for a year. An instance is down while its own or its common-cause process is.
-fn rows(structure: &Structure, processes: &Processes, year: &Year) -> Vec<Bars> {
+fn instance_timelines(structure: &Structure, processes: &Processes, year: &Year) -> Vec<OutageTimeline> {
     let mut events = Vec::new();
     let row = |(i, instance): (usize, &Instance)| {
         let (own, shared) = (processes.own[i], processes.shared[i]);
@@ -484,15 +486,15 @@ fn rows(structure: &Structure, processes: &Processes, year: &Year) -> Vec<Bars> 
         let mut shared_up = shared.is_none_or(|shared| year.starts_up[shared]);
         events.clear();
         merge(year.events_of(own), shared.map_or(&[], |shared| year.events_of(shared)), &mut events);
-        let mut watch = Watch::new(&instance.id, own_up && shared_up);
+        let mut recorder = OutageRecorder::new(&instance.id, own_up && shared_up);
         for (i, event) in events.iter().enumerate() {
-            let turned = if event.process() == own { &mut own_up } else { &mut shared_up };
-            *turned = !*turned;
+            let state = if event.process() == own { &mut own_up } else { &mut shared_up };
+            *state = !*state;
             if !is_followed(&events, i) {
-                watch.see(event.tick(), own_up && shared_up);
+                recorder.observe(event.tick(), own_up && shared_up);
             }
         }
-        watch.year_end()
+        recorder.year_end()
     };
     structure.instances.iter().enumerate().map(row).collect()
 }

@@ -13,11 +13,12 @@
 //! node gives up its own (Karger and others, 1997). For hash mod N the share is exact by the Chinese remainder theorem,
 //! since for lists of a and b slots all remainders modulo lcm(a, b) are equally frequent.
 
+pub use crate::deprecated::in_maths_placement::*;
 use crate::job::Job;
 use crate::maths::confidence::Mean;
-use crate::placement::rebalance::{Change, Fault, Plan, Scheme, Setup, plan};
+use crate::placement::rebalance::{Change, Plan, PlanError, Scheme, Setup, plan};
 use crate::placement::ring::Node;
-use crate::prng::{Fnv1a, short_name};
+use crate::prng::{Fnv1a, base32_id};
 
 /// Default number of seeds in a sample.
 pub const N_SEEDS: u32 = 40;
@@ -26,7 +27,7 @@ const SAMPLE_KEYS: u32 = 10_000;
 
 /// Closed-form results for a scheme and a cluster change; `None` where there is no formula.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Closed {
+pub struct ClosedForm {
     /// The expected share of keys that move.
     pub moved: Option<f64>,
     /// Root mean square of the CV of the loads before the change.
@@ -37,7 +38,7 @@ pub struct Closed {
 
 /// Statistics over clusters that differ only in their seed.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Sampled {
+pub struct PlacementSample {
     /// The share of keys that move.
     pub moved: Mean,
     /// Mean CV of the loads before the change.
@@ -52,7 +53,7 @@ pub struct Sampled {
     pub n_keys: u32,
 }
 
-impl Sampled {
+impl PlacementSample {
     /// Returns a short hash of all statistics.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
@@ -63,7 +64,7 @@ impl Sampled {
         for (value, low, high) in [self.cv_before_rms, self.cv_after_rms] {
             [value, low, high].iter().for_each(|number| hash.word(number.to_bits()));
         }
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }
 
@@ -104,12 +105,12 @@ pub fn fixed_moved(shards: u32, n_before: u32) -> f64 {
 }
 
 /// Evaluates the formulae for a cluster with `n_keys` keys that changes from the nodes `before` to `after`.
-pub fn closed(scheme: Scheme, before: &[Node], after: &[Node], change: Change, n_keys: u32) -> Closed {
+pub fn closed_form(scheme: Scheme, before: &[Node], after: &[Node], change: Change, n_keys: u32) -> ClosedForm {
     let moved = match change {
         Change::Grow { .. } | Change::Shrink { .. } => (!matches!(scheme, Scheme::Dynamic { .. })).then_some(0.0),
         _ => closed_moved(scheme, before, after),
     };
-    Closed { moved, cv_before: closed_cv(scheme, before, n_keys), cv_after: closed_cv(scheme, after, n_keys) }
+    ClosedForm { moved, cv_before: closed_cv(scheme, before, n_keys), cv_after: closed_cv(scheme, after, n_keys) }
 }
 
 fn closed_moved(scheme: Scheme, before: &[Node], after: &[Node]) -> Option<f64> {
@@ -133,19 +134,19 @@ fn closed_moved(scheme: Scheme, before: &[Node], after: &[Node]) -> Option<f64> 
 fn closed_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
     let (n, keys) = (nodes.len() as u32, f64::from(n_keys.max(1)));
     let is_equal = nodes.iter().all(|node| node.weight == nodes[0].weight);
-    let chance = hash_cv(n, n_keys);
+    let key_cv = hash_cv(n, n_keys);
     match scheme {
         _ if !is_equal => None,
-        Scheme::ModN | Scheme::Rendezvous | Scheme::Jump => Some(chance),
+        Scheme::ModN | Scheme::Rendezvous | Scheme::Jump => Some(key_cv),
         Scheme::Ring { vnodes } => {
             let shares = ring_cv(n, u32::from(vnodes) * nodes.first().map_or(1, |node| u32::from(node.weight)));
-            Some((shares * shares * (1.0 - 1.0 / keys) + chance * chance).sqrt())
+            Some((shares * shares * (1.0 - 1.0 / keys) + key_cv * key_cv).sqrt())
         }
         // Each node has ⌊S/N⌋ shards, and S mod N nodes have one more.
         Scheme::Fixed { shards } => {
             let (fair, rest) = (f64::from(shards) / f64::from(n), f64::from(shards % n) / f64::from(n));
             let shares = (rest * (1.0 - rest)).sqrt() / fair;
-            Some((shares * shares * (1.0 - 1.0 / keys) + chance * chance).sqrt())
+            Some((shares * shares * (1.0 - 1.0 / keys) + key_cv * key_cv).sqrt())
         }
         Scheme::Dynamic { .. } | Scheme::PerNode { .. } => None,
     }
@@ -153,35 +154,35 @@ fn closed_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
 
 /// Job that samples a setup's first change over many seeds, each with different tokens and keys.
 #[derive(Clone, Debug)]
-pub struct Sampling {
+pub struct SamplingJob {
     setup: Setup,
     plan: Plan,
     n_seeds: u32,
     /// Per seed so far: the share moved, the CV before and the CV after, in parts per million.
-    found: Vec<[u32; 3]>,
+    samples: Vec<[u32; 3]>,
 }
 
-impl Sampling {
+impl SamplingJob {
     /// Creates a job over `n_seeds` seeds, at least 2. If the setup has no change, nothing moves.
-    pub fn new(setup: &Setup, n_seeds: u32) -> Result<Sampling, Fault> {
+    pub fn new(setup: &Setup, n_seeds: u32) -> Result<SamplingJob, PlanError> {
         let changes = setup.changes.iter().copied().take(1).collect();
         let n_keys = setup.n_keys.min(SAMPLE_KEYS);
         // The sampled keys represent all keys, so scale up their size.
         let key_bytes = u64::from(setup.key_bytes) * u64::from(setup.n_keys) / u64::from(n_keys.max(1));
         let setup = Setup { changes, n_keys, key_bytes: key_bytes.min(u32::MAX.into()) as u32, ..setup.clone() };
-        Ok(Sampling { plan: plan(&setup)?, setup, n_seeds: n_seeds.max(2), found: Vec::new() })
+        Ok(SamplingJob { plan: plan(&setup)?, setup, n_seeds: n_seeds.max(2), samples: Vec::new() })
     }
 }
 
-impl Job for Sampling {
-    type Output = Sampled;
+impl Job for SamplingJob {
+    type Output = PlacementSample;
 
-    fn advance(&mut self, units: u32) -> Option<Sampled> {
+    fn advance(&mut self, units: u32) -> Option<PlacementSample> {
         let outcome = self.plan.advance(units)?;
         let cv = |at: usize| outcome.states[at].evenness.cv_ppm;
         let moved = outcome.stages.first().map_or(0, |stage| stage.moved_ppm());
-        self.found.push([moved, cv(0), cv(outcome.states.len() - 1)]);
-        if self.found.len() as u32 == self.n_seeds {
+        self.samples.push([moved, cv(0), cv(outcome.states.len() - 1)]);
+        if self.samples.len() as u32 == self.n_seeds {
             return Some(self.sampled());
         }
         self.setup.seed = self.setup.seed.wrapping_add(1);
@@ -192,21 +193,22 @@ impl Job for Sampling {
     }
 
     fn done_permille(&self) -> u16 {
-        let done = self.found.len() as u32 * 1_000 + u32::from(self.plan.done_permille());
+        let done = self.samples.len() as u32 * 1_000 + u32::from(self.plan.done_permille());
         (done / self.n_seeds).min(1_000) as u16
     }
 }
 
-impl Sampling {
-    fn sampled(&self) -> Sampled {
-        let column = |at: usize| self.found.iter().map(move |found| f64::from(found[at]) / 1e6);
-        let mean = |at: usize| Mean::of(column(at)).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
+impl SamplingJob {
+    fn sampled(&self) -> PlacementSample {
+        let column = |at: usize| self.samples.iter().map(move |found| f64::from(found[at]) / 1e6);
+        let mean = |at: usize| Mean::from_samples(column(at)).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
         let rms = |at: usize| {
-            let squares = Mean::of(column(at).map(|cv| cv * cv)).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
+            let squares =
+                Mean::from_samples(column(at).map(|cv| cv * cv)).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
             let root = |square: f64| square.max(0.0).sqrt();
             (root(squares.value), root(squares.value - squares.half), root(squares.value + squares.half))
         };
-        Sampled {
+        PlacementSample {
             moved: mean(0),
             cv_before: mean(1),
             cv_before_rms: rms(1),
@@ -249,8 +251,8 @@ mod tests {
     }
 
     #[test]
-    fn jump_hashing_in_whole_numbers_is_that_of_the_paper() {
-        for key in (0..50_000).map(|i| crate::placement::hash::of_number("test", i)) {
+    fn integer_jump_hash_matches_the_paper() {
+        for key in (0..50_000).map(|i| crate::placement::hash::hash_number("test", i)) {
             for n in [1, 2, 3, 10, 1_000, 8_000] {
                 assert_eq!(crate::placement::jump::slot(key, n), slot_by_floats(key, n), "{key:x} of {n}");
             }
@@ -266,18 +268,18 @@ mod tests {
     fn samples_agree_with_the_formulae() {
         for text in ["mod", "ring 1", "ring 100", "rendezvous", "jump", "fixed 1024", "fixed 25"] {
             let setup = Setup { scheme: text.parse().expect("a scheme"), n_keys: 5_000, ..Setup::default() };
-            let sampled = job::run(Sampling::new(&setup, 200).expect("a plan"));
-            let closed = closed(setup.scheme, &setup.nodes, &equal_nodes(11), setup.changes[0], setup.n_keys);
-            agrees(sampled.moved.value, sampled.moved.half, closed.moved.expect("a formula"), text);
-            let of = [(sampled.cv_before_rms, closed.cv_before), (sampled.cv_after_rms, closed.cv_after)];
-            for ((cv, low, high), expect) in of {
+            let sampled = job::run(SamplingJob::new(&setup, 200).expect("a plan"));
+            let predicted = closed_form(setup.scheme, &setup.nodes, &equal_nodes(11), setup.changes[0], setup.n_keys);
+            agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), text);
+            let cases = [(sampled.cv_before_rms, predicted.cv_before), (sampled.cv_after_rms, predicted.cv_after)];
+            for ((cv, low, high), expect) in cases {
                 agrees(cv, (high - low) / 2.0, expect.expect("a formula"), text);
             }
         }
     }
 
     #[test]
-    fn samples_agree_with_the_formulae_when_a_node_goes_and_when_nodes_differ_in_weight() {
+    fn samples_agree_with_the_formulae_for_removals_and_weights() {
         let table = [
             ("mod", "remove n2"),
             ("mod", "add 2"),
@@ -294,11 +296,11 @@ mod tests {
             let changes = vec![change.parse().expect("a change")];
             let scheme = scheme.parse().expect("a scheme");
             let setup = Setup { scheme, nodes, changes, n_keys: 5_000, ..Setup::default() };
-            let sampled = job::run(Sampling::new(&setup, 100).expect("a plan"));
+            let sampled = job::run(SamplingJob::new(&setup, 100).expect("a plan"));
             let after = job::run(plan(&setup).expect("a plan")).states.remove(1).nodes;
             let after: Vec<Node> = after.into_iter().map(|(node, _)| node).collect();
-            let closed = closed(setup.scheme, &setup.nodes, &after, setup.changes[0], setup.n_keys);
-            agrees(sampled.moved.value, sampled.moved.half, closed.moved.expect("a formula"), change);
+            let predicted = closed_form(setup.scheme, &setup.nodes, &after, setup.changes[0], setup.n_keys);
+            agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), change);
         }
     }
 
@@ -309,11 +311,12 @@ mod tests {
             shares.into_iter().map(|share| share as f64 / (1u128 << 64) as f64)
         };
         for n in [2, 5, 10, 50] {
-            let largest = Mean::of((0..2_000).map(|seed| share(n, seed).fold(0.0, f64::max))).expect("a sample");
+            let largest =
+                Mean::from_samples((0..2_000).map(|seed| share(n, seed).fold(0.0, f64::max))).expect("a sample");
             agrees(largest.value, largest.half, ring_max_share(n.into()), "the largest share");
             let fair = 1.0 / f64::from(n);
             let square = |seed| share(n, seed).map(|one| (one / fair - 1.0) * (one / fair - 1.0)).sum::<f64>() * fair;
-            let squares = Mean::of((0..2_000).map(square)).expect("a sample");
+            let squares = Mean::from_samples((0..2_000).map(square)).expect("a sample");
             agrees(
                 squares.value,
                 squares.half,
@@ -328,7 +331,7 @@ mod tests {
         // Computed independently for ring shares; the loads of 10,000 keys add sampling noise.
         for (vnodes, expect) in [(1, 0.868), (100, 0.092)] {
             let setup = Setup { scheme: Scheme::Ring { vnodes }, n_keys: 10_000, ..Setup::default() };
-            let sampled = job::run(Sampling::new(&setup, 400).expect("a plan"));
+            let sampled = job::run(SamplingJob::new(&setup, 400).expect("a plan"));
             let noise = hash_cv(10, 10_000);
             let of_shares = (sampled.cv_before.value * sampled.cv_before.value - noise * noise).sqrt();
             agrees(of_shares, sampled.cv_before.half, expect, "mean");

@@ -9,96 +9,98 @@
 
 use super::digits::four_digits;
 use crate::block_diagram::Spec;
-use crate::decimal::fixed;
+use crate::decimal::format_fixed;
+pub use crate::deprecated::in_maths_probability::*;
 use crate::tick::{Period, Tick};
 
 /// A probability together with its complement, named after their use for availability. The two sum to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Chance {
+pub struct Probability {
     /// The availability A, from 0 to 1.
     pub up: f64,
     /// The unavailability U, from 0 to 1.
     pub down: f64,
 }
 
-impl Chance {
+impl Probability {
     /// Always up.
-    pub const UP: Chance = Chance { up: 1.0, down: 0.0 };
+    pub const UP: Probability = Probability { up: 1.0, down: 0.0 };
     /// Always down.
-    pub const DOWN: Chance = Chance { up: 0.0, down: 1.0 };
+    pub const DOWN: Probability = Probability { up: 0.0, down: 1.0 };
 
     /// Creates a probability from `up`, clamped to 0..=1. Near 1, use [`Probability::from_down`].
-    pub fn from_up(up: f64) -> Chance {
+    pub fn from_up(up: f64) -> Probability {
         let up = up.clamp(0.0, 1.0);
-        Chance { up, down: 1.0 - up }
+        Probability { up, down: 1.0 - up }
     }
 
     /// Creates a probability from its complement `down`, clamped to 0..=1.
-    pub fn from_down(down: f64) -> Chance {
+    pub fn from_down(down: f64) -> Probability {
         let down = down.clamp(0.0, 1.0);
-        Chance { up: 1.0 - down, down }
+        Probability { up: 1.0 - down, down }
     }
 
     /// Creates a probability from the odds `up` : `down`, such as MTBF : MTTR. If both are zero, the result is always
     /// up.
-    pub fn from_parts(up: u128, down: u128) -> Chance {
+    pub fn from_parts(up: u128, down: u128) -> Probability {
         match up.saturating_add(down) {
-            0 => Chance::UP,
-            all => Chance { up: up as f64 / all as f64, down: down as f64 / all as f64 },
+            0 => Probability::UP,
+            all => Probability { up: up as f64 / all as f64, down: down as f64 / all as f64 },
         }
     }
 
     /// Returns the availability that a [`Spec`] states. The complement is computed in integers before any division.
     ///
     /// Values out of range, which no [`crate::block_diagram::Diagram`] contains, are clamped.
-    pub fn of(spec: &Spec) -> Chance {
+    pub fn from_spec(spec: &Spec) -> Probability {
         match *spec {
-            Spec::Percent { up, .. } => Chance::from_parts(up.digits().into(), up.complement(100).unwrap_or(0)),
+            Spec::Percent { up, .. } => Probability::from_parts(up.digits().into(), up.complement(100).unwrap_or(0)),
             Spec::Nines { nines, .. } if nines.scale() == 0 => {
                 let whole = 10u128.pow(nines.digits().min(30) as u32);
-                Chance::from_parts(whole - 1, 1)
+                Probability::from_parts(whole - 1, 1)
             }
             Spec::Nines { nines, .. } => {
                 let n = nines.digits() as f64 / nines.unit() as f64;
-                Chance { up: -libm::expm1(-n * std::f64::consts::LN_10), down: libm::pow(10.0, -n) }
+                Probability { up: -libm::expm1(-n * std::f64::consts::LN_10), down: libm::pow(10.0, -n) }
             }
-            Spec::Down { down, per, .. } => Chance::from_parts((per.length() - down).0.into(), down.0.into()),
-            Spec::Mtbf { mtbf, mttr } => Chance::from_parts(mtbf.0.into(), mttr.0.into()),
+            Spec::Down { down, per, .. } => Probability::from_parts((per.length() - down).0.into(), down.0.into()),
+            Spec::Mtbf { mtbf, mttr } => Probability::from_parts(mtbf.0.into(), mttr.0.into()),
         }
     }
 
     /// Returns the complement.
-    pub fn inverted(self) -> Chance {
-        Chance { up: self.down, down: self.up }
+    pub fn inverted(self) -> Probability {
+        Probability { up: self.down, down: self.up }
     }
 
     /// Returns the probability that all members are up; 1 if there are none.
     ///
     /// U = U₁ + A₁·(U₂ + A₂·(…)), summing over which member is the first to be down.
-    pub fn series(members: impl IntoIterator<Item = Chance>) -> Chance {
-        members
-            .into_iter()
-            .fold(Chance::UP, |all, one| Chance { up: all.up * one.up, down: (all.down + all.up * one.down).min(1.0) })
+    pub fn series(members: impl IntoIterator<Item = Probability>) -> Probability {
+        members.into_iter().fold(Probability::UP, |all, member| Probability {
+            up: all.up * member.up,
+            down: (all.down + all.up * member.down).min(1.0),
+        })
     }
 
     /// Returns the probability that at least one member is up; 0 if there are none.
-    pub fn parallel(members: impl IntoIterator<Item = Chance>) -> Chance {
-        Chance::series(members.into_iter().map(Chance::inverted)).inverted()
+    pub fn parallel(members: impl IntoIterator<Item = Probability>) -> Probability {
+        Probability::series(members.into_iter().map(Probability::inverted)).inverted()
     }
 
     /// Returns the probability that at least `k` members are up, by dynamic programming over the number that are up.
-    pub fn at_least(k: usize, members: &[Chance]) -> Chance {
+    pub fn at_least(k: usize, members: &[Probability]) -> Probability {
         let mut states = vec![1.0];
-        for one in members {
+        for member in members {
             states.push(0.0);
             for i in (0..states.len()).rev() {
-                let from_below = if i > 0 { states[i - 1] * one.up } else { 0.0 };
-                states[i] = states[i] * one.down + from_below;
+                let from_below = if i > 0 { states[i - 1] * member.up } else { 0.0 };
+                states[i] = states[i] * member.down + from_below;
             }
         }
         let k = k.min(states.len());
         let sum = |part: &[f64]| part.iter().sum::<f64>().min(1.0);
-        Chance { up: sum(&states[k..]), down: sum(&states[..k]) }
+        Probability { up: sum(&states[k..]), down: sum(&states[..k]) }
     }
 
     /// Returns the number of nines, −log₁₀ U: 3 for 99.9 %. Infinite if U is 0.
@@ -130,18 +132,18 @@ impl Chance {
 pub const NINES_SHOWN_MAX: i32 = 24;
 
 /// Formats an availability in percent; see [`Probability::percent`].
-pub fn format_percent(chance: Chance) -> String {
-    if chance.down <= 0.0 {
+pub fn format_percent(probability: Probability) -> String {
+    if probability.down <= 0.0 {
         return "100".into();
     }
-    if chance.up <= 0.0 {
+    if probability.up <= 0.0 {
         return "0".into();
     }
-    let is_mostly_up = chance.down <= chance.up;
-    let (digits, exponent) = four_digits(if is_mostly_up { chance.down } else { chance.up });
+    let is_mostly_up = probability.down <= probability.up;
+    let (digits, exponent) = four_digits(if is_mostly_up { probability.down } else { probability.up });
     if exponent < -NINES_SHOWN_MAX {
-        let shown = scientific(digits, exponent + 2);
-        return if is_mostly_up { format!("100 − {shown}") } else { shown };
+        let formatted = scientific(digits, exponent + 2);
+        return if is_mostly_up { format!("100 − {formatted}") } else { formatted };
     }
     // digits · 10^(exponent − 3) as a fraction is digits · 10^−places in percent. Beyond four places, the gap between
     // the point and the digits is all nines or all zeros.
@@ -156,7 +158,7 @@ pub fn format_percent(chance: Chance) -> String {
 /// Formats (2500, −40) as `2.5×10⁻⁴⁰`.
 fn scientific(digits: u64, exponent: i32) -> String {
     let raised: String = exponent.to_string().chars().map(superscript).collect();
-    format!("{}×10{raised}", fixed(digits, 3))
+    format!("{}×10{raised}", format_fixed(digits, 3))
 }
 
 fn superscript(c: char) -> char {
@@ -170,9 +172,9 @@ mod tests {
     use crate::prng;
 
     /// Reference implementation using the standard library's digits and 128-bit subtraction.
-    fn reference(chance: Chance) -> String {
-        let is_mostly_up = chance.down <= chance.up;
-        let text = format!("{:.3e}", if is_mostly_up { chance.down } else { chance.up });
+    fn reference(probability: Probability) -> String {
+        let is_mostly_up = probability.down <= probability.up;
+        let text = format!("{:.3e}", if is_mostly_up { probability.down } else { probability.up });
         let (digits, exponent) = text.split_once('e').expect("scientific");
         let (digits, exponent): (u128, i32) =
             (digits.replace('.', "").parse().expect("digits"), exponent.parse().expect("exponent"));
@@ -185,12 +187,12 @@ mod tests {
 
     #[test]
     fn percent_is_the_exact_difference_of_decimals() {
-        let mut stream = prng::stream(2, "test", "percent");
+        let mut rng = prng::stream(2, "test", "percent");
         for i in 0..5_000 {
-            let share = prng::uniform_53(&mut stream) as f64 / (1u64 << 53) as f64;
+            let share = prng::uniform_53(&mut rng) as f64 / (1u64 << 53) as f64;
             let small = (0..i % 25).fold(share, |small, _| small / 10.0).max(1e-24);
-            for chance in [Chance::from_down(small), Chance::from_up(small)] {
-                assert_eq!(chance.percent(), reference(chance), "{chance:?}");
+            for probability in [Probability::from_down(small), Probability::from_up(small)] {
+                assert_eq!(probability.percent(), reference(probability), "{probability:?}");
             }
         }
     }

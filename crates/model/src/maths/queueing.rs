@@ -19,7 +19,8 @@ use std::fmt;
 
 use super::confidence::Mean;
 use super::service_time::variation;
-use crate::queueing::{Paced, QueueOutcome, Rule, Setup, Work};
+pub use crate::deprecated::in_maths_queueing::*;
+use crate::queueing::{BalancingPolicy, Paced, QueueOutcome, ServiceTimeDist, Setup};
 use crate::tick::Tick;
 
 /// Returns the mean response time, in service times, for the power of d choices: each request joins the shortest of
@@ -43,9 +44,9 @@ pub fn choices_response(busy: f64, choices: u32) -> f64 {
 
 /// Closed-form response time distribution of a setup.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Closed {
+pub struct ClosedForm {
     /// Each kind of queue, with the share of requests that it receives.
-    parts: Vec<(f64, Queue)>,
+    queues: Vec<(f64, Queue)>,
     /// Arrival rate per microsecond.
     rate: f64,
 }
@@ -58,12 +59,12 @@ enum Queue {
     /// GI/M/1, whose response time is exponential.
     Exponential { mean: f64, waits: f64 },
     /// M/G/1, for which only the mean has a simple formula.
-    AnyWork { mean: f64, waits: f64 },
+    General { mean: f64, waits: f64 },
 }
 
 /// Reason why a setup has no closed form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unknown {
+pub enum NoClosedForm {
     /// A queue is unstable: its load exceeds its servers' capacity.
     Grows,
     /// Servers of different speeds share a queue.
@@ -88,67 +89,68 @@ pub fn erlang_c(servers: u16, load: f64) -> f64 {
 ///
 /// # Errors
 /// Returns the reason if there is no exact formula.
-pub fn closed(setup: &Setup) -> Result<Closed, Unknown> {
-    closed_paced(&Paced::from(*setup))
+pub fn closed_form(setup: &Setup) -> Result<ClosedForm, NoClosedForm> {
+    closed_form_paced(&Paced::from(*setup))
 }
 
 /// Like [`closed_form`], for a setup that may have an explicit arrival rate.
 ///
 /// # Errors
 /// Returns the reason if there is no exact formula.
-pub fn closed_paced(paced: &Paced) -> Result<Closed, Unknown> {
+pub fn closed_form_paced(paced: &Paced) -> Result<ClosedForm, NoClosedForm> {
     let setup = &paced.setup;
-    if !paced.settles() {
-        return Err(Unknown::Grows);
+    if !paced.is_stable() {
+        return Err(NoClosedForm::Grows);
     }
-    if !matches!(setup.rule, Rule::Turns | Rule::Random) && setup.n_queues > 1 || setup.is_failing {
-        return Err(Unknown::Informed);
+    if !matches!(setup.rule, BalancingPolicy::Turns | BalancingPolicy::Random) && setup.n_queues > 1 || setup.is_failing
+    {
+        return Err(NoClosedForm::Informed);
     }
     let rate = 1_000.0 / paced.gap_ns() as f64;
     let n = f64::from(setup.n_queues);
     let queue = |slowness: u16| queue(setup, rate, setup.service.0 as f64 * f64::from(slowness));
     if setup.slowness == 1 {
-        return Ok(Closed { parts: vec![(1.0, queue(1)?)], rate });
+        return Ok(ClosedForm { queues: vec![(1.0, queue(1)?)], rate });
     }
     match (setup.n_servers, setup.n_queues) {
-        (1, 1) => Ok(Closed { parts: vec![(1.0, queue(setup.slowness)?)], rate }),
-        (1, _) => Ok(Closed { parts: vec![(1.0 / n, queue(setup.slowness)?), (1.0 - 1.0 / n, queue(1)?)], rate }),
-        _ => Err(Unknown::UnlikeServers),
+        (1, 1) => Ok(ClosedForm { queues: vec![(1.0, queue(setup.slowness)?)], rate }),
+        (1, _) => Ok(ClosedForm { queues: vec![(1.0 / n, queue(setup.slowness)?), (1.0 - 1.0 / n, queue(1)?)], rate }),
+        _ => Err(NoClosedForm::UnlikeServers),
     }
 }
 
 /// Computes the M/M/c closed form for `load` requests a second with mean service time `service`. The queue must be
 /// stable.
-pub fn response(servers: u16, load: f64, service: Tick) -> Closed {
+pub fn response(servers: u16, load: f64, service: Tick) -> ClosedForm {
     let (rate, service) = (load / Tick::SECOND.0 as f64, service.0 as f64);
     let (waits, free) = (erlang_c(servers, rate * service), f64::from(servers) - rate * service);
-    Closed { parts: vec![(1.0, Queue::Erlang { service, waits, free })], rate }
+    ClosedForm { queues: vec![(1.0, Queue::Erlang { service, waits, free })], rate }
 }
 
 /// Models one of the setup's queues, given the total arrival rate and its mean service time.
-fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, Unknown> {
+fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, NoClosedForm> {
     let load = rate / f64::from(setup.n_queues) * service;
-    let is_by_turns = setup.n_queues > 1 && setup.rule == Rule::Turns;
+    let is_round_robin = setup.n_queues > 1 && setup.rule == BalancingPolicy::Turns;
     match (setup.n_servers, setup.work) {
-        (1, Work::Random) if is_by_turns => {
-            let waits = waits_by_turns(f64::from(setup.n_queues), rate * service);
+        (1, ServiceTimeDist::Random) if is_round_robin => {
+            let waits = round_robin_wait_probability(f64::from(setup.n_queues), rate * service);
             Ok(Queue::Exponential { mean: service / (1.0 - waits), waits })
         }
-        (_, Work::Random) if !is_by_turns => {
+        (_, ServiceTimeDist::Random) if !is_round_robin => {
             let free = f64::from(setup.n_servers) - load;
             Ok(Queue::Erlang { service, waits: erlang_c(setup.n_servers, load), free })
         }
-        (1, work) if !is_by_turns => {
+        (1, work) if !is_round_robin => {
             let mean = service * (1.0 + load * (1.0 + variation(work)) / (2.0 * (1.0 - load)));
-            Ok(Queue::AnyWork { mean, waits: load })
+            Ok(Queue::General { mean, waits: load })
         }
-        (1, _) => Err(Unknown::ByTurns),
-        _ => Err(Unknown::SeveralServers),
+        (1, _) => Err(NoClosedForm::ByTurns),
+        _ => Err(NoClosedForm::SeveralServers),
     }
 }
 
 /// Solves σ = (1 + (1 − σ)/a)⁻ⁿ for the root below 1 by bisection, where a is the total offered load.
-fn waits_by_turns(n: f64, load: f64) -> f64 {
+fn round_robin_wait_probability(n: f64, load: f64) -> f64 {
     let (mut low, mut high) = (0.0, 1.0);
     for _ in 0..60 {
         let middle = (low + high) / 2.0;
@@ -162,13 +164,13 @@ impl Queue {
     fn mean(self) -> f64 {
         match self {
             Queue::Erlang { service, waits, free } => service * (1.0 + waits / free),
-            Queue::Exponential { mean, .. } | Queue::AnyWork { mean, .. } => mean,
+            Queue::Exponential { mean, .. } | Queue::General { mean, .. } => mean,
         }
     }
 
     fn waits(self) -> f64 {
         match self {
-            Queue::Erlang { waits, .. } | Queue::Exponential { waits, .. } | Queue::AnyWork { waits, .. } => waits,
+            Queue::Erlang { waits, .. } | Queue::Exponential { waits, .. } | Queue::General { waits, .. } => waits,
         }
     }
 
@@ -177,20 +179,20 @@ impl Queue {
         match self {
             Queue::Erlang { service, waits, free } => {
                 let (t, more) = (us / service, free - 1.0);
-                let alone = libm::exp(-t);
+                let unqueued = libm::exp(-t);
                 // With about one idle server the quotient is 0/0, so use its limit.
-                let queued = if more.abs() < 1e-6 { t * alone } else { (alone - libm::exp(-free * t)) / more };
-                Some(alone + waits * queued)
+                let queued = if more.abs() < 1e-6 { t * unqueued } else { (unqueued - libm::exp(-free * t)) / more };
+                Some(unqueued + waits * queued)
             }
             Queue::Exponential { mean, .. } => Some(libm::exp(-us / mean)),
-            Queue::AnyWork { .. } => None,
+            Queue::General { .. } => None,
         }
     }
 }
 
-impl Closed {
-    fn sum(&self, of: impl Fn(Queue) -> f64) -> f64 {
-        self.parts.iter().map(|(share, queue)| share * of(*queue)).sum()
+impl ClosedForm {
+    fn sum(&self, measure: impl Fn(Queue) -> f64) -> f64 {
+        self.queues.iter().map(|(share, queue)| share * measure(*queue)).sum()
     }
 
     /// Returns the mean response time in microseconds.
@@ -210,7 +212,7 @@ impl Closed {
 
     /// Returns the share of requests that take longer than `time`, or `None` if only the mean has a formula.
     pub fn slower(&self, time: Tick) -> Option<f64> {
-        self.parts.iter().map(|(share, queue)| Some(share * queue.slower(time.0 as f64)?)).sum()
+        self.queues.iter().map(|(share, queue)| Some(share * queue.slower(time.0 as f64)?)).sum()
     }
 
     /// Returns a quantile of the response time, given in parts per million, or `None` if only the mean has a formula.
@@ -232,7 +234,7 @@ impl Closed {
 /// consecutive requests are correlated.
 pub fn mean_response(outcome: &QueueOutcome) -> Option<Mean> {
     let mean = |batch: &crate::queueing::Batch| batch.total.0 as f64 / f64::from(batch.n.max(1));
-    Mean::of(outcome.batches.iter().map(mean))
+    Mean::from_samples(outcome.batches.iter().map(mean))
 }
 
 /// Returns 2^(−1/n) in parts per million: the quantile of a single call's latency that equals the median of the slowest
@@ -241,14 +243,14 @@ pub fn median_of_slowest_ppm(n: u32) -> u32 {
     libm::round(libm::exp(-std::f64::consts::LN_2 / f64::from(n.max(1))) * 1e6) as u32
 }
 
-impl fmt::Display for Unknown {
+impl fmt::Display for NoClosedForm {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Unknown::Grows => "a server gets more than it can do, so its queue grows without end",
-            Unknown::UnlikeServers => "there is no exact formula for unlike servers with a common queue",
-            Unknown::SeveralServers => "there is no exact formula for several servers, unless the work is random",
-            Unknown::Informed => "there is no exact formula for this rule",
-            Unknown::ByTurns => "there is no simple formula for queues by turns, unless the work is random",
+            NoClosedForm::Grows => "a server gets more than it can do, so its queue grows without end",
+            NoClosedForm::UnlikeServers => "there is no exact formula for unlike servers with a common queue",
+            NoClosedForm::SeveralServers => "there is no exact formula for several servers, unless the work is random",
+            NoClosedForm::Informed => "there is no exact formula for this rule",
+            NoClosedForm::ByTurns => "there is no simple formula for queues by turns, unless the work is random",
         })
     }
 }

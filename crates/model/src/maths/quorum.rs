@@ -9,8 +9,8 @@
 //! common cause in [`super::availability`]).
 
 use super::confidence::Share;
-use super::probability::Chance;
-use crate::prng::{self, Stream};
+use super::probability::Probability;
+use crate::prng::{self, SimRng};
 
 /// Maximum number of replicas N.
 pub const N_MAX: u8 = 9;
@@ -33,23 +33,22 @@ pub fn n_crashes_survived(n: u8, k: u8) -> u8 {
 }
 
 /// Returns the probability that at least `k` of `n` independent replicas are up, each with probability `node`.
-pub fn availability(n: u8, k: u8, node: Chance) -> Chance {
-    Chance::at_least(k.into(), &vec![node; n.into()])
+pub fn availability(n: u8, k: u8, node: Probability) -> Probability {
+    Probability::at_least(k.into(), &vec![node; n.into()])
 }
 
 /// Estimates [`availability`] from `n_trials` random trials.
 ///
 /// Each node has its own RNG stream, so existing nodes keep their samples when `n` grows.
-pub fn sampled_availability(n: u8, k: u8, node: Chance, n_trials: u32, seed: u64) -> Share {
-    let mut streams: Vec<Stream> =
-        (0..n).map(|i| prng::stream(seed, "quorum-availability", &format!("n{i}"))).collect();
+pub fn sampled_availability(n: u8, k: u8, node: Probability, n_trials: u32, seed: u64) -> Share {
+    let mut rngs: Vec<SimRng> = (0..n).map(|i| prng::stream(seed, "quorum-availability", &format!("n{i}"))).collect();
     // Draws range from 1 to 2^53; those up to this threshold mean down.
     let down_max = (node.down * (1u64 << 53) as f64) as u64;
-    let is_enough_up = |streams: &mut Vec<Stream>| {
-        let n_up = streams.iter_mut().map(|stream| u32::from(prng::uniform_53(stream) > down_max)).sum::<u32>();
+    let is_enough_up = |rngs: &mut Vec<SimRng>| {
+        let n_up = rngs.iter_mut().map(|rng| u32::from(prng::uniform_53(rng) > down_max)).sum::<u32>();
         n_up >= k.into()
     };
-    let hits = (0..n_trials).map(|_| u32::from(is_enough_up(&mut streams))).sum();
+    let hits = (0..n_trials).map(|_| u32::from(is_enough_up(&mut rngs))).sum();
     Share { hits, trials: n_trials }
 }
 
@@ -82,15 +81,18 @@ mod tests {
 
     #[test]
     fn availability_agrees_with_the_published_figures() {
-        let node = Chance::from_parts(99, 1);
+        let node = Probability::from_parts(99, 1);
         let table = [(3, 2, 0.999_702, 0.000_298), (3, 3, 0.970_299, 0.029_701), (3, 1, 0.999_999, 0.000_001)];
         for (n, k, up, down) in table {
-            let chance = availability(n, k, node);
-            assert!((chance.up - up).abs() < 1e-12 && (chance.down - down).abs() < 1e-15, "{k} of {n}: {chance:?}");
+            let probability = availability(n, k, node);
+            assert!(
+                (probability.up - up).abs() < 1e-12 && (probability.down - down).abs() < 1e-15,
+                "{k} of {n}: {probability:?}"
+            );
         }
         assert_eq!(availability(3, 2, node).percent(), "99.9702");
-        assert_eq!(availability(9, 0, Chance::DOWN).up, 1.0);
-        assert_eq!(availability(3, 4, Chance::UP).up, 0.0);
+        assert_eq!(availability(9, 0, Probability::DOWN).up, 1.0);
+        assert_eq!(availability(3, 4, Probability::UP).up, 0.0);
     }
 
     #[test]
@@ -98,13 +100,13 @@ mod tests {
         let mut n_missed = 0;
         for n in 1..=N_MAX {
             for k in 1..=n {
-                let node = Chance::from_up(0.8);
+                let node = Probability::from_up(0.8);
                 let (low, high) = sampled_availability(n, k, node, 10_000, 7).interval95();
                 let exact = availability(n, k, node);
                 n_missed += u32::from(exact.up < low.up || exact.down < high.down);
                 let error = (exact.up * exact.down / 10_000.0).sqrt();
-                let off = (sampled_availability(n, k, node, 10_000, 7).value().up - exact.up).abs();
-                assert!(off <= 4.5 * error + 1e-3, "{k} of {n}: off by {off}");
+                let deviation = (sampled_availability(n, k, node, 10_000, 7).value().up - exact.up).abs();
+                assert!(deviation <= 4.5 * error + 1e-3, "{k} of {n}: off by {deviation}");
             }
         }
         // Two of the 45 intervals are expected to miss, but misses are correlated because the cases share nodes.
@@ -112,15 +114,18 @@ mod tests {
     }
 
     #[test]
-    fn nodes_that_are_always_up_or_down_are_seen_so() {
-        assert_eq!(sampled_availability(3, 3, Chance::UP, 1000, 1), Share { hits: 1000, trials: 1000 });
-        assert_eq!(sampled_availability(3, 1, Chance::DOWN, 1000, 1), Share { hits: 0, trials: 1000 });
-        assert_eq!(sampled_availability(0, 0, Chance::DOWN, 0, 1).interval95(), (Chance::DOWN, Chance::UP));
+    fn sampling_handles_nodes_that_are_always_up_or_down() {
+        assert_eq!(sampled_availability(3, 3, Probability::UP, 1000, 1), Share { hits: 1000, trials: 1000 });
+        assert_eq!(sampled_availability(3, 1, Probability::DOWN, 1000, 1), Share { hits: 0, trials: 1000 });
+        assert_eq!(
+            sampled_availability(0, 0, Probability::DOWN, 0, 1).interval95(),
+            (Probability::DOWN, Probability::UP)
+        );
     }
 
     #[test]
-    fn samples_depend_on_their_seed_alone_and_more_of_fewer_are_up_more_often() {
-        let sample = |n, k, seed| sampled_availability(n, k, Chance::from_up(0.9), 5000, seed).hits;
+    fn samples_are_deterministic_and_monotonic_in_n_and_k() {
+        let sample = |n, k, seed| sampled_availability(n, k, Probability::from_up(0.9), 5000, seed).hits;
         assert_eq!(sample(5, 3, 1), sample(5, 3, 1));
         assert_ne!(sample(5, 3, 1), sample(5, 3, 2));
         // With common random numbers, one more replica or a smaller quorum can only help.

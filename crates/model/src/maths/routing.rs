@@ -1,11 +1,12 @@
 //! Closed forms for request routing: hop counts and stale routing tables. [`crate::placement::routing`] has the
 //! simulation.
 
+pub use crate::deprecated::in_maths_routing::*;
 use crate::placement::routing::Route;
 
 /// Returns the mean hops per request while all routing tables are current. With [`Route::AnyNode`], all but one of the
 /// `n_nodes` forward the request.
-pub fn calm_hops(route: Route, n_nodes: u16) -> f64 {
+pub fn steady_state_hops(route: Route, n_nodes: u16) -> f64 {
     match route {
         Route::AnyNode => 2.0 - 1.0 / f64::from(n_nodes),
         Route::Tier => 2.0,
@@ -31,9 +32,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn closed_forms_have_their_values() {
-        assert_eq!(calm_hops(Route::AnyNode, 10), 1.9);
-        assert_eq!(calm_hops(Route::AnyNode, 2), 1.5);
+    fn closed_forms_match_known_values() {
+        assert_eq!(steady_state_hops(Route::AnyNode, 10), 1.9);
+        assert_eq!(steady_state_hops(Route::AnyNode, 2), 1.5);
         // x = 1, and one of two nodes: (1 − (1 − 1/e))/2 = 1/(2e).
         assert!((stale_share(60, 120, 60, 2) - libm::exp(-1.0) / 2.0).abs() < 1e-15);
         assert_eq!(stale_share(0, 60, 60, 5), 0.0);

@@ -1,7 +1,7 @@
 //! Samplers for service times and inter-arrival times, by inverse transform with one random word per sample.
 
-use crate::prng::{Stream, uniform_53};
-use crate::queueing::Work;
+use crate::prng::{SimRng, uniform_53};
+use crate::queueing::ServiceTimeDist;
 use crate::tick::Tick;
 
 const UNIT_53: f64 = (1u64 << 53) as f64;
@@ -11,27 +11,27 @@ const UNIT_53: f64 = (1u64 << 53) as f64;
 const SHORT_SHARE: f64 = 0.887_298_334_620_741_7;
 
 /// Samples an exponential distribution, rounded to an integer in the unit of `mean`.
-pub(crate) fn exponential(mean: u64, stream: &mut Stream) -> u64 {
-    from_uniform(mean as f64, uniform_53(stream) as f64 / UNIT_53)
+pub(crate) fn exponential(mean: u64, rng: &mut SimRng) -> u64 {
+    from_uniform(mean as f64, uniform_53(rng) as f64 / UNIT_53)
 }
 
 /// Samples an exponential distribution without rounding, in the unit of `mean`.
-pub(crate) fn waited(mean: f64, stream: &mut Stream) -> f64 {
-    -libm::log(uniform_53(stream) as f64 / UNIT_53) * mean
+pub(crate) fn exponential_f64(mean: f64, rng: &mut SimRng) -> f64 {
+    -libm::log(uniform_53(rng) as f64 / UNIT_53) * mean
 }
 
 /// Samples a service time of at least one microsecond.
-pub(crate) fn drawn(work: Work, mean: Tick, stream: &mut Stream) -> Tick {
-    let u = uniform_53(stream) as f64 / UNIT_53;
+pub(crate) fn sample_service_time(work: ServiceTimeDist, mean: Tick, rng: &mut SimRng) -> Tick {
+    let u = uniform_53(rng) as f64 / UNIT_53;
     let mean_us = mean.0 as f64;
     let us = match work {
-        Work::Even => mean.0,
-        Work::Random => from_uniform(mean_us, u),
+        ServiceTimeDist::Even => mean.0,
+        ServiceTimeDist::Random => from_uniform(mean_us, u),
         // Small words select the long branch. Rescaled, each part of the interval is again uniform.
-        Work::Uneven if u > 1.0 - SHORT_SHARE => {
+        ServiceTimeDist::Uneven if u > 1.0 - SHORT_SHARE => {
             from_uniform(mean_us / (2.0 * SHORT_SHARE), (u - (1.0 - SHORT_SHARE)) / SHORT_SHARE)
         }
-        Work::Uneven => from_uniform(mean_us / (2.0 * (1.0 - SHORT_SHARE)), u / (1.0 - SHORT_SHARE)),
+        ServiceTimeDist::Uneven => from_uniform(mean_us / (2.0 * (1.0 - SHORT_SHARE)), u / (1.0 - SHORT_SHARE)),
     };
     Tick(us.max(1))
 }
@@ -41,11 +41,11 @@ fn from_uniform(mean: f64, u: f64) -> u64 {
 }
 
 /// Returns the distribution's squared coefficient of variation.
-pub fn variation(work: Work) -> f64 {
+pub fn variation(work: ServiceTimeDist) -> f64 {
     match work {
-        Work::Even => 0.0,
-        Work::Random => 1.0,
-        Work::Uneven => 4.0,
+        ServiceTimeDist::Even => 0.0,
+        ServiceTimeDist::Random => 1.0,
+        ServiceTimeDist::Uneven => 4.0,
     }
 }
 
@@ -55,13 +55,15 @@ mod tests {
     use crate::prng::stream;
 
     #[test]
-    fn work_has_its_mean_and_its_variation() {
+    fn service_times_have_the_stated_mean_and_variance() {
         const N: u32 = 1_000_000;
-        for (work, tolerance) in [(Work::Even, 1e-9), (Work::Random, 0.02), (Work::Uneven, 0.08)] {
-            let mut luck = stream(1, "test", "work");
+        for (work, tolerance) in
+            [(ServiceTimeDist::Even, 1e-9), (ServiceTimeDist::Random, 0.02), (ServiceTimeDist::Uneven, 0.08)]
+        {
+            let mut rng = stream(1, "test", "work");
             let (mut sum, mut squares) = (0.0, 0.0);
             for _ in 0..N {
-                let us = drawn(work, Tick(100_000), &mut luck).0 as f64 / 100_000.0;
+                let us = sample_service_time(work, Tick(100_000), &mut rng).0 as f64 / 100_000.0;
                 sum += us;
                 squares += us * us;
             }

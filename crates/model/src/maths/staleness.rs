@@ -11,8 +11,8 @@
 //! propagation.
 
 use super::confidence::Share;
-use super::probability::Chance;
-use crate::prng::{self, Stream};
+use super::probability::Probability;
+use crate::prng::{self, SimRng};
 use rand_xoshiro::rand_core::Rng;
 
 /// Maximum number of versions to look back.
@@ -30,15 +30,15 @@ pub fn binomial(n: u8, k: u8) -> u128 {
 
 /// Returns, as `up`, the probability that a read quorum intersects the last write's quorum: 1 − C(N−W, R)/C(N, R).
 ///
-/// Requires 1 ≤ r, w ≤ n ≤ [`super::quorum::N_MAX`]. The result is 1 if the quorums always overlap.
-pub fn is_current(n: u8, r: u8, w: u8) -> Chance {
+/// Requires 1 ≤ r, w ≤ n ≤ [`super::sample_quorum::N_MAX`]. The result is 1 if the quorums always overlap.
+pub fn is_current(n: u8, r: u8, w: u8) -> Probability {
     let (missing, all) = (binomial(n.saturating_sub(w), r), binomial(n, r));
-    Chance::from_parts(all - missing, missing)
+    Probability::from_parts(all - missing, missing)
 }
 
 /// Returns, as `up`, the probability that a read returns one of the last `k` versions: 1 − pᵏ, which is 0 for `k` = 0.
-pub fn within_k(n: u8, r: u8, w: u8, k: u8) -> Chance {
-    Chance::parallel(std::iter::repeat_n(is_current(n, r, w), k.into()))
+pub fn within_k(n: u8, r: u8, w: u8, k: u8) -> Probability {
+    Probability::parallel(std::iter::repeat_n(is_current(n, r, w), k.into()))
 }
 
 /// Estimates [`within_k`] by sampling quorums `n_trials` times.
@@ -46,14 +46,14 @@ pub fn within_k(n: u8, r: u8, w: u8, k: u8) -> Chance {
 /// `k` is capped at [`K_MAX`]. The read and each version have their own RNG streams, so a larger `k` only adds hits.
 pub fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) -> Share {
     let mut reads = prng::stream(seed, "k-staleness", "read");
-    let mut writes: Vec<Stream> =
+    let mut writes: Vec<SimRng> =
         (0..k.min(K_MAX)).map(|age| prng::stream(seed, "k-staleness", &format!("write{age}"))).collect();
     let mut hits = 0;
     for _ in 0..n_trials {
-        let read = quorum(n, r, &mut reads);
+        let read = sample_quorum(n, r, &mut reads);
         // Sample every write without short-circuiting, so that one trial's result does not shift the next one's random
         // numbers.
-        let written = writes.iter_mut().fold(0, |all, stream| all | quorum(n, w, stream));
+        let written = writes.iter_mut().fold(0, |all, rng| all | sample_quorum(n, w, rng));
         hits += u32::from(read & written != 0);
     }
     Share { hits, trials: n_trials }
@@ -61,12 +61,12 @@ pub fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) ->
 
 /// Samples a uniformly random subset of `size` of `n` replicas as a bit mask, consuming `n` words (selection sampling:
 /// Knuth, volume 2, 3.4.2, algorithm S).
-fn quorum(n: u8, size: u8, stream: &mut Stream) -> u32 {
+fn sample_quorum(n: u8, size: u8, rng: &mut SimRng) -> u32 {
     let mut set = 0;
     let mut wanted = u128::from(size);
     for left in (1..=n).rev() {
         // Uniform from 0 to left − 1, with a bias below one part in 2^56.
-        let draw = (u128::from(stream.next_u64()) * u128::from(left)) >> 64;
+        let draw = (u128::from(rng.next_u64()) * u128::from(left)) >> 64;
         if draw < wanted {
             set |= 1 << (left - 1);
             wanted -= 1;
@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn chances_agree_with_the_published_table() {
+    fn probabilities_match_the_published_table() {
         let table = [
             ((3, 1, 1, 1), 0.333_333),
             ((3, 1, 1, 2), 0.555_556),
@@ -106,23 +106,23 @@ mod tests {
             ((3, 1, 1, 0), 0.0),
         ];
         for ((n, r, w, k), expect) in table {
-            let chance = within_k(n, r, w, k);
-            assert!((chance.up - expect).abs() < 5.1e-7, "({n},{r},{w}) k={k}: {chance:?}");
-            assert!((chance.up + chance.down - 1.0).abs() < 1e-15);
+            let probability = within_k(n, r, w, k);
+            assert!((probability.up - expect).abs() < 5.1e-7, "({n},{r},{w}) {k}: {probability:?}");
+            assert!((probability.up + probability.down - 1.0).abs() < 1e-15);
         }
     }
 
     #[test]
-    fn every_pair_of_quorums_counted_gives_the_closed_form() {
+    fn closed_form_matches_enumeration_of_all_quorum_pairs() {
         let sets = |n: u8, k: u8| (0..1u32 << n).filter(move |set| set.count_ones() == u32::from(k));
         for n in 1..=7 {
             for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
                 let pairs = || sets(n, r).flat_map(|read| sets(n, w).map(move |written| read & written));
                 let n_met = pairs().filter(|&shared| shared != 0).count() as u128;
-                let counted = Chance::from_parts(n_met, pairs().count() as u128 - n_met);
-                let chance = is_current(n, r, w);
-                assert!((chance.down - counted.down).abs() < 1e-15, "N={n} R={r} W={w}");
-                assert_eq!(chance.down <= 0.0, r + w > n);
+                let counted = Probability::from_parts(n_met, pairs().count() as u128 - n_met);
+                let probability = is_current(n, r, w);
+                assert!((probability.down - counted.down).abs() < 1e-15, "N={n} R={r} W={w}");
+                assert_eq!(probability.down <= 0.0, r + w > n);
             }
         }
     }
@@ -142,25 +142,25 @@ mod tests {
                 all.hits += share.hits;
             }
             let error = (exact.up * exact.down / f64::from(all.trials)).sqrt();
-            let off = (all.value().up - exact.up).abs();
-            assert!(off < 4.0 * error, "({n},{r},{w}) k={k}: off by {off}, one error is {error}");
+            let deviation = (all.value().up - exact.up).abs();
+            assert!(deviation < 4.0 * error, "({n},{r},{w}) {k}: off by {deviation}, one error is {error}");
         }
         // 5 % of the 240 intervals are expected to miss: 12, with a deviation of 3.4.
         assert!((2..=24).contains(&n_missed), "{n_missed} of 240 intervals miss");
     }
 
     #[test]
-    fn overlapping_quorums_always_meet_and_no_version_is_never_met() {
+    fn overlapping_quorums_always_hit_and_k_zero_never_does() {
         assert_eq!(sampled_within_k(3, 2, 2, 1, 5_000, 11).hits, 5_000);
         assert_eq!(sampled_within_k(3, 2, 2, 0, 5_000, 11).hits, 0);
     }
 
     #[test]
-    fn every_quorum_is_as_likely_as_another() {
+    fn sampled_quorums_are_uniform() {
         const N: u32 = 56_000;
-        let mut stream = prng::stream(3, "test", "quorum");
+        let mut rng = prng::stream(3, "test", "quorum");
         let mut counts = [0u32; 1 << 8];
-        (0..N).for_each(|_| counts[quorum(8, 3, &mut stream) as usize] += 1);
+        (0..N).for_each(|_| counts[sample_quorum(8, 3, &mut rng) as usize] += 1);
         let seen: Vec<u32> = counts.into_iter().filter(|&count| count > 0).collect();
         assert_eq!(seen.len(), 56);
         // Each is binomial around 1000 with a deviation of 31.

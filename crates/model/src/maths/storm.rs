@@ -8,12 +8,13 @@
 //! This is a fluid model of means. Near its thresholds randomness decides the outcome, as the simulation shows.
 
 use super::estimates::{drain_time, in_flight};
-use crate::retry_storm::{Order, PAUSE, Pause, SAVED_FOR, Settings, Trouble};
+pub use crate::deprecated::in_maths_storm::*;
+use crate::retry_storm::{BASE_BACKOFF, BUDGET_WINDOW, Incident, QueueDiscipline, RetryBackoff, Settings};
 use crate::tick::Tick;
 
 /// Closed-form prediction of a run's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Closed {
+pub enum ClosedForm {
     /// The outage is too short to cause a retry storm.
     Harmless,
     /// The service recovers this long after the outage ends.
@@ -30,23 +31,23 @@ pub fn tipping_outage(settings: &Settings) -> Tick {
 
 /// Returns the request rate while all requests fail: λk, or at most λ(1 + b) with a retry budget of b.
 pub fn load_in_storm(settings: &Settings) -> f64 {
-    let retries = f64::from(settings.n_tries - 1).min(share_of_budget(settings));
+    let retries = f64::from(settings.n_tries - 1).min(budget_ratio(settings));
     f64::from(settings.asked_per_s) * (1.0 + retries)
 }
 
-fn share_of_budget(settings: &Settings) -> f64 {
+fn budget_ratio(settings: &Settings) -> f64 {
     settings.budget_percent.map_or(f64::INFINITY, |percent| f64::from(percent) / 100.0)
 }
 
 /// Predicts the recovery time (B − μT)/(μ − λk), where B is the backlog from the outage. Returns `None` if the formula
 /// does not apply: with another queue discipline, a short queue limit, a circuit breaker, dropping of expired requests,
 /// another kind of incident, or permanent overload.
-pub fn closed(settings: &Settings) -> Option<Closed> {
+pub fn closed_form(settings: &Settings) -> Option<ClosedForm> {
     let Settings { asked_per_s, capacity_per_s, timeout, trouble_for, .. } = *settings;
-    let patient = in_flight(capacity_per_s.into(), timeout);
-    let is_limited = settings.queue_max.is_some_and(|max| f64::from(max) < patient);
-    let is_plain = settings.trouble == Trouble::Stopped
-        && settings.order == Order::OldestFirst
+    let timeout_backlog = in_flight(capacity_per_s.into(), timeout);
+    let is_limited = settings.queue_max.is_some_and(|max| f64::from(max) < timeout_backlog);
+    let is_plain = settings.trouble == Incident::Stopped
+        && settings.order == QueueDiscipline::OldestFirst
         && settings.breaker.is_none()
         && !settings.drops_expired
         && !is_limited;
@@ -54,21 +55,21 @@ pub fn closed(settings: &Settings) -> Option<Closed> {
         return None;
     }
     if trouble_for < tipping_outage(settings) {
-        return Some(Closed::Harmless);
+        return Some(ClosedForm::Harmless);
     }
     let backlog = in_flight(asked_per_s.into(), trouble_for) + retries_in_outage(settings);
-    let back = drain_time(backlog - patient, load_in_storm(settings), capacity_per_s.into());
-    Some(back.map_or(Closed::Never, Closed::Back))
+    let recovery = drain_time(backlog - timeout_backlog, load_in_storm(settings), capacity_per_s.into());
+    Some(recovery.map_or(ClosedForm::Never, ClosedForm::Back))
 }
 
 /// Returns a run length that shows whether the service recovers: a minute after the incident plus 1.5 times any
 /// predicted recovery time, rounded up to whole seconds.
-pub fn telling_end(settings: &Settings) -> Tick {
-    let after = match closed(settings) {
-        Some(Closed::Back(after)) => after + Tick(after.0 / 2),
+pub fn conclusive_end(settings: &Settings) -> Tick {
+    let after = match closed_form(settings) {
+        Some(ClosedForm::Back(after)) => after + Tick(after.0 / 2),
         _ => Tick::ZERO,
     };
-    let end = settings.trouble_end() + Tick::MINUTE + after;
+    let end = settings.incident_end() + Tick::MINUTE + after;
     Tick(end.0.div_ceil(Tick::SECOND.0) * Tick::SECOND.0)
 }
 
@@ -76,25 +77,25 @@ pub fn telling_end(settings: &Settings) -> Tick {
 fn retries_in_outage(settings: &Settings) -> f64 {
     let (mut after, mut retries) = (Tick::ZERO, 0.0);
     for nth in 1..settings.n_tries {
-        let pause = match settings.pause {
-            Pause::None => 0,
-            Pause::Doubling => PAUSE.0 << (nth - 1),
-            Pause::Jitter => (PAUSE.0 << (nth - 1)) / 2,
+        let delay = match settings.pause {
+            RetryBackoff::None => 0,
+            RetryBackoff::Doubling => BASE_BACKOFF.0 << (nth - 1),
+            RetryBackoff::Jitter => (BASE_BACKOFF.0 << (nth - 1)) / 2,
         };
-        after = after + settings.timeout + Tick(pause);
-        let rest = Tick(settings.trouble_for.0.saturating_sub(after.0));
-        retries += in_flight(settings.asked_per_s.into(), rest);
+        after = after + settings.timeout + Tick(delay);
+        let remaining = Tick(settings.trouble_for.0.saturating_sub(after.0));
+        retries += in_flight(settings.asked_per_s.into(), remaining);
     }
-    let earned = in_flight(settings.asked_per_s.into(), settings.trouble_for) + f64::from(SAVED_FOR);
+    let earned = in_flight(settings.asked_per_s.into(), settings.trouble_for) + f64::from(BUDGET_WINDOW);
     match settings.budget_percent {
-        Some(_) => retries.min(earned * share_of_budget(settings)),
+        Some(_) => retries.min(earned * budget_ratio(settings)),
         None => retries,
     }
 }
 
 /// Returns (1 − pⁿ)/((1 − p)·pⁿ): the mean number of calls until `n` consecutive failures, if each fails with
 /// probability p (Feller, An Introduction to Probability Theory I, XIII.7).
-pub fn calls_until_row(failing: f64, n: u32) -> f64 {
+pub fn calls_until_consecutive_failures(failing: f64, n: u32) -> f64 {
     let row = libm::pow(failing, f64::from(n));
     (1.0 - row) / ((1.0 - failing) * row)
 }
@@ -104,8 +105,8 @@ mod tests {
     use super::*;
     use crate::job;
     use crate::maths::confidence::{Mean, wilson};
-    use crate::retry_storm::breaker::{State, Switch};
-    use crate::retry_storm::contention::{Effort, Rest, update};
+    use crate::retry_storm::breaker::{CircuitBreaker, State};
+    use crate::retry_storm::contention::{BackoffStrategy, Effort, update};
     use crate::retry_storm::{Breaker, EventKind, Recovery, ServiceJob};
 
     const N_RUNS: u64 = 20;
@@ -113,7 +114,7 @@ mod tests {
     const LONG: Settings = Settings { end: Tick(320_000_000), ..Settings::DEFAULT };
 
     /// Returns the recovery times in seconds of `n_runs` seeds, omitting runs that do not recover.
-    fn back_after(settings: &Settings, n_runs: u64) -> Vec<f64> {
+    fn recovery_times(settings: &Settings, n_runs: u64) -> Vec<f64> {
         let runs = (0..n_runs).map(|seed| job::run(ServiceJob::new(&Settings { seed, ..*settings })).recovery);
         runs.filter_map(|recovery| match recovery {
             Recovery::After(after) => Some(after.0 as f64 / 1e6),
@@ -129,44 +130,47 @@ mod tests {
     fn a_storm_ends_by_itself_only_below_half_the_capacity() {
         for (asked_per_s, range) in [(100, [14.0, 19.0]), (120, [25.0, 37.0]), (140, [91.0, 153.0])] {
             let settings = Settings { asked_per_s, ..LONG };
-            let after = back_after(&settings, N_RUNS);
+            let after = recovery_times(&settings, N_RUNS);
             assert_eq!(after.len() as u64, N_RUNS, "{asked_per_s} a second");
-            let mean = Mean::of(after.iter().copied()).expect("several runs");
+            let mean = Mean::from_samples(after.iter().copied()).expect("several runs");
             assert!((range[0]..=range[1]).contains(&mean.value), "{asked_per_s} a second: {mean:?}");
-            let Some(Closed::Back(closed)) = closed(&settings) else { panic!("{asked_per_s} a second") };
-            let seconds = closed.0 as f64 / 1e6;
+            let Some(ClosedForm::Back(predicted)) = closed_form(&settings) else { panic!("{asked_per_s} a second") };
+            let seconds = predicted.0 as f64 / 1e6;
             // A run counts whole seconds, rounded up.
             assert!((mean.value - 0.5 - seconds).abs() < mean.half + 1.0, "{seconds} s against {mean:?}");
         }
         for asked_per_s in [155, 280] {
             let settings = Settings { asked_per_s, ..LONG };
-            assert_eq!(back_after(&settings, N_RUNS), Vec::<f64>::new(), "{asked_per_s} a second");
-            assert_eq!(closed(&settings), Some(Closed::Never));
+            assert_eq!(recovery_times(&settings, N_RUNS), Vec::<f64>::new(), "{asked_per_s} a second");
+            assert_eq!(closed_form(&settings), Some(ClosedForm::Never));
         }
-        assert_eq!(closed(&Settings { asked_per_s: 149, ..LONG }).map(|closed| closed == Closed::Never), Some(false));
+        assert_eq!(
+            closed_form(&Settings { asked_per_s: 149, ..LONG }).map(|predicted| predicted == ClosedForm::Never),
+            Some(false)
+        );
     }
 
     /// In the same example, 280 requests a second leave capacity for 20 retries, which is a budget of 7 %.
     #[test]
-    fn a_storm_ends_if_there_is_room_for_the_retries() {
+    fn storm_ends_if_the_retries_fit_the_spare_capacity() {
         for (percent, n_retries, ends) in [(5, 14.0, true), (7, 19.6, true), (8, 22.4, false), (10, 28.0, false)] {
             let settings = Settings { budget_percent: Some(percent), ..LONG };
             assert!((load_in_storm(&settings) - 280.0 - n_retries).abs() < 1e-9, "{percent} %");
-            assert_eq!(matches!(closed(&settings), Some(Closed::Back(_))), ends, "{percent} %");
+            assert_eq!(matches!(closed_form(&settings), Some(ClosedForm::Back(_))), ends, "{percent} %");
         }
     }
 
     /// Of 20 runs of the independent simulation, 4, 17 and 20 stayed down.
     #[test]
-    fn an_outage_tips_the_service_once_its_queue_is_longer_than_anybody_waits() {
+    fn outage_tips_the_service_once_its_backlog_exceeds_the_timeout() {
         assert_eq!(tipping_outage(&Settings::DEFAULT), Tick(1_071_429));
         for (outage_ms, n_others) in [(900, 4), (1_000, 17), (1_100, 20)] {
             let settings = Settings { trouble_for: Tick(outage_ms * 1_000), ..LONG };
-            let n_down = N_RUNS as usize - back_after(&settings, N_RUNS).len();
+            let n_down = N_RUNS as usize - recovery_times(&settings, N_RUNS).len();
             let (low, high) = wilson(n_others, N_RUNS as u32);
             let share = n_down as f64 / N_RUNS as f64;
             assert!(low.up <= share && share <= high.up, "{outage_ms} ms: {n_down} stay down");
-            let is_harmless = closed(&settings) == Some(Closed::Harmless);
+            let is_harmless = closed_form(&settings) == Some(ClosedForm::Harmless);
             assert_eq!(is_harmless, outage_ms < 1_072, "{outage_ms} ms");
         }
     }
@@ -176,17 +180,17 @@ mod tests {
     /// LIFO one or two are. Polly's breaker opens 2.6 s into the outage, and the server then needs four seconds for the
     /// backlog.
     #[test]
-    fn a_short_queue_a_breaker_or_forgetting_expired_work_brings_it_back() {
+    fn bounded_queue_lifo_breaker_or_deadlines_end_the_storm() {
         let table = [
             (Settings { queue_max: Some(100), ..LONG }, 1.0),
-            (Settings { order: Order::NewestFirst, ..LONG }, 1.0),
+            (Settings { order: QueueDiscipline::NewestFirst, ..LONG }, 1.0),
             (Settings { breaker: Some(Breaker::Polly), ..LONG }, 3.0),
             (Settings { drops_expired: true, ..LONG }, 10.0),
         ];
         for (settings, theirs) in table {
-            let after = back_after(&settings, N_RUNS);
-            assert_eq!((after.len() as u64, closed(&settings)), (N_RUNS, None), "{settings:?}");
-            let mean = Mean::of(after.into_iter()).expect("several runs");
+            let after = recovery_times(&settings, N_RUNS);
+            assert_eq!((after.len() as u64, closed_form(&settings)), (N_RUNS, None), "{settings:?}");
+            let mean = Mean::from_samples(after.into_iter()).expect("several runs");
             assert!((mean.value - theirs).abs() < mean.half + 1.0, "{theirs} s: {mean:?}");
         }
         let polly = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..LONG }));
@@ -196,55 +200,61 @@ mod tests {
 
     /// In the independent simulation neither backoff nor a budget of 10 % helps, and a budget of 5 % takes 468 s.
     #[test]
-    fn back_off_only_moves_the_retries_and_a_budget_has_to_fit_the_spare_capacity() {
-        let jitter = Settings { pause: Pause::Jitter, ..LONG };
-        assert_eq!((back_after(&jitter, N_RUNS).len(), closed(&jitter)), (0, Some(Closed::Never)));
+    fn backoff_only_delays_retries_and_budget_must_fit_capacity() {
+        let jitter = Settings { pause: RetryBackoff::Jitter, ..LONG };
+        assert_eq!((recovery_times(&jitter, N_RUNS).len(), closed_form(&jitter)), (0, Some(ClosedForm::Never)));
         let budget = |percent| Settings { budget_percent: Some(percent), end: Tick(790_000_000), ..LONG };
-        assert_eq!((back_after(&budget(10), 10).len(), closed(&budget(10))), (0, Some(Closed::Never)));
-        let mean = Mean::of(back_after(&budget(5), 10).into_iter()).expect("several runs");
+        assert_eq!((recovery_times(&budget(10), 10).len(), closed_form(&budget(10))), (0, Some(ClosedForm::Never)));
+        let mean = Mean::from_samples(recovery_times(&budget(5), 10).into_iter()).expect("several runs");
         assert!((mean.value - 468.0).abs() < mean.half, "{mean:?}");
-        let Some(Closed::Back(closed)) = closed(&budget(5)) else { panic!("294 a second are fewer than 300") };
-        assert!(mean.contains(closed.0 as f64 / 1e6), "{closed:?} against {mean:?}");
+        let Some(ClosedForm::Back(predicted)) = closed_form(&budget(5)) else {
+            panic!("294 a second are fewer than 300")
+        };
+        assert!(mean.contains(predicted.0 as f64 / 1e6), "{predicted:?} against {mean:?}");
     }
 
     /// Brooker (AWS Architecture Blog, 2015): full jitter needs less than half the calls. The figures come from an
     /// independent simulation modelled on his: the writes of 100 clients and the seconds until all finish, each with
     /// its 95 % interval. The seconds are rounded to a tenth.
     #[test]
-    fn random_pauses_spare_a_crowd_more_than_half_of_its_writes() {
+    fn jitter_more_than_halves_the_writes_under_contention() {
         const N_CROWDS: u64 = 400;
         let table = [
-            (Rest::None, [2_424.0, 2.0], [2.0, 0.003]),
-            (Rest::Doubling, [1_852.0, 4.0], [63.2, 0.2]),
-            (Rest::Jitter, [796.0, 0.4], [4.9, 0.03]),
-            (Rest::Decorrelated, [1_001.0, 2.0], [4.6, 0.04]),
+            (BackoffStrategy::None, [2_424.0, 2.0], [2.0, 0.003]),
+            (BackoffStrategy::Doubling, [1_852.0, 4.0], [63.2, 0.2]),
+            (BackoffStrategy::Jitter, [796.0, 0.4], [4.9, 0.03]),
+            (BackoffStrategy::Decorrelated, [1_001.0, 2.0], [4.6, 0.04]),
         ];
-        let writes = table.map(|(rest, [writes, writes_half], [seconds, seconds_half])| {
-            let efforts: Vec<Effort> = (0..N_CROWDS).map(|seed| update(100, rest, seed)).collect();
-            let n_writes = Mean::of(efforts.iter().map(|effort| f64::from(effort.n_writes))).expect("many");
-            let until = Mean::of(efforts.iter().map(|effort| effort.until.0 as f64 / 1e6)).expect("many");
-            assert!((n_writes.value - writes).abs() < n_writes.half + writes_half, "{rest:?}: {n_writes:?}");
-            assert!((until.value - seconds).abs() < until.half + seconds_half + 0.05, "{rest:?}: {until:?}");
+        let writes = table.map(|(backoff, [writes, writes_half], [seconds, seconds_half])| {
+            let efforts: Vec<Effort> = (0..N_CROWDS).map(|seed| update(100, backoff, seed)).collect();
+            let n_writes = Mean::from_samples(efforts.iter().map(|effort| f64::from(effort.n_writes))).expect("many");
+            let until = Mean::from_samples(efforts.iter().map(|effort| effort.until.0 as f64 / 1e6)).expect("many");
+            assert!((n_writes.value - writes).abs() < n_writes.half + writes_half, "{backoff:?}: {n_writes:?}");
+            assert!((until.value - seconds).abs() < until.half + seconds_half + 0.05, "{backoff:?}: {until:?}");
             n_writes.value
         });
         assert!(2.0 * writes[2] < writes[1], "{writes:?}");
     }
 
     #[test]
-    fn failures_in_a_row_take_as_long_as_the_formula_says() {
-        assert_eq!(libm::round(calls_until_row(0.1, 6)) as u32, 1_111_110);
-        let mut luck = crate::prng::stream(1, "test", "row");
+    fn calls_until_consecutive_failures_matches_simulation() {
+        assert_eq!(libm::round(calls_until_consecutive_failures(0.1, 6)) as u32, 1_111_110);
+        let mut rng = crate::prng::stream(1, "test", "row");
         let mut calls = || {
-            let mut switch = Switch::new(Breaker::Gobreaker);
+            let mut breaker = CircuitBreaker::new(Breaker::Gobreaker);
             let opened = (1..).find(|nth| {
-                let fails = crate::prng::uniform_53(&mut luck).is_multiple_of(2);
-                switch.ended(Tick(*nth), 0, fails);
-                switch.state == State::Open
+                let fails = crate::prng::uniform_53(&mut rng).is_multiple_of(2);
+                breaker.record(Tick(*nth), 0, fails);
+                breaker.state == State::Open
             });
             opened.expect("it opens in the end") as f64
         };
         let counted: Vec<f64> = (0..2_000).map(|_| calls()).collect();
-        let mean = Mean::of(counted.into_iter()).expect("many");
-        assert!(mean.contains(calls_until_row(0.5, 6)), "{mean:?} against {}", calls_until_row(0.5, 6));
+        let mean = Mean::from_samples(counted.into_iter()).expect("many");
+        assert!(
+            mean.contains(calls_until_consecutive_failures(0.5, 6)),
+            "{mean:?} against {}",
+            calls_until_consecutive_failures(0.5, 6)
+        );
     }
 }

@@ -31,14 +31,14 @@ pub fn speedup_limit(writes: Decimal) -> Option<f64> {
 
 /// Returns the throughput of `n` machines (at least 1) relative to one by the universal scalability law, with α =
 /// `serial` and β = `coherency` in percent.
-pub fn scaled(n: u32, serial: Decimal, talk: Decimal) -> f64 {
+pub fn scaled(n: u32, serial: Decimal, coherency: Decimal) -> f64 {
     let n = f64::from(n.max(1));
-    n / (1.0 + share(serial) * (n - 1.0) + share(talk) * n * (n - 1.0))
+    n / (1.0 + share(serial) * (n - 1.0) + share(coherency) * n * (n - 1.0))
 }
 
 /// Returns the number of machines, up to `max`, that maximises [`scaled`].
-pub fn best_number(serial: Decimal, talk: Decimal, max: u32) -> u32 {
-    let work = |n: &u32| scaled(*n, serial, talk);
+pub fn best_number(serial: Decimal, coherency: Decimal, max: u32) -> u32 {
+    let work = |n: &u32| scaled(*n, serial, coherency);
     (1..=max).reduce(|best, n| if work(&n) > work(&best) { n } else { best }).unwrap_or(1)
 }
 
@@ -66,13 +66,13 @@ mod tests {
         assert_eq!(speedup_limit("0".parse().expect("a number")), None);
     }
     #[test]
-    fn machines_that_must_agree_have_a_best_number() {
-        let [serial, talk]: [Decimal; 2] = ["5", "0.1"].map(|text| text.parse().expect("a number"));
+    fn coordination_cost_gives_an_optimal_cluster_size() {
+        let [serial, coherency]: [Decimal; 2] = ["5", "0.1"].map(|text| text.parse().expect("a number"));
         for (n, expect) in [(1, 1.0), (10, 6.49), (31, 9.04), (100, 6.31)] {
-            let work = scaled(n, serial, talk);
+            let work = scaled(n, serial, coherency);
             assert!((work - expect).abs() < 0.006, "{n} machines: {work}");
         }
-        assert_eq!(best_number(serial, talk, 1_000), 31);
+        assert_eq!(best_number(serial, coherency, 1_000), 31);
         // Without a coherency cost this is Amdahl's law, and more machines always help.
         assert!((scaled(7, serial, Decimal::ZERO) - speedup(7, serial)).abs() < 1e-12);
         assert_eq!(best_number(serial, Decimal::ZERO, 1_000), 1_000);

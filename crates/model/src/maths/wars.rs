@@ -25,7 +25,7 @@ use super::confidence::Share;
 use super::latency::{Latency, Leg, REMOTE_MS};
 use super::quorum::N_MAX;
 use crate::decimal::Decimal;
-use crate::prng::{self, Fnv1a, Stream};
+use crate::prng::{self, Fnv1a, SimRng};
 
 /// Maximum number of stored trials.
 pub const TRIALS_MAX: u32 = 1_000_000;
@@ -34,21 +34,21 @@ pub const TRIALS_MAX: u32 = 1_000_000;
 const N_LEGS: u32 = 4;
 
 /// Trials sampled for one replica before moving to the next, so that all replicas progress together.
-const N_TURN: u32 = 2_000;
+const BATCH_TRIALS: u32 = 2_000;
 
 /// Sampled leg latencies of many trials, stored for repeated evaluation.
 #[derive(Clone, Debug)]
 pub struct Samples {
     latency: Latency,
     seed: u64,
-    replicas: Vec<Replica>,
+    replicas: Vec<ReplicaSamples>,
 }
 
 /// One replica's samples for all trials.
 #[derive(Clone, Debug)]
-struct Replica {
+struct ReplicaSamples {
     is_remote: bool,
-    stream: Stream,
+    rng: SimRng,
     trials: Vec<Legs>,
 }
 
@@ -56,25 +56,25 @@ struct Replica {
 #[derive(Clone, Copy, Debug)]
 struct Legs {
     /// W − R: how long after the write the read must start for this replica to have the new value.
-    lead: Ordered,
+    lead: OrderedF32,
     /// W + A.
-    acknowledged: Ordered,
+    acknowledged: OrderedF32,
     /// R + S.
-    replied: Ordered,
+    replied: OrderedF32,
 }
 
 /// An `f32` mapped to a `u32` with the same ordering, so that `min` and `max` need no unpredictable branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Ordered(u32);
+struct OrderedF32(u32);
 
 /// Results of all trials (at least one) for one choice of N, R and W.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evaluated {
     n_trials: u32,
     /// The positive thresholds.
-    late: Sorted,
-    writes: Sorted,
-    reads: Sorted,
+    thresholds: SortedTimes,
+    writes: SortedTimes,
+    reads: SortedTimes,
 }
 
 /// A quantile in milliseconds, with its 95 % confidence interval.
@@ -136,8 +136,8 @@ impl Samples {
         let n = usize::from(n_replicas.clamp(1, N_MAX));
         let n_trials = n_trials.min(TRIALS_MAX);
         for i in self.replicas.len()..n {
-            let stream = prng::stream(self.seed, "wars", &format!("r{i}"));
-            self.replicas.push(Replica { is_remote: i > 0, stream, trials: Vec::new() });
+            let rng = prng::stream(self.seed, "wars", &format!("r{i}"));
+            self.replicas.push(ReplicaSamples { is_remote: i > 0, rng, trials: Vec::new() });
         }
         let mut left = (budget_draws / N_LEGS).max(1);
         while let Some(replica) = self.replicas[..n].iter_mut().min_by_key(|replica| replica.trials.len()) {
@@ -148,18 +148,18 @@ impl Samples {
             if left == 0 {
                 break;
             }
-            let turn = missing.min(left).min(N_TURN);
+            let batch = missing.min(left).min(BATCH_TRIALS);
             replica.trials.reserve_exact(missing as usize);
-            (0..turn).for_each(|_| replica.draw(self.latency));
-            left -= turn;
+            (0..batch).for_each(|_| replica.draw(self.latency));
+            left -= batch;
         }
         false
     }
 
     /// Returns the number of trials that all of the first `n_replicas` have.
     pub fn n_trials(&self, n_replicas: u8) -> u32 {
-        let of = |i: u8| self.replicas.get(usize::from(i)).map_or(0, |replica| replica.trials.len());
-        (0..n_replicas.clamp(1, N_MAX)).map(of).min().unwrap_or(0) as u32
+        let trials_of = |i: u8| self.replicas.get(usize::from(i)).map_or(0, |replica| replica.trials.len());
+        (0..n_replicas.clamp(1, N_MAX)).map(trials_of).min().unwrap_or(0) as u32
     }
 
     /// Evaluates all trials for `n` replicas with quorums `r` and `w`. Returns `None` if there are no trials yet.
@@ -177,20 +177,20 @@ impl Samples {
         for (trials, replica) in replicas.iter_mut().zip(&self.replicas) {
             *trials = &replica.trials[..n_trials];
         }
-        let mut late = Vec::new();
+        let mut thresholds = Vec::new();
         let (mut writes, mut reads) = (Vec::with_capacity(n_trials), Vec::with_capacity(n_trials));
         for trial in 0..n_trials {
-            let (need, write, read) = play(replicas, trial, r, w);
-            if need > 0.0 {
-                late.push(Ordered::of(need));
+            let (threshold, write, read) = evaluate_trial(replicas, trial, r, w);
+            if threshold > 0.0 {
+                thresholds.push(OrderedF32::new(threshold));
             }
             writes.push(write);
             reads.push(read);
         }
-        let mut spare = vec![Ordered::LEAST; n_trials];
-        let mut sorted = |all| Sorted::of(all, &mut spare);
-        let (writes, reads, late) = (sorted(writes), sorted(reads), sorted(late));
-        Some(Evaluated { n_trials: n_trials as u32, late, writes, reads })
+        let mut scratch = vec![OrderedF32::MIN; n_trials];
+        let mut sorted = |all| SortedTimes::new(all, &mut scratch);
+        let (writes, reads, thresholds) = (sorted(writes), sorted(reads), sorted(thresholds));
+        Some(Evaluated { n_trials: n_trials as u32, thresholds, writes, reads })
     }
 }
 
@@ -199,38 +199,39 @@ impl Samples {
     /// Evaluates the same trials for a reader in the data centre of r1, where r0 and all other replicas are remote.
     /// Returns `None` unless the latency is [`Latency::Wan`] and there are at least two replicas.
     pub fn evaluate_apart(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
-        let mut apart = Samples { replicas: self.replicas.iter().take(n.into()).cloned().collect(), ..*self };
-        let [writers, readers, ..] = &mut apart.replicas[..] else { return None };
+        let mut remote = Samples { replicas: self.replicas.iter().take(n.into()).cloned().collect(), ..*self };
+        let [writers, readers, ..] = &mut remote.replicas[..] else { return None };
         if self.latency != Latency::Wan {
             return None;
         }
         writers.move_reader(REMOTE_MS as f32);
         readers.move_reader(-REMOTE_MS as f32);
-        apart.evaluate(n, r, w)
+        remote.evaluate(n, r, w)
     }
 
     /// Returns the share of reads (0 to 1) that are consistent `t_ms` after the write if the reader is in a random data
     /// centre. `same` is the evaluation for a reader in the writer's data centre.
     pub fn consistent_anywhere(&self, same: &Evaluated, (n, r, w): (u8, u8, u8), t_ms: f64) -> Option<f64> {
-        let apart = self.evaluate_apart(n, r, w)?;
-        let [same, apart] = [same, &apart].map(|trials| trials.consistent_at(t_ms).value().up);
-        Some((same + f64::from(n - 1) * apart) / f64::from(n))
+        let remote = self.evaluate_apart(n, r, w)?;
+        let [same, remote] = [same, &remote].map(|trials| trials.consistent_at(t_ms).value().up);
+        Some((same + f64::from(n - 1) * remote) / f64::from(n))
     }
 }
 
-impl Replica {
+impl ReplicaSamples {
     /// Adds `by_ms` to both legs of the read.
     fn move_reader(&mut self, by_ms: f32) {
         for legs in &mut self.trials {
-            legs.lead = Ordered::of(legs.lead.ms() - by_ms);
-            legs.replied = Ordered::of(legs.replied.ms() + 2.0 * by_ms);
+            legs.lead = OrderedF32::new(legs.lead.ms() - by_ms);
+            legs.replied = OrderedF32::new(legs.replied.ms() + 2.0 * by_ms);
         }
     }
 
     fn draw(&mut self, latency: Latency) {
-        let mut leg = |leg| latency.draw_ms(leg, self.is_remote, &mut self.stream);
+        let mut leg = |leg| latency.draw_ms(leg, self.is_remote, &mut self.rng);
         let [write, ack, read, reply] = [leg(Leg::Write), leg(Leg::Ack), leg(Leg::Read), leg(Leg::Reply)];
-        let [lead, acknowledged, replied] = [write - read, write + ack, read + reply].map(|ms| Ordered::of(ms as f32));
+        let [lead, acknowledged, replied] =
+            [write - read, write + ack, read + reply].map(|ms| OrderedF32::new(ms as f32));
         self.trials.push(Legs { lead, acknowledged, replied });
     }
 }
@@ -239,52 +240,52 @@ impl Replica {
 ///
 /// Replicas that tie with the R-th reply are included. With a constant latency they are identical; otherwise a tie
 /// needs all 24 bits to match, which is too rare to affect the results.
-fn play(replicas: &[&[Legs]], trial: usize, r: usize, w: usize) -> (f32, Ordered, Ordered) {
-    let mut acknowledged = Least::new(w);
-    let mut replied = Least::new(r);
+fn evaluate_trial(replicas: &[&[Legs]], trial: usize, r: usize, w: usize) -> (f32, OrderedF32, OrderedF32) {
+    let mut acknowledged = SmallestK::new(w);
+    let mut replied = SmallestK::new(r);
     for trials in replicas {
-        acknowledged.take(trials[trial].acknowledged);
-        replied.take(trials[trial].replied);
+        acknowledged.insert(trials[trial].acknowledged);
+        replied.insert(trials[trial].replied);
     }
     let (write, read) = (acknowledged.greatest(), replied.greatest());
-    let mut lead = Ordered::GREATEST;
+    let mut lead = OrderedF32::MAX;
     for trials in replicas {
         let legs = &trials[trial];
-        lead = lead.min(if legs.replied <= read { legs.lead } else { Ordered::GREATEST });
+        lead = lead.min(if legs.replied <= read { legs.lead } else { OrderedF32::MAX });
     }
     (lead.ms() - write.ms(), write, read)
 }
 
 /// The k smallest values seen so far, sorted.
-struct Least {
+struct SmallestK {
     k: usize,
-    smallest: [Ordered; N_MAX as usize],
+    smallest: [OrderedF32; N_MAX as usize],
 }
 
-impl Least {
-    fn new(k: usize) -> Least {
-        Least { k, smallest: [Ordered::GREATEST; N_MAX as usize] }
+impl SmallestK {
+    fn new(k: usize) -> SmallestK {
+        SmallestK { k, smallest: [OrderedF32::MAX; N_MAX as usize] }
     }
 
-    fn take(&mut self, mut one: Ordered) {
+    fn insert(&mut self, mut value: OrderedF32) {
         for slot in &mut self.smallest[..self.k] {
-            (*slot, one) = (one.min(*slot), one.max(*slot));
+            (*slot, value) = (value.min(*slot), value.max(*slot));
         }
     }
 
-    fn greatest(&self) -> Ordered {
+    fn greatest(&self) -> OrderedF32 {
         self.smallest[self.k - 1]
     }
 }
 
-impl Ordered {
-    const LEAST: Ordered = Ordered(0);
-    const GREATEST: Ordered = Ordered(u32::MAX);
+impl OrderedF32 {
+    const MIN: OrderedF32 = OrderedF32(0);
+    const MAX: OrderedF32 = OrderedF32(u32::MAX);
 
     /// Maps negative floats downwards from the middle of the range, and the others upwards.
-    fn of(ms: f32) -> Ordered {
+    fn new(ms: f32) -> OrderedF32 {
         let bits = ms.to_bits();
-        Ordered(bits ^ ((bits as i32 >> 31) as u32 | 1 << 31))
+        OrderedF32(bits ^ ((bits as i32 >> 31) as u32 | 1 << 31))
     }
 
     fn ms(self) -> f32 {
@@ -312,13 +313,13 @@ impl Evaluated {
     /// Returns the trials in which a read `t_ms` after the write's acknowledgement is consistent. Negative times count
     /// as 0.
     pub fn consistent_at(&self, t_ms: f64) -> Share {
-        self.late.up_to(self.n_trials, t_ms.max(0.0))
+        self.thresholds.up_to(self.n_trials, t_ms.max(0.0))
     }
 
     /// Returns the t-visibility: the time after a write at which `per_mille` of the reads are consistent, which may be
     /// 0.
     pub fn t_visible(&self, per_mille: u16) -> Quantile {
-        self.late.quantile(self.n_trials, per_mille)
+        self.thresholds.quantile(self.n_trials, per_mille)
     }
 
     /// Returns the consistency curve at `n_points` (at least two) evenly spaced times from 0 to `t_max_ms`.
@@ -334,9 +335,9 @@ impl Evaluated {
     /// Returns a platform-independent hash of all trials' results.
     pub fn fingerprint(&self) -> u64 {
         let mut hash = Fnv1a::default();
-        for Sorted(all) in [&self.late, &self.writes, &self.reads] {
+        for SortedTimes(all) in [&self.thresholds, &self.writes, &self.reads] {
             hash.word(all.len() as u64);
-            all.iter().for_each(|one| hash.word(one.0.into()));
+            all.iter().for_each(|value| hash.word(value.0.into()));
         }
         hash.value()
     }
@@ -344,41 +345,41 @@ impl Evaluated {
 
 /// Durations in ascending order. Trials that are not stored count as zero.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Sorted(Vec<Ordered>);
+struct SortedTimes(Vec<OrderedF32>);
 
 /// Bits per pass of the radix sort; three passes cover all 32.
 const DIGIT_BITS: u32 = 11;
 const N_DIGITS: usize = 1 << DIGIT_BITS;
 
-impl Sorted {
+impl SortedTimes {
     /// Sorts by LSD radix sort, which is several times faster than a comparison sort and compiles to less code.
     ///
     /// The initial contents of `scratch` do not matter.
-    fn of(mut all: Vec<Ordered>, spare: &mut Vec<Ordered>) -> Sorted {
-        spare.resize(all.len(), Ordered::LEAST);
+    fn new(mut all: Vec<OrderedF32>, scratch: &mut Vec<OrderedF32>) -> SortedTimes {
+        scratch.resize(all.len(), OrderedF32::MIN);
         for shift in [0, DIGIT_BITS, 2 * DIGIT_BITS] {
-            let digit = |one: Ordered| (one.0 >> shift) as usize % N_DIGITS;
+            let digit = |value: OrderedF32| (value.0 >> shift) as usize % N_DIGITS;
             let mut ends = [0; N_DIGITS];
-            for &one in &all {
-                ends[digit(one)] += 1;
+            for &value in &all {
+                ends[digit(value)] += 1;
             }
             let mut start = 0;
             for end in &mut ends {
                 (*end, start) = (start, start + *end);
             }
-            for &one in &all {
-                let at = &mut ends[digit(one)];
-                spare[*at] = one;
+            for &value in &all {
+                let at = &mut ends[digit(value)];
+                scratch[*at] = value;
                 *at += 1;
             }
-            std::mem::swap(&mut all, spare);
+            std::mem::swap(&mut all, scratch);
         }
-        Sorted(all)
+        SortedTimes(all)
     }
 
     /// Counts how many of `n` trials took at most `limit_ms`, which must not be negative.
     fn up_to(&self, n: u32, limit_ms: f64) -> Share {
-        let longer = self.0.len() - self.0.partition_point(|one| f64::from(one.ms()) <= limit_ms);
+        let longer = self.0.len() - self.0.partition_point(|value| f64::from(value.ms()) <= limit_ms);
         Share { hits: n - longer as u32, trials: n }
     }
 
@@ -391,9 +392,9 @@ impl Sorted {
         let (mean, q) = (f64::from(n) * f64::from(per_mille) / 1000.0, f64::from(per_mille) / 1000.0);
         let half = 1.96 * (mean * (1.0 - q)).sqrt();
         // Ranks count from 1.
-        let at = |place: f64| match (place.max(1.0) as usize).checked_sub(n as usize - self.0.len()) {
+        let at = |rank: f64| match (rank.max(1.0) as usize).checked_sub(n as usize - self.0.len()) {
             None | Some(0) => 0.0,
-            Some(place) => self.0.get(place - 1).map_or(f64::INFINITY, |one| f64::from(one.ms())),
+            Some(rank) => self.0.get(rank - 1).map_or(f64::INFINITY, |value| f64::from(value.ms())),
         };
         let value_ms = at((u64::from(n) * u64::from(per_mille)).div_ceil(1000) as f64);
         Quantile { value_ms, low_ms: at((mean - half).floor()), high_ms: at((mean + half).ceil() + 1.0) }
@@ -404,7 +405,7 @@ impl Sorted {
 mod tests {
     use expect_test::expect;
 
-    use super::super::probability::Chance;
+    use super::super::probability::Probability;
     use super::*;
     use crate::prng::uniform_53;
     use crate::tick::Tick;
@@ -451,7 +452,7 @@ mod tests {
     }
 
     #[test]
-    fn a_million_trials_agree_too_and_show_that_the_published_times_are_low() {
+    fn million_trials_agree_and_exceed_the_published_times() {
         let f64 = |decimal: Decimal| decimal.digits() as f64 / decimal.unit() as f64;
         for (latency, percent, t, [below, above]) in COMPUTED {
             let result = evaluate(latency, 2, TRIALS_MAX, (3, 1, 1));
@@ -485,7 +486,7 @@ mod tests {
     }
 
     #[test]
-    fn more_time_and_greater_quorums_never_hurt_a_trial() {
+    fn consistency_is_monotonic_in_time_and_quorum_size() {
         for latency in Latency::all_named() {
             let samples = samples(latency, 4, 5, 2_000);
             for (r, w) in quorums(5) {
@@ -502,12 +503,12 @@ mod tests {
 
     /// Counts the reads that are consistent `t` after the write, directly from the definition.
     fn consistent_by_definition(latency: Latency, seed: u64, (n, r, w): (u8, u8, u8), t: f64) -> usize {
-        let mut streams: Vec<Stream> = (0..n).map(|i| prng::stream(seed, "wars", &format!("r{i}"))).collect();
+        let mut rngs: Vec<SimRng> = (0..n).map(|i| prng::stream(seed, "wars", &format!("r{i}"))).collect();
         let mut is_consistent = || {
             let mut legs = Vec::new();
-            for (i, stream) in streams.iter_mut().enumerate() {
+            for (i, rng) in rngs.iter_mut().enumerate() {
                 let order = [Leg::Write, Leg::Ack, Leg::Read, Leg::Reply];
-                legs.push(order.map(|leg| latency.draw_ms(leg, i > 0, stream)));
+                legs.push(order.map(|leg| latency.draw_ms(leg, i > 0, rng)));
             }
             let mut acknowledged: Vec<f64> = legs.iter().map(|[write, ack, ..]| write + ack).collect();
             acknowledged.sort_by(f64::total_cmp);
@@ -519,7 +520,7 @@ mod tests {
     }
 
     #[test]
-    fn shares_are_those_of_the_definition_tried_at_every_moment() {
+    fn thresholds_agree_with_the_definition() {
         for latency in [UNIFORM, EXPONENTIAL, CONSTANT, Latency::LnkdDisk, Latency::Wan] {
             let samples = samples(latency, 5, 4, 2_000);
             for quorum in [(1, 1, 1), (2, 1, 1), (3, 1, 1), (3, 1, 2), (3, 2, 1), (3, 2, 2), (4, 2, 2), (4, 1, 3)] {
@@ -536,13 +537,13 @@ mod tests {
     }
 
     #[test]
-    fn intervals_of_latencies_hold_the_quantiles_of_the_closed_form() {
+    fn latency_intervals_cover_the_closed_form_quantiles() {
         // Two exponential legs of mean m sum to at most x with probability 1 − (1 + x/m)·e^(−x/m). The k-th fastest of
         // n is at most x if at least k of the n are.
         let at_most = |ms: f64, n: u8, k: u8| {
             let x = ms / 5.0;
-            let one = Chance::from_up(1.0 - (1.0 + x) * libm::exp(-x));
-            Chance::at_least(k.into(), &vec![one; n.into()]).up
+            let value = Probability::from_up(1.0 - (1.0 + x) * libm::exp(-x));
+            Probability::at_least(k.into(), &vec![value; n.into()]).up
         };
         let mut n_missed = 0;
         for seed in 0..50 {
@@ -568,25 +569,25 @@ mod tests {
     }
 
     #[test]
-    fn samples_are_the_same_however_they_are_drawn() {
-        let mut piecemeal = Samples::new(Latency::LnkdDisk, 8);
-        assert_eq!((piecemeal.n_trials(3), piecemeal.evaluate(3, 1, 1)), (0, None));
+    fn samples_are_independent_of_the_budget() {
+        let mut incremental = Samples::new(Latency::LnkdDisk, 8);
+        assert_eq!((incremental.n_trials(3), incremental.evaluate(3, 1, 1)), (0, None));
         let mut n_calls = 1;
-        while !piecemeal.grow(3, 10_000, 7_777) {
+        while !incremental.grow(3, 10_000, 7_777) {
             n_calls += 1;
         }
-        assert_eq!((n_calls, piecemeal.n_trials(3), piecemeal.n_trials(4)), (16, 10_000, 0));
-        let three = piecemeal.evaluate(3, 1, 2);
+        assert_eq!((n_calls, incremental.n_trials(3), incremental.n_trials(4)), (16, 10_000, 0));
+        let three = incremental.evaluate(3, 1, 2);
         assert_eq!(three, Some(evaluate(Latency::LnkdDisk, 8, 10_000, (3, 1, 2))));
-        assert!(piecemeal.grow(9, 10_000, u32::MAX));
-        assert_eq!(three, piecemeal.evaluate(3, 1, 2), "the first replicas keep their luck");
+        assert!(incremental.grow(9, 10_000, u32::MAX));
+        assert_eq!(three, incremental.evaluate(3, 1, 2), "the first replicas keep their samples");
         assert_ne!(three, Some(evaluate(Latency::LnkdDisk, 9, 10_000, (3, 1, 2))));
-        assert!(piecemeal.is_of(Latency::LnkdDisk, 8) && !piecemeal.is_of(Latency::LnkdDisk, 9));
-        assert!(!Samples::new(UNIFORM, 1).grow(9, 2, 0), "no budget still gets on");
+        assert!(incremental.is_of(Latency::LnkdDisk, 8) && !incremental.is_of(Latency::LnkdDisk, 9));
+        assert!(!Samples::new(UNIFORM, 1).grow(9, 2, 0), "a zero budget leaves the samples incomplete");
     }
 
     #[test]
-    fn numbers_out_of_range_count_as_the_nearest_within() {
+    fn out_of_range_parameters_are_clamped() {
         let all = samples(UNIFORM, 10, N_MAX, 500);
         assert_eq!(all.evaluate(0, 0, 0), all.evaluate(1, 1, 1));
         assert_eq!(all.evaluate(200, 200, 0), all.evaluate(9, 9, 1));
@@ -595,38 +596,39 @@ mod tests {
     }
 
     #[test]
-    fn sorting_by_digits_is_sorting_by_value() {
-        let mut stream = prng::stream(11, "test", "sort");
+    fn radix_sort_matches_comparison_sort() {
+        let mut rng = prng::stream(11, "test", "sort");
         for n in [1usize, 2, 100, 5_000] {
             let mut floats: Vec<f32> = (0..n)
                 .map(|i| {
-                    let share = uniform_53(&mut stream) as f64 / (1u64 << 53) as f64;
+                    let share = uniform_53(&mut rng) as f64 / (1u64 << 53) as f64;
                     ((share - 0.5) * [1.0, 1e-30, 1e30][i % 3]) as f32
                 })
                 .collect();
             floats.extend([0.0, -0.0, f32::MAX, f32::MIN, f32::MIN_POSITIVE]);
-            let sorted = Sorted::of(floats.iter().map(|&ms| Ordered::of(ms)).collect(), &mut Vec::new());
+            let sorted = SortedTimes::new(floats.iter().map(|&ms| OrderedF32::new(ms)).collect(), &mut Vec::new());
             floats.sort_by(f32::total_cmp);
-            let bits: Vec<u32> = sorted.0.iter().map(|one| one.ms().to_bits()).collect();
+            let bits: Vec<u32> = sorted.0.iter().map(|value| value.ms().to_bits()).collect();
             assert_eq!(bits, floats.iter().map(|ms| ms.to_bits()).collect::<Vec<_>>());
         }
     }
 
     #[test]
-    fn quantiles_count_the_trials_that_took_none() {
+    fn quantiles_include_the_implicit_zeros() {
         // 4,000 implicit zeros, then 1 to 6,000.
-        let late = Sorted::of((1..=6_000).rev().map(|i| Ordered::of(i as f32)).collect(), &mut Vec::new());
-        let quantile = |per_mille| late.quantile(10_000, per_mille);
+        let thresholds =
+            SortedTimes::new((1..=6_000).rev().map(|i| OrderedF32::new(i as f32)).collect(), &mut Vec::new());
+        let quantile = |per_mille| thresholds.quantile(10_000, per_mille);
         assert_eq!(quantile(500), Quantile { value_ms: 1000.0, low_ms: 902.0, high_ms: 1099.0 });
         assert_eq!(quantile(999), Quantile { value_ms: 5990.0, low_ms: 5983.0, high_ms: 5998.0 });
         assert_eq!(quantile(400), Quantile { value_ms: 0.0, low_ms: 0.0, high_ms: 98.0 });
         assert_eq!((quantile(0).value_ms, quantile(1000).value_ms, quantile(2000).value_ms), (0.0, 6000.0, 6000.0));
-        let hits = |limit_ms| late.up_to(10_000, limit_ms).hits;
+        let hits = |limit_ms| thresholds.up_to(10_000, limit_ms).hits;
         assert_eq!((hits(0.0), hits(0.9), hits(1.0), hits(5999.5), hits(6000.0)), (4000, 4000, 4001, 9999, 10_000));
     }
 
     #[test]
-    fn only_what_the_paper_prints_is_published() {
+    fn published_covers_only_the_papers_configurations() {
         let text = |latency, n, r, w| {
             published(latency, n, r, w).map(|found| format!("{} {}", found.consistent_at_0_percent, found.t_999_ms))
         };
@@ -636,7 +638,7 @@ mod tests {
     }
 
     #[test]
-    fn evaluations_are_the_same_for_ever() {
+    fn evaluations_match_golden_values() {
         let mut text = String::new();
         for latency in all_latencies() {
             for quorum in [(3, 1, 1), (5, 2, 3)] {

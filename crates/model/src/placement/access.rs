@@ -21,6 +21,7 @@ use std::rc::Rc;
 use super::dataset::DataKind;
 use super::keys::Keys;
 use super::shuffle::Shuffle;
+pub use crate::deprecated::in_placement_access::*;
 use crate::job::Job;
 use crate::maths::zipf;
 
@@ -64,13 +65,13 @@ pub fn first_part(key: &[u8]) -> &[u8] {
 }
 
 /// Returns whether the key's first part is `name`.
-pub(super) fn is_of_name(key: &[u8], name: &[u8]) -> bool {
+pub(super) fn has_first_part(key: &[u8], name: &[u8]) -> bool {
     key.starts_with(name) && key.get(name.len()).is_none_or(|&byte| byte == b'/')
 }
 
 /// Starts a job that distributes a day's requests over the keys, at up to two units of work per key. `kind` is `None`
 /// for imported keys, which count as mutable records.
-pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64) -> Sharing {
+pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64) -> TrafficJob {
     let n = keys.len() as u32;
     let order = Shuffle::new(n, seed, "ranks");
     let is_appended = kind.is_some_and(DataKind::is_appended);
@@ -80,13 +81,13 @@ pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64
             Some(DataKind::Sensors) => Celebrity::Name(first_part(keys.get(n as usize - 1)).to_vec()),
             _ => Celebrity::At(order.at(0)),
         },
-        _ => Celebrity::Nobody,
+        _ => Celebrity::Absent,
     };
     let has_comments = kind != Some(DataKind::Sensors);
     let traffic = Traffic { reads: vec![0; n as usize], writes: vec![0; n as usize] };
-    let step = if n == 0 { Step::Done } else { Step::Weigh };
+    let phase = if n == 0 { Phase::Done } else { Phase::Weigh };
     let groups = Groups::default();
-    Sharing {
+    TrafficJob {
         access,
         keys,
         order,
@@ -95,7 +96,7 @@ pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64
         celebrity,
         weights: Vec::new(),
         groups,
-        step,
+        phase,
         at: 0,
         traffic,
     }
@@ -103,7 +104,7 @@ pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64
 
 /// Resumable job that distributes requests over keys.
 #[derive(Debug)]
-pub struct Sharing {
+pub struct TrafficJob {
     access: Access,
     keys: Rc<Keys>,
     order: Shuffle,
@@ -114,7 +115,7 @@ pub struct Sharing {
     /// The Zipf weight of each rank.
     weights: Vec<u32>,
     groups: Groups,
-    step: Step,
+    phase: Phase,
     /// Number of keys processed in the current phase.
     at: u32,
     traffic: Traffic,
@@ -122,16 +123,16 @@ pub struct Sharing {
 
 #[derive(Debug)]
 enum Celebrity {
-    Nobody,
+    Absent,
     At(u32),
     Name(Vec<u8>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Step {
+enum Phase {
     /// Computes the rank weights, or counts the celebrity's keys.
     Weigh,
-    Share,
+    Distribute,
     Done,
 }
 
@@ -139,56 +140,56 @@ enum Step {
 #[derive(Debug, Default)]
 struct Groups {
     n_celebrity: u64,
-    reads: [Shares; 2],
-    writes: [Shares; 2],
+    reads: [Apportioner; 2],
+    writes: [Apportioner; 2],
 }
 
 /// Divides a total by weights, carrying the remainder forward so that the running sum is off by less than one.
 #[derive(Clone, Copy, Debug, Default)]
-struct Shares {
+struct Apportioner {
     total: u64,
-    weights: u64,
-    rest: u64,
+    weight_sum: u64,
+    remainder: u64,
 }
 
-impl Shares {
+impl Apportioner {
     /// Returns the next share. The product stays below 2^63: a total has 30 bits, a weight 32, and the remainder is
     /// less than the sum of 2^20 weights.
     fn next(&mut self, weight: u32) -> u32 {
-        let share = self.total * u64::from(weight) + self.rest;
-        self.rest = share % self.weights.max(1);
-        (share / self.weights.max(1)) as u32
+        let share = self.total * u64::from(weight) + self.remainder;
+        self.remainder = share % self.weight_sum.max(1);
+        (share / self.weight_sum.max(1)) as u32
     }
 }
 
-impl Job for Sharing {
+impl Job for TrafficJob {
     type Output = Traffic;
 
     fn advance(&mut self, units: u32) -> Option<Traffic> {
         let n = self.keys.len() as u32;
         let mut left = units.max(1);
-        while left > 0 && self.step != Step::Done {
+        while left > 0 && self.phase != Phase::Done {
             let end = self.at.saturating_add(left).min(n);
             left -= end - self.at;
-            match self.step {
-                Step::Weigh => (self.at..end).for_each(|at| self.weigh(at)),
-                _ => (self.at..end).for_each(|at| self.share(at)),
+            match self.phase {
+                Phase::Weigh => (self.at..end).for_each(|at| self.weigh(at)),
+                _ => (self.at..end).for_each(|at| self.distribute(at)),
             }
             self.at = end;
             if end == n {
-                self.begin_next_step();
+                self.begin_next_phase();
             }
         }
-        (self.step == Step::Done).then(|| std::mem::take(&mut self.traffic))
+        (self.phase == Phase::Done).then(|| std::mem::take(&mut self.traffic))
     }
 
     fn done_permille(&self) -> u16 {
-        let n_before = if self.step == Step::Weigh { 0 } else { self.keys.len() as u64 };
+        let n_before = if self.phase == Phase::Weigh { 0 } else { self.keys.len() as u64 };
         ((n_before + u64::from(self.at)) * 500 / (self.keys.len() as u64).max(1)) as u16
     }
 }
 
-impl Sharing {
+impl TrafficJob {
     fn weigh(&mut self, at: u32) {
         if let Access::Zipf { exponent_hundredths } = self.access {
             self.weights.push(zipf::weight(at + 1, exponent_hundredths.min(EXPONENT_HUNDREDTHS_MAX)));
@@ -196,10 +197,10 @@ impl Sharing {
         self.groups.n_celebrity += u64::from(self.is_celebrity(at));
     }
 
-    fn begin_next_step(&mut self) {
+    fn begin_next_phase(&mut self) {
         self.at = 0;
-        self.step = if self.step == Step::Weigh { Step::Share } else { Step::Done };
-        if self.step == Step::Done {
+        self.phase = if self.phase == Phase::Weigh { Phase::Distribute } else { Phase::Done };
+        if self.phase == Phase::Done {
             return;
         }
         let n = self.keys.len() as u64;
@@ -211,8 +212,8 @@ impl Sharing {
         let shares = |total: u64, percent: u64, others: u64| {
             // If there are no other keys, the celebrity gets everything.
             let total_celebrity = if others == 0 { total } else { total * percent / 100 };
-            let celebrity = Shares { total: total_celebrity, weights: self.groups.n_celebrity, rest: 0 };
-            [celebrity, Shares { total: total - total_celebrity, weights: others, rest: 0 }]
+            let celebrity = Apportioner { total: total_celebrity, weight_sum: self.groups.n_celebrity, remainder: 0 };
+            [celebrity, Apportioner { total: total - total_celebrity, weight_sum: others, remainder: 0 }]
         };
         let weights = if self.weights.is_empty() { n_others } else { self.weights.iter().map(|&w| u64::from(w)).sum() };
         self.groups.reads = shares(READS_A_DAY, percent, weights);
@@ -222,7 +223,7 @@ impl Sharing {
         };
     }
 
-    fn share(&mut self, rank: u32) {
+    fn distribute(&mut self, rank: u32) {
         // Only Zipf uses ranks; the other distributions go in key order.
         let (at, weight) = match self.weights.get(rank as usize) {
             Some(&weight) => (self.order.at(rank), weight),
@@ -243,9 +244,9 @@ impl Sharing {
 
     fn is_celebrity(&self, at: u32) -> bool {
         match &self.celebrity {
-            Celebrity::Nobody => false,
+            Celebrity::Absent => false,
             Celebrity::At(celebrity) => *celebrity == at,
-            Celebrity::Name(name) => is_of_name(self.keys.get(at as usize), name),
+            Celebrity::Name(name) => has_first_part(self.keys.get(at as usize), name),
         }
     }
 }
@@ -261,7 +262,7 @@ mod tests {
     use crate::job::run;
     use crate::placement::dataset::{Dataset, generate};
 
-    fn made(access: Access, kind: DataKind, n: u32) -> (Rc<Keys>, Traffic) {
+    fn generate_traffic(access: Access, kind: DataKind, n: u32) -> (Rc<Keys>, Traffic) {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed: 1 })));
         let traffic = run(traffic(access, Some(kind), keys.clone(), 1));
         (keys, traffic)
@@ -281,11 +282,11 @@ mod tests {
     ];
 
     #[test]
-    fn all_requests_are_shared_out() {
+    fn requests_add_up_to_the_daily_totals() {
         for access in ALL {
             for kind in DataKind::ALL {
                 for n in [1, 2, 99, 3001] {
-                    let (_, traffic) = made(access, kind, n);
+                    let (_, traffic) = generate_traffic(access, kind, n);
                     let sums = (sum(&traffic.reads), sum(&traffic.writes));
                     assert_eq!(sums, (READS_A_DAY, WRITES_A_DAY), "{access:?} of {n} {kind:?}");
                 }
@@ -294,20 +295,20 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_shared_out_among_no_keys() {
+    fn no_keys_give_empty_traffic() {
         assert_eq!(run(traffic(Access::Uniform, None, Rc::default(), 1)), Traffic::default());
     }
 
     #[test]
     fn uniform_shares_differ_by_one_at_most() {
-        let (_, traffic) = made(Access::Uniform, DataKind::Names, 3001);
+        let (_, traffic) = generate_traffic(Access::Uniform, DataKind::Names, 3001);
         let (least, most) = (traffic.reads.iter().min(), traffic.reads.iter().max());
         assert_eq!((least, most), (Some(&333_222), Some(&333_223)));
     }
 
     #[test]
-    fn under_zipf_the_ranks_get_their_shares() {
-        let (_, traffic) = made(Access::Zipf { exponent_hundredths: 100 }, DataKind::Users, 1000);
+    fn zipf_ranks_get_their_expected_shares() {
+        let (_, traffic) = generate_traffic(Access::Zipf { exponent_hundredths: 100 }, DataKind::Users, 1000);
         let mut reads = traffic.reads;
         reads.sort_unstable_by(|left, right| right.cmp(left));
         // H(1,000) = 7.485470861.
@@ -317,49 +318,49 @@ mod tests {
     }
 
     #[test]
-    fn a_celebrity_gets_that_part_of_the_reads() {
+    fn celebrity_gets_its_share_of_the_reads() {
         for (kind, is_one_key) in [(DataKind::Users, true), (DataKind::Names, true), (DataKind::Posts, false)] {
-            let (keys, traffic) = made(Access::Celebrity { percent: 40 }, kind, 20_000);
+            let (keys, traffic) = generate_traffic(Access::Celebrity { percent: 40 }, kind, 20_000);
             let most = *traffic.reads.iter().max().expect("keys");
             let hot: Vec<usize> = (0..keys.len()).filter(|&at| traffic.reads[at] + 1 >= most).collect();
             let reads: u64 = hot.iter().map(|&at| u64::from(traffic.reads[at])).sum();
             assert_eq!((reads, hot.len() == 1), (READS_A_DAY / 100 * 40, is_one_key), "{kind:?}");
             let name = first_part(keys.get(hot[0]));
-            assert!(hot.iter().all(|&at| is_of_name(keys.get(at), name)));
+            assert!(hot.iter().all(|&at| has_first_part(keys.get(at), name)));
         }
     }
 
     #[test]
     fn appended_writes_fall_on_the_newest_keys() {
         for kind in [DataKind::Posts, DataKind::Sensors] {
-            let (_, traffic) = made(Access::Uniform, kind, 20_000);
+            let (_, traffic) = generate_traffic(Access::Uniform, kind, 20_000);
             assert_eq!(traffic.writes[..19_800], vec![0; 19_800], "{kind:?}");
             assert!(traffic.writes[19_800..].iter().all(|&n| n == 500_000));
         }
     }
 
     #[test]
-    fn shares_do_not_depend_on_the_pieces() {
+    fn traffic_is_independent_of_slicing() {
         for access in ALL {
             let keys = Rc::new(run(generate(Dataset { kind: DataKind::Posts, n: 1000, seed: 1 })));
             let make = || traffic(access, Some(DataKind::Posts), keys.clone(), 4);
             let mut job = make();
-            let pieces = loop {
+            let sliced = loop {
                 if let Some(traffic) = job.advance(333) {
                     break traffic;
                 }
                 assert!(job.done_permille() < 1000);
             };
-            assert_eq!(pieces, run(make()), "{access:?}");
+            assert_eq!(sliced, run(make()), "{access:?}");
         }
     }
 
     #[test]
-    fn a_name_is_all_of_the_first_part() {
+    fn names_match_the_whole_first_part() {
         assert_eq!(first_part(b"user-0042/2026"), b"user-0042");
         assert_eq!(first_part(b"anna"), b"anna");
         assert_eq!(first_part(b"/x"), b"");
-        assert!(is_of_name(b"user-0042/2026", b"user-0042") && is_of_name(b"anna", b"anna"));
-        assert!(!is_of_name(b"user-00421/2026", b"user-0042") && !is_of_name(b"ann", b"anna"));
+        assert!(has_first_part(b"user-0042/2026", b"user-0042") && has_first_part(b"anna", b"anna"));
+        assert!(!has_first_part(b"user-00421/2026", b"user-0042") && !has_first_part(b"ann", b"anna"));
     }
 }

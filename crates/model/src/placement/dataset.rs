@@ -16,9 +16,10 @@ use rand_xoshiro::rand_core::Rng;
 
 use super::keys::Keys;
 use super::shuffle::Shuffle;
-use super::timestamps::{self, DAY_S, put};
+use super::timestamps::{self, DAY_S, write_digits};
+pub use crate::deprecated::in_placement_dataset::*;
 use crate::job::Job;
-use crate::prng::{self, Stream};
+use crate::prng::{self, SimRng};
 
 /// Maximum number of generated keys.
 pub const N_KEYS_MAX: u32 = 1_000_000;
@@ -102,32 +103,32 @@ pub fn poster(key: &[u8]) -> u32 {
 }
 
 /// Starts a job that generates the keys, at one unit of work per key.
-pub fn generate(dataset: Dataset) -> Generation {
+pub fn generate(dataset: Dataset) -> GenerationJob {
     let dataset = Dataset { n: dataset.n.clamp(1, N_KEYS_MAX), ..dataset };
-    let maker = match dataset.kind {
-        DataKind::Users => Maker::Users,
-        DataKind::Names => Maker::Names(Names::new(dataset.seed)),
-        DataKind::Posts => Maker::Posts(Posts::new(dataset.n, dataset.seed)),
-        DataKind::Sensors => Maker::Sensors,
+    let generator = match dataset.kind {
+        DataKind::Users => KeyGenerator::Users,
+        DataKind::Names => KeyGenerator::Names(NameGenerator::new(dataset.seed)),
+        DataKind::Posts => KeyGenerator::Posts(PostGenerator::new(dataset.n, dataset.seed)),
+        DataKind::Sensors => KeyGenerator::Sensors,
     };
-    Generation { dataset, maker, keys: Keys::with_capacity(dataset.n as usize, dataset.kind.key_bytes()) }
+    GenerationJob { dataset, generator, keys: Keys::with_capacity(dataset.n as usize, dataset.kind.key_bytes()) }
 }
 
 /// Resumable job that generates a dataset's keys.
 #[derive(Debug)]
-pub struct Generation {
+pub struct GenerationJob {
     dataset: Dataset,
-    maker: Maker,
+    generator: KeyGenerator,
     keys: Keys,
 }
 
-impl Job for Generation {
+impl Job for GenerationJob {
     type Output = Keys;
 
     fn advance(&mut self, units: u32) -> Option<Keys> {
         let start = self.keys.len() as u32;
         let end = start.saturating_add(units.max(1)).min(self.dataset.n);
-        (start..end).for_each(|at| self.maker.push(at, &mut self.keys));
+        (start..end).for_each(|at| self.generator.push(at, &mut self.keys));
         (end == self.dataset.n).then(|| std::mem::take(&mut self.keys))
     }
 
@@ -137,27 +138,27 @@ impl Job for Generation {
 }
 
 #[derive(Debug)]
-enum Maker {
+enum KeyGenerator {
     Users,
-    Names(Names),
-    Posts(Posts),
+    Names(NameGenerator),
+    Posts(PostGenerator),
     Sensors,
 }
 
-impl Maker {
+impl KeyGenerator {
     fn push(&mut self, at: u32, keys: &mut Keys) {
         match self {
-            Maker::Users => {
+            KeyGenerator::Users => {
                 let mut key = *b"user-00000000";
-                put(&mut key[5..], at);
+                write_digits(&mut key[5..], at);
                 keys.push(&key);
             }
-            Maker::Names(names) => names.push(keys),
-            Maker::Posts(posts) => posts.push(at, keys),
-            Maker::Sensors => {
+            KeyGenerator::Names(names) => names.push(keys),
+            KeyGenerator::Posts(posts) => posts.push(at, keys),
+            KeyGenerator::Sensors => {
                 let mut key = *b"2026-00-00T00:00:00/sensor-00";
                 key[..19].copy_from_slice(&timestamps::text(SENSORS_START_S + at / N_SENSORS * SENSORS_STEP_S));
-                put(&mut key[27..], at % N_SENSORS);
+                write_digits(&mut key[27..], at % N_SENSORS);
                 keys.push(&key);
             }
         }
@@ -166,16 +167,16 @@ impl Maker {
 
 /// Generator of post keys.
 #[derive(Debug)]
-struct Posts {
+struct PostGenerator {
     n: u32,
-    stream: Stream,
+    rng: SimRng,
     /// Cumulative weights of the users, most active first.
     activity: Vec<u64>,
     order: Shuffle,
 }
 
-impl Posts {
-    fn new(n: u32, seed: u64) -> Posts {
+impl PostGenerator {
+    fn new(n: u32, seed: u64) -> PostGenerator {
         let n_posters = n_posters(n);
         let weights = (0..u64::from(n_posters)).map(|rank| (1 << 40) / (rank + 10));
         let activity = weights.scan(0, |sum, weight| {
@@ -183,18 +184,18 @@ impl Posts {
             Some(*sum)
         });
         let order = Shuffle::new(n_posters, seed, "posters");
-        Posts { n, stream: prng::stream(seed, "dataset", "posts"), activity: activity.collect(), order }
+        PostGenerator { n, rng: prng::stream(seed, "dataset", "posts"), activity: activity.collect(), order }
     }
 
     fn push(&mut self, at: u32, keys: &mut Keys) {
-        let draw = below(&mut self.stream, self.activity[self.activity.len() - 1]);
+        let draw = random_below(&mut self.rng, self.activity[self.activity.len() - 1]);
         let rank = self.activity.partition_point(|&sum| sum <= draw);
         // Each post has its own time interval, so timestamps are distinct.
-        let part = |at: u32| (u64::from(at) * u64::from(POSTS_SPAN_S) / u64::from(self.n)) as u32;
-        let (start, end) = (part(at), part(at + 1));
-        let second = start + below(&mut self.stream, u64::from(end - start)) as u32;
+        let interval_start = |at: u32| (u64::from(at) * u64::from(POSTS_SPAN_S) / u64::from(self.n)) as u32;
+        let (start, end) = (interval_start(at), interval_start(at + 1));
+        let second = start + random_below(&mut self.rng, u64::from(end - start)) as u32;
         let mut key = *b"user-0000/2026-00-00T00:00:00";
-        put(&mut key[5..9], self.order.at(rank as u32));
+        write_digits(&mut key[5..9], self.order.at(rank as u32));
         key[10..].copy_from_slice(&timestamps::text(second));
         keys.push(&key);
     }
@@ -214,15 +215,15 @@ const GIVEN: [&str; 24] = [
 
 /// Generator of name keys, which counts the uses of each surname.
 #[derive(Debug)]
-struct Names {
-    stream: Stream,
+struct NameGenerator {
+    rng: SimRng,
     n_each: Vec<u32>,
 }
 
-impl Names {
-    fn new(seed: u64) -> Names {
+impl NameGenerator {
+    fn new(seed: u64) -> NameGenerator {
         let n_surnames = FIRST.len() * VOWELS.len() * MIDDLES.len() * ENDINGS.len();
-        Names { stream: prng::stream(seed, "dataset", "names"), n_each: vec![0; n_surnames] }
+        NameGenerator { rng: prng::stream(seed, "dataset", "names"), n_each: vec![0; n_surnames] }
     }
 
     fn push(&mut self, keys: &mut Keys) {
@@ -235,9 +236,9 @@ impl Names {
 
         let mut key = [0; 32];
         let mut length = 0;
-        let mut add = |part: &[u8]| {
-            key[length..length + part.len()].copy_from_slice(part);
-            length += part.len();
+        let mut add = |interval_start: &[u8]| {
+            key[length..length + interval_start.len()].copy_from_slice(interval_start);
+            length += interval_start.len();
         };
         add(&[b'a' + first as u8, VOWELS[vowel].0]);
         add(MIDDLES[middle].as_bytes());
@@ -248,7 +249,7 @@ impl Names {
         let round = n_before / GIVEN.len() as u32 + 1;
         if round > 1 {
             let mut digits = [0; 6];
-            put(&mut digits, round);
+            write_digits(&mut digits, round);
             let n_zeros = digits.iter().take_while(|&&digit| digit == b'0').count();
             add(b".");
             add(&digits[n_zeros..]);
@@ -259,7 +260,7 @@ impl Names {
     /// Samples an index with probability proportional to its weight.
     fn weighted(&mut self, weights: impl Iterator<Item = u16> + Clone) -> usize {
         let sum: u64 = weights.clone().map(u64::from).sum();
-        let draw = below(&mut self.stream, sum);
+        let draw = random_below(&mut self.rng, sum);
         let mut before = 0;
         weights
             .take_while(|&weight| {
@@ -271,13 +272,13 @@ impl Names {
 
     /// Samples an index below `n`, skewed towards 0 by taking the smaller of two draws.
     fn skewed(&mut self, n: usize) -> usize {
-        below(&mut self.stream, n as u64).min(below(&mut self.stream, n as u64)) as usize
+        random_below(&mut self.rng, n as u64).min(random_below(&mut self.rng, n as u64)) as usize
     }
 }
 
 /// Samples from 0 to `n` − 1 by multiply-shift, with a bias below n/2^64.
-fn below(stream: &mut Stream, n: u64) -> u64 {
-    ((u128::from(stream.next_u64()) * u128::from(n)) >> 64) as u64
+fn random_below(rng: &mut SimRng, n: u64) -> u64 {
+    ((u128::from(rng.next_u64()) * u128::from(n)) >> 64) as u64
 }
 
 #[cfg(test)]
@@ -295,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_look_like_those_of_a_database() {
+    fn generated_keys_match_examples() {
         let first = |kind| texts(&keys(kind, 40, 7)).join(" ");
         assert!(first(DataKind::Users).starts_with("user-00000000 user-00000001 user-00000002"));
         let sensors = keys(DataKind::Sensors, 40, 7);
@@ -317,22 +318,22 @@ mod tests {
     }
 
     #[test]
-    fn what_is_made_does_not_depend_on_the_pieces() {
+    fn keys_are_independent_of_slicing() {
         for kind in DataKind::ALL {
             let mut job = generate(Dataset { kind, n: 1000, seed: 5 });
             let mut sizes = [1, 7, 0, 300].into_iter().cycle();
-            let pieces = loop {
+            let sliced = loop {
                 if let Some(keys) = job.advance(sizes.next().expect("endless")) {
                     break keys;
                 }
                 assert!(job.done_permille() < 1000);
             };
-            assert_eq!(pieces, keys(kind, 1000, 5), "{kind:?}");
+            assert_eq!(sliced, keys(kind, 1000, 5), "{kind:?}");
         }
     }
 
     #[test]
-    fn few_users_post_much() {
+    fn posts_are_skewed_towards_few_users() {
         let keys = keys(DataKind::Posts, 100_000, 1);
         let mut n_each = vec![0u32; 10_000];
         keys.iter().for_each(|key| n_each[poster(key) as usize] += 1);
@@ -343,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn appended_keys_come_in_the_order_of_time() {
+    fn append_only_keys_are_in_time_order() {
         for (kind, start) in [(DataKind::Posts, 10), (DataKind::Sensors, 0)] {
             let keys = keys(kind, 5000, 2);
             assert!(texts(&keys).windows(2).all(|pair| pair[0][start..] < pair[1][start..]), "{kind:?}");
@@ -351,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn names_crowd_in_the_alphabet() {
+    fn initials_follow_the_letter_weights() {
         let keys = keys(DataKind::Names, 100_000, 1);
         let n_with = |letter| keys.iter().filter(|key| key[0] == letter).count();
         let weights: u16 = FIRST.iter().sum();

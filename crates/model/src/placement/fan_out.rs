@@ -19,7 +19,8 @@ use std::rc::Rc;
 use super::access::first_part;
 use super::keys::Keys;
 use super::strategy::{Nodes, Placer, Strategy};
-use super::timestamps::{self, WEEK_S, put};
+use super::timestamps::{self, WEEK_S, write_digits};
+pub use crate::deprecated::in_placement_fan_out::*;
 use crate::job::Job;
 
 /// Maximum number of keys in a [`Request::Next`].
@@ -39,7 +40,7 @@ pub enum Request {
 /// The fan-out of a request under one strategy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Touched {
+pub struct FanOut {
     /// The strategy.
     pub strategy: Strategy,
     /// The queried shards, which are contiguous.
@@ -55,7 +56,7 @@ impl Request {
     pub fn posts_in_week(user: u32, from_s: u32) -> Request {
         let post = |second| {
             let mut key = *b"user-0000/2026-00-00T00:00:00";
-            put(&mut key[5..9], user);
+            write_digits(&mut key[5..9], user);
             key[10..].copy_from_slice(&timestamps::text(second));
             key.to_vec()
         };
@@ -68,7 +69,7 @@ impl Request {
         Request::Range([name, b"/"].concat(), [name, b"0"].concat())
     }
 
-    fn has(&self, key: &[u8]) -> bool {
+    fn matches(&self, key: &[u8]) -> bool {
         match self {
             Request::Point(point) => key == point,
             Request::Range(from, to) => from.as_slice() <= key && key < to.as_slice(),
@@ -77,7 +78,7 @@ impl Request {
     }
 
     /// Returns whether all keys that can match have the same first part.
-    fn is_of_one_name(&self) -> bool {
+    fn has_one_partition_key(&self) -> bool {
         match self {
             Request::Point(_) => true,
             Request::Next(..) => false,
@@ -89,7 +90,7 @@ impl Request {
     }
 }
 
-impl Touched {
+impl FanOut {
     /// Returns the total number of keys read.
     pub fn n_read(&self) -> u64 {
         self.read.iter().map(|&n| u64::from(n)).sum()
@@ -102,27 +103,27 @@ impl Touched {
 
     /// Returns the number of nodes queried.
     pub fn n_nodes(&self, nodes: &Nodes) -> usize {
-        let is_asked = |node: &usize| {
+        let is_queried = |node: &usize| {
             let own = nodes.shards_of(*node, self.read.len() as u32);
             own.start.max(self.asked.start) < own.end.min(self.asked.end)
         };
-        (0..nodes.n()).filter(is_asked).count()
+        (0..nodes.n()).filter(is_queried).count()
     }
 }
 
 /// Starts a job that measures a request's fan-out, at one unit of work per key and five more per match.
-pub fn touch(request: Request, keys: Rc<Keys>, placer: Rc<Placer>) -> Touching {
+pub fn measure(request: Request, keys: Rc<Keys>, placer: Rc<Placer>) -> FanOutJob {
     let request = match request {
         Request::Next(from, n) => Request::Next(from, n.clamp(1, N_NEXT_MAX)),
         other => other,
     };
     let read = Strategy::ALL.map(|_| vec![0; placer.n_shards() as usize]);
-    Touching { request, keys, placer, read, first: Vec::new(), n_found: 0, at: 0 }
+    FanOutJob { request, keys, placer, read, first: Vec::new(), n_found: 0, at: 0 }
 }
 
 /// Resumable job that measures fan-out under all strategies.
 #[derive(Debug)]
-pub struct Touching {
+pub struct FanOutJob {
     request: Request,
     keys: Rc<Keys>,
     placer: Rc<Placer>,
@@ -133,22 +134,22 @@ pub struct Touching {
     at: u32,
 }
 
-impl Job for Touching {
+impl Job for FanOutJob {
     /// The fan-outs, in the order of [`Strategy::ALL`].
-    type Output = Vec<Touched>;
+    type Output = Vec<FanOut>;
 
-    fn advance(&mut self, units: u32) -> Option<Vec<Touched>> {
+    fn advance(&mut self, units: u32) -> Option<Vec<FanOut>> {
         let n = self.keys.len() as u32;
         let mut left = units.max(1);
         while left > 0 && self.at < n {
-            let is_found = self.request.has(self.keys.get(self.at as usize));
+            let is_found = self.request.matches(self.keys.get(self.at as usize));
             if is_found {
-                self.find(self.at);
+                self.record_match(self.at);
             }
             left = left.saturating_sub(if is_found { 6 } else { 1 });
             self.at += 1;
         }
-        (self.at == n).then(|| Strategy::ALL.iter().map(|&strategy| self.touched(strategy)).collect())
+        (self.at == n).then(|| Strategy::ALL.iter().map(|&strategy| self.fan_out(strategy)).collect())
     }
 
     fn done_permille(&self) -> u16 {
@@ -156,8 +157,8 @@ impl Job for Touching {
     }
 }
 
-impl Touching {
-    fn find(&mut self, at: u32) {
+impl FanOutJob {
+    fn record_match(&mut self, at: u32) {
         let n_max = if let Request::Next(_, n) = self.request { n.into() } else { u32::MAX };
         self.n_found += 1;
         for (read, shard) in self.read.iter_mut().zip(self.placer.shards_of(at, self.keys.get(at as usize))) {
@@ -166,8 +167,9 @@ impl Touching {
         }
         if n_max < u32::MAX {
             let key = |at: u32| self.keys.get(at as usize);
-            let is_late = self.first.len() as u32 == n_max && self.first.last().is_none_or(|&last| key(last) < key(at));
-            if !is_late {
+            let is_beyond_limit =
+                self.first.len() as u32 == n_max && self.first.last().is_none_or(|&last| key(last) < key(at));
+            if !is_beyond_limit {
                 let rank = self.first.partition_point(|&before| key(before) < key(at));
                 self.first.insert(rank, at);
                 self.first.truncate(n_max as usize);
@@ -175,15 +177,15 @@ impl Touching {
         }
     }
 
-    fn touched(&mut self, strategy: Strategy) -> Touched {
+    fn fan_out(&mut self, strategy: Strategy) -> FanOut {
         let n_shards = self.placer.n_shards();
         let shard_of = |key: &[u8]| self.placer.shard_of(strategy, 0, key);
         let is_range = matches!(strategy, Strategy::RangeFixed | Strategy::RangeAdapted);
-        let knows = is_range || strategy == Strategy::Compound && self.request.is_of_one_name();
+        let has_known_shard = is_range || strategy == Strategy::Compound && self.request.has_one_partition_key();
         let asked = match &self.request {
             Request::Point(key) if strategy != Strategy::Random => shard_of(key)..shard_of(key) + 1,
             Request::Range(from, to) if is_range => self.between(strategy, from, to),
-            Request::Range(from, _) if knows => shard_of(from)..shard_of(from) + 1,
+            Request::Range(from, _) if has_known_shard => shard_of(from)..shard_of(from) + 1,
             Request::Next(from, n) if is_range => {
                 // If fewer than n keys match, the scan continues to the last shard.
                 let last = self.first.last().filter(|_| self.first.len() == usize::from(*n));
@@ -201,7 +203,7 @@ impl Touching {
             Request::Next(..) => self.first.len() as u32,
             _ => self.n_found,
         };
-        Touched { strategy, asked, read, n_returned }
+        FanOut { strategy, asked, read, n_returned }
     }
 
     /// Returns the shards that overlap a range. Even an empty range queries one.
@@ -222,24 +224,24 @@ mod tests {
     use expect_test::{Expect, expect};
 
     /// Formats, per strategy, the shards and nodes queried, the shards with matches, and the keys read and returned.
-    fn touch_lines(kind: DataKind, n: u32, request: Request) -> String {
+    fn fan_out_lines(kind: DataKind, n: u32, request: Request) -> String {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed: 1 })));
         let placer = Rc::new(placer(&keys, Some(kind), 64, 1));
         let nodes = Nodes::equal(8);
-        let line = |touched: &Touched| {
-            let asked = format!("{} shards on {} nodes", touched.asked.len(), touched.n_nodes(&nodes));
-            let found = (touched.n_shards_with(), touched.n_read(), touched.n_returned);
-            format!("{:?}: {asked}, {} have {}, {} returned\n", touched.strategy, found.0, found.1, found.2)
+        let line = |fan_out: &FanOut| {
+            let asked = format!("{} shards on {} nodes", fan_out.asked.len(), fan_out.n_nodes(&nodes));
+            let found = (fan_out.n_shards_with(), fan_out.n_read(), fan_out.n_returned);
+            format!("{:?}: {asked}, {} have {}, {} returned\n", fan_out.strategy, found.0, found.1, found.2)
         };
-        run(touch(request, keys, placer)).iter().map(line).collect()
+        run(measure(request, keys, placer)).iter().map(line).collect()
     }
 
     fn check(kind: DataKind, request: Request, expect: Expect) {
-        expect.assert_eq(&touch_lines(kind, 20_000, request));
+        expect.assert_eq(&fan_out_lines(kind, 20_000, request));
     }
 
     #[test]
-    fn one_key_is_one_shard_except_at_random() {
+    fn point_lookup_queries_one_shard_unless_placement_is_random() {
         check(
             DataKind::Users,
             Request::Point(b"user-00000042".to_vec()),
@@ -265,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn a_week_of_a_user_is_one_shard_under_a_compound_key() {
+    fn scan_of_one_user_queries_one_shard_with_a_compound_key() {
         let keys = run(generate(Dataset { kind: DataKind::Posts, n: 20_000, seed: 1 }));
         let n_by = |user| keys.iter().filter(|&key| poster(key) == user).count();
         let busiest = (0..1000).max_by_key(|&user| n_by(user)).expect("users");
@@ -294,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn a_range_over_first_parts_is_everywhere_but_in_key_ranges() {
+    fn wide_scan_queries_all_shards_unless_range_partitioned() {
         let range = Request::Range(b"m".to_vec(), b"n".to_vec());
         check(
             DataKind::Names,
@@ -322,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn the_next_keys_are_read_many_times_over_where_order_is_lost() {
+    fn next_n_over_reads_unless_range_partitioned() {
         check(
             DataKind::Names,
             Request::Next(b"miller".to_vec(), 100),
@@ -348,10 +350,10 @@ mod tests {
     }
 
     #[test]
-    fn one_name_is_known_by_both_ends() {
+    fn single_partition_key_depends_on_both_bounds() {
         let range = |from: &str, to: &str| Request::Range(from.as_bytes().to_vec(), to.as_bytes().to_vec());
-        assert!(range("a/1", "a/2").is_of_one_name() && range("a/", "a0").is_of_one_name());
-        assert!(!range("a", "a/2").is_of_one_name(), "`a!` lies between");
-        assert!(!range("a/1", "b/2").is_of_one_name() && !range("a/1", "a00").is_of_one_name());
+        assert!(range("a/1", "a/2").has_one_partition_key() && range("a/", "a0").has_one_partition_key());
+        assert!(!range("a", "a/2").has_one_partition_key(), "`a!` lies between");
+        assert!(!range("a/1", "b/2").has_one_partition_key() && !range("a/1", "a00").has_one_partition_key());
     }
 }

@@ -3,21 +3,22 @@
 //! Placement depends on it, so like the RNG streams it is a compatibility guarantee and must never change. It
 //! distributes keys well but is not cryptographic: an attacker could choose keys that all land on one node.
 
+pub use crate::deprecated::in_placement_hash::*;
 use crate::prng::Fnv1a;
 
 /// Hashes a key.
-pub fn of(key: &[u8]) -> u64 {
+pub fn hash_key(key: &[u8]) -> u64 {
     let mut hash = Fnv1a::default();
     hash.bytes(key);
-    hash.mixed()
+    hash.finalize()
 }
 
 /// Hashes a number with a domain label, for tokens, scores and other choices that do not belong to a key.
-pub fn of_number(purpose: &str, number: u64) -> u64 {
+pub fn hash_number(purpose: &str, number: u64) -> u64 {
     let mut hash = Fnv1a::default();
     hash.bytes(purpose.as_bytes());
     hash.word(number);
-    hash.mixed()
+    hash.finalize()
 }
 
 #[cfg(test)]
@@ -25,12 +26,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hashes_are_a_promise() {
+    fn hashes_match_golden_values() {
         // Computed independently in Python: FNV-1a, then SplitMix64's finaliser.
-        assert_eq!(of(b""), PROMISED[0]);
-        assert_eq!(of(b"a"), PROMISED[1]);
-        assert_eq!(of(b"user-00000042"), PROMISED[2]);
+        assert_eq!(hash_key(b""), GOLDEN[0]);
+        assert_eq!(hash_key(b"a"), GOLDEN[1]);
+        assert_eq!(hash_key(b"user-00000042"), GOLDEN[2]);
     }
 
-    const PROMISED: [u64; 3] = [0xf52a15e9a9b5e89b, 0x02c0bdbf481420f8, 0x3451cd53f5322717];
+    const GOLDEN: [u64; 3] = [0xf52a15e9a9b5e89b, 0x02c0bdbf481420f8, 0x3451cd53f5322717];
 }

@@ -35,7 +35,7 @@ mod tests {
     }
 
     #[test]
-    fn one_more_slot_takes_keys_only_for_itself() {
+    fn keys_only_move_to_the_new_slot() {
         for hash in (0..500).map(|i: u64| i.wrapping_mul(0x9e37_79b9_7f4a_7c15)) {
             for n in 1..60 {
                 let (before, after) = (slot(hash, n), slot(hash, n + 1));

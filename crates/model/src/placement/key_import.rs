@@ -29,7 +29,8 @@ use std::fmt;
 
 use super::hash;
 use super::keys::{BYTES_MAX, KEY_BYTES_MAX, Keys};
-use crate::csv::{BadQuote, Cells, Form, Place, unquote};
+use crate::csv::{BadQuote, Cells, CsvDialect, CsvState, unquote};
+pub use crate::deprecated::in_placement_key_import::*;
 
 /// Maximum number of imported keys.
 pub const N_KEYS_MAX: usize = 5_000_000;
@@ -61,9 +62,6 @@ pub struct ImportedKeys {
     pub n_duplicates: u32,
 }
 
-#[deprecated(note = "now `ImportedKeys`")]
-pub type Own = ImportedKeys;
-
 /// Format of an imported text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
@@ -83,12 +81,12 @@ pub struct BadRow {
     /// The start of the row's text.
     pub text: String,
     /// The error.
-    pub fault: Fault,
+    pub fault: RowError,
 }
 
 /// Reason why a row was skipped. Its message suggests a fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub enum RowError {
     /// The key is empty.
     NoKey,
     /// The key is longer than [`KEY_BYTES_MAX`]; contains its length.
@@ -116,38 +114,44 @@ pub enum Fault {
     ManyKeys,
 }
 
-impl From<BadQuote> for Fault {
-    fn from(bad: BadQuote) -> Fault {
+impl From<BadQuote> for RowError {
+    fn from(bad: BadQuote) -> RowError {
         match bad {
-            BadQuote::Open => Fault::OpenQuote,
-            BadQuote::Followed => Fault::AfterQuote,
+            BadQuote::Open => RowError::OpenQuote,
+            BadQuote::Followed => RowError::AfterQuote,
         }
     }
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for RowError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Fault::NoKey => f.write_str("it has no key: write one, or take the row out"),
-            Fault::LongKey(n) => write!(f, "its key has {n} bytes: shorten it to {KEY_BYTES_MAX}"),
-            Fault::NotUtf8 => f.write_str("its key is not UTF-8: save the file in that encoding"),
-            Fault::Fields { expected, found } if found < expected => {
+            RowError::NoKey => f.write_str("it has no key: write one, or take the row out"),
+            RowError::LongKey(n) => write!(f, "its key has {n} bytes: shorten it to {KEY_BYTES_MAX}"),
+            RowError::NotUtf8 => f.write_str("its key is not UTF-8: save the file in that encoding"),
+            RowError::Fields { expected, found } if found < expected => {
                 write!(f, "it has {found} of {expected} fields: write the others, or take the row out")
             }
-            Fault::Fields { expected, found } => write!(
+            RowError::Fields { expected, found } => write!(
                 f,
                 "it has {found} fields and the first row {expected}: put a key that holds a separator in quotes, `\"a, b\"`"
             ),
-            Fault::NotANumber(column, text) => {
+            RowError::NotANumber(column, text) => {
                 write!(f, "`{text}` is no number of {column}: write a whole one below 4,294,967,296, such as `120`")
             }
-            Fault::OpenQuote => f.write_str("a quote is not closed: add a `\"`, or write one inside a field as `\"\"`"),
-            Fault::AfterQuote => {
+            RowError::OpenQuote => {
+                f.write_str("a quote is not closed: add a `\"`, or write one inside a field as `\"\"`")
+            }
+            RowError::AfterQuote => {
                 f.write_str("something follows a closing quote: write a quote inside a field as `\"\"`")
             }
-            Fault::LongRow => write!(f, "it is longer than {ROW_BYTES_MAX} bytes: is every key on a line of its own?"),
-            Fault::LargeFile => f.write_str("the file is larger than 50 MB: this row and all after it were left out"),
-            Fault::ManyKeys => f.write_str("there are more than 5,000,000 keys: take a sample of them"),
+            RowError::LongRow => {
+                write!(f, "it is longer than {ROW_BYTES_MAX} bytes: is every key on a line of its own?")
+            }
+            RowError::LargeFile => {
+                f.write_str("the file is larger than 50 MB: this row and all after it were left out")
+            }
+            RowError::ManyKeys => f.write_str("there are more than 5,000,000 keys: take a sample of them"),
         }
     }
 }
@@ -157,23 +161,23 @@ impl fmt::Display for Fault {
 pub struct Reader {
     layout: Option<Layout>,
     /// Number of leading lines to skip.
-    n_above: u32,
+    n_skipped_lines: u32,
     /// The incomplete current row.
     row: Vec<u8>,
     /// Line on which the current row began.
     row_line: u32,
     /// Current line number.
     line: u32,
-    place: Place,
+    state: CsvState,
     /// Whether the last byte was a line-ending CR, so that a following LF is part of the same line ending.
     is_after_cr: bool,
     /// Whether the rest of the line is being skipped.
     is_skipping: bool,
     n_bytes: usize,
-    seen: Seen,
+    index: KeyIndex,
     /// Reusable buffer for the unquoted key.
     key: Vec<u8>,
-    own: ImportedKeys,
+    imported: ImportedKeys,
 }
 
 impl Reader {
@@ -182,36 +186,36 @@ impl Reader {
     pub fn new(n_bytes: usize) -> Reader {
         Reader {
             layout: None,
-            n_above: 0,
+            n_skipped_lines: 0,
             row: Vec::new(),
             row_line: 1,
             line: 1,
-            place: Place::Start,
+            state: CsvState::Start,
             is_after_cr: false,
             is_skipping: false,
             n_bytes: 0,
-            seen: Seen::new(n_bytes),
+            index: KeyIndex::new(n_bytes),
             key: Vec::new(),
-            own: ImportedKeys::default(),
+            imported: ImportedKeys::default(),
         }
     }
 
     /// Uses an explicit layout and skips the first `n_skipped_lines` lines.
-    pub fn by(mut self, layout: Layout, n_above: u32) -> Reader {
-        self.set(layout);
-        self.n_above = n_above;
+    pub fn with_layout(mut self, layout: Layout, n_skipped_lines: u32) -> Reader {
+        self.set_layout(layout);
+        self.n_skipped_lines = n_skipped_lines;
         self
     }
 
-    fn set(&mut self, layout: Layout) {
-        (self.layout, self.own.format) = (Some(layout), Some(layout.format));
+    fn set_layout(&mut self, layout: Layout) {
+        (self.layout, self.imported.format) = (Some(layout), Some(layout.format));
         let [reads, writes, bytes] = layout.numbers.map(|column| column.map(|_| Vec::new()));
-        (self.own.reads, self.own.writes, self.own.bytes) = (reads, writes, bytes);
+        (self.imported.reads, self.imported.writes, self.imported.bytes) = (reads, writes, bytes);
     }
 
     /// Parses the next chunk of input.
-    pub fn take(&mut self, piece: &[u8]) {
-        let mut rest = piece;
+    pub fn feed(&mut self, chunk: &[u8]) {
+        let mut rest = chunk;
         while let Some((&byte, after)) = rest.split_first() {
             let n_plain = self.n_plain(rest);
             if n_plain > 0 {
@@ -219,17 +223,17 @@ impl Reader {
                 self.n_bytes += n_plain;
                 self.row.extend_from_slice(plain);
                 self.is_after_cr = false;
-                self.place = Place::Plain;
+                self.state = CsvState::Plain;
                 rest = after;
                 continue;
             }
             rest = after;
             self.n_bytes += 1;
             if self.n_bytes <= BYTES_MAX {
-                self.byte(byte);
+                self.feed_byte(byte);
             } else if self.n_bytes == BYTES_MAX + 1 {
-                let cut = std::mem::take(&mut self.row);
-                self.fault(self.row_line, &cut, Fault::LargeFile);
+                let truncated = std::mem::take(&mut self.row);
+                self.record_error(self.row_line, &truncated, RowError::LargeFile);
             } else {
                 return;
             }
@@ -239,7 +243,7 @@ impl Reader {
     /// Returns the number of leading bytes without special meaning, which the fast path copies in bulk.
     fn n_plain(&self, bytes: &[u8]) -> usize {
         let Some(layout) = self.layout else { return 0 };
-        if self.place == Place::Quoted || self.is_skipping {
+        if self.state == CsvState::Quoted || self.is_skipping {
             return 0;
         }
         let n_max = (ROW_BYTES_MAX - self.row.len()).min(BYTES_MAX.saturating_sub(self.n_bytes)).min(bytes.len());
@@ -251,65 +255,65 @@ impl Reader {
 
     /// Ends the input and returns the result.
     pub fn finish(mut self) -> ImportedKeys {
-        if self.place == Place::Quoted {
-            self.cut_row();
+        if self.state == CsvState::Quoted {
+            self.recover();
         }
         self.end_row();
-        self.own
+        self.imported
     }
 
-    fn byte(&mut self, byte: u8) {
-        let is_line_end = matches!(byte, b'\n' | b'\r');
-        if std::mem::take(&mut self.is_after_cr) && byte == b'\n' {
+    fn feed_byte(&mut self, feed_byte: u8) {
+        let is_line_end = matches!(feed_byte, b'\n' | b'\r');
+        if std::mem::take(&mut self.is_after_cr) && feed_byte == b'\n' {
             return;
         }
-        if is_line_end && self.place != Place::Quoted {
-            (self.is_after_cr, self.line) = (byte == b'\r', self.line + 1);
+        if is_line_end && self.state != CsvState::Quoted {
+            (self.is_after_cr, self.line) = (feed_byte == b'\r', self.line + 1);
             return self.end_row();
         }
         if self.is_skipping {
             return;
         }
         if self.row.len() == ROW_BYTES_MAX {
-            self.cut_row();
-            return self.byte(byte);
+            self.recover();
+            return self.feed_byte(feed_byte);
         }
-        let is_second = byte == b'\n' && self.row.last() == Some(&b'\r');
+        let is_second = feed_byte == b'\n' && self.row.last() == Some(&b'\r');
         self.line += u32::from(is_line_end && !is_second);
-        self.row.push(byte);
-        self.place = self.after(self.place, byte);
+        self.row.push(feed_byte);
+        self.state = self.next_state(self.state, feed_byte);
         if self.n_bytes == 3 && self.row == b"\xef\xbb\xbf" {
             self.row.clear();
-            self.place = Place::Start;
+            self.state = CsvState::Start;
         }
     }
 
-    fn after(&self, place: Place, byte: u8) -> Place {
+    fn next_state(&self, state: CsvState, byte: u8) -> CsvState {
         match self.layout {
-            Some(Layout { format: Format::Lines, .. }) => Place::Plain,
-            Some(layout) => place.after(byte, layout.form()),
-            None => place.after(byte, form(b',')),
+            Some(Layout { format: Format::Lines, .. }) => CsvState::Plain,
+            Some(layout) => state.after(byte, layout.dialect()),
+            None => state.after(byte, dialect(b',')),
         }
     }
 
     fn end_row(&mut self) {
         if !std::mem::take(&mut self.is_skipping) {
             let mut row = std::mem::take(&mut self.row);
-            self.read(&row);
+            self.parse_row(&row);
             row.clear();
             self.row = row;
         }
-        (self.place, self.row_line) = (Place::Start, self.line);
+        (self.state, self.row_line) = (CsvState::Start, self.line);
     }
 
     /// Recovers from a line that is too long or a quote that is not closed. In the second case, re-parses the buffered
     /// lines as separate rows and continues with the last.
-    fn cut_row(&mut self) {
+    fn recover(&mut self) {
         let text = std::mem::take(&mut self.row);
         let mut start = 0;
         for (at, &byte) in text.iter().enumerate() {
             if matches!(byte, b'\n' | b'\r') {
-                self.read(&text[start..at]);
+                self.parse_row(&text[start..at]);
                 start = at + 1;
                 let is_first = byte == b'\r' && text.get(start) == Some(&b'\n');
                 self.row_line += u32::from(!is_first);
@@ -317,27 +321,27 @@ impl Reader {
         }
         self.is_after_cr = text.last() == Some(&b'\r');
         self.row.extend_from_slice(&text[start..]);
-        self.place = self.row.iter().fold(Place::Start, |place, &byte| self.after(place, byte));
+        self.state = self.row.iter().fold(CsvState::Start, |state, &byte| self.next_state(state, byte));
         if self.row.len() == ROW_BYTES_MAX {
             let row = std::mem::take(&mut self.row);
-            self.fault(self.row_line, &row, Fault::LongRow);
-            (self.is_skipping, self.place) = (true, Place::Start);
+            self.record_error(self.row_line, &row, RowError::LongRow);
+            (self.is_skipping, self.state) = (true, CsvState::Start);
         }
     }
 
     /// Parses a complete row.
-    fn read(&mut self, row: &[u8]) {
+    fn parse_row(&mut self, row: &[u8]) {
         // Spreadsheets export blank rows as bare separators.
-        let comma = self.layout.filter(|layout| layout.format != Format::Lines).map_or(b' ', |layout| layout.comma);
-        let is_blank = row.iter().all(|byte| byte.is_ascii_whitespace() || *byte == comma);
-        if is_blank || self.row_line <= self.n_above {
+        let separator = self.layout.filter(|layout| layout.format != Format::Lines).map_or(b' ', |layout| layout.comma);
+        let is_blank = row.iter().all(|byte| byte.is_ascii_whitespace() || *byte == separator);
+        if is_blank || self.row_line <= self.n_skipped_lines {
             return;
         }
         let layout = match self.layout {
             Some(layout) => layout,
             None => {
-                let layout = Layout::of(row);
-                self.set(layout);
+                let layout = Layout::detect(row);
+                self.set_layout(layout);
                 if layout.format == Format::TableWithHeader {
                     return;
                 }
@@ -345,25 +349,25 @@ impl Reader {
             }
         };
         match self.add(row, layout) {
-            Ok(()) => self.own.n_rows += 1,
-            Err(fault) => self.fault(self.row_line, row, fault),
+            Ok(()) => self.imported.n_rows += 1,
+            Err(error) => self.record_error(self.row_line, row, error),
         }
     }
 
-    fn fault(&mut self, line: u32, row: &[u8], fault: Fault) {
-        self.own.n_rows += 1;
-        self.own.n_bad += 1;
-        if self.own.bad.len() < N_EXPLAINED_MAX {
+    fn record_error(&mut self, line: u32, row: &[u8], record_error: RowError) {
+        self.imported.n_rows += 1;
+        self.imported.n_bad += 1;
+        if self.imported.bad.len() < N_EXPLAINED_MAX {
             let start = String::from_utf8_lossy(&row[..row.len().min(160)]);
             let mut text: String = start.chars().take(40).collect();
             if text.len() < row.len() {
                 text.push('…');
             }
-            self.own.bad.push(BadRow { line, text, fault });
+            self.imported.bad.push(BadRow { line, text, fault: record_error });
         }
     }
 
-    fn add(&mut self, row: &[u8], layout: Layout) -> Result<(), Fault> {
+    fn add(&mut self, row: &[u8], layout: Layout) -> Result<(), RowError> {
         let mut numbers = [0; 3];
         self.key.clear();
         if layout.format == Format::Lines {
@@ -371,19 +375,19 @@ impl Reader {
         } else {
             let mut found = 0;
             let mut bad = None;
-            for field in Cells::new(row, layout.form()) {
+            for field in Cells::new(row, layout.dialect()) {
                 let field = field?;
                 if found == layout.key {
-                    unquote(field, layout.form(), &mut self.key);
+                    unquote(field, layout.dialect(), &mut self.key);
                 }
                 if let Some(which) = layout.numbers.iter().position(|&column| column == Some(found)) {
                     // Most numbers have no quotes, and need no copy.
                     let mut text = Vec::new();
                     if field.starts_with(b"\"") {
-                        unquote(field, layout.form(), &mut text);
+                        unquote(field, layout.dialect(), &mut text);
                     }
                     let text = if text.is_empty() { field } else { &text };
-                    match number(text, layout.comma) {
+                    match parse_number(text, layout.comma) {
                         Some(number) => numbers[which] = number,
                         None => bad = bad.or(Some((NUMBERS[which], text.to_vec()))),
                     }
@@ -391,30 +395,30 @@ impl Reader {
                 found += 1;
             }
             if found != layout.n_fields {
-                return Err(Fault::Fields { expected: layout.n_fields, found });
+                return Err(RowError::Fields { expected: layout.n_fields, found });
             }
             if let Some((name, text)) = bad {
                 let text = String::from_utf8_lossy(&text).chars().take(20).collect();
-                return Err(Fault::NotANumber(name, text));
+                return Err(RowError::NotANumber(name, text));
             }
         }
-        self.put(numbers)
+        self.upsert(numbers)
     }
 
     /// Inserts the current key, or merges its numbers into those of an earlier row with the same key.
-    fn put(&mut self, numbers: [u32; 3]) -> Result<(), Fault> {
+    fn upsert(&mut self, numbers: [u32; 3]) -> Result<(), RowError> {
         let key = &self.key;
         if key.is_empty() {
-            return Err(Fault::NoKey);
+            return Err(RowError::NoKey);
         }
         if key.len() > KEY_BYTES_MAX {
-            return Err(Fault::LongKey(key.len()));
+            return Err(RowError::LongKey(key.len()));
         }
-        str::from_utf8(key).map_err(|_| Fault::NotUtf8)?;
-        let own = &mut self.own;
-        let columns = [&mut own.reads, &mut own.writes, &mut own.bytes];
-        if let Some(at) = self.seen.find(key, &own.keys)? {
-            own.n_duplicates += 1;
+        str::from_utf8(key).map_err(|_| RowError::NotUtf8)?;
+        let imported = &mut self.imported;
+        let columns = [&mut imported.reads, &mut imported.writes, &mut imported.bytes];
+        if let Some(at) = self.index.find_or_insert(key, &imported.keys)? {
+            imported.n_duplicates += 1;
             for (which, (column, number)) in columns.into_iter().zip(numbers).enumerate() {
                 if let Some(column) = column {
                     let before = column[at];
@@ -423,8 +427,8 @@ impl Reader {
             }
             return Ok(());
         }
-        if !own.keys.push(key) {
-            return Err(Fault::ManyKeys);
+        if !imported.keys.push(key) {
+            return Err(RowError::ManyKeys);
         }
         for (column, number) in columns.into_iter().zip(numbers) {
             column.iter_mut().for_each(|column| column.push(number));
@@ -435,45 +439,45 @@ impl Reader {
 
 /// Fixed-size open-addressing hash table of key indices, for finding duplicates.
 #[derive(Debug)]
-struct Seen {
+struct KeyIndex {
     /// The index of a key plus one, or 0 for an empty slot.
-    places: Vec<u32>,
+    slots: Vec<u32>,
     bits: u32,
     n_max: usize,
 }
 
-impl Seen {
+impl KeyIndex {
     /// Sizes the table for the most keys that `n_bytes` of input can contain.
-    fn new(n_bytes: usize) -> Seen {
+    fn new(n_bytes: usize) -> KeyIndex {
         let n_max = (n_bytes.min(BYTES_MAX) / 2 + 1).min(N_KEYS_MAX);
         // Keep the load factor at or below 3/4.
         let bits = (n_max * 4 / 3 + 1).next_power_of_two().ilog2();
-        Seen { places: vec![0; 1 << bits], bits, n_max }
+        KeyIndex { slots: vec![0; 1 << bits], bits, n_max }
     }
 
     /// Returns the index of an equal key. If there is none, registers this key, which the caller must then append to
     /// `keys`.
-    fn find(&mut self, key: &[u8], keys: &Keys) -> Result<Option<usize>, Fault> {
-        let mut slot = (hash::of(key) >> (u64::BITS - self.bits)) as usize;
-        while self.places[slot] > 0 {
-            let at = self.places[slot] as usize - 1;
+    fn find_or_insert(&mut self, key: &[u8], keys: &Keys) -> Result<Option<usize>, RowError> {
+        let mut slot = (hash::hash_key(key) >> (u64::BITS - self.bits)) as usize;
+        while self.slots[slot] > 0 {
+            let at = self.slots[slot] as usize - 1;
             if keys.get(at) == key {
                 return Ok(Some(at));
             }
-            slot = (slot + 1) % self.places.len();
+            slot = (slot + 1) % self.slots.len();
         }
         if keys.len() == self.n_max {
-            return Err(Fault::ManyKeys);
+            return Err(RowError::ManyKeys);
         }
-        self.places[slot] = keys.len() as u32 + 1;
+        self.slots[slot] = keys.len() as u32 + 1;
         Ok(None)
     }
 }
 
 /// Returns the CSV dialect. A space before a quote is part of the key, because existing URLs contain lists that rely on
 /// that.
-fn form(comma: u8) -> Form {
-    Form { separator: comma, is_spaced: false }
+fn dialect(separator: u8) -> CsvDialect {
+    CsvDialect { separator, is_spaced: false }
 }
 
 /// Names of the optional numeric columns.
@@ -484,6 +488,7 @@ pub const NUMBERS: [&str; 3] = ["reads", "writes", "bytes"];
 pub struct Layout {
     pub format: Format,
     /// The field separator.
+    #[doc(alias = "separator")]
     pub comma: u8,
     pub n_fields: usize,
     /// The column of the key.
@@ -496,20 +501,20 @@ impl Layout {
     /// Each line is a key.
     pub const LINES: Layout = Layout { format: Format::Lines, comma: b',', n_fields: 1, key: 0, numbers: [None; 3] };
 
-    fn form(self) -> Form {
-        form(self.comma)
+    fn dialect(self) -> CsvDialect {
+        dialect(self.comma)
     }
 
     /// Detects the layout from the first row.
-    pub fn of(first: &[u8]) -> Layout {
-        b",;\t".iter().find_map(|&comma| Layout::of_table(first, comma)).unwrap_or(Layout::LINES)
+    pub fn detect(first: &[u8]) -> Layout {
+        b",;\t".iter().find_map(|&separator| Layout::detect_table(first, separator)).unwrap_or(Layout::LINES)
     }
 
-    fn of_table(first: &[u8], comma: u8) -> Option<Layout> {
+    fn detect_table(first: &[u8], separator: u8) -> Option<Layout> {
         let mut names = Vec::new();
-        for field in Cells::new(first, form(comma)) {
+        for field in Cells::new(first, dialect(separator)) {
             let mut name = Vec::new();
-            unquote(field.ok()?, form(comma), &mut name);
+            unquote(field.ok()?, dialect(separator), &mut name);
             names.push(name.trim_ascii().to_ascii_lowercase());
         }
         let n_fields = names.len();
@@ -517,11 +522,11 @@ impl Layout {
         let numbers = NUMBERS.map(column);
         let is_other = |name: &[u8]| !NUMBERS.iter().any(|number| number.as_bytes() == name);
         let key = column("key").or_else(|| names.iter().position(|name| is_other(name)));
-        let table = Layout { format: Format::TableWithHeader, comma, n_fields, key: key?, numbers };
+        let table = Layout { format: Format::TableWithHeader, comma: separator, n_fields, key: key?, numbers };
         if column("key").is_some() || numbers.iter().any(Option::is_some) {
             return Some(table);
         }
-        let has_numbers = (2..=4).contains(&n_fields) && names[1..].iter().all(|name| digits(name).is_some());
+        let has_numbers = (2..=4).contains(&n_fields) && names[1..].iter().all(|name| parse_digits(name).is_some());
         let is_quoted = n_fields == 1 && first.starts_with(b"\"");
         let numbers = [1, 2, 3].map(|at| (at < n_fields).then_some(at));
         (has_numbers || is_quoted).then_some(Layout { format: Format::Table, key: 0, numbers, ..table })
@@ -530,19 +535,19 @@ impl Layout {
 
 /// Parses an integer, also accepting forms such as `30.0` and `1 200`; an empty field is 0. A comma groups thousands
 /// only in comma-separated tables, and a point only in semicolon-separated ones; elsewhere they are decimal marks.
-fn number(text: &[u8], comma: u8) -> Option<u32> {
+fn parse_number(text: &[u8], separator: u8) -> Option<u32> {
     let text = text.trim_ascii();
-    digits(text).or_else(|| {
+    parse_digits(text).or_else(|| {
         let text = std::str::from_utf8(text).ok()?;
-        let of_table = if comma == b';' { '.' } else { char::from(comma) };
+        let of_table = if separator == b';' { '.' } else { char::from(separator) };
         let grouping = [of_table, ' ', '\u{a0}', '\u{202f}', '\'', '’'];
         let (first, rest) = text.split_once(grouping)?;
         let is_grouped = (1..=3).contains(&first.len()) && rest.split(grouping).all(|group| group.len() == 3);
-        digits(text.replace(grouping, "").as_bytes()).filter(|_| is_grouped)
+        parse_digits(text.replace(grouping, "").as_bytes()).filter(|_| is_grouped)
     })
 }
 
-fn digits(text: &[u8]) -> Option<u32> {
+fn parse_digits(text: &[u8]) -> Option<u32> {
     text.strip_suffix(b".0").unwrap_or(text).iter().try_fold(0u32, |sum, &digit| {
         digit.is_ascii_digit().then_some(())?;
         sum.checked_mul(10)?.checked_add(u32::from(digit - b'0'))
@@ -556,22 +561,22 @@ mod tests {
 
     fn read(text: &[u8]) -> ImportedKeys {
         let mut reader = Reader::new(text.len());
-        reader.take(text);
+        reader.feed(text);
         reader.finish()
     }
 
     /// Formats an import: the format, each key with its numbers, and the bad rows.
-    fn import_lines(own: &ImportedKeys) -> String {
+    fn import_lines(imported: &ImportedKeys) -> String {
         let numbers = |at: usize| {
-            let columns = [("reads", &own.reads), ("writes", &own.writes), ("bytes", &own.bytes)];
+            let columns = [("reads", &imported.reads), ("writes", &imported.writes), ("bytes", &imported.bytes)];
             columns
                 .map(|(name, column)| column.as_ref().map_or(String::new(), |column| format!(" {name}={}", column[at])))
         };
-        let mut lines = vec![format!("{:?}", own.format)];
-        let keys = own.keys.iter().enumerate();
+        let mut lines = vec![format!("{:?}", imported.format)];
+        let keys = imported.keys.iter().enumerate();
         lines.extend(keys.map(|(at, key)| format!("{:?}{}", String::from_utf8_lossy(key), numbers(at).concat())));
-        lines.extend(own.bad.iter().map(|bad| format!("line {}, `{}`: {}", bad.line, bad.text, bad.fault)));
-        let counts = (own.n_rows, own.n_bad, own.n_duplicates);
+        lines.extend(imported.bad.iter().map(|bad| format!("line {}, `{}`: {}", bad.line, bad.text, bad.fault)));
+        let counts = (imported.n_rows, imported.n_bad, imported.n_duplicates);
         lines.push(format!("{} rows, {} bad, {} again", counts.0, counts.1, counts.2));
         lines.join("\n") + "\n"
     }
@@ -649,7 +654,7 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_of_line_end_and_a_byte_order_mark_will_do() {
+    fn all_line_endings_and_a_byte_order_mark_are_accepted() {
         check(
             "\u{feff}key,reads\r\na,1\r\n\r\nb,2\rc,3\n\rd,x",
             expect![[r#"
@@ -672,7 +677,7 @@ mod tests {
     }
 
     #[test]
-    fn thousands_may_be_apart_and_decimals_are_no_thousands() {
+    fn thousands_separators_are_accepted_but_decimals_are_not() {
         check(
             "key,reads\na,\"1,200\"\nb,12 345 678\nc,1.200\nd,\"12,00\"\n",
             expect![[r#"
@@ -717,7 +722,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quote_that_is_not_closed_costs_its_line_only() {
+    fn unclosed_quote_invalidates_only_its_line() {
         check(
             "key,reads\n\"a,1\nb,2\nc,3\n",
             expect![[r#"
@@ -729,13 +734,13 @@ mod tests {
         "#]],
         );
         let many: String = (0..2000).map(|at| format!("k{at},{at}\n")).collect();
-        let own = read(format!("a,1\n\"b,2\n{many}").as_bytes());
-        assert_eq!((own.keys.len(), own.n_bad, own.bad[0].line), (2001, 1, 2));
-        assert_eq!(own.reads.expect("a column")[1..], (0..2000).collect::<Vec<_>>());
+        let imported = read(format!("a,1\n\"b,2\n{many}").as_bytes());
+        assert_eq!((imported.keys.len(), imported.n_bad, imported.bad[0].line), (2001, 1, 2));
+        assert_eq!(imported.reads.expect("a column")[1..], (0..2000).collect::<Vec<_>>());
     }
 
     #[test]
-    fn a_key_that_comes_again_adds_its_requests() {
+    fn duplicate_keys_are_merged() {
         check(
             "a,1,10,5\nb,2,20,6\na,3,30,4\n",
             expect![[r#"
@@ -748,7 +753,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_that_cannot_be_kept_are_explained() {
+    fn invalid_keys_are_reported() {
         let long = "x".repeat(KEY_BYTES_MAX + 1);
         let text = [b"ok\n\xff\xfe\n", long.as_bytes(), b"\n", &[b'y'; 10_000], b"\nlast"].concat();
         expect![[r#"
@@ -764,29 +769,29 @@ mod tests {
 
     #[test]
     fn only_the_first_bad_rows_are_explained() {
-        let own = read(format!("a,1\n{}", "b\n".repeat(1000)).as_bytes());
-        assert_eq!((own.n_bad, own.n_rows, own.bad.len()), (1000, 1001, N_EXPLAINED_MAX));
+        let imported = read(format!("a,1\n{}", "b\n".repeat(1000)).as_bytes());
+        assert_eq!((imported.n_bad, imported.n_rows, imported.bad.len()), (1000, 1001, N_EXPLAINED_MAX));
     }
 
     #[test]
-    fn nothing_gives_nothing() {
+    fn empty_input_gives_no_keys() {
         assert_eq!(read(b""), ImportedKeys::default());
         assert_eq!(read(b"\n \r\n\t"), ImportedKeys::default());
     }
 
     #[test]
-    fn what_is_beyond_the_limits_is_left_out() {
+    fn input_beyond_the_limits_is_rejected() {
         let mut reader = Reader::new(0);
-        reader.take(b"a\nb\nc\n");
-        let own = reader.finish();
-        assert_eq!((own.keys.len(), &own.bad[0].fault, own.n_bad), (1, &Fault::ManyKeys, 2));
+        reader.feed(b"a\nb\nc\n");
+        let imported = reader.finish();
+        assert_eq!((imported.keys.len(), &imported.bad[0].fault, imported.n_bad), (1, &RowError::ManyKeys, 2));
 
         let row = [b'x'; 99].as_slice();
         let mut reader = Reader::new(BYTES_MAX);
-        (0..BYTES_MAX / 100).for_each(|_| reader.take(&[row, b"\n"].concat()));
-        reader.take(b"more\nand more");
-        let own = reader.finish();
-        assert_eq!((own.keys.len(), own.n_duplicates, own.n_bad), (1, BYTES_MAX as u32 / 100 - 1, 1));
-        assert_eq!((own.bad[0].line, &own.bad[0].fault), (BYTES_MAX as u32 / 100 + 1, &Fault::LargeFile));
+        (0..BYTES_MAX / 100).for_each(|_| reader.feed(&[row, b"\n"].concat()));
+        reader.feed(b"more\nand more");
+        let imported = reader.finish();
+        assert_eq!((imported.keys.len(), imported.n_duplicates, imported.n_bad), (1, BYTES_MAX as u32 / 100 - 1, 1));
+        assert_eq!((imported.bad[0].line, &imported.bad[0].fault), (BYTES_MAX as u32 / 100 + 1, &RowError::LargeFile));
     }
 }

@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_come_back_as_they_were_put_in() {
+    fn keys_round_trip() {
         let keys: Keys = ["ann", "", "größe"].into_iter().collect();
         assert_eq!(keys.iter().collect::<Vec<_>>(), [b"ann".as_slice(), b"", "größe".as_bytes()]);
         assert_eq!((keys.len(), keys.get(2)), (3, "größe".as_bytes()));

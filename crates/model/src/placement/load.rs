@@ -16,6 +16,7 @@ use super::access::Traffic;
 use super::dataset::DataKind;
 use super::keys::Keys;
 use super::strategy::{Nodes, Placer, Strategy};
+pub use crate::deprecated::in_placement_load::*;
 use crate::job::Job;
 use crate::maths::load_skew;
 
@@ -115,14 +116,14 @@ impl ShardLoads {
     }
 
     /// Returns the load on each node.
-    pub fn on(&self, nodes: &Nodes) -> Vec<NodeLoad> {
+    pub fn per_node(&self, nodes: &Nodes) -> Vec<NodeLoad> {
         let total = self.total();
-        let is_asked_all = self.strategy == Strategy::Random;
+        let is_broadcast = self.strategy == Strategy::Random;
         let load = |node: usize| {
             let shards = nodes.shards_of(node, self.shards.len() as u32);
             let own = sum(&self.shards[shards.start as usize..shards.end as usize]);
-            let reads_asked = if is_asked_all { total.reads } else { own.reads };
-            let writes_asked = if is_asked_all && !self.is_appended { total.writes } else { own.writes };
+            let reads_asked = if is_broadcast { total.reads } else { own.reads };
+            let writes_asked = if is_broadcast && !self.is_appended { total.writes } else { own.writes };
             NodeLoad { own, reads_asked, writes_asked }
         };
         (0..nodes.n()).map(load).collect()
@@ -152,24 +153,24 @@ pub fn skew(loads: &[u64], nodes: &Nodes) -> Skew {
 }
 
 /// Starts a job that assigns all keys to shards under every strategy, at about five units of work per key.
-pub fn loads(data: &Data, placer: Rc<Placer>) -> Placing {
+pub fn loads(data: &Data, placer: Rc<Placer>) -> LoadJob {
     let shards = |strategy| {
         let shards = vec![Load::default(); placer.n_shards() as usize];
         ShardLoads { strategy, shards, is_appended: data.kind.is_some_and(DataKind::is_appended) }
     };
-    Placing { data: data.clone(), loads: Strategy::ALL.map(shards).into(), placer, at: 0 }
+    LoadJob { data: data.clone(), loads: Strategy::ALL.map(shards).into(), placer, at: 0 }
 }
 
 /// Resumable job that sums the load of each shard.
 #[derive(Debug)]
-pub struct Placing {
+pub struct LoadJob {
     data: Data,
     placer: Rc<Placer>,
     loads: Vec<ShardLoads>,
     at: u32,
 }
 
-impl Job for Placing {
+impl Job for LoadJob {
     /// The loads, in the order of [`Strategy::ALL`].
     type Output = Vec<ShardLoads>;
 
@@ -186,7 +187,7 @@ impl Job for Placing {
     }
 }
 
-impl Placing {
+impl LoadJob {
     fn place(&mut self, at: u32) {
         let load = self.data.load(at);
         let shards = self.placer.shards_of(at, self.data.keys.get(at as usize));
@@ -228,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn loads_sum_up_to_all_there_is() {
+    fn loads_add_up_to_the_totals() {
         for kind in DataKind::ALL {
             let data = data(kind, 3000, Access::Zipf { exponent_hundredths: 110 });
             let all = Load {
@@ -239,17 +240,17 @@ mod tests {
             };
             for loads in placed(&data, 16) {
                 assert_eq!(loads.total(), all, "{kind:?} {:?}", loads.strategy);
-                let on = loads.on(&Nodes::new(&[1, 2, 3]));
-                assert_eq!(sum(&on.iter().map(|load| load.own).collect::<Vec<_>>()), all);
+                let per_node = loads.per_node(&Nodes::new(&[1, 2, 3]));
+                assert_eq!(sum(&per_node.iter().map(|load| load.own).collect::<Vec<_>>()), all);
             }
         }
     }
 
     #[test]
-    fn at_random_all_nodes_are_asked() {
+    fn random_placement_queries_all_nodes() {
         for kind in DataKind::ALL {
             for loads in placed(&data(kind, 3000, Access::Uniform), 16) {
-                for load in loads.on(&Nodes::equal(4)) {
+                for load in loads.per_node(&Nodes::equal(4)) {
                     let is_random = loads.strategy == Strategy::Random;
                     let expect = if is_random { READS_A_DAY } else { load.own.reads };
                     assert_eq!(load.reads_asked, expect);
@@ -261,10 +262,10 @@ mod tests {
     }
 
     #[test]
-    fn fixed_ranges_put_counted_ids_on_one_node_and_hashes_do_not() {
+    fn sequential_ids_skew_fixed_ranges_but_not_hashes() {
         let loads = placed(&data(DataKind::Users, 100_000, Access::Uniform), 64);
         let nodes = Nodes::equal(8);
-        let keys = |loads: &ShardLoads| loads.on(&nodes).iter().map(|load| load.own.keys).collect::<Vec<_>>();
+        let keys = |loads: &ShardLoads| loads.per_node(&nodes).iter().map(|load| load.own.keys).collect::<Vec<_>>();
         assert_eq!(keys(&loads[0]), [100_000, 0, 0, 0, 0, 0, 0, 0]);
         assert_eq!(skew(&keys(&loads[0]), &nodes), Skew { max_permille: 8000, node: 0, cv_ppm: 2_645_751 });
         // √(7/100,000) is 8,367 ppm.
@@ -288,15 +289,15 @@ mod tests {
     }
 
     #[test]
-    fn loads_do_not_depend_on_the_pieces() {
+    fn loads_are_independent_of_slicing() {
         let data = data(DataKind::Names, 3000, Access::Uniform);
         let mut job = loads(&data, Rc::new(placer(&data.keys, data.kind, 16, 1)));
-        let pieces = loop {
+        let sliced = loop {
             if let Some(loads) = job.advance(777) {
                 break loads;
             }
             assert!(job.done_permille() < 1000);
         };
-        assert_eq!(pieces, placed(&data, 16));
+        assert_eq!(sliced, placed(&data, 16));
     }
 }

@@ -25,17 +25,17 @@ impl Rendezvous {
     /// # Panics
     /// Panics if `nodes` is empty.
     pub fn new(nodes: &[Node], seed: u64) -> Rendezvous {
-        assert!(!nodes.is_empty(), "somebody must win");
+        assert!(!nodes.is_empty(), "at least one node is required");
         let units = || nodes.iter().flat_map(|node| (0..node.weight).map(|unit| (node.id, unit)));
-        let of = |(node, unit): (u16, u16)| {
+        let unit_seed = |(node, unit): (u16, u16)| {
             let mut hash = Fnv1a::default();
             hash.bytes(b"score");
             hash.word(seed);
             hash.word(node.into());
             hash.word(unit.into());
-            hash.mixed()
+            hash.finalize()
         };
-        Rendezvous { seeds: units().map(of).collect(), nodes: units().map(|(node, _)| node).collect() }
+        Rendezvous { seeds: units().map(unit_seed).collect(), nodes: units().map(|(node, _)| node).collect() }
     }
 
     /// Returns the node with the highest score for a key hash; the first one if there is a tie.
@@ -69,21 +69,21 @@ mod tests {
 
     fn n_won(nodes: &[Node], id: u16) -> usize {
         let all = Rendezvous::new(nodes, 1);
-        (0..20_000).filter(|i| all.owner(crate::placement::hash::of_number("test", *i)) == id).count()
+        (0..20_000).filter(|i| all.owner(crate::placement::hash::hash_number("test", *i)) == id).count()
     }
 
     #[test]
     fn a_node_wins_in_proportion_to_its_weight() {
         let nodes = [Node { id: 0, weight: 1 }, Node { id: 1, weight: 4 }, Node { id: 2, weight: 3 }];
         // Three standard deviations of a binomial count.
-        for (id, expect, off) in [(0, 2_500, 141), (1, 10_000, 213), (2, 7_500, 206)] {
+        for (id, expect, tolerance) in [(0, 2_500, 141), (1, 10_000, 213), (2, 7_500, 206)] {
             let n = n_won(&nodes, id);
-            assert!(n.abs_diff(expect) <= off, "n{id} wins {n}");
+            assert!(n.abs_diff(expect) <= tolerance, "n{id} wins {n}");
         }
     }
 
     #[test]
-    fn more_weight_or_a_new_node_only_takes() {
+    fn keys_only_move_to_a_new_or_heavier_node() {
         let (ten, heavier) = (
             equal_nodes(10),
             equal_nodes(10).into_iter().map(|node| if node.id == 3 { Node { weight: 2, ..node } } else { node }),
@@ -91,7 +91,7 @@ mod tests {
         let heavier: Vec<Node> = heavier.collect();
         let (before, eleven) = (Rendezvous::new(&ten, 5), Rendezvous::new(&equal_nodes(11), 5));
         let after = Rendezvous::new(&heavier, 5);
-        for hash in (0..2_000).map(|i| crate::placement::hash::of_number("test", i)) {
+        for hash in (0..2_000).map(|i| crate::placement::hash::hash_number("test", i)) {
             let owner = before.owner(hash);
             assert!([owner, 3].contains(&after.owner(hash)) && [owner, 10].contains(&eleven.owner(hash)));
         }

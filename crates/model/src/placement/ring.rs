@@ -14,6 +14,7 @@
 //! takes about one step from the bucket's start, whether there are ten tokens or a hundred thousand. The same buckets
 //! sort the tokens when the ring is built.
 
+pub use crate::deprecated::in_placement_ring::*;
 use crate::prng::Fnv1a;
 
 /// Maximum number of nodes in a cluster: a thousand, plus some that join.
@@ -79,11 +80,11 @@ pub struct Handover {
 
 /// Returns a node's display name, like a spreadsheet column: `A` for n0, `B` for n1, and `AA` after `Z`. Text notations
 /// use the number instead.
-pub fn letters(id: u16) -> String {
+pub fn node_label(id: u16) -> String {
     let last = char::from(b'A' + (id % 26) as u8);
     match id / 26 {
         0 => last.to_string(),
-        before => format!("{}{last}", letters(before - 1)),
+        before => format!("{}{last}", node_label(before - 1)),
     }
 }
 
@@ -102,14 +103,14 @@ impl Ring {
         for node in nodes {
             all.extend(tokens_of(node.id, seed).take(n_tokens(*node, vnodes)).map(|token| (token, node.id)));
         }
-        Ring::of_tokens(&all)
+        Ring::from_tokens(&all)
     }
 
     /// Builds a ring from unsorted (token, node) pairs. Equal tokens are ordered by node.
     ///
     /// # Panics
     /// Panics if there are no tokens.
-    pub fn of_tokens(all: &[(u64, u16)]) -> Ring {
+    pub fn from_tokens(all: &[(u64, u16)]) -> Ring {
         let bits = all.len().next_power_of_two().ilog2().max(1);
         let shift = 64 - bits;
         // Counting sort by bucket: count the tokens, then take prefix sums.
@@ -121,11 +122,11 @@ impl Ring {
         let mut next = starts.clone();
         let (mut tokens, mut nodes) = (vec![u64::MAX; all.len() + 1], vec![0; all.len() + 1]);
         for &(token, node) in all {
-            let group = (token >> shift) as usize;
-            let mut at = next[group] as usize;
-            next[group] += 1;
+            let bucket = (token >> shift) as usize;
+            let mut at = next[bucket] as usize;
+            next[bucket] += 1;
             // Buckets are small, so use insertion sort within each.
-            while at > starts[group] as usize && (tokens[at - 1], nodes[at - 1]) > (token, node) {
+            while at > starts[bucket] as usize && (tokens[at - 1], nodes[at - 1]) > (token, node) {
                 (tokens[at], nodes[at]) = (tokens[at - 1], nodes[at - 1]);
                 at -= 1;
             }
@@ -137,13 +138,13 @@ impl Ring {
 
     /// Returns the node that owns a key hash.
     pub fn owner(&self, hash: u64) -> u16 {
-        self.nodes[self.at(hash)]
+        self.nodes[self.successor(hash)]
     }
 
     /// Returns the preference list: the first `n` distinct nodes clockwise from a hash, starting with the owner.
     pub fn preference_list(&self, hash: u64, n: usize) -> Vec<u16> {
         let mut found = Vec::with_capacity(n);
-        let first = self.at(hash);
+        let first = self.successor(hash);
         for i in 0..self.n_tokens() {
             let node = self.nodes[(first + i) % self.n_tokens()];
             if found.len() < n && !found.contains(&node) {
@@ -189,7 +190,7 @@ impl Ring {
     }
 
     /// Returns the index of the first token at or after a hash, which may be the sentinel.
-    fn at(&self, hash: u64) -> usize {
+    fn successor(&self, hash: u64) -> usize {
         let mut at = self.starts[(hash >> self.shift) as usize] as usize;
         while self.tokens[at] < hash {
             at += 1;
@@ -200,29 +201,29 @@ impl Ring {
     /// Returns at most `n_max` arcs that cover the ring. If the tokens' own arcs are too many, uses equal sectors, each
     /// with the node that owns most of it.
     pub fn arcs(&self, n_max: usize) -> Vec<Arc> {
-        let pieces = self.tokens().map(|(end, node)| Piece { end, label: node.into() });
-        let drawn = drawn(pieces.collect(), n_max);
+        let pieces = self.tokens().map(|(end, node)| LabelledArc { end, label: node.into() });
+        let segments = simplify(pieces.collect(), n_max);
         let arc = |(start, end, label, permille)| Arc { start, end, node: label as u16, permille };
-        drawn.into_iter().map(arc).collect()
+        segments.into_iter().map(arc).collect()
     }
 
     /// Returns at most `n_max` arcs whose owner is different on the `other` ring.
-    pub fn handovers(&self, later: &Ring, n_max: usize) -> Vec<Handover> {
+    pub fn handovers(&self, other: &Ring, n_max: usize) -> Vec<Handover> {
         let (mut pieces, mut mine, mut theirs) = (Vec::new(), 0, 0);
-        while mine < self.n_tokens() || theirs < later.n_tokens() {
-            let end = self.tokens[mine].min(later.tokens[theirs]);
-            let (from, to) = (self.nodes[mine], later.nodes[theirs]);
-            let label = if from == to { SAME } else { u32::from(from) << 16 | u32::from(to) };
-            pieces.push(Piece { end, label });
+        while mine < self.n_tokens() || theirs < other.n_tokens() {
+            let end = self.tokens[mine].min(other.tokens[theirs]);
+            let (from, to) = (self.nodes[mine], other.nodes[theirs]);
+            let label = if from == to { UNCHANGED } else { u32::from(from) << 16 | u32::from(to) };
+            pieces.push(LabelledArc { end, label });
             mine += usize::from(mine < self.n_tokens() && self.tokens[mine] == end);
-            theirs += usize::from(theirs < later.n_tokens() && later.tokens[theirs] == end);
+            theirs += usize::from(theirs < other.n_tokens() && other.tokens[theirs] == end);
         }
-        let drawn = drawn(pieces, n_max).into_iter().filter(|(_, _, label, _)| *label != SAME);
-        let handover = |(start, end, label, permille): Drawn| {
+        let segments = simplify(pieces, n_max).into_iter().filter(|(_, _, label, _)| *label != UNCHANGED);
+        let handover = |(start, end, label, permille): Segment| {
             let (from, to) = ((label >> 16) as u16, label as u16);
             Handover { start, end, from, to, permille }
         };
-        drawn.map(handover).collect()
+        segments.map(handover).collect()
     }
 }
 
@@ -240,29 +241,29 @@ fn tokens_of(node: u16, seed: u64) -> impl Iterator<Item = u64> {
     (0..).map(move |i| {
         let mut hash = hash;
         hash.word(i);
-        hash.mixed()
+        hash.finalize()
     })
 }
 
 // --- Drawing
 
 /// Label of an arc that is not drawn because its owner does not change.
-const SAME: u32 = u32::MAX;
+const UNCHANGED: u32 = u32::MAX;
 
 /// A labelled arc that starts where the previous one ends.
 #[derive(Clone, Copy)]
-struct Piece {
+struct LabelledArc {
     end: u64,
     label: u32,
 }
 
 /// A drawable arc: start, end, label, and the share that has this label, in thousandths.
-type Drawn = (u64, u64, u32, u16);
+type Segment = (u64, u64, u32, u16);
 
 /// Merges adjacent arcs with the same label. If more than `n_max` remain, returns that many equal sectors instead, each
 /// with its dominant label.
-fn drawn(pieces: Vec<Piece>, n_max: usize) -> Vec<Drawn> {
-    let mut merged: Vec<Drawn> = Vec::new();
+fn simplify(pieces: Vec<LabelledArc>, n_max: usize) -> Vec<Segment> {
+    let mut merged: Vec<Segment> = Vec::new();
     let mut start = pieces.last().map_or(0, |last| last.end);
     for piece in &pieces {
         match merged.last_mut() {
@@ -275,22 +276,22 @@ fn drawn(pieces: Vec<Piece>, n_max: usize) -> Vec<Drawn> {
         let last = merged.pop().unwrap_or_default();
         merged[0].0 = last.0;
     }
-    merged.retain(|(_, _, label, _)| *label != SAME);
+    merged.retain(|(_, _, label, _)| *label != UNCHANGED);
     if merged.len() <= n_max { merged } else { sectors(&pieces, n_max as u64) }
 }
 
 /// Divides the ring into `n` equal sectors, omitting those with nothing to draw.
-fn sectors(pieces: &[Piece], n: u64) -> Vec<Drawn> {
+fn sectors(pieces: &[LabelledArc], n: u64) -> Vec<Segment> {
     let bound = |i: u64| ((u128::from(i) << 64) / u128::from(n)) as u64;
     let (mut found, mut at) = (Vec::new(), 0);
-    let mut widths = Widths { all: Vec::new(), places: vec![0; 1 << 16] };
+    let mut widths = LabelWidths { all: Vec::new(), index_cache: vec![0; 1 << 16] };
     for i in 0..n {
         let (start, end) = (bound(i), bound(i + 1).wrapping_sub(1));
         widths.all.clear();
         let mut from = start;
         loop {
             // Hashes after the last token belong to the first.
-            let piece = pieces.get(at).copied().unwrap_or(Piece { end: u64::MAX, ..pieces[0] });
+            let piece = pieces.get(at).copied().unwrap_or(LabelledArc { end: u64::MAX, ..pieces[0] });
             let until = piece.end.min(end);
             widths.add(piece.label, until.saturating_sub(from));
             from = until;
@@ -309,28 +310,28 @@ fn sectors(pieces: &[Piece], n: u64) -> Vec<Drawn> {
 }
 
 /// Total width of each label within a sector.
-struct Widths {
+struct LabelWidths {
     all: Vec<(u32, u64)>,
     /// Cache of each label's index in `all`, keyed by hash. With a thousand labels in a sector, a linear search is too
     /// slow.
-    places: Vec<u32>,
+    index_cache: Vec<u32>,
 }
 
-impl Widths {
+impl LabelWidths {
     fn add(&mut self, label: u32, width: u64) {
-        if label == SAME {
+        if label == UNCHANGED {
             return;
         }
-        let place = &mut self.places[(label.wrapping_mul(0x9e37_79b1) >> 16) as usize];
-        let is_there = self.all.get(*place as usize).is_some_and(|(other, _)| *other == label);
+        let cached = &mut self.index_cache[(label.wrapping_mul(0x9e37_79b1) >> 16) as usize];
+        let is_there = self.all.get(*cached as usize).is_some_and(|(other, _)| *other == label);
         if !is_there {
             let at = self.all.iter().position(|(other, _)| *other == label).unwrap_or(self.all.len());
-            *place = at as u32;
+            *cached = at as u32;
             if at == self.all.len() {
                 self.all.push((label, 0));
             }
         }
-        self.all[*place as usize].1 += width;
+        self.all[*cached as usize].1 += width;
     }
 }
 
@@ -340,24 +341,24 @@ mod tests {
     use proptest::prelude::*;
 
     /// Reference lookup by linear search.
-    fn owner_by_looking(ring: &Ring, hash: u64) -> u16 {
+    fn owner_by_linear_search(ring: &Ring, hash: u64) -> u16 {
         let first = ring.tokens().find(|(token, _)| *token >= hash);
         first.or(ring.tokens().next()).map(|(_, node)| node).expect("there are tokens")
     }
 
     fn hashes(n: u64) -> impl Iterator<Item = u64> {
-        (0..n).map(|i| crate::placement::hash::of_number("test", i))
+        (0..n).map(|i| crate::placement::hash::hash_number("test", i))
     }
 
     #[test]
-    fn nodes_have_letters_as_columns_do() {
+    fn node_labels_follow_spreadsheet_columns() {
         let ids = [0, 25, 26, 27, 51, 52, 701, 702, 1_023, u16::MAX];
-        assert_eq!(ids.map(letters), ["A", "Z", "AA", "AB", "AZ", "BA", "ZZ", "AAA", "AMJ", "CRXP"]);
+        assert_eq!(ids.map(node_label), ["A", "Z", "AA", "AB", "AZ", "BA", "ZZ", "AAA", "AMJ", "CRXP"]);
     }
 
     #[test]
-    fn keys_belong_to_the_next_token_and_those_behind_the_last_to_the_first() {
-        let ring = Ring::of_tokens(&[(300, 1), (u64::MAX - 5, 2), (100, 0)]);
+    fn keys_belong_to_the_next_token_wrapping_around() {
+        let ring = Ring::from_tokens(&[(300, 1), (u64::MAX - 5, 2), (100, 0)]);
         let table =
             [(0, 0), (100, 0), (101, 1), (300, 1), (301, 2), (u64::MAX - 5, 2), (u64::MAX - 4, 0), (u64::MAX, 0)];
         for (hash, node) in table {
@@ -368,37 +369,37 @@ mod tests {
     }
 
     #[test]
-    fn of_equal_tokens_the_lower_node_holds_what_lies_before() {
-        let ring = Ring::of_tokens(&[(7, 3), (7, 1), (9, 2)]);
+    fn lower_node_wins_between_equal_tokens() {
+        let ring = Ring::from_tokens(&[(7, 3), (7, 1), (9, 2)]);
         assert_eq!((ring.owner(7), ring.owner(8)), (1, 2));
         assert_eq!(ring.shares()[1..], [(1 << 64) - 2, 2, 0]);
-        assert_eq!(Ring::of_tokens(&[(7, 3), (7, 1)]).shares(), [0, 1 << 64, 0, 0]);
+        assert_eq!(Ring::from_tokens(&[(7, 3), (7, 1)]).shares(), [0, 1 << 64, 0, 0]);
     }
 
     #[test]
     fn a_lone_token_has_the_whole_circle() {
-        let ring = Ring::of_tokens(&[(5, 0)]);
+        let ring = Ring::from_tokens(&[(5, 0)]);
         assert_eq!(ring.shares(), [1 << 64]);
         assert_eq!(ring.arcs(9), [Arc { start: 5, end: 5, node: 0, permille: 1_000 }]);
     }
 
     #[test]
-    fn tokens_are_a_promise() {
+    fn tokens_match_golden_values() {
         let tokens: Vec<u64> = tokens_of(3, 7).take(2).collect();
-        assert_eq!(tokens, PROMISED);
+        assert_eq!(tokens, GOLDEN);
     }
 
     // Computed independently in Python: FNV-1a over `token`, the seed, the node and the index, then finalised.
-    const PROMISED: [u64; 2] = [0x04f3f1e4a477d255, 0x4bb60c595cf443ec];
+    const GOLDEN: [u64; 2] = [0x04f3f1e4a477d255, 0x4bb60c595cf443ec];
 
     #[test]
-    fn a_node_has_as_many_tokens_as_its_weight_says_and_keeps_them() {
+    fn tokens_are_proportional_to_weight_and_stable() {
         let nodes = [Node { id: 4, weight: 3 }, Node { id: 9, weight: 1 }];
         let both = Ring::new(&nodes, 10, 1);
-        let of = |ring: &Ring, id| ring.tokens().filter(|(_, node)| *node == id).collect::<Vec<_>>();
-        assert_eq!((of(&both, 4).len(), of(&both, 9).len()), (30, 10));
-        assert_eq!(of(&Ring::new(&nodes[..1], 10, 1), 4), of(&both, 4));
-        assert_ne!(of(&Ring::new(&nodes[..1], 10, 2), 4), of(&both, 4));
+        let tokens_of_node = |ring: &Ring, id| ring.tokens().filter(|(_, node)| *node == id).collect::<Vec<_>>();
+        assert_eq!((tokens_of_node(&both, 4).len(), tokens_of_node(&both, 9).len()), (30, 10));
+        assert_eq!(tokens_of_node(&Ring::new(&nodes[..1], 10, 1), 4), tokens_of_node(&both, 4));
+        assert_ne!(tokens_of_node(&Ring::new(&nodes[..1], 10, 2), 4), tokens_of_node(&both, 4));
     }
 
     #[test]
@@ -406,7 +407,7 @@ mod tests {
         let (ten, eleven) = (Ring::new(&equal_nodes(10), 100, 1), Ring::new(&equal_nodes(11), 100, 1));
         let arcs = ten.arcs(64);
         assert_eq!(arcs.len(), 64);
-        assert!(arcs.iter().all(|arc| (100..=1_000).contains(&arc.permille)), "somebody owns a tenth of each");
+        assert!(arcs.iter().all(|arc| (100..=1_000).contains(&arc.permille)), "some node owns a tenth of each");
         let handovers = ten.handovers(&eleven, 64);
         assert!(handovers.len() <= 64 && handovers.iter().all(|part| part.to == 10 && part.from < 10));
         assert_eq!(ten.handovers(&ten, 64), []);
@@ -414,27 +415,27 @@ mod tests {
 
     proptest! {
         #[test]
-        fn owners_are_those_that_looking_finds(tokens in prop::collection::vec((any::<u64>(), 0u16..9), 1..200)) {
-            let ring = Ring::of_tokens(&tokens);
+        fn owner_matches_linear_search(tokens in prop::collection::vec((any::<u64>(), 0u16..9), 1..200)) {
+            let ring = Ring::from_tokens(&tokens);
             prop_assert!(ring.tokens().is_sorted());
             let near = tokens.iter().flat_map(|(token, _)| [token.wrapping_sub(1), *token, token.wrapping_add(1)]);
             for hash in near.chain(hashes(50)).chain([0, u64::MAX]) {
-                prop_assert_eq!(ring.owner(hash), owner_by_looking(&ring, hash));
+                prop_assert_eq!(ring.owner(hash), owner_by_linear_search(&ring, hash));
             }
         }
 
         #[test]
         fn close_tokens_are_sorted_and_found_too(tokens in prop::collection::vec((0u64..300, 0u16..9), 1..100)) {
-            let ring = Ring::of_tokens(&tokens);
+            let ring = Ring::from_tokens(&tokens);
             prop_assert!(ring.tokens().is_sorted());
             prop_assert_eq!(ring.shares().iter().sum::<u128>(), 1 << 64);
             for hash in 0..301 {
-                prop_assert_eq!(ring.owner(hash), owner_by_looking(&ring, hash));
+                prop_assert_eq!(ring.owner(hash), owner_by_linear_search(&ring, hash));
             }
         }
 
         #[test]
-        fn arcs_make_up_the_circle(n in 1u16..20, vnodes in 1u16..20, seed: u64, n_max in 1usize..500) {
+        fn arcs_cover_the_ring(n in 1u16..20, vnodes in 1u16..20, seed: u64, n_max in 1usize..500) {
             let ring = Ring::new(&equal_nodes(n), vnodes, seed);
             let arcs = ring.arcs(n_max);
             prop_assert!(!arcs.is_empty() && arcs.len() <= n_max);

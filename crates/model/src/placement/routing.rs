@@ -19,7 +19,8 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-use crate::prng::{Fnv1a, Stream, short_name, stream};
+pub use crate::deprecated::in_placement_routing::*;
+use crate::prng::{Fnv1a, SimRng, base32_id, stream};
 
 /// Length of a run, in seconds.
 pub const DURATION_S: u32 = 300;
@@ -28,7 +29,7 @@ pub const MOVES_FROM_S: u32 = 60;
 /// Time at which shards stop moving, in seconds.
 pub const MOVES_TO_S: u32 = 180;
 /// Delay of a move notification, in milliseconds.
-pub const NEWS_MS: u32 = 50;
+pub const NOTIFICATION_MS: u32 = 50;
 /// Number of routers in the routing tier.
 pub const N_ROUTERS: u16 = 2;
 /// Maximum number of nodes. The minimum is 2.
@@ -98,7 +99,7 @@ impl Routing {
 
 /// Request statistics for a second or a longer period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Count {
+pub struct RoutingStats {
     pub n_requests: u32,
     /// Total hops of the successful requests.
     pub n_hops: u32,
@@ -107,8 +108,8 @@ pub struct Count {
     pub n_failed: u32,
 }
 
-impl Count {
-    fn add(&mut self, other: Count) {
+impl RoutingStats {
+    fn add(&mut self, other: RoutingStats) {
         self.n_requests += other.n_requests;
         self.n_hops += other.n_hops;
         self.n_wrong += other.n_wrong;
@@ -130,8 +131,8 @@ impl Count {
 /// Result of a routing run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoutingOutcome {
-    pub seconds: Vec<Count>,
-    pub total: Count,
+    pub seconds: Vec<RoutingStats>,
+    pub total: RoutingStats,
     /// Histogram of hop counts. The last bucket includes all higher counts.
     pub by_hops: [u32; HOPS_MAX + 1],
     pub n_moves: u32,
@@ -141,21 +142,21 @@ pub struct RoutingOutcome {
 
 impl RoutingOutcome {
     /// Returns the statistics from second `from_s` up to, but excluding, `to_s`.
-    pub fn between(&self, from_s: u32, to_s: u32) -> Count {
-        let mut sum = Count::default();
-        self.seconds[from_s as usize..to_s as usize].iter().for_each(|count| sum.add(*count));
+    pub fn between(&self, from_s: u32, to_s: u32) -> RoutingStats {
+        let mut sum = RoutingStats::default();
+        self.seconds[from_s as usize..to_s as usize].iter().for_each(|stats| sum.add(*stats));
         sum
     }
 
     /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
-        for count in &self.seconds {
-            hash.word(u64::from(count.n_requests) << 32 | u64::from(count.n_hops));
-            hash.word(u64::from(count.n_wrong) << 32 | u64::from(count.n_failed));
+        for stats in &self.seconds {
+            hash.word(u64::from(stats.n_requests) << 32 | u64::from(stats.n_hops));
+            hash.word(u64::from(stats.n_wrong) << 32 | u64::from(stats.n_failed));
         }
         hash.word(u64::from(self.n_table_reads));
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }
 
@@ -165,15 +166,15 @@ pub fn run(settings: &Routing) -> RoutingOutcome {
     let requests = u32::from(settings.requests_per_s);
     let mut seconds = Vec::with_capacity(DURATION_S as usize);
     for second in 0..DURATION_S {
-        let mut count = Count::default();
+        let mut stats = RoutingStats::default();
         for at in 0..requests {
             world.move_until(second * 1_000 + at * 1_000 / requests);
-            count.add(world.request());
+            stats.add(world.request());
         }
-        seconds.push(count);
+        seconds.push(stats);
     }
-    let mut total = Count::default();
-    seconds.iter().for_each(|count| total.add(*count));
+    let mut total = RoutingStats::default();
+    seconds.iter().for_each(|stats| total.add(*stats));
     let n_table_reads = world.n_table_reads();
     RoutingOutcome { seconds, total, by_hops: world.by_hops, n_moves: world.moves.len() as u32, n_table_reads }
 }
@@ -186,10 +187,10 @@ struct Move {
 }
 
 /// One machine's copy of the routing table.
-struct Table {
+struct RoutingTable {
     owners: Vec<u16>,
     /// Number of moves applied so far.
-    n_known: usize,
+    n_applied: usize,
     /// Offset of its polling times within the refresh period.
     phase_ms: u32,
 }
@@ -202,17 +203,17 @@ struct World<'a> {
     /// Time of the next shard move.
     next_move_ms: u32,
     /// The node that each node last handed each shard to, indexed by node and shard.
-    given: Vec<u16>,
-    tables: Vec<Table>,
+    handed_to: Vec<u16>,
+    tables: Vec<RoutingTable>,
     n_reads_after_errors: u32,
     by_hops: [u32; HOPS_MAX + 1],
-    moving: Stream,
-    asking: Stream,
+    move_rng: SimRng,
+    request_rng: SimRng,
 }
 
 /// Returns a uniformly random number below `limit`.
-fn below(stream: &mut Stream, limit: u16) -> u16 {
-    (((stream.next_u64() >> 32) * u64::from(limit)) >> 32) as u16
+fn random_below(rng: &mut SimRng, limit: u16) -> u16 {
+    (((rng.next_u64() >> 32) * u64::from(limit)) >> 32) as u16
 }
 
 impl<'a> World<'a> {
@@ -222,7 +223,7 @@ impl<'a> World<'a> {
         let period_ms = u64::from(settings.refresh_s.max(1)) * 1_000;
         let mut table = |_| {
             let phase_ms = (phases.next_u64() % period_ms) as u32;
-            Table { owners: owners.clone(), n_known: 0, phase_ms }
+            RoutingTable { owners: owners.clone(), n_applied: 0, phase_ms }
         };
         let next_move_ms = if settings.moves_per_min == 0 { u32::MAX } else { MOVES_FROM_S * 1_000 };
         World {
@@ -230,13 +231,13 @@ impl<'a> World<'a> {
             now_ms: 0,
             moves: Vec::new(),
             next_move_ms,
-            given: vec![0; usize::from(settings.n_nodes) * usize::from(settings.n_shards)],
+            handed_to: vec![0; usize::from(settings.n_nodes) * usize::from(settings.n_shards)],
             tables: (0..settings.n_tables()).map(&mut table).collect(),
             owners,
             n_reads_after_errors: 0,
             by_hops: [0; HOPS_MAX + 1],
-            moving: stream(settings.seed, "routing", "moves"),
-            asking: stream(settings.seed, "routing", "requests"),
+            move_rng: stream(settings.seed, "routing", "moves"),
+            request_rng: stream(settings.seed, "routing", "requests"),
         }
     }
 
@@ -252,12 +253,12 @@ impl<'a> World<'a> {
 
     fn move_one(&mut self) {
         let n_nodes = self.settings.n_nodes;
-        let shard = below(&mut self.moving, self.settings.n_shards);
+        let shard = random_below(&mut self.move_rng, self.settings.n_shards);
         let from = self.owners[usize::from(shard)];
-        let to = (from + 1 + below(&mut self.moving, n_nodes - 1)) % n_nodes;
+        let to = (from + 1 + random_below(&mut self.move_rng, n_nodes - 1)) % n_nodes;
         self.owners[usize::from(shard)] = to;
-        let at = self.given_at(from, shard);
-        self.given[at] = to;
+        let at = self.handover_index(from, shard);
+        self.handed_to[at] = to;
         self.moves.push(Move { at_ms: self.next_move_ms, shard, to });
         if self.settings.route == Route::AnyNode {
             for node in [from, to] {
@@ -266,41 +267,41 @@ impl<'a> World<'a> {
         }
     }
 
-    fn given_at(&self, node: u16, shard: u16) -> usize {
+    fn handover_index(&self, node: u16, shard: u16) -> usize {
         usize::from(node) * usize::from(self.settings.n_shards) + usize::from(shard)
     }
 
     /// Routes one request from a random client for a random shard.
-    fn request(&mut self) -> Count {
-        let asker = usize::from(below(&mut self.asking, self.settings.n_tables()));
-        let shard = below(&mut self.asking, self.settings.n_shards);
-        self.refresh(asker, self.known_ms(asker));
+    fn request(&mut self) -> RoutingStats {
+        let caller = usize::from(random_below(&mut self.request_rng, self.settings.n_tables()));
+        let shard = random_below(&mut self.request_rng, self.settings.n_shards);
+        self.refresh(caller, self.current_as_of_ms(caller));
         let owner = self.owners[usize::from(shard)];
         // The first hop leads to a machine with a table, unless the client has one.
         let mut n_hops = u32::from(self.settings.route != Route::Client);
-        let is_there = self.settings.route == Route::AnyNode && asker == usize::from(owner);
-        let asked = self.tables[asker].owners[usize::from(shard)];
-        let is_wrong = !is_there && asked != owner;
-        if !is_there {
+        let is_local = self.settings.route == Route::AnyNode && caller == usize::from(owner);
+        let target = self.tables[caller].owners[usize::from(shard)];
+        let is_misrouted = !is_local && target != owner;
+        if !is_local {
             n_hops += 1;
         }
-        if is_wrong && self.settings.on_wrong_node == OnWrongNode::Error {
+        if is_misrouted && self.settings.on_wrong_node == OnWrongNode::Error {
             self.n_reads_after_errors += 1;
-            self.refresh(asker, self.now_ms);
-            return Count { n_requests: 1, n_hops: 0, n_wrong: 1, n_failed: 1 };
+            self.refresh(caller, self.now_ms);
+            return RoutingStats { n_requests: 1, n_hops: 0, n_wrong: 1, n_failed: 1 };
         }
-        if is_wrong {
-            n_hops += self.find(asker, shard, asked);
+        if is_misrouted {
+            n_hops += self.follow_moves(caller, shard, target);
         }
         self.by_hops[(n_hops as usize).min(HOPS_MAX)] += 1;
-        Count { n_requests: 1, n_hops, n_wrong: u32::from(is_wrong), n_failed: 0 }
+        RoutingStats { n_requests: 1, n_hops, n_wrong: u32::from(is_misrouted), n_failed: 0 }
     }
 
     /// Follows a shard from a former owner to the current one, and returns the extra hops.
-    fn find(&mut self, asker: usize, shard: u16, from: u16) -> u32 {
+    fn follow_moves(&mut self, caller: usize, shard: u16, from: u16) -> u32 {
         let (mut at, mut n_hops) = (from, 0);
         while at != self.owners[usize::from(shard)] {
-            at = self.given[self.given_at(at, shard)];
+            at = self.handed_to[self.handover_index(at, shard)];
             n_hops += match self.settings.on_wrong_node {
                 // One hop back to the caller, and one to the new address.
                 OnWrongNode::Redirect => 2,
@@ -308,26 +309,26 @@ impl<'a> World<'a> {
             };
         }
         if self.settings.on_wrong_node == OnWrongNode::Redirect {
-            self.tables[asker].owners[usize::from(shard)] = at;
+            self.tables[caller].owners[usize::from(shard)] = at;
         }
         n_hops
     }
 
     /// Returns the time up to which a caller's table reflects the moves.
-    fn known_ms(&self, asker: usize) -> u32 {
-        let Table { phase_ms, .. } = self.tables[asker];
+    fn current_as_of_ms(&self, caller: usize) -> u32 {
+        let RoutingTable { phase_ms, .. } = self.tables[caller];
         match u32::from(self.settings.refresh_s) * 1_000 {
-            0 => self.now_ms.saturating_sub(NEWS_MS),
+            0 => self.now_ms.saturating_sub(NOTIFICATION_MS),
             _ if self.now_ms < phase_ms => 0,
             period => self.now_ms - (self.now_ms - phase_ms) % period,
         }
     }
 
-    fn refresh(&mut self, asker: usize, until_ms: u32) {
-        let table = &mut self.tables[asker];
-        while let Some(moved) = self.moves.get(table.n_known).filter(|moved| moved.at_ms <= until_ms) {
+    fn refresh(&mut self, caller: usize, until_ms: u32) {
+        let table = &mut self.tables[caller];
+        while let Some(moved) = self.moves.get(table.n_applied).filter(|moved| moved.at_ms <= until_ms) {
             table.owners[usize::from(moved.shard)] = moved.to;
-            table.n_known += 1;
+            table.n_applied += 1;
         }
     }
 
@@ -339,10 +340,6 @@ impl<'a> World<'a> {
         regular + self.n_reads_after_errors
     }
 }
-
-/// Deprecated alias of [`RoutingOutcome`].
-#[deprecated(note = "now `RoutingOutcome`")]
-pub type Outcome = RoutingOutcome;
 
 #[cfg(test)]
 mod tests;

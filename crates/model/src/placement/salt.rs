@@ -24,7 +24,8 @@ use super::access::first_part;
 use super::dataset::{DataKind, N_POSTERS_MAX, N_SENSORS, poster};
 use super::load::{Data, Load, ShardLoads};
 use super::strategy::Placer;
-use super::timestamps::put;
+use super::timestamps::write_digits;
+pub use crate::deprecated::in_placement_salt::*;
 use crate::job::Job;
 
 /// Maximum number of salted names.
@@ -41,13 +42,13 @@ pub struct Salting {
     /// Number of sub-names per name, from 2 to [`M_MAX`].
     pub m: u16,
     /// Position of the salt.
-    pub side: Side,
+    pub side: SaltPosition,
 }
 
 /// Position of the salt: suffix or prefix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Side {
+pub enum SaltPosition {
     /// `name#07`
     Behind,
     /// `07#name`
@@ -74,13 +75,15 @@ pub struct Salted {
 }
 
 /// Returns `key` with its leading `name` replaced by the sub-name with this number.
-pub fn sub_key(key: &[u8], name: &[u8], number: u16, side: Side) -> Vec<u8> {
+pub fn sub_key(key: &[u8], name: &[u8], number: u16, side: SaltPosition) -> Vec<u8> {
     let mut sub_key = Vec::with_capacity(key.len() + 3);
     let mut digits = [0; 2];
-    put(&mut digits, number.into());
+    write_digits(&mut digits, number.into());
     match side {
-        Side::InFront => [&digits, b"#".as_slice(), key].iter().for_each(|part| sub_key.extend_from_slice(part)),
-        Side::Behind => {
+        SaltPosition::InFront => {
+            [&digits, b"#".as_slice(), key].iter().for_each(|part| sub_key.extend_from_slice(part))
+        }
+        SaltPosition::Behind => {
             [name, b"#", &digits, &key[name.len()..]].iter().for_each(|part| sub_key.extend_from_slice(part))
         }
     }
@@ -91,21 +94,21 @@ pub fn sub_key(key: &[u8], name: &[u8], number: u16, side: Side) -> Vec<u8> {
 /// sub-name.
 pub fn salt(data: &Data, placer: Rc<Placer>, salting: Salting, loads: Vec<ShardLoads>) -> SaltJob {
     let n = data.keys.len();
-    let names = Names::of(data.kind);
-    let heats = if names == Names::Posters { vec![0; N_POSTERS_MAX as usize] } else { Vec::new() };
+    let grouping = Grouping::for_kind(data.kind);
+    let request_counts = if grouping == Grouping::Posters { vec![0; N_POSTERS_MAX as usize] } else { Vec::new() };
     let salting = Salting { n_hot: salting.n_hot.min(N_HOT_MAX), m: salting.m.clamp(2, M_MAX), ..salting };
-    let step = if n == 0 || salting.n_hot == 0 { Step::Done } else { Step::Heat };
+    let phase = if n == 0 || salting.n_hot == 0 { Phase::Done } else { Phase::Rank };
     SaltJob {
         data: data.clone(),
         placer,
         salting,
-        names,
-        heats,
+        grouping,
+        request_counts,
         hottest: Vec::new(),
         ranks: Vec::new(),
         hot: Vec::new(),
         loads,
-        step,
+        phase,
         at: 0,
     }
 }
@@ -116,16 +119,16 @@ pub struct SaltJob {
     data: Data,
     placer: Rc<Placer>,
     salting: Salting,
-    names: Names,
+    grouping: Grouping,
     /// Requests per posting user, accumulated separately because a user's keys are not adjacent.
-    heats: Vec<u64>,
+    request_counts: Vec<u64>,
     /// Request count and index of the hottest names so far, hottest first.
     hottest: Vec<(u64, u32)>,
     /// Each name's rank among the hottest, or [`COLD`].
     ranks: Vec<u8>,
     hot: Vec<HotName>,
     loads: Vec<ShardLoads>,
-    step: Step,
+    phase: Phase,
     at: u32,
 }
 
@@ -133,9 +136,9 @@ pub struct SaltJob {
 const COLD: u8 = u8::MAX;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Step {
+enum Phase {
     /// Finds the hottest names.
-    Heat,
+    Rank,
     /// Moves their records to sub-names.
     Move,
     Done,
@@ -143,31 +146,31 @@ enum Step {
 
 /// The way keys are grouped into names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Names {
+enum Grouping {
     Keys,
     Posters,
-    Moments,
+    Timestamps,
 }
 
-impl Names {
-    fn of(kind: Option<DataKind>) -> Names {
+impl Grouping {
+    fn for_kind(kind: Option<DataKind>) -> Grouping {
         match kind {
-            Some(DataKind::Posts) => Names::Posters,
-            Some(DataKind::Sensors) => Names::Moments,
-            _ => Names::Keys,
+            Some(DataKind::Posts) => Grouping::Posters,
+            Some(DataKind::Sensors) => Grouping::Timestamps,
+            _ => Grouping::Keys,
         }
     }
 
     fn number(self, at: u32, key: &[u8]) -> u32 {
         match self {
-            Names::Keys => at,
-            Names::Moments => at / N_SENSORS,
-            Names::Posters => poster(key),
+            Grouping::Keys => at,
+            Grouping::Timestamps => at / N_SENSORS,
+            Grouping::Posters => poster(key),
         }
     }
 
     fn name(self, key: &[u8]) -> &[u8] {
-        if self == Names::Keys { key } else { first_part(key) }
+        if self == Grouping::Keys { key } else { first_part(key) }
     }
 }
 
@@ -177,47 +180,47 @@ impl Job for SaltJob {
     fn advance(&mut self, units: u32) -> Option<Salted> {
         let n = self.data.keys.len() as u32;
         let mut left = units.max(1);
-        while left > 0 && self.step != Step::Done {
-            let cost = match self.step {
-                Step::Heat => self.heat(self.at),
+        while left > 0 && self.phase != Phase::Done {
+            let cost = match self.phase {
+                Phase::Rank => self.count_requests(self.at),
                 _ => self.spread(self.at),
             };
             left = left.saturating_sub(cost);
             self.at += 1;
             if self.at == n {
-                self.begin_next_step();
+                self.begin_next_phase();
             }
         }
-        let is_done = self.step == Step::Done;
+        let is_done = self.phase == Phase::Done;
         is_done.then(|| Salted { hot: std::mem::take(&mut self.hot), loads: std::mem::take(&mut self.loads) })
     }
 
     fn done_permille(&self) -> u16 {
         let n = (self.data.keys.len() as u64).max(1);
-        let n_before = if self.step == Step::Heat { 0 } else { n };
+        let n_before = if self.phase == Phase::Rank { 0 } else { n };
         ((n_before + u64::from(self.at)) * 500 / n) as u16
     }
 }
 
 impl SaltJob {
     fn number(&self, at: u32) -> u32 {
-        self.names.number(at, self.data.keys.get(at as usize))
+        self.grouping.number(at, self.data.keys.get(at as usize))
     }
 
-    fn heat(&mut self, at: u32) -> u32 {
+    fn count_requests(&mut self, at: u32) -> u32 {
         let load = self.data.load(at);
         let number = self.number(at);
         let requests = load.reads + load.writes;
-        match self.names {
-            Names::Keys => self.offer(requests, number),
-            Names::Posters => self.heats[number as usize] += requests,
-            Names::Moments => {
+        match self.grouping {
+            Grouping::Keys => self.offer(requests, number),
+            Grouping::Posters => self.request_counts[number as usize] += requests,
+            Grouping::Timestamps => {
                 // A timestamp's readings are adjacent, so offer it at the last of them.
                 let first = number * N_SENSORS;
                 let is_last = at == first + N_SENSORS - 1 || at + 1 == self.data.keys.len() as u32;
                 if is_last {
-                    let of = |at| self.data.load(at);
-                    let requests = (first..=at).map(|at| of(at).reads + of(at).writes).sum();
+                    let load_of = |at| self.data.load(at);
+                    let requests = (first..=at).map(|at| load_of(at).reads + load_of(at).writes).sum();
                     self.offer(requests, number);
                 }
             }
@@ -228,8 +231,8 @@ impl SaltJob {
     /// Inserts a name into the top list if it qualifies. On a tie the earlier name wins.
     fn offer(&mut self, requests: u64, number: u32) {
         let n_hot = usize::from(self.salting.n_hot);
-        let is_cool = self.hottest.len() == n_hot && self.hottest[n_hot - 1].0 >= requests;
-        if requests == 0 || is_cool {
+        let is_too_cold = self.hottest.len() == n_hot && self.hottest[n_hot - 1].0 >= requests;
+        if requests == 0 || is_too_cold {
             return;
         }
         let rank = self.hottest.iter().take_while(|hot| hot.0 >= requests).count();
@@ -237,19 +240,19 @@ impl SaltJob {
         self.hottest.truncate(n_hot);
     }
 
-    fn begin_next_step(&mut self) {
+    fn begin_next_phase(&mut self) {
         self.at = 0;
-        self.step = if self.step == Step::Heat { Step::Move } else { Step::Done };
-        for number in 0..self.heats.len() {
-            self.offer(self.heats[number], number as u32);
+        self.phase = if self.phase == Phase::Rank { Phase::Move } else { Phase::Done };
+        for number in 0..self.request_counts.len() {
+            self.offer(self.request_counts[number], number as u32);
         }
-        self.heats = Vec::new();
-        if self.step == Step::Move {
+        self.request_counts = Vec::new();
+        if self.phase == Phase::Move {
             let n = self.data.keys.len() as u32;
-            let n_names = match self.names {
-                Names::Keys => n,
-                Names::Posters => N_POSTERS_MAX,
-                Names::Moments => n.div_ceil(N_SENSORS),
+            let n_names = match self.grouping {
+                Grouping::Keys => n,
+                Grouping::Posters => N_POSTERS_MAX,
+                Grouping::Timestamps => n.div_ceil(N_SENSORS),
             };
             self.ranks = vec![COLD; n_names as usize];
             let numbers = self.hottest.iter().map(|hot| hot.1 as usize);
@@ -265,7 +268,7 @@ impl SaltJob {
             return 1;
         }
         let (key, load, m) = (self.data.keys.get(at as usize), self.data.load(at), self.salting.m);
-        let name = self.names.name(key);
+        let name = self.grouping.name(key);
         let hot = &mut self.hot[usize::from(rank)];
         if hot.load.keys == 0 {
             hot.name = name.to_vec();
@@ -276,16 +279,16 @@ impl SaltJob {
             loads.shards[shard as usize] -= load;
         }
         for number in 0..m {
-            let part = match self.names {
-                Names::Keys => part(load, m, number),
+            let part = match self.grouping {
+                Grouping::Keys => split_load(load, m, number),
                 _ if number == turn => load,
                 _ => Load { reads: load.reads, ..Load::default() },
             };
             let sub_key = sub_key(key, name, number, self.salting.side);
             // Random placement depends on the key's index, so give each sub-key its own index beyond those of the real
             // keys.
-            let thrown = at + (u32::from(number) + 1) * self.data.keys.len() as u32;
-            for (loads, shard) in self.loads.iter_mut().zip(self.placer.shards_of(thrown, &sub_key)) {
+            let sub_index = at + (u32::from(number) + 1) * self.data.keys.len() as u32;
+            for (loads, shard) in self.loads.iter_mut().zip(self.placer.shards_of(sub_index, &sub_key)) {
                 loads.shards[shard as usize] += part;
             }
         }
@@ -294,7 +297,7 @@ impl SaltJob {
 }
 
 /// Returns the load of one of a record's `m` parts: an even share of its bytes and writes, and all of its reads.
-fn part(load: Load, m: u16, number: u16) -> Load {
+fn split_load(load: Load, m: u16, number: u16) -> Load {
     let (m, number) = (u64::from(m), u64::from(number));
     let share = |total: u64| total / m + u64::from(number < total % m);
     Load { keys: 1, bytes: share(load.bytes), reads: load.reads, writes: share(load.writes) }
@@ -325,16 +328,16 @@ mod tests {
 
     const CELEBRITY: Access = Access::Celebrity { percent: 40 };
 
-    fn most(loads: &[ShardLoads], strategy: Strategy, of: fn(&Load) -> u64) -> u64 {
+    fn most(loads: &[ShardLoads], strategy: Strategy, load_of: fn(&Load) -> u64) -> u64 {
         let loads = loads.iter().find(|loads| loads.strategy == strategy).expect("all strategies");
-        loads.shards.iter().map(of).max().expect("shards")
+        loads.shards.iter().map(load_of).max().expect("shards")
     }
 
     #[test]
     fn writes_and_bytes_stay_and_reads_are_multiplied() {
         for kind in DataKind::ALL {
             for (n_hot, m) in [(1, 2), (1, 100), (7, 10), (100, 3)] {
-                let (before, after) = salted(kind, CELEBRITY, Salting { n_hot, m, side: Side::Behind });
+                let (before, after) = salted(kind, CELEBRITY, Salting { n_hot, m, side: SaltPosition::Behind });
                 assert!(after.hot.len() <= usize::from(n_hot) && !after.hot.is_empty());
                 let mut hot = Load::default();
                 after.hot.iter().for_each(|name| hot += name.load);
@@ -351,7 +354,8 @@ mod tests {
 
     #[test]
     fn salting_a_celebrity_spreads_the_writes_over_hashed_shards() {
-        let (before, after) = salted(DataKind::Users, CELEBRITY, Salting { n_hot: 1, m: 100, side: Side::Behind });
+        let (before, after) =
+            salted(DataKind::Users, CELEBRITY, Salting { n_hot: 1, m: 100, side: SaltPosition::Behind });
         let writes = |load: &Load| load.writes;
         let (hot, cool) = (most(&before, Strategy::Hash, writes), most(&after.loads, Strategy::Hash, writes));
         assert!(hot > 40_000_000 && cool < 4_000_000, "{hot} and {cool}");
@@ -359,8 +363,8 @@ mod tests {
     }
 
     #[test]
-    fn key_ranges_keep_sub_names_together_wherever_the_number_stands() {
-        for side in [Side::Behind, Side::InFront] {
+    fn salting_does_not_help_range_partitioning() {
+        for side in [SaltPosition::Behind, SaltPosition::InFront] {
             let (_, after) = salted(DataKind::Names, CELEBRITY, Salting { n_hot: 1, m: 100, side });
             for strategy in [Strategy::RangeFixed, Strategy::RangeAdapted] {
                 let writes = most(&after.loads, strategy, |load| load.writes);
@@ -371,7 +375,8 @@ mod tests {
 
     #[test]
     fn posts_of_a_celebrity_are_spread_whole() {
-        let (before, after) = salted(DataKind::Posts, CELEBRITY, Salting { n_hot: 1, m: 50, side: Side::Behind });
+        let (before, after) =
+            salted(DataKind::Posts, CELEBRITY, Salting { n_hot: 1, m: 50, side: SaltPosition::Behind });
         let writes = |load: &Load| load.writes;
         let (hot, cool) = (most(&before, Strategy::Compound, writes), most(&after.loads, Strategy::Compound, writes));
         assert!(hot > 40_000_000 && cool < 10_000_000, "{hot} and {cool}");
@@ -382,46 +387,47 @@ mod tests {
     fn the_hottest_are_those_with_most_requests() {
         let access = Access::Zipf { exponent_hundredths: 100 };
         let (data, placer, loads) = data(DataKind::Users, access);
-        let after = run(salt(&data, placer, Salting { n_hot: 20, m: 2, side: Side::Behind }, loads));
-        let heats: Vec<u64> = after.hot.iter().map(|hot| hot.load.reads + hot.load.writes).collect();
+        let after = run(salt(&data, placer, Salting { n_hot: 20, m: 2, side: SaltPosition::Behind }, loads));
+        let request_counts: Vec<u64> = after.hot.iter().map(|hot| hot.load.reads + hot.load.writes).collect();
         let requests = |at: usize| u64::from(data.traffic.reads[at]) + u64::from(data.traffic.writes[at]);
         let mut all: Vec<u64> = (0..data.keys.len()).map(requests).collect();
         all.sort_unstable_by(|left, right| right.cmp(left));
-        assert_eq!(heats, all[..20]);
+        assert_eq!(request_counts, all[..20]);
     }
 
     #[test]
-    fn moments_are_salted_as_wholes() {
-        let (_, after) = salted(DataKind::Sensors, CELEBRITY, Salting { n_hot: 1, m: 4, side: Side::InFront });
+    fn sensor_readings_are_salted_by_timestamp() {
+        let (_, after) = salted(DataKind::Sensors, CELEBRITY, Salting { n_hot: 1, m: 4, side: SaltPosition::InFront });
         assert_eq!((after.hot[0].name.as_slice(), after.hot[0].load.keys), (b"2026-05-01T02:46:30".as_slice(), 20));
     }
 
     #[test]
-    fn sub_keys_are_written_as_the_chapter_says() {
-        assert_eq!(sub_key(b"user-1/x", b"user-1", 7, Side::Behind), b"user-1#07/x");
-        assert_eq!(sub_key(b"user-1/x", b"user-1", 7, Side::InFront), b"07#user-1/x");
-        assert_eq!(sub_key(b"a", b"a", 99, Side::Behind), b"a#99");
+    fn sub_keys_have_the_documented_form() {
+        assert_eq!(sub_key(b"user-1/x", b"user-1", 7, SaltPosition::Behind), b"user-1#07/x");
+        assert_eq!(sub_key(b"user-1/x", b"user-1", 7, SaltPosition::InFront), b"07#user-1/x");
+        assert_eq!(sub_key(b"a", b"a", 99, SaltPosition::Behind), b"a#99");
     }
 
     #[test]
-    fn what_is_found_does_not_depend_on_the_pieces() {
+    fn result_is_independent_of_slicing() {
         for kind in DataKind::ALL {
             let (data, placer, loads) = data(kind, CELEBRITY);
-            let salting = Salting { n_hot: 5, m: 10, side: Side::Behind };
+            let salting = Salting { n_hot: 5, m: 10, side: SaltPosition::Behind };
             let mut job = salt(&data, placer.clone(), salting, loads.clone());
-            let pieces = loop {
+            let sliced = loop {
                 if let Some(salted) = job.advance(1234) {
                     break salted;
                 }
                 assert!(job.done_permille() < 1000);
             };
-            assert_eq!(pieces, run(salt(&data, placer, salting, loads)), "{kind:?}");
+            assert_eq!(sliced, run(salt(&data, placer, salting, loads)), "{kind:?}");
         }
     }
 
     #[test]
-    fn without_names_nothing_changes() {
-        let (before, after) = salted(DataKind::Users, CELEBRITY, Salting { n_hot: 0, m: 10, side: Side::Behind });
+    fn salting_no_names_changes_nothing() {
+        let (before, after) =
+            salted(DataKind::Users, CELEBRITY, Salting { n_hot: 0, m: 10, side: SaltPosition::Behind });
         assert_eq!((after.hot.len(), after.loads), (0, before));
     }
 }

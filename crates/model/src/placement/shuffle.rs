@@ -19,26 +19,26 @@ pub struct Shuffle {
 impl Shuffle {
     /// Creates a permutation of the numbers below `n` (at least 1) for a seed and a purpose label.
     pub fn new(n: u32, seed: u64, purpose: &str) -> Shuffle {
-        let mut stream = prng::stream(seed, "shuffle", purpose);
+        let mut rng = prng::stream(seed, "shuffle", purpose);
         let bits = u32::BITS - n.saturating_sub(1).leading_zeros();
-        Shuffle { n: n.max(1), half_bits: bits.div_ceil(2).max(1), keys: [0; 4].map(|_: u64| stream.next_u64()) }
+        Shuffle { n: n.max(1), half_bits: bits.div_ceil(2).max(1), keys: [0; 4].map(|_: u64| rng.next_u64()) }
     }
 
     /// Returns the number at an index, taken modulo n.
-    pub fn at(&self, place: u32) -> u32 {
-        let mut number = self.turn(place % self.n);
+    pub fn at(&self, index: u32) -> u32 {
+        let mut number = self.feistel(index % self.n);
         while number >= u64::from(self.n) {
-            number = self.turn(number as u32);
+            number = self.feistel(number as u32);
         }
         number as u32
     }
 
     /// Iterates over the permutation.
     pub fn iter(self) -> impl Iterator<Item = u32> {
-        (0..self.n).map(move |place| self.at(place))
+        (0..self.n).map(move |index| self.at(index))
     }
 
-    fn turn(&self, number: u32) -> u64 {
+    fn feistel(&self, number: u32) -> u64 {
         let mask = (1u64 << self.half_bits) - 1;
         let (mut left, mut right) = (u64::from(number) >> self.half_bits, u64::from(number) & mask);
         for key in self.keys {
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_number_comes_once() {
+    fn shuffle_is_a_permutation() {
         for n in [1, 2, 3, 4, 5, 16, 17, 1000, 65_536, 65_537] {
             let mut seen = vec![false; n as usize];
             Shuffle::new(n, 7, "test").iter().for_each(|number| {
@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn orders_differ_by_seed_and_purpose_and_neighbours_part() {
+    fn order_depends_on_seed_and_purpose_and_scatters_neighbours() {
         let order = |seed, purpose| Shuffle::new(1000, seed, purpose).iter().collect::<Vec<_>>();
         assert_eq!(order(1, "a"), order(1, "a"));
         assert_ne!(order(1, "a"), order(2, "a"));

@@ -15,6 +15,7 @@
 //!
 //! Not modelled: disks, compression, concurrent traffic, and shards of different sizes.
 
+pub use crate::deprecated::in_placement_sizing::*;
 use crate::tick::Tick;
 
 /// HBase's default split size: 10 GB.
@@ -39,7 +40,7 @@ pub struct Sizing {
 
 /// Sizes, times and overheads that result from a number of shards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sized {
+pub struct ShardSizes {
     /// Number of shards.
     pub n_shards: u64,
     /// Size of one shard in bytes, rounded up.
@@ -67,17 +68,17 @@ impl Sizing {
     }
 
     /// Computes the sizes for a fixed number of shards, at least 1.
-    pub fn fixed(self, n_shards: u32) -> Sized {
-        self.with(u64::from(n_shards).max(1))
+    pub fn fixed(self, n_shards: u32) -> ShardSizes {
+        self.with_shards(u64::from(n_shards).max(1))
     }
 
     /// Computes the sizes for shards that split above `split_bytes`, at least 1.
-    pub fn dynamic(self, split_bytes: u64) -> Sized {
+    pub fn dynamic(self, split_bytes: u64) -> ShardSizes {
         let n_needed = self.bytes.div_ceil(split_bytes.max(1)).max(1);
-        self.with(n_needed.checked_next_power_of_two().unwrap_or(n_needed))
+        self.with_shards(n_needed.checked_next_power_of_two().unwrap_or(n_needed))
     }
 
-    fn with(self, n_shards: u64) -> Sized {
+    fn with_shards(self, n_shards: u64) -> ShardSizes {
         let n_nodes = u64::from(self.n_nodes).max(1);
         let shard_bytes = self.bytes.div_ceil(n_shards);
         let n_shards_each = n_shards.div_ceil(n_nodes);
@@ -86,7 +87,7 @@ impl Sizing {
             let us = u128::from(shard_bytes) * u128::from(n_shards) * u128::from(Tick::SECOND.0);
             Tick(us.div_ceil(u128::from(self.bandwidth).max(1)).min(u64::MAX.into()) as u64)
         };
-        Sized {
+        ShardSizes {
             n_shards,
             shard_bytes,
             n_shards_each,
@@ -111,19 +112,19 @@ mod tests {
         Sizing { bytes: gb * GB, n_nodes, bandwidth: GB / 10, shard_memory: SHARD_MEMORY }
     }
 
-    fn check(sized: Sized, expect: Expect) {
+    fn check(sizes: ShardSizes, expect: Expect) {
         let summary = format!(
             "{} shards of {} MB, {} on each of {} nodes\nmove {}, recovery {}\n\
              {} MB on a node, memory {} MB, {} on a node\n",
-            sized.n_shards,
-            sized.shard_bytes / 1_000_000,
-            sized.n_shards_each,
-            sized.n_nodes_busy,
-            sized.move_time,
-            sized.recovery_time,
-            sized.node_bytes / 1_000_000,
-            sized.memory / 1_000_000,
-            sized.node_memory / 1_000_000,
+            sizes.n_shards,
+            sizes.shard_bytes / 1_000_000,
+            sizes.n_shards_each,
+            sizes.n_nodes_busy,
+            sizes.move_time,
+            sizes.recovery_time,
+            sizes.node_bytes / 1_000_000,
+            sizes.memory / 1_000_000,
+            sizes.node_memory / 1_000_000,
         );
         expect.assert_eq(&summary);
     }
@@ -209,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn one_node_has_all_and_is_filled_alone() {
+    fn single_node_recovers_on_its_own() {
         check(
             sizing(100, 1).fixed(4),
             expect![[r#"
@@ -221,12 +222,12 @@ mod tests {
     }
 
     #[test]
-    fn no_setting_breaks_the_arithmetic() {
+    fn extreme_inputs_do_not_overflow() {
         for number in [0, 1, u64::MAX] {
             let (n_nodes, shard_memory) = (number as u32, number);
             let sizing = Sizing { bytes: number, n_nodes, bandwidth: number, shard_memory };
-            for sized in [sizing.grown().fixed(number as u32), sizing.grown().dynamic(number)] {
-                assert!(sized.n_shards >= 1 && sized.node_bytes <= sizing.grown().bytes);
+            for sizes in [sizing.grown().fixed(number as u32), sizing.grown().dynamic(number)] {
+                assert!(sizes.n_shards >= 1 && sizes.node_bytes <= sizing.grown().bytes);
             }
         }
     }

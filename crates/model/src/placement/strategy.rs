@@ -21,6 +21,7 @@ use super::dataset::{DataKind, N_POSTERS_MAX};
 use super::keys::Keys;
 use super::shuffle::Shuffle;
 use super::timestamps::{self, YEAR_S};
+pub use crate::deprecated::in_placement_strategy::*;
 use crate::prng::{self, Fnv1a};
 
 /// Maximum number of shards.
@@ -46,7 +47,7 @@ pub enum Strategy {
 
 /// The space of possible keys, as known before any data exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Space {
+pub enum KeySpace {
     /// `user-00000000` to `user-99999999`: a hundred million ids.
     UserIds,
     /// Three letters from a to z, ignoring letter frequencies.
@@ -65,15 +66,15 @@ impl Strategy {
         [Strategy::RangeFixed, Strategy::RangeAdapted, Strategy::Hash, Strategy::Random, Strategy::Compound];
 }
 
-impl Space {
+impl KeySpace {
     /// Returns the key space for a kind of data, or for imported keys if `kind` is `None`.
-    pub fn of(kind: Option<DataKind>) -> Space {
+    pub fn for_kind(kind: Option<DataKind>) -> KeySpace {
         match kind {
-            Some(DataKind::Users) => Space::UserIds,
-            Some(DataKind::Names) => Space::Letters,
-            Some(DataKind::Posts) => Space::Posters,
-            Some(DataKind::Sensors) => Space::Year,
-            None => Space::Printable,
+            Some(DataKind::Users) => KeySpace::UserIds,
+            Some(DataKind::Names) => KeySpace::Letters,
+            Some(DataKind::Posts) => KeySpace::Posters,
+            Some(DataKind::Sensors) => KeySpace::Year,
+            None => KeySpace::Printable,
         }
     }
 
@@ -90,7 +91,7 @@ impl Space {
     fn at(self, part: u64, all: u64) -> Vec<u8> {
         let numbered = |text: &[u8], n_digits: usize, size: u64| {
             let mut key = text.to_vec();
-            timestamps::put(&mut key[text.len() - n_digits..], (size * part / all) as u32);
+            timestamps::write_digits(&mut key[text.len() - n_digits..], (size * part / all) as u32);
             key
         };
         let spelled = |first: u8, n_letters: u64, length: u32| {
@@ -98,16 +99,17 @@ impl Space {
             (0..length).rev().map(|place| first + (number / n_letters.pow(place) % n_letters) as u8).collect()
         };
         match self {
-            Space::UserIds => numbered(b"user-00000000", 8, 100_000_000),
-            Space::Posters => numbered(b"user-0000", 4, N_POSTERS_MAX.into()),
-            Space::Year => timestamps::text((u64::from(YEAR_S) * part / all) as u32).to_vec(),
-            Space::Letters => spelled(b'a', 26, 3),
-            Space::Printable => spelled(b' ', 95, 2),
+            KeySpace::UserIds => numbered(b"user-00000000", 8, 100_000_000),
+            KeySpace::Posters => numbered(b"user-0000", 4, N_POSTERS_MAX.into()),
+            KeySpace::Year => timestamps::text((u64::from(YEAR_S) * part / all) as u32).to_vec(),
+            KeySpace::Letters => spelled(b'a', 26, 3),
+            KeySpace::Printable => spelled(b' ', 95, 2),
         }
     }
 }
 
 /// Maps keys to shards under every strategy, for one number of shards.
+#[doc(alias = "partitioner")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Placer {
@@ -129,9 +131,9 @@ impl Placer {
         match strategy {
             Strategy::RangeFixed => self.fixed.shard_of(key),
             Strategy::RangeAdapted => self.adapted.shard_of(key),
-            Strategy::Random => self.thrown(at),
-            Strategy::Hash => self.part(hashes(key).0),
-            Strategy::Compound => self.part(hashes(key).1),
+            Strategy::Random => self.random_shard(at),
+            Strategy::Hash => self.shard_of_hash(hashes(key).0),
+            Strategy::Compound => self.shard_of_hash(hashes(key).1),
         }
     }
 
@@ -139,7 +141,7 @@ impl Placer {
     pub fn shards_of(&self, at: u32, key: &[u8]) -> [u32; 5] {
         let (whole, first) = hashes(key);
         let (fixed, adapted) = (self.fixed.shard_of(key), self.adapted.shard_of(key));
-        [fixed, adapted, self.part(whole), self.thrown(at), self.part(first)]
+        [fixed, adapted, self.shard_of_hash(whole), self.random_shard(at), self.shard_of_hash(first)]
     }
 
     /// Returns the first key of every shard except the first, or `None` unless the strategy uses key ranges.
@@ -152,17 +154,17 @@ impl Placer {
     }
 
     /// Returns the shard whose range contains a hash: ⌊hash · S / 2^64⌋.
-    fn part(&self, hash: u64) -> u32 {
+    fn shard_of_hash(&self, hash: u64) -> u32 {
         // Multiply in two halves, which is exact; 128-bit multiplication is slow in WebAssembly.
         let (n, low) = (u64::from(self.n_shards), hash & u64::from(u32::MAX));
         (((hash >> 32) * n + ((low * n) >> 32)) >> 32) as u32
     }
 
     /// Returns the random shard for a key index, derived from a SplitMix64-style counter.
-    fn thrown(&self, at: u32) -> u32 {
+    fn random_shard(&self, at: u32) -> u32 {
         let mut hash = Fnv1a::default();
         hash.word(self.random.wrapping_add(u64::from(at).wrapping_mul(0x9e37_79b9_7f4a_7c15)));
-        self.part(hash.mixed())
+        self.shard_of_hash(hash.finalize())
     }
 }
 
@@ -171,12 +173,12 @@ fn hashes(key: &[u8]) -> (u64, u64) {
     let mut hash = Fnv1a::default();
     let Some(end) = key.iter().position(|&byte| byte == b'/') else {
         hash.bytes(key);
-        return (hash.mixed(), hash.mixed());
+        return (hash.finalize(), hash.finalize());
     };
     hash.bytes(&key[..end]);
-    let first = hash.mixed();
+    let first = hash.finalize();
     hash.bytes(&key[end..]);
-    (hash.mixed(), first)
+    (hash.finalize(), first)
 }
 
 /// Key range boundaries, prepared for binary search.
@@ -193,7 +195,7 @@ struct Boundaries {
 impl Boundaries {
     /// Prepares sorted boundary keys.
     fn new(keys: Keys) -> Boundaries {
-        let n_shared = n_shared(&keys);
+        let n_shared = common_prefix_len(&keys);
         let words = keys.iter().map(|key| word(key, n_shared)).collect();
         Boundaries { keys, n_shared, words }
     }
@@ -217,7 +219,7 @@ impl Boundaries {
 }
 
 /// Returns the length of the keys' common prefix. The keys need not be sorted.
-fn n_shared(keys: &Keys) -> usize {
+fn common_prefix_len(keys: &Keys) -> usize {
     let Some(first) = (!keys.is_empty()).then(|| keys.get(0)) else { return 0 };
     let n_alike = |key: &[u8]| first.iter().zip(key).take_while(|(left, right)| left == right).count();
     keys.iter().map(n_alike).min().unwrap_or(0)
@@ -237,7 +239,7 @@ fn word(key: &[u8], from: usize) -> u64 {
 /// This is not a resumable job, since it sorts only a sample of bounded size.
 pub fn placer(keys: &Keys, kind: Option<DataKind>, n_shards: u32, seed: u64) -> Placer {
     let n_shards = n_shards.clamp(1, N_SHARDS_MAX);
-    let fixed = Boundaries::new(Space::of(kind).boundaries(n_shards));
+    let fixed = Boundaries::new(KeySpace::for_kind(kind).boundaries(n_shards));
     let adapted = Boundaries::new(quantiles(&sample(keys, seed), n_shards));
     Placer { n_shards, fixed, adapted, random: prng::stream(seed, "placement", "random").next_u64() }
 }
@@ -249,9 +251,9 @@ fn sample(keys: &Keys, seed: u64) -> Keys {
     Shuffle::new(n, seed, "sample").iter().take(n.min(SAMPLE_MAX) as usize).for_each(|at| {
         sample.push(keys.get(at as usize));
     });
-    let n_shared = n_shared(&sample);
-    let mut order: Vec<Sampled> = (0..sample.len()).map(|at| (word(sample.get(at), n_shared), at as u32)).collect();
-    sort(&mut order, &|left, right| {
+    let n_shared = common_prefix_len(&sample);
+    let mut order: Vec<SortKey> = (0..sample.len()).map(|at| (word(sample.get(at), n_shared), at as u32)).collect();
+    heapsort(&mut order, &|left, right| {
         left.0 < right.0 || left.0 == right.0 && sample.get(left.1 as usize) < sample.get(right.1 as usize)
     });
     let mut sorted = Keys::with_capacity(sample.len(), 32);
@@ -262,11 +264,11 @@ fn sample(keys: &Keys, seed: u64) -> Keys {
 }
 
 /// A sampled key's sort prefix and index.
-type Sampled = (u64, u32);
+type SortKey = (u64, u32);
 
 /// Heapsort (Williams 1964). The standard library's sort is faster but several times larger in the wasm bundle.
-fn sort(items: &mut [Sampled], is_before: &dyn Fn(Sampled, Sampled) -> bool) {
-    let sink = |items: &mut [Sampled], from: usize| {
+fn heapsort(items: &mut [SortKey], is_before: &dyn Fn(SortKey, SortKey) -> bool) {
+    let sift_down = |items: &mut [SortKey], from: usize| {
         let mut at = from;
         loop {
             let mut child = 2 * at + 1;
@@ -280,10 +282,10 @@ fn sort(items: &mut [Sampled], is_before: &dyn Fn(Sampled, Sampled) -> bool) {
             at = child;
         }
     };
-    (0..items.len() / 2).rev().for_each(|at| sink(items, at));
+    (0..items.len() / 2).rev().for_each(|at| sift_down(items, at));
     for last in (1..items.len()).rev() {
         items.swap(0, last);
-        sink(&mut items[..last], 0);
+        sift_down(&mut items[..last], 0);
     }
 }
 
@@ -361,7 +363,7 @@ mod tests {
     use crate::placement::dataset::{Dataset, generate};
     use crate::placement::hash;
 
-    fn of(kind: DataKind, n: u32, n_shards: u32) -> (Keys, Placer) {
+    fn keys_and_placer(kind: DataKind, n: u32, n_shards: u32) -> (Keys, Placer) {
         let keys = run(generate(Dataset { kind, n, seed: 1 }));
         let placer = placer(&keys, Some(kind), n_shards, 1);
         (keys, placer)
@@ -372,13 +374,13 @@ mod tests {
     }
 
     #[test]
-    fn fixed_boundaries_are_even_steps_over_what_could_be() {
-        let table: [(Space, &[&str]); 5] = [
-            (Space::UserIds, &["user-25000000", "user-50000000", "user-75000000"]),
-            (Space::Posters, &["user-2500", "user-5000", "user-7500"]),
-            (Space::Letters, &["gna", "naa", "tna"]),
-            (Space::Year, &["2026-04-02T06:00:00", "2026-07-02T12:00:00", "2026-10-01T18:00:00"]),
-            (Space::Printable, &["7g", "OO", "g7"]),
+    fn fixed_boundaries_divide_the_key_space_evenly() {
+        let table: [(KeySpace, &[&str]); 5] = [
+            (KeySpace::UserIds, &["user-25000000", "user-50000000", "user-75000000"]),
+            (KeySpace::Posters, &["user-2500", "user-5000", "user-7500"]),
+            (KeySpace::Letters, &["gna", "naa", "tna"]),
+            (KeySpace::Year, &["2026-04-02T06:00:00", "2026-07-02T12:00:00", "2026-10-01T18:00:00"]),
+            (KeySpace::Printable, &["7g", "OO", "g7"]),
         ];
         for (space, expect) in table {
             assert_eq!(texts(&space.boundaries(4)), expect, "{space:?}");
@@ -389,18 +391,18 @@ mod tests {
 
     #[test]
     fn fixed_boundaries_do_not_look_at_the_data() {
-        let (_, some) = of(DataKind::Names, 10, 64);
-        let (_, others) = of(DataKind::Names, 5000, 64);
+        let (_, some) = keys_and_placer(DataKind::Names, 10, 64);
+        let (_, others) = keys_and_placer(DataKind::Names, 5000, 64);
         assert_eq!(some.boundaries(Strategy::RangeFixed), others.boundaries(Strategy::RangeFixed));
         assert_ne!(some.boundaries(Strategy::RangeAdapted), others.boundaries(Strategy::RangeAdapted));
         assert_eq!(some.boundaries(Strategy::Hash), None);
     }
 
     #[test]
-    fn a_key_is_in_the_range_that_its_boundaries_say() {
+    fn range_lookup_matches_linear_search() {
         for kind in DataKind::ALL {
             for n_shards in [1, 2, 3, 16, 1000] {
-                let (keys, placer) = of(kind, 3000, n_shards);
+                let (keys, placer) = keys_and_placer(kind, 3000, n_shards);
                 for strategy in [Strategy::RangeFixed, Strategy::RangeAdapted] {
                     let boundaries = placer.boundaries(strategy).expect("ranges");
                     assert_eq!(boundaries.len() as u32, n_shards - 1);
@@ -414,15 +416,19 @@ mod tests {
     }
 
     #[test]
-    fn hashes_of_both_parts_are_those_of_the_promise() {
+    fn one_pass_hashes_match_hash_key() {
         for (key, first) in [("user-0042/2026", "user-0042"), ("anna", "anna"), ("", ""), ("/a/b", "")] {
-            assert_eq!(hashes(key.as_bytes()), (hash::of(key.as_bytes()), hash::of(first.as_bytes())), "{key}");
+            assert_eq!(
+                hashes(key.as_bytes()),
+                (hash::hash_key(key.as_bytes()), hash::hash_key(first.as_bytes())),
+                "{key}"
+            );
         }
     }
 
     #[test]
-    fn all_at_once_is_each_by_itself() {
-        let (keys, placer) = of(DataKind::Posts, 2000, 37);
+    fn shards_of_agrees_with_shard_of() {
+        let (keys, placer) = keys_and_placer(DataKind::Posts, 2000, 37);
         for (at, key) in keys.iter().enumerate() {
             let each = Strategy::ALL.map(|strategy| placer.shard_of(strategy, at as u32, key));
             assert_eq!(placer.shards_of(at as u32, key), each);
@@ -432,7 +438,7 @@ mod tests {
 
     #[test]
     fn a_compound_key_keeps_a_user_together() {
-        let (keys, placer) = of(DataKind::Posts, 20_000, 64);
+        let (keys, placer) = keys_and_placer(DataKind::Posts, 20_000, 64);
         let mut shard_of_user = vec![None; 10_000];
         for key in keys.iter() {
             let user: usize = str::from_utf8(&key[5..9]).expect("ASCII").parse().expect("digits");
@@ -442,22 +448,22 @@ mod tests {
     }
 
     #[test]
-    fn adapted_ranges_of_all_keys_are_even_and_of_a_sample_nearly() {
+    fn adapted_ranges_are_even_up_to_sampling_error() {
         for kind in DataKind::ALL {
-            let (keys, placer) = of(kind, 10_000, 16);
+            let (keys, placer) = keys_and_placer(kind, 10_000, 16);
             let n_in = |keys: &Keys, placer: &Placer, shard| {
                 keys.iter().filter(|key| placer.shard_of(Strategy::RangeAdapted, 0, key) == shard).count()
             };
             assert!((0..16).all(|shard| n_in(&keys, &placer, shard) == 625), "{kind:?}");
             // With 10,000 sampled keys, a shard's share has a standard deviation of √(1/16·15/16/10,000), or 3.9 % of
             // it.
-            let (keys, placer) = of(kind, 64_000, 16);
+            let (keys, placer) = keys_and_placer(kind, 64_000, 16);
             assert!((0..16).all(|shard| n_in(&keys, &placer, shard).abs_diff(4000) < 640), "{kind:?}");
         }
     }
 
     #[test]
-    fn no_key_and_few_keys_have_shards_too() {
+    fn placer_handles_few_or_no_keys() {
         let none = placer(&Keys::default(), None, 16, 1);
         assert_eq!(none.boundaries(Strategy::RangeAdapted).map(Keys::len), Some(0));
         let two: Keys = ["b", "d"].into_iter().collect();

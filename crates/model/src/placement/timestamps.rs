@@ -23,16 +23,16 @@ pub fn text(second: u32) -> [u8; TEXT_BYTES] {
         month += 1;
     }
     let mut text = *b"2026-00-00T00:00:00";
-    put(&mut text[5..7], month as u32 + 1);
-    put(&mut text[8..10], day + 1);
-    put(&mut text[11..13], second / 3600 % 24);
-    put(&mut text[14..16], second / 60 % 60);
-    put(&mut text[17..19], second % 60);
+    write_digits(&mut text[5..7], month as u32 + 1);
+    write_digits(&mut text[8..10], day + 1);
+    write_digits(&mut text[11..13], second / 3600 % 24);
+    write_digits(&mut text[14..16], second / 60 % 60);
+    write_digits(&mut text[17..19], second % 60);
     text
 }
 
 /// Fills `digits` with a zero-padded decimal number, dropping leading digits that do not fit.
-pub(super) fn put(digits: &mut [u8], number: u32) {
+pub(super) fn write_digits(digits: &mut [u8], number: u32) {
     let mut left = number;
     for digit in digits.iter_mut().rev() {
         *digit = b'0' + (left % 10) as u8;
@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn moments_are_written_as_the_calendar_has_them() {
+    fn timestamps_follow_the_calendar() {
         let table = [
             (0, "2026-01-01T00:00:00"),
             (DAY_S - 1, "2026-01-01T23:59:59"),

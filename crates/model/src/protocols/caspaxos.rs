@@ -31,17 +31,18 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::history::{Command, Outcome, Seen, Value};
-use crate::ids::{CLIENTS_MAX, OpId, Word};
+pub use crate::deprecated::in_protocols_caspaxos::*;
+use crate::history::{Command, Outcome, ReadValue, Value};
+use crate::ids::{CLIENTS_MAX, OpId, ShortStr};
 use crate::maths::latency::Leg;
-use crate::protocol::{Answer, Holding, Origin, Outbox, Protocol, Request};
+use crate::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
 use crate::version::VersionVector;
 
 /// CASPaxos configuration. Every replica is an acceptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Consensus {
+pub struct CasPaxos {
     /// How long a proposer keeps trying a request.
     pub timeout: Tick,
     /// Maximum backoff before a retry. The backoff is uniformly distributed.
@@ -62,17 +63,17 @@ pub struct Ballot {
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Register {
     /// The value and the write that produced it; `None` before the first write.
-    pub seen: Option<Seen>,
+    pub seen: Option<ReadValue>,
     /// Each client's latest change, for deduplication.
-    served: Vec<Served>,
+    sessions: Vec<SessionRecord>,
 }
 
 /// A client's latest applied change, with what is needed to repeat its response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Served {
+struct SessionRecord {
     client: u8,
     op: OpId,
-    before: Option<Seen>,
+    before: Option<ReadValue>,
     is_declined: bool,
 }
 
@@ -80,50 +81,50 @@ struct Served {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
     /// Phase 1a: asks the acceptor to reject lower ballots.
-    Prepare { key: Word, ballot: Ballot },
+    Prepare { key: ShortStr, ballot: Ballot },
     /// Phase 1b: promises to do so, and reports the last accepted ballot and value.
-    Promise { key: Word, ballot: Ballot, accepted: Ballot, register: Rc<Register> },
+    Promise { key: ShortStr, ballot: Ballot, accepted: Ballot, register: Rc<Register> },
     /// Phase 2a: asks the acceptor to accept a value under the ballot.
-    Accept { key: Word, ballot: Ballot, register: Rc<Register> },
+    Accept { key: ShortStr, ballot: Ballot, register: Rc<Register> },
     /// Phase 2b: the acceptor has accepted the value.
-    Accepted { key: Word, ballot: Ballot },
+    Accepted { key: ShortStr, ballot: Ballot },
     /// Rejects the ballot because a higher one has been promised.
-    Nack { key: Word, ballot: Ballot, promised: Ballot },
+    Nack { key: ShortStr, ballot: Ballot, promised: Ballot },
 }
 
 /// A proposer's decision, for the event log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     Prepares {
-        key: Word,
+        key: ShortStr,
         ballot: Ballot,
     },
     Proposes {
-        key: Word,
+        key: ShortStr,
         value: Option<Value>,
     },
     /// An earlier attempt of this request has already been applied.
     FindsDone {
-        key: Word,
+        key: ShortStr,
     },
     Chosen {
-        key: Word,
+        key: ShortStr,
         value: Option<Value>,
         n_accepted: u8,
         n_replicas: u8,
     },
     Outbid {
-        key: Word,
+        key: ShortStr,
         by: Ballot,
     },
     GivesUp {
-        key: Word,
+        key: ShortStr,
         n_answers: u8,
         n_needed: u8,
     },
     /// The request is dropped because its client has since made a later change.
     Drops {
-        key: Word,
+        key: ShortStr,
     },
 }
 
@@ -150,7 +151,7 @@ pub struct Replica {
 /// An acceptor's state for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Acceptor {
-    key: Word,
+    key: ShortStr,
     promised: Ballot,
     accepted: Ballot,
     register: Rc<Register>,
@@ -165,13 +166,13 @@ struct Proposal {
     ballot: Ballot,
     n_tries: u8,
     /// Bitmask of the acceptors that have replied positively in this phase.
-    agreed: u32,
+    votes: u32,
     /// The highest ballot reported in a `Nack`.
-    met: Ballot,
+    highest_nack: Ballot,
     /// Whether the current attempt has received a `Nack`.
-    is_outbid: bool,
+    is_preempted: bool,
     /// The highest accepted ballot among the promises. `register` is its value, and later the proposed value.
-    newest: Ballot,
+    highest_accepted: Ballot,
     register: Rc<Register>,
 }
 
@@ -184,7 +185,7 @@ enum Phase {
     Accepting(Outcome),
 }
 
-impl Protocol for Consensus {
+impl Protocol for CasPaxos {
     type Message = Message;
     type Note = Note;
     type Timer = Timer;
@@ -213,30 +214,30 @@ impl Protocol for Consensus {
                 out.send(from, vote);
             }
             Message::Promise { key, ballot, accepted, register } => {
-                let Some(at) = replica.proposal(*key, *ballot, false) else { return };
+                let Some(at) = replica.find_proposal(*key, *ballot, false) else { return };
                 let proposal = &mut replica.proposals[at];
-                if *accepted > proposal.newest {
-                    (proposal.newest, proposal.register) = (*accepted, register.clone());
+                if *accepted > proposal.highest_accepted {
+                    (proposal.highest_accepted, proposal.register) = (*accepted, register.clone());
                 }
-                if proposal.agrees(from) == majority(out) {
+                if proposal.add_vote(from) == majority(out) {
                     self.propose(replica, at, out);
                 }
             }
             Message::Accepted { key, ballot } => {
-                let Some(at) = replica.proposal(*key, *ballot, true) else { return };
-                if replica.proposals[at].agrees(from) == majority(out) {
-                    self.conclude(replica, at, out);
+                let Some(at) = replica.find_proposal(*key, *ballot, true) else { return };
+                if replica.proposals[at].add_vote(from) == majority(out) {
+                    self.on_chosen(replica, at, out);
                 }
             }
             Message::Nack { key, ballot, promised } => {
-                let is_theirs = |proposal: &&mut Proposal| proposal.request.key == *key && proposal.ballot == *ballot;
-                let Some(proposal) = replica.proposals.iter_mut().find(is_theirs) else { return };
-                proposal.met = proposal.met.max(*promised);
-                if !std::mem::replace(&mut proposal.is_outbid, true) {
+                let is_rejected = |proposal: &&mut Proposal| proposal.request.key == *key && proposal.ballot == *ballot;
+                let Some(proposal) = replica.proposals.iter_mut().find(is_rejected) else { return };
+                proposal.highest_nack = proposal.highest_nack.max(*promised);
+                if !std::mem::replace(&mut proposal.is_preempted, true) {
                     // The attempt continues, since a majority may still agree before the backoff ends.
                     out.note(Note::Outbid { key: *key, by: *promised });
-                    let pause = Tick(1 + out.draw(self.retry_pause_max.0));
-                    out.background(pause, Timer::Retry(proposal.request.op, *ballot));
+                    let backoff = Tick(1 + out.draw(self.retry_pause_max.0));
+                    out.background(backoff, Timer::Retry(proposal.request.op, *ballot));
                 }
             }
         }
@@ -266,12 +267,12 @@ impl Protocol for Consensus {
         }
     }
 
-    fn holdings(&self, replica: &Replica) -> Vec<Holding> {
-        let holding = |acceptor: &Acceptor| {
-            let Seen { value, write } = acceptor.register.seen.clone()?;
-            Some(Holding { key: acceptor.key, value, write, about: acceptor.accepted.to_string(), is_hint: false })
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        let stored = |acceptor: &Acceptor| {
+            let ReadValue { value, write } = acceptor.register.seen.clone()?;
+            Some(StoredValue { key: acceptor.key, value, write, about: acceptor.accepted.to_string(), is_hint: false })
         };
-        replica.acceptors.iter().filter_map(holding).collect()
+        replica.acceptors.iter().filter_map(stored).collect()
     }
 
     fn origins(&self, replica: &Replica) -> Vec<Origin> {
@@ -279,7 +280,7 @@ impl Protocol for Consensus {
     }
 
     /// Without a majority nothing new is chosen, and the next majority still finds what was chosen before.
-    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
+    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count();
         match n_up > replicas.len() / 2 {
             true => Vec::new(),
@@ -289,14 +290,14 @@ impl Protocol for Consensus {
 }
 
 /// Returns the quorum size.
-fn majority(out: &Outbox<Consensus>) -> u8 {
+fn majority(out: &Outbox<CasPaxos>) -> u8 {
     out.n_replicas / 2 + 1
 }
 
 // The proposer.
-impl Consensus {
+impl CasPaxos {
     /// Starts the oldest request for a key, unless it is already in progress.
-    fn start_next(&self, replica: &mut Replica, key: Word, out: &mut Outbox<Self>) {
+    fn start_next(&self, replica: &mut Replica, key: ShortStr, out: &mut Outbox<Self>) {
         let oldest = replica.proposals.iter().position(|proposal| proposal.request.key == key);
         if let Some(at) = oldest.filter(|at| replica.proposals[*at].phase == Phase::Queued) {
             self.prepare(replica, at, out);
@@ -308,52 +309,52 @@ impl Consensus {
         let key = replica.proposals[at].request.key;
         let promised = replica.acceptor(key).promised;
         let proposal = &mut replica.proposals[at];
-        proposal.ballot = Ballot { round: promised.max(proposal.met).round + 1, replica: out.me };
+        proposal.ballot = Ballot { round: promised.max(proposal.highest_nack).round + 1, replica: out.me };
         proposal.phase = Phase::Preparing;
         proposal.n_tries += 1;
-        (proposal.agreed, proposal.is_outbid) = (0, false);
-        (proposal.newest, proposal.register) = Default::default();
+        (proposal.votes, proposal.is_preempted) = (0, false);
+        (proposal.highest_accepted, proposal.register) = Default::default();
         let ballot = proposal.ballot;
         out.note(Note::Prepares { key, ballot });
-        self.ask_all(replica, Message::Prepare { key, ballot }, out);
+        self.broadcast(replica, Message::Prepare { key, ballot }, out);
     }
 
     /// Starts phase 2 by applying the change to the value with the highest accepted ballot.
     fn propose(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
         let proposal = &mut replica.proposals[at];
         let (key, client, op) = (proposal.request.key, proposal.request.client, proposal.request.op);
-        if proposal.register.is_beyond(client, op) {
+        if proposal.register.has_later_op(client, op) {
             out.note(Note::Drops { key });
             replica.proposals.remove(at);
             return self.start_next(replica, key, out);
         }
-        if proposal.register.has_served(op) {
+        if proposal.register.has_applied(op) {
             out.note(Note::FindsDone { key });
         }
-        if proposal.request.action.is_write() && !proposal.register.has_served(op) {
-            replica.origins.push(Origin::on(op, proposal.register.seen.iter().map(|seen| seen.write)));
+        if proposal.request.action.is_write() && !proposal.register.has_applied(op) {
+            replica.origins.push(Origin::new(op, proposal.register.seen.iter().map(|seen| seen.write)));
         }
-        let (register, outcome) = Register::serve(&proposal.register, &proposal.request);
+        let (register, outcome) = Register::apply(&proposal.register, &proposal.request);
         proposal.register = register.clone();
         proposal.phase = Phase::Accepting(outcome);
-        proposal.agreed = 0;
+        proposal.votes = 0;
         let ballot = proposal.ballot;
         replica.proposed[usize::from(client)] = Some(op);
         out.note(Note::Proposes { key, value: register.value() });
-        self.ask_all(replica, Message::Accept { key, ballot, register }, out);
+        self.broadcast(replica, Message::Accept { key, ballot, register }, out);
     }
 
     /// Sends to all acceptors. The local one votes first, so that its vote is durable before any message leaves.
-    fn ask_all(&self, replica: &mut Replica, message: Message, out: &mut Outbox<Self>) {
+    fn broadcast(&self, replica: &mut Replica, message: Message, out: &mut Outbox<Self>) {
         let own = replica.vote(&message);
         out.peers().for_each(|peer| out.send(peer, message.clone()));
         self.on_message(replica, out.me, &own, out);
     }
 
     /// Responds to the client once the value is chosen.
-    fn conclude(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
-        let Proposal { request, phase, register, agreed, .. } = replica.proposals.remove(at);
-        let (n_accepted, n_replicas) = (agreed.count_ones() as u8, out.n_replicas);
+    fn on_chosen(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
+        let Proposal { request, phase, register, votes, .. } = replica.proposals.remove(at);
+        let (n_accepted, n_replicas) = (votes.count_ones() as u8, out.n_replicas);
         out.note(Note::Chosen { key: request.key, value: register.value(), n_accepted, n_replicas });
         if let Phase::Accepting(outcome) = phase {
             out.answer(request.client, Answer { op: request.op, outcome, context: VersionVector::default() });
@@ -362,8 +363,8 @@ impl Consensus {
     }
 
     fn give_up(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
-        let Proposal { request: Request { key, op, client, action, .. }, agreed, .. } = replica.proposals.remove(at);
-        let (n_answers, n_needed) = (agreed.count_ones() as u8, majority(out));
+        let Proposal { request: Request { key, op, client, action, .. }, votes, .. } = replica.proposals.remove(at);
+        let (n_answers, n_needed) = (votes.count_ones() as u8, majority(out));
         let may_have_effect = action.is_write() && replica.proposed[usize::from(client)] >= Some(op);
         let outcome = match may_have_effect {
             true => Outcome::Failed { n_answers, n_needed },
@@ -395,7 +396,7 @@ impl Replica {
         Message::Promise { key, ballot, accepted: acceptor.accepted, register: acceptor.register.clone() }
     }
 
-    fn acceptor(&mut self, key: Word) -> &mut Acceptor {
+    fn acceptor(&mut self, key: ShortStr) -> &mut Acceptor {
         let at = self.acceptors.binary_search_by_key(&key, |acceptor| acceptor.key).unwrap_or_else(|at| {
             let (promised, accepted) = (Ballot::default(), Ballot::default());
             self.acceptors.insert(at, Acceptor { key, promised, accepted, register: Rc::default() });
@@ -405,7 +406,7 @@ impl Replica {
     }
 
     /// Returns the index of the proposal that is waiting for this reply.
-    fn proposal(&self, key: Word, ballot: Ballot, is_accepting: bool) -> Option<usize> {
+    fn find_proposal(&self, key: ShortStr, ballot: Ballot, is_accepting: bool) -> Option<usize> {
         self.proposals.iter().position(|proposal| {
             let is_phase = match proposal.phase {
                 Phase::Queued => false,
@@ -424,19 +425,19 @@ impl Proposal {
             phase: Phase::Queued,
             ballot: Ballot::default(),
             n_tries: 0,
-            agreed: 0,
-            met: Ballot::default(),
-            is_outbid: false,
-            newest: Ballot::default(),
+            votes: 0,
+            highest_nack: Ballot::default(),
+            is_preempted: false,
+            highest_accepted: Ballot::default(),
             register: Rc::default(),
         }
     }
 
     /// Records a vote and returns the new count, or 0 for a duplicate.
-    fn agrees(&mut self, replica: u8) -> u8 {
-        let before = self.agreed;
-        self.agreed |= 1 << replica;
-        if self.agreed == before { 0 } else { self.agreed.count_ones() as u8 }
+    fn add_vote(&mut self, replica: u8) -> u8 {
+        let before = self.votes;
+        self.votes |= 1 << replica;
+        if self.votes == before { 0 } else { self.votes.count_ones() as u8 }
     }
 }
 
@@ -447,38 +448,39 @@ impl Register {
     }
 
     /// Returns whether the operation has already been applied.
-    fn has_served(&self, op: OpId) -> bool {
-        self.served.iter().any(|served| served.op == op)
+    fn has_applied(&self, op: OpId) -> bool {
+        self.sessions.iter().any(|session| session.op == op)
     }
 
     /// Returns whether a later operation of the client has been applied.
-    fn is_beyond(&self, client: u8, op: OpId) -> bool {
-        self.served.iter().any(|served| served.client == client && served.op > op)
+    fn has_later_op(&self, client: u8, op: OpId) -> bool {
+        self.sessions.iter().any(|session| session.client == client && session.op > op)
     }
 
     /// Applies a request at most once. Returns the new register and the client's outcome.
-    fn serve(this: &Rc<Register>, request: &Request) -> (Rc<Register>, Outcome) {
+    fn apply(this: &Rc<Register>, request: &Request) -> (Rc<Register>, Outcome) {
         let Request { op, client, action, .. } = request;
         if *action == Command::Read {
             return (this.clone(), Outcome::Done(this.seen.iter().cloned().collect()));
         }
-        if let Some(served) = this.served.iter().find(|served| served.op == *op) {
-            return (this.clone(), served.outcome(action));
+        if let Some(session) = this.sessions.iter().find(|session| session.op == *op) {
+            return (this.clone(), session.outcome(action));
         }
-        let made = action.apply(this.seen.as_ref().map(|seen| &seen.value));
-        let served = Served { client: *client, op: *op, before: this.seen.clone(), is_declined: made.is_none() };
-        let outcome = served.outcome(action);
+        let new_value = action.apply(this.seen.as_ref().map(|seen| &seen.value));
+        let session =
+            SessionRecord { client: *client, op: *op, before: this.seen.clone(), is_declined: new_value.is_none() };
+        let outcome = session.outcome(action);
         let mut register = Register::clone(this);
-        register.served.retain(|served| served.client != *client);
-        register.served.push(served);
-        if let Some(value) = made {
-            register.seen = Some(Seen { value, write: *op });
+        register.sessions.retain(|session| session.client != *client);
+        register.sessions.push(session);
+        if let Some(value) = new_value {
+            register.seen = Some(ReadValue { value, write: *op });
         }
         (register.into(), outcome)
     }
 }
 
-impl Served {
+impl SessionRecord {
     fn outcome(&self, action: &Command) -> Outcome {
         // An overwrite does not return the previous value.
         let before = self.before.iter().filter(|_| !matches!(action, Command::Write(_))).cloned().collect();
@@ -531,7 +533,7 @@ impl fmt::Display for Note {
 }
 
 /// Writes `x=7`, or `x empty`.
-fn write_pair(f: &mut fmt::Formatter<'_>, key: Word, value: Option<&Value>) -> fmt::Result {
+fn write_pair(f: &mut fmt::Formatter<'_>, key: ShortStr, value: Option<&Value>) -> fmt::Result {
     match value {
         Some(value) => write!(f, "{key}={value}"),
         None => write!(f, "{key} empty"),

@@ -6,6 +6,7 @@
 //!
 //! Counters with different base writes cannot be merged.
 
+pub use crate::deprecated::in_protocols_counter_crdt::*;
 use crate::version::Dot;
 
 /// Maximum number of leaders that update a counter.
@@ -13,43 +14,43 @@ pub const LEADERS_MAX: usize = 3;
 
 /// A mergeable counter with one entry per leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub struct Tally {
+pub struct CounterCrdt {
     /// The write that set the base value, if any.
     set_by: Option<Dot>,
-    start: i64,
-    parts: [Part; LEADERS_MAX],
+    base: i64,
+    entries: [LeaderEntry; LEADERS_MAX],
 }
 
 /// One leader's contribution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-struct Part {
+struct LeaderEntry {
     /// Sequence number of the leader's last write to this entry.
-    newest: u16,
+    seq: u16,
     sum: i64,
 }
 
-impl Tally {
+impl CounterCrdt {
     /// Creates a counter with a base value and the write that set it.
-    pub fn from(set_by: Option<Dot>, start: i64) -> Tally {
-        Tally { set_by, start, parts: Default::default() }
+    pub fn new(set_by: Option<Dot>, base: i64) -> CounterCrdt {
+        CounterCrdt { set_by, base, entries: Default::default() }
     }
 
     /// Returns the counter's value.
     pub fn value(&self) -> i64 {
-        self.parts.iter().fold(self.start, |sum, part| sum.saturating_add(part.sum))
+        self.entries.iter().fold(self.base, |sum, entry| sum.saturating_add(entry.sum))
     }
 
     /// Adds `amount`, which may be negative, to a leader's entry. `seq` is the sequence number of that leader's write.
-    pub fn add(&mut self, leader: u8, number: u16, amount: i64) {
-        if let Some(part) = self.parts.get_mut(usize::from(leader)) {
-            *part = Part { newest: number, sum: part.sum.saturating_add(amount) };
+    pub fn add(&mut self, leader: u8, seq: u16, amount: i64) {
+        if let Some(entry) = self.entries.get_mut(usize::from(leader)) {
+            *entry = LeaderEntry { seq, sum: entry.sum.saturating_add(amount) };
         }
     }
 
     /// Merges two counters, or returns `None` if their base writes differ.
-    pub fn merge(mut self, other: &Tally) -> Option<Tally> {
-        for (mine, theirs) in self.parts.iter_mut().zip(&other.parts) {
-            if theirs.newest > mine.newest {
+    pub fn merge(mut self, other: &CounterCrdt) -> Option<CounterCrdt> {
+        for (mine, theirs) in self.entries.iter_mut().zip(&other.entries) {
+            if theirs.seq > mine.seq {
                 *mine = *theirs;
             }
         }
@@ -62,8 +63,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_added_on_both_sides_adds_up_and_counts_once() {
-        let mut left = Tally::from(None, 10);
+    fn concurrent_increments_merge_and_count_once() {
+        let mut left = CounterCrdt::new(None, 10);
         left.add(0, 1, 3);
         let mut right = left;
         left.add(0, 2, 1);
@@ -75,8 +76,8 @@ mod tests {
     }
 
     #[test]
-    fn counts_that_started_from_different_writes_are_not_merged() {
+    fn counters_with_different_base_writes_do_not_merge() {
         let set_by = |counter| Some(Dot { replica: 0, counter });
-        assert_eq!(Tally::from(set_by(1), 5).merge(&Tally::from(set_by(2), 5)), None);
+        assert_eq!(CounterCrdt::new(set_by(1), 5).merge(&CounterCrdt::new(set_by(2), 5)), None);
     }
 }

@@ -10,9 +10,10 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::history::{Seen, Value};
+pub use crate::deprecated::in_protocols_versions::*;
+use crate::history::{ReadValue, Value};
 use crate::ids::OpId;
-use crate::protocols::counter_crdt::Tally;
+use crate::protocols::counter_crdt::CounterCrdt;
 use crate::version::{Dot, Stamp, VersionVector};
 
 /// The conflict resolution strategy for concurrent writes.
@@ -36,14 +37,15 @@ pub struct Version {
     pub past: VersionVector,
     pub stamp: Stamp,
     /// The counter CRDT behind the value, in protocols that merge numbers.
-    pub tally: Option<Rc<Tally>>,
+    #[doc(alias = "counter")]
+    pub tally: Option<Rc<CounterCrdt>>,
 }
 
 /// The versions stored under a key, shared with messages without copying.
 pub type Versions = Rc<[Version]>;
 
 /// Returns the empty set of versions. It is shared, because even an empty [`Rc`] allocates.
-pub(crate) fn none() -> Versions {
+pub(crate) fn no_versions() -> Versions {
     thread_local!(static NONE: Versions = Rc::from([]));
     NONE.with(Rc::clone)
 }
@@ -65,7 +67,7 @@ impl Version {
     }
 
     /// Formats the metadata that resolves conflicts: the timestamp under last-write-wins, and the vector otherwise.
-    pub fn about(&self, conflicts: Conflicts) -> String {
+    pub fn metadata(&self, conflicts: Conflicts) -> String {
         match conflicts {
             Conflicts::LastWriteWins => self.stamp.to_string(),
             Conflicts::Siblings | Conflicts::Merge => self.vector().to_string(),
@@ -90,28 +92,29 @@ pub fn absorb(
 ) -> bool {
     let mut is_changed = false;
     for version in new {
-        if versions.iter().any(|held| held.dot == version.dot) {
+        if versions.iter().any(|stored| stored.dot == version.dot) {
             continue;
         }
         match conflicts {
             Conflicts::LastWriteWins => match versions.first() {
-                Some(held) if held.is_later_than(version) => {
-                    if !held.replaces(version) {
-                        on_drop(held, version);
+                Some(stored) if stored.is_later_than(version) => {
+                    if !stored.replaces(version) {
+                        on_drop(stored, version);
                     }
                     continue;
                 }
                 _ => *versions = Rc::from([version.clone()]),
             },
             Conflicts::Siblings | Conflicts::Merge => {
-                if versions.iter().any(|held| held.replaces(version)) {
+                if versions.iter().any(|stored| stored.replaces(version)) {
                     continue;
                 }
-                let mut kept: Vec<Version> = versions.iter().filter(|held| !version.replaces(held)).cloned().collect();
+                let mut siblings: Vec<Version> =
+                    versions.iter().filter(|stored| !version.replaces(stored)).cloned().collect();
                 // Sort by operation id, so that equal sets compare equal on every replica.
-                let at = kept.iter().position(|held| held.op > version.op).unwrap_or(kept.len());
-                kept.insert(at, version.clone());
-                *versions = kept.into();
+                let at = siblings.iter().position(|stored| stored.op > version.op).unwrap_or(siblings.len());
+                siblings.insert(at, version.clone());
+                *versions = siblings.into();
             }
         }
         is_changed = true;
@@ -139,9 +142,11 @@ pub fn merged(versions: &[Version]) -> Option<Value> {
 }
 
 /// Returns the values that a client reads. If `merged` is given, every version's write is reported with that value.
-pub fn seen(versions: &[Version], merged: Option<Value>) -> Vec<Seen> {
-    let seen =
-        |version: &Version| Seen { value: merged.clone().unwrap_or_else(|| version.value.clone()), write: version.op };
+pub fn read_values(versions: &[Version], merged: Option<Value>) -> Vec<ReadValue> {
+    let seen = |version: &Version| ReadValue {
+        value: merged.clone().unwrap_or_else(|| version.value.clone()),
+        write: version.op,
+    };
     versions.iter().map(seen).collect()
 }
 

@@ -8,7 +8,7 @@ const BITS: u32 = 8;
 
 /// A histogram of durations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Times {
+pub struct Histogram {
     counts: Vec<u32>,
     n: u32,
 }
@@ -20,7 +20,7 @@ fn bucket(us: u64) -> usize {
 }
 
 /// Returns a bucket's lower bound.
-fn begin(bucket: usize) -> u64 {
+fn bucket_start(bucket: usize) -> u64 {
     let bucket = bucket as u64;
     match (bucket >> BITS).saturating_sub(1) {
         0 => bucket,
@@ -28,7 +28,7 @@ fn begin(bucket: usize) -> u64 {
     }
 }
 
-impl Times {
+impl Histogram {
     /// Records a duration.
     pub fn add(&mut self, time: Tick) {
         let bucket = bucket(time.0);
@@ -46,7 +46,7 @@ impl Times {
         for (bucket, count) in self.counts.iter().enumerate().filter(|(_, count)| **count > 0) {
             let up_to = below + u64::from(*count) * 1_000_000;
             if up_to >= wanted {
-                let (from, to) = (begin(bucket), begin(bucket + 1));
+                let (from, to) = (bucket_start(bucket), bucket_start(bucket + 1));
                 let part = u128::from(to - from) * u128::from(wanted - below) / u128::from(up_to - below);
                 return Tick(from + part as u64);
             }
@@ -67,25 +67,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn buckets_follow_each_other_without_a_gap_and_are_narrow() {
+    fn buckets_are_contiguous_and_narrow() {
         let mut last = 0;
         for us in (0..5_000).chain((20..50).flat_map(|bit| [(1 << bit) - 1, 1 << bit, (1 << bit) + 12_345])) {
             let at = bucket(us);
-            assert!(at >= last && begin(at) <= us && us < begin(at + 1), "{us} in {at}");
-            assert!(begin(at + 1) - begin(at) <= 1 + us / 200, "{us}");
+            assert!(at >= last && bucket_start(at) <= us && us < bucket_start(at + 1), "{us} in {at}");
+            assert!(bucket_start(at + 1) - bucket_start(at) <= 1 + us / 200, "{us}");
             last = at;
         }
     }
 
     #[test]
-    fn quantiles_of_even_durations_are_the_durations() {
-        let mut times = Times::default();
-        (1..=10_000).for_each(|ms| times.add(Tick(ms * 1_000)));
+    fn quantiles_of_uniform_durations_are_accurate() {
+        let mut histogram = Histogram::default();
+        (1..=10_000).for_each(|ms| histogram.add(Tick(ms * 1_000)));
         for (ppm, expect) in [(10_000, 100_000), (500_000, 5_000_000), (990_000, 9_900_000), (1_000_000, 10_000_000)] {
-            let quantile = times.quantile(ppm).0;
+            let quantile = histogram.quantile(ppm).0;
             assert!(quantile.abs_diff(expect) * 250 < expect, "{ppm}: {quantile} against {expect}");
         }
-        assert!(times.slower_ppm(Tick(7_500_000)).abs_diff(250_000) < 2_000);
-        assert_eq!((times.slower_ppm(Tick::MINUTE), Times::default().quantile(500_000)), (0, Tick::ZERO));
+        assert!(histogram.slower_ppm(Tick(7_500_000)).abs_diff(250_000) < 2_000);
+        assert_eq!((histogram.slower_ppm(Tick::MINUTE), Histogram::default().quantile(500_000)), (0, Tick::ZERO));
     }
 }

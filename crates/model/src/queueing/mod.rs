@@ -26,11 +26,11 @@ mod simulation;
 
 use rand_xoshiro::rand_core::Rng;
 
-use crate::prng::{Stream, short_name, stream};
+use crate::prng::{SimRng, base32_id, stream};
 use crate::tick::Tick;
 
 pub use crate::deprecated::in_queueing::*;
-pub use histogram::Times;
+pub use histogram::Histogram;
 pub use simulation::Simulation;
 
 /// Maximum number of queues, and of servers per queue.
@@ -46,7 +46,7 @@ pub const WINDOW_SERVICES: u64 = 100;
 
 /// Distribution of service times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Work {
+pub enum ServiceTimeDist {
     /// Deterministic.
     Even,
     /// Exponential: the squared coefficient of variation is 1.
@@ -57,8 +57,9 @@ pub enum Work {
 
 /// Load-balancing policy that picks the queue for each request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rule {
+pub enum BalancingPolicy {
     /// Round robin.
+    #[doc(alias = "round_robin")]
     Turns,
     /// Weighted round robin, in which the slow server gets fewer requests.
     Weighted,
@@ -67,10 +68,13 @@ pub enum Rule {
     /// Power of two choices: the shorter of two random queues.
     TwoChoices,
     /// Least connections: the queue with the fewest requests.
+    #[doc(alias = "least_connections")]
     Fewest,
     /// Least response time: the lowest product of recent response time and number of requests, counting the new one.
+    #[doc(alias = "least_response_time")]
     Quickest,
     /// Sticky sessions: each client always uses the same queue, as if chosen by a hash.
+    #[doc(alias = "sticky")]
     Client,
 }
 
@@ -82,11 +86,12 @@ pub struct Setup {
     /// Servers per queue, 1 to [`SERVERS_MAX`].
     pub n_servers: u16,
     /// Load-balancing policy.
-    pub rule: Rule,
+    pub rule: BalancingPolicy,
     /// Utilisation, in percent of the servers' total capacity; at least 1.
+    #[doc(alias = "utilisation")]
     pub busy_percent: u16,
     /// Distribution of service times.
-    pub work: Work,
+    pub work: ServiceTimeDist,
     /// Mean service time on a normal server.
     pub service: Tick,
     /// Slowdown factor of the first server; 1 if all are equal.
@@ -94,6 +99,7 @@ pub struct Setup {
     /// Whether the first queue's servers fail fast, returning errors almost immediately.
     pub is_failing: bool,
     /// Maximum age of the balancer's load information; zero if it is always current.
+    #[doc(alias = "staleness")]
     pub news: Tick,
     /// At least 100. The first tenth is a warm-up and is not counted.
     pub n_requests: u32,
@@ -132,7 +138,7 @@ pub struct Batch {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QueueOutcome {
     /// Response times of the counted requests, excluding errors.
-    pub times: Times,
+    pub times: Histogram,
     /// The same requests, batched in order of arrival.
     pub batches: Vec<Batch>,
     /// Number of those requests that had to wait.
@@ -156,9 +162,9 @@ impl Setup {
     pub const DEFAULT: Setup = Setup {
         n_queues: 1,
         n_servers: 1,
-        rule: Rule::Random,
+        rule: BalancingPolicy::Random,
         busy_percent: 80,
-        work: Work::Random,
+        work: ServiceTimeDist::Random,
         service: Tick(100_000),
         slowness: 1,
         is_failing: false,
@@ -168,7 +174,7 @@ impl Setup {
     };
 
     /// Returns the total capacity in units of the slow first server; each other server counts `slowness`.
-    fn power(&self) -> u64 {
+    fn capacity(&self) -> u64 {
         let n = u64::from(self.n_queues) * u64::from(self.n_servers);
         (n - 1) * u64::from(self.slowness) + 1
     }
@@ -176,27 +182,30 @@ impl Setup {
     /// Returns the mean inter-arrival time, in nanoseconds.
     pub fn gap_ns(&self) -> u64 {
         let work = self.service.0 * 1_000 * 100 * u64::from(self.slowness);
-        (work / (u64::from(self.busy_percent.max(1)) * self.power())).max(1)
+        (work / (u64::from(self.busy_percent.max(1)) * self.capacity())).max(1)
     }
 
     /// Returns whether every queue is stable: its load is below its servers' capacity.
-    pub fn settles(&self) -> bool {
-        Paced::from(*self).settles()
+    pub fn is_stable(&self) -> bool {
+        Paced::from(*self).is_stable()
     }
 
     /// Like [`Setup::is_stable`], for a load of `load / unit` in the units of [`Setup::capacity`].
-    fn settles_under(&self, [load, unit]: [u64; 2]) -> bool {
-        let (all, slowness) = (self.power(), u64::from(self.slowness));
+    fn is_stable_under(&self, [load, unit]: [u64; 2]) -> bool {
+        let (all, slowness) = (self.capacity(), u64::from(self.slowness));
         let others = u64::from(self.n_servers) * slowness;
-        let power = |queue: usize| if queue == 0 { others - slowness + 1 } else { others };
+        let queue_capacity = |queue: usize| if queue == 0 { others - slowness + 1 } else { others };
         let n = usize::from(self.n_queues);
         // Whether a queue can serve the fraction `part / of` of the load.
-        let is_enough = |queue: usize, part: u64, of: u64| load * part < unit * power(queue) * of;
+        let is_enough = |queue: usize, part: u64, of: u64| load * part < unit * queue_capacity(queue) * of;
         match self.rule {
-            Rule::Turns | Rule::Random => is_enough(0, 1, n as u64),
+            BalancingPolicy::Turns | BalancingPolicy::Random => is_enough(0, 1, n as u64),
             // These policies send less to a slower queue, so only the total matters.
-            Rule::Weighted | Rule::TwoChoices | Rule::Fewest | Rule::Quickest => load < unit * all,
-            Rule::Client => {
+            BalancingPolicy::Weighted
+            | BalancingPolicy::TwoChoices
+            | BalancingPolicy::Fewest
+            | BalancingPolicy::Quickest => load < unit * all,
+            BalancingPolicy::Client => {
                 let queues = self.queues_of_clients();
                 let n_clients = |queue: usize| queues.iter().filter(|it| usize::from(**it) == queue).count() as u64;
                 (0..n).all(|queue| is_enough(queue, n_clients(queue), N_CLIENTS))
@@ -206,8 +215,8 @@ impl Setup {
 
     /// Returns each client's queue under sticky sessions.
     fn queues_of_clients(&self) -> Vec<u16> {
-        let mut luck = stream(self.seed, "queueing", "clients");
-        (0..N_CLIENTS).map(|_| any_below(self.n_queues, &mut luck)).collect()
+        let mut rng = stream(self.seed, "queueing", "clients");
+        (0..N_CLIENTS).map(|_| random_below(self.n_queues, &mut rng)).collect()
     }
 }
 
@@ -227,7 +236,7 @@ impl Paced {
     fn load(&self) -> [u64; 2] {
         let Setup { busy_percent, service, slowness, .. } = self.setup;
         match self.per_s {
-            None => [u64::from(busy_percent) * self.setup.power(), 100],
+            None => [u64::from(busy_percent) * self.setup.capacity(), 100],
             Some(per_s) => [u64::from(per_s) * service.0 * u64::from(slowness), Tick::SECOND.0],
         }
     }
@@ -235,12 +244,12 @@ impl Paced {
     /// Returns the utilisation in thousandths, which exceeds 1,000 under overload.
     pub fn busy_permille(&self) -> u64 {
         let [load, unit] = self.load();
-        load * 1_000 / (unit * self.setup.power())
+        load * 1_000 / (unit * self.setup.capacity())
     }
 
     /// Returns whether every queue is stable: its load is below its servers' capacity.
-    pub fn settles(&self) -> bool {
-        self.setup.settles_under(self.load())
+    pub fn is_stable(&self) -> bool {
+        self.setup.is_stable_under(self.load())
     }
 }
 
@@ -252,23 +261,19 @@ impl QueueOutcome {
 
     /// Returns the fingerprint as a short base-32 id.
     pub fn fingerprint_text(&self) -> String {
-        short_name(self.fingerprint)
+        base32_id(self.fingerprint)
     }
 }
 
 /// Returns a uniformly random number below `n`, with a bias of at most 2⁻⁴⁸.
-fn any_below(n: u16, stream: &mut Stream) -> u16 {
-    (((stream.next_u64() >> 16) * u64::from(n)) >> 48) as u16
+fn random_below(n: u16, rng: &mut SimRng) -> u16 {
+    (((rng.next_u64() >> 16) * u64::from(n)) >> 48) as u16
 }
 
 /// Runs the whole simulation at once.
 pub fn run(setup: &Setup) -> QueueOutcome {
     crate::job::run(Simulation::new(setup))
 }
-
-/// Deprecated alias of [`QueueOutcome`].
-#[deprecated(note = "now `QueueOutcome`")]
-pub type Outcome = QueueOutcome;
 
 #[cfg(test)]
 mod tests;

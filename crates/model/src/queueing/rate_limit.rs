@@ -5,6 +5,8 @@
 //!
 //! Not modelled: multiple clients, distributed limiters, and queueing instead of rejecting.
 
+pub use crate::deprecated::in_queueing_rate_limit::*;
+
 /// The limit's window, in milliseconds.
 pub const MINUTE_MS: u32 = 60_000;
 /// Time of the client's first request.
@@ -26,16 +28,16 @@ pub enum Limiter {
 }
 
 /// Returns the times in milliseconds at which a limiter of `limit` requests a minute admits the client's requests.
-pub fn passed(limiter: Limiter, limit: u32) -> Vec<u32> {
-    let mut passed: Vec<u32> = Vec::new();
+pub fn admitted(limiter: Limiter, limit: u32) -> Vec<u32> {
+    let mut times: Vec<u32> = Vec::new();
     // Tokens are scaled by the milliseconds in a minute, so that each millisecond adds exactly `limit`.
     let token = u64::from(MINUTE_MS);
     let size = |size: u32| u64::from(size) * token;
     let mut tokens = if let Limiter::TokenBucket { size: full } = limiter { size(full) } else { 0 };
     for now in FIRST_MS..LAST_MS {
-        let since = |from: u32| passed.len() - passed.partition_point(|at| *at < from);
+        let since = |from: u32| times.len() - times.partition_point(|at| *at < from);
         let minute = now / MINUTE_MS * MINUTE_MS;
-        let is_free = match limiter {
+        let is_allowed = match limiter {
             Limiter::FixedWindow => since(minute) < limit as usize,
             Limiter::SlidingLog => since((now + 1).saturating_sub(MINUTE_MS)) < limit as usize,
             Limiter::SlidingCounter => {
@@ -51,18 +53,18 @@ pub fn passed(limiter: Limiter, limit: u32) -> Vec<u32> {
                 tokens >= token
             }
         };
-        if is_free {
+        if is_allowed {
             tokens = tokens.saturating_sub(token);
-            passed.push(now);
+            times.push(now);
         }
     }
-    passed
+    times
 }
 
 /// Returns the largest number of admitted requests in any span of `span_ms`.
-pub fn most_within(passed: &[u32], span_ms: u32) -> usize {
-    let from = |(at, first): (usize, &u32)| passed.partition_point(|time| *time < first + span_ms) - at;
-    passed.iter().enumerate().map(from).max().unwrap_or_default()
+pub fn most_within(times: &[u32], span_ms: u32) -> usize {
+    let from = |(at, first): (usize, &u32)| times.partition_point(|time| *time < first + span_ms) - at;
+    times.iter().enumerate().map(from).max().unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -70,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_hundred_a_minute_is_five_different_things() {
+    fn limiters_admit_different_bursts_for_the_same_limit() {
         let table = [
             (Limiter::FixedWindow, 200, 200),
             (Limiter::SlidingLog, 100, 100),
@@ -79,8 +81,8 @@ mod tests {
             (Limiter::TokenBucket { size: 10 }, 11, 109),
         ];
         for (limiter, in_a_second, in_a_minute) in table {
-            let passed = passed(limiter, 100);
-            let most = [1_000, MINUTE_MS].map(|span| most_within(&passed, span));
+            let times = admitted(limiter, 100);
+            let most = [1_000, MINUTE_MS].map(|span| most_within(&times, span));
             assert_eq!(most, [in_a_second, in_a_minute], "{limiter:?}");
         }
     }

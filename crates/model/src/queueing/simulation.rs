@@ -3,28 +3,30 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::{Batch, N_BATCHES, N_MOMENTS, Paced, QueueOutcome, Request, Rule, Setup, WINDOW_SERVICES, any_below};
+use super::{
+    BalancingPolicy, Batch, N_BATCHES, N_MOMENTS, Paced, QueueOutcome, Request, Setup, WINDOW_SERVICES, random_below,
+};
 use crate::job::Job;
-use crate::maths::service_time::{drawn, exponential};
-use crate::prng::{Fnv1a, Stream, stream};
+use crate::maths::service_time::{exponential, sample_service_time};
+use crate::prng::{Fnv1a, SimRng, stream};
 use crate::tick::Tick;
 
 /// A failing server responds this many times faster than the mean service time.
-const FAILING: u64 = 100;
+const FAIL_FAST_SPEEDUP: u64 = 100;
 
 /// Load information about a queue.
 #[derive(Clone, Copy, Default)]
-struct Known {
+struct QueueStats {
     n_present: u32,
     /// Exponentially weighted moving average of its response times, with weight 1/8.
     recent: Tick,
 }
 
-impl Known {
+impl QueueStats {
     /// Returns the statistics after a response that took `took`.
-    fn answered(self, took: Tick) -> Known {
+    fn answered(self, took: Tick) -> QueueStats {
         let recent = if self.recent == Tick::ZERO { took } else { Tick((7 * self.recent.0 + took.0) / 8) };
-        Known { n_present: self.n_present - 1, recent }
+        QueueStats { n_present: self.n_present - 1, recent }
     }
 }
 
@@ -34,17 +36,17 @@ pub struct Simulation {
     /// Per queue, a min-heap of the times at which its servers become free.
     free: Vec<BinaryHeap<Reverse<(Tick, u16)>>>,
     /// Requests in the system, as a min-heap by completion time.
-    present: BinaryHeap<Reverse<Request>>,
+    in_flight: BinaryHeap<Reverse<Request>>,
     /// Current statistics of each queue.
-    queues: Vec<Known>,
+    queues: Vec<QueueStats>,
     /// The balancer's possibly stale copy of `queues`.
-    known: Vec<Known>,
-    known_at: Tick,
+    observed: Vec<QueueStats>,
+    observed_at: Tick,
     /// Each client's queue, under sticky sessions.
     clients: Vec<u16>,
-    arrivals: Stream,
-    works: Stream,
-    choices: Stream,
+    arrivals: SimRng,
+    service_times: SimRng,
+    choices: SimRng,
     gap_ns: u64,
     now_ns: u64,
     n_begun: u32,
@@ -63,18 +65,18 @@ impl Simulation {
     pub fn paced(paced: &Paced) -> Simulation {
         let setup = &paced.setup;
         let servers = || (0..setup.n_servers).map(|server| Reverse((Tick::ZERO, server))).collect();
-        let luck = |purpose| stream(setup.seed, "queueing", purpose);
+        let rng = |purpose| stream(setup.seed, "queueing", purpose);
         Simulation {
             setup: *setup,
             free: (0..setup.n_queues).map(|_| servers()).collect(),
-            present: BinaryHeap::new(),
-            queues: vec![Known::default(); setup.n_queues.into()],
-            known: vec![Known::default(); setup.n_queues.into()],
-            known_at: Tick::ZERO,
-            clients: if setup.rule == Rule::Client { setup.queues_of_clients() } else { Vec::new() },
-            arrivals: luck("arrivals"),
-            works: luck("work"),
-            choices: luck("choices"),
+            in_flight: BinaryHeap::new(),
+            queues: vec![QueueStats::default(); setup.n_queues.into()],
+            observed: vec![QueueStats::default(); setup.n_queues.into()],
+            observed_at: Tick::ZERO,
+            clients: if setup.rule == BalancingPolicy::Client { setup.queues_of_clients() } else { Vec::new() },
+            arrivals: rng("arrivals"),
+            service_times: rng("work"),
+            choices: rng("choices"),
             gap_ns: paced.gap_ns(),
             now_ns: 0,
             n_begun: 0,
@@ -92,23 +94,23 @@ impl Simulation {
     fn next(&mut self) {
         self.now_ns += exponential(self.gap_ns, &mut self.arrivals);
         let arrived = Tick(self.now_ns / 1_000);
-        while self.present.peek().is_some_and(|Reverse(next)| next.done <= arrived) {
-            if let Some(Reverse(Request { done, arrived, queue, .. })) = self.present.pop() {
+        while self.in_flight.peek().is_some_and(|Reverse(next)| next.done <= arrived) {
+            if let Some(Reverse(Request { done, arrived, queue, .. })) = self.in_flight.pop() {
                 let queue = &mut self.queues[usize::from(queue)];
                 *queue = queue.answered(done - arrived);
             }
         }
-        if arrived - self.known_at >= self.setup.news {
-            self.known.copy_from_slice(&self.queues);
-            self.known_at = arrived;
+        if arrived - self.observed_at >= self.setup.news {
+            self.observed.copy_from_slice(&self.queues);
+            self.observed_at = arrived;
         }
         let queue = self.choose();
-        let work = drawn(self.setup.work, self.setup.service, &mut self.works);
+        let work = sample_service_time(self.setup.work, self.setup.service, &mut self.service_times);
         let Some(mut first) = self.free[usize::from(queue)].peek_mut() else { return };
         let Reverse((free, server)) = *first;
         let began = free.max(arrived);
         let took = match (queue, server) {
-            (0, _) if self.setup.is_failing => Tick((self.setup.service.0 / FAILING).max(1)),
+            (0, _) if self.setup.is_failing => Tick((self.setup.service.0 / FAIL_FAST_SPEEDUP).max(1)),
             (0, 0) => Tick(work.0 * u64::from(self.setup.slowness)),
             _ => work,
         };
@@ -116,46 +118,46 @@ impl Simulation {
         *first = Reverse((done, server));
         drop(first);
         let request = Request { done, arrived, began, queue, server };
-        self.note(&request);
-        self.present.push(Reverse(request));
+        self.record(&request);
+        self.in_flight.push(Reverse(request));
         self.queues[usize::from(queue)].n_present += 1;
         self.n_begun += 1;
     }
 
     /// Picks the queue for the next request.
     fn choose(&mut self) -> u16 {
-        let (n, luck) = (self.setup.n_queues, &mut self.choices);
+        let (n, rng) = (self.setup.n_queues, &mut self.choices);
         match self.setup.rule {
-            Rule::Turns => (self.n_begun % u32::from(n)) as u16,
-            Rule::Weighted => {
+            BalancingPolicy::Turns => (self.n_begun % u32::from(n)) as u16,
+            BalancingPolicy::Weighted => {
                 let others = u32::from(n - 1);
                 let turn = self.n_begun % (others * u32::from(self.setup.slowness) + 1);
                 if turn == 0 { 0 } else { ((turn - 1) % others + 1) as u16 }
             }
-            Rule::Random => any_below(n, luck),
-            Rule::TwoChoices => {
-                let one = any_below(n, luck);
-                let other = if n == 1 { one } else { (one + 1 + any_below(n - 1, luck)) % n };
-                let present = |queue: u16| self.known[usize::from(queue)].n_present;
+            BalancingPolicy::Random => random_below(n, rng),
+            BalancingPolicy::TwoChoices => {
+                let one = random_below(n, rng);
+                let other = if n == 1 { one } else { (one + 1 + random_below(n - 1, rng)) % n };
+                let present = |queue: u16| self.observed[usize::from(queue)].n_present;
                 if present(other) < present(one) { other } else { one }
             }
-            Rule::Fewest => self.least(|known| known.n_present.into()),
-            Rule::Quickest => self.least(|known| known.recent.0 * u64::from(known.n_present + 1)),
-            Rule::Client => self.clients[usize::from(any_below(self.clients.len() as u16, luck))],
+            BalancingPolicy::Fewest => self.least(|stats| stats.n_present.into()),
+            BalancingPolicy::Quickest => self.least(|stats| stats.recent.0 * u64::from(stats.n_present + 1)),
+            BalancingPolicy::Client => self.clients[usize::from(random_below(self.clients.len() as u16, rng))],
         }
     }
 
     /// Returns the queue with the lowest metric, breaking ties at random.
-    fn least(&mut self, of: impl Fn(&Known) -> u64) -> u16 {
-        let least = self.known.iter().map(&of).min().unwrap_or_default();
-        let equals = || self.known.iter().enumerate().filter(|(_, known)| of(known) == least);
-        let nth = any_below(equals().count() as u16, &mut self.choices);
+    fn least(&mut self, metric: impl Fn(&QueueStats) -> u64) -> u16 {
+        let least = self.observed.iter().map(&metric).min().unwrap_or_default();
+        let equals = || self.observed.iter().enumerate().filter(|(_, stats)| metric(stats) == least);
+        let nth = random_below(equals().count() as u16, &mut self.choices);
         equals().nth(nth.into()).map_or(0, |(queue, _)| queue as u16)
     }
 
     /// Records a request's statistics. It must not be in `in_flight` yet.
-    fn note(&mut self, request: &Request) {
-        let (n_present, outcome) = (self.present.len() as u32, &mut self.outcome);
+    fn record(&mut self, request: &Request) {
+        let (n_present, outcome) = (self.in_flight.len() as u32, &mut self.outcome);
         self.hash.word(request.arrived.0);
         self.hash.word(request.done.0);
         if u64::from(self.n_begun) * N_MOMENTS as u64 >= outcome.moments.len() as u64 * u64::from(self.setup.n_requests)
@@ -163,16 +165,16 @@ impl Simulation {
             outcome.moments.push((request.arrived, n_present));
         }
         // Requests still in progress at the end of the warm-up are drawn too. Drop completed ones periodically.
-        let forgets_done = |window: &mut Vec<Request>| window.retain(|earlier| earlier.done > request.arrived);
+        let drop_completed = |window: &mut Vec<Request>| window.retain(|earlier| earlier.done > request.arrived);
         let Some(nth) = self.n_begun.checked_sub(self.n_warm) else {
-            if outcome.window.len() > 2 * self.present.len() + 1_000 {
-                forgets_done(&mut outcome.window);
+            if outcome.window.len() > 2 * self.in_flight.len() + 1_000 {
+                drop_completed(&mut outcome.window);
             }
             return outcome.window.push(*request);
         };
         if nth == 0 {
             outcome.counted_from = request.arrived;
-            forgets_done(&mut outcome.window);
+            drop_completed(&mut outcome.window);
         }
         outcome.served[usize::from(request.queue)] += 1;
         if request.arrived - outcome.counted_from <= Tick(self.setup.service.0 * WINDOW_SERVICES) {
@@ -198,7 +200,7 @@ impl Job for Simulation {
         let left = self.setup.n_requests - self.n_begun;
         (0..units.clamp(1, left.max(1))).for_each(|_| self.next());
         (self.n_begun >= self.setup.n_requests).then(|| {
-            self.outcome.fingerprint = self.hash.mixed();
+            self.outcome.fingerprint = self.hash.finalize();
             std::mem::take(&mut self.outcome)
         })
     }

@@ -6,9 +6,9 @@ use crate::job::Job;
 const SETUP: Setup = Setup {
     n_queues: 3,
     n_servers: 2,
-    rule: Rule::Random,
+    rule: BalancingPolicy::Random,
     busy_percent: 85,
-    work: Work::Uneven,
+    work: ServiceTimeDist::Uneven,
     service: Tick(100_000),
     slowness: 2,
     n_requests: 20_000,
@@ -17,17 +17,17 @@ const SETUP: Setup = Setup {
 };
 
 #[test]
-fn a_run_does_not_depend_on_how_it_is_cut() {
+fn result_is_independent_of_slicing() {
     let whole = run(&SETUP);
-    let mut pieces = Simulation::new(&SETUP);
-    let cut = (1..).find_map(|units| pieces.advance(units)).expect("it ends");
-    assert_eq!(cut, whole);
-    assert_eq!(pieces.done_permille(), 1_000);
+    let mut job = Simulation::new(&SETUP);
+    let sliced = (1..).find_map(|units| job.advance(units)).expect("it ends");
+    assert_eq!(sliced, whole);
+    assert_eq!(job.done_permille(), 1_000);
     assert_ne!(run(&Setup { seed: 8, ..SETUP }).fingerprint, whole.fingerprint);
 }
 
 #[test]
-fn every_server_works_on_one_request_at_a_time_in_the_order_of_their_arrival() {
+fn servers_serve_one_request_at_a_time_in_fifo_order() {
     let mut window = run(&SETUP).window;
     assert!(window.len() > 400, "{}", window.len());
     window.sort_by_key(|request| request.began);
@@ -43,21 +43,21 @@ fn every_server_works_on_one_request_at_a_time_in_the_order_of_their_arrival() {
 }
 
 #[test]
-fn the_servers_are_as_busy_as_was_asked() {
+fn utilisation_matches_the_setup() {
     for (n_queues, n_servers, slowness, busy) in [(1, 1, 1, 80), (1, 10, 1, 95), (1, 10, 3, 50), (4, 1, 1, 30)] {
-        let setup = Setup { n_queues, n_servers, slowness, busy_percent: busy, work: Work::Even, ..SETUP };
+        let setup = Setup { n_queues, n_servers, slowness, busy_percent: busy, work: ServiceTimeDist::Even, ..SETUP };
         let outcome = run(&setup);
         let (last, _) = *outcome.moments.last().expect("moments");
-        let power = u64::from(n_queues * n_servers - 1) * u64::from(slowness) + 1;
+        let capacity = u64::from(n_queues * n_servers - 1) * u64::from(slowness) + 1;
         // The number of requests that the servers could have completed by then.
-        let possible = last.0 * power / u64::from(slowness) / setup.service.0;
+        let possible = last.0 * capacity / u64::from(slowness) / setup.service.0;
         let percent = u64::from(setup.n_requests) * 100 / possible;
         assert!(percent.abs_diff(busy.into()) <= 2, "{setup:?}: {percent} %");
     }
 }
 
 #[test]
-fn a_queue_that_gets_too_much_grows_until_the_end() {
+fn overloaded_queue_grows_without_bound() {
     let outcome = run(&Setup { busy_percent: 120, slowness: 1, n_queues: 1, ..SETUP });
     let [early, late] = [N_MOMENTS / 4, N_MOMENTS - 1].map(|at| outcome.moments[at].1);
     assert!(late > 2 * early && late > 2_000, "{early}, then {late}");

@@ -4,9 +4,9 @@
 //! then two, then all. The first set that makes the cell agree is the cause. If none does, the statement matched
 //! different rows than on the leader, so the cause is the execution order.
 
-use super::execute::Given;
+use super::execute::PinnedValues;
 use super::leader::Execution;
-use super::log::again;
+use super::log::replay;
 use super::table::{Cell, Column, Table};
 use super::{LogKind, STORAGE_VERSION, Setting};
 
@@ -44,7 +44,7 @@ pub enum Cause {
 
 /// A cell that differs between two tables.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Unequal {
+struct Mismatch {
     row: u8,
     column: Column,
     leader: Option<Cell>,
@@ -53,22 +53,24 @@ struct Unequal {
 
 /// Returns the differences between a follower's table and the leader's, with their causes.
 pub(super) fn differences(execution: &Execution, table: &Table, setting: &Setting, replica: u8) -> Vec<Difference> {
-    let unequal = unequal(&execution.table, table);
-    if unequal.is_empty() {
+    let mismatches = find_mismatches(&execution.table, table);
+    if mismatches.is_empty() {
         return Vec::new();
     }
-    let tried: Vec<_> = match setting.kind {
-        LogKind::Statement(_) => SUBSETS.iter().map(|causes| tried(execution, setting, replica, causes)).collect(),
+    let remaining: Vec<_> = match setting.kind {
+        LogKind::Statement(_) => {
+            SUBSETS.iter().map(|causes| replay_pinned(execution, setting, replica, causes)).collect()
+        }
         LogKind::Row | LogKind::WriteAhead => Vec::new(),
     };
     let is_format = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
-    let otherwise = if is_format { Cause::Format } else { Cause::Order };
-    let explained = |cell: &Unequal| {
-        let agrees = |left: &Vec<Unequal>| !left.iter().any(|u| (u.row, u.column) == (cell.row, cell.column));
-        let causes = SUBSETS.iter().zip(&tried).find(|(_, left)| agrees(left)).map(|(causes, _)| causes.to_vec());
-        causes.unwrap_or_else(|| vec![otherwise])
+    let default_cause = if is_format { Cause::Format } else { Cause::Order };
+    let explained = |cell: &Mismatch| {
+        let agrees = |left: &Vec<Mismatch>| !left.iter().any(|u| (u.row, u.column) == (cell.row, cell.column));
+        let causes = SUBSETS.iter().zip(&remaining).find(|(_, left)| agrees(left)).map(|(causes, _)| causes.to_vec());
+        causes.unwrap_or_else(|| vec![default_cause])
     };
-    let difference = |u: &Unequal| Difference {
+    let difference = |u: &Mismatch| Difference {
         replica,
         row: u.row,
         column: u.column,
@@ -76,7 +78,7 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
         follower: u.follower,
         causes: explained(u),
     };
-    unequal.iter().map(difference).collect()
+    mismatches.iter().map(difference).collect()
 }
 
 /// The sets of values to pin, smallest first.
@@ -92,21 +94,21 @@ const SUBSETS: [&[Cause]; 7] = [
 
 /// Replays a follower with `causes` pinned to the leader's values, in addition to what the log pins. Returns the
 /// remaining mismatches.
-fn tried(execution: &Execution, setting: &Setting, replica: u8, causes: &[Cause]) -> Vec<Unequal> {
+fn replay_pinned(execution: &Execution, setting: &Setting, replica: u8, causes: &[Cause]) -> Vec<Mismatch> {
     let LogKind::Statement(substitutes) = setting.kind else { return Vec::new() };
-    let given = |used: &Given| {
-        let logged = substitutes.of(used);
-        Given {
+    let pinned = |used: &PinnedValues| {
+        let logged = substitutes.logged_values(used);
+        PinnedValues {
             now: logged.now.or(used.now.filter(|_| causes.contains(&Cause::Clock))),
             random: logged.random.or(used.random.filter(|_| causes.contains(&Cause::Random))),
             id: logged.id.or(used.id.filter(|_| causes.contains(&Cause::Counter))),
         }
     };
-    unequal(&execution.table, &again(&execution.committed, setting.seed, replica, given))
+    find_mismatches(&execution.table, &replay(&execution.committed, setting.seed, replica, pinned))
 }
 
-fn unequal(leader: &Table, follower: &Table) -> Vec<Unequal> {
-    let mut unequal = Vec::new();
+fn find_mismatches(leader: &Table, follower: &Table) -> Vec<Mismatch> {
+    let mut mismatches = Vec::new();
     let last = |table: &Table| table.rows().last().map_or(0, |row| row.id);
     let id_max = last(leader).max(last(follower));
     for row in 1..=id_max {
@@ -115,9 +117,9 @@ fn unequal(leader: &Table, follower: &Table) -> Vec<Unequal> {
         for column in Column::ALL {
             let (leader, follower) = (left.map(|row| row.cell(column)), right.map(|row| row.cell(column)));
             if leader != follower && (is_on_both || column == Column::Id) {
-                unequal.push(Unequal { row, column, leader, follower });
+                mismatches.push(Mismatch { row, column, leader, follower });
             }
         }
     }
-    unequal
+    mismatches
 }

@@ -7,7 +7,7 @@
 
 use std::fmt;
 
-use super::execute::{Given, Own};
+use super::execute::{Executor, PinnedValues};
 use super::script::{Line, Script};
 use super::statement::Statement;
 use super::table::{Change, Table};
@@ -32,16 +32,16 @@ pub(super) struct Transaction {
     pub number: Option<u8>,
     /// The leader's clock at the commit.
     pub at: i32,
-    pub done: Vec<Done>,
+    pub statements: Vec<ExecutedStatement>,
 }
 
 /// A statement with its effects on the leader.
 #[derive(Clone, Debug)]
-pub(super) struct Done {
+pub(super) struct ExecutedStatement {
     /// The line of the script, counted from 0.
     pub line: usize,
     pub statement: Statement,
-    pub used: Given,
+    pub used: PinnedValues,
     pub changes: Vec<Change>,
 }
 
@@ -57,21 +57,24 @@ pub enum Remark {
 }
 
 /// A transaction in progress.
-struct Open {
+struct OpenTransaction {
     number: u8,
-    done: Vec<Done>,
+    statements: Vec<ExecutedStatement>,
     /// Whether it was aborted; its remaining lines are then skipped.
-    is_undone: bool,
+    is_aborted: bool,
 }
 
 /// Runs the script.
 pub(super) fn execute(script: &Script, seed: u64) -> Execution {
-    let mut leader =
-        Leader { execution: Execution::default(), own: Own::new(stream(seed, "statements", "r0")), open: Vec::new() };
+    let mut leader = Leader {
+        execution: Execution::default(),
+        executor: Executor::new(stream(seed, "statements", "r0")),
+        open: Vec::new(),
+    };
     for (i, line) in script.lines().iter().enumerate() {
-        leader.line(i, line);
+        leader.execute_line(i, line);
     }
-    let left = leader.open.iter().filter(|open| !open.is_undone);
+    let left = leader.open.iter().filter(|open| !open.is_aborted);
     let left = left.map(|open| Remark::LeftOpen { transaction: open.number });
     leader.execution.remarks.extend(left);
     leader.execution
@@ -79,73 +82,80 @@ pub(super) fn execute(script: &Script, seed: u64) -> Execution {
 
 struct Leader {
     execution: Execution,
-    own: Own,
-    open: Vec<Open>,
+    executor: Executor,
+    open: Vec<OpenTransaction>,
 }
 
 impl Leader {
-    fn line(&mut self, line: usize, text: &Line) {
+    fn execute_line(&mut self, execute_line: usize, text: &Line) {
         match text {
             Line::Alone(statement) => {
-                if let Some(done) = self.try_to(line, None, statement, self.execution.table.clone()) {
-                    self.commit(line, None, vec![done]);
+                if let Some(executed) = self.try_execute(execute_line, None, statement, self.execution.table.clone()) {
+                    self.commit(execute_line, None, vec![executed]);
                 }
             }
-            Line::Within(number, statement) => self.within(line, *number, statement),
+            Line::Within(number, statement) => self.execute_in_transaction(execute_line, *number, statement),
             Line::Commit(number) | Line::Rollback(number) => {
                 let Some(at) = self.open.iter().position(|open| open.number == *number) else { return };
                 let open = self.open.remove(at);
-                if open.is_undone {
-                    self.execution.remarks.push(Remark::Skipped { line, transaction: *number });
+                if open.is_aborted {
+                    self.execution.remarks.push(Remark::Skipped { line: execute_line, transaction: *number });
                 } else if matches!(text, Line::Commit(_)) {
-                    self.commit(line, Some(*number), open.done);
+                    self.commit(execute_line, Some(*number), open.statements);
                 }
             }
         }
     }
 
-    fn within(&mut self, line: usize, number: u8, statement: &Statement) {
+    fn execute_in_transaction(&mut self, line: usize, number: u8, statement: &Statement) {
         let at = self.open.iter().position(|open| open.number == number).unwrap_or_else(|| {
-            self.open.push(Open { number, done: Vec::new(), is_undone: false });
+            self.open.push(OpenTransaction { number, statements: Vec::new(), is_aborted: false });
             self.open.len() - 1
         });
-        if self.open[at].is_undone {
+        if self.open[at].is_aborted {
             return self.execution.remarks.push(Remark::Skipped { line, transaction: number });
         }
-        let mut seen = self.execution.table.clone();
-        for change in self.open[at].done.iter().flat_map(|done| &done.changes) {
-            seen.apply(change);
+        let mut view = self.execution.table.clone();
+        for change in self.open[at].statements.iter().flat_map(|executed| &executed.changes) {
+            view.apply(change);
         }
-        match self.try_to(line, Some(number), statement, seen) {
-            Some(done) => self.open[at].done.push(done),
-            None => self.open[at] = Open { number, done: Vec::new(), is_undone: true },
+        match self.try_execute(line, Some(number), statement, view) {
+            Some(executed) => self.open[at].statements.push(executed),
+            None => self.open[at] = OpenTransaction { number, statements: Vec::new(), is_aborted: true },
         }
     }
 
     /// Executes a statement against its view of the table. Returns `None` on a lock conflict.
-    fn try_to(&mut self, line: usize, transaction: Option<u8>, statement: &Statement, seen: Table) -> Option<Done> {
-        let effect = self.own.effect(statement, &seen, clock(line), &Given::default());
+    fn try_execute(
+        &mut self,
+        line: usize,
+        transaction: Option<u8>,
+        statement: &Statement,
+        view: Table,
+    ) -> Option<ExecutedStatement> {
+        let effect = self.executor.execute(statement, &view, clock(line), &PinnedValues::default());
         for change in &effect.changes {
-            if let Some(by) = self.holder(change.id, transaction) {
+            if let Some(by) = self.lock_holder(change.id, transaction) {
                 self.execution.remarks.push(Remark::Locked { line, transaction, row: change.id, by });
                 return None;
             }
         }
-        Some(Done { line, statement: statement.clone(), used: effect.used, changes: effect.changes })
+        Some(ExecutedStatement { line, statement: statement.clone(), used: effect.used, changes: effect.changes })
     }
 
     /// Returns the other open transaction that holds the lock on a row.
-    fn holder(&self, row: u8, transaction: Option<u8>) -> Option<u8> {
+    fn lock_holder(&self, row: u8, transaction: Option<u8>) -> Option<u8> {
         let others = self.open.iter().filter(|open| Some(open.number) != transaction);
-        let mut holders = others.filter(|open| open.done.iter().flat_map(|done| &done.changes).any(|c| c.id == row));
+        let mut holders =
+            others.filter(|open| open.statements.iter().flat_map(|executed| &executed.changes).any(|c| c.id == row));
         holders.next().map(|open| open.number)
     }
 
-    fn commit(&mut self, line: usize, number: Option<u8>, done: Vec<Done>) {
-        for change in done.iter().flat_map(|done| &done.changes) {
+    fn commit(&mut self, line: usize, number: Option<u8>, executed: Vec<ExecutedStatement>) {
+        for change in executed.iter().flat_map(|executed| &executed.changes) {
             self.execution.table.apply(change);
         }
-        self.execution.committed.push(Transaction { number, at: clock(line), done });
+        self.execution.committed.push(Transaction { number, at: clock(line), statements: executed });
     }
 }
 

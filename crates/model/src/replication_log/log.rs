@@ -5,11 +5,11 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-use super::execute::{Given, Own};
+use super::execute::{Executor, PinnedValues};
 use super::leader::Transaction;
 use super::table::{Change, Row, Table};
 use super::{LogKind, STORAGE_VERSION, Setting, Substitutes};
-use crate::prng::{Stream, stream};
+use crate::prng::{SimRng, stream};
 
 /// Rows per page.
 const SLOTS: usize = 4;
@@ -32,15 +32,17 @@ pub(super) fn write(committed: &[Transaction], kind: LogKind) -> Vec<LogLine> {
     let mut pages = Pages::default();
     let mut lines = Vec::new();
     for transaction in committed {
-        for done in &transaction.done {
-            let mut add = |text| lines.push(LogLine { line: done.line, transaction: transaction.number, text });
+        for executed in &transaction.statements {
+            let mut add = |text| lines.push(LogLine { line: executed.line, transaction: transaction.number, text });
             match kind {
-                LogKind::Statement(substitutes) => add(done.statement.with(&substitutes.of(&done.used))),
-                LogKind::Row => done.changes.iter().for_each(|change| add(row_line(change))),
+                LogKind::Statement(substitutes) => {
+                    add(executed.statement.format_with(&substitutes.logged_values(&executed.used)))
+                }
+                LogKind::Row => executed.changes.iter().for_each(|change| add(row_line(change))),
                 LogKind::WriteAhead => {
-                    for change in &done.changes {
-                        let written = pages.write(change);
-                        add(written.text());
+                    for change in &executed.changes {
+                        let record = pages.write(change);
+                        add(record.text());
                     }
                 }
             }
@@ -50,9 +52,11 @@ pub(super) fn write(committed: &[Transaction], kind: LogKind) -> Vec<LogLine> {
 }
 
 /// Returns a follower's table after it has applied the log.
-pub(super) fn follow(committed: &[Transaction], setting: &Setting, replica: u8) -> Table {
+pub(super) fn apply(committed: &[Transaction], setting: &Setting, replica: u8) -> Table {
     match setting.kind {
-        LogKind::Statement(substitutes) => again(committed, setting.seed, replica, |used| substitutes.of(used)),
+        LogKind::Statement(substitutes) => {
+            replay(committed, setting.seed, replica, |used| substitutes.logged_values(used))
+        }
         LogKind::Row => {
             let mut table = Table::default();
             all_changes(committed).for_each(|change| table.apply(change));
@@ -61,7 +65,7 @@ pub(super) fn follow(committed: &[Transaction], setting: &Setting, replica: u8) 
         LogKind::WriteAhead => {
             let (mut leader, mut follower) = (Pages::default(), Pages::default());
             for change in all_changes(committed) {
-                follower.copy(&leader.write(change));
+                follower.apply(&leader.write(change));
             }
             follower.table(setting.follower_version)
         }
@@ -69,15 +73,20 @@ pub(super) fn follow(committed: &[Transaction], setting: &Setting, replica: u8) 
 }
 
 /// Re-executes all statements on a follower. `pinned` selects which of the leader's values it reuses.
-pub(super) fn again(committed: &[Transaction], seed: u64, replica: u8, given: impl Fn(&Given) -> Given) -> Table {
+pub(super) fn replay(
+    committed: &[Transaction],
+    seed: u64,
+    replica: u8,
+    pinned: impl Fn(&PinnedValues) -> PinnedValues,
+) -> Table {
     let name = format!("r{replica}");
     let offset = clock_offset(&mut stream(seed, "clocks", &name));
-    let mut own = Own::new(stream(seed, "statements", &name));
+    let mut executor = Executor::new(stream(seed, "statements", &name));
     let mut table = Table::default();
     for transaction in committed {
-        for done in &transaction.done {
+        for executed in &transaction.statements {
             let now = transaction.at.saturating_add(offset);
-            let effect = own.effect(&done.statement, &table, now, &given(&done.used));
+            let effect = executor.execute(&executed.statement, &table, now, &pinned(&executed.used));
             effect.changes.iter().for_each(|change| table.apply(change));
         }
     }
@@ -86,15 +95,15 @@ pub(super) fn again(committed: &[Transaction], seed: u64, replica: u8, given: im
 
 /// Samples the difference between a follower's clock at replay and the leader's at commit: replication lag plus clock
 /// skew.
-fn clock_offset(luck: &mut Stream) -> i32 {
-    let mut draw = |n: i32| (luck.next_u64() % u64::from(n.unsigned_abs())) as i32;
-    let late = 1 + draw(40);
-    let wrong = SKEW_MS.0 + 1 + draw(SKEW_MS.1 - SKEW_MS.0);
-    if draw(2) == 0 { late + wrong } else { late - wrong }
+fn clock_offset(rng: &mut SimRng) -> i32 {
+    let mut draw = |n: i32| (rng.next_u64() % u64::from(n.unsigned_abs())) as i32;
+    let lag = 1 + draw(40);
+    let skew = SKEW_MS.0 + 1 + draw(SKEW_MS.1 - SKEW_MS.0);
+    if draw(2) == 0 { lag + skew } else { lag - skew }
 }
 
 fn all_changes(committed: &[Transaction]) -> impl Iterator<Item = &Change> {
-    committed.iter().flat_map(|transaction| &transaction.done).flat_map(|done| &done.changes)
+    committed.iter().flat_map(|transaction| &transaction.statements).flat_map(|executed| &executed.changes)
 }
 
 fn row_line(change: &Change) -> String {
@@ -107,9 +116,9 @@ fn row_line(change: &Change) -> String {
 
 impl Substitutes {
     /// Returns those of the leader's values that are written into the log.
-    pub(super) fn of(self, used: &Given) -> Given {
+    pub(super) fn logged_values(self, used: &PinnedValues) -> PinnedValues {
         let is_any = self != Substitutes::Nothing;
-        Given {
+        PinnedValues {
             now: used.now.filter(|_| is_any),
             random: used.random.filter(|_| is_any),
             id: used.id.filter(|_| self == Substitutes::CallsAndIds),
@@ -122,30 +131,30 @@ impl Substitutes {
 struct Pages(Vec<Vec<u8>>);
 
 /// A WAL record: the new bytes of a slot. Empty bytes free the slot.
-struct Written {
+struct WalRecord {
     slot: usize,
     bytes: Vec<u8>,
 }
 
 impl Pages {
     /// Applies a row change and returns its WAL record.
-    fn write(&mut self, change: &Change) -> Written {
+    fn write(&mut self, change: &Change) -> WalRecord {
         let holds = |bytes: &Vec<u8>| decode(bytes, STORAGE_VERSION).is_some_and(|row| row.id == change.id);
         let slot = self.0.iter().position(holds).or_else(|| self.0.iter().position(Vec::is_empty));
-        let written = Written {
+        let record = WalRecord {
             slot: slot.unwrap_or(self.0.len()),
             bytes: change.after.map(|row| encode(&row)).unwrap_or_default(),
         };
-        self.copy(&written);
-        written
+        self.apply(&record);
+        record
     }
 
     /// Applies a WAL record.
-    fn copy(&mut self, written: &Written) {
-        while self.0.len() <= written.slot {
+    fn apply(&mut self, record: &WalRecord) {
+        while self.0.len() <= record.slot {
             self.0.push(Vec::new());
         }
-        self.0[written.slot].clone_from(&written.bytes);
+        self.0[record.slot].clone_from(&record.bytes);
     }
 
     /// Decodes the rows as a replica with this storage version would.
@@ -158,7 +167,7 @@ impl Pages {
     }
 }
 
-impl Written {
+impl WalRecord {
     fn text(&self) -> String {
         let (page, slot) = (self.slot / SLOTS, self.slot % SLOTS);
         let mut text = format!("page {page} slot {slot}:");

@@ -23,6 +23,7 @@ mod script;
 mod statement;
 mod table;
 
+pub use crate::deprecated::in_replication_log::*;
 pub use compare::{Cause, Difference};
 pub use leader::Remark;
 pub use log::LogLine;
@@ -98,14 +99,10 @@ pub fn run(script: &Script, setting: &Setting) -> ReplayOutcome {
     let is_unreadable = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
     let (mut followers, mut differences) = (Vec::new(), Vec::new());
     for replica in 1..=setting.n_followers.clamp(1, FOLLOWERS_MAX) {
-        let table = log::follow(&execution.committed, setting, replica);
+        let table = log::apply(&execution.committed, setting, replica);
         differences.extend(compare::differences(&execution, &table, setting, replica));
         followers.push(table);
     }
     let log = log::write(&execution.committed, setting.kind);
     ReplayOutcome { leader: execution.table, log, followers, differences, remarks: execution.remarks, is_unreadable }
 }
-
-/// Deprecated alias of [`ReplayOutcome`].
-#[deprecated(note = "now `ReplayOutcome`")]
-pub type Outcome = ReplayOutcome;

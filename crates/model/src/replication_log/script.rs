@@ -14,7 +14,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use super::statement::{Statement, StatementError, shortened};
+use super::statement::{Statement, StatementError, truncate};
 
 /// Maximum number of lines in a script.
 pub const LINES_MAX: usize = 40;
@@ -58,7 +58,7 @@ pub fn parse_script(text: &str) -> (Script, Vec<BadLine>) {
             continue;
         }
         let parsed = if lines.len() < LINES_MAX { text.parse() } else { Err(StatementError::TooMany) };
-        match parsed.and_then(|line| in_turn(line, &mut open)) {
+        match parsed.and_then(|line| track_transactions(line, &mut open)) {
             Ok(line) => lines.push(line),
             Err(error) => bad.push(BadLine { line: i + 1, text: text.into(), error }),
         }
@@ -67,7 +67,7 @@ pub fn parse_script(text: &str) -> (Script, Vec<BadLine>) {
 }
 
 /// Tracks open transactions, and rejects a line that ends one that is not open.
-fn in_turn(line: Line, open: &mut Vec<u8>) -> Result<Line, StatementError> {
+fn track_transactions(line: Line, open: &mut Vec<u8>) -> Result<Line, StatementError> {
     match line {
         Line::Within(number, _) if !open.contains(&number) => open.push(number),
         Line::Commit(number) | Line::Rollback(number) => {
@@ -100,7 +100,7 @@ fn parse_transaction(text: &str) -> Result<u8, StatementError> {
     let text = text.trim();
     match text.as_bytes() {
         [b'T' | b't', digit @ b'1'..=b'9'] => Ok(digit - b'0'),
-        _ => Err(StatementError::Transaction(shortened(text))),
+        _ => Err(StatementError::Transaction(truncate(text))),
     }
 }
 

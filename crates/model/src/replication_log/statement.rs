@@ -12,9 +12,9 @@
 
 use std::fmt;
 
-use super::execute::Given;
+use super::execute::PinnedValues;
 use super::table::{Cell, Column};
-use crate::ids::Word;
+use crate::ids::ShortStr;
 
 /// Largest magnitude of a number. Computed values saturate at it.
 pub const NUMBER_MAX: i32 = 999_999;
@@ -23,7 +23,7 @@ pub const NUMBER_MAX: i32 = 999_999;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
     /// Inserts a row with this author and these other columns.
-    Insert(Word, Vec<Set>),
+    Insert(ShortStr, Vec<Set>),
     Update(Vec<Set>, Option<Condition>),
     Delete(Option<Condition>),
 }
@@ -106,11 +106,11 @@ impl std::str::FromStr for Statement {
     type Err = StatementError;
 
     fn from_str(text: &str) -> Result<Statement, StatementError> {
-        let text = squeezed(text);
+        let text = normalise_spaces(text);
         let mut words: Vec<&str> = text.split_whitespace().collect();
         let verb = if words.is_empty() { "" } else { words.remove(0) };
         if !matches!(verb, "insert" | "update" | "delete") {
-            return Err(StatementError::Verb(shortened(verb)));
+            return Err(StatementError::Verb(truncate(verb)));
         }
         let at = words.iter().position(|word| *word == "where");
         let after = at.map(|at| words.split_off(at));
@@ -123,7 +123,7 @@ impl std::str::FromStr for Statement {
             }
         }
         match verb {
-            "insert" if condition.is_some() => Err(shape("`insert` without a condition", "where")),
+            "insert" if condition.is_some() => Err(syntax_error("`insert` without a condition", "where")),
             "insert" => {
                 let at = sets.iter().position(|set| set.column == Column::Author);
                 match at.map(|at| sets.remove(at).to) {
@@ -131,36 +131,38 @@ impl std::str::FromStr for Statement {
                     _ => Err(StatementError::NoAuthor),
                 }
             }
-            "update" if sets.is_empty() => Err(shape("what to change, such as `likes=likes+1`", &words.concat())),
+            "update" if sets.is_empty() => {
+                Err(syntax_error("what to change, such as `likes=likes+1`", &words.concat()))
+            }
             "update" => Ok(Statement::Update(sets, condition)),
-            _ if !sets.is_empty() => Err(shape("`delete` or `delete where likes>5`", words[0])),
+            _ if !sets.is_empty() => Err(syntax_error("`delete` or `delete where likes>5`", words[0])),
             _ => Ok(Statement::Delete(condition)),
         }
     }
 }
 
 /// Removes commas, and spaces around operators.
-fn squeezed(text: &str) -> String {
+fn normalise_spaces(text: &str) -> String {
     let is_operator = |c: char| "=<>!+*-".contains(c);
-    let mut squeezed = String::new();
+    let mut normalised = String::new();
     let mut has_space = false;
     for c in text.chars() {
         if c.is_whitespace() || c == ',' {
             has_space = true;
             continue;
         }
-        if has_space && !is_operator(c) && !squeezed.ends_with(is_operator) {
-            squeezed.push(' ');
+        if has_space && !is_operator(c) && !normalised.ends_with(is_operator) {
+            normalised.push(' ');
         }
         has_space = false;
-        squeezed.push(c);
+        normalised.push(c);
     }
-    squeezed
+    normalised
 }
 
 fn parse_column(text: &str) -> Result<Column, StatementError> {
     let column = Column::ALL.into_iter().find(|column| column.name() == text);
-    column.ok_or_else(|| StatementError::Column(shortened(text)))
+    column.ok_or_else(|| StatementError::Column(truncate(text)))
 }
 
 fn parse_number(text: &str) -> Option<i32> {
@@ -170,16 +172,18 @@ fn parse_number(text: &str) -> Option<i32> {
 /// Parses exactly one condition, such as `likes<10`.
 fn parse_condition(words: &[&str]) -> Result<Condition, StatementError> {
     const EXPECTED: &str = "one condition such as `likes<10`";
-    let [word] = words else { return Err(shape(EXPECTED, &words.join(" "))) };
-    let at = word.find(['<', '>', '=', '!']).ok_or_else(|| shape(EXPECTED, word))?;
+    let [word] = words else { return Err(syntax_error(EXPECTED, &words.join(" "))) };
+    let at = word.find(['<', '>', '=', '!']).ok_or_else(|| syntax_error(EXPECTED, word))?;
     let (name, rest) = word.split_at(at);
     let column = parse_column(name)?;
-    let (sign, operator) =
-        Operator::ALL.into_iter().find(|(sign, _)| rest.starts_with(sign)).ok_or_else(|| shape(EXPECTED, word))?;
+    let (symbol, operator) = Operator::ALL
+        .into_iter()
+        .find(|(symbol, _)| rest.starts_with(symbol))
+        .ok_or_else(|| syntax_error(EXPECTED, word))?;
     let is_order = !matches!(operator, Operator::Equal | Operator::NotEqual);
-    let cell = parse_cell(column, &rest[sign.len()..])?;
+    let cell = parse_cell(column, &rest[symbol.len()..])?;
     if is_order && column == Column::Author {
-        return Err(shape("`author=` or `author!=`", word));
+        return Err(syntax_error("`author=` or `author!=`", word));
     }
     Ok(Condition { column, operator, cell })
 }
@@ -189,16 +193,17 @@ fn parse_cell(column: Column, text: &str) -> Result<Cell, StatementError> {
         Column::Author => text.parse().ok().map(Cell::Word),
         Column::Id | Column::Likes | Column::At => parse_number(text).map(Cell::Number),
     };
-    cell.ok_or_else(|| StatementError::Value { column, found: shortened(text) })
+    cell.ok_or_else(|| StatementError::Value { column, found: truncate(text) })
 }
 
 /// Parses an assignment such as `likes=likes+1`. An insert cannot refer to the column's current value.
 fn parse_set(word: &str, is_insert: bool) -> Result<Set, StatementError> {
-    let (name, text) = word.split_once('=').ok_or_else(|| shape("a column and its value such as `likes=3`", word))?;
+    let (name, text) =
+        word.split_once('=').ok_or_else(|| syntax_error("a column and its value such as `likes=3`", word))?;
     let column = parse_column(name)?;
-    let bad = || StatementError::Value { column, found: shortened(text) };
+    let bad = || StatementError::Value { column, found: truncate(text) };
     match column {
-        Column::Id => return Err(shape("author, likes or at (ids come from the counter)", word)),
+        Column::Id => return Err(syntax_error("author, likes or at (ids come from the counter)", word)),
         Column::Author => return Ok(Set { column, to: Term::Cell(parse_cell(column, text)?) }),
         Column::Likes | Column::At => {}
     }
@@ -209,9 +214,9 @@ fn parse_set(word: &str, is_insert: bool) -> Result<Set, StatementError> {
         (None, None) => Term::Cell(parse_cell(column, text)?),
         (None, Some(_)) if is_insert => return Err(bad()),
         (None, Some(rest)) => {
-            let (sign, number) = rest.split_at_checked(1).ok_or_else(bad)?;
+            let (symbol, number) = rest.split_at_checked(1).ok_or_else(bad)?;
             let number = parse_number(number).filter(|_| !number.starts_with('-')).ok_or_else(bad)?;
-            match sign {
+            match symbol {
                 "+" => Term::Plus(number),
                 "-" => Term::Plus(-number),
                 "*" => Term::Times(number),
@@ -222,12 +227,12 @@ fn parse_set(word: &str, is_insert: bool) -> Result<Set, StatementError> {
     Ok(Set { column, to })
 }
 
-fn shape(expected: &'static str, found: &str) -> StatementError {
-    StatementError::Shape { expected, found: shortened(found) }
+fn syntax_error(expected: &'static str, found: &str) -> StatementError {
+    StatementError::Shape { expected, found: truncate(found) }
 }
 
 /// Truncates a token for use in an error message.
-pub(super) fn shortened(text: &str) -> String {
+pub(super) fn truncate(text: &str) -> String {
     const CHARS_MAX: usize = 30;
     match text.chars().count() {
         n if n > CHARS_MAX => text.chars().take(CHARS_MAX).chain(['…']).collect(),
@@ -237,12 +242,12 @@ pub(super) fn shortened(text: &str) -> String {
 
 impl Statement {
     /// Formats the statement for the log, substituting `pinned` values for function calls and the id.
-    pub(super) fn with(&self, given: &Given) -> String {
+    pub(super) fn format_with(&self, pinned: &PinnedValues) -> String {
         let mut text = String::new();
         let (sets, condition) = match self {
             Statement::Insert(author, sets) => {
                 text.push_str("insert");
-                if let Some(id) = given.id {
+                if let Some(id) = pinned.id {
                     text.push_str(&format!(" id={id}"));
                 }
                 text.push_str(&format!(" author={author}"));
@@ -258,10 +263,10 @@ impl Statement {
             }
         };
         for set in sets {
-            let value = match (set.to, given.now, given.random) {
+            let value = match (set.to, pinned.now, pinned.random) {
                 (Term::Now, Some(now), _) => now.to_string(),
                 (Term::Random, _, Some(random)) => random.to_string(),
-                (to, ..) => to.of(set.column),
+                (to, ..) => to.format(set.column),
             };
             text.push_str(&format!(" {}={value}", set.column.name()));
         }
@@ -286,7 +291,7 @@ impl Statement {
 }
 
 impl Term {
-    fn of(self, column: Column) -> String {
+    fn format(self, column: Column) -> String {
         let column = column.name();
         match self {
             Term::Cell(cell) => cell.to_string(),
@@ -302,14 +307,15 @@ impl Term {
 
 impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.with(&Given::default()))
+        f.write_str(&self.format_with(&PinnedValues::default()))
     }
 }
 
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let sign = Operator::ALL.iter().find(|(_, operator)| *operator == self.operator).map_or("", |(sign, _)| sign);
-        write!(f, "{}{sign}{}", self.column.name(), self.cell)
+        let symbol =
+            Operator::ALL.iter().find(|(_, operator)| *operator == self.operator).map_or("", |(symbol, _)| symbol);
+        write!(f, "{}{symbol}{}", self.column.name(), self.cell)
     }
 }
 

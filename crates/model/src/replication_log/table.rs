@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::ids::Word;
+use crate::ids::ShortStr;
 
 /// A table of rows, sorted by id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,7 +13,7 @@ pub struct Table(Vec<Row>);
 pub struct Row {
     /// Auto-increment id, from 1.
     pub id: u8,
-    pub author: Word,
+    pub author: ShortStr,
     pub likes: i32,
     /// Milliseconds since the script began.
     pub at: i32,
@@ -32,7 +32,7 @@ pub enum Column {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
     Number(i32),
-    Word(Word),
+    Word(ShortStr),
 }
 
 /// Before and after images of a changed row.

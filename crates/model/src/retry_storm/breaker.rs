@@ -16,6 +16,7 @@
 
 use std::collections::VecDeque;
 
+pub use crate::deprecated::in_retry_storm_breaker::*;
 use crate::tick::Tick;
 
 /// The library whose default circuit breaker is used.
@@ -55,7 +56,7 @@ pub struct Defaults {
 impl Breaker {
     /// Returns the library's default settings.
     pub fn defaults(self) -> Defaults {
-        let of = |window, failed_percent, n_min, open_s, n_trials| Defaults {
+        let defaults = |window, failed_percent, n_min, open_s, n_trials| Defaults {
             window,
             failed_percent,
             n_min,
@@ -63,10 +64,10 @@ impl Breaker {
             n_trials,
         };
         match self {
-            Breaker::Resilience4j => of(Window::Calls(100), 50, 100, 60, 10),
-            Breaker::Polly => of(Window::Time(Tick(30_000_000)), 10, 100, 5, 1),
-            Breaker::Hystrix => of(Window::Time(Tick(10_000_000)), 50, 20, 5, 1),
-            Breaker::Gobreaker => of(Window::Row, 100, 6, 60, 1),
+            Breaker::Resilience4j => defaults(Window::Calls(100), 50, 100, 60, 10),
+            Breaker::Polly => defaults(Window::Time(Tick(30_000_000)), 10, 100, 5, 1),
+            Breaker::Hystrix => defaults(Window::Time(Tick(10_000_000)), 50, 20, 5, 1),
+            Breaker::Gobreaker => defaults(Window::Row, 100, 6, 60, 1),
         }
     }
 }
@@ -84,11 +85,11 @@ pub enum State {
 
 /// A circuit breaker's state machine.
 #[derive(Clone, Debug)]
-pub struct Switch {
+pub struct CircuitBreaker {
     defaults: Defaults,
     pub state: State,
     /// Incremented at every state change.
-    era: u32,
+    generation: u32,
     since: Tick,
     /// Trial calls admitted so far.
     n_tried: u32,
@@ -97,50 +98,50 @@ pub struct Switch {
     n_failed: u32,
     /// For a count-based window, whether each recent call failed. A time-based window uses `buckets`.
     calls: VecDeque<bool>,
-    pieces: VecDeque<Piece>,
+    buckets: VecDeque<Bucket>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Piece {
+struct Bucket {
     since: Tick,
     n_ended: u32,
     n_failed: u32,
 }
 
-impl Switch {
+impl CircuitBreaker {
     /// Creates a closed breaker.
-    pub fn new(breaker: Breaker) -> Switch {
-        Switch {
+    pub fn new(breaker: Breaker) -> CircuitBreaker {
+        CircuitBreaker {
             defaults: breaker.defaults(),
             state: State::Closed,
-            era: 0,
+            generation: 0,
             since: Tick::ZERO,
             n_tried: 0,
             n_ended: 0,
             n_failed: 0,
             calls: VecDeque::new(),
-            pieces: VecDeque::new(),
+            buckets: VecDeque::new(),
         }
     }
 
     /// Asks to make a call. If it is admitted, returns the generation to pass to [`CircuitBreaker::record`].
     pub fn allows(&mut self, now: Tick) -> Option<u32> {
         if self.state == State::Open && now >= self.since + self.defaults.open_for {
-            self.turn(State::HalfOpen, now);
+            self.transition(State::HalfOpen, now);
         }
         match self.state {
-            State::Closed => Some(self.era),
+            State::Closed => Some(self.generation),
             State::HalfOpen if self.n_tried < self.defaults.n_trials => {
                 self.n_tried += 1;
-                Some(self.era)
+                Some(self.generation)
             }
             State::HalfOpen | State::Open => None,
         }
     }
 
     /// Records the result of a call that was admitted in the given generation.
-    pub fn ended(&mut self, now: Tick, era: u32, has_failed: bool) {
-        if era != self.era {
+    pub fn record(&mut self, now: Tick, generation: u32, has_failed: bool) {
+        if generation != self.generation {
             return;
         }
         match self.state {
@@ -148,7 +149,7 @@ impl Switch {
                 self.count(now, has_failed);
                 let Defaults { failed_percent, n_min, .. } = self.defaults;
                 if has_failed && self.n_ended >= n_min && self.n_failed * 100 >= self.n_ended * failed_percent {
-                    self.turn(State::Open, now);
+                    self.transition(State::Open, now);
                 }
             }
             State::HalfOpen => {
@@ -156,7 +157,7 @@ impl Switch {
                 self.n_failed += u32::from(has_failed);
                 if self.n_ended == self.defaults.n_trials {
                     let is_bad = self.n_failed * 2 >= self.n_ended;
-                    self.turn(if is_bad { State::Open } else { State::Closed }, now);
+                    self.transition(if is_bad { State::Open } else { State::Closed }, now);
                 }
             }
             State::Open => {}
@@ -175,17 +176,17 @@ impl Switch {
                 }
             }
             Window::Time(length) => {
-                if self.pieces.back().is_none_or(|piece| now >= piece.since + Tick(length.0 / 10)) {
-                    self.pieces.push_back(Piece { since: now, n_ended: 0, n_failed: 0 });
+                if self.buckets.back().is_none_or(|bucket| now >= bucket.since + Tick(length.0 / 10)) {
+                    self.buckets.push_back(Bucket { since: now, n_ended: 0, n_failed: 0 });
                 }
-                while let Some(piece) = self.pieces.front().filter(|piece| now >= piece.since + length) {
-                    self.n_ended -= piece.n_ended;
-                    self.n_failed -= piece.n_failed;
-                    self.pieces.pop_front();
+                while let Some(bucket) = self.buckets.front().filter(|bucket| now >= bucket.since + length) {
+                    self.n_ended -= bucket.n_ended;
+                    self.n_failed -= bucket.n_failed;
+                    self.buckets.pop_front();
                 }
-                if let Some(piece) = self.pieces.back_mut() {
-                    piece.n_ended += 1;
-                    piece.n_failed += u32::from(has_failed);
+                if let Some(bucket) = self.buckets.back_mut() {
+                    bucket.n_ended += 1;
+                    bucket.n_failed += u32::from(has_failed);
                 }
             }
         }
@@ -195,11 +196,11 @@ impl Switch {
         }
     }
 
-    fn turn(&mut self, state: State, now: Tick) {
+    fn transition(&mut self, state: State, now: Tick) {
         (self.state, self.since) = (state, now);
-        self.era += 1;
+        self.generation += 1;
         (self.n_tried, self.n_ended, self.n_failed) = (0, 0, 0);
         self.calls.clear();
-        self.pieces.clear();
+        self.buckets.clear();
     }
 }

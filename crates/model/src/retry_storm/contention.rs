@@ -12,12 +12,13 @@ use std::collections::BinaryHeap;
 
 use rand_xoshiro::rand_core::Rng;
 
-use crate::prng::{Stream, stream};
+pub use crate::deprecated::in_retry_storm_contention::*;
+use crate::prng::{SimRng, stream};
 use crate::tick::Tick;
 
 /// Backoff after a rejected write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rest {
+pub enum BackoffStrategy {
     /// No backoff.
     None,
     /// Exponential backoff.
@@ -28,9 +29,10 @@ pub enum Rest {
     Decorrelated,
 }
 
-impl Rest {
+impl BackoffStrategy {
     /// All strategies.
-    pub const ALL: [Rest; 4] = [Rest::None, Rest::Doubling, Rest::Jitter, Rest::Decorrelated];
+    pub const ALL: [BackoffStrategy; 4] =
+        [BackoffStrategy::None, BackoffStrategy::Doubling, BackoffStrategy::Jitter, BackoffStrategy::Decorrelated];
 }
 
 /// The cost of getting every client's write through.
@@ -44,7 +46,7 @@ pub struct Effort {
 
 /// Base delay: half of the first exponential backoff.
 const BASE_US: u64 = 5_000;
-const LONGEST_US: u64 = 2_000_000;
+const CAP_US: u64 = 2_000_000;
 
 /// A client with a message in flight.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,51 +55,63 @@ struct Client {
     at: Tick,
     number: u16,
     /// The row version that it read; `None` if its next message is a read.
-    seen: Option<u32>,
-    n_refused: u8,
-    last_us: u64,
+    read_version: Option<u32>,
+    n_conflicts: u8,
+    last_backoff_us: u64,
 }
 
 /// Simulates `n_clients` that all start at the same time.
-pub fn update(n_clients: u16, rest: Rest, seed: u64) -> Effort {
-    let mut luck = stream(seed, "crowd", "");
-    let begin = |number| Client { at: message(&mut luck), number, seen: None, n_refused: 0, last_us: BASE_US };
+pub fn update(n_clients: u16, strategy: BackoffStrategy, seed: u64) -> Effort {
+    let mut rng = stream(seed, "crowd", "");
+    let begin = |number| Client {
+        at: message_delay(&mut rng),
+        number,
+        read_version: None,
+        n_conflicts: 0,
+        last_backoff_us: BASE_US,
+    };
     let mut clients: BinaryHeap<Reverse<Client>> = (0..n_clients).map(begin).map(Reverse).collect();
-    let (mut n_written, mut effort) = (0, Effort { n_writes: 0, until: Tick::ZERO });
+    let (mut version, mut effort) = (0, Effort { n_writes: 0, until: Tick::ZERO });
     while let Some(Reverse(client)) = clients.pop() {
-        let answered = client.at + message(&mut luck);
-        let next = match client.seen {
-            None => Client { seen: Some(n_written), at: answered, ..client },
-            Some(seen) => {
+        let answered = client.at + message_delay(&mut rng);
+        let next = match client.read_version {
+            None => Client { read_version: Some(version), at: answered, ..client },
+            Some(read_version) => {
                 effort.n_writes += 1;
-                if seen == n_written {
-                    n_written += 1;
+                if read_version == version {
+                    version += 1;
                     effort.until = effort.until.max(answered);
                     continue;
                 }
-                let n_refused = client.n_refused.saturating_add(1);
-                let last_us = pause(rest, n_refused, client.last_us, &mut luck);
-                Client { seen: None, at: answered + Tick(last_us), n_refused, last_us, ..client }
+                let n_conflicts = client.n_conflicts.saturating_add(1);
+                let last_backoff_us = backoff_us(strategy, n_conflicts, client.last_backoff_us, &mut rng);
+                Client {
+                    read_version: None,
+                    at: answered + Tick(last_backoff_us),
+                    n_conflicts,
+                    last_backoff_us,
+                    ..client
+                }
             }
         };
-        clients.push(Reverse(Client { at: next.at + message(&mut luck), ..next }));
+        clients.push(Reverse(Client { at: next.at + message_delay(&mut rng), ..next }));
     }
     effort
 }
 
 /// Samples a message delay. The sum of twelve uniform numbers approximates a normal distribution without floats.
-fn message(luck: &mut Stream) -> Tick {
+fn message_delay(rng: &mut SimRng) -> Tick {
     let four = |word: u64| (word & 0xffff) + (word >> 16 & 0xffff) + (word >> 32 & 0xffff) + (word >> 48);
-    let sum: u64 = (0..3).map(|_| four(luck.next_u64())).sum();
+    let sum: u64 = (0..3).map(|_| four(rng.next_u64())).sum();
     Tick(((2_000 * sum) >> 16).abs_diff(2_000))
 }
 
-fn pause(rest: Rest, n_refused: u8, last_us: u64, luck: &mut Stream) -> u64 {
-    let longest = (BASE_US << n_refused.min(10)).min(LONGEST_US);
-    match rest {
-        Rest::None => 0,
-        Rest::Doubling => longest,
-        Rest::Jitter => luck.next_u64() % longest,
-        Rest::Decorrelated => (BASE_US + luck.next_u64() % (3 * last_us - BASE_US)).min(LONGEST_US),
+fn backoff_us(strategy: BackoffStrategy, n_conflicts: u8, last_backoff_us: u64, rng: &mut SimRng) -> u64 {
+    let longest = (BASE_US << n_conflicts.min(10)).min(CAP_US);
+    match strategy {
+        BackoffStrategy::None => 0,
+        BackoffStrategy::Doubling => longest,
+        BackoffStrategy::Jitter => rng.next_u64() % longest,
+        BackoffStrategy::Decorrelated => (BASE_US + rng.next_u64() % (3 * last_backoff_us - BASE_US)).min(CAP_US),
     }
 }

@@ -31,15 +31,15 @@ pub use outcome::{Event, EventKind, Recovery, SLOTS_IN_SECOND, ServiceOutcome, S
 pub use run::ServiceJob;
 
 /// Number of first attempts whose earnings a retry budget can bank.
-pub const SAVED_FOR: u32 = 1_000;
+pub const BUDGET_WINDOW: u32 = 1_000;
 /// The first backoff delay; each further one doubles.
-pub const PAUSE: Tick = Tick::SECOND;
+pub const BASE_BACKOFF: Tick = Tick::SECOND;
 /// Duration of a [`Slot`].
 pub const SLOT: Tick = Tick(100_000);
 
 /// Delay before a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pause {
+pub enum RetryBackoff {
     /// Retry immediately.
     None,
     /// Exponential backoff, starting at [`BASE_BACKOFF`].
@@ -50,14 +50,16 @@ pub enum Pause {
 
 /// Order in which queued requests are served: FIFO or LIFO.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum QueueDiscipline {
+    #[doc(alias = "fifo")]
     OldestFirst,
+    #[doc(alias = "lifo")]
     NewestFirst,
 }
 
 /// A temporary fault of the servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum Incident {
     /// The servers stall, and requests queue up.
     Stopped,
     /// Service times double.
@@ -80,7 +82,8 @@ pub struct Settings {
     /// Maximum attempts per client. The minimum of 1 means no retries.
     pub n_tries: u8,
     /// Backoff before a retry.
-    pub pause: Pause,
+    #[doc(alias = "backoff")]
+    pub pause: RetryBackoff,
     /// Retry budget, in retries per hundred first attempts; `None` for unlimited.
     pub budget_percent: Option<u8>,
     /// At least 1.
@@ -92,12 +95,13 @@ pub struct Settings {
     /// Maximum queue length; `None` for unbounded.
     pub queue_max: Option<u32>,
     /// Queue discipline.
-    pub order: Order,
+    pub order: QueueDiscipline,
     /// Whether servers skip requests that have already timed out (deadline propagation).
     pub drops_expired: bool,
     pub breaker: Option<Breaker>,
     /// The incident to simulate.
-    pub trouble: Trouble,
+    #[doc(alias = "incident")]
+    pub trouble: Incident,
     /// Start of the incident.
     pub trouble_at: Tick,
     /// Duration of the incident.
@@ -115,16 +119,16 @@ impl Settings {
         is_random: true,
         timeout: Tick::SECOND,
         n_tries: 2,
-        pause: Pause::None,
+        pause: RetryBackoff::None,
         budget_percent: None,
         n_servers: 1,
         capacity_per_s: 300,
         is_work_random: true,
         queue_max: None,
-        order: Order::OldestFirst,
+        order: QueueDiscipline::OldestFirst,
         drops_expired: false,
         breaker: None,
-        trouble: Trouble::Stopped,
+        trouble: Incident::Stopped,
         trouble_at: Tick(20_000_000),
         trouble_for: Tick(10_000_000),
         end: Tick(120_000_000),
@@ -132,18 +136,10 @@ impl Settings {
     };
 
     /// Returns the time at which the incident ends.
-    pub fn trouble_end(&self) -> Tick {
+    pub fn incident_end(&self) -> Tick {
         self.trouble_at + self.trouble_for
     }
 }
-
-/// Deprecated alias of [`ServiceOutcome`].
-#[deprecated(note = "now `ServiceOutcome`")]
-pub type Outcome = ServiceOutcome;
-
-/// Deprecated alias of [`ServiceJob`].
-#[deprecated(note = "now `ServiceJob`")]
-pub type Run = ServiceJob;
 
 #[cfg(test)]
 mod tests;

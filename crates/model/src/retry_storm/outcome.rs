@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::{SLOT, Settings, Trouble};
-use crate::prng::{Fnv1a, short_name};
+use super::{Incident, SLOT, Settings};
+use crate::prng::{Fnv1a, base32_id};
 use crate::tick::Tick;
 
 /// Percentage of failed clients above which a second counts as bad.
@@ -48,7 +48,7 @@ pub struct Event {
 /// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    Trouble(Trouble),
+    Trouble(Incident),
     TroubleOver,
     /// The first client exhausts its retries.
     FirstFailure,
@@ -89,7 +89,7 @@ impl ServiceOutcome {
     }
 
     /// Derives the recovery time from the counts, and adds the incident and recovery events.
-    pub(super) fn judge(&mut self, settings: &Settings) {
+    pub(super) fn finalise(&mut self, settings: &Settings) {
         // Attempts sent after this time may still succeed, so ignore those seconds.
         let known_s = settings.end.0.saturating_sub(settings.timeout.0) / Tick::SECOND.0;
         let seconds = self.slots.chunks(SLOTS_IN_SECOND).take(known_s as usize);
@@ -101,22 +101,22 @@ impl ServiceOutcome {
             Some(until) if until == is_bad.len() => Recovery::StillDown,
             Some(until) => {
                 let until = Tick(until as u64 * Tick::SECOND.0);
-                Recovery::After(Tick(until.0.saturating_sub(settings.trouble_end().0)))
+                Recovery::After(Tick(until.0.saturating_sub(settings.incident_end().0)))
             }
         };
         if settings.trouble_for > Tick::ZERO {
-            self.tell(settings.trouble_at, EventKind::Trouble(settings.trouble));
-            self.tell(settings.trouble_end(), EventKind::TroubleOver);
+            self.insert_event(settings.trouble_at, EventKind::Trouble(settings.trouble));
+            self.insert_event(settings.incident_end(), EventKind::TroubleOver);
         }
         if let Recovery::After(after) = self.recovery {
-            self.tell(settings.trouble_end() + after, EventKind::Recovered);
+            self.insert_event(settings.incident_end() + after, EventKind::Recovered);
         }
         self.events.retain(|event| event.at <= settings.end);
     }
 
-    fn tell(&mut self, at: Tick, kind: EventKind) {
-        let place = self.events.partition_point(|event| event.at <= at);
-        self.events.insert(place, Event { at, what: kind });
+    fn insert_event(&mut self, at: Tick, kind: EventKind) {
+        let index = self.events.partition_point(|event| event.at <= at);
+        self.events.insert(index, Event { at, what: kind });
     }
 
     fn is_bad(second: &[Slot]) -> bool {
@@ -131,7 +131,7 @@ impl ServiceOutcome {
 
     /// Returns the share of the servers' work that was wasted, in thousandths.
     pub fn wasted_permille(&self) -> u32 {
-        let sum = |of: fn(&Slot) -> Tick| self.slots.iter().map(|slot| of(slot).0).sum::<u64>();
+        let sum = |field: fn(&Slot) -> Tick| self.slots.iter().map(|slot| field(slot).0).sum::<u64>();
         (sum(|slot| slot.wasted) * 1_000).checked_div(sum(|slot| slot.worked)).unwrap_or(0) as u32
     }
 
@@ -152,17 +152,17 @@ impl ServiceOutcome {
             hash.word(event.at.0);
             hash.bytes(event.what.to_string().as_bytes());
         }
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }
 
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            EventKind::Trouble(Trouble::Stopped) => "the service stops",
-            EventKind::Trouble(Trouble::Slow) => "the service needs twice as long for everything",
-            EventKind::Trouble(Trouble::Shard) => "one shard in ten fails",
-            EventKind::Trouble(Trouble::Down) => "the service refuses every request",
+            EventKind::Trouble(Incident::Stopped) => "the service stops",
+            EventKind::Trouble(Incident::Slow) => "the service needs twice as long for everything",
+            EventKind::Trouble(Incident::Shard) => "one shard in ten fails",
+            EventKind::Trouble(Incident::Down) => "the service refuses every request",
             EventKind::TroubleOver => "the service works again",
             EventKind::FirstFailure => "the first caller gives up",
             EventKind::Recovered => "people get answers again",

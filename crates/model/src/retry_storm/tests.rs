@@ -1,7 +1,7 @@
 //! Invariant tests of the retry storm simulation, and tests of the circuit breakers' published behaviour. Comparisons
 //! with formulae are in `maths::storm`.
 
-use super::breaker::{State, Switch};
+use super::breaker::{CircuitBreaker, State};
 use super::*;
 use crate::job::{self, Job};
 use crate::prng::stream;
@@ -14,24 +14,36 @@ fn samples() -> Vec<Settings> {
     let default = Settings { end: Tick(60_000_000), ..Settings::DEFAULT };
     vec![
         default,
-        Settings { n_tries: 4, pause: Pause::Jitter, budget_percent: Some(20), ..default },
-        Settings { pause: Pause::Doubling, drops_expired: true, n_servers: 20, trouble: Trouble::Slow, ..default },
-        Settings { queue_max: Some(1), order: Order::NewestFirst, is_random: false, is_work_random: false, ..default },
-        Settings { breaker: Some(Breaker::Polly), trouble: Trouble::Shard, ..default },
-        Settings { breaker: Some(Breaker::Gobreaker), trouble: Trouble::Down, ..default },
+        Settings { n_tries: 4, pause: RetryBackoff::Jitter, budget_percent: Some(20), ..default },
+        Settings {
+            pause: RetryBackoff::Doubling,
+            drops_expired: true,
+            n_servers: 20,
+            trouble: Incident::Slow,
+            ..default
+        },
+        Settings {
+            queue_max: Some(1),
+            order: QueueDiscipline::NewestFirst,
+            is_random: false,
+            is_work_random: false,
+            ..default
+        },
+        Settings { breaker: Some(Breaker::Polly), trouble: Incident::Shard, ..default },
+        Settings { breaker: Some(Breaker::Gobreaker), trouble: Incident::Down, ..default },
         Settings { asked_per_s: 1, capacity_per_s: 1, trouble_for: Tick::ZERO, end: Tick::SECOND, ..default },
     ]
 }
 
 #[test]
-fn everybody_who_asked_has_an_answer_or_failed_or_waits() {
+fn every_client_is_answered_failed_or_waiting() {
     for settings in samples() {
         let outcome = job::run(ServiceJob::new(&settings));
         let (asked, sent) = (outcome.sum(|slot| slot.n_asked), outcome.sum(|slot| slot.n_sent));
         let (answered, failed) = (outcome.sum(|slot| slot.n_answered), outcome.sum(|slot| slot.n_failed));
         let waiting = asked - answered - failed;
         // Recent clients may still be waiting, for up to one timeout and backoff per attempt.
-        let longest = u64::from(settings.n_tries) * (settings.timeout.0 + (PAUSE.0 << settings.n_tries));
+        let longest = u64::from(settings.n_tries) * (settings.timeout.0 + (BASE_BACKOFF.0 << settings.n_tries));
         assert!(waiting <= u64::from(settings.asked_per_s) * 2 * longest / Tick::SECOND.0, "{settings:?}: {waiting}");
         let refused = outcome.sum(|slot| slot.n_cut_off);
         assert!(sent + refused >= asked && sent <= asked * u64::from(settings.n_tries), "{settings:?}: {sent}");
@@ -40,15 +52,15 @@ fn everybody_who_asked_has_an_answer_or_failed_or_waits() {
 }
 
 #[test]
-fn a_run_in_pieces_is_the_same_run() {
+fn result_is_independent_of_slicing() {
     for settings in samples() {
         let whole = job::run(ServiceJob::new(&settings));
         let mut run = ServiceJob::new(&settings);
-        let mut in_pieces = None;
-        while in_pieces.is_none() {
-            in_pieces = run.advance(997);
+        let mut sliced = None;
+        while sliced.is_none() {
+            sliced = run.advance(997);
         }
-        assert_eq!(in_pieces, Some(whole));
+        assert_eq!(sliced, Some(whole));
     }
 }
 
@@ -61,7 +73,7 @@ fn a_queue_is_never_longer_than_its_limit() {
 }
 
 #[test]
-fn a_run_tells_what_happened_in_order() {
+fn events_are_in_chronological_order() {
     let outcome = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..Settings::DEFAULT }));
     let sentences: Vec<String> = outcome.events.iter().map(|event| event.what.to_string()).collect();
     assert_eq!(sentences.first().map(String::as_str), Some("the service stops"));
@@ -72,11 +84,11 @@ fn a_run_tells_what_happened_in_order() {
 
 /// Returns when a breaker opens, given one call every `gap` whose failures `fails` decides.
 fn opens_after(breaker: Breaker, gap: Tick, n_calls: u64, mut fails: impl FnMut() -> bool) -> Option<Tick> {
-    let mut switch = Switch::new(breaker);
+    let mut circuit = CircuitBreaker::new(breaker);
     (1..=n_calls).map(|nth| Tick(gap.0 * nth)).find(|now| {
-        let era = switch.allows(*now).expect("it is closed");
-        switch.ended(*now, era, fails());
-        switch.state == State::Open
+        let generation = circuit.allows(*now).expect("it is closed");
+        circuit.record(*now, generation, fails());
+        circuit.state == State::Open
     })
 }
 
@@ -93,8 +105,8 @@ fn with_two_calls_a_second_a_breaker_may_never_open() {
 fn one_broken_shard_in_ten_opens_polly_and_no_other() {
     let gap = Tick(10_000);
     let after = |breaker, n_calls, seed| {
-        let mut luck = stream(seed, "test", "shard");
-        opens_after(breaker, gap, n_calls, || luck.next_u64().is_multiple_of(10))
+        let mut rng = stream(seed, "test", "shard");
+        opens_after(breaker, gap, n_calls, || rng.next_u64().is_multiple_of(10))
     };
     const N: u64 = 400;
     let polly: u64 = (0..N).map(|seed| after(Breaker::Polly, 360_000, seed).expect("it opens").0).sum();
@@ -110,18 +122,18 @@ fn an_open_breaker_waits_then_lets_its_trial_calls_decide() {
     for (breaker, (open_s, n_trials)) in BREAKERS.into_iter().zip([(60, 10), (5, 1), (5, 1), (60, 1)]) {
         let open_for = Tick(open_s * Tick::SECOND.0);
         for (has_failed, then) in [(true, State::Open), (false, State::Closed)] {
-            let mut switch = Switch::new(breaker);
+            let mut circuit = CircuitBreaker::new(breaker);
             let mut now = Tick::ZERO;
-            while let Some(era) = switch.allows(now) {
-                switch.ended(now, era, true);
+            while let Some(generation) = circuit.allows(now) {
+                circuit.record(now, generation, true);
                 now = now + Tick(10_000);
             }
-            assert_eq!(switch.allows(now + open_for - Tick(20_000)), None, "{breaker:?}");
+            assert_eq!(circuit.allows(now + open_for - Tick(20_000)), None, "{breaker:?}");
             now = now + open_for;
-            let eras: Vec<u32> = (0..n_trials).map(|_| switch.allows(now).expect("a trial call")).collect();
-            assert_eq!((switch.state, switch.allows(now)), (State::HalfOpen, None), "{breaker:?}");
-            eras.into_iter().for_each(|era| switch.ended(now, era, has_failed));
-            assert_eq!(switch.state, then, "{breaker:?}");
+            let generations: Vec<u32> = (0..n_trials).map(|_| circuit.allows(now).expect("a trial call")).collect();
+            assert_eq!((circuit.state, circuit.allows(now)), (State::HalfOpen, None), "{breaker:?}");
+            generations.into_iter().for_each(|generation| circuit.record(now, generation, has_failed));
+            assert_eq!(circuit.state, then, "{breaker:?}");
         }
     }
 }

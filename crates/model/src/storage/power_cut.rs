@@ -19,6 +19,7 @@
 //! Not modelled: undo of uncommitted changes (the other half of ARIES), file system journals, and torn writes within a
 //! page. A page here is a block that the disk writes atomically.
 
+pub use crate::deprecated::in_storage_power_cut::*;
 use std::collections::BTreeSet;
 
 /// A step in saving the update.
@@ -29,6 +30,7 @@ pub enum Step {
     /// Fsyncs the log.
     ForceLog,
     /// Acknowledges the update to the client.
+    #[doc(alias = "ack")]
     Tell,
     /// Writes the new pages in place.
     Pages,
@@ -40,7 +42,7 @@ pub enum Step {
 
 /// Behaviour of fsync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Force {
+pub enum FsyncMode {
     /// Returns once everything is on disk.
     Works,
     /// The first fsync with dirty blocks fails. The program retries, and the retry succeeds without writing anything.
@@ -59,7 +61,8 @@ pub struct Plan {
     /// Whether recovery verifies a checksum, and so detects an incomplete log entry.
     pub has_checksum: bool,
     /// Behaviour of fsync.
-    pub force: Force,
+    #[doc(alias = "fsync")]
+    pub force: FsyncMode,
 }
 
 /// Maximum number of pages in an update. Each further block doubles the number of disk states.
@@ -69,6 +72,7 @@ pub const PAGES_MAX: u8 = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Disk {
     /// Whether the update had been acknowledged to the client.
+    #[doc(alias = "is_acked")]
     pub is_told: bool,
     /// Bit mask of the pages that are new on disk.
     pages: u8,
@@ -90,7 +94,7 @@ pub enum Page {
 
 /// State of the update after recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fate {
+pub enum RecoveryResult {
     /// The update is absent, and was not acknowledged.
     Old,
     /// The update is complete.
@@ -103,7 +107,7 @@ pub enum Fate {
 
 /// A power cut during or just after a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cut {
+pub struct CrashPoint {
     pub after: Step,
     /// All distinct disk states that are possible.
     pub disks: Vec<Disk>,
@@ -127,9 +131,9 @@ impl Disk {
 
     /// Returns the pages after recovery.
     pub fn recovered(self, plan: &Plan) -> impl Iterator<Item = Page> {
-        let is_whole = self.log == blocks(plan) | END;
-        let is_copied = self.has_end() && (is_whole || !plan.has_checksum);
-        (0..plan.n_pages).map(move |page| match (is_copied, self.has_logged(page), self.has_page(page)) {
+        let is_complete = self.log == page_mask(plan) | END;
+        let is_redone = self.has_end() && (is_complete || !plan.has_checksum);
+        (0..plan.n_pages).map(move |page| match (is_redone, self.has_logged(page), self.has_page(page)) {
             (true, true, _) | (false, _, true) => Page::New,
             (true, false, _) => Page::Garbage,
             (false, _, false) => Page::Old,
@@ -137,19 +141,19 @@ impl Disk {
     }
 
     /// Returns the state of the update after recovery.
-    pub fn fate(self, plan: &Plan) -> Fate {
+    pub fn recovery_result(self, plan: &Plan) -> RecoveryResult {
         let is_all = |page: Page| self.recovered(plan).all(|other| other == page);
         match (is_all(Page::New), is_all(Page::Old)) {
-            (true, _) => Fate::New,
-            (_, true) if self.is_told => Fate::Lost,
-            (_, true) => Fate::Old,
-            _ => Fate::Half,
+            (true, _) => RecoveryResult::New,
+            (_, true) if self.is_told => RecoveryResult::Lost,
+            (_, true) => RecoveryResult::Old,
+            _ => RecoveryResult::Half,
         }
     }
 }
 
 /// Returns a mask with one bit per page.
-fn blocks(plan: &Plan) -> u8 {
+fn page_mask(plan: &Plan) -> u8 {
     (1 << plan.n_pages.min(PAGES_MAX)) - 1
 }
 
@@ -164,42 +168,42 @@ struct Write {
 #[derive(Clone, Copy, PartialEq)]
 enum State {
     /// Not yet fsynced, so it may or may not be on disk.
-    Open,
+    Dirty,
     OnDisk,
     /// Marked clean by a failed fsync: it may or may not be on disk, and later fsyncs skip it.
-    GivenUp,
+    Abandoned,
 }
 
 /// Returns the possible disk states for a power cut after each step.
-pub fn cuts(plan: &Plan) -> Vec<Cut> {
+pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
     let mut writes: Vec<Write> = Vec::new();
-    let (mut is_told, mut will_fail) = (false, plan.force == Force::FailsOnce);
-    let cut = |step: &Step| {
-        let pages = (0..PAGES_MAX).map(|page| 1 << page).filter(|bit| blocks(plan) & bit != 0);
-        let write = |is_log, is_set| move |bit| Write { is_log, bit, is_set, state: State::Open };
+    let (mut is_acked, mut will_fail) = (false, plan.force == FsyncMode::FailsOnce);
+    let crash_point = |step: &Step| {
+        let pages = (0..PAGES_MAX).map(|page| 1 << page).filter(|bit| page_mask(plan) & bit != 0);
+        let write = |is_log, is_set| move |bit| Write { is_log, bit, is_set, state: State::Dirty };
         match step {
             Step::Log => writes.extend(pages.chain([END]).map(write(true, true))),
             Step::Pages => writes.extend(pages.map(write(false, true))),
             Step::Clear => writes.push(write(true, false)(END)),
-            Step::Tell => is_told = true,
-            Step::ForceLog | Step::ForcePages if plan.force == Force::Lies => {}
+            Step::Tell => is_acked = true,
+            Step::ForceLog | Step::ForcePages if plan.force == FsyncMode::Lies => {}
             Step::ForceLog | Step::ForcePages => {
                 let is_log = *step == Step::ForceLog;
-                let state = if will_fail { State::GivenUp } else { State::OnDisk };
-                for write in writes.iter_mut().filter(|write| write.is_log == is_log && write.state == State::Open) {
+                let state = if will_fail { State::Abandoned } else { State::OnDisk };
+                for write in writes.iter_mut().filter(|write| write.is_log == is_log && write.state == State::Dirty) {
                     write.state = state;
                     will_fail = false;
                 }
             }
         }
-        Cut { after: *step, disks: left(&writes, is_told) }
+        CrashPoint { after: *step, disks: possible_disks(&writes, is_acked) }
     };
-    plan.steps.iter().map(cut).collect()
+    plan.steps.iter().map(crash_point).collect()
 }
 
 /// Enumerates the disk states that these writes can leave, with every subset of the unsynced ones applied.
-fn left(writes: &[Write], is_told: bool) -> Vec<Disk> {
-    let mut disks = BTreeSet::from([Disk { is_told, pages: 0, log: 0 }]);
+fn possible_disks(writes: &[Write], is_acked: bool) -> Vec<Disk> {
+    let mut disks = BTreeSet::from([Disk { is_told: is_acked, pages: 0, log: 0 }]);
     for write in writes {
         let written = disks.iter().map(|disk| {
             let mut disk = *disk;
@@ -210,15 +214,15 @@ fn left(writes: &[Write], is_told: bool) -> Vec<Disk> {
         let written: BTreeSet<Disk> = written.collect();
         match write.state {
             State::OnDisk => disks = written,
-            State::Open | State::GivenUp => disks.extend(written),
+            State::Dirty | State::Abandoned => disks.extend(written),
         }
     }
     disks.into_iter().collect()
 }
 
 /// Returns the distinct disk states over all crash points.
-pub fn all_disks(cuts: &[Cut]) -> BTreeSet<Disk> {
-    cuts.iter().flat_map(|cut| cut.disks.iter().copied()).collect()
+pub fn all_disks(cuts: &[CrashPoint]) -> BTreeSet<Disk> {
+    cuts.iter().flat_map(|crash_point| crash_point.disks.iter().copied()).collect()
 }
 
 #[cfg(test)]
@@ -230,28 +234,28 @@ mod tests {
     const LOGGED: &[Step] = &[Log, ForceLog, Tell, Pages, ForcePages, Clear];
 
     fn plan(steps: &[Step]) -> Plan {
-        Plan { steps: steps.to_vec(), n_pages: 3, has_checksum: true, force: Force::Works }
+        Plan { steps: steps.to_vec(), n_pages: 3, has_checksum: true, force: FsyncMode::Works }
     }
 
     /// Counts the possible disk states: all, the torn ones, and those with a lost update.
     fn count(plan: &Plan) -> [usize; 3] {
         let disks = all_disks(&cuts(plan));
-        let with = |fate| disks.iter().filter(|disk| disk.fate(plan) == fate).count();
-        [disks.len(), with(Fate::Half), with(Fate::Lost)]
+        let with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
+        [disks.len(), with(RecoveryResult::Half), with(RecoveryResult::Lost)]
     }
 
     /// The figures come from an independent enumeration in Python, which uses lists of blocks instead of bit masks.
     #[test]
-    fn every_order_leaves_as_many_disks_as_an_independent_count_finds() {
+    fn disk_state_counts_match_an_independent_enumeration() {
         let table: &[(&str, Plan, [usize; 3])] = &[
             ("in place", plan(IN_PLACE), [9, 6, 0]),
             ("a log without a checksum", Plan { has_checksum: false, ..plan(LOGGED) }, [25, 7, 0]),
             ("a log", plan(LOGGED), [25, 0, 0]),
-            ("told before the force", plan(&[Log, Tell, ForceLog, Pages, ForcePages, Clear]), [40, 0, 15]),
-            ("pages before the force", plan(&[Log, Pages, ForceLog, Tell, ForcePages, Clear]), [137, 90, 0]),
+            ("ack before the fsync", plan(&[Log, Tell, ForceLog, Pages, ForcePages, Clear]), [40, 0, 15]),
+            ("pages before the fsync", plan(&[Log, Pages, ForceLog, Tell, ForcePages, Clear]), [137, 90, 0]),
             ("cleared too early", plan(&[Log, ForceLog, Tell, Pages, Clear, ForcePages]), [32, 6, 1]),
-            ("a disk that lies", Plan { force: Force::Lies, ..plan(LOGGED) }, [144, 90, 15]),
-            ("a force that fails once", Plan { force: Force::FailsOnce, ..plan(LOGGED) }, [144, 90, 15]),
+            ("a disk that lies", Plan { force: FsyncMode::Lies, ..plan(LOGGED) }, [144, 90, 15]),
+            ("an fsync that fails once", Plan { force: FsyncMode::FailsOnce, ..plan(LOGGED) }, [144, 90, 15]),
         ];
         for (name, plan, expected) in table {
             assert_eq!(count(plan), *expected, "{name}");
@@ -261,16 +265,16 @@ mod tests {
     /// If a failed fsync writes nothing at all, the independent enumeration finds 24 states, 6 of them torn and 1 lost.
     /// Our model also allows some blocks to have arrived, so filter those out.
     #[test]
-    fn a_force_that_fails_before_anything_has_arrived_leaves_fewer_disks() {
-        let plan = Plan { force: Force::FailsOnce, ..plan(LOGGED) };
+    fn failed_fsync_that_wrote_nothing_leaves_fewer_states() {
+        let plan = Plan { force: FsyncMode::FailsOnce, ..plan(LOGGED) };
         let disks: Vec<Disk> =
             all_disks(&cuts(&plan)).into_iter().filter(|disk| !disk.is_told || disk.log == 0).collect();
-        let with = |fate| disks.iter().filter(|disk| disk.fate(&plan) == fate).count();
-        assert_eq!([disks.len(), with(Fate::Half), with(Fate::Lost)], [24, 6, 1]);
+        let with = |result| disks.iter().filter(|disk| disk.recovery_result(&plan) == result).count();
+        assert_eq!([disks.len(), with(RecoveryResult::Half), with(RecoveryResult::Lost)], [24, 6, 1]);
     }
 
     #[test]
-    fn written_in_place_all_mixtures_are_half_changed() {
+    fn in_place_update_is_torn_in_every_mixed_state() {
         for n_pages in 1..=PAGES_MAX {
             let plan = Plan { n_pages, ..plan(&[Pages]) };
             let n = 1 << n_pages;
@@ -291,11 +295,11 @@ mod tests {
     }
 
     #[test]
-    fn an_order_that_forces_the_log_first_and_clears_it_last_is_safe() {
+    fn syncing_the_log_first_and_clearing_it_last_is_safe() {
         let mut n_safe = 0;
         orders(&mut Vec::new(), &mut |steps| {
-            let place = |step| steps.iter().position(|other| *other == step);
-            let is_before = |first, then| place(then).is_none_or(|then| place(first).is_some_and(|at| at < then));
+            let position = |step| steps.iter().position(|other| *other == step);
+            let is_before = |first, then| position(then).is_none_or(|then| position(first).is_some_and(|at| at < then));
             let is_in_log = |then| is_before(Log, ForceLog) && is_before(ForceLog, then);
             let is_in_place = is_before(Pages, ForcePages);
             let [_, n_half, n_lost] = count(&plan(steps));
@@ -305,10 +309,10 @@ mod tests {
                 assert_eq!((n_half, n_lost), (0, 0), "{steps:?}");
                 n_safe += 1;
             }
-            if place(Tell)
-                .is_some_and(|tell_at| !steps[..tell_at].iter().any(|step| matches!(step, ForceLog | ForcePages)))
+            if position(Tell)
+                .is_some_and(|ack_at| !steps[..ack_at].iter().any(|step| matches!(step, ForceLog | ForcePages)))
             {
-                assert!(n_lost > 0, "nothing was forced before “saved”: {steps:?}");
+                assert!(n_lost > 0, "no fsync before the ack: {steps:?}");
             }
         });
         assert!(n_safe > 10);

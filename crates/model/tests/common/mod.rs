@@ -56,7 +56,7 @@ pub fn diagrams(specs: impl Strategy<Value = Spec>) -> impl Strategy<Value = Dia
         ]
     });
     (tree, proptest::collection::vec(specs, 8)).prop_filter_map("beyond the limits", |(mut tree, specs)| {
-        separate(&mut tree, &mut 0, 0);
+        make_replica_names_unique(&mut tree, &mut 0, 0);
         let mut table = BTreeMap::new();
         collect(&tree, &mut |name| {
             let next = table.len() % specs.len();
@@ -67,17 +67,17 @@ pub fn diagrams(specs: impl Strategy<Value = Spec>) -> impl Strategy<Value = Dia
 }
 
 /// Gives the components inside each replicated block unique names, as the notation requires.
-fn separate(block: &mut Block, n_replicas: &mut u32, around: u32) {
+fn make_replica_names_unique(block: &mut Block, n_replicas: &mut u32, scope: u32) {
     match block {
-        Block::Component(own) if around > 0 => *own = name(&format!("{own}-{around}")),
+        Block::Component(own) if scope > 0 => *own = name(&format!("{own}-{scope}")),
         Block::Component(_) => {}
         Block::Series(members) | Block::Parallel(members) | Block::KOfN { members, .. } => {
-            members.iter_mut().for_each(|member| separate(member, n_replicas, around));
+            members.iter_mut().for_each(|member| make_replica_names_unique(member, n_replicas, scope));
         }
         Block::Replicas { of, .. } => {
             *n_replicas += 1;
-            let around = *n_replicas;
-            separate(of, n_replicas, around);
+            let scope = *n_replicas;
+            make_replica_names_unique(of, n_replicas, scope);
         }
     }
 }

@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 
 use faultline_model::cluster::Cluster;
-use faultline_model::ids::{OpId, Word};
+use faultline_model::ids::{OpId, ShortStr};
 use faultline_model::maths::latency::Leg;
-use faultline_model::protocol::{Holding, Outbox, Protocol, Request};
-use faultline_script::challenges::Judged;
+use faultline_model::protocol::{StoredValue, Outbox, Protocol, Request};
+use faultline_script::challenges::Checkable;
 
 use crate::kit::{Copy, found, saved, written};
 
@@ -22,7 +22,7 @@ const N_NEEDED: usize = 2;
 
 #[derive(Clone, Debug, Default)]
 pub struct Server {
-    disk: BTreeMap<Word, Copy>,
+    disk: BTreeMap<ShortStr, Copy>,
     /// The pending requests. Volatile: lost in a crash.
     open: BTreeMap<OpId, Open>,
 }
@@ -39,7 +39,7 @@ pub struct Open {
 
 #[derive(Clone, Debug)]
 pub enum Message {
-    Find(OpId, Word),
+    Find(OpId, ShortStr),
     Found(OpId, Option<Copy>),
     Store(OpId, Copy),
     Stored(OpId),
@@ -134,7 +134,7 @@ impl Protocol for Mine {
         }
     }
 
-    fn holdings(&self, server: &Server) -> Vec<Holding> {
+    fn holdings(&self, server: &Server) -> Vec<StoredValue> {
         server.disk.values().map(Copy::holding).collect()
     }
 }
@@ -145,4 +145,4 @@ impl Cluster for Mine {
     }
 }
 
-impl Judged for Mine {}
+impl Checkable for Mine {}

@@ -2,15 +2,15 @@
 
 use std::fmt;
 
-use faultline_model::history::{Command, Outcome, Seen, Value};
-use faultline_model::ids::{OpId, Word};
-use faultline_model::protocol::{Answer, Holding, Request};
+use faultline_model::history::{Command, Outcome, ReadValue, Value};
+use faultline_model::ids::{OpId, ShortStr};
+use faultline_model::protocol::{Answer, Request, StoredValue};
 use faultline_model::version::VersionVector;
 
 /// A server's stored copy of a value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Copy {
-    pub key: Word,
+    pub key: ShortStr,
     pub value: Value,
     /// The request that wrote it. Later requests have larger ids.
     pub write: OpId,
@@ -29,9 +29,9 @@ impl Copy {
     }
 
     /// Converts the copy to the form that the checks read.
-    pub fn holding(&self) -> Holding {
+    pub fn holding(&self) -> StoredValue {
         let (key, value, write) = (self.key, self.value.clone(), self.write);
-        Holding { key, value, write, about: format!("version {}", self.version), is_hint: false }
+        StoredValue { key, value, write, about: format!("version {}", self.version), is_hint: false }
     }
 }
 
@@ -53,6 +53,6 @@ pub fn saved(op: OpId) -> Answer {
 
 /// Builds the response to a read, which is empty if there is no copy.
 pub fn found(op: OpId, copy: Option<&Copy>) -> Answer {
-    let seen = copy.map(|copy| Seen { value: copy.value.clone(), write: copy.write });
+    let seen = copy.map(|copy| ReadValue { value: copy.value.clone(), write: copy.write });
     Answer { op, outcome: Outcome::Done(seen.into_iter().collect()), context: VersionVector::default() }
 }

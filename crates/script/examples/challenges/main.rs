@@ -17,7 +17,7 @@ macro_rules! challenges {
         $(mod $module;)*
 
         fn main() {
-            $(println!("{}", standing(stringify!($module), &$module::Mine));)*
+            $(println!("{}", status(stringify!($module), &$module::Mine));)*
         }
 
         #[cfg(test)]
@@ -26,7 +26,7 @@ macro_rules! challenges {
                 #[test]
                 fn $module() {
                     println!("{}", super::challenge(stringify!($module)).goal);
-                    super::challenge(stringify!($module)).judge(&super::$module::Mine).unwrap();
+                    super::challenge(stringify!($module)).check(&super::$module::Mine).unwrap();
                 }
             )*
         }
@@ -44,17 +44,17 @@ challenges! {
     vote_only_once
 }
 
-use faultline_script::challenges::{Challenge, Judged, named};
+use faultline_script::challenges::{Challenge, Checkable, by_name};
 
 fn challenge(module: &str) -> &'static Challenge {
-    named(&module.replace('_', "-")).expect("each file has the name of a challenge")
+    by_name(&module.replace('_', "-")).expect("each file has the name of a challenge")
 }
 
 /// Checks a protocol and formats the result.
-fn standing(module: &str, servers: &impl Judged) -> String {
+fn status(module: &str, servers: &impl Checkable) -> String {
     let challenge = challenge(module);
-    match challenge.judge(servers) {
+    match challenge.check(servers) {
         Ok(n_runs) => format!("✓ {}: it held in {n_runs} runs.", challenge.title),
-        Err(broken) => format!("✗ {}: {broken:?}", challenge.title),
+        Err(violation) => format!("✗ {}: {violation:?}", challenge.title),
     }
 }

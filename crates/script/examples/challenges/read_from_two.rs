@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 
 use faultline_model::cluster::Cluster;
-use faultline_model::ids::{OpId, Word};
+use faultline_model::ids::{OpId, ShortStr};
 use faultline_model::maths::latency::Leg;
-use faultline_model::protocol::{Holding, Outbox, Protocol, Request};
-use faultline_script::challenges::Judged;
+use faultline_model::protocol::{StoredValue, Outbox, Protocol, Request};
+use faultline_script::challenges::Checkable;
 
 use crate::kit::{Copy, found, saved, written};
 
@@ -19,7 +19,7 @@ pub struct Mine;
 
 #[derive(Clone, Debug, Default)]
 pub struct Server {
-    disk: BTreeMap<Word, Copy>,
+    disk: BTreeMap<ShortStr, Copy>,
     /// The writes waiting for an acknowledgement, each with its client. Volatile: lost in a crash.
     waiting: BTreeMap<OpId, u8>,
 }
@@ -88,7 +88,7 @@ impl Protocol for Mine {
         if matches!(message, Message::Store(_)) { Leg::Write } else { Leg::Ack }
     }
 
-    fn holdings(&self, server: &Server) -> Vec<Holding> {
+    fn holdings(&self, server: &Server) -> Vec<StoredValue> {
         server.disk.values().map(Copy::holding).collect()
     }
 }
@@ -99,4 +99,4 @@ impl Cluster for Mine {
     }
 }
 
-impl Judged for Mine {}
+impl Checkable for Mine {}

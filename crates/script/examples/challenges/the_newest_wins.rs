@@ -7,11 +7,11 @@
 use std::collections::BTreeMap;
 
 use faultline_model::cluster::Cluster;
-use faultline_model::ids::Word;
+use faultline_model::ids::ShortStr;
 use faultline_model::maths::latency::Leg;
-use faultline_model::protocol::{Holding, Outbox, Protocol, Request};
+use faultline_model::protocol::{StoredValue, Outbox, Protocol, Request};
 use faultline_model::tick::Tick;
-use faultline_script::challenges::Judged;
+use faultline_script::challenges::Checkable;
 
 use crate::kit::{Copy, found, saved, written};
 
@@ -23,7 +23,7 @@ const EVERY: Tick = Tick(20_000);
 
 #[derive(Clone, Debug, Default)]
 pub struct Server {
-    disk: BTreeMap<Word, Copy>,
+    disk: BTreeMap<ShortStr, Copy>,
 }
 
 impl Protocol for Mine {
@@ -65,7 +65,7 @@ impl Protocol for Mine {
         Leg::Write
     }
 
-    fn holdings(&self, server: &Server) -> Vec<Holding> {
+    fn holdings(&self, server: &Server) -> Vec<StoredValue> {
         server.disk.values().map(Copy::holding).collect()
     }
 }
@@ -76,4 +76,4 @@ impl Cluster for Mine {
     }
 }
 
-impl Judged for Mine {}
+impl Checkable for Mine {}

@@ -2,89 +2,90 @@
 
 use std::rc::Rc;
 
-use faultline_jobs::tasks::{SearchTask, Searched};
+use faultline_jobs::tasks::{SearchTask, Searchable};
 use faultline_model::checks::Property;
-use faultline_model::counterexample::{Answer, Counterexample, Question, Scope, Search};
+use faultline_model::counterexample::{Counterexample, Scope, Search, SearchResult, SearchSpec};
 use faultline_model::protocol::Protocol;
 use yew::prelude::*;
 
-use super::{Quest, own_length, strings};
+use super::{SearchRequest, strings, violating_length};
 use crate::lab_kit::predictions::PICTURE_ID;
-use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::browser;
-use crate::platform::jobs::{self, use_work};
-use crate::ui::widgets::{changing, paragraph, tool};
+use crate::platform::jobs::{self, use_job};
+use crate::ui::widgets::{dynamic_text, paragraph, tool_button};
 
 /// Runs of up to this many steps are searched automatically. Longer ones take minutes.
-const N_STEPS_AT_ONCE: u8 = 3;
+const AUTO_STEPS_MAX: u8 = 3;
 
 /// Searches for the shortest run that violates the property, then plays and describes it.
-pub fn search<C, P>(quest: &Quest<C>, question: Question<P>) -> Html
+pub fn search<C, P>(request: &SearchRequest<C>, spec: SearchSpec<P>) -> Html
 where
-    C: Scripted,
-    P: Searched + Clone + PartialEq,
+    C: SimConfig,
+    P: Searchable + Clone + PartialEq,
 {
-    let Quest { scene, system, property } = quest;
-    let (session, on_run) = (scene.session.clone(), scene.playhead.on_run());
+    let SearchRequest { page, system, property } = request;
+    let (session, on_run) = (page.session.clone(), page.playhead.on_run());
     // With several systems, the verdicts are below the visualisations.
-    let is_far = scene.frame.room.is_narrow || scene.systems.len() > 1;
+    let is_far = page.layout.viewport.is_narrow || page.systems.len() > 1;
     let on_found = Callback::from(move |found: Rc<Counterexample>| {
         on_run.emit(());
         session.change(false, move |config| {
-            let script = config.script_mut();
-            (script.steps, script.at) = (found.steps.clone(), None);
+            let scenario = config.scenario_mut();
+            (scenario.steps, scenario.at) = (found.steps.clone(), None);
         });
         if is_far {
             browser::scroll_to(PICTURE_ID);
         }
     });
-    let others = scene.systems.iter().enumerate().filter(|(at, _)| at != system);
-    let beside: String = others.map(|(_, it)| strings::beside(it.name, it.experiment.breaks(*property))).collect();
-    let own = own_length(&scene.systems[*system], *property);
-    html! { <Searching<P> {question} {own} {beside} {on_found} /> }
+    let others = page.systems.iter().enumerate().filter(|(at, _)| at != system);
+    let other_systems: String =
+        others.map(|(_, it)| strings::other_system(it.name, it.experiment.violates(*property))).collect();
+    let own = violating_length(&page.systems[*system], *property);
+    html! { <SearchView<P> {spec} {own} {other_systems} {on_found} /> }
 }
 
 #[derive(Properties, PartialEq)]
-struct SearchingProps<P: Protocol + PartialEq + 'static> {
-    question: Question<P>,
+struct SearchViewProps<P: Protocol + PartialEq + 'static> {
+    spec: SearchSpec<P>,
     /// Length of the current run, if it violates the property.
     own: Option<(usize, usize)>,
     /// Sentences on whether the other systems violate it too.
-    beside: String,
+    other_systems: String,
     on_found: Callback<Rc<Counterexample>>,
 }
 
 #[component]
-fn Searching<P>(SearchingProps { question, own, beside, on_found }: &SearchingProps<P>) -> Html
+fn SearchView<P>(SearchViewProps { spec, own, other_systems, on_found }: &SearchViewProps<P>) -> Html
 where
-    P: Searched + Clone + PartialEq,
+    P: Searchable + Clone + PartialEq,
 {
-    let n_steps = use_state(|| question.scope.n_steps);
+    let n_steps = use_state(|| spec.scope.n_steps);
     // A user who has already violated the property may want to find a shorter run unaided, so hide the result.
-    let is_told = use_state(|| own.is_none());
-    let property = question.property;
-    let question = Question { scope: Scope { n_steps: *n_steps, ..question.scope }, ..question.clone() };
-    let work = use_work(question.clone(), || Some(Search::new(question.clone())));
-    work.offer.whole(SearchTask::from(question));
+    let is_revealed = use_state(|| own.is_none());
+    let property = spec.property;
+    let spec = SearchSpec { scope: Scope { n_steps: *n_steps, ..spec.scope }, ..spec.clone() };
+    let search_job = use_job(spec.clone(), || Some(Search::new(spec.clone())));
+    search_job.offload.single(SearchTask::from(spec));
     // While longer runs are searched, this is still the result for the shorter ones.
-    let answer = work.output;
+    let answer = search_job.output;
     let found = answer.as_ref().and_then(|answer| answer.found.clone()).map(Rc::new);
     use_effect_with(found.clone(), {
-        let (on_found, is_told) = (on_found.clone(), *is_told);
+        let (on_found, is_revealed) = (on_found.clone(), *is_revealed);
         move |found| {
             let Some(found) = found else { return };
             // The button that requested longer runs no longer exists.
             browser::focus_if_lost(".found-run button");
-            if is_told {
+            if is_revealed {
                 on_found.emit(found.clone());
             }
         }
     });
-    let is_in_vain = work.is_settled && found.is_none();
-    use_effect_with((*n_steps, is_in_vain), {
+    let found_none = search_job.is_settled && found.is_none();
+    use_effect_with((*n_steps, found_none), {
         let n_steps = n_steps.clone();
-        move |(tried, is_in_vain)| {
-            if *is_in_vain && *tried < N_STEPS_AT_ONCE {
+        move |(tried, found_none)| {
+            if *found_none && *tried < AUTO_STEPS_MAX {
                 n_steps.set(tried + 1);
             }
         }
@@ -92,62 +93,67 @@ where
     let more = match found {
         Some(found) => {
             let on_play = {
-                let (on_found, found, is_told) = (on_found.clone(), found.clone(), is_told.clone());
+                let (on_found, found, is_revealed) = (on_found.clone(), found.clone(), is_revealed.clone());
                 Callback::from(move |_: MouseEvent| {
-                    is_told.set(true);
+                    is_revealed.set(true);
                     on_found.emit(found.clone());
                 })
             };
-            found_run(&found, *is_told, on_play)
+            found_run(&found, *is_revealed, on_play)
         }
-        None if is_in_vain && *n_steps == N_STEPS_AT_ONCE || *n_steps > N_STEPS_AT_ONCE => {
+        None if found_none && *n_steps == AUTO_STEPS_MAX || *n_steps > AUTO_STEPS_MAX => {
             let n_steps = n_steps.clone();
             let on_longer = Callback::from(move |_| {
-                if is_in_vain {
+                if found_none {
                     n_steps.set(*n_steps + 1);
                 }
             });
-            tool(strings::LONGER, is_in_vain, on_longer)
+            tool_button(strings::LONGER, found_none, on_longer)
         }
         None => html! {},
     };
-    let conclusion = answer.map(|answer| answer_sentence(property, &answer, *own, *is_told)).unwrap_or_default();
-    let beside = if *is_told && own.is_some() { beside.clone() } else { String::new() };
+    let conclusion = answer.map(|answer| answer_sentence(property, &answer, *own, *is_revealed)).unwrap_or_default();
+    let other_systems = if *is_revealed && own.is_some() { other_systems.clone() } else { String::new() };
     html! {
         <section class="found-run" aria-label={strings::SHORTEST}>
-            <div role="status">{ paragraph(conclusion) }{ paragraph(beside) }</div>
+            <div role="status">{ paragraph(conclusion) }{ paragraph(other_systems) }</div>
             { more }
-            { jobs::bar(&work.progress, &strings::WORK) }
+            { jobs::progress_bar(&search_job.progress, &strings::WORK) }
         </section>
     }
 }
 
 /// Describes the search result, compared with the user's own run while that is still on the page.
-fn answer_sentence(property: Property, answer: &Answer, own: Option<(usize, usize)>, is_told: bool) -> String {
-    let own = own.filter(|_| !is_told);
+fn answer_sentence(
+    property: Property,
+    answer: &SearchResult,
+    own: Option<(usize, usize)>,
+    is_revealed: bool,
+) -> String {
+    let own = own.filter(|_| !is_revealed);
     match &answer.found {
         Some(found) => {
-            let found_in_all = strings::found(property, found, answer);
+            let summary = strings::found(property, found, answer);
             match own {
-                Some(own) => [strings::compared(own, found.length()), &found_in_all, strings::COUNTED].concat(),
-                None => found_in_all,
+                Some(own) => [strings::comparison(own, found.length()), &summary, strings::COUNTED].concat(),
+                None => summary,
             }
         }
         None => {
             let is_left_out = own.is_some_and(|(n_steps, _)| n_steps <= answer.scope.n_steps.into());
             let compared = if is_left_out { strings::LEFT_OUT } else { "" };
-            [compared, &strings::excluded(property, answer)].concat()
+            [compared, &strings::none_found(property, answer)].concat()
         }
     }
 }
 
 /// Renders the counterexample's play button and, once revealed, its description.
-fn found_run(found: &Counterexample, is_told: bool, on_play: Callback<MouseEvent>) -> Html {
-    let lines = strings::story(found).into_iter().map(|line| html! { <li>{ changing(line) }</li> });
+fn found_run(found: &Counterexample, is_revealed: bool, on_play: Callback<MouseEvent>) -> Html {
+    let lines = strings::describe(found).into_iter().map(|line| html! { <li>{ dynamic_text(line) }</li> });
     html! {
         <>
-            <ol hidden={!is_told}>{ for lines }</ol>
-            <button type="button" onclick={on_play}>{ if is_told { strings::AGAIN } else { strings::PLAY } }</button>
+            <ol hidden={!is_revealed}>{ for lines }</ol>
+            <button type="button" onclick={on_play}>{ if is_revealed { strings::AGAIN } else { strings::PLAY } }</button>
         </>
     }
 }

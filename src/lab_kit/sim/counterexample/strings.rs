@@ -1,23 +1,27 @@
 //! UI strings of the counterexample search.
 
 use faultline_model::checks::Property;
-use faultline_model::counterexample::{Answer, Counterexample};
+use faultline_model::counterexample::{Counterexample, SearchResult};
 use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::ids::Endpoint;
-use faultline_model::scenario::{Action, Links, Step, Wait};
+use faultline_model::scenario::{Action, HoldTarget, Links, Step};
 
 use crate::lab_kit::sim::strings::property;
-use crate::platform::jobs::Words;
-use crate::ui::format::{counted, grouped};
-use crate::viz::strings::called;
+use crate::platform::jobs::ProgressStrings;
+use crate::ui::format::{format_thousands, pluralise};
+use crate::viz::strings::display_name;
 
 pub const SHORTER: &str = "Is there a shorter one?";
 pub const SHORTEST: &str = "The shortest run";
 pub const PLAY: &str = "Play the shortest run";
 pub const AGAIN: &str = "Play it again";
 pub const LONGER: &str = "Try longer runs";
-pub const WORK: Words =
-    Words { doing: "Trying runs …", stopped: "Stopped before all runs were tried.", stop: "Stop", go_on: "Go on" };
+pub const WORK: ProgressStrings = ProgressStrings {
+    running: "Trying runs …",
+    stopped: "Stopped before all runs were tried.",
+    stop: "Stop",
+    resume: "Go on",
+};
 
 /// Returns the search button's text. `system` is empty if the page has only one.
 pub fn find(system: &str) -> String {
@@ -28,7 +32,7 @@ pub fn find(system: &str) -> String {
 }
 
 /// Returns the button's accessible name, which includes the property.
-pub fn named(text: &str, sought: Property, system: &str) -> String {
+pub fn accessible_name(text: &str, sought: Property, system: &str) -> String {
     let gap = if system.is_empty() { "" } else { ", " };
     format!("{text} ({}{gap}{system})", property(sought))
 }
@@ -41,19 +45,19 @@ pub fn goal(broken: Property) -> String {
 }
 
 /// Describes the length of the user's own run.
-pub fn own(length: (usize, usize)) -> String {
+pub fn own_run(length: (usize, usize)) -> String {
     format!("This run takes {}.", length_text(length))
 }
 
 /// Describes a counterexample. The deep search has no late messages, so it gets a caveat.
-pub fn found(of: Property, found: &Counterexample, Answer { scope, n_runs, .. }: &Answer) -> String {
+pub fn found(sought: Property, found: &Counterexample, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
     let (steps, tried) = (length_text(found.length()), runs(*n_runs));
     let on_time = if scope.n_long > 0 { " With late messages, fewer steps might be enough." } else { "" };
-    format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(of))
+    format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(sought))
 }
 
 /// Compares the length of the user's run with the counterexample's. Fewer late messages alone are down to chance.
-pub fn compared(own: (usize, usize), found: (usize, usize)) -> &'static str {
+pub fn comparison(own: (usize, usize), found: (usize, usize)) -> &'static str {
     match found {
         found if found < own => "Yes. ",
         (n_steps, _) if n_steps == own.0 => "No, yours is one of the shortest. ",
@@ -69,7 +73,7 @@ pub const LEFT_OUT: &str = "We left out runs like yours: requests that just over
     stays cut, lost messages or a wrong clock. ";
 
 /// Says whether another system violates the property in the same run.
-pub fn beside(system: &str, breaks: bool) -> String {
+pub fn other_system(system: &str, breaks: bool) -> String {
     match breaks {
         true => format!("In the same run, {system} breaks this promise, too. "),
         false => format!("In the same run, {system} does not break this promise. "),
@@ -77,7 +81,7 @@ pub fn beside(system: &str, breaks: bool) -> String {
 }
 
 /// Describes the scope of a search that found nothing.
-pub fn excluded(of: Property, Answer { scope, n_runs, .. }: &Answer) -> String {
+pub fn none_found(sought: Property, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
     let long = match scope.n_long {
         0 => String::new(),
         n => format!(" With all messages on time, no run with up to {n} steps does."),
@@ -85,9 +89,9 @@ pub fn excluded(of: Property, Answer { scope, n_runs, .. }: &Answer) -> String {
     format!(
         "While most servers are up, no run with up to {} (requests, crashes, cuts) and {} breaks “{}”.{long} \
          We tried {}. A longer run still might.",
-        counted(scope.n_steps.into(), "step"),
-        counted(scope.n_late.into(), "late message"),
-        property(of),
+        pluralise(scope.n_steps.into(), "step"),
+        pluralise(scope.n_late.into(), "late message"),
+        property(sought),
         runs(*n_runs),
     )
 }
@@ -95,18 +99,18 @@ pub fn excluded(of: Property, Answer { scope, n_runs, .. }: &Answer) -> String {
 /// Formats a length in steps and late messages.
 fn length_text((n_steps, n_late): (usize, usize)) -> String {
     match n_late {
-        0 => counted(n_steps, "step"),
-        _ => format!("{} and {}", counted(n_steps, "step"), counted(n_late, "late message")),
+        0 => pluralise(n_steps, "step"),
+        _ => format!("{} and {}", pluralise(n_steps, "step"), pluralise(n_late, "late message")),
     }
 }
 
 /// Formats a number of runs with thousands separators.
 fn runs(n: u32) -> String {
-    format!("{} run{}", grouped(n.into()), if n == 1 { "" } else { "s" })
+    format!("{} run{}", format_thousands(n.into()), if n == 1 { "" } else { "s" })
 }
 
 /// Describes a counterexample, one sentence per step.
-pub fn story(found: &Counterexample) -> Vec<String> {
+pub fn describe(found: &Counterexample) -> Vec<String> {
     run_sentences(&found.steps, &found.operations, &found.late)
 }
 
@@ -114,10 +118,10 @@ pub fn story(found: &Counterexample) -> Vec<String> {
 pub fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
     let (mut operations, mut late) = (operations.iter(), late.iter());
     let sentence = |step: &Step| match &step.deed {
-        Action::Ask(_) => operations.next().map(asked),
-        Action::Hold(Wait::Message(_)) => {
-            late.next().map(|(from, to)| format!("The message from {} to {} is late.", called(*from), called(*to)))
-        }
+        Action::Ask(_) => operations.next().map(describe_operation),
+        Action::Hold(HoldTarget::Message(_)) => late
+            .next()
+            .map(|(from, to)| format!("The message from {} to {} is late.", display_name(*from), display_name(*to))),
         Action::Crash(replica) => Some(format!("Server {} crashes.", server(*replica))),
         Action::Restart(replica) => Some(format!("Server {} starts again.", server(*replica))),
         Action::Stand(replica) => Some(format!("Server {} stands for election.", server(*replica))),
@@ -134,17 +138,17 @@ pub fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint
 }
 
 fn server(replica: u8) -> String {
-    called(Endpoint::Replica(replica))
+    display_name(Endpoint::Replica(replica))
 }
 
 /// Formats a group of endpoints: `A`, or `B, C`.
 fn names(group: &[Endpoint]) -> String {
-    group.iter().map(|end| called(*end)).collect::<Vec<_>>().join(", ")
+    group.iter().map(|end| display_name(*end)).collect::<Vec<_>>().join(", ")
 }
 
 /// Describes a client operation and its outcome.
-fn asked(operation: &Operation) -> String {
-    let (who, key) = (called(Endpoint::Client(operation.client)), operation.key);
+fn describe_operation(operation: &Operation) -> String {
+    let (who, key) = (display_name(Endpoint::Client(operation.client)), operation.key);
     let through = server(operation.replica);
     match (&operation.action, &operation.outcome) {
         (Command::Read, Outcome::Done(seen)) => {
@@ -161,7 +165,7 @@ fn asked(operation: &Operation) -> String {
             };
             format!("{who} writes {key} = {value} through server {through} and {ending}.")
         }
-        (action, _) => format!("{who} asks server {through}: {}.", action.about(key)),
+        (action, _) => format!("{who} asks server {through}: {}.", action.describe(key)),
     }
 }
 
@@ -170,17 +174,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_run_is_compared_by_its_steps_and_then_by_its_late_messages() {
-        assert_eq!(own((1, 0)), "This run takes 1 step.");
-        assert_eq!(own((4, 2)), "This run takes 4 steps and 2 late messages.");
-        assert_eq!(compared((4, 0), (3, 2)), "Yes. ");
-        assert_eq!(compared((3, 3), (3, 2)), "Yes. ");
-        assert_eq!(compared((3, 0), (3, 2)), "No, yours is one of the shortest. ");
-        assert_eq!(compared((2, 0), (3, 2)), LEFT_OUT);
+    fn runs_compare_by_steps_then_late_messages() {
+        assert_eq!(own_run((1, 0)), "This run takes 1 step.");
+        assert_eq!(own_run((4, 2)), "This run takes 4 steps and 2 late messages.");
+        assert_eq!(comparison((4, 0), (3, 2)), "Yes. ");
+        assert_eq!(comparison((3, 3), (3, 2)), "Yes. ");
+        assert_eq!(comparison((3, 0), (3, 2)), "No, yours is one of the shortest. ");
+        assert_eq!(comparison((2, 0), (3, 2)), LEFT_OUT);
     }
 
     #[test]
-    fn a_count_has_its_thousands_apart() {
+    fn run_counts_have_thousands_separators() {
         assert_eq!([1, 313, 16_162, 1_200_005].map(runs), ["1 run", "313 runs", "16,162 runs", "1,200,005 runs"]);
     }
 }

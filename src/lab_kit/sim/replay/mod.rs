@@ -11,102 +11,106 @@ use std::rc::Rc;
 use faultline_model::scenario::Action;
 use yew::prelude::*;
 
-use self::system::use_messages;
-pub use self::system::{System, end, films, fingerprint, still_pictures};
+use self::system::use_routine_filter;
+pub use self::system::{System, end, fingerprint, static_clusters, trace_indexes};
 use super::live_params;
 use super::panels::forked;
-use super::scenario::Scripted;
+use super::scenario::SimConfig;
 use super::strings;
 use crate::content;
 use crate::lab_kit::controls::session_tools;
-use crate::lab_kit::layout::{Frame, Page, use_frame};
+use crate::lab_kit::layout::{LabLayout, PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
-use crate::lab_kit::story::{Story, use_played, use_story};
-use crate::ui::lazy::{Later, use_ahead};
-use crate::ui::memo::Still;
-use crate::ui::widgets::nothing;
-use crate::viz::cluster::controls::{Desk, DeskState, Menu, Offers, Selected, actions};
+use crate::lab_kit::story::{Story, use_autoplay, use_story};
+use crate::ui::lazy::{LazyView, use_lazy_prefetch};
+use crate::ui::memo::Memo;
+use crate::ui::widgets::placeholder;
+use crate::viz::cluster::controls::{ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls};
 use crate::viz::cluster::layout::Size;
-use crate::viz::cluster::{Cluster, cluster, place_of_chosen};
-use crate::viz::playback::controls::{caption, timeline};
-use crate::viz::playback::{Part, Playhead, use_playhead};
+use crate::viz::cluster::{ClusterView, cluster, selection_position};
+use crate::viz::playback::controls::{caption, playback_controls};
+use crate::viz::playback::{PlaySegment, Playhead, use_playhead};
 
 /// Props of a lab's replay page.
 #[derive(Properties, PartialEq)]
-pub struct Visit<C: Scripted> {
+pub struct ReplayProps<C: SimConfig> {
     pub session: Session<C>,
 }
 
 /// Renders a lab in replay mode, or in the lazily loaded live mode if the URL asks for it.
 #[hook]
-pub fn use_run<C: Scripted>(living: &'static Later<Session<C>>, stage: fn(Session<C>) -> Html) -> Html {
+pub fn use_lab_mode<C: SimConfig>(
+    live_view: &'static LazyView<Session<C>>,
+    render_replay: fn(Session<C>) -> Html,
+) -> Html {
     let session = use_session::<C>();
-    let living = use_ahead(living, session.config.script().live.until.is_some());
-    match session.config.script().live.until {
-        Some(_) => living.awaited(&session),
-        None => stage(session),
+    let live_view = use_lazy_prefetch(live_view, session.config.scenario().live.until.is_some());
+    match session.config.scenario().live.until {
+        Some(_) => live_view.render_or_spinner(&session),
+        None => render_replay(session),
     }
 }
 
 /// State of a replay page.
 #[derive(Clone)]
-pub struct Scene<C: Scripted> {
+pub struct ReplayPage<C: SimConfig> {
     pub session: Session<C>,
     pub systems: Rc<Vec<System>>,
     pub playhead: Playhead,
-    pub frame: Frame,
-    selection: UseStateHandle<DeskState>,
+    pub layout: LabLayout,
+    selection: UseStateHandle<ControlsState>,
     story: Story<C>,
     /// Whether routine messages such as pings are shown.
-    has_routine: UseStateHandle<bool>,
+    shows_routine: UseStateHandle<bool>,
 }
 
 /// Creates the state of a replay page for these systems.
 #[hook]
-pub fn use_scene<C: Scripted>(session: &Session<C>, systems: Rc<Vec<System>>) -> Scene<C> {
-    let selection = use_state_eq(DeskState::default);
+pub fn use_replay_page<C: SimConfig>(session: &Session<C>, systems: Rc<Vec<System>>) -> ReplayPage<C> {
+    let selection = use_state_eq(ControlsState::default);
     let on_rest = {
         let session = session.clone();
-        Callback::from(move |at| session.note(move |config| config.script_mut().at = Some(at)))
+        Callback::from(move |at| session.update_view_state(move |config| config.scenario_mut().at = Some(at)))
     };
-    let has_routine = use_state(|| false);
-    let systems = use_messages(systems, *has_routine);
-    let films = films(&systems);
-    let playhead = use_playhead(&films, session.config.shown_at(end(&films)), &on_rest);
-    let frame = use_frame(C::LAB).playing(playhead.on_run());
+    let shows_routine = use_state(|| false);
+    let systems = use_routine_filter(systems, *shows_routine);
+    let indexes = trace_indexes(&systems);
+    let playhead = use_playhead(&indexes, session.config.initial_playhead(end(&indexes)), &on_rest);
+    let frame = use_layout(C::LAB).with_on_run(playhead.on_run());
     let story = use_story(session);
-    let playhead = use_played(&story, session, playhead);
-    Scene { session: session.clone(), systems, playhead, frame, selection, story, has_routine }
+    let playhead = use_autoplay(&story, session, playhead);
+    ReplayPage { session: session.clone(), systems, playhead, layout: frame, selection, story, shows_routine }
 }
 
 // Free functions rather than generic methods, so that they are not monomorphised into every lab's chunk.
 
-fn pictured(
+fn cluster_with_caption(
     system: &System,
     playhead: &Playhead,
-    desk: &Desk,
+    controls: &ClusterControls,
     (holdings, size): (&[Vec<String>], Size),
     menu: Html,
 ) -> Html {
-    let System { film, kinds, sites, name, .. } = system;
-    let wrong = system.experiment.wrong();
-    let picture = Cluster { film, kinds, holdings, size, wrong: &wrong, sites: *sites, label: name };
+    let System { index, styles: kinds, sites, name, .. } = system;
+    let violating = system.experiment.violating_ops();
+    let picture =
+        ClusterView { index, styles: kinds, holdings, size, violating: &violating, sites: *sites, label: name };
     html! {
         <>
-            <div class="with-menu">{ cluster(&picture, playhead, desk) }{ menu }</div>
-            { caption(playhead, film) }
+            <div class="with-menu">{ cluster(&picture, playhead, controls) }{ menu }</div>
+            { caption(playhead, index) }
         </>
     }
 }
 
-fn staged([pictures, under]: [Html; 2], timeline: Html, on_break: Callback<()>, tools: Html) -> Html {
+fn stage_layout([pictures, under]: [Html; 2], timeline: Html, on_break: Callback<()>, tools: Html) -> Html {
     html! {
         <>
             { pictures }
             <div class="under-picture">
                 { timeline }
                 <p class="deeds-of-lab">
-                    <button type="button" onclick={on_break.reform(|_| ())}>{ strings::DEEDS }</button>
+                    <button type="button" onclick={on_break.reform(|_| ())}>{ strings::ACTIONS }</button>
                 </p>
                 { tools }
             </div>
@@ -115,113 +119,115 @@ fn staged([pictures, under]: [Html; 2], timeline: Html, on_break: Callback<()>, 
     }
 }
 
-impl<C: Scripted> Scene<C> {
+impl<C: SimConfig> ReplayPage<C> {
     pub fn config(&self) -> &C {
         &self.session.config
     }
 
     /// Returns whether the page shows a step of the lab's story.
-    pub fn is_told(&self) -> bool {
-        self.story.is_told()
+    pub fn is_in_story(&self) -> bool {
+        self.story.is_active()
     }
 
     /// Renders the page, adding playback controls and the story to the lab's visualisations. `page.under` stays on the
     /// stage, so it is visible in presenter mode.
-    pub fn view(&self, page: Page) -> Html {
-        let timeline = timeline(&self.playhead, &films(&self.systems));
-        let page = Page {
+    pub fn view(&self, page: PageSlots) -> Html {
+        let timeline = playback_controls(&self.playhead, &trace_indexes(&self.systems));
+        let page = PageSlots {
             fingerprint: Some(&|| fingerprint(&self.systems)),
-            stage: staged([page.stage, page.under], timeline, self.begin_to_break(), self.tools()),
+            stage: stage_layout([page.stage, page.under], timeline, self.inject_fault_callback(), self.tools()),
             under: Html::default(),
-            story: self.story.view(&self.session, Some(&self.playhead), self.begin_to_play()),
+            story: self.story.view(&self.session, Some(&self.playhead), self.start_live_callback()),
             ..page
         };
-        self.frame.view(&self.session, page)
+        self.layout.view(&self.session, page)
     }
 
     /// Returns the selection controls for a system. With several systems, selecting a message selects its link instead,
     /// because a message belongs to only one run.
-    pub fn desk(&self, system: &System) -> Desk {
-        let (setter, film, n_systems) = (self.selection.setter(), system.film.clone(), self.systems.len());
-        let shared = move |selected: Selected| match selected {
-            Selected::Message(message) if n_systems > 1 => {
-                let journey = film.recording().journeys().get(message.0 as usize)?;
-                Some(Selected::Link(journey.from, journey.to))
+    pub fn controls(&self, system: &System) -> ClusterControls {
+        let (setter, index, n_systems) = (self.selection.setter(), system.index.clone(), self.systems.len());
+        let shared = move |selected: Selection| match selected {
+            Selection::Message(message) if n_systems > 1 => {
+                let journey = index.recording().journeys().get(message.0 as usize)?;
+                Some(Selection::Link(journey.from, journey.to))
             }
             other => Some(other),
         };
-        let state = DeskState { selected: self.selection.selected.and_then(&shared), ..*self.selection };
+        let state = ControlsState { selected: self.selection.selected.and_then(&shared), ..*self.selection };
         // During the story, clicking a server crashes it and switches to live mode.
-        let in_story = self.is_told().then(|| self.session.clone());
+        let in_story = self.is_in_story().then(|| self.session.clone());
         let is_first = state.selected.is_none();
-        Desk::new(
+        ClusterControls::new(
             state,
-            Callback::from(move |next: DeskState| {
-                if let (Some(session), Some(Selected::Replica(server)), true) = (&in_story, next.selected, is_first) {
-                    return session.edit(live_params::begin_with(Action::Crash(server)));
+            Callback::from(move |next: ControlsState| {
+                if let (Some(session), Some(Selection::Replica(server)), true) = (&in_story, next.selected, is_first) {
+                    return session.edit(live_params::initial_config_with(Action::Crash(server)));
                 }
-                setter.set(DeskState { selected: next.selected.and_then(&shared), ..next });
+                setter.set(ControlsState { selected: next.selected.and_then(&shared), ..next });
             }),
         )
     }
 
     /// Renders a system's cluster at the playhead. `holdings` are the lines on the replicas' cards, and `menu` is the
     /// action menu of the selection.
-    pub fn picture(&self, system: &System, holdings: &[Vec<String>], size: Size, menu: Html) -> Html {
-        pictured(system, &self.playhead, &self.desk(system), (holdings, size), menu)
+    pub fn cluster_view(&self, system: &System, holdings: &[Vec<String>], size: Size, menu: Html) -> Html {
+        cluster_with_caption(system, &self.playhead, &self.controls(system), (holdings, size), menu)
     }
 
     /// Returns a callback that switches to live mode.
-    fn begin_to_play(&self) -> Callback<()> {
+    fn start_live_callback(&self) -> Callback<()> {
         let session = self.session.clone();
-        Callback::from(move |()| session.edit(live_params::begin()))
+        Callback::from(move |()| session.edit(live_params::initial_config()))
     }
 
     /// Returns a callback that opens the first server's menu. During the story it switches to live mode instead, where
     /// the effect of a fault on clients is visible.
-    fn begin_to_break(&self) -> Callback<()> {
-        if self.is_told() {
-            return self.begin_to_play();
+    fn inject_fault_callback(&self) -> Callback<()> {
+        if self.is_in_story() {
+            return self.start_live_callback();
         }
         let selection = self.selection.clone();
         Callback::from(move |()| {
-            let selected = selection.selected.or(Some(Selected::Replica(0)));
-            selection.set(DeskState { selected, ..*selection });
+            let selected = selection.selected.or(Some(Selection::Replica(0)));
+            selection.set(ControlsState { selected, ..*selection });
         })
     }
 
     /// Renders the action menu next to the selection in the first cluster view, which has the given size.
-    pub fn deeds(&self, offers: &Offers, size: Size, hint: Html) -> Html {
-        let Some(system) = self.systems.first() else { return nothing() };
-        let System { film, kinds, sites, name, .. } = system;
-        let picture = Cluster { film, kinds, holdings: &[], size, wrong: &[], sites: *sites, label: name };
-        self.deeds_at(offers, &|chosen| place_of_chosen(&picture, chosen, self.playhead.at), hint)
+    pub fn action_menu(&self, offers: &MenuOptions, size: Size, hint: Html) -> Html {
+        let Some(system) = self.systems.first() else { return placeholder() };
+        let System { index, styles: kinds, sites, name, .. } = system;
+        let picture =
+            ClusterView { index, styles: kinds, holdings: &[], size, violating: &[], sites: *sites, label: name };
+        self.action_menu_at(offers, &|chosen| selection_position(&picture, chosen, self.playhead.at), hint)
     }
 
     /// Like [`Self::action_menu`], for a lab's own visualisation. `place` returns the selection's position in percent
     /// of its width and height.
-    pub fn deeds_at(&self, offers: &Offers, place: &dyn Fn(Selected) -> (i32, i32), hint: Html) -> Html {
-        let Some(system) = self.systems.first() else { return nothing() };
-        let desk = self.desk(system);
-        if desk.cut().is_none() && desk.selected().is_none() {
-            return nothing();
+    pub fn action_menu_at(&self, offers: &MenuOptions, place: &dyn Fn(Selection) -> (i32, i32), hint: Html) -> Html {
+        let Some(system) = self.systems.first() else { return placeholder() };
+        let controls = self.controls(system);
+        if controls.partition().is_none() && controls.selected().is_none() {
+            return placeholder();
         }
         let (session, playhead) = (self.session.clone(), self.playhead.clone());
-        let on_deed = Callback::from(move |deed: Action| {
+        let on_action = Callback::from(move |action: Action| {
             let (playhead, at) = (playhead.clone(), playhead.at);
             // Play the consequences at once.
-            playhead.ask_for_part(Part { from: Some(at), until: None, lasts_ms: None });
+            playhead.request_segment(PlaySegment { from: Some(at), until: None, lasts_ms: None });
             session.change(false, move |config| {
-                let script = config.script_mut();
-                script.steps = forked(&script.steps, &playhead, deed);
-                script.at = Some(at);
+                let scenario = config.scenario_mut();
+                scenario.steps = forked(&scenario.steps, &playhead, action);
+                scenario.at = Some(at);
             });
         });
-        let choices = html! { <>{ actions(&system.film, &self.playhead, &desk, offers, &on_deed) }{ hint }</> };
+        let choices =
+            html! { <>{ action_controls(&system.index, &self.playhead, &controls, offers, &on_action) }{ hint }</> };
         // The menu must not cover the cluster while the user draws a partition.
-        let chosen = desk.selected().filter(|_| desk.cut().is_none());
+        let chosen = controls.selected().filter(|_| controls.partition().is_none());
         let place = chosen.map(place);
-        html! { <Menu {desk} {place}>{ choices }</Menu> }
+        html! { <Menu {controls} position={place}>{ choices }</Menu> }
     }
 
     /// Renders undo, redo and reset, hidden until the first change.
@@ -231,10 +237,10 @@ impl<C: Scripted> Scene<C> {
     }
 
     /// Memoises a view that depends on the runs but not on the playhead.
-    pub fn still(&self, name: &str, view: impl Fn(&Scene<C>) -> Html + 'static) -> Html {
-        let (has_lessons, is_narrow) = (content::lessons(C::LAB).is_some(), self.frame.room.is_narrow);
-        let stamp = format!("{name}?{} {has_lessons} {is_narrow}", self.session.stamp());
+    pub fn memo(&self, name: &str, view: impl Fn(&ReplayPage<C>) -> Html + 'static) -> Html {
+        let (has_lessons, is_narrow) = (content::exercises(C::LAB).is_some(), self.layout.viewport.is_narrow);
+        let stamp = format!("{name}?{} {has_lessons} {is_narrow}", self.session.memo_key());
         let scene = self.clone();
-        html! { <Still {stamp} view={Callback::from(move |()| view(&scene))} /> }
+        html! { <Memo memo_key={stamp} view={Callback::from(move |()| view(&scene))} /> }
     }
 }

@@ -3,19 +3,19 @@
 use std::rc::Rc;
 
 use faultline_model::network::Sites;
-use faultline_model::protocol::{Holding, Protocol};
+use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 use yew::prelude::*;
 
-use crate::lab_kit::sim::{self, Experiment, held_at};
-use crate::ui::viewport::Room;
+use crate::lab_kit::sim::{self, Experiment, stored_at};
+use crate::ui::viewport::Viewport;
 use crate::viz::cluster::layout::Size;
-use crate::viz::cluster::{Cluster, Kind, still_cluster};
-use crate::viz::playback::trace_index::Film;
+use crate::viz::cluster::{ClusterView, MessageStyle, static_cluster};
+use crate::viz::playback::trace_index::TraceIndex;
 
 /// Each replica's stored values, and whether it is up.
-pub type Held = Vec<(Vec<Holding>, bool)>;
+pub type ReplicaStates = Vec<(Vec<StoredValue>, bool)>;
 
 /// A cluster that has run the scenario under one protocol.
 #[derive(Clone)]
@@ -23,49 +23,49 @@ pub struct System {
     /// Display name, also the accessible name of its cluster view.
     pub name: &'static str,
     pub experiment: Experiment,
-    pub film: Rc<Film>,
-    pub kinds: &'static [Kind],
+    pub index: Rc<TraceIndex>,
+    pub styles: &'static [MessageStyle],
     /// The replicas' data centres, if there are several.
     pub sites: Option<Sites>,
     /// Computes the replicas' states at a time.
-    pub held_at: Rc<dyn Fn(Tick) -> Held>,
+    pub stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
 }
 
 impl System {
     /// Runs a scenario under a protocol. The first `n_homes` replicas store every key.
-    pub fn of<P: Protocol + 'static>(
+    pub fn simulate<P: Protocol + 'static>(
         name: &'static str,
         protocol: P,
         setup: Setup,
         n_homes: u8,
-        kinds: &'static [Kind],
+        styles: &'static [MessageStyle],
     ) -> System {
-        let experiment = Experiment::of(&protocol, &setup, n_homes);
-        System::with(name, experiment, kinds, Rc::new(move |at| held_at(&protocol, &setup, at)))
+        let experiment = Experiment::simulate(&protocol, &setup, n_homes);
+        System::new(name, experiment, styles, Rc::new(move |at| stored_at(&protocol, &setup, at)))
     }
 
     /// Wraps a finished run.
-    pub fn with(
+    pub fn new(
         name: &'static str,
         experiment: Experiment,
-        kinds: &'static [Kind],
-        held_at: Rc<dyn Fn(Tick) -> Held>,
+        styles: &'static [MessageStyle],
+        held_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
     ) -> System {
-        let film = Film::of(experiment.recording.clone());
-        System { name, experiment, film, kinds, sites: None, held_at }
+        let index = TraceIndex::new(experiment.recording.clone());
+        System { name, experiment, index, styles, sites: None, stored_at: held_at }
     }
 
     /// Assigns the replicas to data centres for drawing.
-    pub fn at_sites(self, sites: Sites) -> System {
+    pub fn with_sites(self, sites: Sites) -> System {
         System { sites: Some(sites), ..self }
     }
 }
 
 /// Returns the systems with or without their routine messages.
 #[hook]
-pub fn use_messages(systems: Rc<Vec<System>>, has_routine: bool) -> Rc<Vec<System>> {
-    let with_all = |system: &System| System { film: system.film.with_routine(), ..system.clone() };
-    (*use_memo((systems, has_routine), |(systems, has_routine)| match has_routine {
+pub fn use_routine_filter(systems: Rc<Vec<System>>, shows_routine: bool) -> Rc<Vec<System>> {
+    let with_all = |system: &System| System { index: system.index.with_routine(), ..system.clone() };
+    (*use_memo((systems, shows_routine), |(systems, shows_routine)| match shows_routine {
         true => Rc::new(systems.iter().map(with_all).collect()),
         false => systems.clone(),
     }))
@@ -75,18 +75,18 @@ pub fn use_messages(systems: Rc<Vec<System>>, has_routine: bool) -> Rc<Vec<Syste
 /// Compares by identity.
 impl PartialEq for System {
     fn eq(&self, other: &System) -> bool {
-        self.name == other.name && Rc::ptr_eq(&self.film, &other.film)
+        self.name == other.name && Rc::ptr_eq(&self.index, &other.index)
     }
 }
 
 /// Returns the systems' trace indexes.
-pub fn films(systems: &[System]) -> Vec<Rc<Film>> {
-    systems.iter().map(|system| system.film.clone()).collect()
+pub fn trace_indexes(systems: &[System]) -> Vec<Rc<TraceIndex>> {
+    systems.iter().map(|system| system.index.clone()).collect()
 }
 
 /// Returns the end of the longest run.
-pub fn end(films: &[Rc<Film>]) -> Tick {
-    films.iter().map(|film| film.end()).fold(Tick::ZERO, Tick::max)
+pub fn end(indexes: &[Rc<TraceIndex>]) -> Tick {
+    indexes.iter().map(|index| index.end()).fold(Tick::ZERO, Tick::max)
 }
 
 /// Combines the systems' fingerprints. A single system keeps its own.
@@ -95,21 +95,27 @@ pub fn fingerprint(systems: &[System]) -> String {
 }
 
 /// Height reserved for the name above each of several clusters, because clients may occupy every corner.
-const NAME_ROOM: i32 = 24;
+const NAME_HEIGHT: i32 = 24;
 
 /// Renders the clusters statically, side by side, or stacked on a narrow page. `holdings` are the lines on the
 /// replicas' cards.
-pub fn still_pictures(title: &str, systems: &[System], holdings: &[Vec<Vec<String>>], room: Room, at: Tick) -> Html {
+pub fn static_clusters(
+    title: &str,
+    systems: &[System],
+    holdings: &[Vec<Vec<String>>],
+    viewport: Viewport,
+    at: Tick,
+) -> Html {
     let size = Size::BESIDE;
-    let (columns, rows) = if room.is_narrow { (1, systems.len() as i32) } else { (systems.len() as i32, 1) };
-    let above = if systems.len() > 1 { NAME_ROOM } else { 0 };
+    let (columns, rows) = if viewport.is_narrow { (1, systems.len() as i32) } else { (systems.len() as i32, 1) };
+    let above = if systems.len() > 1 { NAME_HEIGHT } else { 0 };
     let names: Vec<&str> = systems.iter().map(|system| system.name).collect();
     let label = format!("{title}: {}", names.join(", "));
     let one = |(n, (system, holdings)): (i32, (&System, &Vec<Vec<String>>))| {
-        let System { film, kinds, sites, name, .. } = system;
+        let System { index, styles, sites, name, .. } = system;
         system.experiment.verdicts();
-        let wrong = system.experiment.wrong();
-        let picture = Cluster { film, kinds, holdings, size, wrong: &wrong, sites: *sites, label: name };
+        let violating = system.experiment.violating_ops();
+        let picture = ClusterView { index, styles, holdings, size, violating: &violating, sites: *sites, label: name };
         let (x, y) = (n % columns * size.width, n / columns * (above + size.height));
         let (width, height) = (size.width.to_string(), size.height.to_string());
         html! {
@@ -118,7 +124,7 @@ pub fn still_pictures(title: &str, systems: &[System], holdings: &[Vec<Vec<Strin
                     { if above > 0 { *name } else { "" } }
                 </text>
                 <svg x={x.to_string()} y={(y + above).to_string()} {width} {height}>
-                    { still_cluster(&picture, at) }
+                    { static_cluster(&picture, at) }
                 </svg>
             </g>
         }

@@ -1,6 +1,6 @@
 //! Pure geometry of the overload timeline, which has one lane of state marks per node.
 
-use faultline_model::placement::overload::{DURATION_S, LATE_MS, Moment, OverloadOutcome, TROUBLE_S};
+use faultline_model::placement::overload::{DURATION_S, INCIDENT_S, LATE_MS, NodeSnapshot, OverloadOutcome};
 
 /// Seconds per bin. A bin shows the worst state within it.
 const BIN_S: u32 = 10;
@@ -15,8 +15,8 @@ const BOTTOM: u32 = 18;
 
 /// State of a node, ordered from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum State {
-    Fine,
+pub enum NodeState {
+    Healthy,
     /// Sending or receiving a shard.
     Busy,
     /// Taking more than a second to answer.
@@ -26,24 +26,24 @@ pub enum State {
     Down,
 }
 
-impl State {
-    fn of(moment: &Moment) -> State {
-        match *moment {
-            Moment { wait_ms: None, .. } => State::Down,
-            Moment { is_suspected: true, .. } => State::Suspected,
-            Moment { wait_ms: Some(LATE_MS..), .. } => State::Slow,
-            Moment { is_busy: true, .. } => State::Busy,
-            _ => State::Fine,
+impl NodeState {
+    fn from_sample(sample: &NodeSnapshot) -> NodeState {
+        match *sample {
+            NodeSnapshot { wait_ms: None, .. } => NodeState::Down,
+            NodeSnapshot { is_suspected: true, .. } => NodeState::Suspected,
+            NodeSnapshot { wait_ms: Some(LATE_MS..), .. } => NodeState::Slow,
+            NodeSnapshot { is_busy: true, .. } => NodeState::Busy,
+            _ => NodeState::Healthy,
         }
     }
 
     /// Returns the height of the state's mark, so that states differ in more than colour.
     pub fn height(self) -> u32 {
         match self {
-            State::Fine => 1,
-            State::Busy => 3,
-            State::Slow => 7,
-            State::Suspected | State::Down => 13,
+            NodeState::Healthy => 1,
+            NodeState::Busy => 3,
+            NodeState::Slow => 7,
+            NodeState::Suspected | NodeState::Down => 13,
         }
     }
 }
@@ -51,7 +51,7 @@ impl State {
 /// An interval during which a node is in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    pub state: State,
+    pub state: NodeState,
     pub x: u32,
     pub width: u32,
     /// Y coordinate of the mark's baseline.
@@ -66,7 +66,7 @@ pub struct Lanes {
     pub width: u32,
     pub height: u32,
     /// X coordinate of the start of the incident.
-    pub trouble_x: u32,
+    pub incident_x: u32,
     /// Time-axis ticks every ten minutes, as (x, label).
     pub ticks: Vec<(u32, String)>,
 }
@@ -77,7 +77,7 @@ fn x(second: u32, width: u32) -> u32 {
 }
 
 /// Returns the y coordinate of a lane's baseline.
-pub fn foot(node: usize) -> u32 {
+pub fn baseline(node: usize) -> u32 {
     TOP + (node as u32 + 1) * LANE
 }
 
@@ -89,8 +89,8 @@ pub fn lanes(outcome: &OverloadOutcome, is_narrow: bool) -> Lanes {
     Lanes {
         lanes: (0..n_nodes).map(|node| lane(outcome, node, width)).collect(),
         width,
-        height: foot(n_nodes) - LANE + BOTTOM,
-        trouble_x: x(TROUBLE_S, width),
+        height: baseline(n_nodes) - LANE + BOTTOM,
+        incident_x: x(INCIDENT_S, width),
         ticks: ticks.collect(),
     }
 }
@@ -98,13 +98,13 @@ pub fn lanes(outcome: &OverloadOutcome, is_narrow: bool) -> Lanes {
 fn lane(outcome: &OverloadOutcome, node: usize, width: u32) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
     for (bin, seconds) in outcome.moments.chunks(BIN_S as usize).enumerate() {
-        let states = seconds.iter().filter_map(|moments| moments.get(node).map(State::of));
+        let states = seconds.iter().filter_map(|samples| samples.get(node).map(NodeState::from_sample));
         let Some(state) = states.max() else { continue };
         let from = x(bin as u32 * BIN_S, width);
         let to = x((bin as u32 + 1) * BIN_S, width);
         match marks.last_mut() {
             Some(last) if last.state == state && last.x + last.width == from => last.width = to - last.x,
-            _ => marks.push(Mark { state, x: from, width: to - from, y: foot(node) }),
+            _ => marks.push(Mark { state, x: from, width: to - from, y: baseline(node) }),
         }
     }
     marks
@@ -113,27 +113,28 @@ fn lane(outcome: &OverloadOutcome, node: usize, width: u32) -> Vec<Mark> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_model::placement::overload::{Decider, Order, Overload, Trouble, run};
+    use faultline_model::placement::overload::{Decider, Incident, OperatorAction, Overload, run};
 
     #[test]
-    fn lanes_have_no_gaps_and_tell_the_states() {
-        let crash = Overload { trouble: Trouble::Crash, load_percent: 50, ..Overload::DEFAULT };
-        let drawn = lanes(&run(&crash), true);
-        assert_eq!(drawn.lanes.len(), 6);
-        for lane in &drawn.lanes {
+    fn lanes_are_contiguous_and_show_node_states() {
+        let crash = Overload { trouble: Incident::Crash, load_percent: 50, ..Overload::DEFAULT };
+        let geometry = lanes(&run(&crash), true);
+        assert_eq!(geometry.lanes.len(), 6);
+        for lane in &geometry.lanes {
             assert_eq!(lane.first().map(|mark| mark.x), Some(LEFT));
             assert!(lane.windows(2).all(|pair| pair[0].x + pair[0].width == pair[1].x));
             assert_eq!(lane.last().map(|mark| mark.x + mark.width), Some(NARROW - RIGHT));
         }
-        let states: Vec<State> = drawn.lanes[0].iter().map(|mark| mark.state).collect();
-        assert_eq!(states, [State::Fine, State::Down]);
+        let states: Vec<NodeState> = geometry.lanes[0].iter().map(|mark| mark.state).collect();
+        assert_eq!(states, [NodeState::Healthy, NodeState::Down]);
     }
 
     #[test]
-    fn a_node_that_was_added_begins_later() {
-        let add = Overload { decider: Decider::Human, order: Order::AddNode, after_min: 2, ..Overload::DEFAULT };
-        let drawn = lanes(&run(&add), false);
-        assert_eq!(drawn.lanes.len(), 7);
-        assert!(drawn.lanes[6].first().is_some_and(|mark| mark.x > drawn.trouble_x));
+    fn lane_of_an_added_node_starts_later() {
+        let add =
+            Overload { decider: Decider::Human, order: OperatorAction::AddNode, after_min: 2, ..Overload::DEFAULT };
+        let geometry = lanes(&run(&add), false);
+        assert_eq!(geometry.lanes.len(), 7);
+        assert!(geometry.lanes[6].first().is_some_and(|mark| mark.x > geometry.incident_x));
     }
 }

@@ -4,10 +4,10 @@
 mod lanes;
 
 use faultline_model::placement::overload::{self, DURATION_S, Decider, Event, Overload, OverloadOutcome};
-use faultline_model::placement::ring::letters;
+use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use self::lanes::{LANE, LEFT, Mark, State, foot};
+use self::lanes::{LANE, LEFT, Mark, NodeState, baseline};
 use super::settings::RebalancingConfig;
 use super::strings::overload as words;
 use crate::lab_kit::controls::{field, fields};
@@ -23,12 +23,12 @@ const POINT_S: usize = 20;
 
 /// Outcomes of the same settings under automatic and under manual rebalancing.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Both(pub [OverloadOutcome; 2]);
+pub struct OverloadRuns(pub [OverloadOutcome; 2]);
 
-impl Both {
+impl OverloadRuns {
     /// Runs both simulations.
-    pub fn of(settings: &Overload) -> Both {
-        Both(DECIDERS.map(|decider| overload::run(&Overload { decider, ..*settings })))
+    pub fn compute(settings: &Overload) -> OverloadRuns {
+        OverloadRuns(DECIDERS.map(|decider| overload::run(&Overload { decider, ..*settings })))
     }
 }
 
@@ -36,8 +36,8 @@ impl Both {
 pub const DECIDERS: [Decider; 2] = [Decider::Cluster, Decider::Human];
 
 /// Renders the overload panel.
-pub fn overloaded(session: &Session<RebalancingConfig>, both: &Both, is_narrow: bool) -> Html {
-    let drawn = |(decider, outcome): (&Decider, &OverloadOutcome)| side(*decider, outcome, is_narrow);
+pub fn overload_panel(session: &Session<RebalancingConfig>, runs: &OverloadRuns, is_narrow: bool) -> Html {
+    let render_run = |(decider, outcome): (&Decider, &OverloadOutcome)| run_timeline(*decider, outcome, is_narrow);
     panel(
         "overload whole",
         words::TITLE,
@@ -47,13 +47,13 @@ pub fn overloaded(session: &Session<RebalancingConfig>, both: &Both, is_narrow: 
                 <div class="overload-parts">
                     <div>{ settings(session) }</div>
                     <div>
-                        { status(words::description(both)) }
-                        { sums(both) }
-                        { failing(both, is_narrow) }
+                        { status(words::description(runs)) }
+                        { totals_table(runs) }
+                        { failure_chart(runs, is_narrow) }
                     </div>
                 </div>
             },
-            html! { <div class="overload-sides">{ for DECIDERS.iter().zip(&both.0).map(drawn) }</div> },
+            html! { <div class="overload-sides">{ for DECIDERS.iter().zip(&runs.0).map(render_run) }</div> },
             hint(words::LANES_HINT),
         ],
     )
@@ -72,18 +72,19 @@ fn settings(session: &Session<RebalancingConfig>) -> Html {
 }
 
 /// Renders the totals of both runs.
-fn sums(both: &Both) -> Html {
-    let side = |(decider, outcome): (&Decider, &OverloadOutcome)| row(words::decider(*decider), words::sums(outcome));
-    let rows = DECIDERS.iter().zip(&both.0).map(side).collect();
-    table(words::SUMS, &head(&words::SUMS_HEAD), rows)
+fn totals_table(runs: &OverloadRuns) -> Html {
+    let totals_row =
+        |(decider, outcome): (&Decider, &OverloadOutcome)| row(words::decider(*decider), words::totals(outcome));
+    let rows = DECIDERS.iter().zip(&runs.0).map(totals_row).collect();
+    table(words::TOTALS, &head(&words::TOTALS_HEAD), rows)
 }
 
 /// Renders the share of failed requests over time.
-fn failing(both: &Both, is_narrow: bool) -> Html {
-    let series = DECIDERS.iter().zip(&both.0).map(|(decider, outcome)| {
+fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Html {
+    let series = DECIDERS.iter().zip(&runs.0).map(|(decider, outcome)| {
         let points = outcome.moments.chunks(POINT_S).zip(outcome.failed.chunks(POINT_S)).enumerate();
-        let points = points.map(|(at, (moments, failed))| {
-            let n_asked: u32 = moments.iter().flatten().map(|moment| moment.asked).sum();
+        let points = points.map(|(at, (samples, failed))| {
+            let n_asked: u32 = samples.iter().flatten().map(|sample| sample.asked).sum();
             let percent = f64::from(failed.iter().sum::<u32>()) * 100.0 / f64::from(n_asked.max(1));
             ((at * POINT_S) as f64 / 60.0, percent)
         });
@@ -94,35 +95,35 @@ fn failing(both: &Both, is_narrow: bool) -> Html {
     let to = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0].into_iter().find(|to| *to >= highest).unwrap_or(100.0);
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     chart(&Chart {
-        description: words::description(both),
+        description: words::description(runs),
         x: axis(words::TIME, f64::from(DURATION_S) / 60.0, 1),
         y: axis(words::FAILING, to, 1),
         series,
         markers: Vec::new(),
-        here: None,
+        cursor: None,
         is_narrow,
     })
 }
 
 /// Renders one run: each node's state over time, and the event log.
-fn side(decider: Decider, outcome: &OverloadOutcome, is_narrow: bool) -> Html {
-    let drawn = lanes::lanes(outcome, is_narrow);
+fn run_timeline(decider: Decider, outcome: &OverloadOutcome, is_narrow: bool) -> Html {
+    let geometry = lanes::lanes(outcome, is_narrow);
     let n_more = outcome.events.len().saturating_sub(EVENTS_MAX);
     let event = |(at, event): (usize, &Event)| html! { <li key={at}>{ event.to_string() }</li> };
     let tick = |(x, name): &(u32, String)| {
-        let (x, y) = (x.to_string(), (drawn.height - 4).to_string());
+        let (x, y) = (x.to_string(), (geometry.height - 4).to_string());
         html! { <text class="tick" {x} {y} text-anchor="middle">{ name.clone() }</text> }
     };
-    let view_box = format!("0 0 {} {}", drawn.width, drawn.height);
-    let line_x = drawn.trouble_x.to_string();
-    let line_end = (drawn.height - 16).to_string();
+    let view_box = format!("0 0 {} {}", geometry.width, geometry.height);
+    let line_x = geometry.incident_x.to_string();
+    let line_end = (geometry.height - 16).to_string();
     html! {
         <figure key={words::decider(decider)} class="lanes">
             <figcaption>{ words::decider(decider) }</figcaption>
             <svg role="img" aria-label={words::lanes(decider, outcome)} viewBox={view_box}>
-                { for drawn.lanes.iter().enumerate().map(lane) }
+                { for geometry.lanes.iter().enumerate().map(lane) }
                 <line class="trouble" x1={line_x.clone()} x2={line_x} y1="2" y2={line_end} />
-                { for drawn.ticks.iter().map(tick) }
+                { for geometry.ticks.iter().map(tick) }
             </svg>
             <details>
                 <summary>{ words::events(outcome.events.len()) }</summary>
@@ -140,18 +141,18 @@ fn lane((node, marks): (usize, &Vec<Mark>)) -> Html {
         let height = mark.state.height();
         let (x, y) = (mark.x.to_string(), (mark.y - height).to_string());
         let class = match mark.state {
-            State::Fine => "fine",
-            State::Busy => "busy",
-            State::Slow => "slow",
-            State::Suspected => "suspected",
-            State::Down => "down",
+            NodeState::Healthy => "fine",
+            NodeState::Busy => "busy",
+            NodeState::Slow => "slow",
+            NodeState::Suspected => "suspected",
+            NodeState::Down => "down",
         };
         html! { <rect key={at} {class} {x} {y} width={mark.width.to_string()} height={height.to_string()} /> }
     };
-    let (x, y) = ((LEFT - 4).to_string(), (foot(node) - LANE / 4).to_string());
+    let (x, y) = ((LEFT - 4).to_string(), (baseline(node) - LANE / 4).to_string());
     html! {
         <g key={node}>
-            <text {x} {y} text-anchor="end">{ letters(node as u16) }</text>
+            <text {x} {y} text-anchor="end">{ node_label(node as u16) }</text>
             { for marks.iter().enumerate().map(mark) }
         </g>
     }

@@ -20,40 +20,40 @@ const KEYS: [&str; 9] =
 
 /// The header lines at the top of a file.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Head {
+pub struct FileHeader {
     pub n_lines: usize,
     pub is_anki: bool,
     pub is_html: bool,
     pub separator: Option<char>,
     /// 0-based indices of metadata columns, such as tags and deck names.
-    pub others: Vec<usize>,
+    pub metadata_columns: Vec<usize>,
 }
 
-impl Head {
+impl FileHeader {
     /// Parses Anki's header lines, and the `sep=;` line that spreadsheets write.
-    pub fn of(text: &str) -> Head {
-        let mut head = Head::default();
+    pub fn parse(text: &str) -> FileHeader {
+        let mut header = FileHeader::default();
         for line in text.lines() {
-            let note = line.strip_prefix('#').and_then(|note| note.split_once(':'));
-            let (key, value) = match (note, line.strip_prefix("sep=")) {
+            let directive = line.strip_prefix('#').and_then(|directive| directive.split_once(':'));
+            let (key, value) = match (directive, line.strip_prefix("sep=")) {
                 (Some((key, value)), _) if is_known(key) => (key.trim(), value.trim_end()),
-                (_, Some(sign)) => ("separator", sign),
+                (_, Some(delimiter)) => ("separator", delimiter),
                 _ => break,
             };
             // This line holds the column names, so it belongs to the table.
             if key == "columns" {
                 break;
             }
-            head.n_lines += 1;
-            head.is_anki |= line.starts_with('#');
-            head.is_html |= key == "html" && value == "true";
+            header.n_lines += 1;
+            header.is_anki |= line.starts_with('#');
+            header.is_html |= key == "html" && value == "true";
             if key == "separator" {
-                head.separator = separator(value);
+                header.separator = separator(value);
             }
             let column = key.ends_with(" column").then(|| value.trim().parse::<usize>().ok()).flatten();
-            head.others.extend(column.and_then(|n| n.checked_sub(1)));
+            header.metadata_columns.extend(column.and_then(|n| n.checked_sub(1)));
         }
-        head
+        header
     }
 }
 
@@ -69,27 +69,27 @@ fn separator(value: &str) -> Option<char> {
         "pipe" => '|',
         other => other.chars().next()?,
     };
-    Some(named).filter(|sign| SEPARATORS.contains(sign))
+    Some(named).filter(|delimiter| SEPARATORS.contains(delimiter))
 }
 
 /// Strips HTML and media references from cells, and counts the media dropped.
 #[derive(Default)]
-pub struct Words {
+pub struct CellCleaner {
     pub is_html: bool,
     /// Number of images and sounds dropped.
-    pub n_left_out: Cell<usize>,
+    pub n_media: Cell<usize>,
 }
 
-impl Words {
+impl CellCleaner {
     /// Returns a cell's plain text, preserving line breaks.
-    pub fn of(&self, cell: &str) -> String {
-        let text = self.without(cell, "[sound:", "]");
-        if self.is_html { self.without_tags(&text) } else { text }
+    pub fn clean(&self, cell: &str) -> String {
+        let text = self.strip_spans(cell, "[sound:", "]");
+        if self.is_html { self.strip_tags(&text) } else { text }
     }
 
     /// Returns a note about the dropped media, if there were any.
     pub fn note(&self) -> Option<String> {
-        match self.n_left_out.get() {
+        match self.n_media.get() {
             0 => None,
             1 => Some("A picture or sound was left out: cards here have texts only.".to_owned()),
             n => Some(format!("{n} pictures and sounds were left out: cards here have texts only.")),
@@ -97,22 +97,22 @@ impl Words {
     }
 
     /// Removes and counts every span between the markers `from` and `to`.
-    fn without(&self, text: &str, from: &str, to: &str) -> String {
+    fn strip_spans(&self, text: &str, from: &str, to: &str) -> String {
         let mut parts = text.split(from);
-        let mut left = parts.next().unwrap_or_default().to_owned();
+        let mut remaining = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             match part.split_once(to) {
                 Some((_, after)) => {
-                    self.n_left_out.set(self.n_left_out.get() + 1);
-                    left += after;
+                    self.n_media.set(self.n_media.get() + 1);
+                    remaining += after;
                 }
-                None => left.extend([from, part]),
+                None => remaining.extend([from, part]),
             }
         }
-        left
+        remaining
     }
 
-    fn without_tags(&self, html: &str) -> String {
+    fn strip_tags(&self, html: &str) -> String {
         let mut parts = html.split('<');
         let mut text = parts.next().unwrap_or_default().to_owned();
         for part in parts {
@@ -120,22 +120,22 @@ impl Words {
             if ["br", "div", "/div", "/p", "li", "/tr"].iter().any(|line| tag.starts_with(line)) {
                 text.push('\n');
             }
-            if ["img", "audio", "video", "svg"].iter().any(|picture| tag.starts_with(picture)) {
-                self.n_left_out.set(self.n_left_out.get() + 1);
+            if ["img", "audio", "video", "svg"].iter().any(|media| tag.starts_with(media)) {
+                self.n_media.set(self.n_media.get() + 1);
             }
             text += after;
         }
-        with_letters(&text)
+        decode_entities(&text)
     }
 }
 
 /// Decodes numeric and common named HTML entities.
-fn with_letters(html: &str) -> String {
+fn decode_entities(html: &str) -> String {
     let mut parts = html.split('&');
     let mut text = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let (name, after) = part.split_once(';').unwrap_or(("", part));
-        let letter = match name {
+        let c = match name {
             "nbsp" => Some(' '),
             "lt" => Some('<'),
             "gt" => Some('>'),
@@ -147,9 +147,9 @@ fn with_letters(html: &str) -> String {
                 char::from_u32(code.ok()?)
             }),
         };
-        match letter {
-            Some(letter) => {
-                text.push(letter);
+        match c {
+            Some(c) => {
+                text.push(c);
                 text += after;
             }
             None => text.extend(["&", part]),
@@ -159,34 +159,34 @@ fn with_letters(html: &str) -> String {
 }
 
 /// Opening marker of a cloze deletion.
-pub const GAP: &str = "{{c";
+pub const CLOZE: &str = "{{c";
 
 /// Converts a cloze note to a question whose answer is the deleted words. The original answer becomes the explanation.
-pub fn with_gaps(mut row: Vec<Field>) -> Vec<Field> {
-    let Some(at) = row.iter().position(|field| field.name == "question" && field.text.contains(GAP)) else {
+pub fn expand_cloze(mut row: Vec<Field>) -> Vec<Field> {
+    let Some(at) = row.iter().position(|field| field.name == "question" && field.text.contains(CLOZE)) else {
         return row;
     };
-    let (mut question, mut hidden) = (String::new(), Vec::new());
-    let mut parts = row[at].text.split(GAP);
+    let (mut question, mut deletions) = (String::new(), Vec::new());
+    let mut parts = row[at].text.split(CLOZE);
     question += parts.next().unwrap_or_default();
     for part in parts {
-        let words = part.split_once("}}").and_then(|(inner, after)| Some((inner.split_once("::")?.1, after)));
-        match words {
+        let cloze = part.split_once("}}").and_then(|(inner, after)| Some((inner.split_once("::")?.1, after)));
+        match cloze {
             Some((inner, after)) => {
                 let (word, hint) = inner.split_once("::").unwrap_or((inner, "…"));
-                hidden.push(word.to_owned());
+                deletions.push(word.to_owned());
                 question.extend(["[", hint, "]", after]);
             }
-            None => question.extend([GAP, part]),
+            None => question.extend([CLOZE, part]),
         }
     }
-    if hidden.is_empty() {
+    if deletions.is_empty() {
         return row;
     }
     for field in row.iter_mut().filter(|field| field.name == "answer") {
         field.name = "why";
     }
-    let answer = Field { name: "answer", text: hidden.join(", "), ..row[at].clone() };
+    let answer = Field { name: "answer", text: deletions.join(", "), ..row[at].clone() };
     row[at].text = question;
     row.push(answer);
     row
@@ -197,29 +197,32 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_lines_about_the_file_are_no_cards() {
-        let head = Head::of("#separator:tab\n#html:true\n#tags column:3\n#include <stdio.h>\tIt copies a header\n");
-        let expect = Head { n_lines: 3, is_anki: true, is_html: true, separator: Some('\t'), others: vec![2] };
-        assert_eq!(head, expect);
-        assert_eq!(Head::of("#define means: what?\tIt names a text\n"), Head::default());
-        assert_eq!(Head::of("# of nodes?,3\n"), Head::default());
-        assert_eq!(Head::of("sep=;\na;b\n").separator, Some(';'));
+    fn only_known_header_lines_are_skipped() {
+        let header =
+            FileHeader::parse("#separator:tab\n#html:true\n#tags column:3\n#include <stdio.h>\tIt copies a header\n");
+        let expect =
+            FileHeader { n_lines: 3, is_anki: true, is_html: true, separator: Some('\t'), metadata_columns: vec![2] };
+        assert_eq!(header, expect);
+        assert_eq!(FileHeader::parse("#define means: what?\tIt names a text\n"), FileHeader::default());
+        assert_eq!(FileHeader::parse("# of nodes?,3\n"), FileHeader::default());
+        assert_eq!(FileHeader::parse("sep=;\na;b\n").separator, Some(';'));
     }
 
     #[test]
-    fn words_are_taken_out_of_what_has_pictures() {
-        let words = Words { is_html: true, ..Words::default() };
-        assert_eq!(words.of("5 &lt; 6<img src=\"a.png\"><br>&#8594; &copy; &amp;lt;"), "5 < 6\n→ &copy; &lt;");
-        assert_eq!(words.of("yes[sound:a.mp3] [sound"), "yes [sound");
-        assert_eq!(words.n_left_out.get(), 2);
-        assert_eq!(Words::default().of("a < b > c &lt;"), "a < b > c &lt;");
+    fn html_and_media_are_stripped() {
+        let cleaner = CellCleaner { is_html: true, ..CellCleaner::default() };
+        assert_eq!(cleaner.clean("5 &lt; 6<img src=\"a.png\"><br>&#8594; &copy; &amp;lt;"), "5 < 6\n→ &copy; &lt;");
+        assert_eq!(cleaner.clean("yes[sound:a.mp3] [sound"), "yes [sound");
+        assert_eq!(cleaner.n_media.get(), 2);
+        assert_eq!(CellCleaner::default().clean("a < b > c &lt;"), "a < b > c &lt;");
     }
 
     #[test]
-    fn a_text_with_gaps_asks_for_what_is_in_them() {
-        let row = |text: &str| vec![Field { name: "question", n: 0, text: text.to_owned(), place: Default::default() }];
+    fn cloze_deletions_become_the_answer() {
+        let row =
+            |text: &str| vec![Field { name: "question", n: 0, text: text.to_owned(), position: Default::default() }];
         let fields_of =
-            |text: &str| with_gaps(row(text)).into_iter().map(|field| field.text).collect::<Vec<_>>().join(" / ");
+            |text: &str| expand_cloze(row(text)).into_iter().map(|field| field.text).collect::<Vec<_>>().join(" / ");
         assert_eq!(
             fields_of("{{c1::Two}} of three are a {{c2::majority::how many?}}."),
             "[…] of three are a [how many?]. / Two, majority"

@@ -1,15 +1,15 @@
 //! Maps a table's column headers to card fields, recognising the names that people and other tools use.
 
 use crate::platform::file_import::delimited::Row;
-use crate::platform::query::shortened;
-use crate::study::decks::card_draft::NAMES;
+use crate::platform::query::truncate;
+use crate::study::decks::card_draft::FIELD_NAMES;
 use crate::study::decks::csv::Column;
 
 /// Field name of a multiple-choice option. Another column holds the answer key (see `choice_columns`).
 pub const OPTION: &str = "option #";
 
-/// Space-separated aliases for each entry of [`NAMES`], reduced to lower-case ASCII letters.
-const CALLED: [&str; NAMES.len()] = [
+/// Space-separated aliases for each entry of [`FIELD_NAMES`], reduced to lower-case ASCII letters.
+const ALIASES: [&str; FIELD_NAMES.len()] = [
     "id",
     "question questiontext q front prompt term frage fragetext begriff vorderseite pregunta domanda",
     "answer back definition rightanswer correctanswer correct solution antwort richtig richtigeantwort lsung rckseite \
@@ -28,16 +28,16 @@ const CALLED: [&str; NAMES.len()] = [
 ];
 
 /// Aliases for option columns, which are followed by a number or a letter.
-const OPTIONS: &str = "option choice alternative answer answeroption answerchoice possibleanswer antwort antwortoption \
+const OPTION_ALIASES: &str = "option choice alternative answer answeroption answerchoice possibleanswer antwort antwortoption \
                        antwortmglichkeit respuesta rponse risposta";
 
 /// Maximum number of ignored columns that are listed by name.
-const N_NAMED: usize = 4;
+const N_LISTED_MAX: usize = 4;
 
 /// Maps a header row to columns.
-pub fn of(row: &Row) -> Vec<Column> {
+pub fn parse_header(row: &Row) -> Vec<Column> {
     let mut columns: Vec<Column> = Vec::new();
-    row.iter().for_each(|(name, _)| columns.push(of_name(name, &columns)));
+    row.iter().for_each(|(name, _)| columns.push(parse_column(name, &columns)));
     let is_option = |column: &Column| matches!(column, Some((OPTION, _)));
     // A single option column is really the answer, as with `A` next to `Q`.
     if let [at] = columns.iter().enumerate().filter(|(_, it)| is_option(it)).map(|(at, _)| at).collect::<Vec<_>>()[..] {
@@ -48,7 +48,7 @@ pub fn of(row: &Row) -> Vec<Column> {
 }
 
 /// Maps one header to a column. Repeated headers are numbered: the second `wrong answer` becomes `wrong 2`.
-pub fn of_name(name: &str, before: &[Column]) -> Column {
+pub fn parse_column(name: &str, before: &[Column]) -> Column {
     let name = name.trim().trim_start_matches("#columns:").to_ascii_lowercase();
     // Strip suffixes that other tools add: `Answer 3 - max 75 characters`, `Answer 4 (Optional)`.
     let bare = name.split(" - ").next().unwrap_or(&name);
@@ -63,35 +63,35 @@ pub fn of_name(name: &str, before: &[Column]) -> Column {
     }
     let is_in = |known: &str| known.split(' ').any(|known| known == letters);
     let is_taken = |column: &(&'static str, usize)| before.contains(&Some(*column));
-    if let Some(n) = n.filter(|n| *n > 0 && (is_in(OPTIONS) || letters.is_empty() && bare.len() == 1)) {
+    if let Some(n) = n.filter(|n| *n > 0 && (is_in(OPTION_ALIASES) || letters.is_empty() && bare.len() == 1)) {
         return Some((OPTION, n)).filter(|column| !is_taken(column));
     }
-    let at = CALLED.iter().position(|called| is_in(called))?;
-    let n_before = before.iter().flatten().filter(|(known, _)| *known == NAMES[at]).count();
-    let n = if NAMES[at].ends_with('#') { n.unwrap_or(n_before + 1) } else { 0 };
-    Some((NAMES[at], n)).filter(|column| !is_taken(column))
+    let at = ALIASES.iter().position(|aliases| is_in(aliases))?;
+    let n_before = before.iter().flatten().filter(|(known, _)| *known == FIELD_NAMES[at]).count();
+    let n = if FIELD_NAMES[at].ends_with('#') { n.unwrap_or(n_before + 1) } else { 0 };
+    Some((FIELD_NAMES[at], n)).filter(|column| !is_taken(column))
 }
 
 /// Returns whether the columns include a question and some kind of answer.
-pub fn are_of_cards(columns: &[Column]) -> bool {
+pub fn has_card_columns(columns: &[Column]) -> bool {
     let has = |name: &str| columns.iter().flatten().any(|(known, _)| *known == name);
     has("question") && ["answer", "step #", OPTION].into_iter().any(has)
 }
 
 /// Returns a note that lists the ignored columns, if there are any.
-pub fn left_out(row: &Row, columns: &[Column]) -> Option<String> {
+pub fn ignored_columns_note(row: &Row, columns: &[Column]) -> Option<String> {
     let is_unknown = |(column, (name, _)): &(&Column, &(String, _))| column.is_none() && !name.trim().is_empty();
     let unknown = columns.iter().zip(row).filter(is_unknown);
-    let names: Vec<String> = unknown.map(|(_, (name, _))| format!("“{}”", shortened(name.trim()))).collect();
+    let names: Vec<String> = unknown.map(|(_, (name, _))| format!("“{}”", truncate(name.trim()))).collect();
     match &names[..] {
         [] => None,
         [name] => Some(format!("The column {name} was left out.")),
-        [.., last] if names.len() <= N_NAMED => {
+        [.., last] if names.len() <= N_LISTED_MAX => {
             Some(format!("The columns {} and {last} were left out.", names[..names.len() - 1].join(", ")))
         }
         _ => {
-            let n_more = names.len() - N_NAMED;
-            Some(format!("The columns {} and {n_more} more were left out.", names[..N_NAMED].join(", ")))
+            let n_more = names.len() - N_LISTED_MAX;
+            Some(format!("The columns {} and {n_more} more were left out.", names[..N_LISTED_MAX].join(", ")))
         }
     }
 }
@@ -99,21 +99,21 @@ pub fn left_out(row: &Row, columns: &[Column]) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::study::decks::Place;
+    use crate::study::decks::Position;
 
     /// Asserts how comma-separated headers are mapped.
     fn check(names: &str, expect: &str) {
-        let row: Row = names.split(',').map(|name| (name.to_owned(), Place::default())).collect();
-        let columns = of(&row);
-        let shown = columns.iter().map(|column| match column {
+        let row: Row = names.split(',').map(|name| (name.to_owned(), Position::default())).collect();
+        let columns = parse_header(&row);
+        let names_found = columns.iter().map(|column| match column {
             None => "-".to_owned(),
             Some((name, n)) => name.replace('#', &n.to_string()),
         });
-        assert_eq!(shown.collect::<Vec<_>>().join(","), expect, "{names}");
+        assert_eq!(names_found.collect::<Vec<_>>().join(","), expect, "{names}");
     }
 
     #[test]
-    fn columns_are_known_by_what_people_call_them() {
+    fn common_header_aliases_are_recognised() {
         check("ID,Question,Right answer,Wrong1,wrong_2", "id,question,answer,wrong 1,wrong 2");
         check("Frage,Antwort,Falsch,Falsch", "question,answer,wrong 1,wrong 2");
         check("Q,A", "question,answer");
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn answers_to_choose_from_have_a_number_or_a_letter() {
+    fn option_columns_have_a_number_or_a_letter() {
         check("Question,Option A,Option B,Correct", "question,option 1,option 2,answer");
         check("Frage,Antwort 1,Antwort 2,Richtige Antwort", "question,option 1,option 2,answer");
         check("Question,A,B,C,D,Answer", "question,option 1,option 2,option 3,option 4,answer");
@@ -133,10 +133,10 @@ mod tests {
     }
 
     #[test]
-    fn columns_that_nobody_needs_are_told_in_one_line() {
+    fn ignored_columns_are_listed_in_one_note() {
         let note_for = |names: &str| {
-            let row: Row = names.split(',').map(|name| (name.to_owned(), Place::default())).collect();
-            left_out(&row, &of(&row)).unwrap_or_default()
+            let row: Row = names.split(',').map(|name| (name.to_owned(), Position::default())).collect();
+            ignored_columns_note(&row, &parse_header(&row)).unwrap_or_default()
         };
         assert_eq!(note_for("question,answer,"), "");
         assert_eq!(note_for("Nr.,question,answer"), "The column “Nr.” was left out.");

@@ -8,35 +8,36 @@
 //! card, and a numerical question a numeric card with its tolerance. Any other question with an answer becomes a recall
 //! card. Several correct options are an error.
 
-use super::anki::Words;
-use super::spreadsheet::{finish, literal};
-use crate::study::decks::card_draft::{Field, id_of};
+use super::anki::CellCleaner;
+use super::spreadsheet::{build_cards, escape_backslashes};
+use crate::study::decks::card_draft::{Field, generated_id};
 use crate::study::decks::numeric_card::numeric;
-use crate::study::decks::{Fault, ID_MAX, Place, Read, slug};
+use crate::study::decks::{ID_MAX, ImportError, ParsedDeck, Position, slug};
 
 /// Parses GIFT. Returns `None` if the text is in another format.
-pub fn read(text: &str) -> Option<Read> {
-    let questions = questions(text);
-    let is_sure = |(_, text): &(usize, String)| Question::of(text).is_some_and(|question| question.is_sure());
-    let has_first = questions.first().is_some_and(|(_, text)| Question::of(text).is_some());
-    if !has_first || !questions.iter().any(is_sure) {
+pub fn parse(text: &str) -> Option<ParsedDeck> {
+    let questions = split_questions(text);
+    let is_gift =
+        |(_, text): &(usize, String)| GiftQuestion::parse(text).is_some_and(|question| question.is_clearly_gift());
+    let has_first = questions.first().is_some_and(|(_, text)| GiftQuestion::parse(text).is_some());
+    if !has_first || !questions.iter().any(is_gift) {
         return None;
     }
-    let mut read = Read::default();
-    let mut names: Vec<String> = Vec::new();
+    let mut parsed = ParsedDeck::default();
+    let mut used_ids: Vec<String> = Vec::new();
     let rows = questions.into_iter().map(|(line, text)| {
-        let place = Place { line, column: 1 };
-        let question = Question::of(&text).ok_or("it has no answers in braces, such as `{=right ~wrong}`");
-        let row = question.and_then(|question| question.fields(place, &mut names));
-        (place, row.map_err(|message| Fault { place, what: message.to_owned() }))
+        let position = Position { line, column: 1 };
+        let question = GiftQuestion::parse(&text).ok_or("it has no answers in braces, such as `{=right ~wrong}`");
+        let row = question.and_then(|question| question.fields(position, &mut used_ids));
+        (position, row.map_err(|message| ImportError { position, message: message.to_owned() }))
     });
     let rows = rows.collect();
-    finish(rows, '\t', &mut read);
-    Some(read)
+    build_cards(rows, '\t', &mut parsed);
+    Some(parsed)
 }
 
 /// Splits the text into questions at blank lines, with the line number of each.
-fn questions(text: &str) -> Vec<(usize, String)> {
+fn split_questions(text: &str) -> Vec<(usize, String)> {
     let mut questions: Vec<(usize, String)> = Vec::new();
     let mut is_open = false;
     for (line, text) in text.lines().enumerate() {
@@ -54,56 +55,56 @@ fn questions(text: &str) -> Vec<(usize, String)> {
 }
 
 /// The raw parts of a GIFT question.
-struct Question<'a> {
+struct GiftQuestion<'a> {
     name: &'a str,
     /// The text format, such as `html`.
-    form: &'a str,
+    format: &'a str,
     before: &'a str,
     answers: &'a str,
     after: &'a str,
 }
 
-impl<'a> Question<'a> {
-    fn of(text: &'a str) -> Option<Question<'a>> {
+impl<'a> GiftQuestion<'a> {
+    fn parse(text: &'a str) -> Option<GiftQuestion<'a>> {
         let (name, text) = match text.trim().strip_prefix("::") {
-            Some(named) => named.split_at_checked(find(named, "::")?)?,
+            Some(named) => named.split_at_checked(find_unescaped(named, "::")?)?,
             None => ("", text.trim()),
         };
         let text = text.strip_prefix("::").unwrap_or(text).trim_start();
-        let form = text.strip_prefix('[').and_then(|text| text.split_once(']'));
-        let form = form.filter(|(form, _)| ["html", "moodle", "plain", "markdown"].contains(form));
-        let (form, text) = form.unwrap_or(("", text));
-        let start = find(text, "{")?;
-        let length = find(&text[start..], "}")?;
+        let format = text.strip_prefix('[').and_then(|text| text.split_once(']'));
+        let format = format.filter(|(format, _)| ["html", "moodle", "plain", "markdown"].contains(format));
+        let (format, text) = format.unwrap_or(("", text));
+        let start = find_unescaped(text, "{")?;
+        let length = find_unescaped(&text[start..], "}")?;
         let (answers, after) = (&text[start + 1..start + length], &text[start + length + 1..]);
-        Some(Question { name: name.trim(), form, before: &text[..start], answers: answers.trim(), after })
+        Some(GiftQuestion { name: name.trim(), format, before: &text[..start], answers: answers.trim(), after })
     }
 
     /// Returns whether the question can only be GIFT, rather than other text with braces.
-    fn is_sure(&self) -> bool {
-        self.answers.starts_with(['=', '~', '#']) || truth(self.answers).is_some() || !self.name.is_empty()
+    fn is_clearly_gift(&self) -> bool {
+        self.answers.starts_with(['=', '~', '#']) || true_false(self.answers).is_some() || !self.name.is_empty()
     }
 
     fn plain_text(&self, text: &str) -> String {
-        let text = unescaped(text.trim());
-        let words = Words { is_html: self.form == "html", ..Words::default() };
-        literal(if words.is_html { words.of(&text) } else { text }, false)
+        let text = unescape(text.trim());
+        let cleaner = CellCleaner { is_html: self.format == "html", ..CellCleaner::default() };
+        escape_backslashes(if cleaner.is_html { cleaner.clean(&text) } else { text }, false)
     }
 
     /// Converts the question to card fields. Its name becomes the card id, unless already taken.
-    fn fields(&self, place: Place, names: &mut Vec<String>) -> Result<Vec<Field>, &'static str> {
+    fn fields(&self, position: Position, used_ids: &mut Vec<String>) -> Result<Vec<Field>, &'static str> {
         let gap = if self.after.trim().is_empty() { "" } else { " _____ " };
         let prompt = self.plain_text(self.before) + gap + &self.plain_text(self.after);
-        let (answers, general) = match find(self.answers, "####") {
+        let (answers, general) = match find_unescaped(self.answers, "####") {
             Some(at) => (self.answers[..at].trim(), &self.answers[at + 4..]),
             None => (self.answers, ""),
         };
         let mut fields = Vec::new();
-        let mut add = |name, n, text: String| fields.push(Field { name, n, text, place });
-        let id = if self.name.is_empty() { id_of(&prompt) } else { slug(&unescaped(self.name), ID_MAX) };
-        if !names.contains(&id) && !self.name.is_empty() {
+        let mut add = |name, n, text: String| fields.push(Field { name, n, text, position });
+        let id = if self.name.is_empty() { generated_id(&prompt) } else { slug(&unescape(self.name), ID_MAX) };
+        if !used_ids.contains(&id) && !self.name.is_empty() {
             add("id", 0, id.clone());
-            names.push(id);
+            used_ids.push(id);
         }
         add("question", 0, prompt);
         if answers.is_empty() {
@@ -111,16 +112,20 @@ impl<'a> Question<'a> {
             return Ok(fields);
         }
         add("why", 0, self.plain_text(general));
-        if let Some((is_true, feedback)) = truth(answers) {
+        if let Some((is_true, feedback)) = true_false(answers) {
             let [answer, wrong] = if is_true { ["True", "False"] } else { ["False", "True"] };
             add("answer", 0, answer.to_owned());
             add("wrong #", 1, wrong.to_owned());
-            add("why wrong #", 1, self.plain_text(find(feedback, "#").map_or(feedback, |at| &feedback[..at])));
+            add(
+                "why wrong #",
+                1,
+                self.plain_text(find_unescaped(feedback, "#").map_or(feedback, |at| &feedback[..at])),
+            );
             return Ok(fields);
         }
         if let Some(number) = answers.strip_prefix('#') {
             let number = number.trim_start_matches('=').lines().next().unwrap_or_default();
-            let number = find(number, "#").map_or(number, |at| &number[..at]).trim();
+            let number = find_unescaped(number, "#").map_or(number, |at| &number[..at]).trim();
             let (number, tolerance) = number.split_once(':').unwrap_or((number, ""));
             add("answer", 0, number.to_owned());
             // Negative numbers and ranges become recall cards.
@@ -130,68 +135,72 @@ impl<'a> Question<'a> {
             }
             return Ok(fields);
         }
-        let parts = Part::all(answers);
-        if let Some(steps) = steps(&parts) {
+        let options = GiftOption::parse_all(answers);
+        if let Some(steps) = steps(&options) {
             steps.into_iter().zip(1..).for_each(|(step, n)| add("step #", n, self.plain_text(step)));
             return Ok(fields);
         }
-        let (right, wrong): (Vec<&Part>, Vec<&Part>) = parts.iter().partition(|part| part.is_right);
-        if right.len() > 1 && !wrong.is_empty() || parts.iter().any(|part| part.is_partly_right) {
+        let (correct, wrong): (Vec<&GiftOption>, Vec<&GiftOption>) = options.iter().partition(|option| option.is_right);
+        if correct.len() > 1 && !wrong.is_empty() || options.iter().any(|option| option.has_partial_credit) {
             return Err("it has several right answers; ask about one of them");
         }
         // Without distractors, several correct answers are synonyms or matching pairs.
-        let right: Vec<String> =
-            right.into_iter().map(|part| self.plain_text(part.text).replace(" -> ", ": ")).collect();
-        add("answer", 0, right.join("\n"));
-        for (part, n) in wrong.into_iter().zip(1..) {
-            add("wrong #", n, self.plain_text(part.text));
-            add("why wrong #", n, self.plain_text(part.feedback));
+        let correct: Vec<String> =
+            correct.into_iter().map(|option| self.plain_text(option.text).replace(" -> ", ": ")).collect();
+        add("answer", 0, correct.join("\n"));
+        for (option, n) in wrong.into_iter().zip(1..) {
+            add("wrong #", n, self.plain_text(option.text));
+            add("why wrong #", n, self.plain_text(option.feedback));
         }
         Ok(fields)
     }
 }
 
 /// One option in a GIFT answer block.
-struct Part<'a> {
+struct GiftOption<'a> {
     text: &'a str,
     feedback: &'a str,
     is_right: bool,
-    is_partly_right: bool,
+    has_partial_credit: bool,
 }
 
-impl<'a> Part<'a> {
+impl<'a> GiftOption<'a> {
     /// Parses an answer block, in which each option starts with `=` or `~`.
-    fn all(mut answers: &'a str) -> Vec<Part<'a>> {
-        let mut parts = Vec::new();
-        while let Some(sign) = answers.chars().next() {
-            let rest = &answers[sign.len_utf8()..];
-            let end = [find(rest, "="), find(rest, "~")].into_iter().flatten().min().unwrap_or(rest.len());
-            let (text, feedback) = match find(&rest[..end], "#") {
+    fn parse_all(mut answers: &'a str) -> Vec<GiftOption<'a>> {
+        let mut options = Vec::new();
+        while let Some(marker) = answers.chars().next() {
+            let rest = &answers[marker.len_utf8()..];
+            let end = [find_unescaped(rest, "="), find_unescaped(rest, "~")]
+                .into_iter()
+                .flatten()
+                .min()
+                .unwrap_or(rest.len());
+            let (text, feedback) = match find_unescaped(&rest[..end], "#") {
                 Some(at) => (&rest[..at], &rest[at + 1..end]),
                 None => (&rest[..end], ""),
             };
             // `~%50%text` gives partial credit.
-            let weighed = text.trim_start().strip_prefix('%').and_then(|text| text.split_once('%'));
-            let (weight, text) = weighed.unwrap_or((if sign == '=' { "100" } else { "" }, text));
+            let weighted = text.trim_start().strip_prefix('%').and_then(|text| text.split_once('%'));
+            let (weight, text) = weighted.unwrap_or((if marker == '=' { "100" } else { "" }, text));
             let is_right = weight == "100";
-            let is_partly_right = !is_right && weight.starts_with(|digit: char| ('1'..='9').contains(&digit));
-            parts.push(Part { text, feedback, is_right, is_partly_right });
+            let has_partial_credit = !is_right && weight.starts_with(|digit: char| ('1'..='9').contains(&digit));
+            options.push(GiftOption { text, feedback, is_right, has_partial_credit });
             answers = &rest[end..];
         }
-        parts
+        options
     }
 }
 
 /// Extracts ordered steps from `text -> position` pairs, as our export writes them.
-fn steps<'a>(parts: &[Part<'a>]) -> Option<Vec<&'a str>> {
-    let pair = |part: &Part<'a>| part.text.rsplit_once("->").map(|(step, place)| (place.trim(), step));
-    let pairs: Vec<(&str, &str)> = parts.iter().map(pair).collect::<Option<_>>()?;
-    let step = |n: usize| pairs.iter().find(|(place, _)| *place == n.to_string()).map(|(_, step)| *step);
+fn steps<'a>(options: &[GiftOption<'a>]) -> Option<Vec<&'a str>> {
+    let pair = |option: &GiftOption<'a>| option.text.rsplit_once("->").map(|(step, position)| (position.trim(), step));
+    let pairs: Vec<(&str, &str)> = options.iter().map(pair).collect::<Option<_>>()?;
+    let step = |n: usize| pairs.iter().find(|(position, _)| *position == n.to_string()).map(|(_, step)| *step);
     (1..=pairs.len()).map(step).collect::<Option<Vec<_>>>().filter(|steps| steps.len() > 2)
 }
 
 /// Parses a true/false answer block into its value and feedback.
-fn truth(answers: &str) -> Option<(bool, &str)> {
+fn true_false(answers: &str) -> Option<(bool, &str)> {
     let (word, feedback) = answers.split_once('#').unwrap_or((answers, ""));
     match word.trim().to_ascii_uppercase().as_str() {
         "T" | "TRUE" => Some((true, feedback)),
@@ -201,29 +210,29 @@ fn truth(answers: &str) -> Option<(bool, &str)> {
 }
 
 /// Finds the first occurrence of `marker` that is not escaped by a backslash.
-fn find(text: &str, sign: &str) -> Option<usize> {
+fn find_unescaped(text: &str, marker: &str) -> Option<usize> {
     let mut is_escaped = false;
-    text.char_indices().find_map(|(at, letter)| {
-        let is_it = !is_escaped && text[at..].starts_with(sign);
-        is_escaped = letter == '\\' && !is_escaped;
-        is_it.then_some(at)
+    text.char_indices().find_map(|(at, c)| {
+        let is_match = !is_escaped && text[at..].starts_with(marker);
+        is_escaped = c == '\\' && !is_escaped;
+        is_match.then_some(at)
     })
 }
 
 /// Resolves GIFT's backslash escapes.
-fn unescaped(text: &str) -> String {
+fn unescape(text: &str) -> String {
     let mut plain = String::new();
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        match letters.peek().filter(|_| letter == '\\') {
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        match chars.peek().filter(|_| c == '\\') {
             Some('n') => plain.push('\n'),
-            Some(&sign) if "~=#{}:\\".contains(sign) => plain.push(sign),
+            Some(&marker) if "~=#{}:\\".contains(marker) => plain.push(marker),
             _ => {
-                plain.push(letter);
+                plain.push(c);
                 continue;
             }
         }
-        letters.next();
+        chars.next();
     }
     plain
 }
@@ -235,8 +244,8 @@ mod tests {
     use expect_test::expect;
 
     #[test]
-    fn questions_of_every_kind_are_cards() {
-        let read = read(
+    fn every_question_type_is_imported() {
+        let parsed = parse(
             r"// A comment
 $CATEGORY: $course$/week 3
 
@@ -261,7 +270,7 @@ Why? {}
 Which? {~%50%a ~%50%b ~c}
 ",
         );
-        let read = read.expect("it is GIFT");
+        let parsed = parsed.expect("it is GIFT");
         expect![[r#"
             id,question,answer,why,wrong 1,why wrong 1,step 1,step 2,step 3,unit,tolerance
             lease,What is a lease?,A lock that ends,Its holder asks again in time.,A lock,It may stay for ever.,,,,,
@@ -272,10 +281,10 @@ Which? {~%50%a ~%50%b ~c}
             q-tzbmrj1,Who leads?,"the leader
             the primary",,,,,,,,
         "#]]
-        .assert_eq(&csv::write(&read.cards));
-        let faults: Vec<String> = read.faults.iter().map(Fault::to_string).collect();
+        .assert_eq(&csv::write(&parsed.cards));
+        let errors: Vec<String> = parsed.errors.iter().map(ImportError::to_string).collect();
         assert_eq!(
-            faults,
+            errors,
             [
                 "line 20, column 1: it has no answer; write one",
                 "line 22, column 1: it has several right answers; ask about one of them",
@@ -284,9 +293,9 @@ Which? {~%50%a ~%50%b ~c}
     }
 
     #[test]
-    fn other_texts_are_none() {
+    fn other_formats_are_not_detected_as_gift() {
         for text in ["", "question,answer\nWhat is {}?,x", "What does { } mean?\tA block", "a\nb"] {
-            assert_eq!(read(text), None, "{text}");
+            assert_eq!(parse(text), None, "{text}");
         }
     }
 }

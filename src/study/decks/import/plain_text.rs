@@ -11,17 +11,17 @@
 //! headers (see `column_names`). An unlabelled line continues the previous field.
 
 use super::column_names::{self, OPTION};
-use super::spreadsheet::{finish, literal};
+use super::spreadsheet::{build_cards, escape_backslashes};
 use crate::study::decks::card_draft::Field;
 use crate::study::decks::csv::Column;
-use crate::study::decks::{Fault, Place, Read};
+use crate::study::decks::{ImportError, ParsedDeck, Position};
 
 /// Maximum length of a label.
-const NAME_MAX: usize = 24;
+const LABEL_LEN_MAX: usize = 24;
 
 /// Parses a plain-text quiz. Returns `None` if the text is in another format.
-pub fn read(text: &str) -> Option<Read> {
-    let form = Form::of(text)?;
+pub fn parse(text: &str) -> Option<ParsedDeck> {
+    let format = QuizFormat::detect(text)?;
     let mut cards: Vec<Vec<Field>> = Vec::new();
     let mut is_after_blank = true;
     for (line, text) in text.lines().enumerate().map(|(at, text)| (at + 1, text.trim())) {
@@ -29,13 +29,13 @@ pub fn read(text: &str) -> Option<Read> {
             is_after_blank = true;
             continue;
         }
-        let place = Place { line, column: 1 };
+        let position = Position { line, column: 1 };
         let card = cards.last().map_or(&[][..], Vec::as_slice);
-        let (column, content) = form.line(text, card);
+        let (column, content) = format.parse_line(text, card);
         let is_new = match column {
             Some((name, _)) => name == "question" || card.is_empty(),
             // Aiken questions have no label: one starts after an answer key or a blank line.
-            None => form == Form::Aiken && (has(card, "answer") || has(card, OPTION) && is_after_blank),
+            None => format == QuizFormat::Aiken && (has(card, "answer") || has(card, OPTION) && is_after_blank),
         };
         is_after_blank = false;
         if is_new || cards.is_empty() {
@@ -44,20 +44,22 @@ pub fn read(text: &str) -> Option<Read> {
         let Some(card) = cards.last_mut() else { continue };
         let name = column.or(card.is_empty().then_some(("question", 0)));
         match (name, card.last_mut()) {
-            (Some((name, n)), _) => card.push(Field { name, n, text: literal(content.to_owned(), false), place }),
-            (None, Some(field)) => field.text.extend(["\n", &literal(content.to_owned(), false)]),
+            (Some((name, n)), _) => {
+                card.push(Field { name, n, text: escape_backslashes(content.to_owned(), false), position })
+            }
+            (None, Some(field)) => field.text.extend(["\n", &escape_backslashes(content.to_owned(), false)]),
             (None, None) => {}
         }
     }
-    let mut read = Read::default();
+    let mut parsed = ParsedDeck::default();
     let row = |card: Vec<Field>| {
-        let place = card.first().map_or_else(Place::default, |field| field.place);
-        let is_open = !has(&card, "answer") && has(&card, OPTION);
+        let position = card.first().map_or_else(Position::default, |field| field.position);
+        let lacks_key = !has(&card, "answer") && has(&card, OPTION);
         let message = "it does not say which answer is right; add a line such as `ANSWER: B`".to_owned();
-        (place, if is_open { Err(Fault { place, what: message }) } else { Ok(card) })
+        (position, if lacks_key { Err(ImportError { position, message }) } else { Ok(card) })
     };
-    finish(cards.into_iter().map(alone).map(row).collect(), '\t', &mut read);
-    Some(read)
+    build_cards(cards.into_iter().map(promote_single_option).map(row).collect(), '\t', &mut parsed);
+    Some(parsed)
 }
 
 fn has(card: &[Field], name: &str) -> bool {
@@ -65,7 +67,7 @@ fn has(card: &[Field], name: &str) -> bool {
 }
 
 /// Treats a card's only option as its answer, since `A:` then means "answer".
-fn alone(mut card: Vec<Field>) -> Vec<Field> {
+fn promote_single_option(mut card: Vec<Field>) -> Vec<Field> {
     let n_options = card.iter().filter(|field| field.name == OPTION).count();
     if n_options == 1 && !has(&card, "answer") {
         card.iter_mut().filter(|field| field.name == OPTION).for_each(|field| (field.name, field.n) = ("answer", 0));
@@ -74,36 +76,40 @@ fn alone(mut card: Vec<Field>) -> Vec<Field> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Form {
+enum QuizFormat {
     /// Each field starts with a label and a colon.
-    Words,
+    Labelled,
     Aiken,
 }
 
-impl Form {
-    fn of(text: &str) -> Option<Form> {
+impl QuizFormat {
+    fn detect(text: &str) -> Option<QuizFormat> {
         let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
-        let is_key = |line: &str| line.split_once(':').is_some_and(|(word, _)| word.eq_ignore_ascii_case("answer"));
-        if lines().any(is_key) && lines().filter(|line| lettered(line).is_some()).count() > 1 {
-            return Some(Form::Aiken);
+        let is_key = |line: &str| line.split_once(':').is_some_and(|(label, _)| label.eq_ignore_ascii_case("answer"));
+        if lines().any(is_key) && lines().filter(|line| option_line(line).is_some()).count() > 1 {
+            return Some(QuizFormat::Aiken);
         }
-        let names = |name: &'static str| lines().any(|line| worded(line, &[]).is_some_and(|(it, _)| it.0 == name));
-        let is_first = lines().next().is_some_and(|line| worded(line, &[]).is_some());
-        (is_first && names("question") && (names("answer") || names(OPTION))).then_some(Form::Words)
+        let has_label =
+            |name: &'static str| lines().any(|line| labelled_line(line, &[]).is_some_and(|(it, _)| it.0 == name));
+        let is_first = lines().next().is_some_and(|line| labelled_line(line, &[]).is_some());
+        (is_first && has_label("question") && (has_label("answer") || has_label(OPTION)))
+            .then_some(QuizFormat::Labelled)
     }
 
     /// Splits a line into the field that it starts, if any, and its text.
-    fn line<'a>(self, line: &'a str, card: &[Field]) -> (Column, &'a str) {
+    fn parse_line<'a>(self, parse_line: &'a str, card: &[Field]) -> (Column, &'a str) {
         let found = match self {
-            Form::Words => worded(line, card),
-            Form::Aiken => lettered(line).or_else(|| worded(line, card).filter(|(it, _)| it.0 == "answer")),
+            QuizFormat::Labelled => labelled_line(parse_line, card),
+            QuizFormat::Aiken => {
+                option_line(parse_line).or_else(|| labelled_line(parse_line, card).filter(|(it, _)| it.0 == "answer"))
+            }
         };
-        found.map_or((None, line), |(column, text)| (Some(column), text))
+        found.map_or((None, parse_line), |(column, text)| (Some(column), text))
     }
 }
 
 /// Parses an option line such as `A. text` or `b) text`.
-fn lettered(line: &str) -> Option<((&'static str, usize), &str)> {
+fn option_line(line: &str) -> Option<((&'static str, usize), &str)> {
     let (letter, text) = line.split_once(['.', ')'])?;
     match letter.trim_start_matches('(').as_bytes() {
         [letter @ (b'a'..=b'h' | b'A'..=b'H')] if text.starts_with(' ') => {
@@ -114,11 +120,11 @@ fn lettered(line: &str) -> Option<((&'static str, usize), &str)> {
 }
 
 /// Parses a line such as `Answer: text`. A repeated question label is allowed, because it starts a new card.
-fn worded<'a>(line: &'a str, card: &[Field]) -> Option<((&'static str, usize), &'a str)> {
-    let (word, text) = line.split_once(':').filter(|(word, _)| word.len() <= NAME_MAX)?;
+fn labelled_line<'a>(line: &'a str, card: &[Field]) -> Option<((&'static str, usize), &'a str)> {
+    let (label, text) = line.split_once(':').filter(|(label, _)| label.len() <= LABEL_LEN_MAX)?;
     let before: Vec<Column> = card.iter().map(|field| Some((field.name, field.n))).collect();
-    let column = column_names::of_name(word, &before)
-        .or_else(|| column_names::of_name(word, &[]).filter(|it| it.0 == "question"));
+    let column = column_names::parse_column(label, &before)
+        .or_else(|| column_names::parse_column(label, &[]).filter(|it| it.0 == "question"));
     Some((column?, text.trim()))
 }
 
@@ -129,14 +135,14 @@ mod tests {
     use expect_test::{Expect, expect};
 
     fn check(text: &str, expect: Expect) {
-        let read = read(text).expect("these are questions");
-        let mut report = csv::write(&read.cards);
-        read.faults.iter().for_each(|fault| report += &format!("{fault}\n"));
+        let parsed = parse(text).expect("these are questions");
+        let mut report = csv::write(&parsed.cards);
+        parsed.errors.iter().for_each(|error| report += &format!("{error}\n"));
         expect.assert_eq(&report);
     }
 
     #[test]
-    fn questions_with_a_word_before_each_text_are_cards() {
+    fn labelled_lines_are_imported() {
         check(
             "Q: What is a lease?\nA: A lock that ends.\nAlso: its holder knows when.\nWhy: Holders crash.\n\n\
              Frage: Was ist ein Quorum?\nAntwort: Eine Mehrheit\n\nQ: Which is safe?\nA: one\nB: two\nCorrect: B\nQ: Open?\n",
@@ -168,11 +174,11 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_none() {
+    fn other_formats_are_not_detected_as_a_quiz() {
         for text in
             ["", "a\tb", "Note: this is a text.\nQ: and so?", "Dear all:\nA: first", "question,answer\nQ: x?,A: y"]
         {
-            assert_eq!(read(text), None, "{text}");
+            assert_eq!(parse(text), None, "{text}");
         }
     }
 }

@@ -10,67 +10,70 @@
 //! tried as [`gift`], as [`plain_text`] and as a [`headerless`] table. All sheets of a workbook that have a header row
 //! form one deck.
 
-use super::anki::{self, Head, Words};
-use super::choice_columns::Naming;
+use super::anki::{self, CellCleaner, FileHeader};
+use super::choice_columns::KeyStyle;
 use super::{column_names, gift, headerless, plain_text};
-use crate::platform::file_import::delimited::{Row, Rows, SEPARATORS, unguarded};
-use crate::platform::file_import::{Reading, SHEET, Unread};
-use crate::platform::query::shortened;
-use crate::study::decks::card_draft::{Draft, Field};
-use crate::study::decks::csv::{self, Column, Said};
-use crate::study::decks::decimal_separator::Decimals;
-use crate::study::decks::{BYTES_MAX, Fault, Place, Read, inline_markdown};
+use crate::platform::file_import::delimited::{Row, Rows, SEPARATORS, unescape_formula};
+use crate::platform::file_import::{ImportBlocked, ImportOptions, SHEET_MARKER};
+use crate::platform::query::truncate;
+use crate::study::decks::card_draft::{CardDraft, Field};
+use crate::study::decks::csv::{self, CellDecoder, Column};
+use crate::study::decks::decimal_separator::DecimalSeparator;
+use crate::study::decks::{BYTES_MAX, ImportError, ParsedDeck, Position, inline_markdown};
 
 /// Number of rows searched for the header.
-pub const N_ABOVE: usize = 10;
+pub const HEADER_SEARCH_ROWS: usize = 10;
 
 /// Detects a file's format and parses it. An invalid card is skipped with an error.
 ///
 /// # Errors
-/// Returns a [`Doubt`](crate::files::Doubt) if the file is ambiguous.
-pub fn read(text: &str, reading: Reading) -> Result<Read, Unread> {
+/// Returns a [`Ambiguous`](crate::files::Ambiguous) if the file is ambiguous.
+pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     if text.len() > BYTES_MAX {
-        return Ok(Read::too_long(text.len()));
+        return Ok(ParsedDeck::too_long(text.len()));
     }
-    if text.starts_with(SHEET) {
-        return book(text, reading);
+    if text.starts_with(SHEET_MARKER) {
+        return parse_workbook(text, options);
     }
-    if let Some(table) = Table::of(text) {
-        let mut read = Read::default();
-        table.read(&mut read);
-        return Ok(read);
+    if let Some(table) = Table::detect(text) {
+        let mut parsed = ParsedDeck::default();
+        table.parse_into(&mut parsed);
+        return Ok(parsed);
     }
-    match gift::read(text).or_else(|| plain_text::read(text)) {
-        Some(read) => Ok(read),
-        None => headerless::read(text, reading),
+    match gift::parse(text).or_else(|| plain_text::parse(text)) {
+        Some(parsed) => Ok(parsed),
+        None => headerless::parse(text, options),
     }
 }
 
 /// Parses the sheets of a workbook.
-fn book(text: &str, reading: Reading) -> Result<Read, Unread> {
-    let sheets = text.split(SHEET).skip(1).map(|sheet| sheet.split_once('\n').unwrap_or((sheet, "")));
-    let (mut read, mut others) = (Read::default(), Vec::new());
+fn parse_workbook(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
+    let sheets = text.split(SHEET_MARKER).skip(1).map(|sheet| sheet.split_once('\n').unwrap_or((sheet, "")));
+    let (mut parsed, mut others) = (ParsedDeck::default(), Vec::new());
     let mut n_read = 0;
     for (name, text) in sheets.filter(|(_, text)| !text.trim().is_empty()) {
-        let Some(table) = Table::of(text) else {
+        let Some(table) = Table::detect(text) else {
             others.push((name, text));
             continue;
         };
-        let n_before = read.faults.len();
-        table.read(&mut read);
-        read.faults[n_before..].iter_mut().for_each(|fault| fault.what = format!("sheet “{name}”: {}", fault.what));
+        let n_before = parsed.errors.len();
+        table.parse_into(&mut parsed);
+        parsed.errors[n_before..]
+            .iter_mut()
+            .for_each(|error| error.message = format!("sheet “{name}”: {}", error.message));
         n_read += 1;
     }
     if n_read > 0 {
-        let names: Vec<String> = others.iter().map(|(name, _)| format!("“{}”", shortened(name))).collect();
+        let names: Vec<String> = others.iter().map(|(name, _)| format!("“{}”", truncate(name))).collect();
         if !names.is_empty() {
-            read.notes.push(format!("Sheets without a column `question` were left out: {}.", names.join(", ")));
+            parsed.notes.push(format!("Sheets without a column `question` were left out: {}.", names.join(", ")));
         }
-        return Ok(read);
+        return Ok(parsed);
     }
-    let has_cards = |read: &Result<Read, Unread>| read.as_ref().map_or(true, |read| !read.cards.is_empty());
-    let first = others.iter().map(|(_, text)| headerless::read(text, reading)).find(has_cards);
-    first.unwrap_or_else(|| headerless::read("", reading))
+    let has_cards =
+        |parsed: &Result<ParsedDeck, ImportBlocked>| parsed.as_ref().map_or(true, |parsed| !parsed.cards.is_empty());
+    let first = others.iter().map(|(_, text)| headerless::parse(text, options)).find(has_cards);
+    first.unwrap_or_else(|| headerless::parse("", options))
 }
 
 /// A table with a header row.
@@ -80,92 +83,95 @@ struct Table<'a> {
     separator: char,
     columns: Vec<Column>,
     /// Note about ignored columns.
-    left_out: Option<String>,
-    head: Head,
+    ignored_note: Option<String>,
+    file_header: FileHeader,
 }
 
 impl Table<'_> {
-    fn of(text: &str) -> Option<Table<'_>> {
+    fn detect(text: &str) -> Option<Table<'_>> {
         for separator in SEPARATORS {
             let mut rows = Rows::new(text, separator);
-            for _ in 0..N_ABOVE {
+            for _ in 0..HEADER_SEARCH_ROWS {
                 let Some(row) = rows.next() else { break };
                 let Ok(row) = row else { continue };
-                let columns = column_names::of(&row);
-                if column_names::are_of_cards(&columns) {
-                    let left_out = column_names::left_out(&row, &columns);
-                    return Some(Table { rows, separator, columns, left_out, head: Head::of(text) });
+                let columns = column_names::parse_header(&row);
+                if column_names::has_card_columns(&columns) {
+                    let ignored_note = column_names::ignored_columns_note(&row, &columns);
+                    return Some(Table {
+                        rows,
+                        separator,
+                        columns,
+                        ignored_note,
+                        file_header: FileHeader::parse(text),
+                    });
                 }
             }
         }
         None
     }
 
-    fn read(self, read: &mut Read) {
-        let is_ours = self.columns.starts_with(&[Some(("id", 0)), Some(("question", 0))]);
-        let words = Words { is_html: self.head.is_html, ..Words::default() };
-        let cell_text = |cell| {
-            let cell = unguarded(cell);
-            literal(if self.head.is_anki { words.of(&cell) } else { cell }, is_ours)
+    fn parse_into(self, parse_into: &mut ParsedDeck) {
+        let is_own_export = self.columns.starts_with(&[Some(("id", 0)), Some(("question", 0))]);
+        let cleaner = CellCleaner { is_html: self.file_header.is_html, ..CellCleaner::default() };
+        let decode = |cell| {
+            let cell = unescape_formula(cell);
+            escape_backslashes(if self.file_header.is_anki { cleaner.clean(&cell) } else { cell }, is_own_export)
         };
-        cards(&mut without_ruler(self.rows), &self.columns, self.separator, &cell_text, read);
-        read.notes.extend(self.left_out.into_iter().chain(words.note()));
+        parse_rows(&mut skip_delimiter_row(self.rows), &self.columns, self.separator, &decode, parse_into);
+        parse_into.notes.extend(self.ignored_note.into_iter().chain(cleaner.note()));
     }
 }
 
 /// Skips the delimiter row that follows the header in a Markdown table.
-fn without_ruler(rows: Rows) -> Rows {
+fn skip_delimiter_row(rows: Rows) -> Rows {
     let mut below = rows.clone();
-    let is_ruler = |row: Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|sign| sign == '-'));
+    let is_ruler = |row: Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|c| c == '-'));
     if below.next().and_then(Result::ok).is_some_and(is_ruler) { below } else { rows }
 }
 
 /// Parses rows into cards and adds them to `parsed`.
-pub fn cards(
-    rows: &mut dyn Iterator<Item = Result<Row, Fault>>,
+pub fn parse_rows(
+    rows: &mut dyn Iterator<Item = Result<Row, ImportError>>,
     columns: &[Column],
     separator: char,
-    cell_text: Said,
-    read: &mut Read,
+    decode: CellDecoder,
+    parsed: &mut ParsedDeck,
 ) {
-    let mut beside = None;
+    let mut extra = None;
     let fields = rows.map(|row| {
         // With commas, an extra cell is reported as an error instead.
-        if let (Ok(row), '\t' | '|', None) = (&row, separator, &beside) {
-            beside = row
-                .iter()
-                .skip(columns.len())
-                .map(|(text, _)| text.trim())
-                .find(|text| !text.is_empty())
-                .map(shortened);
+        if let (Ok(row), '\t' | '|', None) = (&row, separator, &extra) {
+            extra =
+                row.iter().skip(columns.len()).map(|(text, _)| text.trim()).find(|text| !text.is_empty()).map(truncate);
         }
-        csv::fields(row, columns, separator, cell_text)
+        csv::row_fields(row, columns, separator, decode)
     });
-    finish(fields.collect(), separator, read);
-    read.notes.extend(beside.map(|text| format!("Cells beside the named columns were left out, such as “{text}”.")));
+    build_cards(fields.collect(), separator, parsed);
+    parsed.notes.extend(extra.map(|text| format!("Cells beside the named columns were left out, such as “{text}”.")));
 }
 
 /// Builds cards from the rows' fields, using all rows to resolve ambiguous answer keys and decimal separators.
-pub fn finish(rows: Vec<(Place, Result<Vec<Field>, Fault>)>, separator: char, read: &mut Read) {
-    let sound = || rows.iter().filter_map(|(_, row)| row.as_ref().ok());
-    let (naming, decimals) = (Naming::of(sound()), Decimals::of(sound(), separator));
-    for (place, row) in rows {
-        let row = row.map(anki::with_gaps).and_then(|row| naming.settle(row)).and_then(|row| decimals.settle(row));
-        read.take(row.and_then(|row| Draft::read(&row, place)), place);
+pub fn build_cards(rows: Vec<(Position, Result<Vec<Field>, ImportError>)>, separator: char, parsed: &mut ParsedDeck) {
+    let valid = || rows.iter().filter_map(|(_, row)| row.as_ref().ok());
+    let (key_style, decimals) = (KeyStyle::detect(valid()), DecimalSeparator::detect(valid(), separator));
+    for (position, row) in rows {
+        let row =
+            row.map(anki::expand_cloze).and_then(|row| key_style.resolve(row)).and_then(|row| decimals.resolve(row));
+        parsed.push_card(row.and_then(|row| CardDraft::from_fields(&row, position)), position);
     }
 }
 
 /// Escapes backslashes so that imported text is not altered by Markdown parsing.
-pub fn literal(text: String, is_ours: bool) -> String {
+pub fn escape_backslashes(text: String, is_own_export: bool) -> String {
     // In our own exports a backslash is an escape. In other files it is literal.
-    if !text.contains('\\') || is_ours && inline_markdown::write(&inline_markdown::parse(&text)) == text {
+    if !text.contains('\\') || is_own_export && inline_markdown::write(&inline_markdown::parse(&text)) == text {
         return text;
     }
     let mut literal = String::new();
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        literal.push(letter);
-        if letter == '\\' && letters.peek().is_some_and(inline_markdown::is_mark) {
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        literal.push(c);
+        if c == '\\' && chars.peek().is_some_and(inline_markdown::is_markup) {
             literal.push('\\');
         }
     }
@@ -177,18 +183,18 @@ mod tests {
     use super::*;
     use crate::content::plain;
     use crate::study::decks::TEXT_MAX;
-    use crate::study::decks::card_draft::{Draft, Kind};
+    use crate::study::decks::card_draft::{CardDraft, DraftKind};
     use expect_test::{Expect, expect};
 
-    fn read(text: &str) -> Read {
-        super::read(&text.replace('\r', ""), Reading::default()).expect("it can be read in one way")
+    fn parse_ok(text: &str) -> ParsedDeck {
+        super::parse(&text.replace('\r', ""), ImportOptions::default()).expect("the table is unambiguous")
     }
 
     fn check(text: &str, expect: Expect) {
-        let read = read(text);
-        let mut report = csv::write(&read.cards);
-        read.faults.iter().for_each(|fault| report += &format!("{fault}\n"));
-        read.notes.iter().for_each(|note| report += &format!("{note}\n"));
+        let parsed = parse_ok(text);
+        let mut report = csv::write(&parsed.cards);
+        parsed.errors.iter().for_each(|error| report += &format!("{error}\n"));
+        parsed.notes.iter().for_each(|note| report += &format!("{note}\n"));
         expect.assert_eq(&report);
     }
 
@@ -221,27 +227,29 @@ mod tests {
 
     /// Summarises a file's cards and errors, or the choices offered if it is ambiguous.
     fn cards_text(text: &str) -> String {
-        match super::read(text, Reading::default()) {
-            Err(Unread::Fault(why)) => why.to_owned(),
-            Err(Unread::Doubt(doubt)) => {
-                doubt.answers.iter().map(|(label, _)| format!("{label}?")).collect::<Vec<_>>().join(" ")
+        match super::parse(text, ImportOptions::default()) {
+            Err(ImportBlocked::Invalid(message)) => message.to_owned(),
+            Err(ImportBlocked::Ambiguous(ambiguity)) => {
+                ambiguity.candidates.iter().map(|(label, _)| format!("{label}?")).collect::<Vec<_>>().join(" ")
             }
-            Ok(read) => {
+            Ok(parsed) => {
                 let text = |text: &str| plain(&inline_markdown::parse(text)).replace('\n', "/");
-                let wrong = |card: &Draft| match &card.kind {
-                    Kind::Choice(wrong) => wrong.iter().map(|wrong| format!(", not {}", text(&wrong.text))).collect(),
-                    Kind::Number { unit, .. } => format!(" ({unit})"),
+                let wrong = |card: &CardDraft| match &card.kind {
+                    DraftKind::Choice(wrong) => {
+                        wrong.iter().map(|wrong| format!(", not {}", text(&wrong.text))).collect()
+                    }
+                    DraftKind::Number { unit, .. } => format!(" ({unit})"),
                     _ => String::new(),
                 };
-                let card = |card: &Draft| format!("{} {}{}", text(&card.prompt), text(&card.answer), wrong(card));
-                let faults = read.faults.iter().map(Fault::to_string);
-                read.cards.iter().map(card).chain(faults).chain(read.notes).collect::<Vec<_>>().join(" · ")
+                let card = |card: &CardDraft| format!("{} {}{}", text(&card.prompt), text(&card.answer), wrong(card));
+                let errors = parsed.errors.iter().map(ImportError::to_string);
+                parsed.cards.iter().map(card).chain(errors).chain(parsed.notes).collect::<Vec<_>>().join(" · ")
             }
         }
     }
 
     #[test]
-    fn tables_are_read_as_people_make_them() {
+    fn common_table_layouts_are_imported() {
         for (text, expect) in [
             ("question,answer\nWhat is 2*3*4?,24", "What is 2*3*4? 24"),
             ("question,answer\nWhich?,/var/*/log/*", "Which? /var/*/log/*"),
@@ -303,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_of_a_table_without_names_is_lost_unsaid() {
+    fn headerless_tables_report_everything_they_skip() {
         for (text, expect) in [
             // Only lines such as `#html:true` are Anki headers.
             (
@@ -339,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn tables_of_other_programs_are_understood() {
+    fn exports_of_other_tools_are_imported() {
         for (text, expect) in [
             (
                 "| Question | Answer |\n| --- | --- |\n| What does x \\| y do? | x, then y |",
@@ -374,8 +382,8 @@ mod tests {
     }
 
     #[test]
-    fn all_sheets_of_a_workbook_that_name_a_question_are_one_deck() {
-        let sheet = |name: &str, table: &str| format!("{SHEET}{name}\n{table}\n");
+    fn workbook_sheets_with_headers_form_one_deck() {
+        let sheet = |name: &str, table: &str| format!("{SHEET_MARKER}{name}\n{table}\n");
         let notes = sheet("Notes", "\"Read this first\"");
         let [one, two] = ["1", "2"].map(|n| sheet(&format!("Week {n}"), &format!("question,answer\n{n}?,yes\n,no")));
         assert_eq!(
@@ -388,16 +396,17 @@ mod tests {
     }
 
     #[test]
-    fn the_answer_to_what_was_asked_decides_which_line_is_the_first_card() {
-        for (part, n) in [(0, 2), (N_ABOVE, 1)] {
-            let reading = Reading { letters: None, part: Some(part) };
-            let read = super::read("Vopros;Otvet\nPochemu;Potomu", reading).expect("it was said");
-            assert_eq!(read.cards.len(), n);
+    fn the_users_choice_selects_the_first_card() {
+        for (part, n) in [(0, 2), (HEADER_SEARCH_ROWS, 1)] {
+            let options = ImportOptions { encoding: None, selection: Some(part) };
+            let parsed =
+                super::parse("Vopros;Otvet\nPochemu;Potomu", options).expect("the choice resolves the ambiguity");
+            assert_eq!(parsed.cards.len(), n);
         }
     }
 
     #[test]
-    fn a_bad_row_costs_itself_and_is_explained() {
+    fn an_invalid_row_is_skipped_and_reported() {
         check(
             "id,question,answer\na,\"x,y\nb,q,r\nA B,q,r\nb,again,r\nc,q\nd,q,r,s\ne,,r\nf,\"q\" x,r\ng,last,r",
             expect![[r#"
@@ -458,19 +467,19 @@ mod tests {
     #[test]
     fn numbers_have_a_unit() {
         let table = "question,answer,unit,tolerance\nq,43m 50s,duration,1%\nr,99.9 %,percent,\ns,7,,1\nt,x,count,\n";
-        let numbers = read(table);
-        assert_eq!((numbers.cards.len(), numbers.n_faults), (2, 2), "{numbers:?}");
+        let numbers = parse_ok(table);
+        assert_eq!((numbers.cards.len(), numbers.n_errors), (2, 2), "{numbers:?}");
     }
 
     #[test]
-    fn limits_are_told() {
+    fn exceeding_a_limit_is_reported() {
         let many: String = (0..=crate::study::decks::N_CARDS_MAX).map(|n| format!("question {n},a\n")).collect();
-        let many = read(&format!("question,answer\n{many}"));
-        assert_eq!((many.cards.len(), many.n_faults), (crate::study::decks::N_CARDS_MAX, 1));
-        let long = read(&format!("question,answer\n{},a\n", "x".repeat(TEXT_MAX + 1)));
-        assert!(long.faults[0].what.contains("shorten it to 4000"), "{long:?}");
-        assert_eq!(read(&"x".repeat(BYTES_MAX + 1)).n_faults, 1);
-        let faults = read(&format!("question,answer\n{}", ",a\n".repeat(99)));
-        assert_eq!((faults.faults.len(), faults.n_faults), (crate::study::decks::N_FAULTS_TOLD, 99));
+        let many = parse_ok(&format!("question,answer\n{many}"));
+        assert_eq!((many.cards.len(), many.n_errors), (crate::study::decks::N_CARDS_MAX, 1));
+        let long = parse_ok(&format!("question,answer\n{},a\n", "x".repeat(TEXT_MAX + 1)));
+        assert!(long.errors[0].message.contains("shorten it to 4000"), "{long:?}");
+        assert_eq!(parse_ok(&"x".repeat(BYTES_MAX + 1)).n_errors, 1);
+        let errors = parse_ok(&format!("question,answer\n{}", ",a\n".repeat(99)));
+        assert_eq!((errors.errors.len(), errors.n_errors), (crate::study::decks::N_ERRORS_MAX, 99));
     }
 }

@@ -19,36 +19,36 @@ use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use crate::platform::query::shortened;
-use crate::study::decks::card_draft::{self, Draft, Field, Kind};
-use crate::study::decks::{BYTES_MAX, DECK_ID_MAX, Fault, OwnDeck, Place, Read, slug};
+use crate::platform::query::truncate;
+use crate::study::decks::card_draft::{self, CardDraft, DraftKind, Field};
+use crate::study::decks::{BYTES_MAX, DECK_ID_MAX, ImportError, ParsedDeck, Position, UserDeck, slug};
 
-pub const CARDS: &str = "[[cards]]";
+pub const CARDS_HEADER: &str = "[[cards]]";
 
 /// Parses a deck. An invalid card is skipped with an error.
-pub fn read(text: &str) -> Read {
+pub fn parse(text: &str) -> ParsedDeck {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.len() > BYTES_MAX {
-        return Read::too_long(text.len());
+        return ParsedDeck::too_long(text.len());
     }
-    let straight = straightened(text);
-    let text = straight.as_deref().unwrap_or(text);
-    let mut read = Read::default();
+    let fixed = fix_smart_quotes(text);
+    let text = fixed.as_deref().unwrap_or(text);
+    let mut parsed = ParsedDeck::default();
     if let Ok(whole) = DeTable::parse(text) {
-        let part = Part { text, line: 1 };
-        part.take(whole.get_ref(), &mut read);
+        let section = Section { text, line: 1 };
+        section.read_table(whole.get_ref(), &mut parsed);
     } else {
-        parts(text).for_each(|part| part.parse(&mut read));
+        sections(text).for_each(|section| section.parse(&mut parsed));
     }
-    if read.cards.is_empty() && read.n_faults == 0 {
+    if parsed.cards.is_empty() && parsed.n_errors == 0 {
         let message = "there is no card in it; each begins with a line `[[cards]]`".to_owned();
-        read.note(Fault { place: Place { line: 1, column: 1 }, what: message });
+        parsed.push_error(ImportError { position: Position { line: 1, column: 1 }, message });
     }
-    read
+    parsed
 }
 
 /// Replaces a word processor's smart quotes and non-breaking spaces, if that alone makes the text valid TOML.
-fn straightened(text: &str) -> Option<String> {
+fn fix_smart_quotes(text: &str) -> Option<String> {
     if DeTable::parse(text).is_ok() {
         return None;
     }
@@ -57,87 +57,98 @@ fn straightened(text: &str) -> Option<String> {
 }
 
 /// A slice of the file that is parsed on its own.
-struct Part<'a> {
+struct Section<'a> {
     text: &'a str,
     /// 1-based line number at which it starts.
     line: usize,
 }
 
 /// Splits the file into the preamble and one section per card.
-fn parts(text: &str) -> impl Iterator<Item = Part<'_>> {
-    let mut cuts = vec![(0, 1)];
+fn sections(text: &str) -> impl Iterator<Item = Section<'_>> {
+    let mut starts = vec![(0, 1)];
     let mut at = 0;
     for (n, line) in text.split_inclusive('\n').enumerate() {
-        if at > 0 && line.trim_start().starts_with(CARDS) {
-            cuts.push((at, n + 1));
+        if at > 0 && line.trim_start().starts_with(CARDS_HEADER) {
+            starts.push((at, n + 1));
         }
         at += line.len();
     }
-    let ends: Vec<usize> = cuts.iter().skip(1).map(|(at, _)| *at).chain([text.len()]).collect();
-    cuts.into_iter().zip(ends).map(move |((at, line), end)| Part { text: &text[at..end], line })
+    let ends: Vec<usize> = starts.iter().skip(1).map(|(at, _)| *at).chain([text.len()]).collect();
+    starts.into_iter().zip(ends).map(move |((at, line), end)| Section { text: &text[at..end], line })
 }
 
-impl Part<'_> {
-    fn parse(&self, read: &mut Read) {
+impl Section<'_> {
+    fn parse(&self, parsed: &mut ParsedDeck) {
         match DeTable::parse(self.text) {
-            Ok(table) => self.take(table.get_ref(), read),
+            Ok(table) => self.read_table(table.get_ref(), parsed),
             Err(error) => {
-                let place = self.place(error.span().unwrap_or_default());
-                read.note(Fault { place, what: format!("{}; {}", one_line(error.message()), fix(error.message())) });
+                let position = self.position(error.span().unwrap_or_default());
+                parsed.push_error(ImportError {
+                    position,
+                    message: format!("{}; {}", one_line(error.message()), suggest_fix(error.message())),
+                });
             }
         }
     }
 
-    fn take(&self, table: &DeTable, read: &mut Read) {
+    fn read_table(&self, table: &DeTable, parsed: &mut ParsedDeck) {
         for (key, value) in table {
-            let place = self.place(key.span());
+            let position = self.position(key.span());
             let result = match (key.get_ref().as_ref(), value.get_ref()) {
                 ("title", DeValue::String(title)) => {
-                    read.title = Some(title.clone().into_owned());
+                    parsed.title = Some(title.clone().into_owned());
                     Ok(())
                 }
                 ("id", DeValue::String(id)) => {
-                    read.id = Some(slug(id, DECK_ID_MAX));
+                    parsed.id = Some(slug(id, DECK_ID_MAX));
                     Ok(())
                 }
                 ("cards", DeValue::Array(cards)) => {
                     for card in cards {
-                        let place = self.place(card.span());
-                        read.take(self.card(card, place), place);
+                        let position = self.position(card.span());
+                        parsed.push_card(self.card(card, position), position);
                     }
                     Ok(())
                 }
                 (other, _) => Err(format!(
                     "a deck has `title`, `id` and `[[cards]]`, not `{}` as it stands here; it is passed over",
-                    shortened(other)
+                    truncate(other)
                 )),
             };
             if let Err(message) = result {
-                read.note(Fault { place, what: message });
+                parsed.push_error(ImportError { position, message });
             }
         }
     }
 
-    fn card(&self, card: &Spanned<DeValue>, place: Place) -> Result<Draft, Fault> {
+    fn card(&self, card: &Spanned<DeValue>, position: Position) -> Result<CardDraft, ImportError> {
         let DeValue::Table(table) = card.get_ref() else {
-            return Err(Fault { place, what: "a card is a table; begin it with a line `[[cards]]`".into() });
+            return Err(ImportError {
+                position,
+                message: "a card is a table; begin it with a line `[[cards]]`".into(),
+            });
         };
         let mut fields = Vec::new();
         for (key, value) in table {
             self.key(key, value, &mut fields)?;
         }
-        Draft::read(&fields, place)
+        CardDraft::from_fields(&fields, position)
     }
 
-    fn key(&self, key: &Spanned<Name>, value: &Spanned<DeValue>, fields: &mut Vec<Field>) -> Result<(), Fault> {
+    fn key(
+        &self,
+        key: &Spanned<KeyName>,
+        value: &Spanned<DeValue>,
+        fields: &mut Vec<Field>,
+    ) -> Result<(), ImportError> {
         let name = key.get_ref().as_ref();
-        if let Some((_, column)) = TEXTS.iter().find(|(known, _)| *known == name) {
+        if let Some((_, column)) = TEXT_KEYS.iter().find(|(known, _)| *known == name) {
             return self.text(column, 0, value, fields);
         }
         match name {
             "distractors" => {
                 for (at, wrong) in self.array(value, "distractors = [{ text = \"…\" }]")?.iter().enumerate() {
-                    self.nested(&OF_WRONG, at + 1, wrong, fields)?;
+                    self.nested(&DISTRACTOR_SCHEMA, at + 1, wrong, fields)?;
                 }
                 Ok(())
             }
@@ -147,49 +158,63 @@ impl Part<'_> {
                 }
                 Ok(())
             }
-            "numeric" => self.nested(&OF_NUMBER, 0, value, fields),
-            "evidence" => self.nested(&OF_EVIDENCE, 0, value, fields),
+            "numeric" => self.nested(&NUMERIC_SCHEMA, 0, value, fields),
+            "evidence" => self.nested(&EVIDENCE_SCHEMA, 0, value, fields),
             "syllabus" => Ok(()),
             "predict" => {
                 let message = "a prediction needs tests that run it; ask it as a choice instead".to_owned();
-                Err(Fault { place: self.place(key.span()), what: message })
+                Err(ImportError { position: self.position(key.span()), message })
             }
-            other => Err(self.unknown(key, other, "id, prompt, answer, why, distractors, order, numeric, evidence")),
+            other => {
+                Err(self.unknown_key(key, other, "id, prompt, answer, why, distractors, order, numeric, evidence"))
+            }
         }
     }
 
     /// Reads the fields of a table nested in a card.
-    fn nested(&self, shape: &Shape, n: usize, value: &Spanned<DeValue>, fields: &mut Vec<Field>) -> Result<(), Fault> {
-        for (key, value) in self.table(value, shape.example)? {
+    fn nested(
+        &self,
+        schema: &TableSchema,
+        n: usize,
+        value: &Spanned<DeValue>,
+        fields: &mut Vec<Field>,
+    ) -> Result<(), ImportError> {
+        for (key, value) in self.table(value, schema.example)? {
             let name = key.get_ref().as_ref();
-            match shape.texts.iter().find(|(known, _)| *known == name) {
+            match schema.texts.iter().find(|(known, _)| *known == name) {
                 Some((_, column)) => self.text(column, n, value, fields)?,
-                None if shape.passed_over.contains(&name) => {}
+                None if schema.ignored.contains(&name) => {}
                 None => {
-                    let known: Vec<&str> = shape.texts.iter().map(|(known, _)| *known).collect();
-                    return Err(self.unknown(key, name, &known.join(", ")));
+                    let known: Vec<&str> = schema.texts.iter().map(|(known, _)| *known).collect();
+                    return Err(self.unknown_key(key, name, &known.join(", ")));
                 }
             }
         }
         Ok(())
     }
 
-    fn text(&self, name: &'static str, n: usize, value: &Spanned<DeValue>, to: &mut Vec<Field>) -> Result<(), Fault> {
+    fn text(
+        &self,
+        name: &'static str,
+        n: usize,
+        value: &Spanned<DeValue>,
+        to: &mut Vec<Field>,
+    ) -> Result<(), ImportError> {
         let mut text = self.text_of(value)?;
         // Three quotes wrap a long text; a line break within single ones is meant.
         if self.text.get(value.span()).is_some_and(|raw| raw.starts_with("\"\"\"") || raw.starts_with("'''")) {
             text = card_draft::one_line(&text);
         }
-        to.push(Field { name, n, text, place: self.place(value.span()) });
+        to.push(Field { name, n, text, position: self.position(value.span()) });
         Ok(())
     }
 
-    fn unknown(&self, key: &Spanned<Name>, name: &str, known: &str) -> Fault {
-        let message = format!("there is no `{}` here; it knows {known}", shortened(name));
-        Fault { place: self.place(key.span()), what: message }
+    fn unknown_key(&self, key: &Spanned<KeyName>, name: &str, known: &str) -> ImportError {
+        let message = format!("there is no `{}` here; it knows {known}", truncate(name));
+        ImportError { position: self.position(key.span()), message }
     }
 
-    fn text_of(&self, value: &Spanned<DeValue>) -> Result<String, Fault> {
+    fn text_of(&self, value: &Spanned<DeValue>) -> Result<String, ImportError> {
         match value.get_ref() {
             DeValue::String(text) => Ok(text.clone().into_owned()),
             DeValue::Integer(number) if number.radix() == 10 => Ok(number.as_str().to_owned()),
@@ -202,58 +227,61 @@ impl Part<'_> {
         &self,
         value: &'a Spanned<DeValue<'b>>,
         example: &str,
-    ) -> Result<&'a [Spanned<DeValue<'b>>], Fault> {
+    ) -> Result<&'a [Spanned<DeValue<'b>>], ImportError> {
         match value.get_ref() {
             DeValue::Array(array) => Ok(array),
             _ => Err(self.expected(value, "a list", example)),
         }
     }
 
-    fn table<'a, 'b>(&self, value: &'a Spanned<DeValue<'b>>, example: &str) -> Result<&'a DeTable<'b>, Fault> {
+    fn table<'a, 'b>(&self, value: &'a Spanned<DeValue<'b>>, example: &str) -> Result<&'a DeTable<'b>, ImportError> {
         match value.get_ref() {
             DeValue::Table(table) => Ok(table),
             _ => Err(self.expected(value, "a table", example)),
         }
     }
 
-    fn expected(&self, value: &Spanned<DeValue>, kind: &str, example: &str) -> Fault {
-        Fault { place: self.place(value.span()), what: format!("expected {kind} here, such as `{example}`") }
+    fn expected(&self, value: &Spanned<DeValue>, kind: &str, example: &str) -> ImportError {
+        ImportError {
+            position: self.position(value.span()),
+            message: format!("expected {kind} here, such as `{example}`"),
+        }
     }
 
     /// Converts a span in this section to a line and column in the file.
-    fn place(&self, span: Range<usize>) -> Place {
+    fn position(&self, span: Range<usize>) -> Position {
         let before = self.text.get(..span.start).unwrap_or(self.text);
         let last = before.rsplit_once('\n').map_or(before, |(_, last)| last);
-        Place { line: self.line + before.matches('\n').count(), column: last.chars().count() + 1 }
+        Position { line: self.line + before.matches('\n').count(), column: last.chars().count() + 1 }
     }
 }
 
-type Name<'a> = toml::de::DeString<'a>;
+type KeyName<'a> = toml::de::DeString<'a>;
 
 /// A card's string keys, with the fields they map to.
-const TEXTS: [(&str, &str); 4] = [("id", "id"), ("prompt", "question"), ("answer", "answer"), ("why", "why")];
+const TEXT_KEYS: [(&str, &str); 4] = [("id", "id"), ("prompt", "question"), ("answer", "answer"), ("why", "why")];
 
 /// The allowed keys of a table nested in a card.
-struct Shape {
+struct TableSchema {
     /// String keys, with the fields they map to.
     texts: &'static [(&'static str, &'static str)],
-    passed_over: &'static [&'static str],
+    ignored: &'static [&'static str],
     example: &'static str,
 }
 
-const OF_WRONG: Shape = Shape {
+const DISTRACTOR_SCHEMA: TableSchema = TableSchema {
     texts: &[("text", "wrong #"), ("wrong_because", "why wrong #"), ("belief", "belief #")],
-    passed_over: &["misconception", "refuted"],
+    ignored: &["misconception", "refuted"],
     example: "{ text = \"…\", wrong_because = \"…\" }",
 };
-const OF_NUMBER: Shape = Shape {
+const NUMERIC_SCHEMA: TableSchema = TableSchema {
     texts: &[("unit", "unit"), ("tolerance", "tolerance")],
-    passed_over: &[],
+    ignored: &[],
     example: "numeric = { unit = \"percent\", tolerance = \"1%\" }",
 };
-const OF_EVIDENCE: Shape = Shape {
+const EVIDENCE_SCHEMA: TableSchema = TableSchema {
     texts: &[("lab", "lab"), ("scenario", "scenario")],
-    passed_over: &["shows", "never_shows"],
+    ignored: &["shows", "never_shows"],
     example: "evidence = { lab = \"quorum\", scenario = \"n=3&r=1\" }",
 };
 
@@ -262,7 +290,7 @@ fn one_line(message: &str) -> String {
 }
 
 /// Suggests a fix for a TOML parser error.
-fn fix(message: &str) -> &'static str {
+fn suggest_fix(message: &str) -> &'static str {
     let is_about = |phrase: &str| message.contains(phrase);
     match () {
         () if is_about("duplicate") => "take one of the two away",
@@ -275,26 +303,26 @@ fn fix(message: &str) -> &'static str {
 }
 
 /// Serialises a deck as TOML.
-pub fn write(deck: &OwnDeck) -> String {
+pub fn write(deck: &UserDeck) -> String {
     let mut text = format!("title = {}\nid = {}\n", quoted(&deck.title), quoted(&deck.id));
     deck.cards.iter().for_each(|card| text += &card_text(card));
     text
 }
 
-fn card_text(card: &Draft) -> String {
-    let mut text = format!("\n{CARDS}\n");
+fn card_text(card: &CardDraft) -> String {
+    let mut text = format!("\n{CARDS_HEADER}\n");
     for (name, value) in [("id", &card.id), ("prompt", &card.prompt), ("answer", &card.answer), ("why", &card.why)] {
         if !value.is_empty() {
             text += &format!("{name} = {}\n", quoted(value));
         }
     }
     match &card.kind {
-        Kind::Recall => {}
-        Kind::Choice(wrong) => {
+        DraftKind::Recall => {}
+        DraftKind::Choice(wrong) => {
             text += "distractors = [\n";
             for wrong in wrong {
                 text += &format!("  {{ text = {}", quoted(&wrong.text));
-                for (name, value) in [("belief", &wrong.belief), ("wrong_because", &wrong.because)] {
+                for (name, value) in [("belief", &wrong.misconception), ("wrong_because", &wrong.because)] {
                     if !value.is_empty() {
                         text += &format!(", {name} = {}", quoted(value));
                     }
@@ -303,12 +331,12 @@ fn card_text(card: &Draft) -> String {
             }
             text += "]\n";
         }
-        Kind::Number { unit, tolerance } => {
+        DraftKind::Number { unit, tolerance } => {
             let values = [("unit", unit), ("tolerance", tolerance)].into_iter().filter(|(_, value)| !value.is_empty());
             let pairs: Vec<String> = values.map(|(name, value)| format!("{name} = {}", quoted(value))).collect();
             text += &format!("numeric = {{ {} }}\n", pairs.join(", "));
         }
-        Kind::Order(steps) => {
+        DraftKind::Order(steps) => {
             let steps: Vec<String> = steps.iter().map(|step| format!("  {},\n", quoted(step))).collect();
             text += &format!("order = [\n{}]\n", steps.concat());
         }
@@ -322,12 +350,12 @@ fn card_text(card: &Draft) -> String {
 /// Formats a TOML basic string.
 fn quoted(text: &str) -> String {
     let mut quoted = String::from("\"");
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => quoted.extend(['\\', letter]),
+    for c in text.chars() {
+        match c {
+            '"' | '\\' => quoted.extend(['\\', c]),
             '\n' => quoted += "\\n",
-            letter if letter.is_control() => quoted += &format!("\\u{:04X}", u32::from(letter)),
-            letter => quoted.push(letter),
+            c if c.is_control() => quoted += &format!("\\u{:04X}", u32::from(c)),
+            c => quoted.push(c),
         }
     }
     quoted + "\""
@@ -341,14 +369,14 @@ mod tests {
     use proptest::prelude::*;
 
     fn check(text: &str, expect: Expect) {
-        let read = read(text);
-        let mut report = format!("{:?} {:?}\n{}", read.title, read.id, csv::write(&read.cards));
-        read.faults.iter().for_each(|fault| report += &format!("{fault}\n"));
+        let parsed = parse(text);
+        let mut report = format!("{:?} {:?}\n{}", parsed.title, parsed.id, csv::write(&parsed.cards));
+        parsed.errors.iter().for_each(|error| report += &format!("{error}\n"));
         expect.assert_eq(&report);
     }
 
     #[test]
-    fn a_deck_is_written_as_the_sites_own_cards_are() {
+    fn the_built_in_card_format_is_accepted() {
         check(
             r#"
 title = "Week 3"
@@ -381,7 +409,7 @@ order = ["a", "b", "c"]
     }
 
     #[test]
-    fn a_bad_card_costs_itself_and_is_explained() {
+    fn an_invalid_card_is_skipped_and_reported() {
         check(
             r#"
 title = "Week 3
@@ -479,16 +507,16 @@ answer = "y"
     }
 
     #[test]
-    fn a_text_from_a_word_processor_is_read() {
-        let read = read("title\u{a0}= “Week 3”\n[[cards]]\n\u{a0} prompt = “Why?”\nanswer = „So”\n");
-        assert_eq!((read.title.as_deref(), read.cards.len(), read.n_faults), (Some("Week 3"), 1, 0));
+    fn smart_quotes_are_accepted() {
+        let parsed = parse("title\u{a0}= “Week 3”\n[[cards]]\n\u{a0} prompt = “Why?”\nanswer = „So”\n");
+        assert_eq!((parsed.title.as_deref(), parsed.cards.len(), parsed.n_errors), (Some("Week 3"), 1, 0));
     }
 
     #[test]
-    fn a_line_that_looks_like_a_card_may_stand_in_a_text_of_a_sound_file() {
-        let read = read("[[cards]]\nprompt = \"\"\"\n[[cards]]\n\"\"\"\nanswer = \"x\"\n");
-        assert_eq!((read.cards.len(), read.n_faults), (1, 0));
-        assert_eq!(read.cards[0].prompt, "[[cards]]");
+    fn a_cards_header_inside_a_string_does_not_split_a_valid_file() {
+        let parsed = parse("[[cards]]\nprompt = \"\"\"\n[[cards]]\n\"\"\"\nanswer = \"x\"\n");
+        assert_eq!((parsed.cards.len(), parsed.n_errors), (1, 0));
+        assert_eq!(parsed.cards[0].prompt, "[[cards]]");
     }
 
     proptest! {
@@ -498,21 +526,21 @@ answer = "y"
             text in "(\\[\\[cards\\]\\]\n|prompt|answer|order|distractors|numeric| = |\"\"\"|\"|\\{|\\}|\\[|\\]|,|\n|#|ö|1|\\\\|\\PC){0,50}",
         ) {
             for head in ["", "[[cards]]\nprompt = \"a\"\nanswer = \"b\"\n"] {
-                let read = read(&format!("{head}{text}"));
-                let deck = read.into_deck("x.toml", 0);
-                let again = super::read(&write(&deck));
-                prop_assert_eq!(again.title.as_ref(), Some(&deck.title));
-                prop_assert_eq!(again.cards, deck.cards);
+                let parsed = parse(&format!("{head}{text}"));
+                let deck = parsed.into_deck("x.toml", 0);
+                let reparsed = super::parse(&write(&deck));
+                prop_assert_eq!(reparsed.title.as_ref(), Some(&deck.title));
+                prop_assert_eq!(reparsed.cards, deck.cards);
             }
         }
 
         #[test]
-        fn any_words_survive_being_written(prompt in "\\PC{1,40}", answer in "\\PC{1,40}", wrong in "\\PC{1,40}") {
+        fn any_text_round_trips(prompt in "\\PC{1,40}", answer in "\\PC{1,40}", wrong in "\\PC{1,40}") {
             let table = format!("question,answer,wrong 1,belief 1,why wrong 1\n{}\n", [prompt, answer, wrong].map(|text| {
                 format!("\"{}\"", text.replace('"', "\"\""))
             }).join(","));
-            let deck = csv::kept(&table).into_deck("x.csv", 0);
-            prop_assert_eq!(read(&write(&deck)).cards, deck.cards);
+            let deck = csv::parse_stored(&table).into_deck("x.csv", 0);
+            prop_assert_eq!(parse(&write(&deck)).cards, deck.cards);
         }
     }
 }

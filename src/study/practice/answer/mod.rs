@@ -13,13 +13,13 @@
 
 mod numeral;
 
-use faultline_model::maths::probability::Chance;
+use faultline_model::maths::probability::Probability;
 use faultline_model::tick::Tick;
 
 use self::numeral::{Number, number, ratio};
 use super::value::{MILLION, Value};
 use crate::content::Unit;
-use crate::platform::query::shortened;
+use crate::platform::query::truncate;
 
 /// Maximum input length, in characters.
 const CHARS_MAX: usize = 60;
@@ -29,15 +29,15 @@ const CHARS_MAX: usize = 60;
 /// # Errors
 /// Returns a message that explains the accepted formats.
 pub fn parse(text: &str, unit: Unit) -> Result<Value, String> {
-    let typed = tidy(text)?;
-    let read = match unit {
-        Unit::Duration | Unit::Ms => time(&typed, unit).map(Value::Time),
-        Unit::Percent | Unit::Share => share(&typed).map(Value::Share),
-        Unit::Count => count(&typed).map(Value::Count),
+    let input = normalise(text)?;
+    let parsed = match unit {
+        Unit::Duration | Unit::Ms => time(&input, unit).map(Value::Time),
+        Unit::Percent | Unit::Share => share(&input).map(Value::Share),
+        Unit::Count => count(&input).map(Value::Count),
     };
-    read.map_err(|why| match why {
-        Why::Said(sentence) => sentence,
-        Why::Unread => format!("“{}” cannot be read here: write {}", shortened(text.trim()), example(unit)),
+    parsed.map_err(|error| match error {
+        AnswerError::Message(sentence) => sentence,
+        AnswerError::Invalid => format!("“{}” cannot be read here: write {}", truncate(text.trim()), example(unit)),
     })
 }
 
@@ -47,7 +47,7 @@ pub struct Readings {
     /// The plausible values, most likely first. Never empty.
     pub values: Vec<Value>,
     /// Message to show if none of them is right, set when the input has no unit.
-    pub doubt: Option<String>,
+    pub ambiguity: Option<String>,
 }
 
 /// Parses a student's input in every plausible way.
@@ -55,22 +55,21 @@ pub struct Readings {
 /// # Errors
 /// Returns a message that explains the accepted formats.
 pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
-    let typed = tidy(text)?;
-    let first = parse(&typed, unit);
-    let mut spellings = vec![grouped(&typed), typed.replace(',', ".")];
-    let (figures, name) =
-        typed.split_at(typed.find(|letter: char| letter.is_ascii_alphabetic()).unwrap_or(typed.len()));
-    let is_bare = name.is_empty() && !typed.contains(['%', '/']);
+    let input = normalise(text)?;
+    let first = parse(&input, unit);
+    let mut spellings = vec![strip_thousands_separators(&input), input.replace(',', ".")];
+    let (digits_part, name) = input.split_at(input.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(input.len()));
+    let is_bare = name.is_empty() && !input.contains(['%', '/']);
     match unit {
-        Unit::Percent if is_bare => spellings.push(format!("{typed} %")),
-        Unit::Duration if typed.matches(':').count() == 1 => match unit_length(name) {
-            None if name.is_empty() => spellings.push(format!("{typed}:00")),
-            Some(Tick::HOUR) => spellings.push(format!("{}:00", figures.trim_end())),
-            Some(Tick::MINUTE) => spellings.push(figures.trim_end().to_owned()),
+        Unit::Percent if is_bare => spellings.push(format!("{input} %")),
+        Unit::Duration if input.matches(':').count() == 1 => match unit_length(name) {
+            None if name.is_empty() => spellings.push(format!("{input}:00")),
+            Some(Tick::HOUR) => spellings.push(format!("{}:00", digits_part.trim_end())),
+            Some(Tick::MINUTE) => spellings.push(digits_part.trim_end().to_owned()),
             _ => {}
         },
         Unit::Duration if is_bare && first.is_err() => {
-            let number = grouped(&typed);
+            let number = strip_thousands_separators(&input);
             spellings.extend(["min", "s", "h", "d"].map(|unit| format!("{number} {unit}")));
         }
         _ => {}
@@ -82,25 +81,25 @@ pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
         }
     }
     match first {
-        Err(why) if values.is_empty() => Err(why),
-        Err(why) if is_bare && unit == Unit::Duration && !typed.contains(':') => {
-            Ok(Readings { values, doubt: Some(why) })
+        Err(error) if values.is_empty() => Err(error),
+        Err(error) if is_bare && unit == Unit::Duration && !input.contains(':') => {
+            Ok(Readings { values, ambiguity: Some(error) })
         }
-        _ => Ok(Readings { values, doubt: None }),
+        _ => Ok(Readings { values, ambiguity: None }),
     }
 }
 
 /// Removes thousands separators: `4,000`, `4.000`, `4 000`, `4'000`.
-fn grouped(text: &str) -> String {
-    let letters: Vec<char> = text.chars().collect();
-    let is_digit = |at: usize| letters.get(at).is_some_and(char::is_ascii_digit);
+fn strip_thousands_separators(text: &str) -> String {
+    let chars: Vec<char> = text.chars().collect();
+    let is_digit = |at: usize| chars.get(at).is_some_and(char::is_ascii_digit);
     let is_between = |at: usize| {
-        matches!(letters[at], ',' | '.' | ' ' | '\'' | '’')
+        matches!(chars[at], ',' | '.' | ' ' | '\'' | '’')
             && (at > 0 && is_digit(at - 1) && !text.starts_with('0'))
             && (1..=3).all(|next| is_digit(at + next))
             && !is_digit(at + 4)
     };
-    (0..letters.len()).filter(|at| !is_between(*at)).map(|at| letters[at]).collect()
+    (0..chars.len()).filter(|at| !is_between(*at)).map(|at| chars[at]).collect()
 }
 
 /// Describes the accepted formats for a unit, with examples.
@@ -115,24 +114,24 @@ pub fn example(unit: Unit) -> &'static str {
 }
 
 /// A parse failure, with a specific message or without.
-enum Why {
-    Said(String),
-    Unread,
+enum AnswerError {
+    Message(String),
+    Invalid,
 }
 
 /// Leading words that mark an approximation and are ignored.
 const ABOUT: [&str; 9] = ["about", "approx", "approximately", "around", "roughly", "nearly", "almost", "ca", "circa"];
 
 /// Normalises case and white space, and strips filler such as `≈`, `about` and `per year`.
-fn tidy(text: &str) -> Result<String, String> {
+fn normalise(text: &str) -> Result<String, String> {
     if text.chars().count() > CHARS_MAX {
-        return Err(format!("“{}” is too long for a number", shortened(text)));
+        return Err(format!("“{}” is too long for a number", truncate(text)));
     }
-    let plain = |letter: char| match letter {
-        letter if letter.is_whitespace() => ' ',
+    let plain = |c: char| match c {
+        c if c.is_whitespace() => ' ',
         'µ' | 'μ' => 'u',
         '−' => '-',
-        letter => letter.to_ascii_lowercase(),
+        c => c.to_ascii_lowercase(),
     };
     let plain: String = text.chars().map(plain).collect();
     let mut plain = plain.trim().trim_start_matches(['=', '~', '≈', '+']).trim_start();
@@ -169,7 +168,7 @@ fn clock(text: &str) -> Option<Tick> {
     Some(Tick(before * 60 * Tick::SECOND.0 + seconds.times(Tick::SECOND.0)?))
 }
 
-fn time(text: &str, unit: Unit) -> Result<Tick, Why> {
+fn time(text: &str, unit: Unit) -> Result<Tick, AnswerError> {
     if let Some(time) = clock(text) {
         return Ok(time);
     }
@@ -181,7 +180,7 @@ fn time(text: &str, unit: Unit) -> Result<Tick, Why> {
     let mut before = Tick::ZERO;
     while !rest.is_empty() {
         let (number, after) = number(rest)?;
-        let end = after.find(|letter: char| !letter.is_ascii_alphabetic()).unwrap_or(after.len());
+        let end = after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len());
         let name = &after[..end];
         let length = match (name, unit) {
             ("", Unit::Ms) if rest == text && after.is_empty() => Tick::MILLISECOND,
@@ -191,12 +190,12 @@ fn time(text: &str, unit: Unit) -> Result<Tick, Why> {
             ("", _) if after.is_empty() && before == Tick::MINUTE => Tick::SECOND,
             ("", _) if after.is_empty() => {
                 let sentence = "A time needs its unit: write 43m 50s, 43:50 or 0.73 h";
-                return Err(Why::Said(sentence.to_owned()));
+                return Err(AnswerError::Message(sentence.to_owned()));
             }
-            (name, _) => unit_length(name).ok_or(Why::Unread)?,
+            (name, _) => unit_length(name).ok_or(AnswerError::Invalid)?,
         };
         before = length;
-        total = total + Tick(number.times(length.0).ok_or(Why::Unread)?);
+        total = total + Tick(number.times(length.0).ok_or(AnswerError::Invalid)?);
         rest = after[end..].trim_start().trim_start_matches([',', '.']).trim_start();
         rest = rest.strip_prefix("and ").unwrap_or(rest);
     }
@@ -218,44 +217,45 @@ fn unit_length(name: &str) -> Option<Tick> {
     })
 }
 
-fn share(text: &str) -> Result<Chance, Why> {
+fn share(text: &str) -> Result<Probability, AnswerError> {
     if let Some(nines) = text.strip_suffix("nines").or(text.strip_suffix("nine")) {
-        return nines_of(nines.trim_end()).ok_or(Why::Unread);
+        return nines_of(nines.trim_end()).ok_or(AnswerError::Invalid);
     }
     let (first, rest) = number(text)?;
-    let too_much = || Why::Said(format!("“{text}” is more than the whole: a share is at most 100 %, or 1"));
-    if let Some(below) = rest.strip_prefix('/') {
-        let (whole, after) = number(below.trim_start())?;
-        let (up, of) = ratio(first, whole).filter(|_| after.is_empty()).ok_or(Why::Unread)?;
-        return Ok(Chance::from_parts(up, of.checked_sub(up).ok_or_else(too_much)?));
+    let too_much = || AnswerError::Message(format!("“{text}” is more than the whole: a share is at most 100 %, or 1"));
+    if let Some(denominator) = rest.strip_prefix('/') {
+        let (whole, after) = number(denominator.trim_start())?;
+        let (up, total) = ratio(first, whole).filter(|_| after.is_empty()).ok_or(AnswerError::Invalid)?;
+        return Ok(Probability::from_parts(up, total.checked_sub(up).ok_or_else(too_much)?));
     }
     let exponent = match rest {
         "%" | "percent" | "per cent" | "pct" => first.exponent - 2,
         "" if first.is_above_one() => first.exponent - 2,
         "" => first.exponent,
         _ if unit_length(rest).is_some() => return Err(mismatch(text, "a time", Unit::Percent)),
-        _ => return Err(Why::Unread),
+        _ => return Err(AnswerError::Invalid),
     };
-    let whole = 10u128.checked_pow(exponent.min(0).unsigned_abs()).ok_or(Why::Unread)?;
-    let up = Number { exponent: exponent.max(0), ..first }.parts().ok_or(Why::Unread)?;
-    Ok(Chance::from_parts(up, whole.checked_sub(up).ok_or_else(too_much)?))
+    let whole = 10u128.checked_pow(exponent.min(0).unsigned_abs()).ok_or(AnswerError::Invalid)?;
+    let up = Number { exponent: exponent.max(0), ..first }.to_integer().ok_or(AnswerError::Invalid)?;
+    Ok(Probability::from_parts(up, whole.checked_sub(up).ok_or_else(too_much)?))
 }
 
 /// Parses a number of nines, in digits or as a word, as 1 − 10⁻ⁿ.
-fn nines_of(n: &str) -> Option<Chance> {
+fn nines_of(n: &str) -> Option<Probability> {
     const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
     let word = WORDS.iter().position(|word| *word == n).map(|at| at as u32 + 1);
     let n = word.or_else(|| n.parse().ok()).filter(|n| (1..=20).contains(n))?;
-    Some(Chance::from_parts(10u128.pow(n) - 1, 1))
+    Some(Probability::from_parts(10u128.pow(n) - 1, 1))
 }
 
-fn count(text: &str) -> Result<u64, Why> {
+fn count(text: &str) -> Result<u64, AnswerError> {
     let (first, rest) = number(text)?;
-    if let Some(below) = rest.strip_prefix('/') {
-        let (whole, after) = number(below.trim_start())?;
-        let (up, of) = ratio(first, whole).filter(|(_, of)| after.is_empty() && *of > 0).ok_or(Why::Unread)?;
-        let millionths = up.checked_mul(MILLION.into()).ok_or(Why::Unread)? / of;
-        return u64::try_from(millionths).map_err(|_| Why::Unread);
+    if let Some(denominator) = rest.strip_prefix('/') {
+        let (whole, after) = number(denominator.trim_start())?;
+        let (up, total) =
+            ratio(first, whole).filter(|(_, total)| after.is_empty() && *total > 0).ok_or(AnswerError::Invalid)?;
+        let millionths = up.checked_mul(MILLION.into()).ok_or(AnswerError::Invalid)? / total;
+        return u64::try_from(millionths).map_err(|_| AnswerError::Invalid);
     }
     let (name, more) = rest.split_once(' ').unwrap_or((rest, ""));
     let power = match name {
@@ -268,17 +268,20 @@ fn count(text: &str) -> Result<u64, Why> {
     match if power > 0 { more } else { rest } {
         "%" => Err(mismatch(text, "a share", Unit::Count)),
         // Accept a trailing `×`, `times` or the name of what is counted.
-        "×" => first.times(MILLION).ok_or(Why::Unread),
+        "×" => first.times(MILLION).ok_or(AnswerError::Invalid),
         name if ["ms", "s", "min", "h"].contains(&name) => Err(mismatch(text, "a time", Unit::Count)),
-        name if name.chars().all(|letter| letter.is_ascii_alphabetic() || letter == ' ') => {
-            first.times(MILLION).ok_or(Why::Unread)
+        name if name.chars().all(|c| c.is_ascii_alphabetic() || c == ' ') => {
+            first.times(MILLION).ok_or(AnswerError::Invalid)
         }
-        _ => Err(Why::Unread),
+        _ => Err(AnswerError::Invalid),
     }
 }
 
-fn mismatch(text: &str, kind: &str, unit: Unit) -> Why {
-    Why::Said(format!("“{text}” is {kind}, and the question asks for another thing: write {}", example(unit)))
+fn mismatch(text: &str, kind: &str, unit: Unit) -> AnswerError {
+    AnswerError::Message(format!(
+        "“{text}” is {kind}, and the question asks for another thing: write {}",
+        example(unit)
+    ))
 }
 
 #[cfg(test)]
@@ -288,15 +291,15 @@ mod tests {
 
     /// Asserts the formatted result of parsing `text`, or its error message.
     fn check(text: &str, unit: Unit, expect: &str) {
-        let shown = match parse(text, unit) {
-            Ok(value) => value.shown(unit),
-            Err(why) => why,
+        let formatted = match parse(text, unit) {
+            Ok(value) => value.format(unit),
+            Err(error) => error,
         };
-        assert_eq!(shown, expect, "{text}");
+        assert_eq!(formatted, expect, "{text}");
     }
 
     #[test]
-    fn times_are_read_as_people_write_them() {
+    fn common_duration_formats_are_parsed() {
         for text in ["43m 50s", "43:50", "43 min 50 s", "43min50s", "43 minutes and 50 seconds", "2630 s", "= 0:43:50"]
         {
             check(text, Unit::Duration, "43 min 50 s");
@@ -354,10 +357,10 @@ mod tests {
     /// Asserts all readings of `text`, formatted.
     fn check_readings(text: &str, unit: Unit, expect: &str) {
         let actual = readings(text, unit).map(|readings| {
-            let shown: Vec<String> = readings.values.iter().map(|value| value.shown(unit)).collect();
-            shown.join(", ") + if readings.doubt.is_some() { ", if right" } else { "" }
+            let formatted: Vec<String> = readings.values.iter().map(|value| value.format(unit)).collect();
+            formatted.join(", ") + if readings.ambiguity.is_some() { ", if right" } else { "" }
         });
-        assert_eq!(actual.unwrap_or_else(|why| why), expect, "{text}");
+        assert_eq!(actual.unwrap_or_else(|error| error), expect, "{text}");
     }
 
     #[test]
@@ -392,7 +395,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_says_what_could() {
+    fn errors_describe_the_accepted_formats() {
         check("", Unit::Count, "Nothing is written yet");
         check("-3", Unit::Count, "A number below zero cannot be the answer");
         check(
@@ -429,36 +432,36 @@ mod tests {
 
     proptest! {
         #[test]
-        fn nothing_that_is_typed_makes_it_panic(text in "\\PC{0,70}") {
+        fn arbitrary_input_does_not_panic(text in "\\PC{0,70}") {
             for (_, unit) in Unit::ALL {
                 let _ = parse(&text, unit);
             }
         }
 
         #[test]
-        fn nothing_made_of_numbers_and_units_makes_it_panic(text in "[0-9e.,:/% +msuhdinw-]{0,40}") {
+        fn number_like_input_does_not_panic(text in "[0-9e.,:/% +msuhdinw-]{0,40}") {
             for (_, unit) in Unit::ALL {
                 let _ = parse(&text, unit);
             }
         }
 
         #[test]
-        fn a_time_is_read_as_it_is_shown(us in 0..100_000_000_000_000u64) {
+        fn a_formatted_duration_round_trips(us in 0..100_000_000_000_000u64) {
             let time = Tick(us);
-            let shown = Value::Time(time).shown(Unit::Duration);
-            let Ok(Value::Time(read)) = parse(&shown, Unit::Duration) else { panic!("{shown}") };
+            let formatted = Value::Time(time).format(Unit::Duration);
+            let Ok(Value::Time(parsed)) = parse(&formatted, Unit::Duration) else { panic!("{formatted}") };
             // A day within years, a minute within days, a twentieth of a second below.
-            let off = if us < Tick::DAY.0 { 50_001 } else if us < 2 * Tick::YEAR.0 { 30_000_001 } else { Tick::DAY.0 };
-            prop_assert!(read.0.abs_diff(us) <= off, "{} is read as {}", shown, read);
+            let max_error = if us < Tick::DAY.0 { 50_001 } else if us < 2 * Tick::YEAR.0 { 30_000_001 } else { Tick::DAY.0 };
+            prop_assert!(parsed.0.abs_diff(us) <= max_error, "{} is read as {}", formatted, parsed);
         }
 
         #[test]
-        fn a_share_is_read_as_it_is_shown(up in 1..1_000_000u64) {
-            let share = Chance::from_parts(up.into(), (1_000_000 - up).into());
+        fn a_formatted_share_round_trips(up in 1..1_000_000u64) {
+            let share = Probability::from_parts(up.into(), (1_000_000 - up).into());
             for unit in [Unit::Percent, Unit::Share] {
-                let shown = Value::Share(share).shown(unit);
-                let Ok(Value::Share(read)) = parse(&shown, unit) else { panic!("{shown}") };
-                prop_assert!((read.up - share.up).abs() <= 6e-4 * share.up.min(share.down), "{}", shown);
+                let formatted = Value::Share(share).format(unit);
+                let Ok(Value::Share(parsed)) = parse(&formatted, unit) else { panic!("{formatted}") };
+                prop_assert!((parsed.up - share.up).abs() <= 6e-4 * share.up.min(share.down), "{}", formatted);
             }
         }
     }

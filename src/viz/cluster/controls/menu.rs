@@ -3,16 +3,16 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::Desk;
+use super::ClusterControls;
 use crate::platform::browser;
 
 const CLOSE: &str = "Close";
 
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
-    pub desk: Desk,
+    pub controls: ClusterControls,
     /// Position in percent of the visualisation's width and height; `None` places it below.
-    pub place: Option<(i32, i32)>,
+    pub position: Option<(i32, i32)>,
     /// The menu's content.
     pub children: Html,
 }
@@ -20,11 +20,11 @@ pub struct MenuProps {
 /// The popup menu. Escape closes it.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
-    let own = use_node_ref();
+    let menu_ref = use_node_ref();
     {
-        let own = own.clone();
-        use_effect_with(props.place, move |place| {
-            if let (Some(menu), Some((x, y))) = (own.cast::<HtmlElement>(), place) {
+        let menu_ref = menu_ref.clone();
+        use_effect_with(props.position, move |position| {
+            if let (Some(menu), Some((x, y))) = (menu_ref.cast::<HtmlElement>(), position) {
                 // Fails only for read-only styles.
                 let _ = menu.style().set_property("--x", &format!("{x}%"));
                 let _ = menu.style().set_property("--y", &format!("{y}%"));
@@ -33,12 +33,12 @@ pub fn Menu(props: &MenuProps) -> Html {
     }
     {
         // Move keyboard focus into the menu.
-        use_effect_with(props.place.is_some(), |_| browser::focus(".menu :is(select, button)"));
+        use_effect_with(props.position.is_some(), |_| browser::focus(".menu :is(select, button)"));
     }
     let close = {
-        let desk = props.desk.clone();
+        let controls = props.controls.clone();
         Callback::from(move |()| {
-            desk.unpick();
+            controls.deselect();
             browser::focus(".cluster");
         })
     };
@@ -51,13 +51,13 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         })
     };
-    let side = match props.place {
+    let side = match props.position {
         None => "below",
         Some((_, y)) if y > 55 => "above-it",
         _ => "",
     };
     html! {
-        <div ref={own} class={classes!("menu", "deeds-of-lab", side)} {onkeydown}>
+        <div ref={menu_ref} class={classes!("menu", "deeds-of-lab", side)} {onkeydown}>
             { props.children.clone() }
             <button type="button" class="close" onclick={close.reform(|_| ())} aria-label={CLOSE}>{ "×" }</button>
         </div>

@@ -11,13 +11,13 @@ mod partition;
 use faultline_model::ids::{Endpoint, MessageId};
 use yew::prelude::*;
 
-pub use self::actions::{Offer, Offers, actions};
+pub use self::actions::{ClientOpButton, MenuOptions, action_controls};
 pub use self::menu::Menu;
-pub use self::partition::{Cut, Side};
+pub use self::partition::{PartitionDraft, Side};
 
 /// A selectable element of the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Selected {
+pub enum Selection {
     Replica(u8),
     Client(u8),
     Link(Endpoint, Endpoint),
@@ -26,74 +26,74 @@ pub enum Selected {
 
 /// The current selection, partition draft and zoom.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct DeskState {
-    pub selected: Option<Selected>,
-    pub cut: Option<Cut>,
+pub struct ControlsState {
+    pub selected: Option<Selection>,
+    pub partition: Option<PartitionDraft>,
     /// Whether the space-time diagram shows the whole run rather than a window.
     pub is_whole: bool,
 }
 
 /// The controls' state and the callback that updates it.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Desk {
-    state: DeskState,
-    on_change: Callback<DeskState>,
+pub struct ClusterControls {
+    state: ControlsState,
+    on_change: Callback<ControlsState>,
 }
 
-impl Selected {
+impl Selection {
     /// Returns the id that [`Selection::from_name`] parses: `r0`, `c1`, `m12`, `r0-r1`.
     pub fn name(self) -> String {
         match self {
-            Selected::Replica(replica) => Endpoint::Replica(replica).to_string(),
-            Selected::Client(client) => Endpoint::Client(client).to_string(),
-            Selected::Link(from, to) => format!("{from}-{to}"),
-            Selected::Message(message) => message.to_string(),
+            Selection::Replica(replica) => Endpoint::Replica(replica).to_string(),
+            Selection::Client(client) => Endpoint::Client(client).to_string(),
+            Selection::Link(from, to) => format!("{from}-{to}"),
+            Selection::Message(message) => message.to_string(),
         }
     }
 
     /// Parses an id from [`Selection::name`].
-    pub fn of_name(name: &str) -> Option<Selected> {
+    pub fn from_name(name: &str) -> Option<Selection> {
         if let Some((from, to)) = name.split_once('-') {
-            return Some(Selected::Link(from.parse().ok()?, to.parse().ok()?));
+            return Some(Selection::Link(from.parse().ok()?, to.parse().ok()?));
         }
         match name.parse() {
-            Ok(Endpoint::Replica(replica)) => Some(Selected::Replica(replica)),
-            Ok(Endpoint::Client(client)) => Some(Selected::Client(client)),
-            Err(_) => name.parse().ok().map(Selected::Message),
+            Ok(Endpoint::Replica(replica)) => Some(Selection::Replica(replica)),
+            Ok(Endpoint::Client(client)) => Some(Selection::Client(client)),
+            Err(_) => name.parse().ok().map(Selection::Message),
         }
     }
 
     fn endpoint(self) -> Option<Endpoint> {
         match self {
-            Selected::Replica(replica) => Some(Endpoint::Replica(replica)),
-            Selected::Client(client) => Some(Endpoint::Client(client)),
+            Selection::Replica(replica) => Some(Endpoint::Replica(replica)),
+            Selection::Client(client) => Some(Endpoint::Client(client)),
             _ => None,
         }
     }
 }
 
-impl Desk {
+impl ClusterControls {
     /// Creates the controls. `on_change` receives each new state.
-    pub fn new(state: DeskState, on_change: Callback<DeskState>) -> Desk {
-        Desk { state, on_change }
+    pub fn new(state: ControlsState, on_change: Callback<ControlsState>) -> ClusterControls {
+        ClusterControls { state, on_change }
     }
 
-    pub fn selected(&self) -> Option<Selected> {
+    pub fn selected(&self) -> Option<Selection> {
         self.state.selected
     }
 
     /// Returns the partition being drawn, if any.
-    pub fn cut(&self) -> Option<Cut> {
-        self.state.cut
+    pub fn partition(&self) -> Option<PartitionDraft> {
+        self.state.partition
     }
 
     /// Returns a node's id, its CSS classes, and its side of the partition being drawn.
-    pub fn standing(&self, endpoint: Endpoint) -> (String, Classes, &'static str) {
+    pub fn node_attributes(&self, endpoint: Endpoint) -> (String, Classes, &'static str) {
         let selected = match endpoint {
-            Endpoint::Replica(replica) => Selected::Replica(replica),
-            Endpoint::Client(client) => Selected::Client(client),
+            Endpoint::Replica(replica) => Selection::Replica(replica),
+            Endpoint::Client(client) => Selection::Client(client),
         };
-        let (side_class, side) = match self.state.cut.and_then(|cut| cut.side_of(endpoint)) {
+        let (side_class, side) = match self.state.partition.and_then(|partition| partition.side_of(endpoint)) {
             Some(Side::A) => ("side-a", "1"),
             Some(Side::B) => ("side-b", "2"),
             None => ("", ""),
@@ -108,22 +108,22 @@ impl Desk {
     }
 
     /// Selects an element or, while a partition is being drawn, moves an endpoint to the other side.
-    pub fn pick(&self, selected: Selected) {
-        match (self.state.cut, selected.endpoint()) {
-            (Some(cut), Some(endpoint)) => self.set_cut(Some(cut.toggled(endpoint))),
+    pub fn select(&self, selected: Selection) {
+        match (self.state.partition, selected.endpoint()) {
+            (Some(partition), Some(endpoint)) => self.set_partition(Some(partition.toggled(endpoint))),
             (Some(_), None) => {}
             (None, _) => self.change(|state| state.selected = Some(selected)),
         }
     }
 
     /// Clears the selection.
-    pub fn unpick(&self) {
+    pub fn deselect(&self) {
         self.change(|state| state.selected = None);
     }
 
     /// Starts, updates or ends drawing a partition.
-    pub fn set_cut(&self, cut: Option<Cut>) {
-        self.change(|state| state.cut = cut);
+    pub fn set_partition(&self, partition: Option<PartitionDraft>) {
+        self.change(|state| state.partition = partition);
     }
 
     /// Switches between the whole run and a window around the playhead.
@@ -131,7 +131,7 @@ impl Desk {
         self.change(|state| state.is_whole = is_whole);
     }
 
-    fn change(&self, change: impl FnOnce(&mut DeskState)) {
+    fn change(&self, change: impl FnOnce(&mut ControlsState)) {
         let mut next = self.state;
         change(&mut next);
         self.on_change.emit(next);
@@ -143,26 +143,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parts_of_the_picture_are_found_by_their_names() {
+    fn selection_names_round_trip() {
         for name in ["r0", "c8", "m12", "r0-r1", "c0-r2"] {
-            assert_eq!(Selected::of_name(name).map(Selected::name).as_deref(), Some(name));
+            assert_eq!(Selection::from_name(name).map(Selection::name).as_deref(), Some(name));
         }
         for name in ["", "x1", "r0-", "r99", "r0-x"] {
-            assert_eq!(Selected::of_name(name), None, "{name}");
+            assert_eq!(Selection::from_name(name), None, "{name}");
         }
     }
 
     #[test]
-    fn a_click_moves_an_endpoint_over_while_a_cut_is_drawn_and_chooses_it_otherwise() {
-        let next = std::rc::Rc::new(std::cell::Cell::new(DeskState::default()));
-        let desk = |state| {
+    fn a_click_switches_sides_while_partitioning_and_selects_otherwise() {
+        let next = std::rc::Rc::new(std::cell::Cell::new(ControlsState::default()));
+        let controls = |state| {
             let next = next.clone();
-            Desk::new(state, Callback::from(move |state| next.set(state)))
+            ClusterControls::new(state, Callback::from(move |state| next.set(state)))
         };
-        desk(DeskState::default()).pick(Selected::Replica(1));
-        assert_eq!(next.get().selected, Some(Selected::Replica(1)));
-        let cut = Cut::proposed(3, 0);
-        desk(DeskState { cut: Some(cut), ..DeskState::default() }).pick(Selected::Replica(1));
-        assert_eq!(next.get().cut, Some(cut.toggled(Endpoint::Replica(1))));
+        controls(ControlsState::default()).select(Selection::Replica(1));
+        assert_eq!(next.get().selected, Some(Selection::Replica(1)));
+        let partition = PartitionDraft::proposed(3, 0);
+        controls(ControlsState { partition: Some(partition), ..ControlsState::default() })
+            .select(Selection::Replica(1));
+        assert_eq!(next.get().partition, Some(partition.toggled(Endpoint::Replica(1))));
     }
 }

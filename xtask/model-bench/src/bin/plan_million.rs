@@ -8,7 +8,7 @@ use faultline_model::placement::rebalance::{KEYS_MAX, Setup, plan};
 fn main() {
     let setup = Setup { n_keys: KEYS_MAX, ..Setup::default() };
     model_bench::measure(|| {
-        let plan = plan(black_box(&setup)).expect("the setup is possible");
+        let plan = plan(black_box(&setup)).expect("the setup is valid");
         assert_eq!(black_box(job::run(plan)).stages.len(), 1);
         KEYS_MAX as usize
     });

@@ -40,7 +40,7 @@ fn progress() -> Progress {
             let _ = writeln!(text, "{},{at},{rating},recall,,60", id(card));
         }
     }
-    let (progress, _) = Progress::parse(&text).expect("the text has the form of the store");
+    let (progress, _) = Progress::parse(&text).expect("the text is in the storage format");
     assert_eq!(progress.reviews().len() as u64, N_CARDS * N_REVIEWS, "the store holds them all");
     progress
 }

@@ -6,15 +6,15 @@ use rand_xoshiro::rand_core::Rng;
 
 use super::*;
 use crate::alerting;
-use crate::caching::Rule;
+use crate::caching::EvictionPolicy;
 use crate::caching::hits::count;
-use crate::caching::workload::{Habit, Workload};
+use crate::caching::workload::{AccessPattern, Workload};
 use crate::job;
-use crate::maths::caching::{counted_share, room_for};
+use crate::maths::caching::{capacity_for, measured_hit_ratio};
 use crate::maths::queueing::mean_response;
-use crate::maths::storm::{self, Closed};
+use crate::maths::storm::{self, ClosedForm};
 use crate::prng::stream;
-use crate::queueing::{self, Paced, Setup, Simulation, Work};
+use crate::queueing::{self, Paced, ServiceTimeDist, Setup, Simulation};
 use crate::retry_storm::ServiceJob;
 
 const EXAMPLE: Service = Service {
@@ -28,13 +28,16 @@ const EXAMPLE: Service = Service {
 };
 
 #[test]
-fn a_service_that_is_three_quarters_busy_is_what_is_advised() {
-    assert_eq!((EXAMPLE.busy_percent(), EXAMPLE.least(), EXAMPLE.advised()), (75, 13, 16));
-    assert_eq!((EXAMPLE.capacity(), EXAMPLE.load_max(), EXAMPLE.misses(), EXAMPLE.alarm()), (400, 340, 30, 15_552));
+fn recommended_size_gives_75_percent_utilisation() {
+    assert_eq!((EXAMPLE.busy_percent(), EXAMPLE.servers_min(), EXAMPLE.servers_recommended()), (75, 13, 16));
+    assert_eq!(
+        (EXAMPLE.capacity(), EXAMPLE.load_max(), EXAMPLE.misses(), EXAMPLE.alert_threshold()),
+        (400, 340, 30, 15_552)
+    );
     let small = Service { servers: 8, ..EXAMPLE };
-    assert_eq!((small.holds(), small.busy_percent(), small.p99()), (false, 150, None));
-    assert_eq!(small.holding(), EXAMPLE);
-    let large = Service { load: 1_900, ..EXAMPLE }.holding();
+    assert_eq!((small.is_stable(), small.busy_percent(), small.p99()), (false, 150, None));
+    assert_eq!(small.stabilised(), EXAMPLE);
+    let large = Service { load: 1_900, ..EXAMPLE }.stabilised();
     assert_eq!((large.servers, large.outage(false).capacity_per_s), (102, 2_550));
 }
 
@@ -43,9 +46,9 @@ fn response_times_are_those_of_a_simulated_queue() {
     let setup = Setup {
         n_queues: 1,
         n_servers: 16,
-        rule: queueing::Rule::Turns,
+        rule: queueing::BalancingPolicy::Turns,
         busy_percent: 75,
-        work: Work::Random,
+        work: ServiceTimeDist::Random,
         service: EXAMPLE.work,
         slowness: 1,
         is_failing: false,
@@ -54,13 +57,13 @@ fn response_times_are_those_of_a_simulated_queue() {
         seed: 7,
     };
     let simulated = job::run(Simulation::new(&setup)).times.quantile(990_000).0;
-    let calculated = EXAMPLE.p99().expect("it holds").0;
-    assert!(calculated.abs_diff(simulated) * 50 < simulated, "{calculated} said, {simulated} simulated");
+    let calculated = EXAMPLE.p99().expect("it is stable").0;
+    assert!(calculated.abs_diff(simulated) * 50 < simulated, "{calculated} calculated, {simulated} simulated");
 }
 
 #[test]
-fn without_a_limit_to_retries_the_example_stays_down_and_the_cure_brings_it_back() {
-    let after = |is_cured| down_for(job::run(ServiceJob::new(&EXAMPLE.outage(is_cured))).recovery);
+fn example_recovers_only_with_the_mitigations() {
+    let after = |is_mitigated| down_for(job::run(ServiceJob::new(&EXAMPLE.outage(is_mitigated))).recovery);
     assert_eq!(after(false), None);
     assert!(after(true).is_some_and(|time| time <= Tick(3_000_000)), "{:?}", after(true));
 }
@@ -68,8 +71,8 @@ fn without_a_limit_to_retries_the_example_stays_down_and_the_cure_brings_it_back
 /// Yields a fixed sequence of pseudo-random services.
 fn services() -> impl Iterator<Item = Service> {
     const N_SERVICES: usize = 100;
-    let mut luck = stream(7, "test", "services");
-    let mut any = move |from: u64, to: u64| from + luck.next_u64() % (to - from + 1);
+    let mut rng = stream(7, "test", "services");
+    let mut any = move |from: u64, to: u64| from + rng.next_u64() % (to - from + 1);
     std::iter::repeat_with(move || {
         let work = Tick(any(2, 400) * 1_000);
         let load = any(5, 2_000) as u32;
@@ -77,21 +80,21 @@ fn services() -> impl Iterator<Item = Service> {
         let [timeout_works, tries] = [any(4, 40), any(1, 4)];
         let timeout = Tick((work.0 * timeout_works).clamp(10_000, 30_000_000));
         let (hits_percent, database) = (any(0, 99) as u8, any(10, 4_000) as u32);
-        Service { load, servers, work, timeout, tries: tries as u8, hits_percent, database }.holding()
+        Service { load, servers, work, timeout, tries: tries as u8, hits_percent, database }.stabilised()
     })
     .filter(|service| service.servers <= SERVERS_MAX)
     .take(N_SERVICES)
 }
 
 /// Erlang's C by the textbook formula, with factorials as sums of logarithms. The model uses a recurrence instead.
-fn waits(servers: u32, load: f64) -> f64 {
+fn erlang_c_by_definition(servers: u32, load: f64) -> f64 {
     let term = |n: u32| exp(f64::from(n) * log(load) - (1..=n).map(|i| log(f64::from(i))).sum::<f64>());
     let all = term(servers) * f64::from(servers) / (f64::from(servers) - load);
     all / ((0..servers).map(term).sum::<f64>() + all)
 }
 
 #[test]
-fn a_hundred_services_answer_as_fast_as_their_queues() {
+fn random_services_match_simulated_response_times() {
     for service in services() {
         let setup = Setup {
             n_queues: 1,
@@ -102,87 +105,96 @@ fn a_hundred_services_answer_as_fast_as_their_queues() {
             ..Setup::DEFAULT
         };
         let simulated = job::run(Simulation::paced(&Paced { setup, per_s: Some(service.load) }));
-        let responses = service.responses().expect("it holds");
+        let responses = service.responses().expect("it is stable");
         let needed = f64::from(service.load) * service.work.0 as f64 / 1e6;
-        assert!((responses.waits() - waits(service.servers, needed)).abs() < 1e-9, "{service:?}");
+        assert!((responses.waits() - erlang_c_by_definition(service.servers, needed)).abs() < 1e-9, "{service:?}");
         let mean = mean_response(&simulated).expect("ten batches");
         // Near saturation, a queue takes longer than the run to reach its steady state.
-        let is_calm = needed < 0.9 * f64::from(service.servers);
-        assert!(!is_calm || (mean.value - responses.mean_us()).abs() < 2.5 * mean.half, "{service:?}: {mean:?}");
-        let slower = simulated.times.slower_ppm(service.p99().expect("it holds"));
-        assert!(!is_calm || (5_000..20_000).contains(&slower), "{service:?}: {slower} ppm took longer");
-        let late = simulated.times.slower_ppm(service.timeout) / 1_000;
-        let calculated = service.late_permille().expect("it holds");
+        let is_well_below_capacity = needed < 0.9 * f64::from(service.servers);
         assert!(
-            !is_calm || late.abs_diff(calculated) <= 3 + calculated / 3,
+            !is_well_below_capacity || (mean.value - responses.mean_us()).abs() < 2.5 * mean.half,
+            "{service:?}: {mean:?}"
+        );
+        let slower = simulated.times.slower_ppm(service.p99().expect("it is stable"));
+        assert!(!is_well_below_capacity || (5_000..20_000).contains(&slower), "{service:?}: {slower} ppm took longer");
+        let late = simulated.times.slower_ppm(service.timeout) / 1_000;
+        let calculated = service.late_permille().expect("it is stable");
+        assert!(
+            !is_well_below_capacity || late.abs_diff(calculated) <= 3 + calculated / 3,
             "{service:?}: {late} ‰ instead of {calculated}"
         );
     }
 }
 
 #[test]
-fn a_hundred_services_come_back_after_an_outage_as_the_formula_says() {
+fn random_services_recover_as_predicted() {
     let (mut n_compared, mut wrong) = (0, Vec::new());
     for service in services() {
         let run = service.outage(false);
-        let room = f64::from(run.capacity_per_s) / storm::load_in_storm(&run);
+        let headroom = f64::from(run.capacity_per_s) / storm::load_in_storm(&run);
         let outage = run.trouble_for.0 as f64 / storm::tipping_outage(&run).0 as f64;
         let is_full = f64::from(run.asked_per_s) > 0.9 * f64::from(run.capacity_per_s);
         // Near the thresholds the outcome is random.
-        if (0.9..1.2).contains(&room) || (0.7..1.4).contains(&outage) || is_full {
+        if (0.9..1.2).contains(&headroom) || (0.7..1.4).contains(&outage) || is_full {
             continue;
         }
         let found = down_for(job::run(ServiceJob::new(&run)).recovery);
-        let is_said = match storm::closed(&run) {
-            Some(Closed::Never) => found.is_none(),
-            Some(Closed::Harmless) => found.is_some_and(|after| after <= Tick(3_000_000)),
+        let is_as_predicted = match storm::closed_form(&run) {
+            Some(ClosedForm::Never) => found.is_none(),
+            Some(ClosedForm::Harmless) => found.is_some_and(|after| after <= Tick(3_000_000)),
             // A run counts whole seconds.
-            Some(Closed::Back(after)) => {
+            Some(ClosedForm::Back(after)) => {
                 found.is_some_and(|found| found.0.abs_diff(after.0) <= 3_000_000 + after.0 / 3)
             }
             None => continue,
         };
         n_compared += 1;
-        if !is_said {
-            wrong.push((service, found, storm::closed(&run)));
+        if !is_as_predicted {
+            wrong.push((service, found, storm::closed_form(&run)));
         }
     }
     assert!(wrong.is_empty() && n_compared > 50, "of {n_compared} services, these are wrong: {wrong:#?}");
 }
 
 #[test]
-fn a_hundred_alarms_ring_at_the_number_of_failures_that_is_said() {
+fn random_services_alert_at_the_predicted_threshold() {
     for service in services() {
         let settings = alerting::Settings {
             per_hour: service.load * 3_600,
             allowed_ppm: ERRORS_PPM as u32,
             // Slightly above a burn rate of 14.4, so the alert takes nearly the whole hour.
-            curve: vec![alerting::Part { from: Tick::ZERO, failing_ppm: 16_000 }],
+            curve: vec![alerting::ErrorSegment { from: Tick::ZERO, failing_ppm: 16_000 }],
             has_rule: [true, false, false],
             has_short: false,
             n_failed_min: 1,
             end: Tick(2 * Tick::HOUR.0),
             seed: 1,
         };
-        let outcome = job::run(alerting::AlarmJob::new(&settings));
-        let [rings, _] = outcome.rings[0].first().expect("it rings");
-        let [failed, _] = outcome.counts.within(*rings, Tick::HOUR);
-        assert!(failed.abs_diff(service.alarm()) <= 1 + service.alarm() / 100, "{service:?}: {failed} failed");
+        let outcome = job::run(alerting::AlertJob::new(&settings));
+        let [fired_at, _] = outcome.rings[0].first().expect("it fires");
+        let [failed, _] = outcome.counts.within(*fired_at, Tick::HOUR);
+        assert!(
+            failed.abs_diff(service.alert_threshold()) <= 1 + service.alert_threshold() / 100,
+            "{service:?}: {failed} failed"
+        );
     }
 }
 
 #[test]
-fn a_hundred_databases_get_what_is_said_with_a_full_and_with_an_empty_cache() {
+fn random_services_have_the_predicted_cache_misses() {
     const N_KEYS: u32 = 2_000;
     for service in services() {
-        let workload = Workload { n_keys: N_KEYS, zipf: 100, habit: Habit::Stay, seed: service.load.into() };
-        let room = room_for(service.hits_percent, N_KEYS, workload.zipf);
-        let counted = counted_share(&job::run(count(workload, 40_000, vec![(Rule::Lru, room)]))[0]);
+        let workload = Workload { n_keys: N_KEYS, zipf: 100, habit: AccessPattern::Stay, seed: service.load.into() };
+        let capacity = capacity_for(service.hits_percent, N_KEYS, workload.zipf);
+        let counted = measured_hit_ratio(&job::run(count(workload, 40_000, vec![(EvictionPolicy::Lru, capacity)]))[0]);
         let missed = (1.0 - counted.value) * f64::from(service.load);
         // Even a capacity of one has some hits.
-        let least = if room == 1 { 0.0 } else { service.misses() as f64 };
-        let near = 1.0 + 0.03 * f64::from(service.load);
-        assert!(missed - service.misses() as f64 <= near && least - missed <= near, "{service:?}: {missed} a second");
+        let least = if capacity == 1 { 0.0 } else { service.misses() as f64 };
+        let tolerance = 1.0 + 0.03 * f64::from(service.load);
+        assert!(
+            missed - service.misses() as f64 <= tolerance && least - missed <= tolerance,
+            "{service:?}: {missed} a second"
+        );
     }
 }
 
@@ -191,14 +203,14 @@ proptest! {
 
     /// For any inputs, the recommended size is stable, and one server fewer than the minimum is not.
     #[test]
-    fn the_advice_holds(load in 1_u32..2_000, servers in 1_u32..100, ms in 1_u64..2_000) {
+    fn recommended_size_is_stable(load in 1_u32..2_000, servers in 1_u32..100, ms in 1_u64..2_000) {
         let service = Service { load, servers, work: Tick(ms * 1_000), ..EXAMPLE };
         let needed = f64::from(load) * ms as f64 / 1_000.0;
-        prop_assert!(f64::from(service.least()) > needed && f64::from(service.least() - 1) <= needed);
-        let holding = service.holding();
-        prop_assert!(holding.holds() && holding.busy_percent() <= 100);
-        if holding.servers <= u32::from(u16::MAX) {
-            let p99 = holding.p99().expect("it holds");
+        prop_assert!(f64::from(service.servers_min()) > needed && f64::from(service.servers_min() - 1) <= needed);
+        let stable = service.stabilised();
+        prop_assert!(stable.is_stable() && stable.busy_percent() <= 100);
+        if stable.servers <= u32::from(u16::MAX) {
+            let p99 = stable.p99().expect("it is stable");
             // The service time alone has a 99th percentile of 4.6 means.
             prop_assert!(p99.0 as f64 >= 4.6 * service.work.0 as f64, "{p99:?}");
         }

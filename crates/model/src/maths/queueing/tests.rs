@@ -6,7 +6,7 @@ use crate::queueing::run;
 /// One server at 80 % utilisation, with exponential service times of 100 ms.
 const ONE: Setup = Setup { n_requests: 400_000, ..Setup::DEFAULT };
 
-fn in_services(us: f64) -> f64 {
+fn in_service_times(us: f64) -> f64 {
     us / ONE.service.0 as f64
 }
 
@@ -16,7 +16,7 @@ fn close(value: f64, expect: f64, tolerance: f64) {
 }
 
 #[test]
-fn responses_of_a_common_queue_have_the_mean_and_the_percentiles_of_erlang() {
+fn mmc_mean_and_percentiles_match_erlang() {
     let table = [
         (1, 80, [5.00, 3.47, 15.0, 23.0, 34.5]),
         (5, 80, [1.554, 1.20, 4.20, 6.08, 8.67]),
@@ -25,55 +25,61 @@ fn responses_of_a_common_queue_have_the_mean_and_the_percentiles_of_erlang() {
     ];
     for (n_servers, busy_percent, [mean, quantiles @ ..]) in table {
         let setup = Setup { n_servers, busy_percent, ..ONE };
-        let (closed, outcome) = (closed(&setup).expect("Erlang"), run(&setup));
-        close(in_services(closed.mean_us()), mean, 0.001);
+        let (predicted, outcome) = (closed_form(&setup).expect("Erlang"), run(&setup));
+        close(in_service_times(predicted.mean_us()), mean, 0.001);
         let simulated = mean_response(&outcome).expect("ten batches");
-        close(in_services(simulated.value), mean, 0.03);
+        close(in_service_times(simulated.value), mean, 0.03);
         for (ppm, expect) in [500_000, 950_000, 990_000, 999_000].into_iter().zip(quantiles) {
-            let quantile = closed.quantile(ppm).expect("Erlang").0 as f64;
-            close(in_services(quantile), expect, 0.008);
-            close(in_services(outcome.times.quantile(ppm).0 as f64), expect, 0.08);
+            let quantile = predicted.quantile(ppm).expect("Erlang").0 as f64;
+            close(in_service_times(quantile), expect, 0.008);
+            close(in_service_times(outcome.times.quantile(ppm).0 as f64), expect, 0.08);
         }
     }
 }
 
 #[test]
-fn the_same_power_is_worth_most_in_one_server_and_least_in_ten_queues() {
-    let mean = |setup: &Setup| closed(setup).expect("random work").mean_us() / 1_000.0;
+fn one_fast_server_beats_a_shared_queue_beats_separate_queues() {
+    let mean = |setup: &Setup| closed_form(setup).expect("random work").mean_us() / 1_000.0;
     close(mean(&Setup { n_queues: 10, ..ONE }), 500.0, 1e-6);
     close(mean(&Setup { n_servers: 10, ..ONE }), 120.5, 1e-3);
     close(mean(&Setup { service: Tick(10_000), ..ONE }), 50.0, 1e-6);
 }
 
 #[test]
-fn uneven_work_waits_longer_by_pollaczek_and_khinchine() {
+fn mg1_mean_matches_pollaczek_khinchine() {
     // Twice the half-width of each published interval, since this run has a different length.
-    for (work, mean, tolerance) in [(Work::Even, 3.0, 0.06), (Work::Random, 5.0, 0.15), (Work::Uneven, 11.0, 0.6)] {
+    for (work, mean, tolerance) in
+        [(ServiceTimeDist::Even, 3.0, 0.06), (ServiceTimeDist::Random, 5.0, 0.15), (ServiceTimeDist::Uneven, 11.0, 0.6)]
+    {
         let setup = Setup { work, n_requests: 1_000_000, ..ONE };
-        close(in_services(closed(&setup).expect("one server").mean_us()), mean, 1e-6);
-        let simulated = in_services(mean_response(&run(&setup)).expect("ten batches").value);
+        close(in_service_times(closed_form(&setup).expect("one server").mean_us()), mean, 1e-6);
+        let simulated = in_service_times(mean_response(&run(&setup)).expect("ten batches").value);
         assert!((simulated - mean).abs() < tolerance, "{work:?}: {simulated}");
     }
 }
 
 #[test]
-fn queues_by_turns_have_the_response_of_their_formula() {
+fn round_robin_matches_the_gi_m_1_formula() {
     for (n_queues, slowness, busy_percent) in [(2, 1, 50), (10, 1, 50), (10, 2, 35)] {
-        let setup = Setup { n_queues, slowness, rule: Rule::Turns, busy_percent, ..ONE };
-        let (closed, outcome) = (closed(&setup).expect("random work"), run(&setup));
+        let setup = Setup { n_queues, slowness, rule: BalancingPolicy::Turns, busy_percent, ..ONE };
+        let (predicted, outcome) = (closed_form(&setup).expect("random work"), run(&setup));
         let simulated = mean_response(&outcome).expect("ten batches");
-        close(simulated.value, closed.mean_us(), 0.02);
-        close(outcome.times.quantile(990_000).0 as f64, closed.quantile(990_000).expect("exponential").0 as f64, 0.05);
-        close(f64::from(outcome.n_waited) / f64::from(outcome.n_counted()), closed.waits(), 0.03);
+        close(simulated.value, predicted.mean_us(), 0.02);
+        close(
+            outcome.times.quantile(990_000).0 as f64,
+            predicted.quantile(990_000).expect("exponential").0 as f64,
+            0.05,
+        );
+        close(f64::from(outcome.n_waited) / f64::from(outcome.n_counted()), predicted.waits(), 0.03);
     }
 }
 
 #[test]
-fn the_interval_holds_the_formula_for_about_95_of_100_seeds() {
-    let mean = closed(&ONE).expect("Erlang").mean_us();
+fn interval_covers_the_formula_for_about_95_of_100_seeds() {
+    let mean = closed_form(&ONE).expect("Erlang").mean_us();
     let hits = |busy_percent: u16| {
         let setup = |seed| Setup { seed, busy_percent, n_requests: 100_000, ..ONE };
-        let mean = closed(&setup(0)).expect("Erlang").mean_us();
+        let mean = closed_form(&setup(0)).expect("Erlang").mean_us();
         (0..100).filter(|seed| mean_response(&run(&setup(*seed))).is_some_and(|it| it.contains(mean))).count()
     };
     assert!((mean - 500_000.0).abs() < 1.0);
@@ -82,29 +88,32 @@ fn the_interval_holds_the_formula_for_about_95_of_100_seeds() {
 }
 
 #[test]
-fn what_arrives_finds_as_many_as_littles_law_says() {
+fn arrivals_see_the_population_given_by_littles_law() {
     for setup in [ONE, Setup { n_servers: 10, ..ONE }, Setup { n_queues: 5, busy_percent: 60, ..ONE }] {
         let outcome = run(&setup);
         let found = outcome.n_found as f64 / f64::from(outcome.n_counted());
-        close(found, closed(&setup).expect("random work").present(), 0.04);
+        close(found, closed_form(&setup).expect("random work").present(), 0.04);
     }
 }
 
 #[test]
-fn what_has_no_formula_says_why() {
-    let why = |setup: Setup| closed(&setup).err();
-    assert_eq!(why(Setup { busy_percent: 100, ..ONE }), Some(Unknown::Grows));
-    assert_eq!(why(Setup { n_servers: 2, work: Work::Even, ..ONE }), Some(Unknown::SeveralServers));
-    assert_eq!(why(Setup { n_servers: 2, slowness: 2, ..ONE }), Some(Unknown::UnlikeServers));
-    assert_eq!(why(Setup { n_queues: 2, rule: Rule::Turns, work: Work::Even, ..ONE }), Some(Unknown::ByTurns));
+fn missing_closed_forms_give_their_reason() {
+    let reason = |setup: Setup| closed_form(&setup).err();
+    assert_eq!(reason(Setup { busy_percent: 100, ..ONE }), Some(NoClosedForm::Grows));
+    assert_eq!(reason(Setup { n_servers: 2, work: ServiceTimeDist::Even, ..ONE }), Some(NoClosedForm::SeveralServers));
+    assert_eq!(reason(Setup { n_servers: 2, slowness: 2, ..ONE }), Some(NoClosedForm::UnlikeServers));
+    assert_eq!(
+        reason(Setup { n_queues: 2, rule: BalancingPolicy::Turns, work: ServiceTimeDist::Even, ..ONE }),
+        Some(NoClosedForm::ByTurns)
+    );
     // One server in ten is three times slower, so a tenth of the load overloads it from 36 % overall utilisation.
-    let slow = Setup { n_queues: 10, rule: Rule::Turns, slowness: 3, ..ONE };
-    assert_eq!(why(Setup { busy_percent: 50, ..slow }), Some(Unknown::Grows));
-    assert_eq!(why(Setup { busy_percent: 35, ..slow }), None);
+    let slow = Setup { n_queues: 10, rule: BalancingPolicy::Turns, slowness: 3, ..ONE };
+    assert_eq!(reason(Setup { busy_percent: 50, ..slow }), Some(NoClosedForm::Grows));
+    assert_eq!(reason(Setup { busy_percent: 35, ..slow }), None);
 }
 
 #[test]
-fn half_of_the_pages_exceed_what_few_calls_do() {
+fn median_of_slowest_is_a_high_quantile_of_one_call() {
     assert_eq!([1, 2, 100].map(median_of_slowest_ppm), [500_000, 707_107, 993_092]);
 }
 
@@ -112,35 +121,40 @@ fn half_of_the_pages_exceed_what_few_calls_do() {
 const MANY: Setup = Setup { n_queues: 100, busy_percent: 90, n_requests: 1_000_000, ..Setup::DEFAULT };
 
 #[test]
-fn a_second_look_saves_most_of_the_waiting() {
+fn two_choices_remove_most_of_the_waiting() {
     for (choices, expect) in [(1, 10.0), (2, 2.61), (3, 2.03)] {
         close(choices_response(0.9, choices), expect, 0.003);
     }
     // The tolerance is twice the half-width of each published interval.
-    let table =
-        [(Rule::Random, 9.9, 0.4), (Rule::Turns, 5.2, 0.2), (Rule::TwoChoices, 2.65, 0.03), (Rule::Fewest, 1.07, 0.02)];
+    let table = [
+        (BalancingPolicy::Random, 9.9, 0.4),
+        (BalancingPolicy::Turns, 5.2, 0.2),
+        (BalancingPolicy::TwoChoices, 2.65, 0.03),
+        (BalancingPolicy::Fewest, 1.07, 0.02),
+    ];
     for (rule, expect, tolerance) in table {
-        let mean = in_services(mean_response(&run(&Setup { rule, ..MANY })).expect("ten batches").value);
+        let mean = in_service_times(mean_response(&run(&Setup { rule, ..MANY })).expect("ten batches").value);
         assert!((mean - expect).abs() < tolerance, "{rule:?}: {mean}");
     }
 }
 
 #[test]
-fn old_news_make_the_best_rule_the_worst() {
-    let news = Tick(10 * MANY.service.0);
-    for (rule, expect, tolerance) in [(Rule::TwoChoices, 5.1, 0.15), (Rule::Fewest, 23.1, 1.5)] {
-        let mean = in_services(mean_response(&run(&Setup { rule, news, ..MANY })).expect("ten batches").value);
+fn stale_load_information_makes_least_connections_the_worst() {
+    let info_age = Tick(10 * MANY.service.0);
+    for (rule, expect, tolerance) in [(BalancingPolicy::TwoChoices, 5.1, 0.15), (BalancingPolicy::Fewest, 23.1, 1.5)] {
+        let mean =
+            in_service_times(mean_response(&run(&Setup { rule, news: info_age, ..MANY })).expect("ten batches").value);
         assert!((mean - expect).abs() < tolerance, "{rule:?}: {mean}");
     }
 }
 
 #[test]
-fn a_server_that_fails_at_once_draws_the_requests() {
+fn fast_failing_server_attracts_the_requests() {
     for (n_servers, percent) in [(1, 26), (5, 67), (20, 81)] {
         let setup = Setup {
             n_queues: 10,
             n_servers,
-            rule: Rule::Fewest,
+            rule: BalancingPolicy::Fewest,
             busy_percent: 70,
             is_failing: true,
             n_requests: 200_000,

@@ -3,13 +3,13 @@
 use rand_xoshiro::rand_core::Rng;
 
 use super::{
-    BANDWIDTH_MB, CAPACITY, DURATION_S, Decider, Event, EventKind, LATE_MS, Moment, Order, Overload, OverloadOutcome,
-    PATIENCE_S, SHARDS_EACH, TROUBLE_S, Trouble,
+    BANDWIDTH_MB, CAPACITY, CLIENT_TIMEOUT_S, DURATION_S, Decider, Event, EventKind, INCIDENT_S, Incident, LATE_MS,
+    NodeSnapshot, OperatorAction, Overload, OverloadOutcome, SHARDS_EACH,
 };
 use crate::prng;
 
 /// Maximum deviation of a shard's request rate from the mean, in percent.
-const UNLIKE_PERCENT: u64 = 20;
+const RATE_SPREAD_PERCENT: u64 = 20;
 /// Queueing delay above which a load-shedding node rejects requests, in milliseconds.
 const SHED_MS: u32 = 1_000;
 
@@ -19,9 +19,9 @@ pub struct Cluster<'a> {
     nodes: Vec<Node>,
     shards: Vec<Shard>,
     transfers: Vec<Transfer>,
-    human: Human,
+    operator: Operator,
     /// Whether any node's suspicion has changed since the cluster last settled.
-    is_stirred: bool,
+    needs_rebalance: bool,
     outcome: OverloadOutcome,
 }
 
@@ -31,7 +31,7 @@ struct Node {
     is_down: bool,
     is_suspected: bool,
     /// Whether the operator has dealt with the current suspicion.
-    is_seen: bool,
+    is_handled: bool,
     /// Requests that would wait longer fail.
     wait_max_ms: u32,
 }
@@ -40,7 +40,7 @@ struct Shard {
     /// Requests per second, before the incident.
     rate: u32,
     /// Whether the incident affects this shard.
-    is_troubled: bool,
+    is_affected: bool,
     owner: usize,
     copy: Option<usize>,
 }
@@ -54,8 +54,8 @@ struct Transfer {
     left_s: u32,
 }
 
-struct Human {
-    looks_s: Option<u32>,
+struct Operator {
+    responds_at_s: Option<u32>,
     is_awake: bool,
     /// The node that was added.
     added: Option<usize>,
@@ -65,14 +65,14 @@ impl<'a> Cluster<'a> {
     pub fn new(settings: &'a Overload) -> Cluster<'a> {
         let n = usize::from(settings.n_nodes);
         let mean = CAPACITY * u32::from(settings.load_percent) / 100 / SHARDS_EACH as u32;
-        let mut stream = prng::stream(settings.seed, "overload", "shards");
+        let mut rng = prng::stream(settings.seed, "overload", "shards");
         let shard = |at: usize| {
             // Assign owners round robin, and spread each node's copies over all the others.
             let (owner, round) = (at % n, at / n);
-            let percent = 100 - UNLIKE_PERCENT + stream.next_u64() % (2 * UNLIKE_PERCENT + 1);
+            let percent = 100 - RATE_SPREAD_PERCENT + rng.next_u64() % (2 * RATE_SPREAD_PERCENT + 1);
             Shard {
                 rate: (mean * percent as u32).div_ceil(100),
-                is_troubled: owner == 0 || settings.trouble == Trouble::Surge,
+                is_affected: owner == 0 || settings.trouble == Incident::Surge,
                 owner,
                 copy: Some((owner + 1 + round % (n - 1)) % n),
             }
@@ -83,8 +83,8 @@ impl<'a> Cluster<'a> {
             shards: (0..n * SHARDS_EACH).map(shard).collect(),
             nodes: (0..n).map(|_| Node::new()).collect(),
             transfers: Vec::new(),
-            human: Human { looks_s: None, is_awake: false, added: None },
-            is_stirred: false,
+            operator: Operator { responds_at_s: None, is_awake: false, added: None },
+            needs_rebalance: false,
             outcome: OverloadOutcome {
                 moments: Vec::new(),
                 failed: Vec::new(),
@@ -104,79 +104,79 @@ impl<'a> Cluster<'a> {
     pub fn run(mut self) -> OverloadOutcome {
         for second in 0..DURATION_S {
             self.second = second;
-            self.trouble();
+            self.inject_incident();
             self.serve();
             self.detect();
             match self.settings.decider {
                 Decider::Cluster => self.rebalance(),
-                Decider::Human => self.attend(),
+                Decider::Human => self.run_operator(),
             }
-            self.transfer();
+            self.advance_transfers();
         }
         self.outcome.n_waiting = self.nodes.iter().map(|node| u64::from(node.queue)).sum();
         self.outcome
     }
 
-    fn note(&mut self, kind: EventKind) {
+    fn record(&mut self, kind: EventKind) {
         self.outcome.events.push(Event { at_s: self.second, what: kind });
     }
 
     /// Starts or ends the incident when it is due.
-    fn trouble(&mut self) {
-        let trouble = self.settings.trouble;
-        if self.second == TROUBLE_S {
-            self.nodes[0].is_down = trouble == Trouble::Crash;
-            self.note(EventKind::Trouble(trouble));
+    fn inject_incident(&mut self) {
+        let incident = self.settings.trouble;
+        if self.second == INCIDENT_S {
+            self.nodes[0].is_down = incident == Incident::Crash;
+            self.record(EventKind::Trouble(incident));
         }
-        if self.second == self.trouble_end_s() && trouble != Trouble::Crash {
-            self.note(EventKind::TroubleOver);
+        if self.second == self.incident_end_s() && incident != Incident::Crash {
+            self.record(EventKind::TroubleOver);
         }
     }
 
-    fn trouble_end_s(&self) -> u32 {
-        TROUBLE_S + 60 * u32::from(self.settings.extra_min)
+    fn incident_end_s(&self) -> u32 {
+        INCIDENT_S + 60 * u32::from(self.settings.extra_min)
     }
 
     /// Returns a shard's request rate in this second.
     fn rate(&self, shard: &Shard) -> u32 {
-        let is_on = self.settings.trouble != Trouble::Crash
-            && shard.is_troubled
-            && (TROUBLE_S..self.trouble_end_s()).contains(&self.second);
-        let percent = 100 + if is_on { u32::from(self.settings.extra_percent) } else { 0 };
+        let is_active = self.settings.trouble != Incident::Crash
+            && shard.is_affected
+            && (INCIDENT_S..self.incident_end_s()).contains(&self.second);
+        let percent = 100 + if is_active { u32::from(self.settings.extra_percent) } else { 0 };
         shard.rate * percent / 100
     }
 
     /// Serves this second's requests and records a snapshot of each node.
     fn serve(&mut self) {
-        let asked = self.asked();
+        let load = self.load_per_node();
         let mut n_owned = vec![0; self.nodes.len()];
         self.shards.iter().for_each(|shard| n_owned[shard.owner] += 1);
         let mut failed = 0;
-        let mut moments = Vec::with_capacity(self.nodes.len());
-        for (at, asked) in asked.into_iter().enumerate() {
+        let mut snapshots = Vec::with_capacity(self.nodes.len());
+        for (at, load) in load.into_iter().enumerate() {
             let (capacity, is_busy, n_shards) = (self.capacity(at), self.is_busy(at), n_owned[at]);
             let node = &mut self.nodes[at];
-            let answered = node.serve(asked, capacity, &mut failed);
-            self.outcome.n_asked += u64::from(asked);
+            let answered = node.serve(load, capacity, &mut failed);
+            self.outcome.n_asked += u64::from(load);
             self.outcome.n_answered += u64::from(answered);
             let wait_ms = (!node.is_down).then(|| node.queue * 1_000 / capacity);
             if wait_ms.is_some_and(|wait| wait > LATE_MS) {
                 self.outcome.n_late += u64::from(answered);
             }
-            moments.push(Moment { asked, wait_ms, is_suspected: node.is_suspected, is_busy, n_shards });
+            snapshots.push(NodeSnapshot { asked: load, wait_ms, is_suspected: node.is_suspected, is_busy, n_shards });
         }
         self.outcome.n_failed += u64::from(failed);
         self.outcome.failed.push(failed);
-        self.outcome.moments.push(moments);
+        self.outcome.moments.push(snapshots);
     }
 
     /// Returns each node's request rate in this second.
-    fn asked(&self) -> Vec<u32> {
-        let mut asked = vec![0; self.nodes.len()];
+    fn load_per_node(&self) -> Vec<u32> {
+        let mut load = vec![0; self.nodes.len()];
         for shard in &self.shards {
-            asked[shard.owner] += self.rate(shard);
+            load[shard.owner] += self.rate(shard);
         }
-        asked
+        load
     }
 
     fn is_busy(&self, node: usize) -> bool {
@@ -194,14 +194,14 @@ impl<'a> Cluster<'a> {
     /// Runs the failure detector: checks whether the probe sent one timeout ago has been answered.
     fn detect(&mut self) {
         let timeout = u32::from(self.settings.timeout_s);
-        let Some(asked_s) = self.second.checked_sub(timeout) else { return };
+        let Some(probed_s) = self.second.checked_sub(timeout) else { return };
         for at in 0..self.nodes.len() {
-            let then = self.outcome.moments[asked_s as usize].get(at);
-            let Some(then) = then else { continue };
-            let is_late = then.wait_ms.is_none_or(|wait| wait > timeout * 1_000);
+            let snapshot = self.outcome.moments[probed_s as usize].get(at);
+            let Some(snapshot) = snapshot else { continue };
+            let is_late = snapshot.wait_ms.is_none_or(|wait| wait > timeout * 1_000);
             if is_late != self.nodes[at].is_suspected {
                 self.nodes[at].is_suspected = is_late;
-                self.turned(at);
+                self.on_suspicion_change(at);
             }
         }
         let n_suspected = self.nodes.iter().filter(|node| node.is_suspected).count() as u8;
@@ -209,34 +209,34 @@ impl<'a> Cluster<'a> {
     }
 
     /// Handles a node that has just become suspected or trusted.
-    fn turned(&mut self, at: usize) {
+    fn on_suspicion_change(&mut self, at: usize) {
         let node = at as u8;
         let Node { is_down, is_suspected, .. } = self.nodes[at];
-        self.nodes[at].is_seen = false;
-        self.is_stirred = true;
+        self.nodes[at].is_handled = false;
+        self.needs_rebalance = true;
         if !is_suspected {
-            return self.note(EventKind::Trusted { node });
+            return self.record(EventKind::Trusted { node });
         }
         self.outcome.n_false_alarms += u32::from(!is_down);
-        self.note(EventKind::Suspected { node, is_down, decider: self.settings.decider });
+        self.record(EventKind::Suspected { node, is_down, decider: self.settings.decider });
         match self.settings.decider {
-            Decider::Cluster => self.take_over(at),
+            Decider::Cluster => self.fail_over(at),
             Decider::Human => {
-                let looks_s = self.second + 60 * u32::from(self.settings.after_min);
-                self.human.looks_s.get_or_insert(looks_s);
+                let responds_at_s = self.second + 60 * u32::from(self.settings.after_min);
+                self.operator.responds_at_s.get_or_insert(responds_at_s);
             }
         }
     }
 
     /// Fails a node's shards over to their copies and discards the copies that it holds. Shards without a copy stay on
     /// it.
-    fn take_over(&mut self, node: usize) {
+    fn fail_over(&mut self, node: usize) {
         // Abort transfers to the node, and transfers of shards that change owner. A live sole holder keeps sending.
         let (shards, is_down) = (&self.shards, self.nodes[node].is_down);
         self.transfers.retain(|transfer| {
             let shard = &shards[transfer.shard];
-            let is_only = shard.copy.is_none_or(|copy| copy == node);
-            transfer.to != node && (shard.owner != node || is_only && !is_down)
+            let is_only_holder = shard.copy.is_none_or(|copy| copy == node);
+            transfer.to != node && (shard.owner != node || is_only_holder && !is_down)
         });
         let (mut n_shards, mut n_stranded) = (0, 0);
         for shard in &mut self.shards {
@@ -254,20 +254,20 @@ impl<'a> Cluster<'a> {
             }
         }
         if n_shards > 0 {
-            self.note(EventKind::TookOver { node: node as u8, n_shards, n_stranded });
+            self.record(EventKind::TookOver { node: node as u8, n_shards, n_stranded });
         }
     }
 
     /// Automatic rebalancing: restores missing copies, then evens out the shard counts.
     fn rebalance(&mut self) {
-        if !self.is_stirred {
+        if !self.needs_rebalance {
             return;
         }
-        let is_whole = self.copy_what_is_missing();
-        let is_even = is_whole && self.even_out();
+        let is_fully_replicated = self.re_replicate();
+        let is_even = is_fully_replicated && self.even_out();
         if is_even && self.transfers.is_empty() {
-            self.is_stirred = false;
-            self.note(EventKind::Settled);
+            self.needs_rebalance = false;
+            self.record(EventKind::Settled);
         }
     }
 
@@ -281,22 +281,22 @@ impl<'a> Cluster<'a> {
     }
 
     /// Starts as many transfers of missing copies as possible. Returns whether no copy is missing.
-    fn copy_what_is_missing(&mut self) -> bool {
-        let mut is_whole = true;
+    fn re_replicate(&mut self) -> bool {
+        let mut is_fully_replicated = true;
         for at in 0..self.shards.len() {
             let Shard { owner, copy, .. } = self.shards[at];
             if copy.is_some() {
                 continue;
             }
-            is_whole = false;
+            is_fully_replicated = false;
             let others = (0..self.nodes.len()).filter(|node| *node != owner && self.is_free(*node));
             if self.is_free(owner)
                 && let Some(to) = others.min_by_key(|node| self.n_held(*node))
             {
-                self.send(at, to, false);
+                self.start_transfer(at, to, false);
             }
         }
-        is_whole
+        is_fully_replicated
     }
 
     /// Returns the number of shards that a node owns or has a copy of.
@@ -325,22 +325,22 @@ impl<'a> Cluster<'a> {
     /// Changes one shard's owner: instantly if the new owner has its copy, otherwise by a transfer.
     fn hand_over(&mut self, from: usize, to: usize) {
         let own = || (0..self.shards.len()).filter(|at| self.shards[*at].owner == from);
-        let (known, first) = (own().find(|at| self.shards[*at].copy == Some(to)), own().next());
-        match (known, first) {
+        let (with_copy, first) = (own().find(|at| self.shards[*at].copy == Some(to)), own().next());
+        match (with_copy, first) {
             (Some(at), _) => (self.shards[at].owner, self.shards[at].copy) = (to, Some(from)),
-            (None, Some(at)) if self.is_free(from) && self.is_free(to) => self.send(at, to, true),
+            (None, Some(at)) if self.is_free(from) && self.is_free(to) => self.start_transfer(at, to, true),
             _ => {}
         }
     }
 
-    fn send(&mut self, shard: usize, to: usize, is_handing_over: bool) {
+    fn start_transfer(&mut self, shard: usize, to: usize, is_handing_over: bool) {
         let mb_100s = u32::from(self.settings.shard_mb) * 100;
         let left_s = mb_100s.div_ceil(BANDWIDTH_MB * u32::from(self.settings.throttle_percent));
         self.transfers.push(Transfer { shard, to, is_handing_over, left_s });
     }
 
     /// Advances transfers by one second. Completed ones take effect from the next second.
-    fn transfer(&mut self) {
+    fn advance_transfers(&mut self) {
         let shards = &mut self.shards;
         let n_before = self.transfers.len();
         self.transfers.retain_mut(|transfer| {
@@ -358,54 +358,54 @@ impl<'a> Cluster<'a> {
     }
 
     /// Manual rebalancing: runs the operator's decisions once the operator has responded.
-    fn attend(&mut self) {
-        if self.human.looks_s == Some(self.second) {
-            self.human.is_awake = true;
-            self.note(EventKind::Looks);
+    fn run_operator(&mut self) {
+        if self.operator.responds_at_s == Some(self.second) {
+            self.operator.is_awake = true;
+            self.record(EventKind::Looks);
             if !self.nodes.iter().any(|node| node.is_suspected) {
-                self.note(EventKind::FindsNothing);
+                self.record(EventKind::FindsNothing);
             }
         }
-        if !self.human.is_awake {
+        if !self.operator.is_awake {
             return;
         }
         for at in 0..self.nodes.len() {
-            if self.nodes[at].is_suspected && !self.nodes[at].is_seen {
-                self.nodes[at].is_seen = true;
+            if self.nodes[at].is_suspected && !self.nodes[at].is_handled {
+                self.nodes[at].is_handled = true;
                 self.decide(at);
             }
         }
-        self.copy_what_is_missing();
-        self.help();
+        self.re_replicate();
+        self.fill_added_node();
     }
 
     /// Applies the operator's decision about a suspected node.
     fn decide(&mut self, at: usize) {
         let node = at as u8;
         if self.nodes[at].is_down {
-            self.note(EventKind::FindsDown { node });
-            return self.take_over(at);
+            self.record(EventKind::FindsDown { node });
+            return self.fail_over(at);
         }
-        let order = self.settings.order;
-        self.note(EventKind::Orders { node, order });
-        match order {
-            Order::Wait => {}
-            Order::Shed => self.nodes[at].wait_max_ms = SHED_MS,
-            Order::AddNode if self.human.added.is_none() => {
-                self.human.added = Some(self.nodes.len());
+        let action = self.settings.order;
+        self.record(EventKind::Orders { node, order: action });
+        match action {
+            OperatorAction::Wait => {}
+            OperatorAction::Shed => self.nodes[at].wait_max_ms = SHED_MS,
+            OperatorAction::AddNode if self.operator.added.is_none() => {
+                self.operator.added = Some(self.nodes.len());
                 self.nodes.push(Node::new());
             }
-            Order::AddNode => {}
+            OperatorAction::AddNode => {}
         }
     }
 
     /// Moves a shard from the busiest node to the added one, if that improves the balance.
-    fn help(&mut self) {
-        let Some(added) = self.human.added else { return };
-        let asked = self.asked();
-        let Some(most) = (0..added).max_by_key(|node| (asked[*node], usize::MAX - node)) else { return };
-        let each = asked[most] / self.n_owned(most).max(1) as u32;
-        if asked[added] + 2 * each <= asked[most] {
+    fn fill_added_node(&mut self) {
+        let Some(added) = self.operator.added else { return };
+        let load = self.load_per_node();
+        let Some(most) = (0..added).max_by_key(|node| (load[*node], usize::MAX - node)) else { return };
+        let each = load[most] / self.n_owned(most).max(1) as u32;
+        if load[added] + 2 * each <= load[most] {
             self.hand_over(most, added);
         }
     }
@@ -413,12 +413,12 @@ impl<'a> Cluster<'a> {
 
 impl Node {
     fn new() -> Node {
-        Node { queue: 0, is_down: false, is_suspected: false, is_seen: false, wait_max_ms: PATIENCE_S * 1_000 }
+        Node { queue: 0, is_down: false, is_suspected: false, is_handled: false, wait_max_ms: CLIENT_TIMEOUT_S * 1_000 }
     }
 
     /// Serves one second of requests. Returns the number answered, and adds the failures to `failed`.
-    fn serve(&mut self, asked: u32, capacity: u32, failed: &mut u32) -> u32 {
-        self.queue += asked;
+    fn serve(&mut self, load: u32, capacity: u32, failed: &mut u32) -> u32 {
+        self.queue += load;
         if self.is_down {
             *failed += std::mem::take(&mut self.queue);
             return 0;

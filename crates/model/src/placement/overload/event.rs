@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::{Decider, Order, Trouble};
-use crate::placement::ring::letters;
+use super::{Decider, Incident, OperatorAction};
+use crate::placement::ring::node_label;
 
 /// A timestamped event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,7 +15,7 @@ pub struct Event {
 /// The kind of an event, with the node that it concerns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    Trouble(Trouble),
+    Trouble(Incident),
     /// The extra load has ended.
     TroubleOver,
     /// The failure detector suspects a node.
@@ -29,6 +29,7 @@ pub enum EventKind {
         node: u8,
     },
     /// Failover: `n_shards` moved to their copies, and `n_stranded` had no copy.
+    #[doc(alias = "failover")]
     TookOver {
         node: u8,
         n_shards: u8,
@@ -41,7 +42,7 @@ pub enum EventKind {
     /// The operator finds that a node is slow, and takes an action.
     Orders {
         node: u8,
-        order: Order,
+        order: OperatorAction,
     },
     /// The operator finds that a node is down.
     FindsDown {
@@ -60,9 +61,9 @@ impl fmt::Display for Event {
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            EventKind::Trouble(Trouble::Hot) => write!(f, "the keys of server A become popular"),
-            EventKind::Trouble(Trouble::Surge) => write!(f, "all keys become popular"),
-            EventKind::Trouble(Trouble::Crash) => write!(f, "server A crashes"),
+            EventKind::Trouble(Incident::Hot) => write!(f, "the keys of server A become popular"),
+            EventKind::Trouble(Incident::Surge) => write!(f, "all keys become popular"),
+            EventKind::Trouble(Incident::Crash) => write!(f, "server A crashes"),
             EventKind::TroubleOver => write!(f, "the extra requests end"),
             EventKind::Suspected { node, is_down, decider } => {
                 let truth = if is_down { "dead" } else { "slow, not dead" };
@@ -70,12 +71,12 @@ impl fmt::Display for EventKind {
                     Decider::Cluster => "the cluster declares it dead",
                     Decider::Human => "an alarm is raised",
                 };
-                write!(f, "server {} does not answer in time (it is {truth}): {effect}", letters(node.into()))
+                write!(f, "server {} does not answer in time (it is {truth}): {effect}", node_label(node.into()))
             }
-            EventKind::Trusted { node } => write!(f, "server {} answers in time again", letters(node.into())),
+            EventKind::Trusted { node } => write!(f, "server {} answers in time again", node_label(node.into())),
             EventKind::TookOver { node, n_shards, n_stranded } => {
                 let s = if n_shards == 1 { "" } else { "s" };
-                write!(f, "other servers take over {n_shards} shard{s} of server {}", letters(node.into()))?;
+                write!(f, "other servers take over {n_shards} shard{s} of server {}", node_label(node.into()))?;
                 match n_stranded {
                     0 => Ok(()),
                     n => write!(f, "; without a copy elsewhere: {n}"),
@@ -85,14 +86,14 @@ impl fmt::Display for EventKind {
             EventKind::Looks => write!(f, "the human looks"),
             EventKind::Orders { node, order } => {
                 let action = match order {
-                    Order::Wait => "leaves it alone",
-                    Order::Shed => "makes it refuse extra requests",
-                    Order::AddNode => "adds a server",
+                    OperatorAction::Wait => "leaves it alone",
+                    OperatorAction::Shed => "makes it refuse extra requests",
+                    OperatorAction::AddNode => "adds a server",
                 };
-                write!(f, "server {} is only slow: the human {action}", letters(node.into()))
+                write!(f, "server {} is only slow: the human {action}", node_label(node.into()))
             }
             EventKind::FindsDown { node } => {
-                write!(f, "server {} is dead: the human gives its shards to the others", letters(node.into()))
+                write!(f, "server {} is dead: the human gives its shards to the others", node_label(node.into()))
             }
             EventKind::FindsNothing => write!(f, "all servers answer in time: there is nothing to do"),
         }

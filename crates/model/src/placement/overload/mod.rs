@@ -33,15 +33,13 @@ use std::fmt;
 
 use crate::prng::Fnv1a;
 
+pub use crate::deprecated::in_placement_overload::*;
 pub use event::{Event, EventKind};
-
-#[deprecated(note = "now `EventKind`")]
-pub type What = EventKind;
 
 /// Capacity of a node, in requests per second.
 pub const CAPACITY: u32 = 1_000;
 /// Client timeout, in seconds.
-pub const PATIENCE_S: u32 = 10;
+pub const CLIENT_TIMEOUT_S: u32 = 10;
 /// Initial number of shards per node.
 pub const SHARDS_EACH: usize = 10;
 /// Transfer bandwidth of an otherwise idle node, in megabytes per second.
@@ -51,7 +49,7 @@ pub const LATE_MS: u32 = 1_000;
 /// Length of a run, in seconds.
 pub const DURATION_S: u32 = 40 * 60;
 /// Start of the incident, in seconds.
-pub const TROUBLE_S: u32 = 2 * 60;
+pub const INCIDENT_S: u32 = 2 * 60;
 /// Minimum initial number of nodes.
 pub const NODES_MIN: u8 = 2;
 /// Maximum initial number of nodes.
@@ -59,7 +57,7 @@ pub const NODES_MAX: u8 = 12;
 
 /// The incident that occurs two minutes into the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum Incident {
     /// A hot spot: the shards that n0 owns get more requests.
     Hot,
     /// All shards get more requests.
@@ -77,7 +75,7 @@ pub enum Decider {
 
 /// The operator's response to a node that is slow but alive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum OperatorAction {
     /// Does nothing.
     Wait,
     /// Enables load shedding: the node immediately rejects requests that would wait more than a second.
@@ -94,7 +92,8 @@ pub struct Overload {
     /// Load before the incident, in percent of the cluster's capacity; 1 to 100.
     pub load_percent: u8,
     /// The incident to simulate.
-    pub trouble: Trouble,
+    #[doc(alias = "incident")]
+    pub trouble: Incident,
     /// Extra load on the affected shards, in percent; up to 300.
     pub extra_percent: u16,
     /// Duration of the extra load, in minutes; 1 to 30.
@@ -109,7 +108,7 @@ pub struct Overload {
     /// Minutes from the first alert until the operator responds; up to 40.
     pub after_min: u8,
     /// The operator's action for a slow node.
-    pub order: Order,
+    pub order: OperatorAction,
     pub seed: u64,
 }
 
@@ -118,7 +117,7 @@ impl Overload {
     pub const DEFAULT: Overload = Overload {
         n_nodes: 6,
         load_percent: 60,
-        trouble: Trouble::Hot,
+        trouble: Incident::Hot,
         extra_percent: 100,
         extra_min: 10,
         timeout_s: 5,
@@ -126,14 +125,14 @@ impl Overload {
         shard_mb: 1_000,
         decider: Decider::Cluster,
         after_min: 20,
-        order: Order::Wait,
+        order: OperatorAction::Wait,
         seed: 1,
     };
 }
 
 /// State of a node at the end of a second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct NodeSnapshot {
     /// Requests received in this second.
     pub asked: u32,
     /// Queueing delay of a request that arrives now, in milliseconds; `None` if the node is down.
@@ -150,7 +149,7 @@ pub struct Moment {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OverloadOutcome {
     /// Snapshots by second and node. An added node appears only once it has been added.
-    pub moments: Vec<Vec<Moment>>,
+    pub moments: Vec<Vec<NodeSnapshot>>,
     /// Requests that failed, by second.
     pub failed: Vec<u32>,
     pub events: Vec<Event>,
@@ -187,19 +186,19 @@ impl OverloadOutcome {
 
     /// Returns the longest queueing delay of any node, in milliseconds.
     pub fn wait_max_ms(&self) -> u32 {
-        self.moments.iter().flatten().filter_map(|moment| moment.wait_ms).max().unwrap_or(0)
+        self.moments.iter().flatten().filter_map(|snapshot| snapshot.wait_ms).max().unwrap_or(0)
     }
 
     /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
-        for moment in self.moments.iter().flatten() {
-            hash.word(u64::from(moment.asked) << 32 | u64::from(moment.wait_ms.unwrap_or(u32::MAX)));
-            let flags = u64::from(moment.is_suspected) << 1 | u64::from(moment.is_busy);
-            hash.word(u64::from(moment.n_shards) << 2 | flags);
+        for snapshot in self.moments.iter().flatten() {
+            hash.word(u64::from(snapshot.asked) << 32 | u64::from(snapshot.wait_ms.unwrap_or(u32::MAX)));
+            let flags = u64::from(snapshot.is_suspected) << 1 | u64::from(snapshot.is_busy);
+            hash.word(u64::from(snapshot.n_shards) << 2 | flags);
         }
         self.failed.iter().for_each(|failed| hash.word(u64::from(*failed)));
-        crate::prng::short_name(hash.mixed())
+        crate::prng::base32_id(hash.finalize())
     }
 }
 
@@ -214,10 +213,6 @@ impl fmt::Display for OverloadOutcome {
         self.events.iter().try_for_each(|event| writeln!(f, "{event}"))
     }
 }
-
-/// Deprecated alias of [`OverloadOutcome`].
-#[deprecated(note = "now `OverloadOutcome`")]
-pub type Outcome = OverloadOutcome;
 
 #[cfg(test)]
 mod tests;

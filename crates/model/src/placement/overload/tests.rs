@@ -6,22 +6,22 @@ use proptest::prelude::*;
 use super::*;
 
 const HUMAN: Overload = Overload { decider: Decider::Human, ..Overload::DEFAULT };
-const CRASH: Overload = Overload { trouble: Trouble::Crash, load_percent: 50, ..Overload::DEFAULT };
+const CRASH: Overload = Overload { trouble: Incident::Crash, load_percent: 50, ..Overload::DEFAULT };
 
 fn check(settings: Overload, expect: Expect) {
     expect.assert_eq(&run(&settings).to_string());
 }
 
 #[test]
-fn a_cluster_that_moves_what_is_hot_takes_its_own_nodes_for_dead() {
+fn automatic_rebalancing_of_a_hot_spot_cascades() {
     let outcome = run(&Overload::DEFAULT);
     assert!(outcome.n_suspected_max >= 4 && outcome.n_false_alarms > 10, "{outcome}");
     let last = outcome.last_failure_s().unwrap_or(0);
-    assert!(last > TROUBLE_S + 20 * 60, "requests fail long after the trouble: {last} s");
+    assert!(last > INCIDENT_S + 20 * 60, "requests fail long after the incident: {last} s");
 }
 
 #[test]
-fn nobody_moves_anything_while_the_human_sleeps() {
+fn nothing_moves_until_the_operator_responds() {
     check(
         HUMAN,
         expect![[r#"
@@ -39,7 +39,7 @@ fn nobody_moves_anything_while_the_human_sleeps() {
 }
 
 #[test]
-fn a_crashed_node_is_replaced_in_minutes_and_a_human_takes_longer() {
+fn automation_replaces_a_crashed_node_faster_than_an_operator() {
     check(
         CRASH,
         expect![[r#"
@@ -64,7 +64,7 @@ fn a_crashed_node_is_replaced_in_minutes_and_a_human_takes_longer() {
 }
 
 #[test]
-fn gentle_transfers_make_the_automatic_way_the_better_one() {
+fn throttled_transfers_make_automation_the_better_choice() {
     let gentle = Overload { throttle_percent: 10, ..Overload::DEFAULT };
     check(
         gentle,
@@ -82,16 +82,16 @@ fn gentle_transfers_make_the_automatic_way_the_better_one() {
 }
 
 #[test]
-fn patience_of_the_detector_ends_the_cascade_before_it_begins() {
-    let patient = run(&Overload { timeout_s: PATIENCE_S as u8, ..Overload::DEFAULT });
-    assert_eq!((patient.n_false_alarms, patient.n_transfers), (0, 0));
+fn long_detector_timeout_prevents_the_cascade() {
+    let outcome = run(&Overload { timeout_s: CLIENT_TIMEOUT_S as u8, ..Overload::DEFAULT });
+    assert_eq!((outcome.n_false_alarms, outcome.n_transfers), (0, 0));
 }
 
 #[test]
-fn a_node_is_added_or_load_is_shed_where_the_human_says_so() {
+fn operator_can_add_a_node_or_shed_load() {
     let soon = Overload { after_min: 2, ..HUMAN };
     check(
-        Overload { order: Order::AddNode, ..soon },
+        Overload { order: OperatorAction::AddNode, ..soon },
         expect![[r#"
             2:00 the keys of server A become popular
             2:33 server A does not answer in time (it is slow, not dead): an alarm is raised
@@ -101,37 +101,38 @@ fn a_node_is_added_or_load_is_shed_where_the_human_says_so() {
             12:00 the extra requests end
         "#]],
     );
-    let [wait, shed, add] = [Order::Wait, Order::Shed, Order::AddNode].map(|order| run(&Overload { order, ..soon }));
+    let [wait, shed, add] = [OperatorAction::Wait, OperatorAction::Shed, OperatorAction::AddNode]
+        .map(|order| run(&Overload { order, ..soon }));
     assert!(add.n_failed < wait.n_failed && add.moments[DURATION_S as usize - 1].len() == 7);
     assert!(shed.n_late * 2 < wait.n_late, "{} and {}", shed.n_late, wait.n_late);
 }
 
 #[test]
-fn an_alarm_comes_when_the_queue_has_grown_for_so_long() {
+fn alert_time_follows_from_queue_growth() {
     // With arrival rate a and capacity c, the queueing delay grows by (a − c)/c seconds per second.
     for (extra_percent, timeout_s) in [(100, 5), (80, 5), (150, 2), (120, 8)] {
         let outcome = run(&Overload { extra_percent, timeout_s, ..HUMAN });
-        let more = outcome.moments[TROUBLE_S as usize][0].asked - CAPACITY;
+        let more = outcome.moments[INCIDENT_S as usize][0].asked - CAPACITY;
         let seconds = (u32::from(timeout_s) * CAPACITY).div_ceil(more);
-        let alarm = outcome.events.iter().find(|event| matches!(event.what, EventKind::Suspected { .. }));
-        let expected = TROUBLE_S + seconds + u32::from(timeout_s);
-        assert!(alarm.is_some_and(|alarm| alarm.at_s.abs_diff(expected) <= 1), "{expected}: {outcome}");
+        let alert = outcome.events.iter().find(|event| matches!(event.what, EventKind::Suspected { .. }));
+        let expected = INCIDENT_S + seconds + u32::from(timeout_s);
+        assert!(alert.is_some_and(|alert| alert.at_s.abs_diff(expected) <= 1), "{expected}: {outcome}");
     }
 }
 
 fn any_settings() -> impl Strategy<Value = Overload> {
-    let trouble = prop_oneof![Just(Trouble::Hot), Just(Trouble::Surge), Just(Trouble::Crash)];
-    let order = prop_oneof![Just(Order::Wait), Just(Order::Shed), Just(Order::AddNode)];
+    let incident = prop_oneof![Just(Incident::Hot), Just(Incident::Surge), Just(Incident::Crash)];
+    let order = prop_oneof![Just(OperatorAction::Wait), Just(OperatorAction::Shed), Just(OperatorAction::AddNode)];
     let decider = prop_oneof![Just(Decider::Cluster), Just(Decider::Human)];
     let counts = (NODES_MIN..=NODES_MAX, 1_u8..=100, 0_u16..=300, 1_u8..=30);
     let costs = (1_u8..=60, 1_u8..=90, 1_u16..=60_000, 0_u8..=40);
-    (counts, costs, trouble, order, decider, 0_u64..100).prop_map(|(counts, costs, trouble, order, decider, seed)| {
+    (counts, costs, incident, order, decider, 0_u64..100).prop_map(|(counts, costs, incident, order, decider, seed)| {
         let (n_nodes, load_percent, extra_percent, extra_min) = counts;
         let (timeout_s, throttle_percent, shard_mb, after_min) = costs;
         Overload {
             n_nodes,
             load_percent,
-            trouble,
+            trouble: incident,
             extra_percent,
             extra_min,
             timeout_s,
@@ -159,21 +160,21 @@ proptest! {
     #[test]
     fn every_shard_has_one_owner_in_every_second(settings in any_settings()) {
         let n_shards = usize::from(settings.n_nodes) * SHARDS_EACH;
-        for moments in run(&settings).moments {
-            prop_assert_eq!(moments.iter().map(|moment| usize::from(moment.n_shards)).sum::<usize>(), n_shards);
+        for snapshots in run(&settings).moments {
+            prop_assert_eq!(snapshots.iter().map(|snapshot| usize::from(snapshot.n_shards)).sum::<usize>(), n_shards);
         }
     }
 
     #[test]
-    fn without_overload_nobody_is_taken_for_dead(settings in any_settings()) {
-        let calm = Overload { load_percent: settings.load_percent.min(80), extra_percent: 0, ..settings };
-        let outcome = run(&Overload { trouble: Trouble::Hot, ..calm });
+    fn no_node_is_suspected_without_overload(settings in any_settings()) {
+        let unloaded = Overload { load_percent: settings.load_percent.min(80), extra_percent: 0, ..settings };
+        let outcome = run(&Overload { trouble: Incident::Hot, ..unloaded });
         prop_assert_eq!((outcome.n_false_alarms, outcome.n_transfers, outcome.n_failed), (0, 0, 0));
     }
 
     #[test]
-    fn a_detector_as_patient_as_the_clients_takes_no_slow_node_for_dead(settings in any_settings()) {
-        let timeout_s = settings.timeout_s.max(PATIENCE_S as u8);
+    fn detector_timeout_of_client_timeout_has_no_false_positives(settings in any_settings()) {
+        let timeout_s = settings.timeout_s.max(CLIENT_TIMEOUT_S as u8);
         prop_assert_eq!(run(&Overload { timeout_s, ..settings }).n_false_alarms, 0);
     }
 }

@@ -171,14 +171,14 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn changes_are_read_as_they_are_written() {
+    fn changes_round_trip() {
         let text = "add; add 3; add weight 2; add 3 weight 2; remove n2; fail n0; grow 10; grow 1.5; shrink 2";
         assert_eq!(write_changes(&parse_changes(text).expect("changes")), text);
         assert_eq!(parse_changes(" ;\n add 1 weight 1 ;").expect("one"), [Change::Add { n: 1, weight: 1 }]);
     }
 
     #[test]
-    fn a_bad_change_is_told_what_is_wrong_and_what_to_write() {
+    fn invalid_changes_are_reported_with_a_fix() {
         let table = [
             (
                 "leave n2",
@@ -201,7 +201,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_is_read_or_refused_and_what_is_read_is_written_alike(text in "(add|grow|remove|.)? ?[n0-9. wa-z]{0,12}") {
+        fn any_text_is_rejected_or_round_trips(text in "(add|grow|remove|.)? ?[n0-9. wa-z]{0,12}") {
             if let Ok(change) = text.parse::<Change>() {
                 prop_assert_eq!(change.to_string().parse::<Change>(), Ok(change));
             }

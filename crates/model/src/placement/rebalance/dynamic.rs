@@ -8,7 +8,7 @@
 //! This module splits hash ranges, so that all schemes work on the same hashes; databases with sorted keys split key
 //! ranges in the same way. Keys are counted in 2^16 cells of equal width, and splits fall on cell boundaries.
 
-use crate::placement::rebalance::placement::Places;
+use crate::placement::rebalance::placement::NodeIndices;
 use crate::placement::ring::Node;
 
 /// Number of top hash bits that select a key's cell.
@@ -35,18 +35,18 @@ struct Shard {
     /// Half-open range of the shard's cells.
     cells: (u32, u32),
     /// Index of the shard's node.
-    at: usize,
+    node_index: usize,
     n_keys: u32,
 }
 
 impl Dynamic {
     /// Creates one empty shard on the first node. Shards split above `keys_max` keys.
     pub fn new(nodes: &[Node], keys_max: u32) -> Dynamic {
-        assert!(!nodes.is_empty(), "somebody must hold the keys");
+        assert!(!nodes.is_empty(), "at least one node is required");
         Dynamic {
             cells: vec![0; N_CELLS],
             shard_of: vec![0; N_CELLS],
-            shards: vec![Shard { cells: (0, N_CELLS as u32), at: 0, n_keys: 0 }],
+            shards: vec![Shard { cells: (0, N_CELLS as u32), node_index: 0, n_keys: 0 }],
             nodes: nodes.to_vec(),
             loads: vec![0; nodes.len()],
             keys_max: keys_max.max(1),
@@ -56,7 +56,7 @@ impl Dynamic {
     /// Returns the node that owns a key hash.
     pub fn owner(&self, hash: u64) -> u16 {
         let shard = self.shard_of[cell(hash)];
-        self.nodes[self.shards[usize::from(shard)].at].id
+        self.nodes[self.shards[usize::from(shard)].node_index].id
     }
 
     /// Returns the current number of shards.
@@ -67,7 +67,7 @@ impl Dynamic {
     /// Returns each shard's last hash and node, in hash order.
     pub fn tokens(&self) -> Vec<(u64, u16)> {
         let last = |end: u32| (u64::from(end) << (64 - CELL_BITS)).wrapping_sub(1);
-        let token = |shard: Shard| (last(shard.cells.1), self.nodes[shard.at].id);
+        let token = |shard: Shard| (last(shard.cells.1), self.nodes[shard.node_index].id);
         self.left_to_right().map(token).collect()
     }
 
@@ -77,7 +77,7 @@ impl Dynamic {
         let shard = usize::from(self.shard_of[cell]);
         self.cells[cell] += 1;
         self.shards[shard].n_keys += 1;
-        self.loads[self.shards[shard].at] += 1;
+        self.loads[self.shards[shard].node_index] += 1;
         if self.shards[shard].n_keys > self.keys_max {
             self.split(shard);
         }
@@ -89,7 +89,7 @@ impl Dynamic {
         let shard = usize::from(self.shard_of[cell]);
         self.cells[cell] -= 1;
         self.shards[shard].n_keys -= 1;
-        self.loads[self.shards[shard].at] -= 1;
+        self.loads[self.shards[shard].node_index] -= 1;
     }
 
     /// Merges adjacent shards that have become small.
@@ -99,7 +99,7 @@ impl Dynamic {
             match merged.last_mut() {
                 Some(last) if last.n_keys + next.n_keys <= self.keys_max / 2 => {
                     if next.n_keys > last.n_keys {
-                        last.at = next.at;
+                        last.node_index = next.node_index;
                     }
                     last.n_keys += next.n_keys;
                     last.cells.1 = next.cells.1;
@@ -108,25 +108,26 @@ impl Dynamic {
             }
         }
         self.shards = merged;
-        (0..self.shards.len()).for_each(|shard| self.name_cells(shard));
+        (0..self.shards.len()).for_each(|shard| self.index_cells(shard));
         self.loads.fill(0);
-        self.shards.iter().for_each(|shard| self.loads[shard.at] += shard.n_keys);
+        self.shards.iter().for_each(|shard| self.loads[shard.node_index] += shard.n_keys);
     }
 
     /// Replaces the set of nodes. Each shard of a departed node moves to the least loaded node.
     pub fn on_nodes(&mut self, nodes: &[Node]) {
-        let (places, old) = (Places::of(nodes), std::mem::replace(&mut self.nodes, nodes.to_vec()));
-        let home: Vec<Option<usize>> = self.shards.iter().map(|shard| places.of_node(old[shard.at].id)).collect();
+        let (indices, old) = (NodeIndices::new(nodes), std::mem::replace(&mut self.nodes, nodes.to_vec()));
+        let new_index: Vec<Option<usize>> =
+            self.shards.iter().map(|shard| indices.get(old[shard.node_index].id)).collect();
         self.loads = vec![0; nodes.len()];
-        for (shard, at) in home.iter().enumerate() {
+        for (shard, at) in new_index.iter().enumerate() {
             if let Some(at) = *at {
-                self.shards[shard].at = at;
+                self.shards[shard].node_index = at;
                 self.loads[at] += self.shards[shard].n_keys;
             }
         }
-        for shard in (0..home.len()).filter(|shard| home[*shard].is_none()) {
+        for shard in (0..new_index.len()).filter(|shard| new_index[*shard].is_none()) {
             let at = self.least_loaded();
-            self.shards[shard].at = at;
+            self.shards[shard].node_index = at;
             self.loads[at] += self.shards[shard].n_keys;
         }
     }
@@ -135,7 +136,7 @@ impl Dynamic {
     /// whether no further move helps.
     pub fn even_out(&mut self, n_max: u32) -> bool {
         let mut held: Vec<Vec<u16>> = vec![Vec::new(); self.nodes.len()];
-        self.shards.iter().enumerate().for_each(|(shard, of)| held[of.at].push(shard as u16));
+        self.shards.iter().enumerate().for_each(|(shard, held_shard)| held[held_shard.node_index].push(shard as u16));
         for _ in 0..n_max {
             let (from, to) = (self.most_loaded(), self.least_loaded());
             let n_keys = |shard: u16| self.shards[usize::from(shard)].n_keys;
@@ -143,12 +144,12 @@ impl Dynamic {
             // Choose the shard that minimises the higher of the two loads; the first on a tie.
             let candidates = held[from].iter().copied().enumerate().filter(helps);
             let best = candidates.min_by_key(|(_, shard)| self.higher_after(from, to, n_keys(*shard)));
-            let Some((place, shard)) = best else { return true };
+            let Some((position, shard)) = best else { return true };
             let n_keys = n_keys(shard);
-            held[from].remove(place);
-            let place = held[to].partition_point(|other| *other < shard);
-            held[to].insert(place, shard);
-            self.shards[usize::from(shard)].at = to;
+            held[from].remove(position);
+            let position = held[to].partition_point(|other| *other < shard);
+            held[to].insert(position, shard);
+            self.shards[usize::from(shard)].node_index = to;
             self.loads[from] -= n_keys;
             self.loads[to] += n_keys;
         }
@@ -167,7 +168,7 @@ impl Dynamic {
 
     /// Splits a shard at the median of its keys, if it has more than one cell.
     fn split(&mut self, shard: usize) {
-        let Shard { cells: (first, end), at, n_keys } = self.shards[shard];
+        let Shard { cells: (first, end), node_index: at, n_keys } = self.shards[shard];
         if end - first < 2 {
             return;
         }
@@ -179,9 +180,9 @@ impl Dynamic {
         let n_upper = n_keys - n_lower;
         let least = self.least_loaded();
         let upper_at = if self.is_more_even(at, least, n_upper) { least } else { at };
-        self.shards[shard] = Shard { cells: (first, middle), at, n_keys: n_lower };
-        self.shards.push(Shard { cells: (middle, end), at: upper_at, n_keys: n_upper });
-        self.name_cells(self.shards.len() - 1);
+        self.shards[shard] = Shard { cells: (first, middle), node_index: at, n_keys: n_lower };
+        self.shards.push(Shard { cells: (middle, end), node_index: upper_at, n_keys: n_upper });
+        self.index_cells(self.shards.len() - 1);
         self.loads[at] -= n_upper;
         self.loads[upper_at] += n_upper;
     }
@@ -211,7 +212,7 @@ impl Dynamic {
         (0..self.loads.len()).max_by_key(load).unwrap_or_default()
     }
 
-    fn name_cells(&mut self, shard: usize) {
+    fn index_cells(&mut self, shard: usize) {
         let (first, end) = self.shards[shard].cells;
         self.shard_of[first as usize..end as usize].fill(shard as u16);
     }

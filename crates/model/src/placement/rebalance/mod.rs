@@ -21,19 +21,14 @@ mod plan;
 mod scheme;
 mod tally;
 
+pub use crate::deprecated::in_placement_rebalance::*;
 pub use change::{CHANGES_MAX, Change, ChangeError, FACTOR_TENTHS_MAX, parse_changes, write_changes};
 pub use comparison::{Comparison, compare};
 pub use dynamic::Dynamic;
 pub use outcome::{
-    ARCS_MAX, Evenness, FLOWS_MAX, FOLLOWED_MAX, Flow, Followed, Load, MigrationSource, RebalanceOutcome, Stage, State,
+    ARCS_MAX, Evenness, FLOWS_MAX, FOLLOWED_MAX, Flow, Load, MigrationSource, RebalanceOutcome, Stage, State,
+    TrackedKey,
 };
 pub use placement::Placement;
-pub use plan::{Fault, FaultKind, KEYS_MAX, Plan, Setup, nodes_after, plan};
+pub use plan::{KEYS_MAX, Plan, PlanError, PlanErrorKind, Setup, nodes_after, plan};
 pub use scheme::{Cost, SCHEMES, SHARDS_MAX, Scheme, SchemeError};
-
-#[deprecated(note = "now `MigrationSource`")]
-pub type Meanwhile = MigrationSource;
-
-/// Deprecated alias of [`RebalanceOutcome`].
-#[deprecated(note = "now `RebalanceOutcome`")]
-pub type Outcome = RebalanceOutcome;

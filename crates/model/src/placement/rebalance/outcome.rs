@@ -3,7 +3,7 @@
 use crate::maths::load_skew::cv_ppm;
 use crate::placement::rebalance::Change;
 use crate::placement::ring::{Arc, Handover, Node};
-use crate::prng::{Fnv1a, short_name};
+use crate::prng::{Fnv1a, base32_id};
 use crate::tick::Tick;
 
 /// The sequence of cluster states, and the stages between them.
@@ -15,7 +15,7 @@ pub struct RebalanceOutcome {
     /// The data moved by each change.
     pub stages: Vec<Stage>,
     /// A sample of keys, with their owner in each state.
-    pub followed: Vec<Followed>,
+    pub followed: Vec<TrackedKey>,
 }
 
 /// Distribution of keys over the nodes.
@@ -117,7 +117,7 @@ pub enum MigrationSource {
 /// A key whose owner is tracked through all states.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Followed {
+pub struct TrackedKey {
     /// The key's index: 7 for `user-00000007`.
     pub number: u32,
     pub hash: u64,
@@ -134,7 +134,7 @@ pub const FOLLOWED_MAX: u32 = 200;
 
 impl Evenness {
     /// Computes the balance of these loads. Without any load, it is perfect.
-    pub fn of(loads: &[(Node, u32)]) -> Evenness {
+    pub fn from_loads(loads: &[(Node, u32)]) -> Evenness {
         let total: u64 = loads.iter().map(|(_, n)| u64::from(*n)).sum();
         let weights: u64 = loads.iter().map(|(node, _)| u64::from(node.weight)).sum();
         if total == 0 {
@@ -188,6 +188,6 @@ impl RebalanceOutcome {
             take(&[stage.duration.0 as u32, (stage.duration.0 >> 32) as u32]);
             stage.loads.iter().for_each(|load| take(&[load.n_sent, load.n_received]));
         }
-        short_name(hash.mixed())
+        base32_id(hash.finalize())
     }
 }

@@ -10,7 +10,7 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-use crate::placement::rebalance::placement::Places;
+use crate::placement::rebalance::placement::NodeIndices;
 use crate::placement::ring::{Node, Ring};
 use crate::prng;
 
@@ -39,13 +39,13 @@ pub fn ring(nodes: &[Node], shards: u16, seed: u64) -> Ring {
 ///
 /// # Panics
 /// Panics if no node remains.
-pub fn changed(before: &Ring, nodes: &[Node], shards: u16, seed: u64) -> Ring {
-    let places = Places::of(nodes);
-    let stay: Vec<(u64, u16)> = before.tokens().filter(|(_, node)| places.of_node(*node).is_some()).collect();
+pub fn update(before: &Ring, nodes: &[Node], shards: u16, seed: u64) -> Ring {
+    let indices = NodeIndices::new(nodes);
+    let stay: Vec<(u64, u16)> = before.tokens().filter(|(_, node)| indices.get(*node).is_some()).collect();
     let mut is_old = vec![false; nodes.len()];
-    stay.iter().filter_map(|(_, node)| places.of_node(*node)).for_each(|at| is_old[at] = true);
+    stay.iter().filter_map(|(_, node)| indices.get(*node)).for_each(|at| is_old[at] = true);
     let joining: Vec<Node> = nodes.iter().zip(is_old).filter(|(_, is_old)| !is_old).map(|(node, _)| *node).collect();
-    let ring = Ring::of_tokens(&stay);
+    let ring = Ring::from_tokens(&stay);
     let shard = |(at, (end, node))| Shard { width: (ring.width(at) - 1) as u64, end, node };
     join(ring.tokens().enumerate().map(shard), &joining, shards, seed)
 }
@@ -58,7 +58,7 @@ fn join(first: impl Iterator<Item = Shard>, nodes: &[Node], shards: u16, seed: u
     let put = |by_size: &mut Vec<Vec<Shard>>, shard: Shard| by_size[shard.width.leading_zeros() as usize].push(shard);
     first.for_each(|shard| put(&mut by_size, shard));
     for node in nodes {
-        let mut lots = prng::stream(seed, "halves", &format!("n{}", node.id));
+        let mut rng = prng::stream(seed, "halves", &format!("n{}", node.id));
         for _ in 0..u32::from(shards) * u32::from(node.weight) {
             if by_size.iter().all(Vec::is_empty) {
                 // The node needs more shards than there were, so split the halves again.
@@ -66,8 +66,8 @@ fn join(first: impl Iterator<Item = Shard>, nodes: &[Node], shards: u16, seed: u
             }
             // The last class holds shards of one hash, which cannot be split.
             let Some(largest) = by_size[..64].iter_mut().find(|class| !class.is_empty()) else { break };
-            let lot = ((lots.next_u64() >> 32) * largest.len() as u64) >> 32;
-            let old = largest.swap_remove(lot as usize);
+            let choice = ((rng.next_u64() >> 32) * largest.len() as u64) >> 32;
+            let old = largest.swap_remove(choice as usize);
             let lower = Shard { width: old.width / 2, node: node.id, ..old };
             let upper = Shard { width: old.width - lower.width - 1, ..old };
             halves.push(Shard { end: old.end.wrapping_sub(upper.width).wrapping_sub(1), ..lower });
@@ -75,5 +75,5 @@ fn join(first: impl Iterator<Item = Shard>, nodes: &[Node], shards: u16, seed: u
         }
         halves.drain(..).for_each(|half| put(&mut by_size, half));
     }
-    Ring::of_tokens(&by_size.iter().flatten().map(|shard| (shard.end, shard.node)).collect::<Vec<_>>())
+    Ring::from_tokens(&by_size.iter().flatten().map(|shard| (shard.end, shard.node)).collect::<Vec<_>>())
 }

@@ -33,8 +33,8 @@ impl Placement {
         match scheme {
             Scheme::ModN => Placement::ModN { slots: slots(nodes) },
             Scheme::Fixed { shards } => {
-                let mut owners = vec![NOBODY; shards as usize];
-                share_out(&mut owners, nodes);
+                let mut owners = vec![NO_NODE; shards as usize];
+                assign_shards(&mut owners, nodes);
                 Placement::Fixed { owners }
             }
             Scheme::Dynamic { .. } => Placement::Dynamic(Dynamic::new(nodes, split_keys)),
@@ -52,10 +52,10 @@ impl Placement {
     /// Panics if `nodes` is empty.
     pub fn on_nodes(&mut self, scheme: Scheme, nodes: &[Node], seed: u64) {
         match (self, scheme) {
-            (Placement::Fixed { owners }, _) => share_out(owners, nodes),
+            (Placement::Fixed { owners }, _) => assign_shards(owners, nodes),
             (Placement::Dynamic(shards), _) => shards.on_nodes(nodes),
-            (Placement::Ring(ring), Scheme::PerNode { shards }) => *ring = per_node::changed(ring, nodes, shards, seed),
-            (place, _) => *place = Placement::new(scheme, nodes, 0, seed),
+            (Placement::Ring(ring), Scheme::PerNode { shards }) => *ring = per_node::update(ring, nodes, shards, seed),
+            (placement, _) => *placement = Placement::new(scheme, nodes, 0, seed),
         }
     }
 
@@ -91,20 +91,20 @@ impl Placement {
                 // The next shard's first hash minus one, rounded up because `fixed_shard` rounds down.
                 let last = |shard: u64| (((shard + 1) << 32).div_ceil(n) << 32).wrapping_sub(1);
                 let tokens: Vec<_> = owners.iter().zip(0..).map(|(owner, shard)| (last(shard), *owner)).collect();
-                Some(Cow::Owned(Ring::of_tokens(&tokens)))
+                Some(Cow::Owned(Ring::from_tokens(&tokens)))
             }
-            Placement::Dynamic(shards) => Some(Cow::Owned(Ring::of_tokens(&shards.tokens()))),
+            Placement::Dynamic(shards) => Some(Cow::Owned(Ring::from_tokens(&shards.tokens()))),
             Placement::ModN { .. } | Placement::Rendezvous(_) | Placement::Jump { .. } => None,
         }
     }
 }
 
 /// Sentinel for an unassigned shard or an absent node.
-const NOBODY: u16 = u16::MAX;
+const NO_NODE: u16 = u16::MAX;
 
 /// Lists each node once per unit of weight.
 fn slots(nodes: &[Node]) -> Vec<u16> {
-    assert!(!nodes.is_empty(), "somebody must hold the keys");
+    assert!(!nodes.is_empty(), "at least one node is required");
     nodes.iter().flat_map(|node| std::iter::repeat_n(node.id, node.weight.into())).collect()
 }
 
@@ -114,27 +114,27 @@ fn fixed_shard(hash: u64, n_shards: u64) -> usize {
 }
 
 /// Assigns shards to nodes by weight, moving as few as possible.
-fn share_out(owners: &mut [u16], nodes: &[Node]) {
-    let places = Places::of(nodes);
+fn assign_shards(owners: &mut [u16], nodes: &[Node]) {
+    let indices = NodeIndices::new(nodes);
     let mut n_held = vec![0u32; nodes.len()];
-    for at in owners.iter().filter_map(|owner| places.of_node(*owner)) {
+    for at in owners.iter().filter_map(|owner| indices.get(*owner)) {
         n_held[at] += 1;
     }
-    let mut room = quotas(owners.len() as u32, nodes, &n_held);
+    let mut remaining_quota = quotas(owners.len() as u32, nodes, &n_held);
     let mut next = 0;
     // Each node keeps its shards, in order, up to its quota.
-    let mut homeless = Vec::new();
+    let mut unassigned = Vec::new();
     for (shard, &owner) in owners.iter().enumerate() {
-        match places.of_node(owner).filter(|at| room[*at] > 0) {
-            Some(at) => room[at] -= 1,
-            None => homeless.push(shard),
+        match indices.get(owner).filter(|at| remaining_quota[*at] > 0) {
+            Some(at) => remaining_quota[at] -= 1,
+            None => unassigned.push(shard),
         }
     }
-    for shard in homeless {
-        while room[next] == 0 {
+    for shard in unassigned {
+        while remaining_quota[next] == 0 {
             next = (next + 1) % nodes.len();
         }
-        room[next] -= 1;
+        remaining_quota[next] -= 1;
         owners[shard] = nodes[next].id;
         next = (next + 1) % nodes.len();
     }
@@ -147,12 +147,12 @@ fn quotas(n_shards: u32, nodes: &[Node], n_held: &[u32]) -> Vec<u32> {
     let part = |node: &Node| (u64::from(n_shards) * u64::from(node.weight) / total) as u32;
     let mut quotas: Vec<u32> = nodes.iter().map(part).collect();
     let n_left = n_shards - quotas.iter().sum::<u32>();
-    let mut is_topped = vec![false; nodes.len()];
+    let mut has_extra = vec![false; nodes.len()];
     for _ in 0..n_left {
         let above = |at: &usize| (i64::from(n_held[*at]) - i64::from(quotas[*at]), std::cmp::Reverse(*at));
-        if let Some(at) = (0..nodes.len()).filter(|at| !is_topped[*at]).max_by_key(above) {
+        if let Some(at) = (0..nodes.len()).filter(|at| !has_extra[*at]).max_by_key(above) {
             quotas[at] += 1;
-            is_topped[at] = true;
+            has_extra[at] = true;
         }
     }
     quotas
@@ -160,17 +160,17 @@ fn quotas(n_shards: u32, nodes: &[Node], n_held: &[u32]) -> Vec<u32> {
 
 /// Map from node id to index in a list of nodes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Places(Vec<u16>);
+pub(crate) struct NodeIndices(Vec<u16>);
 
-impl Places {
-    pub(crate) fn of(nodes: &[Node]) -> Places {
+impl NodeIndices {
+    pub(crate) fn new(nodes: &[Node]) -> NodeIndices {
         let n = nodes.iter().map(|node| usize::from(node.id) + 1).max().unwrap_or_default();
-        let mut places = vec![NOBODY; n];
-        nodes.iter().enumerate().for_each(|(at, node)| places[usize::from(node.id)] = at as u16);
-        Places(places)
+        let mut indices = vec![NO_NODE; n];
+        nodes.iter().enumerate().for_each(|(at, node)| indices[usize::from(node.id)] = at as u16);
+        NodeIndices(indices)
     }
 
-    pub(crate) fn of_node(&self, node: u16) -> Option<usize> {
-        self.0.get(usize::from(node)).filter(|at| **at != NOBODY).map(|at| usize::from(*at))
+    pub(crate) fn get(&self, node: u16) -> Option<usize> {
+        self.0.get(usize::from(node)).filter(|at| **at != NO_NODE).map(|at| usize::from(*at))
     }
 }

@@ -6,16 +6,16 @@ use std::ops::Range;
 
 use crate::job::Job;
 use crate::placement::hash;
-use crate::placement::rebalance::outcome::{ARCS_MAX, Evenness, FOLLOWED_MAX, Followed, State};
+use crate::placement::rebalance::outcome::{ARCS_MAX, Evenness, FOLLOWED_MAX, State, TrackedKey};
 use crate::placement::rebalance::tally::Tally;
 use crate::placement::rebalance::{CHANGES_MAX, Change, Placement, RebalanceOutcome, Scheme};
-use crate::placement::ring::{NODES_MAX, Node, Ring, TOKENS_MAX, equal_nodes, letters};
+use crate::placement::ring::{NODES_MAX, Node, Ring, TOKENS_MAX, equal_nodes, node_label};
 
 /// Maximum number of keys in a plan.
 pub const KEYS_MAX: u32 = 1_000_000;
 
 /// Number of shards moved before yielding to the caller.
-const MOVES_AT_ONCE: u32 = 100;
+const MOVES_PER_SLICE: u32 = 100;
 
 /// All inputs of a rebalancing plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,16 +40,16 @@ pub struct Setup {
 /// Error for a setup that cannot be planned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Fault {
+pub struct PlanError {
     /// Index of the invalid change, or `None` if the initial setup is invalid.
     pub at: Option<usize>,
-    pub kind: FaultKind,
+    pub kind: PlanErrorKind,
 }
 
 /// The kind of a [`PlanError`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum FaultKind {
+pub enum PlanErrorKind {
     /// There are no nodes, or the last one would be removed.
     NoNodeLeft,
     /// No node has this id.
@@ -68,7 +68,7 @@ pub enum FaultKind {
 
 /// The cluster's nodes and number of keys between two changes.
 #[derive(Clone, Debug)]
-struct Scene {
+struct Epoch {
     nodes: Vec<Node>,
     n_keys: u32,
 }
@@ -78,18 +78,18 @@ struct Scene {
 pub struct Plan {
     setup: Setup,
     /// The initial epoch, then one per change.
-    scenes: Vec<Scene>,
+    epochs: Vec<Epoch>,
     placement: Placement,
     hashes: Vec<u64>,
     /// The owner of each key placed so far.
     owners: Vec<u16>,
     /// The ring of the current epoch, for drawing.
-    circle: Option<Ring>,
+    ring: Option<Ring>,
     /// The ring of the previous epoch.
-    circle_before: Option<Ring>,
+    ring_before: Option<Ring>,
     /// Index of the current epoch.
-    scene: usize,
-    work: Work,
+    epoch: usize,
+    phase: Phase,
     /// Keys that the current phase has yet to process.
     keys: Range<u32>,
     tally: Tally,
@@ -100,7 +100,7 @@ pub struct Plan {
 
 /// The phases of planning, in order. `Hash` runs once, and the others once per epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Work {
+enum Phase {
     /// Hashes every key.
     Hash,
     /// Applies the epoch's membership change.
@@ -139,33 +139,33 @@ impl Default for Setup {
 }
 
 /// Validates a setup and creates its planning job.
-pub fn plan(setup: &Setup) -> Result<Plan, Fault> {
-    let scenes = scenes(setup)?;
-    let n_hashes = scenes.iter().map(|scene| scene.n_keys).max().unwrap_or_default();
-    let placed = scenes.iter().map(|scene| u64::from(scene.n_keys) * u64::from(scene.effort(setup.scheme)));
-    let filled = (0..scenes.len()).map(|at| filled(setup.scheme, &scenes, at).0.len() as u64);
+pub fn plan(setup: &Setup) -> Result<Plan, PlanError> {
+    let epochs = epochs(setup)?;
+    let n_hashes = epochs.iter().map(|epoch| epoch.n_keys).max().unwrap_or_default();
+    let placed = epochs.iter().map(|epoch| u64::from(epoch.n_keys) * u64::from(epoch.lookup_cost(setup.scheme)));
+    let filled = (0..epochs.len()).map(|at| key_delta(setup.scheme, &epochs, at).0.len() as u64);
     Ok(Plan {
-        placement: Placement::new(setup.scheme, &scenes[0].nodes, setup.split_keys(), setup.seed),
+        placement: Placement::new(setup.scheme, &epochs[0].nodes, setup.split_keys(), setup.seed),
         hashes: Vec::with_capacity(n_hashes as usize),
         owners: Vec::with_capacity(n_hashes as usize),
-        circle: None,
-        circle_before: None,
-        scene: 0,
-        work: Work::Hash,
+        ring: None,
+        ring_before: None,
+        epoch: 0,
+        phase: Phase::Hash,
         keys: 0..n_hashes,
         tally: Tally::default(),
         n_done: 0,
         n_all: u64::from(n_hashes) + placed.sum::<u64>() + filled.sum::<u64>(),
         outcome: RebalanceOutcome::default(),
         setup: setup.clone(),
-        scenes,
+        epochs,
     })
 }
 
 /// Returns the keys to insert into or delete from dynamic shards for an epoch, and whether to insert them.
-fn filled(scheme: Scheme, scenes: &[Scene], at: usize) -> (Range<u32>, bool) {
-    let after = scenes[at].n_keys;
-    let before = at.checked_sub(1).map_or(0, |before| scenes[before].n_keys);
+fn key_delta(scheme: Scheme, epochs: &[Epoch], at: usize) -> (Range<u32>, bool) {
+    let after = epochs[at].n_keys;
+    let before = at.checked_sub(1).map_or(0, |before| epochs[before].n_keys);
     match scheme {
         Scheme::Dynamic { .. } => (before.min(after)..before.max(after), after >= before),
         _ => (0..0, true),
@@ -212,52 +212,52 @@ fn join_or_leave(nodes: &mut Vec<Node>, change: Change, next_id: &mut u32) {
 }
 
 /// Computes and validates all epochs, without placing any key.
-fn scenes(setup: &Setup) -> Result<Vec<Scene>, Fault> {
-    let first = Scene { nodes: setup.nodes.clone(), n_keys: setup.n_keys };
-    let fault = |at| move |kind| Fault { at, kind };
-    first.check(setup.scheme).map_err(fault(None))?;
+fn epochs(setup: &Setup) -> Result<Vec<Epoch>, PlanError> {
+    let first = Epoch { nodes: setup.nodes.clone(), n_keys: setup.n_keys };
+    let error_at = |at| move |kind| PlanError { at, kind };
+    first.check(setup.scheme).map_err(error_at(None))?;
     if setup.changes.len() > CHANGES_MAX {
-        return Err(Fault { at: None, kind: FaultKind::Changes });
+        return Err(PlanError { at: None, kind: PlanErrorKind::Changes });
     }
-    let mut scenes = vec![first];
+    let mut epochs = vec![first];
     let mut next_id = first_free(&setup.nodes);
     for (at, change) in setup.changes.iter().enumerate() {
-        let scene = scenes[at].after(*change, setup.scheme, &mut next_id).map_err(fault(Some(at)))?;
-        scene.check(setup.scheme).map_err(fault(Some(at)))?;
-        scenes.push(scene);
+        let epoch = epochs[at].after(*change, setup.scheme, &mut next_id).map_err(error_at(Some(at)))?;
+        epoch.check(setup.scheme).map_err(error_at(Some(at)))?;
+        epochs.push(epoch);
     }
-    Ok(scenes)
+    Ok(epochs)
 }
 
-impl Scene {
-    fn after(&self, change: Change, scheme: Scheme, next_id: &mut u32) -> Result<Scene, FaultKind> {
-        let mut scene = self.clone();
+impl Epoch {
+    fn after(&self, change: Change, scheme: Scheme, next_id: &mut u32) -> Result<Epoch, PlanErrorKind> {
+        let mut epoch = self.clone();
         let scaled = |factor: u32, divisor: u32| u64::from(self.n_keys) * u64::from(factor) / u64::from(divisor.max(1));
         match change {
             Change::Add { .. } => {}
             Change::Remove(id) | Change::Fail(id) => {
                 if !self.nodes.iter().any(|node| node.id == id) {
-                    return Err(FaultKind::NotThere(id));
+                    return Err(PlanErrorKind::NotThere(id));
                 }
                 let last = self.nodes[self.nodes.len() - 1].id;
                 if scheme == Scheme::Jump && id != last {
-                    return Err(FaultKind::NotTheLast(id, last));
+                    return Err(PlanErrorKind::NotTheLast(id, last));
                 }
             }
-            Change::Grow { factor_tenths } => scene.n_keys = scaled(factor_tenths, 10).min(u32::MAX.into()) as u32,
-            Change::Shrink { factor_tenths } => scene.n_keys = scaled(10, factor_tenths).max(1) as u32,
+            Change::Grow { factor_tenths } => epoch.n_keys = scaled(factor_tenths, 10).min(u32::MAX.into()) as u32,
+            Change::Shrink { factor_tenths } => epoch.n_keys = scaled(10, factor_tenths).max(1) as u32,
         }
-        join_or_leave(&mut scene.nodes, change, next_id);
-        Ok(scene)
+        join_or_leave(&mut epoch.nodes, change, next_id);
+        Ok(epoch)
     }
 
     /// Returns the cost of one lookup, in units of work.
-    fn effort(&self, scheme: Scheme) -> u32 {
+    fn lookup_cost(&self, scheme: Scheme) -> u32 {
         let units: u32 = self.nodes.iter().map(|node| u32::from(node.weight)).sum();
         if scheme == Scheme::Rendezvous { 1 + units / 16 } else { 1 }
     }
 
-    fn check(&self, scheme: Scheme) -> Result<(), FaultKind> {
+    fn check(&self, scheme: Scheme) -> Result<(), PlanErrorKind> {
         let units: usize = self.nodes.iter().map(|node| usize::from(node.weight)).sum();
         let each = match scheme {
             Scheme::PerNode { shards } => shards,
@@ -265,13 +265,13 @@ impl Scene {
             _ => 1,
         };
         if self.nodes.is_empty() {
-            Err(FaultKind::NoNodeLeft)
+            Err(PlanErrorKind::NoNodeLeft)
         } else if self.nodes.len() > NODES_MAX || !self.nodes.is_sorted_by(|left, right| left.id < right.id) {
-            Err(FaultKind::Nodes)
+            Err(PlanErrorKind::Nodes)
         } else if !(1..=KEYS_MAX).contains(&self.n_keys) {
-            Err(FaultKind::Keys)
+            Err(PlanErrorKind::Keys)
         } else if !scheme.is_valid() || units * usize::from(each) > TOKENS_MAX {
-            Err(FaultKind::Tokens)
+            Err(PlanErrorKind::Tokens)
         } else {
             Ok(())
         }
@@ -288,19 +288,20 @@ impl Job for Plan {
         while left > 0 {
             if self.keys.is_empty() {
                 // A phase without keys can take milliseconds with many tokens, so yield after each.
-                return self.is_over().then(|| std::mem::take(&mut self.outcome));
+                return self.next_phase().then(|| std::mem::take(&mut self.outcome));
             }
-            let effort = if self.work == Work::Place { self.scenes[self.scene].effort(self.setup.scheme) } else { 1 };
-            let n = (self.keys.len() as u32).min((left / effort).max(1));
+            let cost =
+                if self.phase == Phase::Place { self.epochs[self.epoch].lookup_cost(self.setup.scheme) } else { 1 };
+            let n = (self.keys.len() as u32).min((left / cost).max(1));
             let keys = self.keys.start..self.keys.start + n;
             self.keys.start += n;
-            match self.work {
-                Work::Hash => self.hashes.extend(keys.map(|key| key_hash(self.setup.first_key.wrapping_add(key)))),
-                Work::Fill => self.fill(keys),
+            match self.phase {
+                Phase::Hash => self.hashes.extend(keys.map(|key| key_hash(self.setup.first_key.wrapping_add(key)))),
+                Phase::Fill => self.fill(keys),
                 _ => self.place(keys),
             }
-            self.n_done += u64::from(n) * u64::from(effort);
-            left = left.saturating_sub(n.saturating_mul(effort));
+            self.n_done += u64::from(n) * u64::from(cost);
+            left = left.saturating_sub(n.saturating_mul(cost));
         }
         None
     }
@@ -312,10 +313,10 @@ impl Job for Plan {
 
 impl Plan {
     fn fill(&mut self, keys: Range<u32>) {
-        let (_, is_coming) = self.filled();
+        let (_, is_growing) = self.key_delta();
         if let Placement::Dynamic(shards) = &mut self.placement {
             for hash in &self.hashes[keys.start as usize..keys.end as usize] {
-                if is_coming { shards.insert(*hash) } else { shards.delete(*hash) }
+                if is_growing { shards.insert(*hash) } else { shards.delete(*hash) }
             }
         }
     }
@@ -326,7 +327,7 @@ impl Plan {
             let owner = self.placement.owner(hash);
             match self.owners.get_mut(key) {
                 Some(old) => {
-                    self.tally.kept(hash, *old, owner);
+                    self.tally.existing_key(hash, *old, owner);
                     *old = owner;
                 }
                 None => {
@@ -338,121 +339,121 @@ impl Plan {
     }
 
     /// Starts the next phase, running it at once if it has no per-key work. Returns whether the plan is complete.
-    fn is_over(&mut self) -> bool {
-        if self.work == Work::Even && !self.is_even() {
+    fn next_phase(&mut self) -> bool {
+        if self.phase == Phase::Even && !self.rebalance_slice() {
             return false;
         }
-        self.work = match self.work {
-            Work::Hash => Work::Nodes,
-            Work::Compare if self.scene + 1 == self.scenes.len() => return true,
-            Work::Compare => {
-                self.scene += 1;
-                Work::Nodes
+        self.phase = match self.phase {
+            Phase::Hash => Phase::Nodes,
+            Phase::Compare if self.epoch + 1 == self.epochs.len() => return true,
+            Phase::Compare => {
+                self.epoch += 1;
+                Phase::Nodes
             }
-            Work::Nodes => Work::Count,
-            Work::Count => Work::Fill,
-            Work::Fill => Work::Merge,
-            Work::Merge => Work::Even,
-            Work::Even => Work::Place,
-            Work::Place => Work::Sum,
-            Work::Sum => Work::Draw,
-            Work::Draw => Work::Compare,
+            Phase::Nodes => Phase::Count,
+            Phase::Count => Phase::Fill,
+            Phase::Fill => Phase::Merge,
+            Phase::Merge => Phase::Even,
+            Phase::Even => Phase::Place,
+            Phase::Place => Phase::Sum,
+            Phase::Sum => Phase::Draw,
+            Phase::Draw => Phase::Compare,
         };
-        match self.work {
-            Work::Hash | Work::Even => {}
-            Work::Nodes => self.change_nodes(),
-            Work::Count => self.begin_count(),
-            Work::Fill => self.keys = self.filled().0,
-            Work::Merge => self.merge(),
-            Work::Place => self.keys = 0..self.scenes[self.scene].n_keys,
-            Work::Sum => self.sum_up(),
-            Work::Draw => self.draw(),
-            Work::Compare => self.compare(),
+        match self.phase {
+            Phase::Hash | Phase::Even => {}
+            Phase::Nodes => self.change_nodes(),
+            Phase::Count => self.begin_count(),
+            Phase::Fill => self.keys = self.key_delta().0,
+            Phase::Merge => self.merge(),
+            Phase::Place => self.keys = 0..self.epochs[self.epoch].n_keys,
+            Phase::Sum => self.record_epoch(),
+            Phase::Draw => self.draw(),
+            Phase::Compare => self.compare(),
         }
         false
     }
 
-    fn filled(&self) -> (Range<u32>, bool) {
-        filled(self.setup.scheme, &self.scenes, self.scene)
+    fn key_delta(&self) -> (Range<u32>, bool) {
+        key_delta(self.setup.scheme, &self.epochs, self.epoch)
     }
 
     fn change_nodes(&mut self) {
-        let Some(before) = self.scene.checked_sub(1) else { return };
-        let after = &self.scenes[self.scene];
-        if self.scenes[before].nodes != after.nodes {
+        let Some(before) = self.epoch.checked_sub(1) else { return };
+        let after = &self.epochs[self.epoch];
+        if self.epochs[before].nodes != after.nodes {
             self.placement.on_nodes(self.setup.scheme, &after.nodes, self.setup.seed);
         }
         self.owners.truncate(after.n_keys as usize);
     }
 
     fn begin_count(&mut self) {
-        let before: &[Node] = self.scene.checked_sub(1).map_or(&[], |before| &self.scenes[before].nodes);
+        let before: &[Node] = self.epoch.checked_sub(1).map_or(&[], |before| &self.epochs[before].nodes);
         let failed = if let Some(Change::Fail(node)) = self.change() { Some(node) } else { None };
-        self.tally = Tally::new(before, &self.scenes[self.scene].nodes, failed);
+        self.tally = Tally::new(before, &self.epochs[self.epoch].nodes, failed);
     }
 
     /// Returns the change that leads to the current epoch; `None` for the first.
     fn change(&self) -> Option<Change> {
-        self.scene.checked_sub(1).map(|change| self.setup.changes[change])
+        self.epoch.checked_sub(1).map(|change| self.setup.changes[change])
     }
 
     fn merge(&mut self) {
-        let (_, is_coming) = self.filled();
-        if let (Placement::Dynamic(shards), false) = (&mut self.placement, is_coming) {
+        let (_, is_growing) = self.key_delta();
+        if let (Placement::Dynamic(shards), false) = (&mut self.placement, is_growing) {
             shards.merge();
         }
     }
 
     /// Moves one slice of dynamic shards, if rebalancing is due. Returns whether it is complete.
-    fn is_even(&mut self) -> bool {
+    fn rebalance_slice(&mut self) -> bool {
         match (self.change(), &mut self.placement) {
             (None | Some(Change::Grow { .. }), _) => true,
-            (_, Placement::Dynamic(shards)) => shards.even_out(MOVES_AT_ONCE),
+            (_, Placement::Dynamic(shards)) => shards.even_out(MOVES_PER_SLICE),
             _ => true,
         }
     }
 
     /// Records the epoch's state, and the stage that led to it.
-    fn sum_up(&mut self) {
+    fn record_epoch(&mut self) {
         let nodes = self.tally.nodes_after();
         if let Some((change, before)) = self.change().zip(self.outcome.states.last()) {
             self.outcome.stages.push(self.tally.stage(change, &before.nodes, &self.setup));
         }
         self.outcome.states.push(State {
-            n_keys: self.scenes[self.scene].n_keys,
+            n_keys: self.epochs[self.epoch].n_keys,
             n_shards: self.placement.n_shards(),
-            evenness: Evenness::of(&nodes),
+            evenness: Evenness::from_loads(&nodes),
             arcs: Vec::new(),
             shards: if let Placement::Dynamic(shards) = &self.placement { shards.tokens() } else { Vec::new() },
             nodes,
         });
-        self.follow();
+        self.track_keys();
     }
 
     /// Computes the arcs of the current ring.
     fn draw(&mut self) {
-        self.circle_before = self.circle.take();
-        self.circle = self.placement.as_ring().map(Cow::into_owned);
-        if let Some((state, circle)) = self.outcome.states.last_mut().zip(self.circle.as_ref()) {
-            state.arcs = circle.arcs(ARCS_MAX);
+        self.ring_before = self.ring.take();
+        self.ring = self.placement.as_ring().map(Cow::into_owned);
+        if let Some((state, ring)) = self.outcome.states.last_mut().zip(self.ring.as_ref()) {
+            state.arcs = ring.arcs(ARCS_MAX);
         }
     }
 
     /// Computes the arcs that changed owner.
     fn compare(&mut self) {
-        let both = self.circle_before.take().zip(self.circle.as_ref());
+        let both = self.ring_before.take().zip(self.ring.as_ref());
         if let Some((stage, (before, after))) = self.outcome.stages.last_mut().zip(both) {
             stage.handovers = before.handovers(after, ARCS_MAX);
         }
     }
 
     /// Records the owners of the tracked keys.
-    fn follow(&mut self) {
+    fn track_keys(&mut self) {
         for number in 0..FOLLOWED_MAX.min(self.hashes.len() as u32) {
             let key = number as usize;
-            if self.scene == 0 {
-                let followed = Followed { number, hash: self.hashes[key], owners: Vec::new() };
-                self.outcome.followed.push(followed);
+            if self.epoch == 0 {
+                let tracked = TrackedKey { number, hash: self.hashes[key], owners: Vec::new() };
+                self.outcome.followed.push(tracked);
             }
             self.outcome.followed[key].owners.push(self.owners.get(key).copied());
         }
@@ -466,26 +467,33 @@ fn key_hash(mut number: u32) -> u64 {
         *digit += (number % 10) as u8;
         number /= 10;
     }
-    hash::of(&text)
+    hash::hash_key(&text)
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for PlanError {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         if let Some(at) = self.at {
             write!(f, "change {}: ", at + 1)?;
         }
         match self.kind {
-            FaultKind::NoNodeLeft => write!(f, "no server would be left; add one first"),
-            FaultKind::NotThere(node) => write!(f, "there is no server {} then", letters(node)),
-            FaultKind::NotTheLast(node, last) => {
-                write!(f, "jump hashing can only remove the last server: {}, not {}", letters(last), letters(node))
+            PlanErrorKind::NoNodeLeft => write!(f, "no server would be left; add one first"),
+            PlanErrorKind::NotThere(node) => write!(f, "there is no server {} then", node_label(node)),
+            PlanErrorKind::NotTheLast(node, last) => {
+                write!(
+                    f,
+                    "jump hashing can only remove the last server: {}, not {}",
+                    node_label(last),
+                    node_label(node)
+                )
             }
-            FaultKind::Nodes => write!(f, "at most {NODES_MAX} servers, by rising numbers; add fewer"),
-            FaultKind::Keys => write!(f, "from 1 to {KEYS_MAX} keys; start with fewer, or let them grow less"),
-            FaultKind::Tokens => write!(f, "at most {TOKENS_MAX} tokens or shards in all; take fewer for each server"),
-            FaultKind::Changes => write!(f, "at most {CHANGES_MAX} changes; leave out the rest"),
+            PlanErrorKind::Nodes => write!(f, "at most {NODES_MAX} servers, by rising numbers; add fewer"),
+            PlanErrorKind::Keys => write!(f, "from 1 to {KEYS_MAX} keys; start with fewer, or let them grow less"),
+            PlanErrorKind::Tokens => {
+                write!(f, "at most {TOKENS_MAX} tokens or shards in all; take fewer for each server")
+            }
+            PlanErrorKind::Changes => write!(f, "at most {CHANGES_MAX} changes; leave out the rest"),
         }
     }
 }
 
-impl std::error::Error for Fault {}
+impl std::error::Error for PlanError {}

@@ -73,14 +73,14 @@ pub struct Cost {
 
 impl Cost {
     /// Returns a scheme's lookup cost for a total node weight of `n_units` and, if it has shards, `n_shards` of them.
-    pub fn of(scheme: Scheme, n_units: u32, n_shards: u32) -> Cost {
+    pub fn for_scheme(scheme: Scheme, n_units: u32, n_shards: u32) -> Cost {
         let in_table = |n_comparisons| Cost { n_hashes_hundredths: 100, n_comparisons, n_entries: n_shards };
         // Binary search takes ⌈log₂ n⌉ comparisons.
-        let by_halving = || in_table(n_shards.max(1).next_power_of_two().ilog2());
+        let binary_search = || in_table(n_shards.max(1).next_power_of_two().ilog2());
         match scheme {
             Scheme::ModN => Cost { n_hashes_hundredths: 100, n_comparisons: 0, n_entries: n_units },
             Scheme::Fixed { .. } => in_table(0),
-            Scheme::Dynamic { .. } | Scheme::PerNode { .. } | Scheme::Ring { .. } => by_halving(),
+            Scheme::Dynamic { .. } | Scheme::PerNode { .. } | Scheme::Ring { .. } => binary_search(),
             Scheme::Rendezvous => {
                 Cost { n_hashes_hundredths: 100 + 100 * n_units, n_comparisons: n_units, n_entries: n_units }
             }
@@ -139,18 +139,18 @@ impl FromStr for Scheme {
             let number = rest.parse().ok().filter(|number| (1..=max).contains(number) && !rest.starts_with('+'));
             number.ok_or(SchemeError::Number(name, example, max))
         };
-        let alone = |scheme: Scheme| match rest {
+        let without_number = |scheme: Scheme| match rest {
             "" => Ok(scheme),
             _ => Err(SchemeError::Number(scheme.name(), 0, 0)),
         };
         match name {
-            "mod" => alone(Scheme::ModN),
+            "mod" => without_number(Scheme::ModN),
             "fixed" => Ok(Scheme::Fixed { shards: number("fixed", 1024, SHARDS_MAX)? }),
             "dynamic" => Ok(Scheme::Dynamic { split_mb: number("dynamic", 64, SPLIT_MB_MAX)? }),
             "per-node" => Ok(Scheme::PerNode { shards: number("per-node", 8, VNODES_MAX.into())? as u16 }),
             "ring" => Ok(Scheme::Ring { vnodes: number("ring", 100, VNODES_MAX.into())? as u16 }),
-            "rendezvous" => alone(Scheme::Rendezvous),
-            "jump" => alone(Scheme::Jump),
+            "rendezvous" => without_number(Scheme::Rendezvous),
+            "jump" => without_number(Scheme::Jump),
             _ => Err(SchemeError::Name(name.into())),
         }
     }
@@ -185,7 +185,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn schemes_are_read_as_they_are_written() {
+    fn schemes_round_trip() {
         for text in ["mod", "fixed 1024", "dynamic 64", "per-node 8", "ring 100", "ring 256", "rendezvous", "jump"] {
             let scheme: Scheme = text.parse().expect(text);
             assert_eq!(scheme.to_string(), text);
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bad_scheme_is_told_what_is_wrong_and_what_to_write() {
+    fn invalid_schemes_are_reported_with_a_fix() {
         let table = [
             ("", "expected mod, fixed 1024, dynamic 64, per-node 8, ring 100, rendezvous or jump, not ``"),
             ("ring", "expected a number from 1 to 256, as in `ring 100`"),
@@ -210,9 +210,9 @@ mod tests {
     }
 
     #[test]
-    fn a_lookup_costs_what_its_scheme_has_to_look_at() {
+    fn lookup_costs_match_their_schemes() {
         let cost = |text: &str, n_units, n_shards| {
-            let cost = Cost::of(text.parse().expect("a scheme"), n_units, n_shards);
+            let cost = Cost::for_scheme(text.parse().expect("a scheme"), n_units, n_shards);
             (cost.n_hashes_hundredths, cost.n_comparisons, cost.n_entries)
         };
         assert_eq!(cost("mod", 10, 0), (100, 0, 10));

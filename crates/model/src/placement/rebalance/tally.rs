@@ -2,7 +2,7 @@
 
 use crate::placement::hash;
 use crate::placement::rebalance::outcome::{FLOWS_MAX, Flow, Load, MigrationSource, Stage};
-use crate::placement::rebalance::placement::Places;
+use crate::placement::rebalance::placement::NodeIndices;
 use crate::placement::rebalance::{Change, Setup};
 use crate::placement::ring::Node;
 use crate::tick::Tick;
@@ -17,7 +17,7 @@ pub(crate) struct Tally {
     stays: Vec<bool>,
     /// Indices of the nodes that are present afterwards, in order.
     after: Vec<usize>,
-    places: Places,
+    indices: NodeIndices,
     /// Index of the failed node, if any.
     failed: Option<usize>,
     /// Number of each node's previous keys that still exist.
@@ -36,12 +36,12 @@ pub(crate) struct Tally {
 
 impl Tally {
     pub(crate) fn new(before: &[Node], after: &[Node], failed: Option<u16>) -> Tally {
-        let was_there = Places::of(before);
+        let old_indices = NodeIndices::new(before);
         let mut nodes = before.to_vec();
-        nodes.extend(after.iter().filter(|node| was_there.of_node(node.id).is_none()));
-        let places = Places::of(&nodes);
+        nodes.extend(after.iter().filter(|node| old_indices.get(node.id).is_none()));
+        let indices = NodeIndices::new(&nodes);
         let n = nodes.len();
-        let after: Vec<usize> = after.iter().filter_map(|node| places.of_node(node.id)).collect();
+        let after: Vec<usize> = after.iter().filter_map(|node| indices.get(node.id)).collect();
         let mut stays = vec![false; n];
         after.iter().for_each(|at| stays[*at] = true);
         Tally {
@@ -49,20 +49,20 @@ impl Tally {
             stays,
             after,
             n_between_old: 0,
-            failed: failed.and_then(|node| places.of_node(node)),
+            failed: failed.and_then(|node| indices.get(node)),
             n_kept: vec![0; n],
             n_after: vec![0; n],
             n_sent: vec![0; n + 1],
             n_received: vec![0; n],
             flows: if before.is_empty() { Vec::new() } else { vec![0; (n + 1) * n] },
-            places,
+            indices,
             nodes,
         }
     }
 
     /// Counts an existing key with its old and new owner, which may be the same.
-    pub(crate) fn kept(&mut self, hash: u64, from: u16, to: u16) {
-        let (from, to) = (self.place(from), self.place(to));
+    pub(crate) fn existing_key(&mut self, hash: u64, from: u16, to: u16) {
+        let (from, to) = (self.index_of(from), self.index_of(to));
         self.n_kept[from] += 1;
         self.n_after[to] += 1;
         if from != to {
@@ -76,7 +76,7 @@ impl Tally {
 
     /// Counts a new key.
     pub(crate) fn new_key(&mut self, to: u16) {
-        let to = self.place(to);
+        let to = self.index_of(to);
         self.n_after[to] += 1;
     }
 
@@ -101,7 +101,7 @@ impl Tally {
             n_between_old: self.n_between_old,
             flows,
             n_flows,
-            meanwhile: self.meanwhile(change, n_moved),
+            meanwhile: self.migration_source(change, n_moved),
             duration: Tick(bits.div_ceil(u64::from(setup.mbit_per_s.max(1)))),
             busiest: busiest.map(|load| (load.node.id, load.n_sent >= load.n_received)),
             handovers: Vec::new(),
@@ -109,8 +109,8 @@ impl Tally {
         }
     }
 
-    fn place(&self, node: u16) -> usize {
-        self.places.of_node(node).unwrap_or_default()
+    fn index_of(&self, node: u16) -> usize {
+        self.indices.get(node).unwrap_or_default()
     }
 
     /// Chooses the sender of a failed node's key: uniformly among the nodes other than the receiver, or the backup if
@@ -120,9 +120,9 @@ impl Tally {
         if n_others == 0 {
             return self.nodes.len();
         }
-        let lot = ((hash::of_number("copy", hash) >> 32) * n_others) >> 32;
+        let choice = ((hash::hash_number("copy", hash) >> 32) * n_others) >> 32;
         let others = self.after.iter().filter(|at| **at != to);
-        others.copied().nth(lot as usize).unwrap_or_default()
+        others.copied().nth(choice as usize).unwrap_or_default()
     }
 
     fn load(&self, at: usize, n_before: Option<u32>) -> Load {
@@ -163,7 +163,7 @@ impl Tally {
         self.n_kept.iter().zip(fair).map(|(held, fair)| held.saturating_sub(fair)).sum()
     }
 
-    fn meanwhile(&self, change: Change, n_moved: u32) -> MigrationSource {
+    fn migration_source(&self, change: Change, n_moved: u32) -> MigrationSource {
         match change {
             _ if n_moved == 0 => MigrationSource::Nobody,
             Change::Fail(node) if self.after.len() > 1 => MigrationSource::CopiesOf(node),

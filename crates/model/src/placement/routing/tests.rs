@@ -4,12 +4,12 @@ use proptest::prelude::*;
 
 use super::*;
 
-const CALM: Routing = Routing { moves_per_min: 0, ..Routing::DEFAULT };
+const NO_MOVES: Routing = Routing { moves_per_min: 0, ..Routing::DEFAULT };
 
 #[test]
-fn a_calm_cluster_costs_what_the_closed_form_says() {
+fn hops_without_moves_match_the_closed_form() {
     let check = |route, n_nodes, hops_milli: u32| {
-        let outcome = run(&Routing { route, n_nodes, requests_per_s: 500, ..CALM });
+        let outcome = run(&Routing { route, n_nodes, requests_per_s: 500, ..NO_MOVES });
         assert!(outcome.total.hops_milli().abs_diff(hops_milli) <= 4, "{route:?} {n_nodes} {:?}", outcome.total);
         assert_eq!((outcome.total.n_wrong, outcome.n_moves), (0, 0));
     };
@@ -21,7 +21,7 @@ fn a_calm_cluster_costs_what_the_closed_form_says() {
 }
 
 #[test]
-fn a_stale_table_is_wrong_as_often_as_the_closed_form_says() {
+fn misrouting_rate_matches_the_closed_form() {
     // Short refresh intervals, so that the two minutes of moves span several; a hundred nodes, so that few shards move
     // back.
     for (refresh_s, n_shards, percent_milli) in [(20, 100, 9_365), (20, 1_000, 992), (10, 10, 36_788)] {
@@ -41,17 +41,17 @@ fn a_stale_table_is_wrong_as_often_as_the_closed_form_says() {
 }
 
 #[test]
-fn every_shard_moves_in_its_time_and_not_before_or_after() {
+fn requests_are_misrouted_only_around_the_moves() {
     let outcome = run(&Routing::DEFAULT);
     assert_eq!(outcome.n_moves, 60, "thirty a minute for two minutes");
     assert_eq!(outcome.between(0, MOVES_FROM_S).n_wrong, 0);
     assert!(outcome.between(MOVES_FROM_S, MOVES_TO_S).n_wrong > 0);
     let last = MOVES_TO_S + u32::from(Routing::DEFAULT.refresh_s);
-    assert_eq!(outcome.between(last, DURATION_S).n_wrong, 0, "by then everybody has read the table");
+    assert_eq!(outcome.between(last, DURATION_S).n_wrong, 0, "by then every table has been refreshed");
 }
 
 #[test]
-fn a_wrong_node_costs_one_hop_two_hops_or_the_request() {
+fn misrouting_costs_one_hop_two_hops_or_the_request() {
     let run = |on_wrong_node| run(&Routing { on_wrong_node, ..Routing::DEFAULT });
     let [forward, redirect, error] = [OnWrongNode::Forward, OnWrongNode::Redirect, OnWrongNode::Error].map(run);
     assert_eq!((forward.total.n_failed, redirect.total.n_failed), (0, 0));
@@ -63,16 +63,19 @@ fn a_wrong_node_costs_one_hop_two_hops_or_the_request() {
 }
 
 #[test]
-fn a_redirected_router_learns_and_one_whose_requests_are_forwarded_does_not() {
+fn redirects_correct_a_table_but_forwarding_does_not() {
     let wrong = |on_wrong_node| {
         run(&Routing { route: Route::Tier, on_wrong_node, requests_per_s: 500, ..Routing::DEFAULT }).total.n_wrong
     };
     assert!(wrong(OnWrongNode::Redirect) * 10 < wrong(OnWrongNode::Forward));
-    assert!(wrong(OnWrongNode::Error) * 10 < wrong(OnWrongNode::Forward), "who reads anew learns, too");
+    assert!(
+        wrong(OnWrongNode::Error) * 10 < wrong(OnWrongNode::Forward),
+        "reloading after an error also corrects the table"
+    );
 }
 
 #[test]
-fn who_is_told_of_moves_is_hardly_ever_wrong() {
+fn notified_tables_are_almost_never_stale() {
     let notified = run(&Routing { refresh_s: 0, ..Routing::DEFAULT });
     let reads = run(&Routing { refresh_s: 30, ..Routing::DEFAULT });
     assert!(notified.total.n_wrong * 50 < reads.total.n_wrong, "{:?} {:?}", notified.total, reads.total);
@@ -80,7 +83,7 @@ fn who_is_told_of_moves_is_hardly_ever_wrong() {
 }
 
 #[test]
-fn fewer_tables_are_read_less() {
+fn fewer_tables_cause_fewer_reads() {
     let run = |route| run(&Routing { route, ..Routing::DEFAULT }).n_table_reads;
     assert_eq!([Route::Tier, Route::AnyNode, Route::Client].map(run), [10, 50, 250], "five a table");
 }
@@ -103,7 +106,7 @@ proptest! {
     #[test]
     fn every_request_arrives_or_fails(settings in any_settings()) {
         let outcome = run(&settings);
-        let Count { n_requests, n_hops, n_wrong, n_failed } = outcome.total;
+        let RoutingStats { n_requests, n_hops, n_wrong, n_failed } = outcome.total;
         prop_assert_eq!(n_requests, u32::from(settings.requests_per_s) * DURATION_S);
         prop_assert_eq!(outcome.by_hops.iter().sum::<u32>() + n_failed, n_requests);
         prop_assert!(n_failed <= n_wrong && n_wrong <= n_requests);
@@ -112,7 +115,7 @@ proptest! {
     }
 
     #[test]
-    fn a_move_that_nobody_makes_misleads_nobody(settings in any_settings()) {
+    fn no_request_is_misrouted_without_moves(settings in any_settings()) {
         prop_assert_eq!(run(&Routing { moves_per_min: 0, ..settings }).total.n_wrong, 0);
     }
 }

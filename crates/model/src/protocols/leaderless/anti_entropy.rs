@@ -5,7 +5,7 @@
 //! differing keys among millions without sending every digest; for a handful of keys a list is enough.
 
 use super::{Hint, Leaderless, Message, Note, Replica, Timer};
-use crate::ids::Word;
+use crate::ids::ShortStr;
 use crate::prng::Fnv1a;
 use crate::protocol::Outbox;
 use crate::protocols::versions::Versions;
@@ -40,7 +40,7 @@ impl Leaderless {
     }
 
     /// Returns the merged versions in this replica's hints for a key.
-    pub(super) fn hinted(&self, replica: &Replica, key: Word) -> Versions {
+    pub(super) fn hinted(&self, replica: &Replica, key: ShortStr) -> Versions {
         let mut all = Versions::from([]);
         for hint in replica.hints.iter().filter(|hint| hint.key == key) {
             super::absorb(&mut all, &hint.versions, self.conflicts, &mut |_, _| {});
@@ -48,7 +48,7 @@ impl Leaderless {
         all
     }
 
-    pub(super) fn compare(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn start_anti_entropy(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let choice = out.draw(u64::from(self.n) - 1);
         if let Some(peer) = out.peers().nth(choice as usize) {
             out.send(peer, Message::Digest { keys: digests(replica) });
@@ -58,7 +58,13 @@ impl Leaderless {
         }
     }
 
-    pub(super) fn on_digest(&self, replica: &mut Replica, from: u8, theirs: &[(Word, u64)], out: &mut Outbox<Self>) {
+    pub(super) fn on_digest(
+        &self,
+        replica: &mut Replica,
+        from: u8,
+        theirs: &[(ShortStr, u64)],
+        out: &mut Outbox<Self>,
+    ) {
         for (key, digest) in theirs {
             let versions = replica.versions(*key);
             if hash(&versions) != *digest {
@@ -77,7 +83,7 @@ impl Leaderless {
         &self,
         replica: &mut Replica,
         from: u8,
-        key: Word,
+        key: ShortStr,
         theirs: &Versions,
         out: &mut Outbox<Self>,
     ) {
@@ -91,13 +97,13 @@ impl Leaderless {
 
 impl Replica {
     /// Stores a hint for `owner`.
-    pub(super) fn keep(&mut self, owner: u8, key: Word, versions: Versions) {
+    pub(super) fn store_hint(&mut self, owner: u8, key: ShortStr, versions: Versions) {
         self.n_hints += 1;
         self.hints.push(Hint { number: self.n_hints, owner, key, versions });
     }
 }
 
-fn digests(replica: &Replica) -> std::rc::Rc<[(Word, u64)]> {
+fn digests(replica: &Replica) -> std::rc::Rc<[(ShortStr, u64)]> {
     replica.data.iter().map(|(key, versions)| (*key, hash(versions))).collect()
 }
 

@@ -6,8 +6,8 @@
 //!
 //! After responding, the coordinator keeps collecting replies for read repair until its timeout.
 
-use super::{Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, seen};
-use crate::history::{Command, Outcome, Seen, Value};
+use super::{Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, read_values};
+use crate::history::{Command, Outcome, ReadValue, Value};
 use crate::ids::OpId;
 use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::protocols::versions::{self, Version, Versions};
@@ -15,7 +15,7 @@ use crate::version::{Dot, Stamp, VersionVector};
 
 /// The coordinator's state for one operation.
 #[derive(Clone, Debug)]
-pub struct Task {
+pub struct PendingOp {
     request: Request,
     phase: Phase,
     is_answered: bool,
@@ -37,14 +37,14 @@ pub struct Task {
 enum Phase {
     Fetching,
     Storing,
-    Over,
+    Done,
 }
 
 impl Leaderless {
     pub(super) fn coordinate(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         let op = request.op;
-        let empty = versions::none();
-        replica.tasks.push(Task {
+        let empty = versions::no_versions();
+        replica.tasks.push(PendingOp {
             request: request.clone(),
             phase: Phase::Fetching,
             is_answered: false,
@@ -96,29 +96,29 @@ impl Leaderless {
             out.note(Note::ReadReached { key, values: task.fetched.clone(), r: self.r });
             self.on_read_quorum(replica, op, out);
         } else if task.phase != Phase::Fetching && task.request.action == Command::Read {
-            self.repair_late(replica, op, out);
+            self.read_repair(replica, op, out);
         }
     }
 
     fn on_read_quorum(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
         let Some(task) = replica.task(op) else { return };
         task.context.join(&versions::context(&task.fetched));
-        let seen = seen(&task.fetched, self.conflicts);
+        let seen = read_values(&task.fetched, self.conflicts);
         if task.request.action == Command::Read {
             task.outcome = Outcome::Done(seen);
             return match self.repair {
                 Repair::WriteBack => self.write_back(replica, op, out),
                 Repair::Off | Repair::Async => {
-                    task.phase = Phase::Over;
-                    answer(task, out);
-                    self.repair_late(replica, op, out);
+                    task.phase = Phase::Done;
+                    respond(task, out);
+                    self.read_repair(replica, op, out);
                 }
             };
         }
         // Siblings that cannot be merged leave the choice to the application. This one takes the first.
         match task.request.action.apply(seen.first().map(|seen| &seen.value)) {
             Some(value) => {
-                let is_merged = |other: &&Seen| other.value == seen[0].value && self.conflicts == Conflicts::Merge;
+                let is_merged = |other: &&ReadValue| other.value == seen[0].value && self.conflicts == Conflicts::Merge;
                 let others = seen.iter().skip(1).filter(is_merged);
                 let built_on = seen.iter().take(1).chain(others).map(|seen| seen.write).collect();
                 task.outcome = Outcome::Done(seen);
@@ -126,8 +126,8 @@ impl Leaderless {
             }
             None => {
                 task.outcome = Outcome::Declined(seen);
-                task.phase = Phase::Over;
-                answer(task, out);
+                task.phase = Phase::Done;
+                respond(task, out);
             }
         }
     }
@@ -179,7 +179,7 @@ impl Leaderless {
         // Replicate the whole set, including siblings.
         let versions = replica.versions(key);
         let replaced = || held.iter().filter(|old| !versions.contains(old)).map(|old| old.op).collect();
-        replica.origins.push(Origin::on(op, built_on.unwrap_or_else(replaced)));
+        replica.origins.push(Origin::new(op, built_on.unwrap_or_else(replaced)));
         if versions.len() > 1 {
             out.note(Note::KeepsSiblings { key, values: versions.clone() });
         }
@@ -208,7 +208,7 @@ impl Leaderless {
         if task.phase != Phase::Storing || !is_enough {
             return;
         }
-        task.phase = Phase::Over;
+        task.phase = Phase::Done;
         let holders = task.holders;
         if let Some(value) = task.written() {
             task.outcome = match std::mem::replace(&mut task.outcome, Outcome::Pending) {
@@ -219,14 +219,14 @@ impl Leaderless {
         } else if !task.stored.is_empty() {
             out.note(Note::IsHeld { key: task.request.key, values: task.stored.clone(), w: self.w });
         }
-        answer(task, out);
+        respond(task, out);
         if let Some(origin) = replica.origins.iter_mut().find(|origin| origin.write == op) {
             origin.confirmed_by = holders;
         }
     }
 
     /// Sends the newest versions to the replicas that returned stale ones.
-    fn repair_late(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    fn read_repair(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
         // A write-back has already updated them.
         if self.repair != Repair::Async {
             return;
@@ -272,11 +272,11 @@ impl Leaderless {
                 Outcome::Refused { n_answers, n_needed }
             }
         };
-        answer(&mut task, out);
+        respond(&mut task, out);
     }
 
     /// Contacts fallback replicas for those that have not replied in time (sloppy quorum).
-    pub(super) fn ask_stand_ins(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
+    pub(super) fn use_fallbacks(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
         let me = replica.id;
         let Some(task) = replica.task(op) else { return };
         let (key, phase, acks, versions) = (task.request.key, task.phase, task.acks, task.stored.clone());
@@ -295,14 +295,14 @@ impl Leaderless {
         }
         let missing = (0..self.n).filter(|owner| acks >> owner & 1 == 0);
         for (i, owner) in (0..).zip(missing) {
-            match self.stand_in(me, i) {
+            match self.fallback(me, i) {
                 Some(by) if by != me => {
                     out.note(Note::AsksStandIn { owner, by, key });
                     out.send(by, Message::Keep { task: op, owner, key, versions: versions.clone() });
                 }
                 by => {
                     out.note(Note::StandsIn { owner, key });
-                    replica.keep(owner, key, versions.clone());
+                    replica.store_hint(owner, key, versions.clone());
                     if by == Some(me) {
                         self.on_ack(replica, op, owner, me, out);
                     }
@@ -314,13 +314,13 @@ impl Leaderless {
     /// Returns the fallback for the `i`-th missing replica: the spares in turn, starting with the coordinator if it is
     /// one. Without spares, returns `None`; the coordinator then stores the hint, which does not count towards the
     /// quorum.
-    fn stand_in(&self, me: u8, i: u8) -> Option<u8> {
+    fn fallback(&self, me: u8, i: u8) -> Option<u8> {
         let first = if self.is_preferred(me) { 0 } else { me - self.n };
         (self.spares > 0).then(|| self.n + (first + i) % self.spares)
     }
 }
 
-impl Task {
+impl PendingOp {
     /// Returns the value that this operation writes, if it is a write and has reached the store phase.
     fn written(&self) -> Option<Value> {
         let own = self.stored.iter().find(|version| version.op == self.request.op);
@@ -334,13 +334,13 @@ impl Task {
 }
 
 impl Replica {
-    fn task(&mut self, op: OpId) -> Option<&mut Task> {
+    fn task(&mut self, op: OpId) -> Option<&mut PendingOp> {
         self.tasks.iter_mut().find(|task| task.request.op == op)
     }
 }
 
 /// Responds to the client, at most once.
-fn answer(task: &mut Task, out: &mut Outbox<Leaderless>) {
+fn respond(task: &mut PendingOp, out: &mut Outbox<Leaderless>) {
     if !task.is_answered {
         task.is_answered = true;
         let answer = Answer { op: task.request.op, outcome: task.outcome.clone(), context: task.context };

@@ -4,7 +4,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use crate::history::Value;
-use crate::ids::{OpId, Word};
+use crate::ids::{OpId, ShortStr};
 use crate::protocols::versions::{Values, Versions};
 
 /// A message between replicas.
@@ -13,56 +13,57 @@ pub enum Message {
     /// A write, or a read's write-back.
     Store {
         task: OpId,
-        key: Word,
+        key: ShortStr,
         versions: Versions,
     },
     Stored {
         task: OpId,
-        key: Word,
+        key: ShortStr,
     },
     Fetch {
         task: OpId,
-        key: Word,
+        key: ShortStr,
     },
     Fetched {
         task: OpId,
-        key: Word,
+        key: ShortStr,
         versions: Versions,
     },
     /// Versions that the receiver lacks, from read repair or anti-entropy.
     Repair {
-        key: Word,
+        key: ShortStr,
         versions: Versions,
     },
     /// Hinted write: asks a fallback to store it for `owner`.
+    #[doc(alias = "StoreHint")]
     Keep {
         task: OpId,
         owner: u8,
-        key: Word,
+        key: ShortStr,
         versions: Versions,
     },
     Kept {
         task: OpId,
         owner: u8,
-        key: Word,
+        key: ShortStr,
     },
     /// Hinted handoff: delivers a hint to its owner.
     HandOff {
         hint: u16,
-        key: Word,
+        key: ShortStr,
         versions: Versions,
     },
     HandedOff {
         hint: u16,
-        key: Word,
+        key: ShortStr,
     },
     /// Anti-entropy: a hash of the versions under each key.
     Digest {
-        keys: Rc<[(Word, u64)]>,
+        keys: Rc<[(ShortStr, u64)]>,
     },
     /// Anti-entropy: the versions of a key whose digest differed.
     Sync {
-        key: Word,
+        key: ShortStr,
         versions: Versions,
     },
 }
@@ -71,61 +72,61 @@ pub enum Message {
 #[derive(Clone, Debug)]
 pub enum Note {
     WriteReached {
-        key: Word,
+        key: ShortStr,
         value: Value,
         w: u8,
     },
     ReadReached {
-        key: Word,
+        key: ShortStr,
         values: Versions,
         r: u8,
     },
     WriteFails {
-        key: Word,
+        key: ShortStr,
         value: Value,
         n_answers: u8,
         w: u8,
     },
     ReadFails {
-        key: Word,
+        key: ShortStr,
         n_answers: u8,
         r: u8,
     },
     /// Last-write-wins dropped a value in favour of a concurrent one with a later timestamp.
     Drops {
-        key: Word,
+        key: ShortStr,
         kept: Value,
         dropped: Value,
     },
     Repairs {
-        key: Word,
+        key: ShortStr,
         replica: u8,
     },
     WritesBack {
-        key: Word,
+        key: ShortStr,
         values: Versions,
     },
     /// A read's write-back has reached its quorum.
     IsHeld {
-        key: Word,
+        key: ShortStr,
         values: Versions,
         w: u8,
     },
     StandsIn {
         owner: u8,
-        key: Word,
+        key: ShortStr,
     },
     AsksStandIn {
         owner: u8,
         by: u8,
-        key: Word,
+        key: ShortStr,
     },
     HandedOver {
         owner: u8,
-        key: Word,
+        key: ShortStr,
     },
     KeepsSiblings {
-        key: Word,
+        key: ShortStr,
         values: Versions,
     },
 }

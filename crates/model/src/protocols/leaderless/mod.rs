@@ -20,14 +20,14 @@ mod coordinate;
 mod message;
 
 pub use super::versions::{Conflicts, Version};
-use coordinate::Task;
+use coordinate::PendingOp;
 pub use message::{Message, Note};
 
 use super::versions::{self, Versions, absorb};
-use crate::history::Seen;
-use crate::ids::{OpId, Word};
+use crate::history::ReadValue;
+use crate::ids::{OpId, ShortStr};
 use crate::maths::latency::Leg;
-use crate::protocol::{Holding, Origin, Outbox, Protocol, Request};
+use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
 
 /// Configuration of leaderless replication.
@@ -70,12 +70,12 @@ pub enum Repair {
 #[derive(Clone, Debug)]
 pub struct Replica {
     id: u8,
-    data: Vec<(Word, Versions)>,
+    data: Vec<(ShortStr, Versions)>,
     hints: Vec<Hint>,
     /// Number of writes coordinated, which is the counter of its dots.
     n_writes: u16,
     n_hints: u16,
-    tasks: Vec<Task>,
+    tasks: Vec<PendingOp>,
     /// Provenance of the writes that it coordinated, for the checks.
     origins: Vec<Origin>,
 }
@@ -85,7 +85,7 @@ pub struct Replica {
 struct Hint {
     number: u16,
     owner: u8,
-    key: Word,
+    key: ShortStr,
     versions: Versions,
 }
 
@@ -99,6 +99,7 @@ pub enum Timer {
     /// Time to attempt hinted handoff.
     HandOff,
     /// Anti-entropy: time for the next exchange.
+    #[doc(alias = "AntiEntropy")]
     Compare,
 }
 
@@ -131,26 +132,26 @@ impl Leaderless {
 
 impl Replica {
     /// Returns the stored version with the latest timestamp.
-    pub fn newest(&self, key: Word) -> Option<&Version> {
+    pub fn newest(&self, key: ShortStr) -> Option<&Version> {
         let (_, versions) = self.data.iter().find(|(known, _)| *known == key)?;
         versions.iter().max_by_key(|version| version.stamp)
     }
 
-    fn versions(&self, key: Word) -> Versions {
-        let held = self.data.iter().find(|(known, _)| *known == key);
-        held.map_or_else(versions::none, |(_, versions)| versions.clone())
+    fn versions(&self, key: ShortStr) -> Versions {
+        let stored = self.data.iter().find(|(known, _)| *known == key);
+        stored.map_or_else(versions::no_versions, |(_, versions)| versions.clone())
     }
 
     /// Merges versions and logs any that last-write-wins drops. Returns whether anything changed.
-    fn absorb(&mut self, key: Word, new: &[Version], conflicts: Conflicts, out: &mut Outbox<Leaderless>) -> bool {
-        self.take_in(key, new, conflicts, &mut |kept, dropped| {
+    fn absorb(&mut self, key: ShortStr, new: &[Version], conflicts: Conflicts, out: &mut Outbox<Leaderless>) -> bool {
+        self.merge_versions(key, new, conflicts, &mut |kept, dropped| {
             out.note(Note::Drops { key, kept: kept.value.clone(), dropped: dropped.value.clone() });
         })
     }
 
-    fn take_in(
+    fn merge_versions(
         &mut self,
-        key: Word,
+        key: ShortStr,
         new: &[Version],
         conflicts: Conflicts,
         on_drop: &mut dyn FnMut(&Version, &Version),
@@ -158,7 +159,7 @@ impl Replica {
         let at = match self.data.binary_search_by(|(known, _)| known.cmp(&key)) {
             Ok(at) => at,
             Err(at) => {
-                self.data.insert(at, (key, versions::none()));
+                self.data.insert(at, (key, versions::no_versions()));
                 at
             }
         };
@@ -210,7 +211,7 @@ impl Protocol for Leaderless {
                 replica.absorb(*key, versions, self.conflicts, out);
             }
             Message::Keep { task, owner, key, versions } => {
-                replica.keep(*owner, *key, versions.clone());
+                replica.store_hint(*owner, *key, versions.clone());
                 out.send(from, Message::Kept { task: *task, owner: *owner, key: *key });
             }
             Message::HandOff { hint, key, versions } => {
@@ -226,9 +227,9 @@ impl Protocol for Leaderless {
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
         match timer {
             Timer::GiveUp(op) => self.give_up(replica, op, out),
-            Timer::StandIns(op) => self.ask_stand_ins(replica, op, out),
+            Timer::StandIns(op) => self.use_fallbacks(replica, op, out),
             Timer::HandOff => self.hand_off(replica, out),
-            Timer::Compare => self.compare(replica, out),
+            Timer::Compare => self.start_anti_entropy(replica, out),
         }
     }
 
@@ -247,22 +248,23 @@ impl Protocol for Leaderless {
         }
     }
 
-    fn holdings(&self, replica: &Replica) -> Vec<Holding> {
-        let about = |version: &Version| version.about(self.conflicts);
-        let holding = |key: Word, version: &Version, about: String, is_hint: bool| Holding {
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        let metadata = |version: &Version| version.metadata(self.conflicts);
+        let stored_value = |key: ShortStr, version: &Version, metadata: String, is_hint: bool| StoredValue {
             key,
             value: version.value.clone(),
             write: version.op,
-            about,
+            about: metadata,
             is_hint,
         };
         let served = replica.data.iter().filter(|_| self.is_preferred(replica.id));
-        let served = served
-            .flat_map(|(key, versions)| versions.iter().map(|version| holding(*key, version, about(version), false)));
-        let kept = replica.hints.iter().flat_map(|hint| {
-            hint.versions.iter().map(|version| holding(hint.key, version, format!("for r{}", hint.owner), true))
+        let served = served.flat_map(|(key, versions)| {
+            versions.iter().map(|version| stored_value(*key, version, metadata(version), false))
         });
-        served.chain(kept).collect()
+        let hinted = replica.hints.iter().flat_map(|hint| {
+            hint.versions.iter().map(|version| stored_value(hint.key, version, format!("for r{}", hint.owner), true))
+        });
+        served.chain(hinted).collect()
     }
 
     fn origins(&self, replica: &Replica) -> Vec<Origin> {
@@ -271,7 +273,7 @@ impl Protocol for Leaderless {
 
     /// With too few live replicas for either quorum, no request succeeds. What returns with the crashed replicas is
     /// then the result of merging all replicas' data.
-    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
+    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
         let n_up = replicas.iter().take(self.n.into()).filter(|(_, is_up)| *is_up).count();
         if n_up >= usize::from(self.r.min(self.w)) {
             return Vec::new();
@@ -280,7 +282,7 @@ impl Protocol for Leaderless {
         for (replica, _) in replicas {
             let hinted = replica.hints.iter().map(|hint| (hint.key, &hint.versions));
             for (key, versions) in replica.data.iter().map(|(key, versions)| (*key, versions)).chain(hinted) {
-                all.take_in(key, versions, self.conflicts, &mut |_, _| {});
+                all.merge_versions(key, versions, self.conflicts, &mut |_, _| {});
             }
         }
         self.holdings(&all)
@@ -288,6 +290,6 @@ impl Protocol for Leaderless {
 }
 
 /// Returns the values that a client reads from these versions.
-fn seen(versions: &[Version], conflicts: Conflicts) -> Vec<Seen> {
-    versions::seen(versions, (conflicts == Conflicts::Merge).then(|| versions::merged(versions)).flatten())
+fn read_values(versions: &[Version], conflicts: Conflicts) -> Vec<ReadValue> {
+    versions::read_values(versions, (conflicts == Conflicts::Merge).then(|| versions::merged(versions)).flatten())
 }

@@ -2,22 +2,22 @@
 //! independently.
 
 use super::{Detector, Membership, Message, Note, Replica, State, Timer};
-use crate::maths::membership::silence;
+use crate::maths::membership::phi_timeout;
 use crate::protocol::Outbox;
 use crate::tick::Tick;
 
 /// Statistics of one peer's heartbeat arrivals.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Watch {
-    heard: Option<Tick>,
+pub(super) struct HeartbeatStats {
+    last_heard: Option<Tick>,
     /// Number of intervals observed. `sum` and `squares` are their sum and sum of squares, in milliseconds.
     n: u64,
     sum: u64,
     squares: u64,
 }
 
-impl Watch {
-    fn learn(&mut self, interval: Tick) {
+impl HeartbeatStats {
+    fn record(&mut self, interval: Tick) {
         let ms = interval.0 / 1_000;
         self.n += 1;
         self.sum += ms;
@@ -27,43 +27,43 @@ impl Watch {
 
 impl Membership {
     /// Sends a heartbeat to every peer.
-    pub(super) fn beat(&self, out: &mut Outbox<Self>) {
+    pub(super) fn send_heartbeats(&self, out: &mut Outbox<Self>) {
         out.background(self.interval, Timer::Beat);
         out.peers().for_each(|peer| out.send(peer, Message::Beat));
     }
 
     /// Starts monitoring every peer, allowing one extra interval for its first heartbeat.
-    pub(super) fn begin_to_watch(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn start_monitoring(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for peer in out.peers() {
-            replica.members[usize::from(peer)].watch.learn(self.interval);
-            self.listen(replica, peer, self.interval, out);
+            replica.members[usize::from(peer)].heartbeats.record(self.interval);
+            self.start_heartbeat_timer(replica, peer, self.interval, out);
         }
     }
 
-    pub(super) fn on_beat(&self, replica: &mut Replica, from: u8, out: &mut Outbox<Self>) {
-        let was = replica.members[usize::from(from)].state;
-        if was == State::Dead {
+    pub(super) fn on_heartbeat(&self, replica: &mut Replica, from: u8, out: &mut Outbox<Self>) {
+        let previous = replica.members[usize::from(from)].state;
+        if previous == State::Dead {
             out.note(Note::Believes { about: from, state: State::Alive, source: None });
         }
         let clock = out.clock;
-        let watch = &mut replica.believe(from, State::Alive, clock).watch;
-        let heard = watch.heard.replace(clock);
+        let stats = &mut replica.set_state(from, State::Alive, clock).heartbeats;
+        let last_heard = stats.last_heard.replace(clock);
         // An outage must not skew the interval statistics.
-        if let Some(heard) = heard.filter(|_| was == State::Alive) {
-            watch.learn(Tick(clock.0.saturating_sub(heard.0)));
+        if let Some(last_heard) = last_heard.filter(|_| previous == State::Alive) {
+            stats.record(Tick(clock.0.saturating_sub(last_heard.0)));
         }
-        self.listen(replica, from, Tick::ZERO, out);
+        self.start_heartbeat_timer(replica, from, Tick::ZERO, out);
     }
 
     /// Sets the timer that declares a node dead unless another heartbeat arrives first.
-    fn listen(&self, replica: &Replica, about: u8, more: Tick, out: &mut Outbox<Self>) {
+    fn start_heartbeat_timer(&self, replica: &Replica, about: u8, grace: Tick, out: &mut Outbox<Self>) {
         let member = &replica.members[usize::from(about)];
-        let Watch { n, sum, squares, .. } = member.watch;
+        let HeartbeatStats { n, sum, squares, .. } = member.heartbeats;
         let limit = match self.detector {
             Detector::TimeOut(limit) => limit,
-            Detector::Accrual { intervals, .. } => silence(replica.surprise, intervals, (n, sum, squares)),
+            Detector::Accrual { intervals, .. } => phi_timeout(replica.accrual_threshold, intervals, (n, sum, squares)),
             Detector::Swim(_) => return,
         };
-        out.background(limit + more, Timer::Verdict { about, alarm: member.alarm });
+        out.background(limit + grace, Timer::Verdict { about, alarm: member.timer_epoch });
     }
 }

@@ -13,44 +13,45 @@ use std::collections::BinaryHeap;
 use rand_xoshiro::rand_core::Rng;
 
 use super::{State, Swim};
+pub use crate::deprecated::in_protocols_membership_large_cluster::*;
 use crate::job::Job;
 use crate::maths::membership::{shortest_suspicion, suspicion};
-use crate::prng::{Stream, stream};
+use crate::prng::{SimRng, stream};
 use crate::tick::Tick;
 
 /// Maximum cluster size.
 pub const NODES_MAX: u32 = 1_000;
 /// Maximum number of trials. `NODES_TOTAL_MAX` limits the sum of their cluster sizes.
 const RUNS_MAX: u32 = 100;
-const NODES_IN_ALL: u32 = 40_000;
+const NODES_TOTAL_MAX: u32 = 40_000;
 /// Message latency in microseconds.
-const WAY: u64 = 1_000;
+const LATENCY_US: u64 = 1_000;
 /// Maximum number of suspecting nodes that are counted, including the first.
 const ACCUSERS_MAX: usize = 9;
 
 /// A [`Job`] that simulates independent crashes.
-pub struct Crashes {
+pub struct CrashTrials {
     n: u32,
     swim: Swim,
     interval: Tick,
-    runs: Vec<Stages>,
+    runs: Vec<DetectionTimes>,
 }
 
 /// Times from a crash to the first suspicion, to the first declaration of death, until all nodes know, and until all
 /// know with synchronised gossip.
-pub type Stages = [Tick; 4];
+pub type DetectionTimes = [Tick; 4];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Due {
+enum Event {
     /// The node's probe of the crashed node has failed.
-    Accuses,
+    ProbeFailed,
     /// The node's gossip timer fires.
-    Tells,
+    Gossip,
     /// The suspicion may have timed out.
-    Verdict,
+    SuspicionTimeout,
     /// The node learns that this peer suspects the crashed node.
-    HearsSuspicion(u16),
-    HearsDeath,
+    SuspectUpdate(u16),
+    DeadUpdate,
 }
 
 #[derive(Clone, Debug)]
@@ -62,49 +63,49 @@ struct Node {
     accusers: [u16; ACCUSERS_MAX],
     n_accusers: usize,
     /// The update that it is gossiping.
-    rumour: Option<Due>,
-    n_told: u32,
+    broadcast: Option<Event>,
+    n_transmits: u32,
     /// Offsets of its gossip and probe timers within their intervals.
-    tells: u64,
-    asks: u64,
+    gossip_offset: u64,
+    probe_offset: u64,
 }
 
 /// The state of one trial.
 struct CrashRun<'a> {
-    of: &'a Crashes,
+    trials: &'a CrashTrials,
     nodes: Vec<Node>,
-    luck: Stream,
-    queue: BinaryHeap<Reverse<(u64, u32, Due, u16)>>,
+    rng: SimRng,
+    queue: BinaryHeap<Reverse<(u64, u32, Event, u16)>>,
     n_queued: u32,
-    shortest: Tick,
+    min_suspicion: Tick,
     n_dead: usize,
     /// The first three [`DetectionTimes`].
     stages: [Tick; 3],
 }
 
-impl Crashes {
+impl CrashTrials {
     /// Creates the job for a cluster of `n` nodes, clamped to between 3 and [`NODES_MAX`].
-    pub fn new(n: u32, swim: Swim, interval: Tick) -> Crashes {
-        Crashes { n: n.clamp(3, NODES_MAX), swim, interval, runs: Vec::new() }
+    pub fn new(n: u32, swim: Swim, interval: Tick) -> CrashTrials {
+        CrashTrials { n: n.clamp(3, NODES_MAX), swim, interval, runs: Vec::new() }
     }
 
     fn n_runs(&self) -> u32 {
-        (NODES_IN_ALL / self.n).min(RUNS_MAX)
+        (NODES_TOTAL_MAX / self.n).min(RUNS_MAX)
     }
 }
 
-impl Job for Crashes {
-    type Output = Vec<Stages>;
+impl Job for CrashTrials {
+    type Output = Vec<DetectionTimes>;
 
-    fn advance(&mut self, units: u32) -> Option<Vec<Stages>> {
+    fn advance(&mut self, units: u32) -> Option<Vec<DetectionTimes>> {
         // A trial takes a few dozen events per node.
         for _ in 0..(units / self.n / 16).max(1) {
             if self.runs.len() as u32 == self.n_runs() {
                 break;
             }
-            let play = |in_step| CrashRun::new(self, self.runs.len() as u64, in_step).play();
-            let ([suspected, declared, known], [.., known_in_step]) = (play(false), play(true));
-            self.runs.push([suspected, declared, known, known_in_step]);
+            let play = |is_synchronised| CrashRun::new(self, self.runs.len() as u64, is_synchronised).run();
+            let ([suspected, declared, known], [.., known_synchronised]) = (play(false), play(true));
+            self.runs.push([suspected, declared, known, known_synchronised]);
         }
         (self.runs.len() as u32 == self.n_runs()).then(|| std::mem::take(&mut self.runs))
     }
@@ -115,68 +116,68 @@ impl Job for Crashes {
 }
 
 impl CrashRun<'_> {
-    fn new(of: &Crashes, seed: u64, in_step: bool) -> CrashRun<'_> {
-        let mut luck = stream(seed, "crowd", "");
-        let mut below = |bound: u64| luck.next_u64() % bound.max(1);
+    fn new(trials: &CrashTrials, seed: u64, is_synchronised: bool) -> CrashRun<'_> {
+        let mut rng = stream(seed, "crowd", "");
+        let mut below = |bound: u64| rng.next_u64() % bound.max(1);
         let node = |_| Node {
             state: State::Alive,
             since: 0,
             end: 0,
             accusers: [0; ACCUSERS_MAX],
             n_accusers: 0,
-            rumour: None,
-            n_told: 0,
-            tells: below(of.swim.gossip.0) * u64::from(!in_step),
-            asks: below(of.interval.0),
+            broadcast: None,
+            n_transmits: 0,
+            gossip_offset: below(trials.swim.gossip.0) * u64::from(!is_synchronised),
+            probe_offset: below(trials.interval.0),
         };
-        let nodes: Vec<Node> = (1..of.n).map(node).collect();
-        let shortest = shortest_suspicion(of.swim.patience, of.n, of.interval);
+        let nodes: Vec<Node> = (1..trials.n).map(node).collect();
+        let min_suspicion = shortest_suspicion(trials.swim.patience, trials.n, trials.interval);
         let stages = [Tick::ZERO; 3];
         let queue = BinaryHeap::new();
-        let mut run = CrashRun { of, nodes, luck, queue, n_queued: 0, shortest, n_dead: 0, stages };
-        (0..run.nodes.len()).for_each(|node| run.ask_first(node));
+        let mut run = CrashRun { trials, nodes, rng, queue, n_queued: 0, min_suspicion, n_dead: 0, stages };
+        (0..run.nodes.len()).for_each(|node| run.schedule_first_probe(node));
         run
     }
 
     /// Schedules a node's first probe of the crashed node. It probes each peer once per round, and is at a random point
     /// in its round at the crash.
-    fn ask_first(&mut self, node: usize) {
+    fn schedule_first_probe(&mut self, node: usize) {
         let others = self.nodes.len() as u64;
-        let (done, place) = (self.below(others), self.below(others));
-        let wait = if place >= done { place - done } else { others - done + self.below(others) };
-        let asks = self.nodes[node].asks + wait * self.of.interval.0;
-        self.expect(asks + self.of.interval.0, Due::Accuses, node);
+        let (done, position) = (self.below(others), self.below(others));
+        let wait = if position >= done { position - done } else { others - done + self.below(others) };
+        let probe_at = self.nodes[node].probe_offset + wait * self.trials.interval.0;
+        self.schedule(probe_at + self.trials.interval.0, Event::ProbeFailed, node);
     }
 
     fn below(&mut self, bound: u64) -> u64 {
-        self.luck.next_u64() % bound.max(1)
+        self.rng.next_u64() % bound.max(1)
     }
 
-    fn expect(&mut self, at: u64, due: Due, node: usize) {
-        self.queue.push(Reverse((at, self.n_queued, due, node as u16)));
+    fn schedule(&mut self, at: u64, event: Event, node: usize) {
+        self.queue.push(Reverse((at, self.n_queued, event, node as u16)));
         self.n_queued += 1;
     }
 
-    fn play(mut self) -> [Tick; 3] {
-        while let Some(Reverse((at, _, due, node))) = self.queue.pop() {
+    fn run(mut self) -> [Tick; 3] {
+        while let Some(Reverse((at, _, event, node))) = self.queue.pop() {
             let node = usize::from(node);
-            match due {
-                Due::Accuses => {
+            match event {
+                Event::ProbeFailed => {
                     self.suspect(node, node as u16, at);
                     // Probe again in the next round.
                     let others = self.nodes.len() as u64;
                     let wait = others / 2 + self.below(others);
                     if self.nodes[node].state != State::Dead {
-                        self.expect(at + wait.max(1) * self.of.interval.0, Due::Accuses, node);
+                        self.schedule(at + wait.max(1) * self.trials.interval.0, Event::ProbeFailed, node);
                     }
                 }
-                Due::HearsSuspicion(accuser) => self.suspect(node, accuser, at),
-                Due::HearsDeath => self.bury(node, at),
-                Due::Verdict if self.nodes[node].state == State::Suspected && self.nodes[node].end <= at => {
-                    self.bury(node, at);
+                Event::SuspectUpdate(accuser) => self.suspect(node, accuser, at),
+                Event::DeadUpdate => self.declare_dead(node, at),
+                Event::SuspicionTimeout if self.nodes[node].state == State::Suspected && self.nodes[node].end <= at => {
+                    self.declare_dead(node, at);
                 }
-                Due::Verdict => {}
-                Due::Tells => self.tell(node, at),
+                Event::SuspicionTimeout => {}
+                Event::Gossip => self.gossip(node, at),
             }
             if self.n_dead == self.nodes.len() {
                 break;
@@ -186,11 +187,11 @@ impl CrashRun<'_> {
     }
 
     fn suspect(&mut self, at_node: usize, accuser: u16, at: u64) {
-        let n_wanted = usize::from(self.of.swim.patience.saturating_sub(2)).min(ACCUSERS_MAX - 1);
-        let n_wanted = if self.nodes.len() - 1 < n_wanted { 0 } else { n_wanted };
+        let n_expected = usize::from(self.trials.swim.patience.saturating_sub(2)).min(ACCUSERS_MAX - 1);
+        let n_expected = if self.nodes.len() - 1 < n_expected { 0 } else { n_expected };
         let node = &mut self.nodes[at_node];
         let is_known = node.accusers[..node.n_accusers].contains(&accuser);
-        if node.state == State::Dead || is_known || node.n_accusers > n_wanted {
+        if node.state == State::Dead || is_known || node.n_accusers > n_expected {
             return;
         }
         if node.state == State::Alive {
@@ -198,64 +199,64 @@ impl CrashRun<'_> {
         }
         node.accusers[node.n_accusers] = accuser;
         node.n_accusers += 1;
-        node.end = node.since + suspicion(self.shortest, node.n_accusers as u8 - 1, n_wanted as u8).0;
+        node.end = node.since + suspicion(self.min_suspicion, node.n_accusers as u8 - 1, n_expected as u8).0;
         let end = node.end.max(at);
-        self.reach(0, at);
-        self.expect(end, Due::Verdict, at_node);
-        self.spread(at_node, Due::HearsSuspicion(accuser), at);
+        self.record_stage(0, at);
+        self.schedule(end, Event::SuspicionTimeout, at_node);
+        self.queue_broadcast(at_node, Event::SuspectUpdate(accuser), at);
     }
 
-    fn bury(&mut self, at_node: usize, at: u64) {
+    fn declare_dead(&mut self, at_node: usize, at: u64) {
         let node = &mut self.nodes[at_node];
         if node.state == State::Dead {
             return;
         }
         node.state = State::Dead;
         self.n_dead += 1;
-        self.reach(0, at);
-        self.reach(1, at);
+        self.record_stage(0, at);
+        self.record_stage(1, at);
         if self.n_dead == self.nodes.len() {
-            self.reach(2, at);
+            self.record_stage(2, at);
         }
-        self.spread(at_node, Due::HearsDeath, at);
+        self.queue_broadcast(at_node, Event::DeadUpdate, at);
     }
 
-    fn reach(&mut self, stage: usize, at: u64) {
+    fn record_stage(&mut self, stage: usize, at: u64) {
         if self.stages[stage] == Tick::ZERO {
             self.stages[stage] = Tick(at);
         }
     }
 
     /// Starts gossiping an update in place of the previous one.
-    fn spread(&mut self, at_node: usize, news: Due, at: u64) {
-        let every = self.of.swim.gossip.0.max(1);
+    fn queue_broadcast(&mut self, at_node: usize, update: Event, at: u64) {
+        let every = self.trials.swim.gossip.0.max(1);
         let node = &mut self.nodes[at_node];
-        let was_silent = node.rumour.replace(news).is_none();
-        node.n_told = 0;
+        let was_silent = node.broadcast.replace(update).is_none();
+        node.n_transmits = 0;
         if was_silent {
-            let next = at + every - (at + every - node.tells) % every;
-            self.expect(next, Due::Tells, at_node);
+            let next = at + every - (at + every - node.gossip_offset) % every;
+            self.schedule(next, Event::Gossip, at_node);
         }
     }
 
-    fn tell(&mut self, at_node: usize, at: u64) {
+    fn gossip(&mut self, at_node: usize, at: u64) {
         // The retransmit limit is four per decimal digit of the cluster size.
-        let n_told_max = 4 * (self.of.n.ilog10() + 1);
-        for _ in 0..self.of.swim.n_told {
-            let Some(news) = self.nodes[at_node].rumour else { return };
+        let n_transmits_max = 4 * (self.trials.n.ilog10() + 1);
+        for _ in 0..self.trials.swim.n_told {
+            let Some(update) = self.nodes[at_node].broadcast else { return };
             // Drawing the sender itself represents a message wasted on the crashed node.
             let receiver = self.below(self.nodes.len() as u64) as usize;
             if receiver != at_node {
-                self.expect(at + WAY, news, receiver);
+                self.schedule(at + LATENCY_US, update, receiver);
             }
             let node = &mut self.nodes[at_node];
-            node.n_told += 1;
-            if node.n_told >= n_told_max {
-                node.rumour = None;
+            node.n_transmits += 1;
+            if node.n_transmits >= n_transmits_max {
+                node.broadcast = None;
             }
         }
-        if self.nodes[at_node].rumour.is_some() {
-            self.expect(at + self.of.swim.gossip.0.max(1), Due::Tells, at_node);
+        if self.nodes[at_node].broadcast.is_some() {
+            self.schedule(at + self.trials.swim.gossip.0.max(1), Event::Gossip, at_node);
         }
     }
 }

@@ -11,27 +11,29 @@ pub enum Message {
     /// A probe, with the sender's sequence number.
     Ping {
         number: u32,
-        news: Rc<[News]>,
+        news: Rc<[MembershipUpdate]>,
     },
     /// The reply to a `Ping`.
     Ack {
         number: u32,
-        news: Rc<[News]>,
+        news: Rc<[MembershipUpdate]>,
     },
     /// PingReq: asks the receiver to probe `about` on the sender's behalf.
+    #[doc(alias = "PingReq")]
     Try {
         number: u32,
         about: u8,
-        news: Rc<[News]>,
+        news: Rc<[MembershipUpdate]>,
     },
-    Gossip(Rc<[News]>),
+    Gossip(Rc<[MembershipUpdate]>),
     /// Heartbeat, for the detectors other than SWIM.
+    #[doc(alias = "Heartbeat")]
     Beat,
 }
 
 /// A gossiped update of one node's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct News {
+pub struct MembershipUpdate {
     pub about: u8,
     pub state: State,
     /// The incarnation of `about` to which the update applies. A higher one wins.
@@ -48,12 +50,13 @@ pub enum Note {
     /// State change in the node's view. `source` is the update's originator, or `None` for the node itself.
     Believes { about: u8, state: State, source: Option<u8> },
     /// Refutation: the node learnt that it is considered suspect or dead, and announces that it is alive.
+    #[doc(alias = "Refutes")]
     Objects { accuser: u8, incarnation: u16 },
 }
 
 impl Message {
     /// Returns the piggybacked updates.
-    pub fn news(&self) -> &[News] {
+    pub fn updates(&self) -> &[MembershipUpdate] {
         match self {
             Message::Ping { news, .. } | Message::Ack { news, .. } | Message::Try { news, .. } => news,
             Message::Gossip(news) => news,
@@ -80,9 +83,9 @@ impl fmt::Display for Message {
     }
 }
 
-impl fmt::Display for News {
+impl fmt::Display for MembershipUpdate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let News { about, incarnation, .. } = self;
+        let MembershipUpdate { about, incarnation, .. } = self;
         write!(f, "r{about} {} ({incarnation})", self.state)
     }
 }

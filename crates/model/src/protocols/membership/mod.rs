@@ -24,18 +24,18 @@ mod message;
 mod probe;
 mod views;
 
-pub use message::{Message, News, Note};
-pub use views::{Alarm, Beliefs, Change, Death};
+pub use message::{MembershipUpdate, Message, Note};
+pub use views::{CrashDetection, FalsePositive, MembershipViews, StateChange};
 
 pub use crate::deprecated::in_protocols_membership::*;
 use crate::history::Value;
 use crate::ids::OpId;
 use crate::maths::latency::Leg;
-use crate::maths::membership::{Intervals, shortest_suspicion, surprise};
-use crate::protocol::{Holding, Outbox, Protocol, Request};
+use crate::maths::membership::{Intervals, phi_quantile, shortest_suspicion};
+use crate::protocol::{Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
-use gossip::Rumour;
-use heartbeat::Watch;
+use gossip::Broadcast;
+use heartbeat::HeartbeatStats;
 use probe::{Probe, Relay};
 
 /// Configuration of the membership protocol.
@@ -69,10 +69,12 @@ pub struct Swim {
     /// Number of indirect probes.
     pub n_helpers: u8,
     /// Suspicion multiplier: a suspicion lasts at least this many intervals, and longer with more than ten nodes.
+    #[doc(alias = "suspicion_multiplier")]
     pub patience: u8,
     /// Gossip interval.
     pub gossip: Tick,
     /// Gossip fan-out: the number of nodes contacted per interval.
+    #[doc(alias = "fanout")]
     pub n_told: u8,
 }
 
@@ -102,13 +104,13 @@ pub struct Replica {
     has_started: bool,
     members: Vec<Member>,
     /// The remaining probe targets of this round, last first.
-    order: Vec<u8>,
+    probe_order: Vec<u8>,
     probe: Option<Probe>,
     n_probes: u32,
     relays: Vec<Relay>,
-    rumours: Vec<Rumour>,
+    broadcasts: Vec<Broadcast>,
     /// The accrual detector's threshold, precomputed from φ.
-    surprise: u64,
+    accrual_threshold: u64,
 }
 
 /// One entry of a node's membership view.
@@ -121,8 +123,8 @@ struct Member {
     /// Local time of the last state change.
     since: Tick,
     /// Incremented on each state change and heartbeat, which invalidates older timers.
-    alarm: u32,
-    watch: Watch,
+    timer_epoch: u32,
+    heartbeats: HeartbeatStats,
 }
 
 /// A timer of the membership protocol.
@@ -131,6 +133,7 @@ pub enum Timer {
     /// Time to probe the next node.
     Probe,
     /// Probe timeout for the ping with this sequence number.
+    #[doc(alias = "ProbeTimeout")]
     Late(u32),
     /// Time to gossip.
     Gossip,
@@ -138,6 +141,7 @@ pub enum Timer {
     /// epoch.
     Verdict { about: u8, alarm: u32 },
     /// Time to send heartbeats.
+    #[doc(alias = "Heartbeat")]
     Beat,
 }
 
@@ -148,26 +152,26 @@ impl Membership {
     }
 
     /// Returns the minimum suspicion timeout.
-    fn shortest(&self, swim: &Swim) -> Tick {
+    fn min_suspicion_timeout(&self, swim: &Swim) -> Tick {
         shortest_suspicion(swim.patience, self.n.into(), self.interval)
     }
 }
 
 impl Replica {
     /// Discards the volatile state.
-    fn forget(&mut self) {
+    fn reset(&mut self) {
         self.members.fill(Member::default());
-        self.order.clear();
+        self.probe_order.clear();
         self.relays.clear();
-        self.rumours.clear();
+        self.broadcasts.clear();
         self.probe = None;
     }
 
     /// Sets a member's state and invalidates its timers.
-    fn believe(&mut self, about: u8, state: State, clock: Tick) -> &mut Member {
+    fn set_state(&mut self, about: u8, state: State, clock: Tick) -> &mut Member {
         let member = &mut self.members[usize::from(about)];
         (member.state, member.since, member.accusers) = (state, clock, 0);
-        member.alarm += 1;
+        member.timer_epoch += 1;
         member
     }
 }
@@ -184,13 +188,13 @@ impl Protocol for Membership {
             incarnation: 0,
             has_started: false,
             members: vec![Member::default(); self.n.into()],
-            order: Vec::new(),
+            probe_order: Vec::new(),
             probe: None,
             n_probes: 0,
             relays: Vec::new(),
-            rumours: Vec::new(),
-            surprise: match self.detector {
-                Detector::Accrual { phi, intervals } => surprise(phi, intervals),
+            broadcasts: Vec::new(),
+            accrual_threshold: match self.detector {
+                Detector::Accrual { phi, intervals } => phi_quantile(phi, intervals),
                 _ => 0,
             },
         }
@@ -201,14 +205,14 @@ impl Protocol for Membership {
         let first = Tick(out.draw(self.interval.0));
         let Detector::Swim(swim) = self.detector else {
             out.background(first, Timer::Beat);
-            return self.begin_to_watch(replica, out);
+            return self.start_monitoring(replica, out);
         };
         out.background(first, Timer::Probe);
         let first = Tick(out.draw(swim.gossip.0));
         out.background(first, Timer::Gossip);
         if std::mem::replace(&mut replica.has_started, true) {
             replica.incarnation = replica.incarnation.saturating_add(1);
-            self.say_alive(replica);
+            self.broadcast_alive(replica);
         }
     }
 
@@ -216,11 +220,11 @@ impl Protocol for Membership {
     fn on_request(&self, _: &mut Replica, _: &Request, _: &mut Outbox<Self>) {}
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
-        let Detector::Swim(swim) = &self.detector else { return self.on_beat(replica, from, out) };
-        message.news().iter().for_each(|news| self.hear(replica, swim, *news, out));
+        let Detector::Swim(swim) = &self.detector else { return self.on_heartbeat(replica, from, out) };
+        message.updates().iter().for_each(|news| self.apply_update(replica, swim, *news, out));
         match message {
             Message::Ping { number, .. } => {
-                let news = self.news_for(replica, from);
+                let news = self.piggyback_for(replica, from);
                 out.send(from, Message::Ack { number: *number, news });
             }
             Message::Ack { number, .. } => self.on_ack(replica, *number, out),
@@ -231,19 +235,19 @@ impl Protocol for Membership {
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, &self.detector) {
-            (Timer::Verdict { about, alarm }, _) if replica.members[usize::from(about)].alarm == alarm => {
+            (Timer::Verdict { about, alarm }, _) if replica.members[usize::from(about)].timer_epoch == alarm => {
                 self.declare_dead(replica, about, out);
             }
-            (Timer::Probe, Detector::Swim(swim)) => self.ask_next(replica, swim, out),
-            (Timer::Late(number), Detector::Swim(swim)) => self.ask_helpers(replica, swim, number, out),
-            (Timer::Gossip, Detector::Swim(swim)) => self.tell_some(replica, swim, out),
-            (Timer::Beat, _) => self.beat(out),
+            (Timer::Probe, Detector::Swim(swim)) => self.probe_next(replica, swim, out),
+            (Timer::Late(number), Detector::Swim(swim)) => self.probe_indirectly(replica, swim, number, out),
+            (Timer::Gossip, Detector::Swim(swim)) => self.gossip(replica, swim, out),
+            (Timer::Beat, _) => self.send_heartbeats(out),
             _ => {}
         }
     }
 
     fn on_crash(&self, replica: &mut Replica) {
-        replica.forget();
+        replica.reset();
     }
 
     fn is_routine(message: &Message) -> bool {
@@ -258,8 +262,8 @@ impl Protocol for Membership {
     }
 
     /// Returns the members that the node considers suspect or dead, since these nodes store no data.
-    fn holdings(&self, replica: &Replica) -> Vec<Holding> {
-        let held = |(about, member): (usize, &Member)| {
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        let entry = |(about, member): (usize, &Member)| {
             let key = format!("r{about}").parse().ok()?;
             let value = match member.state {
                 State::Alive => return None,
@@ -268,8 +272,8 @@ impl Protocol for Membership {
             };
             let value = Value::Word(value.parse().ok()?);
             let about = format!("sign of life {}", member.incarnation);
-            Some(Holding { key, value, write: OpId(0), about, is_hint: false })
+            Some(StoredValue { key, value, write: OpId(0), about, is_hint: false })
         };
-        replica.members.iter().enumerate().filter_map(held).collect()
+        replica.members.iter().enumerate().filter_map(entry).collect()
     }
 }

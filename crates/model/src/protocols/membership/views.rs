@@ -11,7 +11,7 @@ use crate::trace::{EventKind, Trace};
 
 /// A change in one node's view of another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Change {
+pub struct StateChange {
     pub at: Tick,
     pub replica: u8,
     pub about: u8,
@@ -22,7 +22,7 @@ pub struct Change {
 
 /// A crash and its detection times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Death {
+pub struct CrashDetection {
     pub replica: u8,
     pub at: Tick,
     /// Time at which the first node suspected it or declared it dead.
@@ -37,7 +37,7 @@ pub struct Death {
 
 /// A live node that was declared dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Alarm {
+pub struct FalsePositive {
     pub at: Tick,
     pub about: u8,
     /// The first node that considered it dead.
@@ -46,113 +46,114 @@ pub struct Alarm {
 
 /// All nodes' membership views over a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Beliefs {
+pub struct MembershipViews {
     pub n: u8,
     /// All state changes in time order.
-    pub changes: Vec<Change>,
-    pub deaths: Vec<Death>,
+    pub changes: Vec<StateChange>,
+    pub deaths: Vec<CrashDetection>,
     /// The first false positive for each node.
-    pub alarms: Vec<Alarm>,
+    #[doc(alias = "false_positives")]
+    pub alarms: Vec<FalsePositive>,
     /// Number of times that a node's own probe made it suspect a live node.
     pub n_false_suspicions: u32,
 }
 
-impl Beliefs {
+impl MembershipViews {
     /// Derives the views from a trace.
-    pub fn of(trace: &Trace<Membership>) -> Beliefs {
+    pub fn from_trace(trace: &Trace<Membership>) -> MembershipViews {
         let n = usize::from(trace.n_replicas);
-        let mut beliefs = Beliefs { n: trace.n_replicas, ..Beliefs::default() };
-        let mut reader = Reader { square: vec![State::Alive; n * n], is_up: vec![true; n], n };
+        let mut views = MembershipViews { n: trace.n_replicas, ..MembershipViews::default() };
+        let mut builder = ViewTracker { matrix: vec![State::Alive; n * n], is_up: vec![true; n], n };
         for event in &trace.events {
             match event.what {
                 EventKind::Step(step) => match trace.steps[usize::from(step)].deed {
-                    Action::Crash(replica) => reader.crash(replica, event.at, &mut beliefs),
-                    Action::Restart(replica) => reader.restart(replica, &mut beliefs),
+                    Action::Crash(replica) => builder.crash(replica, event.at, &mut views),
+                    Action::Restart(replica) => builder.restart(replica, &mut views),
                     _ => continue,
                 },
                 EventKind::Noted { replica, note } => match trace.notes[note as usize] {
                     Note::Believes { about, state, source } => {
                         let is_own = source.is_none();
-                        let is_false = state == State::Suspected && reader.is_up[usize::from(about)];
-                        beliefs.n_false_suspicions += u32::from(is_own && is_false);
-                        reader.change(Change { at: event.at, replica, about, state, is_own }, &mut beliefs);
+                        let is_false = state == State::Suspected && builder.is_up[usize::from(about)];
+                        views.n_false_suspicions += u32::from(is_own && is_false);
+                        builder.change(StateChange { at: event.at, replica, about, state, is_own }, &mut views);
                     }
                     _ => continue,
                 },
                 _ => continue,
             }
-            reader.judge(event.at, &mut beliefs);
+            builder.update_detections(event.at, &mut views);
         }
-        beliefs
+        views
     }
 
     /// Returns the views at a time as a row-major matrix, with a row per observer and a column per subject.
     pub fn at(&self, at: Tick) -> Vec<State> {
         let n = usize::from(self.n);
-        let mut square = vec![State::Alive; n * n];
+        let mut matrix = vec![State::Alive; n * n];
         for change in self.changes.iter().take_while(|change| change.at <= at) {
-            square[usize::from(change.replica) * n + usize::from(change.about)] = change.state;
+            matrix[usize::from(change.replica) * n + usize::from(change.about)] = change.state;
         }
-        square
+        matrix
     }
 
     /// Returns whether every permanent crash was detected by all live nodes, or `None` if there was no such crash.
     pub fn is_complete(&self) -> Option<bool> {
-        let mut lasting = self.deaths.iter().filter(|death| !death.is_over).peekable();
-        lasting.peek()?;
-        Some(lasting.all(|death| death.known.is_some()))
+        let mut permanent = self.deaths.iter().filter(|crash| !crash.is_over).peekable();
+        permanent.peek()?;
+        Some(permanent.all(|crash| crash.known.is_some()))
     }
 }
 
 /// The current views and ground truth while scanning a trace.
-struct Reader {
-    square: Vec<State>,
+struct ViewTracker {
+    matrix: Vec<State>,
     is_up: Vec<bool>,
     n: usize,
 }
 
-impl Reader {
-    fn crash(&mut self, replica: u8, at: Tick, beliefs: &mut Beliefs) {
+impl ViewTracker {
+    fn crash(&mut self, replica: u8, at: Tick, views: &mut MembershipViews) {
         let Some(is_up @ true) = self.is_up.get_mut(usize::from(replica)) else { return };
         *is_up = false;
-        let unseen = Death { replica, at, suspected: None, declared: None, known: None, is_over: false };
-        beliefs.deaths.push(unseen);
+        let undetected = CrashDetection { replica, at, suspected: None, declared: None, known: None, is_over: false };
+        views.deaths.push(undetected);
         // A crash erases the node's view.
         for about in 0..self.n as u8 {
-            if self.square[usize::from(replica) * self.n + usize::from(about)] != State::Alive {
-                self.change(Change { at, replica, about, state: State::Alive, is_own: false }, beliefs);
+            if self.matrix[usize::from(replica) * self.n + usize::from(about)] != State::Alive {
+                self.change(StateChange { at, replica, about, state: State::Alive, is_own: false }, views);
             }
         }
     }
 
-    fn restart(&mut self, replica: u8, beliefs: &mut Beliefs) {
+    fn restart(&mut self, replica: u8, views: &mut MembershipViews) {
         if let Some(is_up) = self.is_up.get_mut(usize::from(replica)) {
             *is_up = true;
-            let own = beliefs.deaths.iter_mut().filter(|death| death.replica == replica);
-            own.for_each(|death| death.is_over = true);
+            let own = views.deaths.iter_mut().filter(|crash| crash.replica == replica);
+            own.for_each(|crash| crash.is_over = true);
         }
     }
 
-    fn change(&mut self, change: Change, beliefs: &mut Beliefs) {
-        let Change { at, replica, about, state, .. } = change;
-        self.square[usize::from(replica) * self.n + usize::from(about)] = state;
-        beliefs.changes.push(change);
-        let is_first = beliefs.alarms.iter().all(|alarm| alarm.about != about);
+    fn change(&mut self, change: StateChange, views: &mut MembershipViews) {
+        let StateChange { at, replica, about, state, .. } = change;
+        self.matrix[usize::from(replica) * self.n + usize::from(about)] = state;
+        views.changes.push(change);
+        let is_first = views.alarms.iter().all(|false_positive| false_positive.about != about);
         if state == State::Dead && self.is_up[usize::from(about)] && is_first {
-            beliefs.alarms.push(Alarm { at, about, by: replica });
+            views.alarms.push(FalsePositive { at, about, by: replica });
         }
     }
 
     /// Updates the detection times of each ongoing crash.
-    fn judge(&self, at: Tick, beliefs: &mut Beliefs) {
-        for death in beliefs.deaths.iter_mut().filter(|death| !death.is_over) {
-            let dead = usize::from(death.replica);
-            let believed = || (0..self.n).filter(|it| self.is_up[*it]).map(|it| self.square[it * self.n + dead]);
-            let (most, least) = (believed().max(), believed().min());
-            let reach = |when: &mut Option<Tick>, is_so: bool| *when = when.or(is_so.then_some(at));
-            reach(&mut death.suspected, most > Some(State::Alive));
-            reach(&mut death.declared, most == Some(State::Dead));
-            reach(&mut death.known, least == Some(State::Dead));
+    fn update_detections(&self, at: Tick, views: &mut MembershipViews) {
+        for crash in views.deaths.iter_mut().filter(|crash| !crash.is_over) {
+            let dead = usize::from(crash.replica);
+            let states = || (0..self.n).filter(|it| self.is_up[*it]).map(|it| self.matrix[it * self.n + dead]);
+            let (most, least) = (states().max(), states().min());
+            let reach = |when: &mut Option<Tick>, is_reached: bool| *when = when.or(is_reached.then_some(at));
+            reach(&mut crash.suspected, most > Some(State::Alive));
+            reach(&mut crash.declared, most == Some(State::Dead));
+            reach(&mut crash.known, least == Some(State::Dead));
         }
     }
 }

@@ -13,46 +13,46 @@
 use std::rc::Rc;
 
 use super::versions::{self, Conflicts, Version, Versions};
-use super::{Entry, Item, MultiLeader, Note, Replica};
+use super::{Entry, KeyState, MultiLeader, Note, Replica};
 use crate::history::{Command, Outcome, Value};
 use crate::protocol::{Answer, Origin, Outbox, Request};
-use crate::protocols::counter_crdt::Tally;
+use crate::protocols::counter_crdt::CounterCrdt;
 use crate::version::{Dot, Stamp, VersionVector};
 
 /// The state that a write builds on.
-struct Ground {
+struct WriteBase {
     /// The versions that it supersedes.
     past: VersionVector,
     /// The previous value.
     value: Option<Value>,
-    tally: Option<Tally>,
+    counter: Option<CounterCrdt>,
 }
 
 impl MultiLeader {
     /// Accepts a client's write: applies it, replicates it and responds.
-    pub(super) fn take_write(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
-        if replica.done.contains(&request.op) {
+    pub(super) fn accept_write(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
+        if replica.accepted.contains(&request.op) {
             return;
         }
-        replica.done.push(request.op);
+        replica.accepted.push(request.op);
         let me = replica.id;
         let item = replica.item(request.key);
-        let held = item.versions.clone();
-        let ground = self.ground(item, me, request);
-        let found: Versions = held.iter().filter(|version| ground.past.contains(version.dot)).cloned().collect();
-        let is_all = found.len() == held.len();
-        let seen = versions::seen(&found, if is_all { self.united(&held) } else { None });
+        let stored = item.versions.clone();
+        let base = self.write_base(item, me, request);
+        let found: Versions = stored.iter().filter(|version| base.past.contains(version.dot)).cloned().collect();
+        let is_all = found.len() == stored.len();
+        let seen = versions::read_values(&found, if is_all { self.merged_value(&stored) } else { None });
         let mut context = request.context;
-        let outcome = match request.action.apply(ground.value.as_ref()) {
+        let outcome = match request.action.apply(base.value.as_ref()) {
             Some(value) => {
-                replica.origins.push(Origin::on(request.op, found.iter().map(|version| version.op)));
+                replica.origins.push(Origin::new(request.op, found.iter().map(|version| version.op)));
                 replica.n_writes += 1;
                 let dot = Dot { replica: me, counter: replica.n_writes };
-                let tally = self.tally(&request.action, &ground, dot);
-                let value = tally.map_or(value, |tally| Value::Number(tally.value()));
+                let counter = self.updated_counter(&request.action, &base, dot);
+                let value = counter.map_or(value, |counter| Value::Number(counter.value()));
                 let stamp = Stamp { clock: out.clock, replica: me };
                 let version =
-                    Version { value, op: request.op, dot, past: ground.past, stamp, tally: tally.map(Rc::new) };
+                    Version { value, op: request.op, dot, past: base.past, stamp, tally: counter.map(Rc::new) };
                 context.join(&version.vector());
                 self.apply(replica, Entry { key: request.key, version }, out);
                 Outcome::Done(seen)
@@ -73,47 +73,47 @@ impl MultiLeader {
         item.own = version.vector();
         self.absorb(item, version, out);
         let me = replica.id;
-        self.pass_on(replica, me, &Rc::new(entry), out);
+        self.replicate(replica, me, &Rc::new(entry), out);
     }
 
     /// Determines the state that a request builds on.
-    fn ground(&self, item: &Item, me: u8, request: &Request) -> Ground {
-        let held = &item.versions;
-        let united = self.united(held);
-        let (mut past, mut value, mut tally) = (item.own, None, None);
-        if held.len() == 1 || united.is_some() {
-            past.join(&versions::context(held));
-            tally = merged_tally(held);
-            value = united.or_else(|| held.first().map(|version| version.value.clone()));
+    fn write_base(&self, item: &KeyState, me: u8, request: &Request) -> WriteBase {
+        let stored = &item.versions;
+        let merged = self.merged_value(stored);
+        let (mut past, mut value, mut counter) = (item.own, None, None);
+        if stored.len() == 1 || merged.is_some() {
+            past.join(&versions::context(stored));
+            counter = merged_counter(stored);
+            value = merged.or_else(|| stored.first().map(|version| version.value.clone()));
         } else if !matches!(request.action, Command::Write(_))
-            && let Some(chosen) = held.iter().find(|version| version.dot.replica == me).or(held.first())
+            && let Some(chosen) = stored.iter().find(|version| version.dot.replica == me).or(stored.first())
         {
             past.join(&chosen.vector());
             value = Some(chosen.value.clone());
-            tally = chosen.tally.as_deref().copied();
+            counter = chosen.tally.as_deref().copied();
         }
         if matches!(request.action, Command::Write(_)) {
             past.join(&request.context);
         }
         // A value without a counter starts one whose base is the existing write.
-        let tally = tally.or_else(|| held.first().map(|version| Tally::from(Some(version.dot), 0)));
-        Ground { past, value, tally }
+        let counter = counter.or_else(|| stored.first().map(|version| CounterCrdt::new(Some(version.dot), 0)));
+        WriteBase { past, value, counter }
     }
 
     /// Returns the counter CRDT after a write, if conflicts are merged and the write is numeric.
-    fn tally(&self, action: &Command, ground: &Ground, dot: Dot) -> Option<Tally> {
+    fn updated_counter(&self, action: &Command, base: &WriteBase, dot: Dot) -> Option<CounterCrdt> {
         let add = |amount: i64| {
-            let mut tally = ground.tally.unwrap_or_default();
-            tally.add(self.site_of(dot.replica), dot.counter, amount);
-            tally
+            let mut counter = base.counter.unwrap_or_default();
+            counter.add(self.site_of(dot.replica), dot.counter, amount);
+            counter
         };
-        let tally = match action {
-            Command::Write(Value::Number(number)) => Tally::from(Some(dot), *number),
+        let counter = match action {
+            Command::Write(Value::Number(number)) => CounterCrdt::new(Some(dot), *number),
             Command::Increment(amount) => add((*amount).into()),
             Command::Withdraw(amount) => add(-i64::from(*amount)),
             _ => return None,
         };
-        (self.conflicts == Conflicts::Merge).then_some(tally)
+        (self.conflicts == Conflicts::Merge).then_some(counter)
     }
 
     /// Applies a replicated write. Only leaders log conflicts.
@@ -131,7 +131,7 @@ impl MultiLeader {
     }
 
     /// Merges a version and logs how any conflict was resolved.
-    fn absorb(&self, item: &mut Item, version: &Version, out: &mut Outbox<Self>) {
+    fn absorb(&self, item: &mut KeyState, version: &Version, out: &mut Outbox<Self>) {
         let (key, before) = (item.key, item.versions.clone());
         let new = std::slice::from_ref(version);
         let is_changed = versions::absorb(&mut item.versions, new, self.conflicts, &mut |_, _| {});
@@ -144,7 +144,7 @@ impl MultiLeader {
                 out.note(Note::Drops { key, kept: kept.clone(), dropped: lost.clone() });
             }
         } else if is_changed && item.versions.len() > 1 {
-            out.note(match self.united(&item.versions) {
+            out.note(match self.merged_value(&item.versions) {
                 Some(value) => Note::Merges { key, value },
                 None => Note::KeepsSiblings { key, values: item.versions.clone() },
             });
@@ -152,17 +152,17 @@ impl MultiLeader {
     }
 
     /// Returns the merged value of several versions, if merging is enabled and their types allow it.
-    pub(super) fn united(&self, versions: &[Version]) -> Option<Value> {
+    pub(super) fn merged_value(&self, versions: &[Version]) -> Option<Value> {
         if self.conflicts != Conflicts::Merge || versions.len() < 2 {
             return None;
         }
-        let sum = || merged_tally(versions).map(|tally| Value::Number(tally.value()));
+        let sum = || merged_counter(versions).map(|tally| Value::Number(tally.value()));
         sum().or_else(|| union(versions))
     }
 }
 
 /// Merges the versions' counters, if all have one and share a base write.
-fn merged_tally(versions: &[Version]) -> Option<Tally> {
+fn merged_counter(versions: &[Version]) -> Option<CounterCrdt> {
     let (first, others) = versions.split_first()?;
     let first = first.tally.as_deref().copied();
     others.iter().fold(first, |sum, version| sum?.merge(version.tally.as_deref()?))

@@ -11,34 +11,34 @@
 
 use std::rc::Rc;
 
-use super::{Entry, Message, MultiLeader, Note, Replica, Timer, Topology, Way};
+use super::{Entry, HopKind, Message, MultiLeader, Note, Replica, Timer, Topology};
 use crate::protocol::Outbox;
 
 /// The sending end of a replication channel.
 #[derive(Clone, Debug)]
-pub(super) struct Line {
+pub(super) struct Outbound {
     to: u8,
     /// Number of updates that the receiver has acknowledged.
-    n_taken: u32,
+    n_acked: u32,
     /// The unacknowledged updates, in order.
-    open: Vec<Rc<Entry>>,
+    unacked: Vec<Rc<Entry>>,
     /// How many of them were already unacknowledged at the last retransmission timer.
-    n_old: usize,
+    n_overdue: usize,
 }
 
 /// The receiving end of a replication channel.
 #[derive(Clone, Debug)]
-pub(super) struct Intake {
+pub(super) struct Inbound {
     from: u8,
     /// Number of updates applied.
-    n_taken: u32,
+    n_applied: u32,
     /// Updates that arrived out of order, with their sequence numbers.
-    early: Vec<(u32, Rc<Entry>)>,
+    buffered: Vec<(u32, Rc<Entry>)>,
 }
 
 impl MultiLeader {
     /// Returns whether there is a channel from one replica to another.
-    pub(super) fn sends(&self, from: u8, to: u8) -> bool {
+    pub(super) fn has_channel(&self, from: u8, to: u8) -> bool {
         let (mine, theirs) = (self.site_of(from), self.site_of(to));
         let is_linked = match self.topology {
             Topology::AllToAll => true,
@@ -49,26 +49,29 @@ impl MultiLeader {
     }
 
     /// Returns whether `replica` forwards to `to` an update that it received from `from` or accepted itself.
-    fn passes(&self, replica: u8, entry: &Entry, from: u8, to: u8) -> bool {
+    fn should_forward(&self, replica: u8, entry: &Entry, from: u8, to: u8) -> bool {
         let is_own = entry.origin() == replica;
         !self.is_leader(to) || to != entry.origin() && to != from && (is_own || self.topology != Topology::AllToAll)
     }
 
-    fn way(&self, replica: u8, entry: &Entry, to: u8) -> Way {
+    fn hop_kind(&self, replica: u8, entry: &Entry, to: u8) -> HopKind {
         match entry.origin() == replica {
-            _ if !self.is_leader(to) => Way::Follower,
-            true => Way::Leader,
-            false => Way::Onwards,
+            _ if !self.is_leader(to) => HopKind::Follower,
+            true => HopKind::Leader,
+            false => HopKind::Onwards,
         }
     }
 
     /// Sends an update on every channel that should carry it.
-    pub(super) fn pass_on(&self, replica: &mut Replica, from: u8, entry: &Rc<Entry>, out: &mut Outbox<Self>) {
+    pub(super) fn replicate(&self, replica: &mut Replica, from: u8, entry: &Rc<Entry>, out: &mut Outbox<Self>) {
         let me = replica.id;
-        for line in replica.lines.iter_mut().filter(|line| self.passes(me, entry, from, line.to)) {
-            line.open.push(entry.clone());
-            let number = line.n_taken + line.open.len() as u32;
-            out.send(line.to, Message::Update { number, way: self.way(me, entry, line.to), entry: entry.clone() });
+        for channel in replica.outbound.iter_mut().filter(|channel| self.should_forward(me, entry, from, channel.to)) {
+            channel.unacked.push(entry.clone());
+            let number = channel.n_acked + channel.unacked.len() as u32;
+            out.send(
+                channel.to,
+                Message::Update { number, way: self.hop_kind(me, entry, channel.to), entry: entry.clone() },
+            );
         }
     }
 
@@ -76,37 +79,40 @@ impl MultiLeader {
         &self,
         replica: &mut Replica,
         from: u8,
-        (number, way): (u32, Way),
+        (number, way): (u32, HopKind),
         entry: &Rc<Entry>,
         out: &mut Outbox<Self>,
     ) {
-        let intake = replica.intake(from);
-        if number > intake.n_taken + 1 {
-            if intake.keep_early(number, entry) {
+        let inbound = replica.inbound_from(from);
+        if number > inbound.n_applied + 1 {
+            if inbound.buffer(number, entry) {
                 out.note(Note::Waits { key: entry.key, value: entry.version.value.clone(), from });
             }
             return;
         }
-        if number == intake.n_taken + 1 {
+        if number == inbound.n_applied + 1 {
             let mut next = Some(entry.clone());
             while let Some(entry) = next {
                 self.receive(replica, &entry, out);
-                self.pass_on(replica, from, &entry, out);
-                next = replica.intake(from).next();
+                self.replicate(replica, from, &entry, out);
+                next = replica.inbound_from(from).advance();
             }
         }
-        let upto = replica.intake(from).n_taken;
+        let upto = replica.inbound_from(from).n_applied;
         out.send(from, Message::Updated { upto, way });
     }
 
     /// Retransmits the updates that have been unacknowledged for a full interval.
-    pub(super) fn send_again(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn retransmit(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let me = replica.id;
-        for line in &mut replica.lines {
-            for (entry, number) in line.open[..line.n_old].iter().zip(line.n_taken + 1..) {
-                out.send(line.to, Message::Update { number, way: self.way(me, entry, line.to), entry: entry.clone() });
+        for channel in &mut replica.outbound {
+            for (entry, number) in channel.unacked[..channel.n_overdue].iter().zip(channel.n_acked + 1..) {
+                out.send(
+                    channel.to,
+                    Message::Update { number, way: self.hop_kind(me, entry, channel.to), entry: entry.clone() },
+                );
             }
-            line.n_old = line.open.len();
+            channel.n_overdue = channel.unacked.len();
         }
         out.background(self.retry, Timer::Resend);
     }
@@ -115,50 +121,50 @@ impl MultiLeader {
 impl Replica {
     /// Returns each receiver with its number of unacknowledged updates.
     pub fn backlog(&self) -> impl Iterator<Item = (u8, usize)> {
-        self.lines.iter().map(|line| (line.to, line.open.len()))
+        self.outbound.iter().map(|channel| (channel.to, channel.unacked.len()))
     }
 
     pub(super) fn on_updated(&mut self, from: u8, upto: u32) {
-        let Some(line) = self.lines.iter_mut().find(|line| line.to == from) else { return };
-        let n_new = (upto.saturating_sub(line.n_taken) as usize).min(line.open.len());
-        line.open.drain(..n_new);
-        line.n_taken += n_new as u32;
-        line.n_old = line.n_old.saturating_sub(n_new);
+        let Some(channel) = self.outbound.iter_mut().find(|channel| channel.to == from) else { return };
+        let n_new = (upto.saturating_sub(channel.n_acked) as usize).min(channel.unacked.len());
+        channel.unacked.drain(..n_new);
+        channel.n_acked += n_new as u32;
+        channel.n_overdue = channel.n_overdue.saturating_sub(n_new);
     }
 
-    fn intake(&mut self, from: u8) -> &mut Intake {
-        let at = self.intakes.iter().position(|intake| intake.from == from).unwrap_or_else(|| {
-            self.intakes.push(Intake { from, n_taken: 0, early: Vec::new() });
-            self.intakes.len() - 1
+    fn inbound_from(&mut self, from: u8) -> &mut Inbound {
+        let at = self.inbound.iter().position(|inbound| inbound.from == from).unwrap_or_else(|| {
+            self.inbound.push(Inbound { from, n_applied: 0, buffered: Vec::new() });
+            self.inbound.len() - 1
         });
-        &mut self.intakes[at]
+        &mut self.inbound[at]
     }
 }
 
-impl Line {
-    pub(super) fn to(to: u8) -> Line {
-        Line { to, n_taken: 0, open: Vec::new(), n_old: 0 }
+impl Outbound {
+    pub(super) fn new(new: u8) -> Outbound {
+        Outbound { to: new, n_acked: 0, unacked: Vec::new(), n_overdue: 0 }
     }
 }
 
-impl Intake {
+impl Inbound {
     /// Buffers an out-of-order update and returns whether it was new.
-    fn keep_early(&mut self, number: u32, entry: &Rc<Entry>) -> bool {
-        let is_new = !self.early.iter().any(|(known, _)| *known == number);
+    fn buffer(&mut self, number: u32, entry: &Rc<Entry>) -> bool {
+        let is_new = !self.buffered.iter().any(|(known, _)| *known == number);
         if is_new {
-            self.early.push((number, entry.clone()));
+            self.buffered.push((number, entry.clone()));
         }
         is_new
     }
 
     /// Counts an update as applied and returns the next one, if it is buffered.
-    fn next(&mut self) -> Option<Rc<Entry>> {
-        self.n_taken += 1;
-        let at = self.early.iter().position(|(number, _)| *number == self.n_taken + 1)?;
-        Some(self.early.swap_remove(at).1)
+    fn advance(&mut self) -> Option<Rc<Entry>> {
+        self.n_applied += 1;
+        let at = self.buffered.iter().position(|(number, _)| *number == self.n_applied + 1)?;
+        Some(self.buffered.swap_remove(at).1)
     }
 
-    pub(super) fn forget_early(&mut self) {
-        self.early.clear();
+    pub(super) fn clear_buffer(&mut self) {
+        self.buffered.clear();
     }
 }

@@ -26,11 +26,11 @@ pub fn losses(trace: &Trace<MultiLeader>) -> Vec<Loss> {
     for event in &trace.events {
         let EventKind::Noted { replica, note } = event.what else { continue };
         let Note::Drops { key, kept, dropped } = &trace.notes[note as usize] else { continue };
-        let is_followed = trace.notes[..note as usize].iter().any(|note| match note {
+        let is_superseded = trace.notes[..note as usize].iter().any(|note| match note {
             Note::Takes { key: other, version, .. } => other == key && version.replaces(dropped),
             _ => false,
         });
-        if replica == dropped.dot.replica && !is_followed {
+        if replica == dropped.dot.replica && !is_superseded {
             losses.push(Loss { at: event.at, lost: dropped.op, kept: kept.op });
         }
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::{Conflicts, Entry, Version};
 use crate::history::Value;
-use crate::ids::Word;
+use crate::ids::ShortStr;
 use crate::protocol::Request;
 use crate::protocols::versions::{Values, Versions};
 
@@ -15,14 +15,14 @@ pub enum Message {
     /// A client's write, forwarded from a follower to its leader.
     Forward(Rc<Request>),
     /// The update with this sequence number on the channel.
-    Update { number: u32, way: Way, entry: Rc<Entry> },
+    Update { number: u32, way: HopKind, entry: Rc<Entry> },
     /// Cumulative acknowledgement of the channel's updates up to `upto`.
-    Updated { upto: u32, way: Way },
+    Updated { upto: u32, way: HopKind },
 }
 
 /// The kind of hop that an update is making.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum HopKind {
     /// From a leader to its follower.
     Follower,
     /// From the leader that accepted the write to another leader.
@@ -36,34 +36,34 @@ pub enum Way {
 pub enum Note {
     /// The leader accepted a local write, with this version metadata.
     Takes {
-        key: Word,
+        key: ShortStr,
         version: Version,
         conflicts: Conflicts,
     },
     /// An out-of-order update was buffered.
     Waits {
-        key: Word,
+        key: ShortStr,
         value: Value,
         from: u8,
     },
     /// An incoming version was compared with a stored one.
     Compares {
-        key: Word,
+        key: ShortStr,
         new: Version,
         held: Version,
     },
     /// Last-write-wins dropped a write in favour of a concurrent one with a later timestamp.
     Drops {
-        key: Word,
+        key: ShortStr,
         kept: Version,
         dropped: Version,
     },
     Merges {
-        key: Word,
+        key: ShortStr,
         value: Value,
     },
     KeepsSiblings {
-        key: Word,
+        key: ShortStr,
         values: Versions,
     },
 }
@@ -71,16 +71,16 @@ pub enum Note {
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Message::Forward(request) => write!(f, "Forward {}", request.action.about(request.key)),
+            Message::Forward(request) => write!(f, "Forward {}", request.action.describe(request.key)),
             Message::Update { way, entry, .. } => {
                 let Entry { key, version: Version { value, dot, .. } } = &**entry;
                 match way {
-                    Way::Follower => write!(f, "Append {key}={value}"),
-                    Way::Leader => write!(f, "Update {key}={value}"),
-                    Way::Onwards => write!(f, "Update {key}={value} of r{}", dot.replica),
+                    HopKind::Follower => write!(f, "Append {key}={value}"),
+                    HopKind::Leader => write!(f, "Update {key}={value}"),
+                    HopKind::Onwards => write!(f, "Update {key}={value} of r{}", dot.replica),
                 }
             }
-            Message::Updated { upto, way: Way::Follower } => write!(f, "Appended {upto}"),
+            Message::Updated { upto, way: HopKind::Follower } => write!(f, "Appended {upto}"),
             Message::Updated { upto, .. } => write!(f, "Updated {upto}"),
         }
     }
@@ -91,7 +91,7 @@ impl fmt::Display for Note {
         match self {
             Note::Takes { key, version, conflicts } => {
                 let how = if *conflicts == Conflicts::LastWriteWins { "stamped" } else { "as" };
-                write!(f, "takes {key}={} {how} {}", version.value, version.about(*conflicts))
+                write!(f, "takes {key}={} {how} {}", version.value, version.metadata(*conflicts))
             }
             Note::Waits { key, value, from } => {
                 write!(f, "keeps {key}={value} until it has what r{from} sent before")

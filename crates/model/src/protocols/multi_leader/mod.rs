@@ -21,15 +21,16 @@ mod message;
 
 use super::versions::{self, Versions};
 pub use super::versions::{Conflicts, Version};
+pub use crate::deprecated::in_protocols_multi_leader::*;
 use crate::history::{Command, Outcome};
-use crate::ids::{OpId, Word};
+use crate::ids::{OpId, ShortStr};
 use crate::maths::latency::Leg;
-use crate::protocol::{Answer, Holding, Origin, Outbox, Protocol, Request};
+use crate::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
 use crate::version::VersionVector;
-use exchange::{Intake, Line};
+use exchange::{Inbound, Outbound};
 pub use lost::{Loss, losses};
-pub use message::{Message, Note, Way};
+pub use message::{HopKind, Message, Note};
 
 /// Configuration of multi-leader replication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,21 +63,21 @@ pub enum Topology {
 pub struct Replica {
     id: u8,
     /// Sorted by key.
-    data: Vec<Item>,
+    data: Vec<KeyState>,
     /// Number of writes accepted, which is the counter of its dots.
     n_writes: u16,
     /// The operations that it has accepted, for deduplication.
-    done: Vec<OpId>,
-    lines: Vec<Line>,
-    intakes: Vec<Intake>,
+    accepted: Vec<OpId>,
+    outbound: Vec<Outbound>,
+    inbound: Vec<Inbound>,
     /// Provenance of the writes that it accepted, for the checks.
     origins: Vec<Origin>,
 }
 
 /// A replica's state for one key.
 #[derive(Clone, Debug)]
-struct Item {
-    key: Word,
+struct KeyState {
+    key: ShortStr,
     versions: Versions,
     /// The vector of the last write that this replica accepted itself.
     own: VersionVector,
@@ -85,7 +86,7 @@ struct Item {
 /// A replicated write.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Entry {
-    pub key: Word,
+    pub key: ShortStr,
     pub version: Version,
 }
 
@@ -131,20 +132,20 @@ impl MultiLeader {
 
 impl Replica {
     /// Returns the versions stored under a key; there are several if they conflict.
-    pub fn held(&self, key: Word) -> &[Version] {
+    pub fn stored_versions(&self, key: ShortStr) -> &[Version] {
         self.data.iter().find(|item| item.key == key).map_or(&[], |item| &item.versions)
     }
 
-    fn versions(&self, key: Word) -> Versions {
-        let held = self.data.iter().find(|item| item.key == key);
-        held.map_or_else(|| Versions::from([]), |item| item.versions.clone())
+    fn versions(&self, key: ShortStr) -> Versions {
+        let stored = self.data.iter().find(|item| item.key == key);
+        stored.map_or_else(|| Versions::from([]), |item| item.versions.clone())
     }
 
-    fn item(&mut self, key: Word) -> &mut Item {
+    fn item(&mut self, key: ShortStr) -> &mut KeyState {
         let at = match self.data.binary_search_by(|item| item.key.cmp(&key)) {
             Ok(at) => at,
             Err(at) => {
-                self.data.insert(at, Item { key, versions: Versions::from([]), own: VersionVector::default() });
+                self.data.insert(at, KeyState { key, versions: Versions::from([]), own: VersionVector::default() });
                 at
             }
         };
@@ -159,8 +160,16 @@ impl Protocol for MultiLeader {
     type Replica = Replica;
 
     fn replica(&self, id: u8) -> Replica {
-        let lines = (0..self.n_replicas()).filter(|to| self.sends(id, *to)).map(Line::to).collect();
-        Replica { id, data: Vec::new(), n_writes: 0, done: Vec::new(), lines, intakes: Vec::new(), origins: Vec::new() }
+        let outbound = (0..self.n_replicas()).filter(|to| self.has_channel(id, *to)).map(Outbound::new).collect();
+        Replica {
+            id,
+            data: Vec::new(),
+            n_writes: 0,
+            accepted: Vec::new(),
+            outbound,
+            inbound: Vec::new(),
+            origins: Vec::new(),
+        }
     }
 
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
@@ -173,20 +182,20 @@ impl Protocol for MultiLeader {
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         match request.action {
             Command::Read => {
-                let held = replica.versions(request.key);
+                let stored = replica.versions(request.key);
                 let mut context = request.context;
-                context.join(&versions::context(&held));
-                let outcome = Outcome::Done(versions::seen(&held, self.united(&held)));
+                context.join(&versions::context(&stored));
+                let outcome = Outcome::Done(versions::read_values(&stored, self.merged_value(&stored)));
                 out.answer(request.client, Answer { op: request.op, outcome, context });
             }
-            _ if self.is_leader(replica.id) => self.take_write(replica, request, out),
+            _ if self.is_leader(replica.id) => self.accept_write(replica, request, out),
             _ => out.send(self.leader_of(replica.id), Message::Forward(request.clone().into())),
         }
     }
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
-            Message::Forward(request) => self.take_write(replica, request, out),
+            Message::Forward(request) => self.accept_write(replica, request, out),
             Message::Update { number, way, entry } => self.on_update(replica, from, (*number, *way), entry, out),
             Message::Updated { upto, .. } => replica.on_updated(from, *upto),
         }
@@ -194,12 +203,12 @@ impl Protocol for MultiLeader {
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
         match timer {
-            Timer::Resend => self.send_again(replica, out),
+            Timer::Resend => self.retransmit(replica, out),
         }
     }
 
     fn on_crash(&self, replica: &mut Replica) {
-        replica.intakes.iter_mut().for_each(Intake::forget_early);
+        replica.inbound.iter_mut().for_each(Inbound::clear_buffer);
     }
 
     fn leg(message: &Message) -> Leg {
@@ -209,19 +218,19 @@ impl Protocol for MultiLeader {
         }
     }
 
-    fn holdings(&self, replica: &Replica) -> Vec<Holding> {
-        let of = |item: &Item| {
-            let united = self.united(&item.versions);
-            let holding = |version: &Version| Holding {
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        let values_of = |item: &KeyState| {
+            let merged = self.merged_value(&item.versions);
+            let stored_value = |version: &Version| StoredValue {
                 key: item.key,
-                value: united.clone().unwrap_or_else(|| version.value.clone()),
+                value: merged.clone().unwrap_or_else(|| version.value.clone()),
                 write: version.op,
-                about: version.about(self.conflicts),
+                about: version.metadata(self.conflicts),
                 is_hint: false,
             };
-            item.versions.iter().map(holding).collect::<Vec<_>>()
+            item.versions.iter().map(stored_value).collect::<Vec<_>>()
         };
-        replica.data.iter().flat_map(of).collect()
+        replica.data.iter().flat_map(values_of).collect()
     }
 
     fn origins(&self, replica: &Replica) -> Vec<Origin> {
@@ -229,7 +238,7 @@ impl Protocol for MultiLeader {
     }
 
     /// There is no failover, so if every leader is down the system waits for them.
-    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
+    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
         match replicas.iter().any(|(replica, is_up)| *is_up && self.is_leader(replica.id)) {
             true => Vec::new(),
             false => replicas.iter().flat_map(|(replica, _)| self.holdings(replica)).collect(),

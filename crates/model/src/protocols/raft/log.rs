@@ -3,9 +3,9 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::history::{Outcome, Seen, Value};
-use crate::ids::{OpId, Word};
-use crate::protocol::{Holding, Origin};
+use crate::history::{Outcome, ReadValue, Value};
+use crate::ids::{OpId, ShortStr};
+use crate::protocol::{Origin, StoredValue};
 
 /// A log entry: one client operation and its effect.
 #[derive(Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub struct Entry {
     pub client: u8,
     /// The leader that accepted the request, and that responds to the client.
     pub taken_by: u8,
-    pub key: Word,
+    pub key: ShortStr,
     pub is_read: bool,
     /// The key's new value; `None` for a read or a declined withdrawal.
     pub value: Option<Value>,
@@ -38,7 +38,7 @@ impl Clone for Entry {
 /// The term and index of a log entry, such as `lastLogTerm` and `lastLogIndex`. A more up-to-date log compares greater:
 /// by term first, then by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
-pub struct Spot {
+pub struct LogPosition {
     /// The entry's term; 0 for an empty log.
     pub term: u16,
     /// The entry's index, starting at 1; 0 for an empty log.
@@ -49,7 +49,7 @@ pub struct Spot {
 pub(super) struct Log {
     entries: Vec<Entry>,
     /// The suffix last sent. Most followers are sent the same entries, so their messages share it.
-    sent: Option<Rc<[Entry]>>,
+    last_sent: Option<Rc<[Entry]>>,
 }
 
 impl Log {
@@ -62,47 +62,47 @@ impl Log {
     }
 
     /// Returns the position of the entry at `index`, or `None` if the log is shorter.
-    pub fn spot(&self, index: u32) -> Option<Spot> {
+    pub fn position(&self, index: u32) -> Option<LogPosition> {
         match index as usize {
-            0 => Some(Spot::default()),
-            at => self.entries.get(at - 1).map(|entry| Spot { term: entry.term, index }),
+            0 => Some(LogPosition::default()),
+            at => self.entries.get(at - 1).map(|entry| LogPosition { term: entry.term, index }),
         }
     }
 
-    pub fn last(&self) -> Spot {
-        Spot { term: self.entries.last().map_or(0, |entry| entry.term), index: self.len() }
+    pub fn last(&self) -> LogPosition {
+        LogPosition { term: self.entries.last().map_or(0, |entry| entry.term), index: self.len() }
     }
 
     /// Returns the entries from `index` on, for an AppendEntries message.
     pub fn share_from(&mut self, index: u32) -> Rc<[Entry]> {
-        let end = self.entries.get(index as usize - 1..).unwrap_or_default();
-        match &self.sent {
-            Some(sent) if sent.len() == end.len() => sent.clone(),
-            _ => self.sent.insert(end.into()).clone(),
+        let suffix = self.entries.get(index as usize - 1..).unwrap_or_default();
+        match &self.last_sent {
+            Some(sent) if sent.len() == suffix.len() => sent.clone(),
+            _ => self.last_sent.insert(suffix.into()).clone(),
         }
     }
 
     pub fn push(&mut self, entry: &Entry) {
-        self.sent = None;
+        self.last_sent = None;
         self.entries.push(entry.clone());
     }
 
     /// Truncates the log to `len` entries and returns the removed ones.
-    pub fn cut(&mut self, len: u32) -> Vec<Entry> {
-        self.sent = None;
+    pub fn truncate(&mut self, len: u32) -> Vec<Entry> {
+        self.last_sent = None;
         self.entries.split_off((len as usize).min(self.entries.len()))
     }
 
     /// Returns whether the log contains this operation or a later one from the same client.
-    pub fn is_beyond(&self, client: u8, op: OpId) -> bool {
+    pub fn is_duplicate(&self, client: u8, op: OpId) -> bool {
         self.entries.iter().rev().find(|entry| entry.client == client).is_some_and(|entry| entry.op >= op)
     }
 
     /// Returns a key's value after applying the first `len` entries.
-    pub fn read(&self, key: Word, len: u32) -> Option<Seen> {
+    pub fn read(&self, key: ShortStr, len: u32) -> Option<ReadValue> {
         let entry =
             self.entries[..len as usize].iter().rev().find(|entry| entry.key == key && entry.value.is_some())?;
-        Some(Seen { value: entry.value.clone()?, write: entry.op })
+        Some(ReadValue { value: entry.value.clone()?, write: entry.op })
     }
 
     /// Returns the client's outcome for the entry at `index`.
@@ -117,26 +117,26 @@ impl Log {
         let is_change = |entry: &&Entry| entry.value.is_some();
         let changes: Vec<&Entry> = self.entries.iter().filter(is_change).collect();
         let before = |at: usize| changes[..at].iter().rev().find(|entry| entry.key == changes[at].key);
-        (0..changes.len()).map(|at| Origin::on(changes[at].op, before(at).map(|entry| entry.op))).collect()
+        (0..changes.len()).map(|at| Origin::new(changes[at].op, before(at).map(|entry| entry.op))).collect()
     }
 
     /// Returns each key's value after applying all entries, sorted by key.
-    pub fn holdings(&self) -> Vec<Holding> {
-        let mut held: Vec<Holding> = Vec::new();
+    pub fn stored_values(&self) -> Vec<StoredValue> {
+        let mut values: Vec<StoredValue> = Vec::new();
         for (before, entry) in self.entries.iter().enumerate().rev() {
             let Some(value) = entry.value.clone() else { continue };
-            if let Err(at) = held.binary_search_by_key(&entry.key, |holding| holding.key) {
+            if let Err(at) = values.binary_search_by_key(&entry.key, |stored| stored.key) {
                 let about = format!("entry {}, term {}", before + 1, entry.term);
-                held.insert(at, Holding { key: entry.key, value, write: entry.op, about, is_hint: false });
+                values.insert(at, StoredValue { key: entry.key, value, write: entry.op, about, is_hint: false });
             }
         }
-        held
+        values
     }
 }
 
 impl Clone for Log {
     fn clone(&self) -> Log {
-        Log { entries: self.entries.clone(), sent: self.sent.clone() }
+        Log { entries: self.entries.clone(), last_sent: self.last_sent.clone() }
     }
 
     /// Reuses the allocation and the prefix that both logs share.
@@ -144,7 +144,7 @@ impl Clone for Log {
         let n_same = self.entries.iter().zip(&other.entries).take_while(|(own, theirs)| own == theirs).count();
         self.entries.truncate(n_same);
         other.entries[n_same..].iter().for_each(|entry| self.push(entry));
-        self.sent = other.sent.clone();
+        self.last_sent = other.last_sent.clone();
     }
 }
 

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use super::{Entry, Spot};
+use super::{Entry, LogPosition};
 use crate::protocol::Request;
 
 /// A message between servers. The variants' names are part of the released API, so each one documents its name in the
@@ -14,26 +14,29 @@ pub enum Message {
     Forward(Rc<Request>),
     /// PreVote: asks whether the receiver would vote for the sender in `term`, given its last log position.
     #[doc(alias = "PreVote")]
-    Would { term: u16, last: Spot },
+    Would { term: u16, last: LogPosition },
     /// PreVote reply, with the responder's term.
+    #[doc(alias = "PreVoteReply")]
     Sure { term: u16, is_yes: bool },
     /// RequestVote: asks for a vote in `term`, given the candidate's last log position.
     #[doc(alias = "RequestVote")]
-    Ask { term: u16, last: Spot },
+    Ask { term: u16, last: LogPosition },
     /// RequestVote reply, with the responder's term.
+    #[doc(alias = "RequestVoteReply")]
     Vote { term: u16, is_yes: bool },
     /// AppendEntries. `before` is `prevLogTerm` and `prevLogIndex`, and `committed` is `leaderCommit`. Without entries
     /// it is a heartbeat.
     #[doc(alias = "AppendEntries")]
-    Append { term: u16, before: Spot, entries: Rc<[Entry]>, committed: u32 },
+    Append { term: u16, before: LogPosition, entries: Rc<[Entry]>, committed: u32 },
     /// AppendEntries reply. On success, the logs match up to `upto`. On rejection, `upto` is the highest index at which
     /// they might match.
-    Appended { term: u16, upto: u32, reply: Reply },
+    #[doc(alias = "AppendEntriesReply")]
+    Appended { term: u16, upto: u32, reply: AppendResult },
 }
 
 /// A follower's result for AppendEntries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reply {
+pub enum AppendResult {
     Stored,
     /// Heartbeat acknowledged: there were no entries.
     Heard,
@@ -58,7 +61,7 @@ pub enum Note {
     },
     Refuses {
         candidate: u8,
-        why: Why,
+        why: VoteRejection,
     },
     /// The leader appended an entry.
     Takes {
@@ -81,7 +84,7 @@ pub enum Note {
 
 /// The reason for rejecting a RequestVote or PreVote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
+pub enum VoteRejection {
     /// The candidate's term is stale.
     OldTerm {
         term: u16,
@@ -90,8 +93,8 @@ pub enum Why {
         candidate: u8,
     },
     NewerLog {
-        own: Spot,
-        theirs: Spot,
+        own: LogPosition,
+        theirs: LogPosition,
     },
     /// PreVote only: the server still hears from a leader.
     HearsLeader,
@@ -108,7 +111,7 @@ impl Entry {
     }
 }
 
-impl fmt::Display for Spot {
+impl fmt::Display for LogPosition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.index {
             0 => f.write_str("nothing"),
@@ -121,7 +124,7 @@ impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let answer = |is_yes: bool| if is_yes { "yes" } else { "no" };
         match self {
-            Message::Forward(request) => write!(f, "Forward {}", request.action.about(request.key)),
+            Message::Forward(request) => write!(f, "Forward {}", request.action.describe(request.key)),
             Message::Would { term, .. } => write!(f, "PreVote for term {term}"),
             Message::Sure { is_yes, .. } => write!(f, "PreVoted {}", answer(*is_yes)),
             Message::Ask { term, .. } => write!(f, "RequestVote for term {term}"),
@@ -132,9 +135,9 @@ impl fmt::Display for Message {
                 [entry, more @ ..] => write!(f, "AppendEntries {} and {} more", entry.text(), more.len()),
             },
             Message::Appended { upto, reply, .. } => match reply {
-                Reply::Stored => write!(f, "Appended {upto}"),
-                Reply::Heard => f.write_str("Heard"),
-                Reply::Refused => f.write_str("Refused"),
+                AppendResult::Stored => write!(f, "Appended {upto}"),
+                AppendResult::Heard => f.write_str("Heard"),
+                AppendResult::Refused => f.write_str("Refused"),
             },
         }
     }
@@ -158,13 +161,15 @@ impl fmt::Display for Note {
     }
 }
 
-impl fmt::Display for Why {
+impl fmt::Display for VoteRejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Why::OldTerm { term } => write!(f, "term {term} has begun"),
-            Why::HasVoted { candidate } => write!(f, "it has voted for r{candidate}"),
-            Why::NewerLog { own, theirs } => write!(f, "its own log ends with {own}, the other with {theirs}"),
-            Why::HearsLeader => f.write_str("it still hears a leader"),
+            VoteRejection::OldTerm { term } => write!(f, "term {term} has begun"),
+            VoteRejection::HasVoted { candidate } => write!(f, "it has voted for r{candidate}"),
+            VoteRejection::NewerLog { own, theirs } => {
+                write!(f, "its own log ends with {own}, the other with {theirs}")
+            }
+            VoteRejection::HearsLeader => f.write_str("it still hears a leader"),
         }
     }
 }

@@ -29,13 +29,14 @@ mod replicate;
 pub mod rules;
 pub mod trials;
 
-pub use log::{Entry, Spot};
-pub use message::{Message, Note, Reply, Why};
-pub use rules::{Rule, Rules};
+pub use log::{Entry, LogPosition};
+pub use message::{AppendResult, Message, Note, VoteRejection};
+pub use rules::{SafetyRule, SafetyRules};
 
+pub use crate::deprecated::in_protocols_raft::*;
 use crate::maths::latency::Leg;
 use crate::prng::Fnv1a;
-use crate::protocol::{Holding, Origin, Outbox, Protocol, Request};
+use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
 use log::Log;
 
@@ -49,8 +50,9 @@ pub struct Raft {
     /// Heartbeat interval. With 0, a leader sends only one heartbeat, when it is elected.
     pub heartbeat: Tick,
     /// Election timeout, drawn uniformly between this minimum and maximum.
+    #[doc(alias = "election_timeout")]
     pub timeout: (Tick, Tick),
-    pub rules: Rules,
+    pub rules: SafetyRules,
     /// Whether a server runs a PreVote round before incrementing its term.
     pub has_pre_vote: bool,
     /// A server whose election timer never starts an election.
@@ -64,20 +66,20 @@ pub struct Replica {
     /// `currentTerm`; durable.
     term: u16,
     /// `votedFor`; durable.
-    vote: Option<u8>,
+    voted_for: Option<u8>,
     /// Durable.
     log: Log,
     /// Durable: whether it has been up before.
     has_started: bool,
     role: Role,
     /// `commitIndex`: the number of entries known to be committed.
-    committed: u32,
+    commit_index: u32,
     /// Id of the current election timer, or 0 for none. Each reset replaces it.
-    alarm: u64,
+    election_timer: u64,
     /// Local time of the last contact from a leader. Only kept with PreVote.
-    heard_at: Option<Tick>,
+    last_leader_contact: Option<Tick>,
     /// Requests queued until a leader is known.
-    waiting: Vec<Request>,
+    queued: Vec<Request>,
 }
 
 /// A server's current role.
@@ -87,6 +89,7 @@ pub enum Role {
         leader: Option<u8>,
     },
     /// Pre-candidate: running a PreVote round. `sure` is the bitmask of servers that granted a pre-vote.
+    #[doc(alias = "PreCandidate")]
     Wondering {
         sure: u32,
     },
@@ -104,8 +107,10 @@ pub enum Role {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// `matchIndex`: the highest index known to be replicated on the follower.
+    #[doc(alias = "matchIndex")]
     pub held: u32,
     /// `nextIndex`: the index of the next entry to send.
+    #[doc(alias = "nextIndex")]
     pub next: u32,
     /// Index of the last entry sent.
     pub sent: u32,
@@ -115,8 +120,10 @@ pub struct Progress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// Election timer, with its id. It is ignored if it has been reset since.
+    #[doc(alias = "ElectionTimeout")]
     Stand(u64),
     /// Heartbeat timer of the leader of this term.
+    #[doc(alias = "Heartbeat")]
     Beat(u16),
 }
 
@@ -128,26 +135,27 @@ impl Raft {
             n,
             heartbeat: Tick(50_000),
             timeout: (Tick(150_000), Tick(300_000)),
-            rules: Rules::ALL,
+            rules: SafetyRules::ALL,
             has_pre_vote: false,
             bystander: None,
         }
     }
 
     /// Returns the quorum size, which includes the candidate or leader itself.
-    pub fn n_needed(&self) -> u32 {
-        if self.rules.has(Rule::Majority) { u32::from(self.n) / 2 + 1 } else { 1 }
+    #[doc(alias = "quorum")]
+    pub fn quorum_size(&self) -> u32 {
+        if self.rules.has(SafetyRule::Majority) { u32::from(self.n) / 2 + 1 } else { 1 }
     }
 
     /// Returns the servers that could win an election once all are up again, or none if a majority is up. Without a
     /// majority nothing is elected or committed, so entries in these logs are unavailable rather than lost.
-    pub fn logs_that_return<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
+    pub fn electable_after_recovery<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count() as u32;
         let may_win = |candidate: &&Replica| {
             let may_vote = |(voter, _): &&(Replica, bool)| {
-                voter.log.last() <= candidate.log.last() || !self.rules.has(Rule::NewestLog)
+                voter.log.last() <= candidate.log.last() || !self.rules.has(SafetyRule::NewestLog)
             };
-            n_up < self.n_needed() && replicas.iter().filter(may_vote).count() as u32 >= self.n_needed()
+            n_up < self.quorum_size() && replicas.iter().filter(may_vote).count() as u32 >= self.quorum_size()
         };
         replicas.iter().map(|(replica, _)| replica).filter(may_win).collect()
     }
@@ -160,8 +168,9 @@ impl Replica {
     }
 
     /// Returns the commit index.
+    #[doc(alias = "commit_index")]
     pub fn n_committed(&self) -> u32 {
-        self.committed
+        self.commit_index
     }
 
     pub fn term(&self) -> u16 {
@@ -172,27 +181,39 @@ impl Replica {
         &self.role
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 }
 
 impl Clone for Replica {
     fn clone(&self) -> Replica {
-        Replica { log: self.log.clone(), role: self.role.clone(), waiting: self.waiting.clone(), ..*self }
+        Replica { log: self.log.clone(), role: self.role.clone(), queued: self.queued.clone(), ..*self }
     }
 
     /// Reuses allocations, because a search restores every server after each step that it tries.
     fn clone_from(&mut self, other: &Replica) {
-        let Replica { id, term, vote, log, has_started, role, committed, alarm, heard_at, waiting } = other;
-        (self.id, self.term, self.vote, self.has_started) = (*id, *term, *vote, *has_started);
-        (self.committed, self.alarm, self.heard_at) = (*committed, *alarm, *heard_at);
+        let Replica {
+            id,
+            term,
+            voted_for,
+            log,
+            has_started,
+            role,
+            commit_index,
+            election_timer,
+            last_leader_contact,
+            queued,
+        } = other;
+        (self.id, self.term, self.voted_for, self.has_started) = (*id, *term, *voted_for, *has_started);
+        (self.commit_index, self.election_timer, self.last_leader_contact) =
+            (*commit_index, *election_timer, *last_leader_contact);
         self.log.clone_from(log);
         if self.role != *role {
             self.role = role.clone();
         }
-        if self.waiting != *waiting {
-            self.waiting = waiting.clone();
+        if self.queued != *queued {
+            self.queued = queued.clone();
         }
     }
 }
@@ -207,41 +228,41 @@ impl Protocol for Raft {
         Replica {
             id,
             term: 1,
-            vote: Some(0),
+            voted_for: Some(0),
             log: Log::default(),
             has_started: false,
             role: Role::Follower { leader: None },
-            committed: 0,
-            alarm: 0,
-            heard_at: None,
-            waiting: Vec::new(),
+            commit_index: 0,
+            election_timer: 0,
+            last_leader_contact: None,
+            queued: Vec::new(),
         }
     }
 
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let is_first = !std::mem::replace(&mut replica.has_started, true);
         if is_first && replica.id == 0 {
-            return self.lead(replica, out);
+            return self.become_leader(replica, out);
         }
         if is_first {
             replica.role = Role::Follower { leader: Some(0) };
         }
-        self.wait_for_leader(replica, out);
+        self.reset_election_timer(replica, out);
     }
 
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         match replica.role {
-            Role::Leader { .. } => self.take(replica, request, out),
+            Role::Leader { .. } => self.append_request(replica, request, out),
             Role::Follower { leader: Some(leader) } => out.send(leader, Message::Forward(request.clone().into())),
-            _ => replica.waiting.push(request.clone()),
+            _ => replica.queued.push(request.clone()),
         }
     }
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
-            Message::Forward(request) if replica.leads() => self.take(replica, request, out),
+            Message::Forward(request) if replica.is_leader() => self.append_request(replica, request, out),
             // Forward it once a leader is known.
-            Message::Forward(request) => replica.waiting.push(Request::clone(request)),
+            Message::Forward(request) => replica.queued.push(Request::clone(request)),
             Message::Would { term, last } => self.on_pre_vote(replica, from, *term, *last, out),
             Message::Sure { term, is_yes } => self.on_pre_vote_reply(replica, from, *term, *is_yes, out),
             Message::Ask { term, last } => self.on_request_vote(replica, from, *term, *last, out),
@@ -257,34 +278,36 @@ impl Protocol for Raft {
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
         match timer {
-            Timer::Stand(alarm) if alarm == replica.alarm => self.on_silence(replica, out),
-            Timer::Beat(term) if term == replica.term && replica.leads() => self.beat(replica, out),
+            Timer::Stand(election_timer) if election_timer == replica.election_timer => {
+                self.on_election_timeout(replica, out)
+            }
+            Timer::Beat(term) if term == replica.term && replica.is_leader() => self.send_heartbeats(replica, out),
             Timer::Stand(_) | Timer::Beat(_) => {}
         }
     }
 
     fn on_stand(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        if !replica.leads() {
-            self.run_for_leader(replica, out);
+        if !replica.is_leader() {
+            self.campaign(replica, out);
         }
     }
 
     fn on_crash(&self, replica: &mut Replica) {
         replica.role = Role::Follower { leader: None };
-        (replica.committed, replica.alarm, replica.heard_at) = (0, 0, None);
-        replica.waiting.clear();
-        if !self.rules.has(Rule::KeepVote) {
-            (replica.term, replica.vote) = (0, None);
+        (replica.commit_index, replica.election_timer, replica.last_leader_contact) = (0, 0, None);
+        replica.queued.clear();
+        if !self.rules.has(SafetyRule::KeepVote) {
+            (replica.term, replica.voted_for) = (0, None);
         }
-        if !self.rules.has(Rule::KeepLog) {
-            replica.log.cut(0);
+        if !self.rules.has(SafetyRule::KeepLog) {
+            replica.log.truncate(0);
         }
     }
 
     fn is_routine(message: &Message) -> bool {
         match message {
             Message::Append { entries, .. } => entries.is_empty(),
-            Message::Appended { reply, .. } => *reply == Reply::Heard,
+            Message::Appended { reply, .. } => *reply == AppendResult::Heard,
             _ => false,
         }
     }
@@ -300,8 +323,8 @@ impl Protocol for Raft {
 
     /// Returns the result of applying the whole log, committed or not: what a client would read if this server were
     /// leader.
-    fn holdings(&self, replica: &Replica) -> Vec<Holding> {
-        replica.log.holdings()
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        replica.log.stored_values()
     }
 
     /// Returns each write's predecessor in the log, so that storing a write implies storing exactly those before it.
@@ -310,35 +333,48 @@ impl Protocol for Raft {
     }
 
     fn digest(replica: &Replica) -> Option<u64> {
-        let Replica { id, term, vote, log, has_started, role, committed, alarm, heard_at, waiting } = replica;
+        let Replica {
+            id,
+            term,
+            voted_for,
+            log,
+            has_started,
+            role,
+            commit_index,
+            election_timer,
+            last_leader_contact,
+            queued,
+        } = replica;
         let mut hash = Fnv1a::default();
         let server = |id: Option<u8>| id.map_or(0, |id| u32::from(id) + 1);
-        let flags = u32::from(*has_started) | u32::from(*alarm != 0) << 1 | u32::from(heard_at.is_some()) << 2;
+        let flags = u32::from(*has_started)
+            | u32::from(*election_timer != 0) << 1
+            | u32::from(last_leader_contact.is_some()) << 2;
         // Pack small numbers into the lower half of a word only, because the hash propagates differences only towards
         // higher bits.
-        let mut take = |first: u32, second: u32| {
+        let mut hash_pair = |first: u32, second: u32| {
             hash.word(first.into());
             hash.word(second.into());
         };
-        take(u32::from(*term) << 16 | u32::from(*id) << 8 | server(*vote), *committed);
-        take(log.len(), (waiting.len() as u32) << 3 | flags);
+        hash_pair(u32::from(*term) << 16 | u32::from(*id) << 8 | server(*voted_for), *commit_index);
+        hash_pair(log.len(), (queued.len() as u32) << 3 | flags);
         for entry in log.entries() {
-            take(u32::from(entry.term) << 8 | u32::from(entry.taken_by), entry.op.0);
+            hash_pair(u32::from(entry.term) << 8 | u32::from(entry.taken_by), entry.op.0);
         }
-        waiting.iter().for_each(|request| take(0, request.op.0));
+        queued.iter().for_each(|request| hash_pair(0, request.op.0));
         match role {
-            Role::Follower { leader } => take(0, server(*leader)),
-            Role::Wondering { sure } => take(1, *sure),
-            Role::Candidate { votes } => take(2, *votes),
+            Role::Follower { leader } => hash_pair(0, server(*leader)),
+            Role::Wondering { sure } => hash_pair(1, *sure),
+            Role::Candidate { votes } => hash_pair(2, *votes),
             Role::Leader { followers } => followers.iter().for_each(|it| {
-                take(3, it.held);
-                take(it.next, it.sent);
+                hash_pair(3, it.held);
+                hash_pair(it.next, it.sent);
             }),
         }
-        Some(hash.mixed())
+        Some(hash.finalize())
     }
 
-    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
-        self.logs_that_return(replicas).into_iter().flat_map(|replica| replica.log.holdings()).collect()
+    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
+        self.electable_after_recovery(replicas).into_iter().flat_map(|replica| replica.log.stored_values()).collect()
     }
 }

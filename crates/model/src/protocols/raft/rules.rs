@@ -1,8 +1,10 @@
 //! Raft's safety rules, each of which can be disabled individually.
 
+pub use crate::deprecated::in_protocols_raft_rules::*;
+
 /// A safety rule. Each variant cites its source in the Raft paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rule {
+pub enum SafetyRule {
     /// Election restriction: a server votes only for a candidate whose log is at least as up to date as its own
     /// (§5.4.1).
     NewestLog,
@@ -23,40 +25,40 @@ pub enum Rule {
 /// A set of enabled safety rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Rules {
+pub struct SafetyRules {
     /// Bitmask of the disabled rules.
     off: u8,
 }
 
-impl Rule {
-    pub const ALL: [Rule; 7] = [
-        Rule::NewestLog,
-        Rule::CommitFirst,
-        Rule::KeepLog,
-        Rule::KeepVote,
-        Rule::Matching,
-        Rule::Majority,
-        Rule::OwnTerm,
+impl SafetyRule {
+    pub const ALL: [SafetyRule; 7] = [
+        SafetyRule::NewestLog,
+        SafetyRule::CommitFirst,
+        SafetyRule::KeepLog,
+        SafetyRule::KeepVote,
+        SafetyRule::Matching,
+        SafetyRule::Majority,
+        SafetyRule::OwnTerm,
     ];
 }
 
-impl Rules {
+impl SafetyRules {
     /// All rules enabled: standard Raft.
-    pub const ALL: Rules = Rules { off: 0 };
+    pub const ALL: SafetyRules = SafetyRules { off: 0 };
 
-    pub fn has(self, rule: Rule) -> bool {
+    pub fn has(self, rule: SafetyRule) -> bool {
         self.off >> rule as u8 & 1 == 0
     }
 
     /// Returns the set with `rule` enabled or disabled.
     #[must_use]
-    pub fn with(self, rule: Rule, is_on: bool) -> Rules {
+    pub fn with(self, rule: SafetyRule, is_on: bool) -> SafetyRules {
         let bit = 1 << rule as u8;
-        Rules { off: if is_on { self.off & !bit } else { self.off | bit } }
+        SafetyRules { off: if is_on { self.off & !bit } else { self.off | bit } }
     }
 
     /// Returns all rules except `rule`.
-    pub fn without(rule: Rule) -> Rules {
-        Rules::ALL.with(rule, false)
+    pub fn without(rule: SafetyRule) -> SafetyRules {
+        SafetyRules::ALL.with(rule, false)
     }
 }

@@ -10,10 +10,10 @@
 use std::ops::Range;
 
 use super::Raft;
-use crate::ids::Word;
+use crate::ids::ShortStr;
 use crate::job::Job;
 use crate::random_faults::{END, faults};
-use crate::scenario::{Action, Ask, Repeat, Step};
+use crate::scenario::{Action, ClientRequest, Repeat, Step};
 use crate::tick::Tick;
 use crate::world::{Run, Setup, run};
 
@@ -25,7 +25,7 @@ const LAST_READ: Tick = Tick(5_500_000);
 const WRITES_EVERY: Tick = Tick(30_000);
 const N_CLIENTS: u8 = 3;
 /// Cost of one run in [`Job`] units.
-const UNITS_A_RUN: u32 = 500;
+const UNITS_PER_RUN: u32 = 500;
 
 /// A [`Job`] that runs the trials for one configuration.
 pub struct Trials {
@@ -40,11 +40,11 @@ pub struct Trials {
 impl Trials {
     /// Creates the job for all seeds. `setup` describes the network and clients; its seed and steps are ignored.
     pub fn new(protocol: Raft, setup: Setup) -> Trials {
-        Trials::of_seeds(protocol, setup, 0..N_RUNS)
+        Trials::with_seeds(protocol, setup, 0..N_RUNS)
     }
 
     /// Creates the job for a range of seeds. Runs are independent, so threads can divide the seeds between them.
-    pub fn of_seeds(protocol: Raft, setup: Setup, seeds: Range<u32>) -> Trials {
+    pub fn with_seeds(protocol: Raft, setup: Setup, seeds: Range<u32>) -> Trials {
         Trials { protocol, setup, seeds, n_done: 0, lost: Vec::new() }
     }
 
@@ -58,7 +58,7 @@ impl Job for Trials {
     type Output = Vec<u32>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<u32>> {
-        for _ in 0..(units / UNITS_A_RUN).max(1).min(self.n_runs() - self.n_done) {
+        for _ in 0..(units / UNITS_PER_RUN).max(1).min(self.n_runs() - self.n_done) {
             let seed = self.seeds.start + self.n_done;
             self.setup.seed = seed.into();
             self.setup.steps = steps(seed, self.protocol.n);
@@ -77,24 +77,24 @@ impl Job for Trials {
 
 /// Returns the scenario for a seed.
 pub fn steps(seed: u32, n_replicas: u8) -> Vec<Step> {
-    let key: Word = "x".parse().unwrap_or_else(|_| unreachable!("a letter is a word"));
-    let ask = |client, action| Action::Ask(Ask { client, replica: None, key, action: Some(action) });
+    let key: ShortStr = "x".parse().unwrap_or_else(|_| unreachable!("`x` is a valid key"));
+    let request = |client, action| Action::Ask(ClientRequest { client, replica: None, key, action: Some(action) });
     let increments = (0..N_CLIENTS).map(|client| {
         let at = Tick(10_000 + WRITES_EVERY.0 / u64::from(N_CLIENTS) * u64::from(client));
         let repeat = Some(Repeat { until: END, every: WRITES_EVERY });
-        Step { at, repeat, deed: ask(client, crate::history::Command::Increment(1)) }
+        Step { at, repeat, deed: request(client, crate::history::Command::Increment(1)) }
     });
     let mut steps: Vec<Step> = increments.chain(faults(seed.into(), n_replicas)).collect();
-    steps.push(Step::once(LAST_READ, ask(0, crate::history::Command::Read)));
+    steps.push(Step::once(LAST_READ, request(0, crate::history::Command::Read)));
     steps
 }
 
 /// Returns whether an acknowledged write is missing from the log of every live server.
 pub fn has_lost(run: &Run<Raft>) -> bool {
-    let done =
+    let acked =
         run.trace.operations.iter().filter(|operation| operation.action.is_write() && operation.outcome.is_done());
-    let mut held = vec![false; run.trace.operations.len()];
+    let mut is_in_a_log = vec![false; run.trace.operations.len()];
     let logs = run.replicas.iter().filter(|(_, is_up)| *is_up);
-    logs.flat_map(|(replica, _)| replica.entries()).for_each(|entry| held[entry.op.0 as usize] = true);
-    done.into_iter().any(|operation| !held[operation.id.0 as usize])
+    logs.flat_map(|(replica, _)| replica.entries()).for_each(|entry| is_in_a_log[entry.op.0 as usize] = true);
+    acked.into_iter().any(|operation| !is_in_a_log[operation.id.0 as usize])
 }

@@ -15,37 +15,37 @@ impl SingleLeader {
         let term = entry.term;
         replica.log.push(entry);
         let index = replica.log.len();
-        if replica.lead.is_some() {
+        if replica.leader_state.is_some() {
             replica.log.apply(index);
             return self.answer_waiting(replica, out);
         }
-        self.begin_lag(replica, index, term, out);
+        self.start_lag(replica, index, term, out);
     }
 
-    fn begin_lag(&self, replica: &mut Replica, index: u32, term: super::Term, out: &mut Outbox<Self>) {
+    fn start_lag(&self, replica: &mut Replica, index: u32, term: super::Term, out: &mut Outbox<Self>) {
         let delay = out.delay(self.lag);
         if delay > Tick::ZERO {
             return out.timer(delay, Timer::Apply(index, term));
         }
-        replica.log.ripen(index);
-        self.advance(replica, false, out);
+        replica.log.mark_applicable(index);
+        self.apply_ready(replica, false, out);
     }
 
     /// Handles the end of an entry's lag.
     pub(super) fn on_applicable(&self, replica: &mut Replica, index: u32, term: super::Term, out: &mut Outbox<Self>) {
         // The entry may have been truncated in the meantime and its index reused.
         if replica.log.get(index).is_some_and(|entry| entry.term == term) {
-            replica.log.ripen(index);
-            self.advance(replica, true, out);
+            replica.log.mark_applicable(index);
+            self.apply_ready(replica, true, out);
         }
     }
 
     /// Applies every entry that is ready.
-    fn advance(&self, replica: &mut Replica, is_told: bool, out: &mut Outbox<Self>) {
+    fn apply_ready(&self, replica: &mut Replica, should_log: bool, out: &mut Outbox<Self>) {
         while let Some(index) = replica.log.applicable(self.apply == Apply::PerKey) {
             let is_early = !replica.log.is_all_applied(index - 1);
             replica.log.apply(index);
-            if let Some(entry) = replica.log.get(index).filter(|_| is_told || is_early) {
+            if let Some(entry) = replica.log.get(index).filter(|_| should_log || is_early) {
                 out.note(Note::Applies { entry: entry.clone(), index, is_early });
             }
         }
@@ -53,10 +53,10 @@ impl SingleLeader {
     }
 
     /// Restarts the lag of all unapplied entries after a restart.
-    pub(super) fn apply_what_waits(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn restart_lags(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for index in replica.log.unapplied() {
             if let Some(term) = replica.log.get(index).map(|entry| entry.term) {
-                self.begin_lag(replica, index, term, out);
+                self.start_lag(replica, index, term, out);
             }
         }
     }

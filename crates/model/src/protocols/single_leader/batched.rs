@@ -6,7 +6,7 @@
 
 use super::{Message, Note, SingleLeader};
 use crate::maths::latency::Leg;
-use crate::protocol::{Effect, Holding, Origin, Outbox, Protocol, Request};
+use crate::protocol::{Effect, Origin, Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
 
 /// Configuration of batched log shipping.
@@ -46,7 +46,7 @@ impl Batched {
         handler(
             &self.inner,
             &mut replica.inner,
-            &mut Outbox { me, n_replicas, clock, luck: &mut *out.luck, effects: &mut effects },
+            &mut Outbox { me, n_replicas, clock, rng: &mut *out.rng, effects: &mut effects },
         );
         for effect in effects {
             match effect {
@@ -112,7 +112,7 @@ impl Protocol for Batched {
         SingleLeader::leg(message)
     }
 
-    fn holdings(&self, replica: &Replica) -> Vec<Holding> {
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
         self.inner.holdings(&replica.inner)
     }
 
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crash_takes_along_what_was_not_sent() {
+    fn a_crash_loses_the_unsent_batch() {
         assert_eq!(read_after_crash(Tick::ZERO), "1");
         assert_eq!(read_after_crash(Tick(20_000)), "nothing");
     }

@@ -30,7 +30,7 @@
 
 use std::rc::Rc;
 
-use super::log::Shape;
+use super::log::TermEnds;
 use super::{Message, Note, Replica, SingleLeader, Term, Timer};
 use crate::protocol::Outbox;
 use crate::tick::Tick;
@@ -53,32 +53,32 @@ pub struct Failover {
 
 /// A follower's failure detector for its leader.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Watch {
+pub struct FailureDetector {
     /// Number of pings sent.
     n_pings: u32,
     /// Sequence number of the last ping that was answered or no longer needs an answer.
     answered: u32,
     /// Whether the replica is backing off after a failed election.
-    is_pausing: bool,
+    is_backing_off: bool,
 }
 
 /// An election that this replica is running.
 #[derive(Clone, Copy, Debug)]
-pub struct Canvass {
-    number: u16,
+pub struct Election {
+    term: u16,
     suspected: u8,
     /// Bitmask of the replicas that have replied, including this one.
     answered: u32,
     best: u8,
-    best_log: Far,
+    best_log: LogPosition,
 }
 
 /// A log's last term and last index.
-type Far = (Option<Term>, u32);
+type LogPosition = (Option<Term>, u32);
 
 // Failure detection.
 impl SingleLeader {
-    pub(super) fn start_watch(&self, out: &mut Outbox<Self>) {
+    pub(super) fn start_pinging(&self, out: &mut Outbox<Self>) {
         if let Some(Failover { ping, .. }) = self.failover {
             // Jitter the first ping, so that followers are not synchronised.
             let start = Tick(1 + out.draw(ping.0));
@@ -88,9 +88,9 @@ impl SingleLeader {
 
     pub(super) fn ping(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some(Failover { ping, timeout, .. }) = self.failover else { return };
-        if replica.lead.is_none() {
-            replica.watch.n_pings += 1;
-            let (term, number) = (replica.term, replica.watch.n_pings);
+        if replica.leader_state.is_none() {
+            replica.detector.n_pings += 1;
+            let (term, number) = (replica.term, replica.detector.n_pings);
             if term.leader != replica.id {
                 out.send(term.leader, Message::Ping { term, number });
             }
@@ -100,7 +100,7 @@ impl SingleLeader {
     }
 
     pub(super) fn on_unanswered(&self, replica: &mut Replica, number: u32, out: &mut Outbox<Self>) {
-        if replica.watch.answered < number && !replica.watch.is_pausing && replica.is_idle() {
+        if replica.detector.answered < number && !replica.detector.is_backing_off && replica.is_idle() {
             self.suspect(replica, out);
         }
     }
@@ -110,14 +110,14 @@ impl SingleLeader {
         if leader != replica.id {
             out.note(Note::Suspects { leader });
         }
-        self.canvass(replica, out);
+        self.start_election(replica, out);
     }
 
     /// Replies to a `Ping` or `Canvass`.
-    pub(super) fn inform(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
+    pub(super) fn answer_inquiry(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
-            Message::Ping { term, .. } if self.refuses(replica, from, *term, out) => {}
-            Message::Ping { number, .. } if replica.lead.is_some() => {
+            Message::Ping { term, .. } if self.reject_if_stale(replica, from, *term, out) => {}
+            Message::Ping { number, .. } if replica.leader_state.is_some() => {
                 out.send(from, Message::Pong { number: *number });
             }
             Message::Canvass { number } => self.on_canvass(replica, from, *number, out),
@@ -126,30 +126,31 @@ impl SingleLeader {
     }
 
     /// Replies `Stale` and returns `true` if fencing rejects a message from `term`.
-    pub(super) fn refuses(&self, replica: &Replica, from: u8, term: Term, out: &mut Outbox<Self>) -> bool {
-        let is_refused = self.has_fencing() && replica.newest() > term;
+    pub(super) fn reject_if_stale(&self, replica: &Replica, from: u8, term: Term, out: &mut Outbox<Self>) -> bool {
+        let is_refused = self.has_fencing() && replica.highest_term() > term;
         if is_refused {
-            out.send(from, Message::Stale { term: replica.newest() });
+            out.send(from, Message::Stale { term: replica.highest_term() });
         }
         is_refused
     }
 
     pub(super) fn is_deposed(&self, replica: &Replica) -> bool {
-        self.has_fencing() && replica.newest() > replica.term
+        self.has_fencing() && replica.highest_term() > replica.term
     }
 }
 
 // Elections.
 impl SingleLeader {
-    fn canvass(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    fn start_election(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some(Failover { timeout, majority, .. }) = self.failover else { return };
-        let number = replica.newest().number.saturating_add(1);
+        let number = replica.highest_term().number.saturating_add(1);
         if !majority {
             replica.promised = number;
         }
         let (suspected, answered) = (replica.term.leader, 1 << replica.id);
-        let canvass = Canvass { number, suspected, answered, best: replica.id, best_log: self.far(replica) };
-        replica.canvass = Some(canvass);
+        let election =
+            Election { term: number, suspected, answered, best: replica.id, best_log: self.log_position(replica) };
+        replica.election = Some(election);
         out.note(Note::AsksAll);
         out.peers().for_each(|peer| out.send(peer, Message::Canvass { number }));
         out.background(timeout, Timer::Count(number));
@@ -158,59 +159,66 @@ impl SingleLeader {
 
     fn on_canvass(&self, replica: &mut Replica, from: u8, number: u16, out: &mut Outbox<Self>) {
         let Some(Failover { majority, fencing, .. }) = self.failover else { return };
-        let promised = replica.newest().number;
+        let promised = replica.highest_term().number;
         let is_old = fencing && (number < promised || number <= replica.term.number);
         if is_old || majority && number <= promised {
-            return out.send(from, Message::Stale { term: replica.newest() });
+            return out.send(from, Message::Stale { term: replica.highest_term() });
         }
         if majority && replica.hears_leader(self) {
             let leader = Some(replica.term.leader).filter(|leader| *leader != replica.id);
             return out.note(Note::HearsLeader { leader, from });
         }
         // Of two concurrent elections, the one run by the lower id continues.
-        if majority && replica.canvass.is_some_and(|own| own.number >= number && replica.id < from) {
+        if majority && replica.election.is_some_and(|own| own.term >= number && replica.id < from) {
             return;
         }
         replica.promised = promised.max(number);
         // The initiator will either find a leader or suspect the next one itself.
-        replica.watch.forgive();
-        if fencing && replica.lead.is_some() {
+        replica.detector.reset();
+        if fencing && replica.leader_state.is_some() {
             out.note(Note::StepsDown { number, leader: None });
             self.step_down(replica, out);
         }
-        let goes_on = |own: &Canvass| own.number > number || !majority && (!fencing || own.number == number);
-        replica.canvass = replica.canvass.filter(goes_on);
+        let continues = |own: &Election| own.term > number || !majority && (!fencing || own.term == number);
+        replica.election = replica.election.filter(continues);
         let (last, len) = (replica.log.last_term(), replica.log.len());
         out.send(from, Message::Position { number, last, len });
     }
 
-    pub(super) fn on_position(&self, replica: &mut Replica, from: u8, number: u16, log: Far, out: &mut Outbox<Self>) {
+    pub(super) fn on_position(
+        &self,
+        replica: &mut Replica,
+        from: u8,
+        number: u16,
+        log: LogPosition,
+        out: &mut Outbox<Self>,
+    ) {
         let log = (log.0.filter(|_| self.has_fencing()), log.1);
-        let Some(canvass) = replica.canvass.as_mut().filter(|canvass| canvass.number == number) else { return };
-        canvass.answered |= 1 << from;
-        if log > canvass.best_log || log == canvass.best_log && from < canvass.best {
-            (canvass.best, canvass.best_log) = (from, log);
+        let Some(election) = replica.election.as_mut().filter(|election| election.term == number) else { return };
+        election.answered |= 1 << from;
+        if log > election.best_log || log == election.best_log && from < election.best {
+            (election.best, election.best_log) = (from, log);
         }
         self.elect_if_all_answered(replica, out);
     }
 
     /// Returns the replica's log position. Without fencing, terms are meaningless and omitted.
-    fn far(&self, replica: &Replica) -> Far {
+    fn log_position(&self, replica: &Replica) -> LogPosition {
         (replica.log.last_term().filter(|_| self.has_fencing()), replica.log.len())
     }
 
     /// Finishes the election early once every replica except the suspect has replied.
     fn elect_if_all_answered(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        let Some(canvass) = &replica.canvass else { return };
-        let has_answered = |peer: u8| canvass.answered >> peer & 1 == 1;
-        if out.peers().all(|peer| peer == canvass.suspected || has_answered(peer)) && self.is_enough(canvass) {
+        let Some(election) = &replica.election else { return };
+        let has_answered = |peer: u8| election.answered >> peer & 1 == 1;
+        if out.peers().all(|peer| peer == election.suspected || has_answered(peer)) && self.has_quorum(election) {
             self.elect(replica, out);
         }
     }
 
-    fn is_enough(&self, canvass: &Canvass) -> bool {
+    fn has_quorum(&self, election: &Election) -> bool {
         let needs_majority = self.failover.is_some_and(|failover| failover.majority);
-        !needs_majority || canvass.n_answers() >= self.majority()
+        !needs_majority || election.n_answers() >= self.majority()
     }
 
     fn majority(&self) -> u8 {
@@ -219,62 +227,62 @@ impl SingleLeader {
 
     /// If no live replica can acknowledge writes or be elected to, returns the replicas whose logs may yet prevail: the
     /// leader without failover, and otherwise each that could be elected once all are up again.
-    pub(super) fn logs_that_return<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
+    pub(super) fn electable_after_recovery<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count();
         let n_voters = match self.failover {
             Some(Failover { majority: true, .. }) => usize::from(self.majority()),
             _ => 1,
         };
-        let leads = replicas.iter().any(|(replica, is_up)| *is_up && replica.lead.is_some());
+        let leads = replicas.iter().any(|(replica, is_up)| *is_up && replica.leader_state.is_some());
         if leads && n_up > usize::from(self.acks) || self.failover.is_some() && n_up >= n_voters {
             return Vec::new();
         }
-        let returns = |replica: &&Replica| match self.failover {
+        let is_electable = |replica: &&Replica| match self.failover {
             None => replica.term.leader == replica.id,
             Some(_) => {
-                let may_vote = |(voter, _): &&(Replica, bool)| self.far(voter) <= self.far(replica);
+                let may_vote = |(voter, _): &&(Replica, bool)| self.log_position(voter) <= self.log_position(replica);
                 replicas.iter().filter(may_vote).count() >= n_voters
             }
         };
-        replicas.iter().map(|(replica, _)| replica).filter(returns).collect()
+        replicas.iter().map(|(replica, _)| replica).filter(is_electable).collect()
     }
 
     /// Handles the election timeout by counting the replies.
     pub(super) fn on_count(&self, replica: &mut Replica, number: u16, out: &mut Outbox<Self>) {
-        let Some(canvass) = replica.canvass.filter(|canvass| canvass.number == number) else { return };
-        if self.is_enough(&canvass) {
+        let Some(election) = replica.election.filter(|election| election.term == number) else { return };
+        if self.has_quorum(&election) {
             return self.elect(replica, out);
         }
-        out.note(Note::NoMajority { n_answers: canvass.n_answers(), n_needed: self.majority() });
-        self.pause(replica, out);
+        out.note(Note::NoMajority { n_answers: election.n_answers(), n_needed: self.majority() });
+        self.back_off(replica, out);
     }
 
     /// Abandons an election and schedules a retry after a random backoff, so that concurrent elections do not block
     /// each other for ever.
-    fn pause(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    fn back_off(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let timeout = self.failover.map_or(Tick::ZERO, |failover| failover.timeout);
-        replica.canvass = None;
-        replica.watch.is_pausing = true;
-        let pause = Tick(1 + out.draw(2 * timeout.0));
-        out.background(pause, Timer::TryAgain(replica.watch.n_pings));
+        replica.election = None;
+        replica.detector.is_backing_off = true;
+        let backoff = Tick(1 + out.draw(2 * timeout.0));
+        out.background(backoff, Timer::TryAgain(replica.detector.n_pings));
     }
 
     pub(super) fn try_again(&self, replica: &mut Replica, n_pings: u32, out: &mut Outbox<Self>) {
-        replica.watch.is_pausing = false;
-        if replica.watch.answered < n_pings && replica.is_idle() {
+        replica.detector.is_backing_off = false;
+        if replica.detector.answered < n_pings && replica.is_idle() {
             self.suspect(replica, out);
         }
     }
 
     fn elect(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        let Some(Canvass { number, best, best_log, .. }) = replica.canvass.take() else { return };
+        let Some(Election { term: number, best, best_log, .. }) = replica.election.take() else { return };
         // With a majority, the initiator promises its own term only after winning, so that a term unknown to all others
         // deposes no leader. It may therefore have accepted more entries from the old leader, and those count.
         replica.promised = replica.promised.max(number);
-        let own_log = self.far(replica);
+        let own_log = self.log_position(replica);
         let is_own = own_log > best_log || own_log == best_log && replica.id < best;
         let best = if is_own { replica.id } else { best };
-        replica.watch.forgive();
+        replica.detector.reset();
         match best == replica.id {
             true => self.on_promote(replica, number, out),
             false => out.send(best, Message::Promote { number }),
@@ -285,12 +293,12 @@ impl SingleLeader {
     pub(super) fn on_promote(&self, replica: &mut Replica, number: u16, out: &mut Outbox<Self>) {
         let Some(Failover { majority, fencing, startup, .. }) = self.failover else { return };
         let term = Term { number, leader: replica.id };
-        let has_gone_on = (majority || fencing) && number < replica.promised || fencing && term <= replica.term;
-        if replica.lead.is_some() || has_gone_on {
+        let is_outdated = (majority || fencing) && number < replica.promised || fencing && term <= replica.term;
+        if replica.leader_state.is_some() || is_outdated {
             return;
         }
         out.note(Note::IsChosen { n_entries: replica.log.len() });
-        replica.follow(term);
+        replica.enter_term(term);
         self.take_over(replica, startup, out);
     }
 }
@@ -300,69 +308,69 @@ impl SingleLeader {
     /// Announces this replica's leadership to all others.
     pub(super) fn announce(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         out.peers().for_each(|peer| self.announce_to(replica, peer, out));
-        self.arm(replica, out);
+        self.set_resend_timer(replica, out);
     }
 
     pub(super) fn announce_to(&self, replica: &Replica, peer: u8, out: &mut Outbox<Self>) {
-        let is_new = replica.lead.as_ref().is_some_and(|lead| lead.is_new);
-        let shape: Rc<Shape> = replica.log.shape().into();
-        out.send(peer, Message::NewLeader { term: replica.term, shape, is_new });
+        let is_new = replica.leader_state.as_ref().is_some_and(|leader_state| leader_state.is_new);
+        let term_ends: Rc<TermEnds> = replica.log.term_ends().into();
+        out.send(peer, Message::NewLeader { term: replica.term, shape: term_ends, is_new });
     }
 
     pub(super) fn on_new_leader(
         &self,
         replica: &mut Replica,
         term: Term,
-        shape: &Shape,
+        term_ends: &TermEnds,
         is_new: bool,
         out: &mut Outbox<Self>,
     ) {
-        if self.refuses(replica, term.leader, term, out) {
+        if self.reject_if_stale(replica, term.leader, term, out) {
             return;
         }
         let is_other = replica.term != term;
         if self.has_fencing() && is_other {
-            if replica.lead.is_some() {
+            if replica.leader_state.is_some() {
                 out.note(Note::StepsDown { number: term.number, leader: Some(term.leader) });
                 self.step_down(replica, out);
             }
-            replica.follow(term);
+            replica.enter_term(term);
             out.note(Note::Follows { term });
-            self.agree(replica, shape, out);
-        } else if is_other && replica.lead.is_some() {
+            self.reconcile_log(replica, term_ends, out);
+        } else if is_other && replica.leader_state.is_some() {
             out.note(Note::GoesOn { leader: term.leader });
         } else if is_other && is_new {
-            replica.follow(term);
+            replica.enter_term(term);
             out.note(Note::Follows { term });
         }
         out.send(term.leader, Message::Appended { term, upto: replica.log.len() });
     }
 
     /// Discards the entries that the leader's log lacks. No later leader's log has them either.
-    fn agree(&self, replica: &mut Replica, shape: &Shape, out: &mut Outbox<Self>) {
-        let n_shared = replica.log.n_shared(shape);
-        for (entry, index) in replica.log.cut(n_shared).into_iter().zip(n_shared + 1..) {
+    fn reconcile_log(&self, replica: &mut Replica, term_ends: &TermEnds, out: &mut Outbox<Self>) {
+        let n_shared = replica.log.n_shared(term_ends);
+        for (entry, index) in replica.log.truncate(n_shared).into_iter().zip(n_shared + 1..) {
             out.note(Note::Discards { entry, index, leader: replica.term.leader });
         }
     }
 
     /// Handles a rejection that reveals a newer term.
     pub(super) fn on_stale(&self, replica: &mut Replica, term: Term, out: &mut Outbox<Self>) {
-        let is_newer = term > replica.newest();
+        let is_newer = term > replica.highest_term();
         replica.promised = replica.promised.max(term.number);
-        if is_newer && self.has_fencing() && replica.lead.is_some() {
+        if is_newer && self.has_fencing() && replica.leader_state.is_some() {
             out.note(Note::StepsDown { number: term.number, leader: None });
             self.step_down(replica, out);
         }
-        if replica.canvass.is_some_and(|own| own.number < term.number) {
-            self.pause(replica, out);
+        if replica.election.is_some_and(|own| own.term < term.number) {
+            self.back_off(replica, out);
         }
     }
 }
 
 impl Replica {
     /// Returns the highest term known. A term whose election it only took part in has no leader yet.
-    fn newest(&self) -> Term {
+    fn highest_term(&self) -> Term {
         self.term.max(Term { number: self.promised, leader: 0 })
     }
 
@@ -370,40 +378,41 @@ impl Replica {
     /// follower suspects the leader, the others have therefore stopped hearing from it too.
     fn hears_leader(&self, config: &SingleLeader) -> bool {
         let Some(Failover { ping, timeout, .. }) = config.failover else { return true };
-        let n_open = u64::from(self.watch.n_pings - self.watch.answered);
-        self.lead.is_some() || self.canvass.is_none() && !self.watch.is_pausing && 2 * n_open * ping.0 <= timeout.0
+        let n_open = u64::from(self.detector.n_pings - self.detector.answered);
+        self.leader_state.is_some()
+            || self.election.is_none() && !self.detector.is_backing_off && 2 * n_open * ping.0 <= timeout.0
     }
 
     /// Returns whether it is neither the leader nor running an election.
     fn is_idle(&self) -> bool {
-        self.lead.is_none() && self.canvass.is_none()
+        self.leader_state.is_none() && self.election.is_none()
     }
 
     /// Adopts a term and its leader, which may be this replica.
-    fn follow(&mut self, term: Term) {
+    fn enter_term(&mut self, term: Term) {
         self.term = term;
         self.promised = self.promised.max(term.number);
-        self.canvass = None;
-        self.ahead.clear();
-        self.watch.forgive();
+        self.election = None;
+        self.out_of_order.clear();
+        self.detector.reset();
     }
 
     pub(super) fn on_pong(&mut self, from: u8, number: u32) {
         // Ping numbers restart after a crash, and a reply to an earlier ping may still arrive.
-        if from == self.term.leader && number <= self.watch.n_pings {
-            self.watch.answered = self.watch.answered.max(number);
+        if from == self.term.leader && number <= self.detector.n_pings {
+            self.detector.answered = self.detector.answered.max(number);
         }
     }
 }
 
-impl Watch {
+impl FailureDetector {
     /// Stops waiting for replies to the pings sent so far.
-    fn forgive(&mut self) {
+    fn reset(&mut self) {
         self.answered = self.n_pings;
     }
 }
 
-impl Canvass {
+impl Election {
     fn n_answers(&self) -> u8 {
         self.answered.count_ones() as u8
     }

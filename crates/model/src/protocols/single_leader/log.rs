@@ -5,9 +5,9 @@
 //! Ousterhout, "In search of an understandable consensus algorithm", 2014). It holds only with fencing; without it,
 //! each replica keeps the first entry that it received at an index.
 
-use crate::history::{Seen, Value};
-use crate::ids::{OpId, Word};
-use crate::protocol::Holding;
+use crate::history::{ReadValue, Value};
+use crate::ids::{OpId, ShortStr};
+use crate::protocol::StoredValue;
 
 /// A leader's term. Elections on different sides of a partition may choose the same number, so the leader is part of
 /// the term.
@@ -24,16 +24,16 @@ pub struct Entry {
     pub term: Term,
     pub op: OpId,
     pub client: u8,
-    pub key: Word,
+    pub key: ShortStr,
     /// `None` for a declined withdrawal, which is logged so that duplicates are recognised.
     pub value: Option<Value>,
 }
 
 impl Entry {
     /// Returns the value that this entry, at `index`, stores.
-    pub(super) fn holding(&self, index: u32) -> Option<Holding> {
+    pub(super) fn stored_value(&self, index: u32) -> Option<StoredValue> {
         let about = format!("entry {index}, term {}", self.term.number);
-        Some(Holding { key: self.key, value: self.value.clone()?, write: self.op, about, is_hint: false })
+        Some(StoredValue { key: self.key, value: self.value.clone()?, write: self.op, about, is_hint: false })
     }
 }
 
@@ -47,7 +47,7 @@ enum Stage {
 }
 
 /// The last index of each term in a log, in order.
-pub type Shape = [(Term, u32)];
+pub type TermEnds = [(Term, u32)];
 
 #[derive(Clone, Debug, Default)]
 pub struct Log {
@@ -57,7 +57,7 @@ pub struct Log {
     /// Length of the fully applied prefix.
     n_applied: usize,
     /// For each key, in sorted order, the index of the last applied entry with a value.
-    served: Vec<(Word, u32)>,
+    served: Vec<(ShortStr, u32)>,
 }
 
 impl Log {
@@ -71,7 +71,7 @@ impl Log {
     }
 
     /// Returns up to `n_max` entries starting at index `first`.
-    pub fn part(&self, first: u32, n_max: usize) -> &[Entry] {
+    pub fn slice(&self, first: u32, n_max: usize) -> &[Entry] {
         let from = (first as usize - 1).min(self.entries.len());
         &self.entries[from..self.entries.len().min(from + n_max)]
     }
@@ -92,26 +92,26 @@ impl Log {
     }
 
     /// Returns whether the log contains this operation or a later one from the same client.
-    pub fn is_beyond(&self, client: u8, op: OpId) -> bool {
+    pub fn is_duplicate(&self, client: u8, op: OpId) -> bool {
         self.entries.iter().rev().find(|entry| entry.client == client).is_some_and(|entry| entry.op >= op)
     }
 
     /// Returns the value of every entry, applied or not.
-    pub fn holdings(&self) -> impl Iterator<Item = Holding> {
-        self.entries.iter().zip(1..).filter_map(|(entry, index)| entry.holding(index))
+    pub fn stored_values(&self) -> impl Iterator<Item = StoredValue> {
+        self.entries.iter().zip(1..).filter_map(|(entry, index)| entry.stored_value(index))
     }
 
     /// Returns each key, in sorted order, with the index of the entry that reads return.
-    pub fn served(&self) -> &[(Word, u32)] {
+    pub fn served(&self) -> &[(ShortStr, u32)] {
         &self.served
     }
 
     /// Returns a key's applied value and the index of its entry.
-    pub fn read(&self, key: Word) -> Option<(Seen, u32)> {
+    pub fn read(&self, key: ShortStr) -> Option<(ReadValue, u32)> {
         let at = self.served.binary_search_by_key(&key, |(known, _)| *known).ok()?;
         let index = self.served[at].1;
         let entry = self.get(index)?;
-        Some((Seen { value: entry.value.clone()?, write: entry.op }, index))
+        Some((ReadValue { value: entry.value.clone()?, write: entry.op }, index))
     }
 
     /// Returns whether an entry is applied. Index 0 counts as applied.
@@ -120,7 +120,7 @@ impl Log {
     }
 
     /// Records that an entry's lag has elapsed.
-    pub fn ripen(&mut self, index: u32) {
+    pub fn mark_applicable(&mut self, index: u32) {
         if let Some(stage @ Stage::Received) = self.stages.get_mut(index as usize - 1) {
             *stage = Stage::Applicable;
         }
@@ -129,15 +129,15 @@ impl Log {
     /// Returns an applicable entry that is not blocked by an earlier one (with `is_per_key`, an earlier one for the
     /// same key).
     pub fn applicable(&self, is_per_key: bool) -> Option<u32> {
-        let is_free = |at: &usize| {
+        let is_unblocked = |at: &usize| {
             let blocks = |earlier: usize| {
-                let is_in_lane = !is_per_key || self.entries[earlier].key == self.entries[*at].key;
-                is_in_lane && self.stages[earlier] != Stage::Applied
+                let is_ordered_before = !is_per_key || self.entries[earlier].key == self.entries[*at].key;
+                is_ordered_before && self.stages[earlier] != Stage::Applied
             };
             !(self.n_applied..*at).any(blocks)
         };
-        let ripe = (self.n_applied..self.stages.len()).filter(|at| self.stages[*at] == Stage::Applicable);
-        ripe.take(if is_per_key { usize::MAX } else { 1 }).find(is_free).map(|at| at as u32 + 1)
+        let ready = (self.n_applied..self.stages.len()).filter(|at| self.stages[*at] == Stage::Applicable);
+        ready.take(if is_per_key { usize::MAX } else { 1 }).find(is_unblocked).map(|at| at as u32 + 1)
     }
 
     /// Returns whether all entries up to `index` are applied.
@@ -171,26 +171,26 @@ impl Log {
     }
 
     /// Returns the last index of each term.
-    pub fn shape(&self) -> Vec<(Term, u32)> {
-        let mut shape: Vec<(Term, u32)> = Vec::new();
+    pub fn term_ends(&self) -> Vec<(Term, u32)> {
+        let mut term_ends: Vec<(Term, u32)> = Vec::new();
         for (entry, index) in self.entries.iter().zip(1..) {
-            match shape.last_mut() {
+            match term_ends.last_mut() {
                 Some(last) if last.0 == entry.term => last.1 = index,
-                _ => shape.push((entry.term, index)),
+                _ => term_ends.push((entry.term, index)),
             }
         }
-        shape
+        term_ends
     }
 
     /// Returns the length of the prefix shared with a log that has these term ends.
-    pub fn n_shared(&self, shape: &Shape) -> u32 {
-        let term_at = |index: u32| shape.iter().find(|(_, last)| index <= *last).map(|(term, _)| *term);
+    pub fn n_shared(&self, term_ends: &TermEnds) -> u32 {
+        let term_at = |index: u32| term_ends.iter().find(|(_, last)| index <= *last).map(|(term, _)| *term);
         let is_same = |index: &u32| self.get(*index).map(|entry| entry.term) == term_at(*index);
         (1..=self.len()).rev().find(is_same).unwrap_or(0)
     }
 
     /// Truncates the log to `len` entries, undoes the effects of the removed ones and returns them.
-    pub fn cut(&mut self, len: u32) -> Vec<Entry> {
+    pub fn truncate(&mut self, len: u32) -> Vec<Entry> {
         let dropped = self.entries.split_off(len as usize);
         self.stages.truncate(len as usize);
         self.n_applied = self.n_applied.min(len as usize);

@@ -3,10 +3,10 @@
 use std::fmt;
 use std::rc::Rc;
 
-use super::log::Shape;
+use super::log::TermEnds;
 use super::{Entry, Term};
 use crate::history::{Command, Value};
-use crate::ids::Word;
+use crate::ids::ShortStr;
 use crate::protocol::Request;
 use crate::scenario::ms;
 use crate::tick::Tick;
@@ -56,7 +56,7 @@ pub enum Message {
     /// Announces a leader. `shape` is the last index of each term in its log.
     NewLeader {
         term: Term,
-        shape: Rc<Shape>,
+        shape: Rc<TermEnds>,
         /// Whether it was just elected, rather than restarted.
         is_new: bool,
     },
@@ -74,7 +74,7 @@ pub enum Note {
         index: u32,
     },
     IsHeld {
-        key: Word,
+        key: ShortStr,
         value: Option<Value>,
         n_followers: u8,
     },
@@ -89,11 +89,11 @@ pub enum Note {
     },
     /// A read is waiting for the entry that its client has already seen.
     Waits {
-        key: Word,
+        key: ShortStr,
         index: u32,
     },
     KnowsNoLeader {
-        key: Word,
+        key: ShortStr,
         action: Command,
     },
     /// An entry was ignored because its index already holds a different one.
@@ -142,9 +142,9 @@ pub enum Note {
 }
 
 /// Displays `x=1`, or `x unchanged` for a declined withdrawal.
-struct Pair<'a>(Word, Option<&'a Value>);
+struct KeyValue<'a>(ShortStr, Option<&'a Value>);
 
-impl fmt::Display for Pair<'_> {
+impl fmt::Display for KeyValue<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.1 {
             Some(value) => write!(f, "{}={value}", self.0),
@@ -154,9 +154,9 @@ impl fmt::Display for Pair<'_> {
 }
 
 /// Displays a command in the scenario notation: `write x=1`.
-struct Asked<'a>(Word, &'a Command);
+struct KeyCommand<'a>(ShortStr, &'a Command);
 
-impl fmt::Display for Asked<'_> {
+impl fmt::Display for KeyCommand<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let key = self.0;
         match self.1 {
@@ -170,9 +170,9 @@ impl fmt::Display for Asked<'_> {
 }
 
 /// Displays `1 entry` or `2 entries`.
-struct Entries(u32);
+struct EntryCount(u32);
 
-impl fmt::Display for Entries {
+impl fmt::Display for EntryCount {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.0, if self.0 == 1 { "entry" } else { "entries" })
     }
@@ -180,14 +180,14 @@ impl fmt::Display for Entries {
 
 impl fmt::Display for Entry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Pair(self.key, self.value.as_ref()).fmt(f)
+        KeyValue(self.key, self.value.as_ref()).fmt(f)
     }
 }
 
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Message::Forward { request, .. } => write!(f, "Forward {}", Asked(request.key, &request.action)),
+            Message::Forward { request, .. } => write!(f, "Forward {}", KeyCommand(request.key, &request.action)),
             Message::Append { first, entries, .. } => match &entries[..] {
                 [entry] => write!(f, "Append {entry}"),
                 entries => write!(f, "Append {first} to {}", first + entries.len() as u32 - 1),
@@ -214,13 +214,13 @@ impl fmt::Display for Note {
             Note::Writes { entry, index } => write!(f, "writes {entry} as entry {index}"),
             Note::IsHeld { key, value, n_followers } => {
                 let who = if *n_followers == 1 { "follower holds" } else { "followers hold" };
-                write!(f, "hears that {n_followers} {who} {}", Pair(*key, value.as_ref()))
+                write!(f, "hears that {n_followers} {who} {}", KeyValue(*key, value.as_ref()))
             }
             Note::Applies { entry, is_early: false, .. } => write!(f, "applies {entry}"),
             Note::Applies { entry, index, .. } => write!(f, "applies {entry}, entry {index}, before an earlier one"),
-            Note::CatchesUp { n_entries } => write!(f, "applies what waits: {}", Entries(*n_entries)),
+            Note::CatchesUp { n_entries } => write!(f, "applies what waits: {}", EntryCount(*n_entries)),
             Note::Waits { key, index } => write!(f, "waits for entry {index} before it answers read {key}"),
-            Note::KnowsNoLeader { key, action } => write!(f, "knows no leader for {}", Asked(*key, action)),
+            Note::KnowsNoLeader { key, action } => write!(f, "knows no leader for {}", KeyCommand(*key, action)),
             Note::Keeps { index, held, refused, from } => {
                 write!(f, "keeps {held} as entry {index}, where r{from} has {refused}")
             }
@@ -231,7 +231,7 @@ impl fmt::Display for Note {
                 write!(f, "hears r{leader}, and has no answer for r{from}")
             }
             Note::HearsLeader { leader: None, from } => write!(f, "leads, and has no answer for r{from}"),
-            Note::IsChosen { n_entries } => write!(f, "is chosen: it holds {}", Entries(*n_entries)),
+            Note::IsChosen { n_entries } => write!(f, "is chosen: it holds {}", EntryCount(*n_entries)),
             Note::StartsUp { startup } => write!(f, "starts up for {} ms", ms(*startup)),
             Note::StepsDown { number, leader: None } => write!(f, "steps down: term {number} is newer"),
             Note::StepsDown { number, leader: Some(leader) } => {

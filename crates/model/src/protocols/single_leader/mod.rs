@@ -38,12 +38,12 @@ pub use log::{Entry, Term};
 pub use message::{Message, Note};
 pub use reads::Reads;
 
-use crate::ids::Word;
+use crate::ids::ShortStr;
 use crate::maths::latency::{Latency, Leg};
-use crate::protocol::{Holding, Origin, Outbox, Protocol, Request};
+use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
 use crate::tick::Tick;
-use failover::{Canvass, Watch};
-use lead::Lead;
+use failover::{Election, FailureDetector};
+use lead::LeaderState;
 use log::Log;
 
 /// Configuration of single-leader replication.
@@ -89,12 +89,12 @@ pub struct Replica {
     /// Durable: whether it has been up before.
     has_started: bool,
     /// Entries that arrived out of order, with their indices.
-    ahead: Vec<(u32, Entry)>,
+    out_of_order: Vec<(u32, Entry)>,
     /// Leader state, if it is the leader.
-    lead: Option<Lead>,
-    watch: Watch,
+    leader_state: Option<LeaderState>,
+    detector: FailureDetector,
     /// The election that it is running.
-    canvass: Option<Canvass>,
+    election: Option<Election>,
     /// Reads waiting for an entry to be applied.
     waiting: Vec<Request>,
     /// Provenance of the writes that it accepted as leader, for the checks.
@@ -157,7 +157,7 @@ impl Replica {
 
     /// Returns the term in which this replica is leader, if it is and has finished starting up.
     pub fn leads(&self) -> Option<Term> {
-        self.lead.as_ref().filter(|lead| lead.is_ready).map(|_| self.term)
+        self.leader_state.as_ref().filter(|leader| leader.is_ready).map(|_| self.term)
     }
 }
 
@@ -174,10 +174,10 @@ impl Protocol for SingleLeader {
             term: Term { number: 1, leader: 0 },
             promised: 1,
             has_started: false,
-            ahead: Vec::new(),
-            lead: None,
-            watch: Watch::default(),
-            canvass: None,
+            out_of_order: Vec::new(),
+            leader_state: None,
+            detector: FailureDetector::default(),
+            election: None,
             waiting: Vec::new(),
             origins: Vec::new(),
         }
@@ -188,18 +188,18 @@ impl Protocol for SingleLeader {
         if replica.term.leader == replica.id && !self.is_deposed(replica) {
             self.resume(replica, is_first, out);
         } else {
-            self.apply_what_waits(replica, out);
+            self.restart_lags(replica, out);
         }
-        self.start_watch(out);
+        self.start_pinging(out);
     }
 
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
-        self.take(replica, request, 0, out);
+        self.route_request(replica, request, 0, out);
     }
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
-            Message::Forward { request, n_hops } => self.take(replica, request, *n_hops, out),
+            Message::Forward { request, n_hops } => self.route_request(replica, request, *n_hops, out),
             Message::Append { term, first, entries } => self.on_append(replica, from, *term, *first, entries, out),
             Message::Appended { term, upto } => self.on_appended(replica, from, *term, *upto, out),
             Message::Ping { .. } | Message::Canvass { .. } => self.on_inquiry(replica, from, message, out),
@@ -227,10 +227,10 @@ impl Protocol for SingleLeader {
     }
 
     fn on_crash(&self, replica: &mut Replica) {
-        replica.ahead.clear();
-        replica.lead = None;
-        replica.watch = Watch::default();
-        replica.canvass = None;
+        replica.out_of_order.clear();
+        replica.leader_state = None;
+        replica.detector = FailureDetector::default();
+        replica.election = None;
         replica.waiting.clear();
     }
 
@@ -249,16 +249,16 @@ impl Protocol for SingleLeader {
         }
     }
 
-    fn holdings(&self, replica: &Replica) -> Vec<Holding> {
-        let holding = |(_, index): &(Word, u32)| replica.log.get(*index)?.holding(*index);
-        replica.log.served().iter().filter_map(holding).collect()
+    fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
+        let stored_value = |(_, index): &(ShortStr, u32)| replica.log.get(*index)?.stored_value(*index);
+        replica.log.served().iter().filter_map(stored_value).collect()
     }
 
     fn origins(&self, replica: &Replica) -> Vec<Origin> {
         replica.origins.clone()
     }
 
-    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
-        self.logs_that_return(replicas).into_iter().flat_map(|replica| replica.log.holdings()).collect()
+    fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
+        self.electable_after_recovery(replicas).into_iter().flat_map(|replica| replica.log.stored_values()).collect()
     }
 }

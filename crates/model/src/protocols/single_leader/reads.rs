@@ -30,8 +30,8 @@ pub enum Reads {
 
 impl SingleLeader {
     /// Serves or forwards a request from a client or another replica.
-    pub(super) fn take(&self, replica: &mut Replica, request: &Request, n_hops: u8, out: &mut Outbox<Self>) {
-        if replica.lead.is_some() {
+    pub(super) fn route_request(&self, replica: &mut Replica, request: &Request, n_hops: u8, out: &mut Outbox<Self>) {
+        if replica.leader_state.is_some() {
             return self.enqueue(replica, request, out);
         }
         if n_hops == 0 && !self.is_for_leader(request) {
@@ -82,11 +82,11 @@ fn answer_read(replica: &Replica, request: &Request, out: &mut Outbox<SingleLead
     debug_assert_eq!(request.action, Command::Read);
     let (seen, index) = replica.log.read(request.key).map_or((None, 0), |(seen, index)| (Some(seen), index));
     let outcome = Outcome::Done(seen.into_iter().collect());
-    out.answer(request.client, Answer { op: request.op, outcome, context: version(index) });
+    out.answer(request.client, Answer { op: request.op, outcome, context: index_context(index) });
 }
 
 /// Encodes a log index as a client's causal context, in the first slot of a version vector.
-pub(super) fn version(index: u32) -> VersionVector {
+pub(super) fn index_context(index: u32) -> VersionVector {
     let mut vector = VersionVector::default();
     vector.insert(Dot { replica: 0, counter: index.min(u16::MAX.into()) as u16 });
     vector

@@ -21,35 +21,35 @@ impl SingleLeader {
     /// Sends the newest entry to every follower that has been sent all earlier ones.
     pub(super) fn ship(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let (term, index) = (replica.term, replica.log.len());
-        let entries: Rc<[Entry]> = replica.log.part(index, 1).into();
-        let Some(lead) = &mut replica.lead else { return };
+        let entries: Rc<[Entry]> = replica.log.slice(index, 1).into();
+        let Some(leader_state) = &mut replica.leader_state else { return };
         for peer in out.peers() {
-            let progress = &mut lead.followers[usize::from(peer)];
+            let progress = &mut leader_state.followers[usize::from(peer)];
             if progress.held.is_some() && progress.sent + 1 == index {
                 progress.sent = index;
                 out.send(peer, Message::Append { term, first: index, entries: entries.clone() });
             }
         }
-        self.arm(replica, out);
+        self.set_resend_timer(replica, out);
     }
 
     /// Sends a follower its next batch of entries.
     fn send_batch(&self, replica: &mut Replica, peer: u8, out: &mut Outbox<Self>) {
-        let Some(lead) = &mut replica.lead else { return };
-        let progress = &mut lead.followers[usize::from(peer)];
+        let Some(leader_state) = &mut replica.leader_state else { return };
+        let progress = &mut leader_state.followers[usize::from(peer)];
         let first = progress.sent + 1;
-        let entries: Rc<[Entry]> = replica.log.part(first, BATCH_MAX).into();
+        let entries: Rc<[Entry]> = replica.log.slice(first, BATCH_MAX).into();
         progress.sent += entries.len() as u32;
         out.send(peer, Message::Append { term: replica.term, first, entries });
     }
 
     /// Sets the retransmission timer if any entry is unacknowledged.
-    pub(super) fn arm(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+    pub(super) fn set_resend_timer(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let len = replica.log.len();
-        let Some(lead) = &mut replica.lead else { return };
-        let is_behind = |peer: u8| lead.followers[usize::from(peer)].held.is_none_or(|held| held < len);
-        if !lead.is_armed && out.peers().any(is_behind) {
-            lead.is_armed = true;
+        let Some(leader_state) = &mut replica.leader_state else { return };
+        let is_behind = |peer: u8| leader_state.followers[usize::from(peer)].held.is_none_or(|stored| stored < len);
+        if !leader_state.has_resend_timer && out.peers().any(is_behind) {
+            leader_state.has_resend_timer = true;
             out.background(self.retry, Timer::Resend(replica.term, len));
         }
     }
@@ -58,19 +58,19 @@ impl SingleLeader {
     /// it.
     pub(super) fn resend(&self, replica: &mut Replica, term: Term, upto: u32, out: &mut Outbox<Self>) {
         for peer in out.peers() {
-            let Some(lead) = replica.lead.as_mut().filter(|_| replica.term == term) else { return };
-            lead.is_armed = false;
-            let progress = &mut lead.followers[usize::from(peer)];
+            let Some(leader_state) = replica.leader_state.as_mut().filter(|_| replica.term == term) else { return };
+            leader_state.has_resend_timer = false;
+            let progress = &mut leader_state.followers[usize::from(peer)];
             match progress.held {
                 None => self.announce_to(replica, peer, out),
-                Some(held) if held < upto => {
-                    progress.sent = held;
+                Some(stored) if stored < upto => {
+                    progress.sent = stored;
                     self.send_batch(replica, peer, out);
                 }
                 Some(_) => {}
             }
         }
-        self.arm(replica, out);
+        self.set_resend_timer(replica, out);
     }
 
     /// Handles entries from a leader, starting at index `first`.
@@ -83,27 +83,27 @@ impl SingleLeader {
         entries: &[Entry],
         out: &mut Outbox<Self>,
     ) {
-        if self.refuses(replica, from, term, out) || self.has_fencing() && term != replica.term {
+        if self.reject_if_stale(replica, from, term, out) || self.has_fencing() && term != replica.term {
             return;
         }
         let has_gap = first > replica.log.len() + 1;
         for (index, entry) in (first..).zip(entries) {
             match replica.log.get(index) {
-                Some(held) if held.op != entry.op => {
-                    out.note(Note::Keeps { index, held: held.clone(), refused: entry.clone(), from });
+                Some(stored) if stored.op != entry.op => {
+                    out.note(Note::Keeps { index, held: stored.clone(), refused: entry.clone(), from });
                 }
                 Some(_) => {}
                 None if index == replica.log.len() + 1 => self.store(replica, entry.clone(), out),
-                None if replica.ahead.iter().any(|(known, _)| *known == index) => {}
-                None => replica.ahead.push((index, entry.clone())),
+                None if replica.out_of_order.iter().any(|(known, _)| *known == index) => {}
+                None => replica.out_of_order.push((index, entry.clone())),
             }
         }
-        while let Some(at) = replica.ahead.iter().position(|(index, _)| *index == replica.log.len() + 1) {
-            let (_, entry) = replica.ahead.swap_remove(at);
+        while let Some(at) = replica.out_of_order.iter().position(|(index, _)| *index == replica.log.len() + 1) {
+            let (_, entry) = replica.out_of_order.swap_remove(at);
             self.store(replica, entry, out);
         }
         let upto = replica.log.len();
-        replica.ahead.retain(|(index, _)| *index > upto);
+        replica.out_of_order.retain(|(index, _)| *index > upto);
         if !has_gap {
             out.send(from, Message::Appended { term, upto });
         }
@@ -112,15 +112,15 @@ impl SingleLeader {
     /// Handles a follower's acknowledgement up to `upto`.
     pub(super) fn on_appended(&self, replica: &mut Replica, from: u8, term: Term, upto: u32, out: &mut Outbox<Self>) {
         let len = replica.log.len();
-        let Some(lead) = replica.lead.as_mut().filter(|_| replica.term == term) else { return };
-        let progress = &mut lead.followers[usize::from(from)];
+        let Some(leader_state) = replica.leader_state.as_mut().filter(|_| replica.term == term) else { return };
+        let progress = &mut leader_state.followers[usize::from(from)];
         progress.held = progress.held.max(Some(upto.min(len)));
-        let held = progress.held.unwrap_or_default();
-        progress.sent = progress.sent.max(held);
-        if progress.sent < len && progress.sent == held {
+        let stored = progress.held.unwrap_or_default();
+        progress.sent = progress.sent.max(stored);
+        if progress.sent < len && progress.sent == stored {
             self.send_batch(replica, from, out);
         }
-        self.arm(replica, out);
-        self.answer_held(replica, out);
+        self.set_resend_timer(replica, out);
+        self.respond_to_acked(replica, out);
     }
 }

@@ -2,31 +2,31 @@
 
 use std::collections::BTreeSet;
 
-use faultline_model::history::{Command, Operation, Outcome, Seen};
-use faultline_model::ids::Word;
+use faultline_model::history::{Command, Operation, Outcome, ReadValue};
+use faultline_model::ids::ShortStr;
 
 /// Returns whether the history is linearizable. Supports at most 60 operations per key.
 pub fn is_linearizable(history: &[Operation]) -> bool {
-    let keys: BTreeSet<Word> = history.iter().map(|operation| operation.key).collect();
+    let keys: BTreeSet<ShortStr> = history.iter().map(|operation| operation.key).collect();
     keys.into_iter().all(|key| {
-        let is_judged = |operation: &&Operation| operation.key == key && has_said_or_done(operation);
-        let operations: Vec<&Operation> = history.iter().filter(is_judged).collect();
+        let is_checked = |operation: &&Operation| operation.key == key && is_relevant(operation);
+        let operations: Vec<&Operation> = history.iter().filter(is_checked).collect();
         has_order(&operations, 0, None, &mut BTreeSet::new())
     })
 }
 
 /// Returns whether an operation constrains the linearization. Unanswered reads and refused operations do not.
-fn has_said_or_done(operation: &Operation) -> bool {
+fn is_relevant(operation: &Operation) -> bool {
     operation.outcome.is_answer() || operation.action.is_write() && operation.outcome.may_have_effect()
 }
 
 /// Returns whether the operations not in the bitmask `done` can be linearized, starting from the register's value.
-fn has_order(all: &[&Operation], done: u64, now: Option<&Seen>, tried: &mut BTreeSet<(u64, String)>) -> bool {
+fn has_order(all: &[&Operation], done: u64, register: Option<&ReadValue>, tried: &mut BTreeSet<(u64, String)>) -> bool {
     let is_open = |at: usize| done >> at & 1 == 0;
     if (0..all.len()).all(|at| !is_open(at) || !all[at].outcome.is_answer()) {
         return true;
     }
-    if !tried.insert((done, format!("{now:?}"))) {
+    if !tried.insert((done, format!("{register:?}"))) {
         return false;
     }
     // An operation cannot precede one that returned before it was invoked.
@@ -34,16 +34,16 @@ fn has_order(all: &[&Operation], done: u64, now: Option<&Seen>, tried: &mut BTre
     let can_be_next = |at: usize| is_open(at) && first_end.is_none_or(|end| all[at].invoked <= end);
     (0..all.len()).filter(|at| can_be_next(*at)).any(|at| {
         let operation = all[at];
-        let made = operation.action.apply(now.map(|seen| &seen.value));
-        let made = made.map(|value| Seen { value, write: operation.id });
-        let is_told = match (&operation.outcome, &operation.action) {
+        let result = operation.action.apply(register.map(|seen| &seen.value));
+        let result = result.map(|value| ReadValue { value, write: operation.id });
+        let is_consistent = match (&operation.outcome, &operation.action) {
             (Outcome::Done(_), Command::Write(_)) => true,
-            (Outcome::Done(seen), Command::Read) => seen.iter().eq(now),
-            (Outcome::Done(seen), _) => seen.iter().eq(now) && made.is_some(),
-            (Outcome::Declined(seen), _) => seen.iter().eq(now) && made.is_none(),
+            (Outcome::Done(seen), Command::Read) => seen.iter().eq(register),
+            (Outcome::Done(seen), _) => seen.iter().eq(register) && result.is_some(),
+            (Outcome::Declined(seen), _) => seen.iter().eq(register) && result.is_none(),
             _ => true,
         };
-        is_told && has_order(all, done | 1 << at, made.as_ref().or(now), tried)
+        is_consistent && has_order(all, done | 1 << at, result.as_ref().or(register), tried)
     })
 }
 

@@ -4,7 +4,7 @@ use std::process::Command;
 use std::{env, fs};
 
 #[test]
-fn a_sheet_becomes_a_picture_of_its_name() {
+fn a_page_file_becomes_a_png_of_the_same_name() {
     let folder = env::temp_dir().join(format!("faultline-previews-{}", std::process::id()));
     let (pages, out) = (folder.join("pages"), folder.join("out"));
     fs::create_dir_all(&pages).expect("a folder can be made");
@@ -13,7 +13,7 @@ fn a_sheet_becomes_a_picture_of_its_name() {
     let mut program = Command::new(env!("CARGO_BIN_EXE_faultline-previews"));
     program.args(["--styles", styles, "--pages"]).arg(&pages).arg("--out").arg(&out);
     assert!(program.status().expect("the program runs").success());
-    let picture = fs::read(out.join("cap.png")).expect("the picture is there");
+    let picture = fs::read(out.join("cap.png")).expect("the image exists");
     assert!(picture.starts_with(b"\x89PNG") && picture.len() > 1_000, "{} bytes", picture.len());
-    fs::remove_dir_all(folder).expect("the folder goes");
+    fs::remove_dir_all(folder).expect("the folder can be removed");
 }

@@ -6,7 +6,7 @@ use proptest::sample::select;
 
 /// A generated scenario, in parts that a test can replace.
 #[derive(Clone, Debug)]
-pub struct Chance {
+pub struct TestScenario {
     /// The protocol line.
     pub protocol: String,
     /// The parameters of the network line.
@@ -17,14 +17,14 @@ pub struct Chance {
 
 /// The kinds of step to generate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum StepKinds {
     /// Requests, and steps that delay or duplicate messages but lose none.
-    Harmless,
+    Lossless,
     /// Also crashes, partitions and drops.
     Any,
 }
 
-impl Chance {
+impl TestScenario {
     /// Returns the scenario's text.
     pub fn text(&self) -> String {
         format!("{}\nnetwork {}\n{}", self.protocol, self.network, self.steps.join("\n"))
@@ -32,20 +32,20 @@ impl Chance {
 }
 
 /// Generates any protocol, on a network with loss and duplication, with any steps.
-pub fn any() -> impl Strategy<Value = Chance> {
+pub fn any() -> impl Strategy<Value = TestScenario> {
     let protocol =
         prop_oneof![consensus(), leaderless(), multi_leader(), raft(), raft_without_a_rule(), single_leader()];
-    chances(protocol.boxed(), network().boxed(), Kind::Any)
+    scenarios(protocol.boxed(), network().boxed(), StepKinds::Any)
 }
 
 /// Generates scenarios from these strategies.
-pub fn chances(
+pub fn scenarios(
     protocol: BoxedStrategy<String>,
     network: BoxedStrategy<String>,
-    kind: Kind,
-) -> impl Strategy<Value = Chance> {
+    kind: StepKinds,
+) -> impl Strategy<Value = TestScenario> {
     let steps = vec(step(kind), 0..24);
-    (protocol, network, steps).prop_map(|(protocol, network, steps)| Chance { protocol, network, steps })
+    (protocol, network, steps).prop_map(|(protocol, network, steps)| TestScenario { protocol, network, steps })
 }
 
 pub fn consensus() -> BoxedStrategy<String> {
@@ -127,36 +127,34 @@ pub fn single_leader() -> BoxedStrategy<String> {
 /// Generates a network that may lose and duplicate messages.
 pub fn network() -> BoxedStrategy<String> {
     let faults = (select(&[0u8, 10, 50][..]), select(&[0u8, 20, 100][..]));
-    (calm(), faults).prop_map(|(calm, (loss, dup))| format!("{calm} loss={loss}% dup={dup}%")).boxed()
+    (reliable_network(), faults).prop_map(|(reliable, (loss, dup))| format!("{reliable} {loss}% {dup}%")).boxed()
 }
 
 /// Generates a network without loss or duplication.
-pub fn calm() -> BoxedStrategy<String> {
+pub fn reliable_network() -> BoxedStrategy<String> {
     let latency = select(&["0ms", "1ms", "2ms..8ms", "lnkd-ssd", "wan"][..]);
     let times = (select(&[3, 30, 200][..]), select(&[0, 60][..]), select(&[0, 12][..]));
     let parts = (latency, select(&["on", "off"][..]), 0u64..1000, times);
-    let join = |(latency, fifo, seed, (patience, settle, between))| {
-        format!(
-            "latency={latency} fifo={fifo} seed={seed} clients=3 patience={patience} settle={settle} between={between}"
-        )
+    let join = |(latency, fifo, seed, (client_timeout, settle, between))| {
+        format!("latency={latency} {fifo} {seed} clients=3 patience={client_timeout} {settle} {between}")
     };
     parts.prop_map(join).boxed()
 }
 
 /// Generates a step in the first 80 ms, for up to five replicas, three clients and two keys.
-pub fn step(kind: Kind) -> BoxedStrategy<String> {
-    let deed = match kind {
-        Kind::Harmless => prop_oneof![3 => ask(), 2 => wait()].boxed(),
-        Kind::Any => prop_oneof![4 => ask(), 1 => wait(), 4 => fault()].boxed(),
+pub fn step(kind: StepKinds) -> BoxedStrategy<String> {
+    let action_text = match kind {
+        StepKinds::Lossless => prop_oneof![3 => request_step(), 2 => delay_step()].boxed(),
+        StepKinds::Any => prop_oneof![4 => request_step(), 1 => delay_step(), 4 => fault()].boxed(),
     };
-    (0u32..800, deed).prop_map(|(tenths, deed)| format!("{} {deed}", tenths_as_ms(tenths))).boxed()
+    (0u32..800, action_text).prop_map(|(tenths, action_text)| format!("{} {action_text}", tenths_as_ms(tenths))).boxed()
 }
 
 fn tenths_as_ms(tenths: u32) -> String {
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-fn ask() -> BoxedStrategy<String> {
+fn request_step() -> BoxedStrategy<String> {
     let action = |client, key| {
         prop_oneof![
             Just(format!("read c{client} {key}")),
@@ -168,11 +166,11 @@ fn ask() -> BoxedStrategy<String> {
         ]
     };
     let target = prop_oneof![Just(String::new()), replica().prop_map(|replica| format!("{replica} "))];
-    let ask = (0u8..3, select(&["x", "y"][..])).prop_flat_map(move |(client, key)| action(client, key));
-    (ask, target)
-        .prop_map(|(ask, target)| {
-            let (deed, key) = ask.rsplit_once(' ').expect("a deed and a key");
-            format!("{deed} {target}{key}")
+    let request = (0u8..3, select(&["x", "y"][..])).prop_flat_map(move |(client, key)| action(client, key));
+    (request, target)
+        .prop_map(|(request, target)| {
+            let (action_text, key) = request.rsplit_once(' ').expect("an action and a key");
+            format!("{action_text} {target}{key}")
         })
         .boxed()
 }
@@ -187,7 +185,7 @@ pub fn increment() -> BoxedStrategy<String> {
         .boxed()
 }
 
-fn wait() -> BoxedStrategy<String> {
+fn delay_step() -> BoxedStrategy<String> {
     prop_oneof![
         links().prop_map(|links| format!("hold {links}")),
         message().prop_map(|message| format!("hold {message}")),
@@ -203,7 +201,9 @@ fn wait() -> BoxedStrategy<String> {
 
 /// Generates a fault in the first 80 ms.
 pub fn fault_step() -> BoxedStrategy<String> {
-    (0u32..800, prop_oneof![wait(), fault()]).prop_map(|(at, deed)| format!("{} {deed}", tenths_as_ms(at))).boxed()
+    (0u32..800, prop_oneof![delay_step(), fault()])
+        .prop_map(|(at, action_text)| format!("{} {action_text}", tenths_as_ms(at)))
+        .boxed()
 }
 
 fn fault() -> BoxedStrategy<String> {

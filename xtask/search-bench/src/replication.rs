@@ -100,7 +100,7 @@ impl Protocol for Copies {
     }
 
     fn holdings(&self, server: &Server) -> Vec<Holding> {
-        let key: Word = "x".parse().expect("a letter is a word");
+        let key: Word = "x".parse().expect("x is a valid key");
         let holding = |write: &OpId| {
             let value = Value::Number(write.0.into());
             Holding { key, value, write: *write, about: String::new(), is_hint: false }

@@ -5,31 +5,36 @@ use std::time::{Duration, Instant};
 use expect_test::expect;
 use faultline_model::job;
 use faultline_model::scenario::write_steps;
-use faultline_script::challenges::{Challenge, LADDER, Trouble};
-use faultline_script::search::{How, Hunt, try_number};
+use faultline_script::challenges::{CHALLENGES, Challenge, Failure};
+use faultline_script::search::{CounterexampleSearch, SearchMethod, try_random_run};
 
 /// Searches a script for a counterexample and summarises the result.
-fn hunted(challenge: &'static Challenge, source: &str) -> String {
-    let servers = challenge.servers(source).expect("the program is sound");
-    let hunted = job::run(Hunt::new(challenge, servers));
-    match hunted.found {
-        None => format!("nothing in {} runs, all of {} steps among them", hunted.n_runs, hunted.n_steps),
-        Some(find) => {
-            let how = match find.how {
-                How::Shortest => "shortest",
-                How::ByLuck => "by luck",
-                How::Prepared => "prepared",
+fn search_summary(challenge: &'static Challenge, source: &str) -> String {
+    let servers = challenge.servers(source).expect("the script compiles");
+    let result = job::run(CounterexampleSearch::new(challenge, servers));
+    match result.found {
+        None => format!("nothing in {} runs, all of {} steps among them", result.n_runs, result.n_steps),
+        Some(counterexample) => {
+            let method = match counterexample.how {
+                SearchMethod::Shortest => "shortest",
+                SearchMethod::ByLuck => "by luck",
+                SearchMethod::Prepared => "prepared",
             };
-            format!("{how}: {} ({})\n    {}", write_steps(&find.scenario.steps), find.scenario.seed, find.trouble)
+            format!(
+                "{method}: {} ({})\n    {}",
+                write_steps(&counterexample.scenario.steps),
+                counterexample.scenario.seed,
+                counterexample.trouble
+            )
         }
     }
 }
 
 #[test]
-fn all_starters_break() {
+fn every_starter_has_a_counterexample() {
     let mut found = String::new();
-    for challenge in &LADDER {
-        found += &format!("{}\n  {}\n", challenge.name, hunted(challenge, challenge.starter));
+    for challenge in &CHALLENGES {
+        found += &format!("{}\n  {}\n", challenge.name, search_summary(challenge, challenge.starter));
     }
     expect![[r#"
         tell-the-others
@@ -61,13 +66,13 @@ fn all_starters_break() {
 }
 
 #[test]
-fn all_solutions_hold() {
+fn no_solution_has_a_counterexample() {
     let mut found = String::new();
-    for challenge in &LADDER {
-        found += &format!("{}: {}\n", challenge.name, hunted(challenge, challenge.solution));
-        let servers = challenge.servers(challenge.solution).expect("the program is sound");
-        let broken = (3_001..5_000).find_map(|number| try_number(challenge, &servers, number));
-        assert_eq!(broken, None, "{}", challenge.name);
+    for challenge in &CHALLENGES {
+        found += &format!("{}: {}\n", challenge.name, search_summary(challenge, challenge.solution));
+        let servers = challenge.servers(challenge.solution).expect("the script compiles");
+        let violation = (3_001..5_000).find_map(|number| try_random_run(challenge, &servers, number));
+        assert_eq!(violation, None, "{}", challenge.name);
     }
     expect![[r#"
         tell-the-others: nothing in 3065 runs, all of 2 steps among them
@@ -83,24 +88,24 @@ fn all_solutions_hold() {
 }
 
 #[test]
-fn starters_and_solutions_answer_everybody_when_nothing_breaks() {
-    for challenge in &LADDER {
+fn starters_and_solutions_pass_the_fault_free_run() {
+    for challenge in &CHALLENGES {
         for source in [challenge.starter, challenge.solution] {
-            let servers = challenge.servers(source).expect("the program is sound");
-            assert_eq!(challenge.answers(&servers), Ok(()), "{}", challenge.name);
+            let servers = challenge.servers(source).expect("the script compiles");
+            assert_eq!(challenge.check_happy_path(&servers), Ok(()), "{}", challenge.name);
         }
     }
 }
 
 #[test]
 fn each_prepared_run_breaks_its_starter_and_no_solution() {
-    for challenge in &LADDER {
-        let trouble = |source: &str| {
-            let servers = challenge.servers(source).expect("the program is sound");
-            challenge.play(&servers, challenge.breaks()).expect("these are steps").trouble
+    for challenge in &CHALLENGES {
+        let failure = |source: &str| {
+            let servers = challenge.servers(source).expect("the script compiles");
+            challenge.play(&servers, challenge.breaking_steps()).expect("these are steps").trouble
         };
-        assert!(matches!(trouble(challenge.starter), Some(Trouble::Broken(_))), "{}", challenge.name);
-        assert_eq!(trouble(challenge.solution), None, "{}", challenge.name);
+        assert!(matches!(failure(challenge.starter), Some(Failure::Broken(_))), "{}", challenge.name);
+        assert_eq!(failure(challenge.solution), None, "{}", challenge.name);
     }
 }
 
@@ -151,19 +156,19 @@ const BAD: [(&str, &str); 36] = [
 ];
 
 #[test]
-fn a_bad_program_ends_in_a_sentence_within_half_a_second() {
+fn bad_scripts_give_an_error_within_half_a_second() {
     let mut report = String::new();
     for (name, source) in BAD {
-        let begun = Instant::now();
-        let trouble = match LADDER[4].servers(source) {
-            Err(fault) => fault.to_string(),
+        let started = Instant::now();
+        let failure = match CHALLENGES[4].servers(source) {
+            Err(error) => error.to_string(),
             Ok(servers) => {
-                let played = LADDER[4].play(&servers, "0 read c0 r0 x").expect("it is a step");
-                played.trouble.map_or("nothing".into(), |trouble| trouble.to_string())
+                let checked = CHALLENGES[4].play(&servers, "0 read c0 r0 x").expect("it is a step");
+                checked.trouble.map_or("nothing".into(), |failure| failure.to_string())
             }
         };
-        assert!(begun.elapsed() < Duration::from_millis(500), "{name} takes {:?}", begun.elapsed());
-        report += &format!("{name}\n    {trouble}\n");
+        assert!(started.elapsed() < Duration::from_millis(500), "{name} takes {:?}", started.elapsed());
+        report += &format!("{name}\n    {failure}\n");
     }
     expect![[r#"
         an endless loop
@@ -242,9 +247,9 @@ fn a_bad_program_ends_in_a_sentence_within_half_a_second() {
 }
 
 #[test]
-fn whoever_knows_python_may_write_as_there() {
+fn python_keywords_are_accepted() {
     let source =
         "def read(key) {\n  if not disk[key] and True { return reply(None) }  # nothing yet\n  reply(disk[key])\n}";
-    let servers = LADDER[0].servers(source).expect("a program");
-    assert_eq!(LADDER[0].play(&servers, "0 read c0 r0 x").expect("a step").trouble, None);
+    let servers = CHALLENGES[0].servers(source).expect("a program");
+    assert_eq!(CHALLENGES[0].play(&servers, "0 read c0 r0 x").expect("a step").trouble, None);
 }

@@ -1,0 +1,581 @@
+//! Imports every released path of the crate, so that removing or renaming one without an alias fails to compile.
+//!
+//! Entries are only ever added. `old_names` runs a program that is written with the former names.
+
+#![allow(deprecated, unused_imports)]
+
+mod root {
+    use faultline_model::{CHANGES, VERSION};
+}
+
+mod alarm {
+    use faultline_model::alarm::{
+        AlarmJob, AlarmOutcome, Closed, Counts, N_MONTHS, Outcome, PERIOD, Part, QuietMonths, RULES, Rule, Run,
+        Settings, first_after,
+    };
+}
+
+mod caching {
+    use faultline_model::caching::{Cache, Rule, cache};
+}
+
+mod caching_hits {
+    use faultline_model::caching::hits::{Counted, Counting, N_BATCHES, count};
+}
+
+mod caching_morning {
+    use faultline_model::caching::morning::{
+        Cures, EMPTIED_S, END_S, MorningOutcome, Outcome, PATIENCE_US, RATE_MAX, Running, SHORT_QUEUE_US, Second, Site,
+        run, run_at,
+    };
+}
+
+mod caching_requests {
+    use faultline_model::caching::requests::{FAVOURITES, Habit, PERIOD, Requests, SCAN, Workload};
+}
+
+mod caching_walk {
+    use faultline_model::caching::walk::{Asked, walk};
+}
+
+mod checks {
+    use faultline_model::checks::{
+        Explanation, Finding, Kind, Past, Property, Reason, Served, Sight, Verdict, Violation, judge_all,
+        judge_awaiting, judge_with,
+    };
+}
+
+mod checks_acked_write_lost {
+    use faultline_model::checks::acked_write_lost::{judge, judge_awaiting, judge_with, out_of_reach};
+}
+
+mod checks_availability {
+    use faultline_model::checks::availability::{Shares, judge, shares};
+}
+
+mod checks_consistent_prefix {
+    use faultline_model::checks::consistent_prefix::judge;
+}
+
+mod checks_converged {
+    use faultline_model::checks::converged::judge;
+}
+
+mod checks_linearizable {
+    use faultline_model::checks::linearizable::{OPEN_MAX, SPOTS_MAX, Search, judge, keys, search};
+}
+
+mod checks_monotonic_reads {
+    use faultline_model::checks::monotonic_reads::judge;
+}
+
+mod checks_one_leader {
+    use faultline_model::checks::one_leader::judge;
+}
+
+mod checks_past {
+    use faultline_model::checks::past::{Past, has_effect_of, has_read, is_before};
+}
+
+mod checks_read_your_writes {
+    use faultline_model::checks::read_your_writes::judge;
+}
+
+mod checks_sight {
+    use faultline_model::checks::sight::Sight;
+}
+
+mod checks_stale_read {
+    use faultline_model::checks::stale_read::judge;
+}
+
+mod cluster {
+    use faultline_model::cluster::{Cluster, SetupError};
+}
+
+mod codes {
+    use faultline_model::codes::{Block, CODES, CheckOutcome, Code, N_BITS, N_CHARACTERS, Outcome, Reading};
+}
+
+mod codes_crc {
+    use faultline_model::codes::crc::{CASTAGNOLI, DISTANCE, IEEE, Polynomial, checksum, longest, unnoticed};
+}
+
+mod codes_hamming {
+    use faultline_model::codes::hamming::{PLACES, check, places, read};
+}
+
+mod codes_reed_solomon {
+    use faultline_model::codes::reed_solomon::{check, read};
+}
+
+mod commit {
+    use faultline_model::commit::{CommitRun, Fate, Keeper, Participant, Plan, Run, STEPS, Silence, Step, run, table};
+}
+
+mod counterexample {
+    use faultline_model::counterexample::{Answer, Counterexample, Long, Question, Scope, Search, length};
+}
+
+mod decimal {
+    use faultline_model::decimal::{DIGITS_MAX, Decimal, DecimalError};
+}
+
+mod delivery {
+    use faultline_model::delivery::{
+        DeliveryRun, Event, FirstTry, Numbered, ORDERS, Plan, Run, Step, What, run, table,
+    };
+}
+
+mod diagram {
+    use faultline_model::diagram::{
+        Block, BlockAt, BlockKind, BlockPath, COMPONENTS_MAX, DEPTH_MAX, Diagram, DiagramError, Edit, EditError,
+        Edited, Instance, MENTIONS_MAX, Name, NameError, NotationError, NotationErrorKind, Part, REPLICAS_MAX, Spec,
+        SpecError, Specs, Structure, TEXT_CHARS_MAX, Toward,
+    };
+}
+
+mod diagram_edit {
+    use faultline_model::diagram::edit::{Edit, EditError, Edited, Part, Toward};
+}
+
+mod diagram_name {
+    use faultline_model::diagram::name::{NAME_CHARS_MAX, Name, NameError, RESERVED};
+}
+
+mod diagram_notation {
+    use faultline_model::diagram::notation::{NotationError, NotationErrorKind, parse_spec};
+}
+
+mod diagram_spec {
+    use faultline_model::diagram::spec::{NINES_MAX, Spec, SpecError};
+}
+
+mod diagram_specs {
+    use faultline_model::diagram::specs::Specs;
+}
+
+mod diagram_structure {
+    use faultline_model::diagram::structure::{Instance, Op, Structure};
+}
+
+mod explore {
+    use faultline_model::explore::{Explorable, Explored, Faults, Scope, State, explore, find};
+}
+
+mod faults {
+    use faultline_model::faults::{END, faults};
+}
+
+mod history {
+    use faultline_model::history::{Action, Command, History, Operation, Outcome, Seen, Value};
+}
+
+mod ids {
+    use faultline_model::ids::{CLIENTS_MAX, Endpoint, IdError, MessageId, OpId, REPLICAS_MAX, WORD_MAX, Word};
+}
+
+mod job {
+    use faultline_model::job::{Job, run};
+}
+
+mod living {
+    use faultline_model::living::{Moment, Phase, Request, Round, Turn, Whom, play};
+}
+
+mod maths_availability {
+    use faultline_model::maths::availability::{
+        BetaError, CommonCause, ComponentResult, EvaluateError, Evaluation, ReplicasAnswer, ReplicasNeeded, evaluate,
+        replicas_for_target,
+    };
+}
+
+mod maths_bdd {
+    use faultline_model::maths::bdd::{Bdd, DOWN, NODES_MAX, Ref, TooLarge, UP};
+}
+
+mod maths_binomial {
+    use faultline_model::maths::binomial::Binomial;
+}
+
+mod maths_caching {
+    use faultline_model::maths::caching::{counted_share, expiring_counted, expiring_share, hit_share, room_for};
+}
+
+mod maths_chance {
+    use faultline_model::maths::chance::{Chance, NINES_SHOWN_MAX, format_percent};
+}
+
+mod maths_codes {
+    use faultline_model::maths::codes::{N_SAMPLED, Part, Parts, parts};
+}
+
+mod maths_commit {
+    use faultline_model::maths::commit::{Sample, any_in_doubt, in_doubt, sample, span};
+}
+
+mod maths_delivery {
+    use faultline_model::maths::delivery::{deliveries, handed_out_again, sample_again, sample_deliveries};
+}
+
+mod maths_election {
+    use faultline_model::maths::election::{first_is_alone, kth_answer};
+}
+
+mod maths_estimates {
+    use faultline_model::maths::estimates::{
+        admitted, backoff, cached_time, checkpoint_interval, drain_time, failures_allowed, gossip_rounds, in_flight,
+        response_time, retries_in_layers, slowest_of, storage_overhead,
+    };
+}
+
+mod maths_evenness {
+    use faultline_model::maths::evenness::{cv_ppm, hashed_cv_ppm};
+}
+
+mod maths_interval {
+    use faultline_model::maths::interval::{Interval, Mean, N_OUTAGES_ROUGH, Share, t_quantile_975, wilson};
+}
+
+mod maths_latency {
+    use faultline_model::maths::latency::{DRAWN_MAX, LATENCY_MAX, Latency, LatencyError, Leg};
+}
+
+mod maths_membership {
+    use faultline_model::maths::membership::{
+        Intervals, accused, between_accusations, rounds_until_asked, shortest_suspicion, silence, surprise, suspicion,
+    };
+}
+
+mod maths_outages {
+    use faultline_model::maths::outages::{
+        BARS_MAX, Bars, EVENTS_MAX, Settings, SimulateError, Simulation, YEARS_MAX, simulate,
+    };
+}
+
+mod maths_placement {
+    use faultline_model::maths::placement::{
+        Closed, N_SEEDS, Sampled, Sampling, closed, fixed_moved, hash_cv, mod_moved, ring_cv, ring_max_share,
+    };
+}
+
+mod maths_queueing {
+    use faultline_model::maths::queueing::{
+        Closed, Unknown, choices_response, closed, closed_paced, erlang_c, mean_response, median_of_slowest_ppm,
+        response,
+    };
+}
+
+mod maths_quorum {
+    use faultline_model::maths::quorum::{
+        N_MAX, availability, is_overlapping, min_overlap, n_crashes_survived, sampled_availability,
+    };
+}
+
+mod maths_rhythm {
+    use faultline_model::maths::rhythm::{
+        MeanTimes, Rhythm, at_repair_time, outages_per_year, reliability, same_availability,
+    };
+}
+
+mod maths_routing {
+    use faultline_model::maths::routing::{calm_hops, stale_share};
+}
+
+mod maths_saving {
+    use faultline_model::maths::saving::{
+        checkpoint_cost, lost_max, lost_mean, sample_cost, sample_lost, saved_per_second,
+    };
+}
+
+mod maths_service {
+    use faultline_model::maths::service::{BUDGET_PERCENT, ERRORS_PPM, SERVERS_MAX, Service, down_for};
+}
+
+mod maths_staleness {
+    use faultline_model::maths::staleness::{K_MAX, binomial, is_current, sampled_within_k, within_k};
+}
+
+mod maths_storm {
+    use faultline_model::maths::storm::{Closed, calls_until_row, closed, load_in_storm, telling_end, tipping_outage};
+}
+
+mod maths_throughput {
+    use faultline_model::maths::throughput::{best_number, scaled, speedup, speedup_limit};
+}
+
+mod maths_wars {
+    use faultline_model::maths::wars::{Evaluated, Point, Published, Quantile, Samples, TRIALS_MAX, published};
+}
+
+mod maths_work {
+    use faultline_model::maths::work::variation;
+}
+
+mod maths_zipf {
+    use faultline_model::maths::zipf::{WEIGHT_MAX, weight};
+}
+
+mod network {
+    use faultline_model::network::{NetworkSetup, Sites, each};
+}
+
+mod parity {
+    use faultline_model::parity::{
+        CHANGES, EVALUATIONS, INCREMENTS, LARGE, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, STEPS, VERSION, down_bits,
+        fingerprint, over_time_fingerprint, placed_fingerprint, plan_fingerprint, run_fingerprint,
+    };
+}
+
+mod placement_access {
+    use faultline_model::placement::access::{
+        Access, EXPONENT_HUNDREDTHS_MAX, READS_A_DAY, Sharing, Traffic, WRITES_A_DAY, first_part, traffic,
+    };
+}
+
+mod placement_calendar {
+    use faultline_model::placement::calendar::{DAY_S, TEXT_BYTES, WEEK_S, YEAR_S, text};
+}
+
+mod placement_dataset {
+    use faultline_model::placement::dataset::{
+        DataKind, Dataset, Generation, N_KEYS_MAX, N_POSTERS_MAX, N_SENSORS, POSTS_SPAN_S, SENSORS_START_S,
+        SENSORS_STEP_S, generate, n_posters, poster,
+    };
+}
+
+mod placement_hash {
+    use faultline_model::placement::hash::{of, of_number};
+}
+
+mod placement_jump {
+    use faultline_model::placement::jump::slot;
+}
+
+mod placement_keys {
+    use faultline_model::placement::keys::{BYTES_MAX, KEY_BYTES_MAX, Keys};
+}
+
+mod placement_load {
+    use faultline_model::placement::load::{Bytes, Data, Load, NodeLoad, Placing, ShardLoads, Skew, loads, skew};
+}
+
+mod placement_overload {
+    use faultline_model::placement::overload::{
+        BANDWIDTH_MB, CAPACITY, DURATION_S, Decider, Event, EventKind, LATE_MS, Moment, NODES_MAX, NODES_MIN, Order,
+        Outcome, Overload, OverloadOutcome, PATIENCE_S, SHARDS_EACH, TROUBLE_S, Trouble, What, run,
+    };
+}
+
+mod placement_own {
+    use faultline_model::placement::own::{
+        BadRow, Fault, Format, ImportedKeys, Layout, N_EXPLAINED_MAX, N_KEYS_MAX, NUMBERS, Own, ROW_BYTES_MAX, Reader,
+    };
+}
+
+mod placement_rebalance {
+    use faultline_model::placement::rebalance::{
+        ARCS_MAX, CHANGES_MAX, Change, ChangeError, Comparison, Cost, Dynamic, Evenness, FACTOR_TENTHS_MAX, FLOWS_MAX,
+        FOLLOWED_MAX, Fault, FaultKind, Flow, Followed, KEYS_MAX, Load, Meanwhile, MigrationSource, Outcome, Placement,
+        Plan, RebalanceOutcome, SCHEMES, SHARDS_MAX, Scheme, SchemeError, Setup, Stage, State, compare, nodes_after,
+        parse_changes, plan, write_changes,
+    };
+}
+
+mod placement_rendezvous {
+    use faultline_model::placement::rendezvous::Rendezvous;
+}
+
+mod placement_ring {
+    use faultline_model::placement::ring::{
+        Arc, Handover, NODES_MAX, Node, Ring, TOKENS_MAX, VNODES_MAX, WEIGHT_MAX, equal_nodes, letters,
+    };
+}
+
+mod placement_routing {
+    use faultline_model::placement::routing::{
+        CLIENTS_MAX, Count, DURATION_S, HOPS_MAX, MOVES_FROM_S, MOVES_PER_MIN_MAX, MOVES_TO_S, N_ROUTERS, NEWS_MS,
+        NODES_MAX, OnWrongNode, Outcome, REFRESH_S_MAX, REQUESTS_PER_S_MAX, Route, Routing, RoutingOutcome, SHARDS_MAX,
+        run,
+    };
+}
+
+mod placement_salt {
+    use faultline_model::placement::salt::{HotName, M_MAX, N_HOT_MAX, SaltJob, Salted, Salting, Side, salt, sub_key};
+}
+
+mod placement_shuffle {
+    use faultline_model::placement::shuffle::Shuffle;
+}
+
+mod placement_sizing {
+    use faultline_model::placement::sizing::{GROWTH, SHARD_MEMORY, SPLIT_BYTES, Sized, Sizing};
+}
+
+mod placement_strategy {
+    use faultline_model::placement::strategy::{N_SHARDS_MAX, Nodes, Placer, SAMPLE_MAX, Space, Strategy, placer};
+}
+
+mod placement_touch {
+    use faultline_model::placement::touch::{N_NEXT_MAX, Request, Touched, Touching, touch};
+}
+
+mod platform {
+    use faultline_model::platform::{
+        DEADLINE_S, Event, EventKind, LEASE_S, LOOK_S, Moment, Outcome, PODS_MAX, PROCESSOR, PlatformOutcome,
+        PodMoment, SCALE_S, Settings, Stage, TROUBLE_S, Trouble, Version, run,
+    };
+}
+
+mod platform_closed {
+    use faultline_model::platform::closed::{answered_s, enough_s, replaced_s, unnoticed_s, update_room};
+}
+
+mod prelude {
+    use faultline_model::prelude::{
+        Answer, Cluster, Command, Holding, Latency, Leaderless, Leg, MultiLeader, Nothing, OpId, Outbox, Outcome,
+        Property, Protocol, Raft, Recorded, Recording, Request, Run, Scope, Seen, Setup, SetupError, SingleLeader,
+        Step, Tick, Value, Verdict, VersionVector, Word, explore, faults, parse_steps, run, write_steps,
+    };
+}
+
+mod prng {
+    use faultline_model::prng::{Fnv1a, Stream, short_name, stream, uniform_53};
+}
+
+mod protocol {
+    use faultline_model::protocol::{Answer, Effect, Holding, Origin, Outbox, Protocol, Request, Wish};
+}
+
+mod protocols_consensus {
+    use faultline_model::protocols::consensus::{Ballot, Consensus, Message, Note, Register, Replica, Timer};
+}
+
+mod protocols_leaderless {
+    use faultline_model::protocols::leaderless::{
+        Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, Version,
+    };
+}
+
+mod protocols_membership {
+    use faultline_model::protocols::membership::{
+        Alarm, Beliefs, Change, Death, Detector, Membership, Message, News, Note, Replica, State, Swim, Timer,
+    };
+}
+
+mod protocols_membership_crowd {
+    use faultline_model::protocols::membership::crowd::{Crashes, NODES_MAX, Stages};
+}
+
+mod protocols_multi_leader {
+    use faultline_model::protocols::multi_leader::{
+        Conflicts, Entry, Loss, Message, MultiLeader, Note, Replica, Timer, Topology, Version, Way, losses,
+    };
+}
+
+mod protocols_raft {
+    use faultline_model::protocols::raft::{
+        Entry, Message, Note, Progress, Raft, Replica, Reply, Role, Rule, Rules, Spot, Timer, Why,
+    };
+}
+
+mod protocols_raft_rules {
+    use faultline_model::protocols::raft::rules::{Rule, Rules};
+}
+
+mod protocols_raft_trials {
+    use faultline_model::protocols::raft::trials::{N_RUNS, Trials, has_lost, steps};
+}
+
+mod protocols_single_leader {
+    use faultline_model::protocols::single_leader::{
+        Apply, Batched, Entry, Failover, Message, Note, Reads, Replica, SingleLeader, Term, Timer,
+    };
+}
+
+mod protocols_tally {
+    use faultline_model::protocols::tally::{LEADERS_MAX, Tally};
+}
+
+mod protocols_versions {
+    use faultline_model::protocols::versions::{Conflicts, Values, Version, Versions, absorb, context, merged, seen};
+}
+
+mod queueing {
+    use faultline_model::queueing::{
+        Batch, N_BATCHES, N_CLIENTS, N_MOMENTS, Outcome, Paced, QueueOutcome, Request, Rule, SERVERS_MAX, Setup,
+        Simulation, Times, WINDOW_SERVICES, Work, run,
+    };
+}
+
+mod queueing_limits {
+    use faultline_model::queueing::limits::{FIRST_MS, Limiter, MINUTE_MS, most_within, passed};
+}
+
+mod recorded {
+    use faultline_model::recorded::{BadRecord, Recorded};
+}
+
+mod reign {
+    use faultline_model::reign::{Reign, reigns, without_able_leader, without_leader};
+}
+
+mod requests {
+    use faultline_model::requests::{
+        Breaker, Event, EventKind, Order, Outcome, PAUSE, Pause, Recovery, Run, SAVED_FOR, SLOT, SLOTS_IN_SECOND,
+        ServiceJob, ServiceOutcome, Settings, Slot, Trouble,
+    };
+}
+
+mod requests_breaker {
+    use faultline_model::requests::breaker::{Breaker, Defaults, State, Switch, Window};
+}
+
+mod requests_crowd {
+    use faultline_model::requests::crowd::{Effort, Rest, update};
+}
+
+mod statements {
+    use faultline_model::statements::{
+        BadLine, Cause, Cell, Column, Condition, Difference, FOLLOWERS_MAX, LINES_MAX, Line, LogKind, LogLine,
+        NUMBER_MAX, Operator, Outcome, Remark, ReplayOutcome, Row, STORAGE_VERSION, Script, Set, Setting, Statement,
+        StatementError, Substitutes, Table, Term, parse_script, run,
+    };
+}
+
+mod step {
+    use faultline_model::step::{
+        AT_MAX, Action, Ask, BadStep, Deed, Links, REPEATS_MAX, Repeat, STEPS_MAX, Step, StepError, Wait, ms,
+        parse_steps, write_steps,
+    };
+}
+
+mod storage_power_cut {
+    use faultline_model::storage::power_cut::{Cut, Disk, Fate, Force, PAGES_MAX, Page, Plan, Step, all_disks, cuts};
+}
+
+mod table {
+    use faultline_model::table::{BadQuote, Cells, Form, Place, cell_length, unquote};
+}
+
+mod tick {
+    use faultline_model::tick::{DurationError, Period, Tick, parse_duration};
+}
+
+mod trace {
+    use faultline_model::trace::{
+        Event, EventKind, Fate, Journey, Parcel, Payload, Recording, Told, Trace, What, fingerprint, sentence,
+    };
+}
+
+mod version {
+    use faultline_model::version::{COUNTED_MAX, Dot, Order, Stamp, VersionVector};
+}
+
+mod workload {
+    use faultline_model::workload::{Load, consensus, leaderless, raft};
+}
+
+mod world {
+    use faultline_model::world::{EVENTS_MAX, Routing, Run, Setup, TIME_MAX, World, run, run_until};
+}

@@ -103,56 +103,41 @@ fn labs_in(route: &Route) -> Vec<&str> {
 pub use crate::ui::lazy::omit_lazy_views;
 
 /// The prerenderer's inputs and outputs.
-#[derive(Debug)]
+#[derive(Debug, PartialEq, clap::Parser)]
+#[command(args_override_self = true)]
 pub struct Options {
+    /// `index.html`, with the final names of its assets.
+    #[arg(long)]
     template: PathBuf,
     /// The chunk manifest: one line per chunk, with its name and the URLs of its files.
+    #[arg(long, alias = "parts")]
     chunks: Option<PathBuf>,
+    /// The output folder for the pages.
+    #[arg(long)]
     out: PathBuf,
+    /// The path of the site on its host. Only `404.html` and `shell.html` depend on it.
+    #[arg(long, default_value = "/", value_parser = parse_base_path)]
     base_path: String,
     /// The output path of the LMS course listing, if wanted.
+    #[arg(long)]
     courses: Option<PathBuf>,
     /// The output folder for preview image specs, if wanted.
+    #[arg(long)]
     previews: Option<PathBuf>,
     /// The absolute URL of the site root, if known.
+    #[arg(long)]
     site_url: Option<String>,
     /// The folder of per-lab style sheets, unless every page loads all styles.
+    #[arg(long, alias = "looks")]
     stylesheets: Option<PathBuf>,
 }
 
-impl Options {
-    /// Parses the command line.
-    ///
-    /// # Errors
-    /// Describes the invalid or missing option.
-    pub fn parse(arguments: &[String]) -> Result<Options, String> {
-        let (mut template, mut out, mut base_path, mut courses) = (None, None, "/".to_owned(), None);
-        let (mut chunks, mut previews, mut site_url, mut stylesheets) = (None, None, None, None);
-        for pair in arguments.chunks(2) {
-            let [name, value] = pair else { return Err(format!("{} needs a value", pair[0])) };
-            match name.as_str() {
-                "--template" => template = Some(PathBuf::from(value)),
-                "--parts" => chunks = Some(PathBuf::from(value)),
-                "--out" => out = Some(PathBuf::from(value)),
-                "--courses" => courses = Some(PathBuf::from(value)),
-                "--previews" => previews = Some(PathBuf::from(value)),
-                "--site-url" => site_url = Some(value.clone()),
-                "--looks" => stylesheets = Some(PathBuf::from(value)),
-                "--base-path" if value.starts_with('/') && value.ends_with('/') => base_path.clone_from(value),
-                "--base-path" => return Err(format!("--base-path must start and end with a slash, got `{value}`")),
-                _ => {
-                    return Err(format!(
-                        "unknown option {name}; expected one of --template, --parts, --out, --courses, --previews, \
-                         --site-url, --looks or --base-path"
-                    ));
-                }
-            }
-        }
-        let template = template.ok_or("--template is missing")?;
-        let out = out.ok_or("--out is missing")?;
-        Ok(Options { template, chunks, out, base_path, courses, previews, site_url, stylesheets })
-    }
+fn parse_base_path(path: &str) -> Result<String, &'static str> {
+    let is_valid = path.starts_with('/') && path.ends_with('/');
+    is_valid.then(|| path.to_owned()).ok_or("it must start and end with a slash")
+}
 
+impl Options {
     /// Writes every page and returns the number of pages.
     ///
     /// # Errors

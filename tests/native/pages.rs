@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::sync::LazyLock;
 
+use clap::Parser;
 use faultline::app::{App, AppProps};
 use faultline::content::{self, TextBundle};
 use faultline::labs;
@@ -42,7 +43,7 @@ static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
     let template = out.path().join("template");
     fs::write(&template, text).expect("a file");
     let [template, folder] = [&template, out.path()].map(|path| path.display().to_string());
-    let options = Options::parse(&["--template".to_owned(), template, "--out".to_owned(), folder]).expect("options");
+    let options = Options::parse_from(["pages", "--template", &template, "--out", &folder]);
     let Ok(n_pages) = options.write_site() else { panic!("the site can be written") };
     let routes = Route::all().into_iter().map(|route| format!("{}index.html", route.path()));
     let paths: Vec<String> = routes.chain(["404.html".to_owned()]).collect();

@@ -1,0 +1,139 @@
+//! The command line of `faultline`. The doc comments on its types are the help text.
+
+use std::ffi::OsString;
+
+use clap::{Args, CommandFactory, Parser, Subcommand, value_parser};
+use faultline::ssg;
+
+/// A playground for reliable distributed systems.
+///
+/// Without a command, serves the playground and opens it in your browser. No network is needed.
+#[derive(Debug, Parser)]
+#[command(name = "faultline", version, args_conflicts_with_subcommands = true, args_override_self = true)]
+struct Cli {
+    #[command(subcommand)]
+    command: Option<Command>,
+    #[command(flatten)]
+    serve: ServeArgs,
+}
+
+#[derive(Debug, PartialEq, Subcommand)]
+pub enum Command {
+    /// Serve the playground and open it in your browser (the default)
+    Serve(ServeArgs),
+    /// Run a lab and print the result
+    #[command(after_help = "Examples:\n  faultline report quorum \"r=1&do=0 write c0 x=1;9 read c1 x\"\n  \
+                            faultline report \"http://127.0.0.1:8080/labs/quorum/?r=1\"")]
+    Report {
+        /// A lab's id, such as `quorum`, or the URL of a lab
+        lab: String,
+        /// The lab's settings and steps, as an unencoded query string
+        #[arg(allow_hyphen_values = true)]
+        query: Option<String>,
+    },
+    /// List the settings that an embed can lock and the elements that it can hide
+    #[command(visible_alias = "knobs")]
+    EmbedOptions {
+        /// A lab's id, such as `quorum`
+        lab: String,
+    },
+    /// Open a recorded run or a server script in your browser, or run a script in the terminal
+    #[command(after_help = "Examples:\n  faultline play my.run\n  \
+                            faultline play mine.js \"0 write c0 r0 x=1;9 read c1 r1 x\"")]
+    Play {
+        /// A `.run` file recorded with faultline-model, or a server script
+        #[arg(allow_hyphen_values = true)]
+        file: String,
+        /// Run the script through these steps and print the trace, instead of opening the browser
+        #[arg(allow_hyphen_values = true)]
+        steps: Option<String>,
+    },
+    /// Search for a run in which a server script fails a challenge (a counterexample)
+    #[command(after_help = "Example:\n  faultline hunt mine.js wait-for-two")]
+    Hunt {
+        /// A server script
+        #[arg(allow_hyphen_values = true)]
+        file: String,
+        /// A challenge of "Write it yourself", such as `wait-for-two`
+        challenge: String,
+    },
+    /// Prerender the site's pages (used by `cargo xtask build`)
+    #[command(hide = true)]
+    Pages(ssg::Options),
+}
+
+#[derive(Debug, PartialEq, Args)]
+pub struct ServeArgs {
+    /// The port to listen on. Browsers store answers separately for each port
+    #[arg(long, default_value_t = 8080, value_parser = value_parser!(u16).range(1..))]
+    pub port: u16,
+    /// Do not open the browser
+    #[arg(long)]
+    pub no_open: bool,
+}
+
+/// Parses a command line, including the program name.
+///
+/// # Errors
+/// Returns a usage error, or the text for `--help` or `--version`.
+pub fn parse(mut args: Vec<OsString>) -> Result<Command, clap::Error> {
+    // `faultline help <anything>` has always succeeded, so fall back to the general help.
+    if args.get(1).is_some_and(|arg| arg == "help") {
+        let names_command = args.get(2).is_some_and(|arg| Cli::command().find_subcommand(arg).is_some());
+        args.truncate(if names_command { 3 } else { 2 });
+    }
+    let cli = Cli::try_parse_from(args)?;
+    Ok(cli.command.unwrap_or(Command::Serve(cli.serve)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse_args(args: &[&str]) -> Result<Command, clap::Error> {
+        parse(["faultline"].iter().chain(args).map(OsString::from).collect())
+    }
+
+    #[test]
+    fn released_invocations_are_accepted() {
+        let serve = |port, no_open| Command::Serve(ServeArgs { port, no_open });
+        let play = |file: &str, steps: Option<&str>| Command::Play { file: file.into(), steps: steps.map(Into::into) };
+        let report = |lab: &str, query: Option<&str>| Command::Report { lab: lab.into(), query: query.map(Into::into) };
+        for (args, expected) in [
+            (&[][..], serve(8080, false)),
+            (&["--no-open", "--port", "9000"], serve(9000, true)),
+            (&["serve", "--port", "9000", "--no-open"], serve(9000, true)),
+            (&["--port", "1", "--port", "2", "--no-open", "--no-open"], serve(2, true)),
+            (&["serve", "--port", "1", "--port", "2"], serve(2, false)),
+            (&["knobs", "cap"], Command::EmbedOptions { lab: "cap".into() }),
+            (&["embed-options", "cap"], Command::EmbedOptions { lab: "cap".into() }),
+            (&["report", "quorum"], report("quorum", None)),
+            (&["report", "quorum", ""], report("quorum", Some(""))),
+            (&["report", "quorum", "-x=1&r=1"], report("quorum", Some("-x=1&r=1"))),
+            (&["play", "a.run"], play("a.run", None)),
+            (&["play", "-a.js", "0 crash r0"], play("-a.js", Some("0 crash r0"))),
+            (&["hunt", "a.js", "one-leader"], Command::Hunt { file: "a.js".into(), challenge: "one-leader".into() }),
+        ] {
+            assert_eq!(parse_args(args).expect("a valid command line"), expected, "{args:?}");
+        }
+    }
+
+    #[test]
+    fn help_and_usage_errors_name_the_fix() {
+        for (args, exit_code, expected) in [
+            (&["help"][..], 0, "Usage: faultline [OPTIONS]"),
+            (&["help", "me", "please"], 0, "Usage: faultline [OPTIONS]"),
+            (&["-h", "report"], 0, "Usage: faultline [OPTIONS]"),
+            (&["help", "hunt"], 0, "Usage: faultline hunt <FILE> <CHALLENGE>"),
+            (&["play", "--help"], 0, "Usage: faultline play <FILE> [STEPS]"),
+            (&["-V", "more"], 0, concat!("faultline ", env!("CARGO_PKG_VERSION"))),
+            (&["--port", "0"], 2, "1..=65535"),
+            (&["sevre"], 2, "'sevre'"),
+            (&["report"], 2, "<LAB>"),
+            (&["hunt", "a.js"], 2, "Usage: faultline hunt <FILE> <CHALLENGE>"),
+        ] {
+            let error = parse_args(args).expect_err("no command to run");
+            assert!(error.exit_code() == exit_code && error.to_string().contains(expected), "{args:?}: {error}");
+        }
+    }
+}

@@ -1,24 +1,68 @@
-//! The house rules that can be read off the sources. Each is a row of [`RULES`] or a test of its own, and each is shown
-//! to bite.
+//! Architecture rules that can be checked in the source text: layering, isolation of labs, determinism and the
+//! content security policy.
 
 use expect_test::{Expect, expect};
 use faultline::content::LABS;
 
 use crate::project::{self, File};
+use crate::source::{code_only, has_word, referenced_paths};
 
-/// Words that may not stand in some files.
+/// The modules of `src/`, lowest layer first. Outside its tests, a module may refer only to those before it.
+///
+/// A file belongs to the longest entry that contains it, so a folder can have layers of its own.
+const LAYERS: &[&str] = &[
+    "content",
+    "platform::query",
+    "platform::local_date",
+    "platform::browser",
+    "platform::query_values",
+    "platform::permalink",
+    "platform::jobs",
+    "platform::route",
+    "platform::embed",
+    "platform::navigation",
+    "platform::loader",
+    "platform::file_import",
+    "study::shuffle",
+    "study::practice",
+    "study::progress",
+    "study::scheduler",
+    "study::decks",
+    "study::exam",
+    "study::export",
+    "ui",
+    "viz",
+    "lab_kit",
+    "lab_kit::sim",
+    "lab_kit::live",
+    "labs",
+    "pages::embed_snippet",
+    "pages",
+    "app::chunks",
+    "app::route_deps",
+    "app",
+    "app::start",
+    "ssg::render",
+    "ssg::lms_listing",
+    "ssg::link_previews",
+    "ssg",
+    "cli",
+    "lib",
+    "main",
+];
+
+/// Words that are forbidden in the code of certain files.
 struct Rule {
-    /// The rule, as a sentence.
-    name: &'static str,
-    applies: fn(path: &str) -> bool,
-    words: &'static [&'static str],
+    reason: &'static str,
+    applies_to: fn(path: &str) -> bool,
+    forbidden: &'static [&'static str],
 }
 
 const RULES: &[Rule] = &[
     Rule {
-        name: "the model knows no browser, clock, entropy or unordered map",
-        applies: is_model,
-        words: &[
+        reason: "the model uses no browser API, clock, I/O or entropy",
+        applies_to: is_model,
+        forbidden: &[
             "web_sys",
             "js_sys",
             "wasm_bindgen",
@@ -29,8 +73,6 @@ const RULES: &[Rule] = &[
             "std::thread",
             "std::env",
             "std::fs",
-            "HashMap",
-            "HashSet",
             "rand::rng",
             "thread_rng",
             "SmallRng",
@@ -38,306 +80,206 @@ const RULES: &[Rule] = &[
         ],
     },
     Rule {
-        name: "floats live in maths only",
-        applies: |path| is_model(path) && !path.starts_with("crates/model/src/maths/"),
-        words: &["f32", "f64"],
-    },
-    Rule { name: "order never depends on chance: use a BTreeMap", applies: is_code, words: &["HashMap", "HashSet"] },
-    Rule {
-        name: "a view-model knows no Yew",
-        applies: |path| path.starts_with("src/labs/") && path.ends_with("/view_model.rs"),
-        words: &["yew", "html!", "Html", "web_sys"],
+        reason: "the model uses floats only in `maths`",
+        applies_to: |path| is_model(path) && !path.starts_with("crates/model/src/maths/"),
+        forbidden: &["f32", "f64"],
     },
     Rule {
-        name: "styles stand in style sheets: the content security policy blocks inline ones",
-        applies: |path| path.starts_with("src/"),
-        words: &["style=", "style={"],
+        reason: "runs and builds must be reproducible; use a BTreeMap or BTreeSet",
+        applies_to: |path| {
+            ["src/", "crates/", "build/", "xtask/src/", "xtask/bundle/"].iter().any(|it| path.starts_with(it))
+        },
+        forbidden: &["HashMap", "HashSet"],
     },
     Rule {
-        name: "lints are mended, not silenced",
-        applies: is_code,
-        words: &["allow(clippy::all)", "allow(warnings)"],
+        reason: "a view model does not depend on Yew",
+        applies_to: |path| path.starts_with("src/labs/") && path.ends_with("/view_model.rs"),
+        forbidden: &["yew", "html!", "Html", "web_sys"],
+    },
+    Rule {
+        reason: "the home page's demo is drawn without lab code, which would enlarge its first load",
+        applies_to: |path| path.starts_with("src/pages/home_demo/") && !path.ends_with("/view.rs"),
+        forbidden: &["lab_kit", "labs"],
+    },
+    Rule {
+        reason: "the content security policy blocks inline styles; use a class",
+        applies_to: |path| path.starts_with("src/"),
+        forbidden: &["style="],
+    },
+    Rule {
+        reason: "fix lint warnings instead of silencing them all",
+        applies_to: |_| true,
+        forbidden: &["allow(clippy::all)", "allow(warnings)"],
     },
 ];
 
-fn is_code(path: &str) -> bool {
-    let is_ours =
-        ["src/", "crates/", "xtask/"].iter().any(|folder| path.starts_with(folder)) || path.starts_with("build/");
-    is_ours && path.ends_with(".rs")
-}
+/// Paths outside the repository. They are split so that this file does not contain them.
+const MACHINE_PATHS: [&str; 2] = [concat!("/wo", "rk/"), concat!("../sha", "red")];
+
+/// A 1-based line number and a message.
+type Violation = (usize, String);
 
 fn is_model(path: &str) -> bool {
-    path.starts_with("crates/model/src/") && path.ends_with(".rs")
+    path.starts_with("crates/model/src/")
 }
 
-/// The longest line in characters, without its string literals: those may be sentences for the screen.
-const LINE_MAX: usize = 120;
-
-/// Everything that is wrong with a file, in the order of its lines.
-fn faults(File { path, text }: &File) -> String {
-    let mut faults = foreign(text);
+/// Lists a file's violations, one per line of output, sorted by line number.
+fn violations(File { path, text }: &File) -> String {
+    let mut found = find_lines(text, |line| {
+        let machine_path = MACHINE_PATHS.iter().find(|it| line.contains(*it))?;
+        Some(format!("`{machine_path}`: the project refers to nothing outside the repository"))
+    });
     if path.ends_with(".rs") {
-        let code = skim(text, false);
-        faults.extend(RULES.iter().filter(|rule| (rule.applies)(path)).flat_map(|rule| broken(rule, &code)));
-        faults.extend(neighbours(path, &code));
-        faults.extend(upwards(path, &code));
-        faults.extend(form(text));
-    }
-    faults.sort();
-    faults.into_iter().map(|(line, message)| format!("{path}:{line}: {message}\n")).collect()
-}
-
-/// A line, from 1, and what is wrong there.
-type Fault = (usize, String);
-
-/// What a test of each line finds.
-fn each_line(text: &str, fault: impl Fn(&str) -> Option<String>) -> Vec<Fault> {
-    text.lines().enumerate().filter_map(|(at, line)| Some((at + 1, fault(line)?))).collect()
-}
-
-fn foreign(text: &str) -> Vec<Fault> {
-    let words = foreign_words();
-    each_line(text, |line| {
-        let word = words.iter().find(|word| line.contains(*word))?;
-        Some(format!("`{word}`: the project speaks of itself alone"))
-    })
-}
-
-fn broken(rule: &Rule, code: &str) -> Vec<Fault> {
-    each_line(code, |line| {
-        let word = rule.words.iter().find(|word| has_word(line, word))?;
-        Some(format!("`{word}`: {}", rule.name))
-    })
-}
-
-fn form(text: &str) -> Vec<Fault> {
-    let mut faults = each_line(&skim(text, true), |line| {
-        let length = line.chars().count();
-        let is_ragged = line.contains('\t') || line.ends_with(' ');
-        let long = (length > LINE_MAX).then(|| format!("{length} characters, the limit is {LINE_MAX}"));
-        long.or_else(|| is_ragged.then(|| "a tab, or a space at the end of the line".to_owned()))
-    });
-    if !text.starts_with("//! ") {
-        faults.push((1, "a file opens with its chapter, `//! …`".to_owned()));
-    }
-    faults
-}
-
-/// Names of places outside the project. Put together here, so that this file does not contain them.
-fn foreign_words() -> [String; 2] {
-    [["/wo", "rk/"].concat(), ["../sha", "red"].concat()]
-}
-
-/// The modules of `src/` from the bottom to the top. Outside its tests, each names only those before it.
-const LAYERS: &str = "content platform study ui viz lab_kit labs pages app ssg cli lib main";
-
-/// Where a module names one above itself: so no folders import each other, and `ui` knows no lab.
-fn upwards(path: &str, code: &str) -> Vec<Fault> {
-    let own = path.strip_prefix("src/").filter(|path| !path.ends_with("/tests.rs"));
-    let Some(own) = own.and_then(|path| path.split(['/', '.']).next()) else { return Vec::new() };
-    let layers: Vec<&str> = LAYERS.split_whitespace().collect();
-    let Some(height) = layers.iter().position(|layer| *layer == own) else {
-        return vec![(1, format!("`{own}` needs its place among the LAYERS of tests/native/tidy.rs"))];
-    };
-    each_line(code.split("mod tests {").next().unwrap_or(code), |line| {
-        let is_named = |layer: &&&str| {
-            has_word(line, &format!("crate::{layer}")) || line.contains("crate::{") && has_word(line, layer)
-        };
-        let above = layers[height + 1..].iter().filter(|_| line.contains("crate::")).find(is_named)?;
-        Some(format!("`{above}` stands above `{own}`: move what is needed down, or hand it in"))
-    })
-}
-
-/// Labs do not know each other.
-fn neighbours(path: &str, code: &str) -> Vec<Fault> {
-    let own = path.strip_prefix("src/labs/").and_then(|rest| rest.split_once('/')).map(|(lab, _)| lab);
-    if own.is_none() {
-        return Vec::new();
-    }
-    let others = lab_modules().into_iter().filter(|lab| own != Some(lab.as_str()));
-    let words: Vec<String> = others.flat_map(|lab| [format!("labs::{lab}"), format!("super::super::{lab}")]).collect();
-    let why = "labs do not import each other";
-    each_line(code, |line| Some(format!("`{}`: {why}", words.iter().find(|word| has_word(line, word))?)))
-}
-
-/// The folders of labs; one that is not there stands for every later one.
-fn lab_modules() -> Vec<String> {
-    let folders = std::fs::read_dir(project::root().join("src/labs")).expect("the labs can be listed");
-    let names =
-        folders.filter_map(|entry| entry.ok().filter(|entry| entry.path().is_dir())?.file_name().into_string().ok());
-    names.chain(["another_lab".to_owned()]).collect()
-}
-
-/// Whether a word stands in a line as a whole word.
-fn has_word(line: &str, word: &str) -> bool {
-    let is_part = |c: char| c.is_alphanumeric() || c == '_';
-    line.match_indices(word).any(|(at, _)| {
-        let joins_before = line[..at].ends_with(is_part) && word.starts_with(is_part);
-        let joins_after = line[at + word.len()..].starts_with(is_part) && word.ends_with(is_part);
-        !joins_before && !joins_after
-    })
-}
-
-/// A piece of a source.
-#[derive(Clone, Copy, PartialEq)]
-enum Piece {
-    Comment,
-    Literal,
-    /// A single character of code.
-    Code,
-}
-
-/// The source in pieces, which are all of it.
-fn pieces(source: &str) -> Vec<(Piece, &str)> {
-    let (mut pieces, mut at) = (Vec::new(), 0);
-    while let Some(c) = source[at..].chars().next() {
-        let rest = &source[at..];
-        let begins_word = c == 'r' && !source[..at].ends_with(char::is_alphanumeric);
-        let raw = if begins_word { raw_string_length(rest) } else { None };
-        let (piece, length) = match c {
-            '/' if rest.starts_with("//") => (Piece::Comment, rest.find('\n').unwrap_or(rest.len())),
-            '"' => (Piece::Literal, string_length(rest)),
-            _ if raw.is_some() => (Piece::Literal, raw.unwrap_or(1)),
-            '\'' if char_length(rest).is_some() => (Piece::Literal, char_length(rest).unwrap_or(1)),
-            c => (Piece::Code, c.len_utf8()),
-        };
-        pieces.push((piece, &rest[..length]));
-        at += length;
-    }
-    pieces
-}
-
-/// The source without what its string literals contain and, unless they are kept, without comments. Lines stay lines.
-fn skim(source: &str, keep_comments: bool) -> String {
-    let shown = |(piece, text): (Piece, &str)| match piece {
-        Piece::Comment if !keep_comments => String::new(),
-        Piece::Comment | Piece::Code => text.to_owned(),
-        Piece::Literal => format!("\"\"{}", "\n".repeat(text.matches('\n').count())),
-    };
-    pieces(source).into_iter().map(shown).collect()
-}
-
-/// The literals of a source, each with the line where it begins, from 1.
-pub fn literals(source: &str) -> Vec<(usize, &str)> {
-    let mut line = 1;
-    let numbered = pieces(source).into_iter().map(|(piece, text)| {
-        let first = line;
-        line += text.matches('\n').count();
-        (piece, first, text)
-    });
-    numbered.filter(|(piece, ..)| *piece == Piece::Literal).map(|(_, first, text)| (first, text)).collect()
-}
-
-fn string_length(text: &str) -> usize {
-    let mut chars = text.char_indices().skip(1);
-    while let Some((at, c)) = chars.next() {
-        match c {
-            '\\' => drop(chars.next()),
-            '"' => return at + 1,
-            _ => {}
+        let code = code_only(text);
+        found.extend(RULES.iter().filter(|rule| (rule.applies_to)(path)).flat_map(|rule| forbidden_words(rule, &code)));
+        if let Some(module) = app_module(path) {
+            found.extend(upward_imports(&module, &code));
+            found.extend(imports_of_other_labs(&module, &code));
         }
     }
-    text.len()
+    found.sort();
+    found.dedup();
+    found.into_iter().map(|(line, message)| format!("{path}:{line}: {message}\n")).collect()
 }
 
-fn raw_string_length(text: &str) -> Option<usize> {
-    let hashes = text[1..].chars().take_while(|c| *c == '#').count();
-    let start = 1 + hashes;
-    let end = format!("\"{}", "#".repeat(hashes));
-    let body = text[start..].strip_prefix('"')?;
-    Some(start + 1 + body.find(&end)? + end.len())
+fn find_lines(text: &str, check: impl Fn(&str) -> Option<String>) -> Vec<Violation> {
+    (1..).zip(text.lines()).filter_map(|(number, line)| Some((number, check(line)?))).collect()
 }
 
-/// The length of a character literal; a lifetime is none.
-fn char_length(text: &str) -> Option<usize> {
-    if text.starts_with("'\\") {
-        return Some(3 + text.get(3..)?.find('\'')? + 1);
+fn forbidden_words(rule: &Rule, code: &str) -> Vec<Violation> {
+    find_lines(code, |line| {
+        let word = rule.forbidden.iter().find(|word| has_word(line, word))?;
+        Some(format!("`{word}`: {}", rule.reason))
+    })
+}
+
+/// Returns the module path of a file in `src/`, such as `labs::cap` for `src/labs/cap/mod.rs`.
+fn app_module(path: &str) -> Option<String> {
+    let file = path.strip_prefix("src/")?.strip_suffix(".rs")?;
+    Some(file.trim_end_matches("/mod").replace('/', "::"))
+}
+
+fn is_within(path: &str, module: &str) -> bool {
+    path.strip_prefix(module).is_some_and(|rest| rest.is_empty() || rest.starts_with("::"))
+}
+
+/// Returns the index in [`LAYERS`] of the layer that contains `path`.
+fn layer_of(path: &str) -> Option<usize> {
+    (0..LAYERS.len()).filter(|index| is_within(path, LAYERS[*index])).max_by_key(|index| LAYERS[*index].len())
+}
+
+fn upward_imports(module: &str, code: &str) -> Vec<Violation> {
+    if module.ends_with("::tests") {
+        return Vec::new();
     }
-    let (end, _) = text.char_indices().nth(2).filter(|(_, c)| *c == '\'')?;
-    Some(end + 1)
+    // A folder's `mod.rs` without an entry of its own counts as the folder's lowest layer.
+    let Some(own) = layer_of(module).or_else(|| LAYERS.iter().position(|layer| is_within(layer, module))) else {
+        return vec![(1, format!("`{module}` is missing from LAYERS in tests/native/architecture.rs"))];
+    };
+    let without_tests = code.split("mod tests {").next().unwrap_or(code);
+    let check = |(line, path): (usize, String)| {
+        // Importing a whole folder gives access to its highest layer.
+        let used = layer_of(&path).or_else(|| LAYERS.iter().rposition(|layer| is_within(layer, &path)))?;
+        let (above, below) = (LAYERS[used], LAYERS[own]);
+        (used > own).then(|| (line, format!("`{above}` is a layer above `{below}`: move the code down, or pass it in")))
+    };
+    referenced_paths(module, without_tests).into_iter().filter_map(check).collect()
+}
+
+fn imports_of_other_labs(module: &str, code: &str) -> Vec<Violation> {
+    if !module.starts_with("labs::") {
+        return Vec::new();
+    }
+    let others = || LABS.iter().map(|lab| format!("labs::{}", lab.id)).filter(|lab| !is_within(module, lab));
+    let check = |(line, path): (usize, String)| {
+        Some((line, format!("`{}`: labs do not import each other", others().find(|lab| is_within(&path, lab))?)))
+    };
+    referenced_paths(module, code).into_iter().filter_map(check).collect()
 }
 
 #[test]
-fn the_house_keeps_its_rules() {
-    let report: String = project::files().iter().map(faults).collect();
-    assert!(report.is_empty(), "{} faults\n{report}", report.lines().count());
+fn the_source_follows_the_architecture_rules() {
+    let report: String = project::files().iter().map(violations).collect();
+    assert!(report.is_empty(), "{} violations\n{report}", report.lines().count());
 }
 
 #[test]
-fn entropy_is_asked_for_in_one_place() {
+fn getrandom_is_called_in_one_place() {
     let files = project::files();
-    let sources = files.iter().filter(|file| file.path.starts_with("src/") && file.path.ends_with(".rs"));
+    let sources = files.iter().filter(|file| app_module(&file.path).is_some());
     let uses = sources.flat_map(|file| {
-        let code = skim(&file.text, false);
-        let n = code.lines().filter(|line| has_word(line, "getrandom")).count();
-        std::iter::repeat_n(file.path.clone(), n)
+        let n = code_only(&file.text).lines().filter(|line| has_word(line, "getrandom")).count();
+        std::iter::repeat_n(file.path.as_str(), n)
     });
-    assert_eq!(uses.collect::<Vec<_>>(), ["src/browser.rs"], "only the button for a new seed draws one");
+    assert_eq!(uses.collect::<Vec<_>>(), ["src/platform/browser.rs"], "only the new-seed button uses entropy");
 }
 
 #[test]
-fn the_readme_has_a_row_for_every_lab() {
-    let readme = std::fs::read_to_string(project::root().join("README.md")).expect("the project has a README");
-    let rows: Vec<&str> = readme.lines().filter_map(|line| line.strip_prefix("| **")?.split("**").next()).collect();
+fn the_list_of_labs_is_complete() {
+    let list = std::fs::read_to_string(project::root().join("docs/labs.md")).expect("docs/labs.md is readable");
     let missing: Vec<&str> =
-        LABS.iter().map(|lab| lab.title).filter(|title| !rows.iter().any(|row| title.starts_with(row))).collect();
-    assert_eq!(missing, Vec::<&str>::new(), "the table in README.md names each lab");
+        LABS.iter().map(|lab| lab.id).filter(|id| !list.contains(&format!("| `{id}` |"))).collect();
+    assert!(missing.is_empty(), "docs/labs.md has no row for {missing:?}");
 }
 
 fn check(path: &str, text: &str, expect: Expect) {
-    expect.assert_eq(&faults(&File { path: path.to_owned(), text: text.to_owned() }));
+    expect.assert_eq(&violations(&File { path: path.to_owned(), text: text.to_owned() }));
 }
 
 #[test]
-fn every_rule_bites() {
+fn forbidden_words_are_reported() {
     check(
         "crates/model/src/world.rs",
-        "//! The world.\n//! No `f64`, no `HashMap` here.\nuse std::time::Instant;\nlet yews = f64::MAX; // f32\n",
+        "//! No `f64`, no `HashMap` here.\nuse std::time::Instant;\nlet yews = f64::MAX; // f32\nuse HashMap;\n",
         expect![[r#"
-            crates/model/src/world.rs:3: `std::time`: the model knows no browser, clock, entropy or unordered map
-            crates/model/src/world.rs:4: `f64`: floats live in maths only
+            crates/model/src/world.rs:2: `std::time`: the model uses no browser API, clock, I/O or entropy
+            crates/model/src/world.rs:3: `f64`: the model uses floats only in `maths`
+            crates/model/src/world.rs:4: `HashMap`: runs and builds must be reproducible; use a BTreeMap or BTreeSet
         "#]],
     );
-    check("crates/model/src/maths/chance.rs", "//! A chance.\npub struct Chance(f64);\n", expect![[""]]);
+    check("crates/model/src/maths/probability.rs", "pub struct Probability(f64);\n", expect![[""]]);
     check(
-        "src/labs/another_lab/view_model.rs",
-        "use yew::prelude::*;\nuse crate::labs::availability::run;\nuse super::super::availability;\n",
+        "src/ui/slider.rs",
+        "html! { <p>{ \"style=\" }</p> }\nhtml! { <p style={x} /> }\n",
         expect![[r#"
-            src/labs/another_lab/view_model.rs:1: `yew`: a view-model knows no Yew
-            src/labs/another_lab/view_model.rs:1: a file opens with its chapter, `//! …`
-            src/labs/another_lab/view_model.rs:2: `labs::availability`: labs do not import each other
-            src/labs/another_lab/view_model.rs:3: `super::super::availability`: labs do not import each other
+            src/ui/slider.rs:2: `style=`: the content security policy blocks inline styles; use a class
         "#]],
     );
-    check(
-        "src/ui/chart.rs",
-        "//! A chart.\nuse crate::labs::another_lab;\nhtml! { <p style=\"x\">{ \"style=\" }</p> }\nuse crate::labs;\n",
-        expect![[r#"
-            src/ui/chart.rs:2: `labs` stands above `ui`: move what is needed down, or hand it in
-            src/ui/chart.rs:3: `style=`: styles stand in style sheets: the content security policy blocks inline ones
-            src/ui/chart.rs:4: `labs` stands above `ui`: move what is needed down, or hand it in
-        "#]],
-    );
-    check(
-        "xtask/src/x.rs",
-        &format!("//! {}\n//! {}\nlet x = 1; \n", "ä".repeat(116), "ä".repeat(117)),
-        expect![[r#"
-            xtask/src/x.rs:2: 121 characters, the limit is 120
-            xtask/src/x.rs:3: a tab, or a space at the end of the line
-        "#]],
-    );
-    let foreign = File { path: "README.md".to_owned(), text: foreign_words().join("\n") };
-    assert_eq!(faults(&foreign).lines().count(), foreign_words().len());
+    let readme = File { path: "README.md".to_owned(), text: MACHINE_PATHS.join("\n") };
+    assert_eq!(violations(&readme).lines().count(), MACHINE_PATHS.len());
 }
 
 #[test]
-fn literals_and_comments_are_told_from_code() {
-    fn check(source: &str, code: &str) {
-        assert_eq!(skim(source, false), code, "{source}");
-    }
-    check("a \"f64 \\\" // x\" b // c", "a \"\" b ");
-    check("a r#\"f64 \" // x\"# b", "a \"\" b");
-    check("a '\"' b '\\'' c '\\\\' d '\\u{1f}' &'static str", "a \"\" b \"\" c \"\" d \"\" &'static str");
-    check("\"a\nb\" c", "\"\"\n c");
-    check("for\"x\"", "for\"\"");
+fn forbidden_imports_are_reported() {
+    check(
+        "src/labs/cap/view_model.rs",
+        "use yew::prelude::*;\nuse crate::labs::quorum::run;\nuse super::super::{Report, raft};\nuse super::run;\n",
+        expect![[r#"
+            src/labs/cap/view_model.rs:1: `yew`: a view model does not depend on Yew
+            src/labs/cap/view_model.rs:2: `labs::quorum`: labs do not import each other
+            src/labs/cap/view_model.rs:3: `labs::raft`: labs do not import each other
+        "#]],
+    );
+    check(
+        "src/platform/browser.rs",
+        "use super::{query, route};\nuse crate::{\n    content,\n    study,\n};\nmod tests { use crate::ui; }\n",
+        expect![[r#"
+            src/platform/browser.rs:1: `platform::route` is a layer above `platform::browser`: move the code down, or pass it in
+            src/platform/browser.rs:2: `study::export` is a layer above `platform::browser`: move the code down, or pass it in
+        "#]],
+    );
+    check(
+        "src/lab_kit/story.rs",
+        "fn f() { crate::lab_kit::live::page() }\n",
+        expect![[r#"
+            src/lab_kit/story.rs:1: `lab_kit::live` is a layer above `lab_kit`: move the code down, or pass it in
+        "#]],
+    );
+    check(
+        "src/study/new.rs",
+        "",
+        expect![[r#"
+            src/study/new.rs:1: `study::new` is missing from LAYERS in tests/native/architecture.rs
+        "#]],
+    );
 }

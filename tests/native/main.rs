@@ -19,6 +19,7 @@ mod pages;
 mod parity;
 mod project;
 mod reports;
+mod source;
 mod syllabus;
 mod term_links;
 mod verdicts;

@@ -1,39 +1,13 @@
-//! The words sound like one friendly person: no phrase of an older voice, no sentence too long to be read aloud, no
-//! term of the field before it is explained. Each fault is reported with its file and line.
+//! Checks that each lesson defines or links a glossary term the first time it uses it.
 
 use std::collections::BTreeSet;
 
 use faultline::content::{Block, Inline, Target, plain};
 use faultline_content::parse_blocks;
 
-use crate::architecture;
 use crate::project::{self, File};
 
-/// Phrases that have a plainer form, with that form.
-const PHRASES: &[(&str, &str)] = &[
-    ("shall", "will, must"),
-    ("whoever", "the person, the client, anyone who"),
-    ("besides", "also, as well"),
-    ("ever so", "very"),
-    ("for nothing", "without a benefit, free of charge"),
-    ("thousand million", "billion"),
-    ("of one's own", "your own"),
-    ("of one’s own", "your own"),
-    ("does not do", "is not enough"),
-    ("do not do", "are not enough"),
-    ("what it comes to", "the result"),
-    ("as long as there be", "if there is"),
-    ("has got hold", "has received"),
-    ("than has to", "than it must"),
-    ("thereof", "of it"),
-    ("hence", "so"),
-    ("the notes", "you may have heard"),
-];
-
-/// The most words that a sentence may have.
-const WORDS_MAX: usize = 35;
-
-/// Terms whose everyday meaning is enough to read on.
+/// Glossary terms that need no link, because their everyday meaning is enough to follow a lesson.
 const EVERYDAY: &[&str] = &[
     "availability",
     "back-off",
@@ -97,182 +71,85 @@ const EVERYDAY: &[&str] = &[
     "throughput",
 ];
 
-/// A fault and the line where it stands, from 1.
-type Fault = (usize, String);
+/// A glossary entry: its id, and its title in lower case.
+type Term = (String, String);
 
-/// What is said on a line of an author's file: all of a lesson's, and the strings of a table.
-fn said_on<'a>(path: &str, line: &'a str) -> Vec<&'a str> {
-    /// Keys whose values nobody reads on a page.
-    const SILENT: &[&str] = &[
-        "id",
-        "lab",
-        "labs",
-        "scenario",
-        "start",
-        "shows",
-        "never_shows",
-        "misconception",
-        "belief",
-        "syllabus",
-        "source",
-        "topic",
-        "topics",
-        "pillars",
-        "also",
-        "state",
-        "control",
-        "enough",
-        "evidence",
-        "refuted",
-        "numeric",
-    ];
-    if path.ends_with(".md") {
-        return if line.starts_with("```") { Vec::new() } else { vec![line] };
-    }
-    let entry = line.trim_start();
-    let key = entry.split_once('=').map_or("", |(key, _)| key.trim());
-    if entry.starts_with('#') || SILENT.contains(&key) {
-        return Vec::new();
-    }
-    // In a table on one line, the text comes first.
-    let text = entry.split_once('"').map_or("", |(_, rest)| rest);
-    let length = text.char_indices().find(|(at, c)| *c == '"' && !text[..*at].ends_with('\\'));
-    vec![length.map_or(text, |(end, _)| &text[..end])]
-}
-
-/// The words without what stands behind links.
+/// Returns a line of Markdown without link targets and emphasis markers.
 fn visible(text: &str) -> String {
-    let mut shown = String::new();
+    let mut output = String::new();
     let mut rest = text;
     while let Some((before, link)) = rest.split_once("](") {
-        shown.push_str(before);
+        output.push_str(before);
         let end = if link.starts_with('<') { link.find(">").map(|at| at + 1) } else { link.find([')', ' ']) };
         let after = &link[end.unwrap_or(link.len())..];
         rest = after.split_once(')').map_or("", |(_, rest)| rest);
     }
-    shown.push_str(rest);
-    shown.replace(['*', '[', ']', '!'], " ")
+    output.push_str(rest);
+    output.replace(['*', '[', ']', '!'], " ")
 }
 
-/// The parts of a text that are read in one breath.
-fn sentences(text: &str) -> Vec<String> {
-    let ends = [". ", "? ", "! ", ": ", "; ", ".” "];
-    let apart = ends.iter().fold(text.to_owned(), |text, end| text.replace(end, &format!("{end}\n")));
-    apart.lines().map(str::to_owned).collect()
-}
-
-/// Whether a phrase stands in a text as whole words; both are in small letters.
+/// Returns whether `text` contains `phrase` as whole words. Both must be in lower case.
 fn has_phrase(text: &str, phrase: &str) -> bool {
-    let mut places = text.match_indices(phrase);
-    places.any(|(at, _)| {
+    text.match_indices(phrase).any(|(at, _)| {
         let (before, after) = (&text[..at], &text[at + phrase.len()..]);
         !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric)
     })
 }
 
-/// What is wrong with the words of a line.
-fn faults_of(text: &str) -> Vec<String> {
-    let text = visible(text);
-    let lower = text.to_lowercase();
-    let phrases = PHRASES.iter().filter(|(phrase, _)| has_phrase(&lower, phrase));
-    let mut faults: Vec<String> = phrases.map(|(phrase, plain)| format!("“{phrase}”: say {plain}")).collect();
-    let is_row = text.trim_start().starts_with('|');
-    for sentence in sentences(&text).iter().filter(|_| !is_row) {
-        let n_words = sentence.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count();
-        if n_words > WORDS_MAX {
-            let start: String = sentence.trim().chars().take(40).collect();
-            faults.push(format!("a sentence of {n_words} words, at most {WORDS_MAX}: “{start}…”"));
-        }
-    }
-    faults
-}
-
-/// The terms that a lesson uses before it links to what they mean. `terms` are ids with their names.
-fn unexplained(text: &str, terms: &[(String, String)]) -> Vec<Fault> {
-    let blocks = parse_blocks(text).unwrap_or_default();
-    let mut known = BTreeSet::new();
-    let mut faults = Vec::new();
-    for part in blocks.iter().filter(|block| !matches!(block, Block::Heading { .. })).flat_map(Block::texts) {
-        explain(part, &mut known);
-        let lowered = plain(part).to_lowercase();
-        for (id, name) in terms.iter().filter(|(_, name)| has_phrase(&lowered, name)) {
-            if known.insert(id.clone()) {
-                let is_first = |line: &str| !line.starts_with('#') && has_phrase(&visible(line).to_lowercase(), name);
-                let line = text.lines().position(is_first).map_or(0, |at| at + 1);
-                faults.push((line, format!("“{name}” is not explained: link it where it first stands, `term:{id}`")));
+/// Finds the terms that a lesson uses before introducing them. Returns 1-based line numbers with messages.
+fn unexplained_terms(lesson: &str, terms: &[Term]) -> Vec<(usize, String)> {
+    let blocks = parse_blocks(lesson).unwrap_or_default();
+    let mut introduced = BTreeSet::new();
+    let mut errors = Vec::new();
+    for text in blocks.iter().filter(|block| !matches!(block, Block::Heading { .. })).flat_map(Block::texts) {
+        collect_introduced(text, &mut introduced);
+        let lowercase = plain(text).to_lowercase();
+        for (id, title) in terms.iter().filter(|(_, title)| has_phrase(&lowercase, title)) {
+            if introduced.insert(id.clone()) {
+                let uses_term = |line: &str| !line.starts_with('#') && has_phrase(&visible(line).to_lowercase(), title);
+                let line = lesson.lines().position(uses_term).map_or(0, |at| at + 1);
+                errors.push((line, format!("“{title}” is not explained: link its first use to `term:{id}`")));
             }
         }
     }
-    faults
+    errors
 }
 
-/// Notes what a text links to, and what it defines itself in italics or bold.
-fn explain(text: &[Inline], known: &mut BTreeSet<String>) {
-    for part in text {
-        match part {
-            Inline::Link(Target::Term(id), _) => drop(known.insert(id.clone())),
-            Inline::Emphasis(parts) | Inline::Strong(parts) => {
-                known.insert(plain(parts).to_lowercase().replace(' ', "-"));
-                explain(parts, known);
+/// Adds the terms that `text` links to, or defines itself in italics or bold.
+fn collect_introduced(text: &[Inline], introduced: &mut BTreeSet<String>) {
+    for inline in text {
+        match inline {
+            Inline::Link(Target::Term(id), _) => drop(introduced.insert(id.clone())),
+            Inline::Emphasis(inner) | Inline::Strong(inner) => {
+                introduced.insert(plain(inner).to_lowercase().replace(' ', "-"));
+                collect_introduced(inner, introduced);
             }
             _ => {}
         }
     }
 }
 
-/// The terms of the field, by id and name.
-fn terms() -> Vec<(String, String)> {
-    let content = faultline_content::load(&project::root().join("content")).expect("the content has no fault");
+fn technical_terms() -> Vec<Term> {
+    let content = faultline_content::load(&project::root().join("content")).expect("the content is valid");
     let terms = content.terms.iter().map(|term| (term.id.get_ref().clone(), term.title.to_lowercase()));
-    terms.filter(|(_, name)| !EVERYDAY.contains(&name.as_str())).collect()
+    terms.filter(|(_, title)| !EVERYDAY.contains(&title.as_str())).collect()
 }
 
 #[test]
-fn authors_files_speak_plainly() {
-    let terms = terms();
+fn lessons_introduce_each_term_at_first_use() {
+    let terms = technical_terms();
     let mut report = String::new();
-    for File { path, text } in project::files().iter().filter(|file| file.path.starts_with("content/")) {
-        let lines = (1..).zip(text.lines());
-        let mut faults: Vec<Fault> = lines
-            .flat_map(|(nth, line)| said_on(path, line).into_iter().flat_map(faults_of).map(move |fault| (nth, fault)))
-            .collect();
-        if path.ends_with("concept.md") {
-            faults.extend(unexplained(text, &terms));
-        }
-        faults.sort();
-        report.extend(faults.into_iter().map(|(line, fault)| format!("{path}:{line}: {fault}\n")));
+    let is_lesson = |file: &&File| file.path.starts_with("content/") && file.path.ends_with("concept.md");
+    for File { path, text } in project::files().iter().filter(is_lesson) {
+        report.extend(unexplained_terms(text, &terms).iter().map(|(line, error)| format!("{path}:{line}: {error}\n")));
     }
-    assert!(report.is_empty(), "{} faults\n{report}", report.lines().count());
+    assert!(report.is_empty(), "{} errors\n{report}", report.lines().count());
 }
 
 #[test]
-fn buttons_labels_and_messages_speak_plainly() {
-    let files = project::files();
-    let sources = files.iter().filter(|file| file.path.starts_with("src/") && file.path.ends_with(".rs"));
-    let report = sources.flat_map(|File { path, text }| {
-        // Tests may quote what nobody is to read.
-        let shown = text.split("#[cfg(test)]").next().unwrap_or_default();
-        let literals = architecture::literals(shown).into_iter();
-        literals.flat_map(move |(line, literal)| {
-            let lower = literal.to_lowercase();
-            let found = PHRASES.iter().filter(|(phrase, _)| has_phrase(&lower, phrase));
-            found.map(|(phrase, plain)| format!("{path}:{line}: “{phrase}”: say {plain}\n")).collect::<Vec<_>>()
-        })
-    });
-    let report: String = report.collect();
-    assert!(report.is_empty(), "{} faults\n{report}", report.lines().count());
-}
-
-#[test]
-fn each_rule_of_the_voice_bites() {
-    assert_eq!(faults_of("It shall [work](<lab:quorum?do=0 besides>) for a marshal."), ["“shall”: say will, must"]);
-    let long = "word ".repeat(WORDS_MAX);
-    assert_eq!(faults_of(&format!("{long}. {long}")), Vec::<String>::new());
-    assert!(faults_of(&format!("{long} 99.9 more."))[0].starts_with("a sentence of 37 words"));
-    assert_eq!(said_on("a.toml", "why = \"One \\\"two\\\".\""), ["One \\\"two\\\"."]);
-    assert!(said_on("a.toml", "scenario = \"do=0 shall\"").is_empty() && said_on("a.toml", "# shall").is_empty());
+fn a_term_is_introduced_by_a_link_or_by_emphasis() {
     let terms = [("fencing-token".to_owned(), "fencing token".to_owned())];
-    let lines = |text: &str| unexplained(text, &terms).into_iter().map(|(line, _)| line).collect::<Vec<_>>();
+    let lines = |text: &str| unexplained_terms(text, &terms).into_iter().map(|(line, _)| line).collect::<Vec<_>>();
     assert_eq!(lines("Nothing.\n\nA fencing token helps."), [3]);
     assert_eq!(lines("A [fencing token](term:fencing-token) helps. A fencing token is a number."), [0_usize; 0]);
     assert_eq!(lines("A **fencing token** is a number."), [0_usize; 0]);

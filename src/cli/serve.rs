@@ -25,7 +25,7 @@ pub fn serve(port: u16, open_browser: bool, page: StartPage) -> Result<(), Strin
     if SITE.entries().is_empty() {
         return if page.url.is_empty() { run_dev_server(port) } else { Err(NO_SITE.to_owned()) };
     }
-    let (listener, address) = faultline_server::listen(port, "faultline")?;
+    let (listener, address) = faultline_static_server::listen(port, "faultline")?;
     let url = format!("http://{address}/{}", page.url);
     println!("Faultline runs at {url} (stop with Ctrl-C)");
     if open_browser && let Err(error) = open::that_detached(&url) {
@@ -36,7 +36,7 @@ pub fn serve(port: u16, open_browser: bool, page: StartPage) -> Result<(), Strin
         Some((extra_path, bytes)) if extra_path == path => Some(bytes.clone()),
         _ => SITE.get_file(path).map(|file| file.contents().to_vec()),
     };
-    faultline_server::serve(&listener, move |request| faultline_server::serve_file(request, &read));
+    faultline_static_server::serve(&listener, move |request| faultline_static_server::serve_file(request, &read));
     Ok(())
 }
 

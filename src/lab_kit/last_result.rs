@@ -6,6 +6,12 @@ use std::rc::Rc;
 /// The last computed value and its key.
 pub struct LastResult<K, V>(RefCell<Option<(K, Rc<V>)>>);
 
+impl<K: Clone + PartialEq, V> Default for LastResult<K, V> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl<K: Clone + PartialEq, V> LastResult<K, V> {
     /// Creates an empty cache.
     pub const fn new() -> LastResult<K, V> {

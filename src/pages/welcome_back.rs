@@ -18,7 +18,7 @@ use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::placeholder;
 use crate::viz::chart::heatmap::date_name;
 
-lazy_view! { pub static WELCOME_BACK: () = studying::coming_back(render); }
+lazy_view! { pub static WELCOME_BACK: () = studying::welcome_back(render); }
 
 fn render(_: &()) -> Html {
     html! { <WelcomeBack /> }

@@ -6,8 +6,8 @@
 //! ```
 //!
 //! Standalone pages need almost none of this, so most of it is in `static/frame.js`, which loads only if the query has
-//! `embed=1`. That script hides and locks elements, reports the height and talks to the host. This module does the rest.
-//! It separates the embed options from the page's query while keeping them in the URL, restores locked settings
+//! `embed=1`. That script hides and locks elements, reports the height and talks to the host. This module does the
+//! rest. It separates the embed options from the page's query while keeping them in the URL, restores locked settings
 //! ([`apply_locks`]), adds the host's goal, and sends events to the script ([`post_to_host`]).
 
 use std::cell::RefCell;

@@ -15,7 +15,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline_model::prng::Fnv1a;
-use faultline_server::CSP_META;
+use faultline_static_server::CSP_META;
 
 pub use self::render::render;
 use crate::app::chunks::Chunk;

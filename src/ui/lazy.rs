@@ -5,12 +5,12 @@
 //! is idle.
 //!
 //! ```text
-//! lazy_view! { static LAZY_TABS: ReplayPage<QuorumConfig> = quorum_below::quorum_panels(tabs::render_tabs); }
+//! lazy_view! { static LAZY_TABS: ReplayPage<QuorumConfig> = quorum_tabs::quorum_tabs(tabs::render_tabs); }
 //! …
 //! let tabs = use_lazy_idle(&LAZY_TABS);   and then   { tabs.render(&page) }
 //! ```
 //!
-//! Several views can share a chunk, such as `quorum_below` here. In unsplit builds every view is available at once.
+//! Several views can share a chunk, such as `quorum_tabs` here. In unsplit builds every view is available at once.
 
 #[cfg(feature = "split")]
 use std::sync::OnceLock;

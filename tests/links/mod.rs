@@ -4,8 +4,8 @@
 //! quorum?n=5&r=3&w=3 gncsjq2      lab, encoded query, trace fingerprint
 //! ```
 //!
-//! `UPDATE_EXPECT=1 cargo test --test native` appends links to the current version's file and changes none. Files of older
-//! versions are never modified. The native tests replay every link, and the browser tests a sample.
+//! `UPDATE_EXPECT=1 cargo test --test native` appends links to the current version's file and changes none. Files of
+//! older versions are never modified. The native tests replay every link, and the browser tests a sample.
 
 use faultline::labs::{self, LabDescriptor};
 use faultline_model::VERSION;

@@ -282,11 +282,11 @@ fn prerender(tools: NativeTools, template: &str, chunk_list: &str, work: &WorkDi
     files::write(&template_file, template)?;
     files::write(&chunk_list_file, chunk_list)?;
     let mut command = tools.command("faultline");
-    command.arg("pages").arg("--template").arg(template_file).arg("--parts").arg(chunk_list_file);
+    command.arg("pages").arg("--template").arg(template_file).arg("--chunks").arg(chunk_list_file);
     command.arg("--out").arg(work.staging()).args(["--base-path", &options.base_path]);
     command.arg("--courses").arg(work.course_listing());
     if options.mode.is_split() {
-        command.arg("--looks").arg(work.sources().join(LAB_STYLES_DIR));
+        command.arg("--stylesheets").arg(work.sources().join(LAB_STYLES_DIR));
     }
     if !options.mode.is_dev() {
         files::recreate_dir(&work.preview_inputs())?;

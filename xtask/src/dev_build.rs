@@ -14,7 +14,7 @@ use crate::{
     files, precache, setup, shell,
 };
 use anyhow::Result;
-use faultline_server::POLICY;
+use faultline_static_server::CSP_META;
 use std::{
     path::{Path, PathBuf},
     time::Instant,
@@ -97,7 +97,7 @@ impl DevSite {
 /// Turns the template into the app shell, with root-relative URLs and the Content Security Policy.
 fn app_shell(template: &str) -> String {
     let charset = "<meta charset=\"utf-8\">";
-    template.replace(charset, &format!("{charset}{POLICY}")).replace("\"./", "\"/").replace("%DESCRIPTION%", "")
+    template.replace(charset, &format!("{charset}{CSP_META}")).replace("\"./", "\"/").replace("%DESCRIPTION%", "")
 }
 
 /// Generates the list of what an embedding page can lock and hide in a lab, if `path` names such a list.

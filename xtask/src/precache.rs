@@ -30,14 +30,14 @@ const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".t
 
 /// Name prefixes of the precached chunks: the students' pages, shared code and presenter mode. The others, such as the
 /// teachers' pages, custom decks and exams, are deferred.
-const PRECACHED_CHUNKS: [&str; 7] = ["opening", "reading", "studying", "tonight", "progress", "shared_", "hall"];
+const PRECACHED_CHUNKS: [&str; 7] = ["opening", "reading", "studying", "tonight", "progress", "shared_", "presenter"];
 /// The labs that `content/labs.toml` marks for precaching. The content build reports any errors in that file.
 static PRECACHED_LABS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let labs_toml = fs::read_to_string(crate::root().join("content/labs.toml"));
     labs_toml.ok().and_then(|text| parse_precached_labs(&text)).unwrap_or_default()
 });
 /// Name suffixes of the chunks that are deferred in every lab: the counterexample search and live mode.
-const DEFERRED_SUFFIXES: [&str; 2] = ["_search", "_living"];
+const DEFERRED_SUFFIXES: [&str; 2] = ["_search", "_live"];
 /// Name prefixes of lazy-loaded scripts: the XLSX reader and the QR code generator.
 const DEFERRED_SCRIPTS: [&str; 4] = ["workbook-", "fflate-", "numfmt-", "qr-"];
 /// The name prefix of a file that only deferred chunks share.
@@ -137,7 +137,7 @@ mod tests {
 
     #[test]
     fn labs_toml_decides_which_labs_are_precached() {
-        let chunks = ["quorum", "quorum_below", "quorum_search", "flips"];
+        let chunks = ["quorum", "quorum_tabs", "quorum_search", "flips"];
         assert_eq!(chunks.map(is_deferred_chunk), [false, false, true, true]);
     }
 
@@ -162,11 +162,11 @@ mod tests {
     #[test]
     fn unlisted_and_on_demand_chunks_are_deferred() {
         for chunk in
-            ["a_new_lab", "a_new_lab_below", "a_new_lab_picture", "teaching", "later_7", "quorum_search", "cap_living"]
+            ["a_new_lab", "a_new_lab_tabs", "a_new_lab_static", "teaching", "later_7", "quorum_search", "cap_live"]
         {
             assert!(is_deferred_chunk(chunk), "{chunk}");
         }
-        for chunk in ["quorum", "quorum_below", "cap_picture", "shared_3", "studying"] {
+        for chunk in ["quorum", "quorum_tabs", "cap_static", "shared_3", "studying"] {
             assert!(!is_deferred_chunk(chunk), "{chunk}");
         }
     }

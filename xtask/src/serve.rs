@@ -4,7 +4,7 @@
 //! writes the site to `target/site/dev`, leaving `dist/` alone. After a failed build the server keeps the last good
 //! site, and reports the failure in the terminal and in a banner on the page.
 //!
-//! HTTP handling is in [`faultline_server`], which the installed CLI uses too.
+//! HTTP handling is in [`faultline_static_server`], which the installed CLI uses too.
 
 use crate::{
     dev_build::{self, DevSite},
@@ -12,7 +12,7 @@ use crate::{
     watch::Snapshot,
 };
 use anyhow::{Error, Result};
-use faultline_server::{LOST, Request};
+use faultline_static_server::{NOT_FOUND_PAGE, Request};
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -62,7 +62,7 @@ impl LiveReload {
 
 /// Builds and serves the site until the process is stopped.
 pub fn run(port: u16) -> Result<()> {
-    let (listener, _) = faultline_server::listen(port, COMMAND).map_err(Error::msg)?;
+    let (listener, _) = faultline_static_server::listen(port, COMMAND).map_err(Error::msg)?;
     let mut site = DevSite::new();
     let reload = Arc::new(LiveReload::default());
     // Starting the ids at the current time lets a page from an earlier server process notice the restart.
@@ -71,7 +71,7 @@ pub fn run(port: u16) -> Result<()> {
     let mut snapshot = Snapshot::take();
     let (dir, shared_reload) = (site.dir.clone(), reload.clone());
     thread::spawn(move || {
-        faultline_server::answer_each(&listener, move |request| handle(request, &dir, &shared_reload));
+        faultline_static_server::serve(&listener, move |request| handle(request, &dir, &shared_reload));
     });
     println!("Serving http://127.0.0.1:{port}/ once the first build finishes (press Ctrl-C to stop)");
     rebuild(&mut site, &reload, true);
@@ -85,10 +85,10 @@ pub fn run(port: u16) -> Result<()> {
 
 /// Serves a directory on a free port until the process exits. Returns its URL.
 pub fn serve_dir(dir: PathBuf) -> Result<String> {
-    let (listener, address) = faultline_server::listen(0, COMMAND).map_err(Error::msg)?;
+    let (listener, address) = faultline_static_server::listen(0, COMMAND).map_err(Error::msg)?;
     let read = move |path: &str| fs::read(dir.join(path)).ok();
     thread::spawn(move || {
-        faultline_server::answer_each(&listener, move |request| faultline_server::answer(request, &read));
+        faultline_static_server::serve(&listener, move |request| faultline_static_server::serve_file(request, &read));
     });
     Ok(format!("http://{address}/"))
 }
@@ -110,13 +110,13 @@ fn rebuild(site: &mut DevSite, reload: &LiveReload, code_changed: bool) {
 fn handle(request: Request, dir: &Path, reload: &LiveReload) {
     let url = request.url().to_string();
     if url == "/__dev/reload.js" {
-        faultline_server::send(request, 200, "text/javascript; charset=utf-8", RELOAD_SCRIPT.as_bytes());
+        faultline_static_server::send(request, 200, "text/javascript; charset=utf-8", RELOAD_SCRIPT.as_bytes());
     } else if let Some(seen_id) = url.strip_prefix("/__dev/wait?seen=") {
         let status = reload.wait_for_change(seen_id.parse().ok());
         let json = format!("{{\"build\":{},\"failed\":{}}}", status.id, status.failed);
-        faultline_server::send(request, 200, "application/json", json.as_bytes());
+        faultline_static_server::send(request, 200, "application/json", json.as_bytes());
     } else {
-        faultline_server::answer(request, &|path| read_file(dir, path));
+        faultline_static_server::serve_file(request, &|path| read_file(dir, path));
     }
 }
 
@@ -126,7 +126,7 @@ fn read_file(dir: &Path, path: &str) -> Option<Vec<u8>> {
         return Some(bytes);
     }
     // A path with a dot is a missing asset, not a route.
-    let is_route = path == LOST || path.strip_suffix("index.html").is_some_and(|route| !route.contains('.'));
+    let is_route = path == NOT_FOUND_PAGE || path.strip_suffix("index.html").is_some_and(|route| !route.contains('.'));
     if !is_route {
         return dev_build::embed_options(path);
     }
@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn routes_fall_back_to_the_app_shell_but_missing_assets_do_not() {
         let is_served = |path: &str| read_file(Path::new("no-such-dir"), path).is_some();
-        assert!(is_served("index.html") && is_served("labs/cap/index.html") && is_served(LOST));
+        assert!(is_served("index.html") && is_served("labs/cap/index.html") && is_served(NOT_FOUND_PAGE));
         assert!(!is_served("assets/a.js") && !is_served("assets/a.js/index.html"));
     }
 }

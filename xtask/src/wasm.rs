@@ -33,7 +33,7 @@ const UNBOUND_MODULE: &str = "faultline.wasm";
 pub const SCRIPT_WORKER_DIR: &str = "worker/";
 /// The jobs worker's directory within the bundle. It is optional: without it, jobs run on the main thread.
 pub const JOBS_WORKER_DIR: &str = "jobs/";
-const SCRIPT_WORKER_PACKAGE: &str = "faultline-worker";
+const SCRIPT_WORKER_PACKAGE: &str = "faultline-script-worker";
 const JOBS_WORKER_PACKAGE: &str = "faultline-jobs-worker";
 /// The message handler that both workers share.
 const MESSAGE_HANDLER: &str = "answers.js";

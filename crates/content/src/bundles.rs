@@ -11,8 +11,8 @@
 //! tonight           the top interview cards, with model answers          interview preparation
 //! ```
 //!
-//! A term that several topics use is duplicated in each, because a definition is two lines and another request is a round
-//! trip. Data that only tests need (a card's syllabus entries and its evidence's assertions) is stripped.
+//! A term that several topics use is duplicated in each, because a definition is two lines and another request is a
+//! round trip. Data that only tests need (a card's syllabus entries and its evidence's assertions) is stripped.
 
 use std::collections::BTreeSet;
 

@@ -7,14 +7,14 @@
 //! The image title holds options, separated by `;`:
 //!
 //! - `from`: the time at which playback starts. It ends at the query's `at`, which is also the initial frame.
-//! - `key = a, b, c`: a setting that the student can change, with its values. Write `off|Off` to give a value a label, and
-//!   `Servers that wait: key = a, b` to override the setting's label. The figure opens with the first value unless the
-//!   query sets another.
+//! - `key = a, b, c`: a setting that the student can change, with its values. Write `off|Off` to give a value a label,
+//!   and `Servers that wait: key = a, b` to override the setting's label. The figure opens with the first value unless
+//!   the query sets another.
 //! - `shows` (at least one): a line of the report that proves the caption. `with b shows …` asserts a line for another
 //!   value of the setting.
 //!
 //! A figure's initial frame is prerendered into the lesson's HTML. The code that animates it is a chunk per lab
-//! (`<lab>_picture`), which the lesson fetches once its text is readable.
+//! (`<lab>_static`), which the lesson fetches once its text is readable.
 
 use crate::markdown::parse_target;
 use crate::types::{Figure, FigureControl, Inline, Target};

@@ -8,12 +8,12 @@
 //!                  └──catalog──▶ Catalog ──bundles──▶ Texts, encoded with postcard  (fetched on demand)
 //! ```
 //!
-//! All parsing happens at build time, so that the browser needs no Markdown or TOML parser for the course. The checks are
-//! static: ids, references and structure. Whether an answer is *true* is left to the tests, which run each card's evidence
-//! and each preset.
+//! All parsing happens at build time, so that the browser needs no Markdown or TOML parser for the course. The checks
+//! are static: ids, references and structure. Whether an answer is *true* is left to the tests, which run each card's
+//! evidence and each preset.
 //!
-//! There are no translations yet. `content/` holds one language, and ids never change, so that another can be added beside
-//! it.
+//! There are no translations yet. `content/` holds one language, and ids never change, so that another can be added
+//! beside it.
 
 #![warn(missing_docs)]
 

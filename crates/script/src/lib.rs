@@ -18,16 +18,16 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! The language is a small subset of JavaScript ([`parse`]) with built-ins for servers ([`runtime`]). A [`ScriptedCluster`]
-//! is an ordinary protocol, so the simulator, the checks and the counterexample search accept it unchanged. [`challenges`]
-//! has the exercises, each with a starter script that works until a fault occurs.
+//! The language is a small subset of JavaScript ([`parse`]) with built-ins for servers ([`runtime`]). A
+//! [`ScriptedCluster`] is an ordinary protocol, so the simulator, the checks and the counterexample search accept it
+//! unchanged. [`challenges`] has the exercises, each with a starter script that works until a fault occurs.
 //!
-//! A URL can carry a script, so scripts are untrusted. A script can access only its server's disk and memory. Every step,
-//! message, timer and stored value is counted, and exceeding a limit gives an error with the line and the fix. In the
-//! browser, scripts run in a Web Worker (`crates/script-worker`), which the page calls through [`rpc`].
+//! A URL can carry a script, so scripts are untrusted. A script can access only its server's disk and memory. Every
+//! step, message, timer and stored value is counted, and exceeding a limit gives an error with the line and the fix. In
+//! the browser, scripts run in a Web Worker (`crates/script-worker`), which the page calls through [`rpc`].
 //!
-//! The parser and interpreter are hand-written, because existing embeddable languages are ten times as large in a browser
-//! or cannot be interrupted. The language has no classes, exceptions, fractional numbers or multi-line strings.
+//! The parser and interpreter are hand-written, because existing embeddable languages are ten times as large in a
+//! browser or cannot be interrupted. The language has no classes, exceptions, fractional numbers or multi-line strings.
 
 mod ast;
 pub mod challenges;

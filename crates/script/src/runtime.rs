@@ -10,8 +10,8 @@
 //! | `start()` | the server starts, or restarts after a crash |
 //! | `stand()` | the server should stand for election |
 //!
-//! `reply` responds to the caller, even later from a callback of `ask` or `after`, because each call carries the request
-//! that caused it. `ask` counts only the servers that reply, so a vote needs no explicit "no".
+//! `reply` responds to the caller, even later from a callback of `ask` or `after`, because each call carries the
+//! request that caused it. `ask` counts only the servers that reply, so a vote needs no explicit "no".
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;

@@ -30,7 +30,7 @@ const PRESENTING_ATTR: &str = "data-presented";
 /// Attribute set on the root element when the page must fit its window.
 const FIT_ATTR: &str = "data-fit";
 
-lazy_view! { static LAZY_SLIDE: Presentation = hall::hall_telling(slides::render); }
+lazy_view! { static LAZY_SLIDE: Presentation = presenter::presenter_slides(slides::render); }
 
 #[derive(Properties)]
 pub struct SlideProps {

@@ -21,8 +21,8 @@ use crate::viz::playback::trace_index::TraceIndex;
 static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
     TimelinePageSpec { class: "simulated alarm", at: AT, chosen: &["errors", "load", "short"], on_end: CHALLENGES_TAB };
 
-lazy_view! { static GUARANTEES: AlarmTabProps = alarm_below::alarm_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_below::alarm_drawers(tabs::render_tabs); }
+lazy_view! { static GUARANTEES: AlarmTabProps = alarm_tabs::alarm_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
 struct PreparedRun {

@@ -55,7 +55,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = availability_picture::availability_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = availability_static::availability_static(render_static); }
 
 /// Renders a scenario without interaction.
 fn render_static(request: &StaticViewProps) -> Html {

@@ -27,7 +27,7 @@ use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::hint;
 
-lazy_view! { static LAZY_TABS: AvailabilityTabProps = availability_below::availability_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: AvailabilityTabProps = availability_tabs::availability_tabs(tabs::render_tabs); }
 
 /// The availability lab.
 #[component]

@@ -44,7 +44,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = balancing_picture::balancing_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = balancing_static::balancing_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -28,8 +28,8 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
 /// Highest mean response time that Ana is happy with.
 const ACCEPTABLE_MEAN: Tick = Tick(600_000);
 
-lazy_view! { static GUARANTEES: BalancingTabProps = balancing_below::balancing_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: BalancingTabProps = balancing_below::balancing_drawers(tabs::render_tabs); }
+lazy_view! { static GUARANTEES: BalancingTabProps = balancing_tabs::balancing_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: BalancingTabProps = balancing_tabs::balancing_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

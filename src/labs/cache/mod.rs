@@ -48,7 +48,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = cache_picture::cache_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = cache_static::cache_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -43,7 +43,7 @@ pub const SIZES_TAB: &str = "drawer-sizes";
 
 type CacheSession = Session<CacheConfig>;
 
-lazy_view! { static LAZY_TABS: CacheTabProps = cache_below::cache_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: CacheTabProps = cache_tabs::cache_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

@@ -41,7 +41,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = cap_picture::cap_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = cap_static::cap_static(render_static); }
 
 /// Renders a scenario without interaction.
 fn render_static(request: &StaticViewProps) -> Html {

@@ -27,11 +27,11 @@ use crate::viz::cluster::MessageStyle;
 
 type CapPage = ReplayPage<CapConfig>;
 
-lazy_view! { static ACTION_MENU: CapPage = cap_below::cap_deeds(tabs::action_menu); }
-lazy_view! { static SCORES: CapPage = cap_below::cap_scores(tabs::scores); }
-lazy_view! { static LAZY_TABS: CapPage = cap_below::cap_drawers(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: CapPage = cap_tabs::cap_action_menu(tabs::action_menu); }
+lazy_view! { static SCORES: CapPage = cap_tabs::cap_scores(tabs::scores); }
+lazy_view! { static LAZY_TABS: CapPage = cap_tabs::cap_tabs(tabs::render_tabs); }
 
-lazy_view! { static LIVE_VIEW: Session<CapConfig> = cap_living::cap_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<CapConfig> = cap_live::cap_live(live::page); }
 
 /// The CAP lab, in replay or live mode.
 #[component]

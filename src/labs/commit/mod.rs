@@ -53,7 +53,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = commit_picture::commit_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = commit_static::commit_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -15,7 +15,7 @@ use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::viz::primitives::guarantee_list;
 
-lazy_view! { static LAZY_TABS: CommitTabProps = commit_below::commit_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: CommitTabProps = commit_tabs::commit_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

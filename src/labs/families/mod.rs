@@ -52,7 +52,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = families_picture::families_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = families_static::families_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

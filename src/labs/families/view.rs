@@ -24,11 +24,11 @@ use crate::viz::cluster::{ClusterView, animated, static_marks};
 
 type FamiliesPage = ReplayPage<FamiliesConfig>;
 
-lazy_view! { static ACTION_MENU: FamiliesPage = families_below::families_deeds(tabs::action_menu); }
-lazy_view! { static CHECKS: FamiliesPage = families_below::families_judged(tabs::run_checks); }
-lazy_view! { static LAZY_TABS: FamiliesPage = families_below::families_drawers(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: FamiliesPage = families_tabs::families_action_menu(tabs::action_menu); }
+lazy_view! { static CHECKS: FamiliesPage = families_tabs::families_checks(tabs::run_checks); }
+lazy_view! { static LAZY_TABS: FamiliesPage = families_tabs::families_tabs(tabs::render_tabs); }
 
-lazy_view! { static LIVE_VIEW: Session<FamiliesConfig> = families_living::families_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<FamiliesConfig> = families_live::families_live(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]

@@ -46,7 +46,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = flips_picture::flips_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = flips_static::flips_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -17,7 +17,7 @@ use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{dynamic_text, tool_button};
 
-lazy_view! { static LAZY_TABS: FlipsTabProps = flips_below::flips_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: FlipsTabProps = flips_tabs::flips_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

@@ -45,7 +45,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = healing_picture::healing_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = healing_static::healing_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -20,8 +20,8 @@ use crate::viz::playback::trace_index::TraceIndex;
 static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
     TimelinePageSpec { class: "simulated healing", at: AT, chosen: &["busy", "trouble"], on_end: PREDICTIONS_TAB };
 
-lazy_view! { static GUARANTEES: HealingTabProps = healing_below::healing_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: HealingTabProps = healing_below::healing_drawers(tabs::render_tabs); }
+lazy_view! { static GUARANTEES: HealingTabProps = healing_tabs::healing_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: HealingTabProps = healing_tabs::healing_tabs(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
 struct PreparedRun {

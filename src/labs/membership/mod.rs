@@ -52,7 +52,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = membership_picture::membership_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = membership_static::membership_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -32,11 +32,11 @@ pub struct MembershipTabProps {
     pub run: MembershipRun,
 }
 
-lazy_view! { static ACTION_MENU: MembershipTabProps = membership_below::membership_deeds(tabs::action_menu); }
-lazy_view! { static GUARANTEES: MembershipTabProps = membership_below::membership_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: MembershipTabProps = membership_below::membership_drawers(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: MembershipTabProps = membership_tabs::membership_action_menu(tabs::action_menu); }
+lazy_view! { static GUARANTEES: MembershipTabProps = membership_tabs::membership_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: MembershipTabProps = membership_tabs::membership_tabs(tabs::render_tabs); }
 
-lazy_view! { static LIVE_VIEW: Session<MembershipConfig> = membership_living::membership_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<MembershipConfig> = membership_live::membership_live(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]

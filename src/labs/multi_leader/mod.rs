@@ -48,7 +48,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = multi_leader_picture::multi_leader_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = multi_leader_static::multi_leader_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

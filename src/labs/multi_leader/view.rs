@@ -25,11 +25,11 @@ use crate::viz::cluster::{ClusterView, static_cluster};
 
 type MultiLeaderPage = ReplayPage<MultiConfig>;
 
-lazy_view! { static ACTION_MENU: MultiLeaderPage = multi_leader_below::multi_leader_deeds(tabs::action_menu); }
-lazy_view! { static GUARANTEES: MultiLeaderPage = multi_leader_below::multi_leader_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: MultiLeaderPage = multi_leader_below::multi_leader_drawers(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: MultiLeaderPage = multi_leader_tabs::multi_leader_action_menu(tabs::action_menu); }
+lazy_view! { static GUARANTEES: MultiLeaderPage = multi_leader_tabs::multi_leader_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: MultiLeaderPage = multi_leader_tabs::multi_leader_tabs(tabs::render_tabs); }
 
-lazy_view! { static LIVE_VIEW: Session<MultiConfig> = multi_leader_living::multi_leader_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<MultiConfig> = multi_leader_live::multi_leader_live(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]

@@ -47,7 +47,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = once_picture::once_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = once_static::once_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -16,7 +16,7 @@ use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::viz::primitives::RowSelection;
 
-lazy_view! { static LAZY_TABS: OnceTabProps = once_below::once_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: OnceTabProps = once_tabs::once_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

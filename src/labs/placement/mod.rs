@@ -49,7 +49,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = placement_picture::placement_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = placement_static::placement_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -46,7 +46,7 @@ impl PlacementState {
     }
 }
 
-lazy_view! { static LAZY_TABS: PlacementTabProps = placement_below::placement_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: PlacementTabProps = placement_tabs::placement_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

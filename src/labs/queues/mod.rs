@@ -40,7 +40,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = queues_picture::queues_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = queues_static::queues_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -26,8 +26,8 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     resume: strings::RESUME,
 };
 
-lazy_view! { static GUARANTEES: QueuesTabProps = queues_below::queues_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: QueuesTabProps = queues_below::queues_drawers(tabs::render_tabs); }
+lazy_view! { static GUARANTEES: QueuesTabProps = queues_tabs::queues_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: QueuesTabProps = queues_tabs::queues_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

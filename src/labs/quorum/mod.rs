@@ -50,7 +50,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = quorum_picture::quorum_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = quorum_static::quorum_static(render_static); }
 
 /// Renders a scenario without interaction.
 fn render_static(request: &StaticViewProps) -> Html {

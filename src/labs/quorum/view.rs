@@ -22,11 +22,11 @@ use crate::viz::cluster::layout::Size;
 use crate::viz::cluster::{ClusterView, static_cluster};
 use crate::viz::playback::trace_index::TraceIndex;
 
-lazy_view! { static ACTION_MENU: ReplayPage<QuorumConfig> = quorum_below::quorum_deeds(tabs::action_menu); }
-lazy_view! { static GUARANTEES: ReplayPage<QuorumConfig> = quorum_below::quorum_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: ReplayPage<QuorumConfig> = quorum_below::quorum_drawers(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: ReplayPage<QuorumConfig> = quorum_tabs::quorum_action_menu(tabs::action_menu); }
+lazy_view! { static GUARANTEES: ReplayPage<QuorumConfig> = quorum_tabs::quorum_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: ReplayPage<QuorumConfig> = quorum_tabs::quorum_tabs(tabs::render_tabs); }
 
-lazy_view! { static LIVE_VIEW: Session<QuorumConfig> = quorum_living::quorum_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<QuorumConfig> = quorum_live::quorum_live(live::page); }
 
 /// The quorum lab, in replay or live mode.
 #[component]

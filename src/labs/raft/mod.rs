@@ -46,7 +46,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = raft_picture::raft_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = raft_static::raft_static(render_static); }
 
 /// Renders a scenario as a static visualisation.
 fn render_static(request: &StaticViewProps) -> Html {

@@ -23,16 +23,16 @@ use crate::viz::playback::controls::caption;
 
 type RaftScene = ReplayPage<RaftConfig>;
 
-lazy_view! { static ACTION_MENU: RaftScene = raft_below::raft_deeds(tabs::action_menu); }
-lazy_view! { static GUARANTEES: RaftScene = raft_below::raft_promises(tabs::guarantees); }
-lazy_view! { static TRIALS: RaftScene = raft_below::raft_trials(tabs::trials); }
-lazy_view! { static LAZY_TABS: RaftScene = raft_below::raft_drawers(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: RaftScene = raft_tabs::raft_action_menu(tabs::action_menu); }
+lazy_view! { static GUARANTEES: RaftScene = raft_tabs::raft_guarantees(tabs::guarantees); }
+lazy_view! { static TRIALS: RaftScene = raft_tabs::raft_trials(tabs::trials); }
+lazy_view! { static LAZY_TABS: RaftScene = raft_tabs::raft_tabs(tabs::render_tabs); }
 
 /// The safety rules shown beside the visualisation. The own-term rule is left out, because it matters only in a case
 /// that takes four terms.
 const RULES: &[&str] = &["newest", "first", "log", "vote", "match", "majority"];
 
-lazy_view! { static LIVE_VIEW: Session<RaftConfig> = raft_living::raft_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<RaftConfig> = raft_live::raft_live(live::page); }
 
 /// The Raft lab, in replay mode or live mode.
 #[component]

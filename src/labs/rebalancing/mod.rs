@@ -52,7 +52,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = rebalancing_picture::rebalancing_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = rebalancing_static::rebalancing_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -35,7 +35,7 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
 
 type RebalancingSession = Session<RebalancingConfig>;
 
-lazy_view! { static LAZY_TABS: RebalancingTabProps = rebalancing_below::rebalancing_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: RebalancingTabProps = rebalancing_tabs::rebalancing_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

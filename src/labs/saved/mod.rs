@@ -48,7 +48,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = saved_picture::saved_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = saved_static::saved_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

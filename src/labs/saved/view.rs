@@ -17,7 +17,7 @@ use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::viz::primitives::{RowSelection, guarantee_list};
 
-lazy_view! { static LAZY_TABS: SavedTabProps = saved_below::saved_drawers(tabs::render_tabs); }
+lazy_view! { static LAZY_TABS: SavedTabProps = saved_tabs::saved_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]

@@ -50,7 +50,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = single_leader_picture::single_leader_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = single_leader_static::single_leader_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

@@ -22,11 +22,11 @@ use crate::viz::playback::trace_index::TraceIndex;
 
 type LeaderPage = ReplayPage<LeaderConfig>;
 
-lazy_view! { static ACTION_MENU: LeaderPage = single_leader_below::single_leader_deeds(tabs::action_menu); }
-lazy_view! { static GUARANTEES: LeaderPage = single_leader_below::single_leader_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: LeaderPage = single_leader_below::single_leader_drawers(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: LeaderPage = single_leader_tabs::single_leader_action_menu(tabs::action_menu); }
+lazy_view! { static GUARANTEES: LeaderPage = single_leader_tabs::single_leader_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: LeaderPage = single_leader_tabs::single_leader_tabs(tabs::render_tabs); }
 
-lazy_view! { static LIVE_VIEW: Session<LeaderConfig> = single_leader_living::single_leader_living(live::page); }
+lazy_view! { static LIVE_VIEW: Session<LeaderConfig> = single_leader_live::single_leader_live(live::page); }
 
 /// The lab's root component. Chooses between replay mode and live mode.
 #[component]

@@ -43,7 +43,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
-lazy_view! { pub static STATIC_VIEW: StaticViewProps = storm_picture::storm_still(render_static); }
+lazy_view! { pub static STATIC_VIEW: StaticViewProps = storm_static::storm_static(render_static); }
 
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {

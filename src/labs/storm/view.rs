@@ -27,8 +27,8 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     resume: strings::RESUME,
 };
 
-lazy_view! { static GUARANTEES: StormTabProps = storm_below::storm_promises(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: StormTabProps = storm_below::storm_drawers(tabs::render_tabs); }
+lazy_view! { static GUARANTEES: StormTabProps = storm_tabs::storm_guarantees(tabs::guarantees); }
+lazy_view! { static LAZY_TABS: StormTabProps = storm_tabs::storm_tabs(tabs::render_tabs); }
 
 /// The lab's root component. Owns the settings and the job that computes their run.
 #[component]

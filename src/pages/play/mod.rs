@@ -1,8 +1,8 @@
 //! Run file player: replays a run that the user's Rust program recorded with `faultline-model`.
 //!
 //! The user opens the file here, or `faultline play FILE` serves it to this page. The file contains the whole run
-//! ([`RecordedRun`](faultline_model::recorded::RecordedRun)), so the page needs no knowledge of the protocol. Nothing is
-//! uploaded.
+//! ([`RecordedRun`](faultline_model::recorded::RecordedRun)), so the page needs no knowledge of the protocol. Nothing
+//! is uploaded.
 
 use std::rc::Rc;
 

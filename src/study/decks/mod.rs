@@ -9,8 +9,8 @@
 //! problem and the fix. Decks are never uploaded. Card ids have the form `own-<deck>--<card>`, so re-importing a file
 //! replaces the deck but keeps its cards' review history.
 //!
-//! Decks are always stored as CSV, whatever format they came in. Every page that studies them then needs only one parser
-//! of a few kilobytes, and the TOML parser stays in the chunk of a single page.
+//! Decks are always stored as CSV, whatever format they came in. Every page that studies them then needs only one
+//! parser of a few kilobytes, and the TOML parser stays in the chunk of a single page.
 //!
 //! Not supported: images, templates with random numbers, and predictions, which only tests can check against the model.
 

@@ -4,9 +4,9 @@
 //! URL ──▶ ExamConfig ──sample──▶ QuestionSet ──▶ Attempt (answers, clock) ──submit──▶ Report
 //! ```
 //!
-//! The questions depend only on the URL and the cards, never on a student's history. The seed determines which cards are
-//! asked, their order and the order of their choices. Only cards that can be graded automatically are used. The attempt is
-//! stored as one text in localStorage, so closing the page loses nothing.
+//! The questions depend only on the URL and the cards, never on a student's history. The seed determines which cards
+//! are asked, their order and the order of their choices. Only cards that can be graded automatically are used. The
+//! attempt is stored as one text in localStorage, so closing the page loses nothing.
 //!
 //! There is no protection against cheating, because everything runs in the student's browser. The exam fingerprint in a
 //! report tells the teacher which questions were asked, and nothing more.

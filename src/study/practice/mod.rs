@@ -5,9 +5,9 @@
 //! student's input ──answer::parse──▶ Value ──grade──▶ right, near or wrong
 //! ```
 //!
-//! The same card and seed give the same question everywhere: the values come from a dedicated RNG stream, and the answer
-//! from the model crate. Times are integer microseconds, counts are integer millionths, and probabilities carry their
-//! complement ([`Chance`]), so display and comparison add no rounding error.
+//! The same card and seed give the same question everywhere: the values come from a dedicated RNG stream, and the
+//! answer from the model crate. Times are integer microseconds, counts are integer millionths, and probabilities carry
+//! their complement ([`Chance`]), so display and comparison add no rounding error.
 //!
 //! Not supported: interval answers, and questions whose answer is "it cannot be known".
 

@@ -41,7 +41,7 @@ pub fn measure(call: impl Fn() -> usize) {
 
 /// Samples fresh PBS trials for `n` replicas, and returns the number of latencies sampled.
 pub fn draw(n: u8) -> usize {
-    black_box(drawn(n));
+    black_box(sample_trials(n));
     // Four legs per replica: the write and the read, each with its response.
     N_TRIALS as usize * usize::from(n) * 4
 }
@@ -66,14 +66,14 @@ thread_local! {
 /// Evaluates PBS trials with majority quorums, and returns their number. The first call samples them.
 pub fn replay(n: u8) -> usize {
     SAMPLES.with_borrow_mut(|samples| {
-        let samples = samples.get_or_insert_with(|| drawn(n));
+        let samples = samples.get_or_insert_with(|| sample_trials(n));
         let majority = black_box(n / 2 + 1);
         let evaluated = samples.evaluate(n, majority, majority).expect("there are trials");
         evaluated.n_trials() as usize
     })
 }
 
-fn drawn(n: u8) -> Samples {
+fn sample_trials(n: u8) -> Samples {
     let mut samples = Samples::new(black_box(Latency::LnkdSsd), 1);
     assert!(samples.grow(n, N_TRIALS, u32::MAX), "sampling completes in one call");
     samples

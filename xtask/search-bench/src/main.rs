@@ -7,31 +7,31 @@
 //!
 //! The two alternate, and each one's fastest round counts, since other load on the machine can only slow a round down.
 
-mod copies;
+mod replication;
 mod transitions;
 
 use std::time::Instant;
 
 use faultline_model::checks::Property;
-use faultline_model::counterexample::{Long, Question, Scope, Search};
+use faultline_model::counterexample::{DeepSearch, Scope, Search, SearchSpec};
 use faultline_model::job;
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 use stateright::{Checker, Model};
 
-use copies::Copies;
+use replication::Replication;
 use transitions::Transitions;
 
 /// Maximum number of steps in a schedule.
 const N_STEPS: u8 = 8;
 /// Number of timed rounds for each search.
-const N_TURNS: usize = 21;
+const N_ROUNDS: usize = 21;
 
 fn main() {
-    let question = Question::new(Copies, Setup::default(), 3, Property::NoAckedWriteLost);
+    let question = SearchSpec::new(Replication, Setup::default(), 3, Property::NoAckedWriteLost);
     // Use only the deep search, and disable symmetry reduction, which the stateright model does not have.
     let scope = Scope { n_steps: 0, n_long: N_STEPS, special: 0b111, ..question.scope };
-    let question = Question { scope, long: Some(Long::new(Tick::MILLISECOND)), ..question };
+    let question = SearchSpec { scope, long: Some(DeepSearch::new(Tick::MILLISECOND)), ..question };
     let depth = usize::from(N_STEPS) + 1;
 
     let (mut ours_ms, mut theirs_ms) = (f64::MAX, f64::MAX);
@@ -39,7 +39,7 @@ fn main() {
         let answer = timed(&mut ours_ms, || job::run(Search::new(question.clone())));
         (answer, timed(&mut theirs_ms, || Transitions.checker().threads(1).target_max_depth(depth).spawn_bfs().join()))
     };
-    (1..N_TURNS).for_each(|_| drop(turn()));
+    (1..N_ROUNDS).for_each(|_| drop(turn()));
     let (answer, checker) = turn();
     assert_eq!(answer.found, None);
     checker.assert_properties();

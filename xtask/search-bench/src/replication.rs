@@ -1,35 +1,35 @@
 //! The benchmark's protocol: a replica stores a write, sends it to all others, and acknowledges it once one of them has
-//! confirmed it.
+//! acked it.
 
 use std::fmt::{self, Display};
 
 use faultline_model::history::{Outcome, Value};
-use faultline_model::ids::{OpId, Word};
+use faultline_model::ids::{OpId, ShortStr};
 use faultline_model::maths::latency::Leg;
 use faultline_model::prng::Fnv1a;
-use faultline_model::protocol::{Answer, Holding, Outbox, Protocol, Request};
+use faultline_model::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
 use faultline_model::version::VersionVector;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Copies;
+pub struct Replication;
 
 /// A replica's state.
 #[derive(Debug, Default)]
 pub struct Server {
-    held: Vec<OpId>,
-    /// Writes that no other replica has confirmed, each with its client.
-    open: Vec<(OpId, u8)>,
+    stored: Vec<OpId>,
+    /// Writes that no other replica has acked, each with its client.
+    pending: Vec<(OpId, u8)>,
 }
 
 impl Clone for Server {
     fn clone(&self) -> Server {
-        Server { held: self.held.clone(), open: self.open.clone() }
+        Server { stored: self.stored.clone(), pending: self.pending.clone() }
     }
 
     /// Reuses the existing allocations, as Raft's replica does.
     fn clone_from(&mut self, other: &Server) {
-        self.held.clone_from(&other.held);
-        self.open.clone_from(&other.open);
+        self.stored.clone_from(&other.stored);
+        self.pending.clone_from(&other.pending);
     }
 }
 
@@ -45,7 +45,7 @@ impl Display for Message {
     }
 }
 
-impl Protocol for Copies {
+impl Protocol for Replication {
     type Message = Message;
     type Note = &'static str;
     type Timer = ();
@@ -61,20 +61,20 @@ impl Protocol for Copies {
     }
 
     fn on_request(&self, server: &mut Server, request: &Request, out: &mut Outbox<Self>) {
-        server.held.push(request.op);
-        server.open.push((request.op, request.client));
+        server.stored.push(request.op);
+        server.pending.push((request.op, request.client));
         out.peers().for_each(|peer| out.send(peer, Message::Store(request.op)));
     }
 
     fn on_message(&self, server: &mut Server, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match *message {
             Message::Store(write) => {
-                server.held.push(write);
+                server.stored.push(write);
                 out.send(from, Message::Stored(write));
             }
             Message::Stored(write) => {
-                if let Some(at) = server.open.iter().position(|(open, _)| *open == write) {
-                    let (op, client) = server.open.remove(at);
+                if let Some(at) = server.pending.iter().position(|(pending, _)| *pending == write) {
+                    let (op, client) = server.pending.remove(at);
                     let context = VersionVector::default();
                     out.answer(client, Answer { op, outcome: Outcome::Done(Vec::new()), context });
                 }
@@ -85,26 +85,26 @@ impl Protocol for Copies {
     fn on_timer(&self, _: &mut Server, (): (), _: &mut Outbox<Self>) {}
 
     fn on_crash(&self, server: &mut Server) {
-        server.open.clear();
+        server.pending.clear();
     }
 
     fn leg(_: &Message) -> Leg {
         Leg::Write
     }
 
-    fn digest(Server { held, open }: &Server) -> Option<u64> {
+    fn digest(Server { stored, pending }: &Server) -> Option<u64> {
         let mut hash = Fnv1a::default();
-        hash.word(held.len() as u64);
-        held.iter().chain(open.iter().map(|(write, _)| write)).for_each(|write| hash.word(write.0.into()));
+        hash.word(stored.len() as u64);
+        stored.iter().chain(pending.iter().map(|(write, _)| write)).for_each(|write| hash.word(write.0.into()));
         Some(hash.mixed())
     }
 
-    fn holdings(&self, server: &Server) -> Vec<Holding> {
-        let key: Word = "x".parse().expect("x is a valid key");
+    fn holdings(&self, server: &Server) -> Vec<StoredValue> {
+        let key: ShortStr = "x".parse().expect("x is a valid key");
         let holding = |write: &OpId| {
             let value = Value::Number(write.0.into());
-            Holding { key, value, write: *write, about: String::new(), is_hint: false }
+            StoredValue { key, value, write: *write, about: String::new(), is_hint: false }
         };
-        server.held.iter().map(holding).collect()
+        server.stored.iter().map(holding).collect()
     }
 }

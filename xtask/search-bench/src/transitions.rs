@@ -10,9 +10,9 @@ pub struct Transitions;
 /// State of three replicas and the acknowledged writes, as bit masks over writes or replicas.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    held: [u16; 3],
-    open: [u16; 3],
-    confirmed: u16,
+    stored: [u16; 3],
+    pending: [u16; 3],
+    acked: u16,
     n_writes: u8,
     down: u8,
     cut: u8,
@@ -23,7 +23,7 @@ pub enum Step {
     Write(u8),
     Crash(u8),
     Restart(u8),
-    Cut(u8),
+    Partition(u8),
     Heal,
 }
 
@@ -55,7 +55,7 @@ impl Model for Transitions {
             }
         }
         match state.cut {
-            0 => steps.extend((0..3).map(|server| Step::Cut(1 << server))),
+            0 => steps.extend((0..3).map(|server| Step::Partition(1 << server))),
             _ => steps.push(Step::Heal),
         }
     }
@@ -68,27 +68,27 @@ impl Model for Transitions {
                 state.n_writes += 1;
                 let is_near = |server: u8| state.cut >> server & 1 == state.cut >> taker & 1;
                 let reached: Vec<u8> = (0..3).filter(|it| last.is_up(*it) && is_near(*it)).collect();
-                reached.iter().for_each(|server| state.held[usize::from(*server)] |= write);
+                reached.iter().for_each(|server| state.stored[usize::from(*server)] |= write);
                 match reached.len() {
-                    1 => state.open[usize::from(taker)] |= write,
-                    _ => state.confirmed |= write,
+                    1 => state.pending[usize::from(taker)] |= write,
+                    _ => state.acked |= write,
                 }
             }
             Step::Crash(server) => {
                 state.down |= 1 << server;
-                state.open[usize::from(server)] = 0;
+                state.pending[usize::from(server)] = 0;
             }
             Step::Restart(server) => state.down &= !(1 << server),
-            Step::Cut(apart) => state.cut = apart,
+            Step::Partition(apart) => state.cut = apart,
             Step::Heal => state.cut = 0,
         }
         Some(state)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        vec![Property::always("no confirmed write is lost", |_, state: &State| {
+        vec![Property::always("no acknowledged write is lost", |_, state: &State| {
             let up = (0..3).filter(|server| state.is_up(*server));
-            state.confirmed & !up.fold(0, |all, server| all | state.held[usize::from(server)]) == 0
+            state.acked & !up.fold(0, |all, server| all | state.stored[usize::from(server)]) == 0
         })]
     }
 }

@@ -32,7 +32,7 @@ const NON_BLOCKING_WEIGHT: u64 = 150;
 /// The size of merged, tightly compressed modules, as a percentage of the estimate for their concatenation.
 const MERGED_SIZE_PERCENT: u64 = 93;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
-const LOAD_ORDER: [(&str, &str); 3] = [("_below", ""), ("_living", ""), ("_search", "_below")];
+const LOAD_ORDER: [(&str, &str); 3] = [("_tabs", ""), ("_live", ""), ("_search", "_tabs")];
 
 /// A bit set of chunks, indexed by their position in the list of names.
 type ChunkSet = u128;
@@ -95,7 +95,7 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
 
 /// Returns how many gzipped bytes a chunk may load within its pages' target, or `None` if it blocks no first load.
 fn allowance(name: &str, names: &[&str], main_size: u64) -> Option<u64> {
-    let is_lab = names.contains(&format!("{name}_picture").as_str());
+    let is_lab = names.contains(&format!("{name}_static").as_str());
     let is_non_blocking = names.iter().any(|other| name.strip_prefix(other).is_some_and(|rest| rest.starts_with('_')));
     let target = match name {
         _ if is_lab => LARGE_LAB_TARGETS.iter().find(|(lab, _)| *lab == name).map_or(LAB_TARGET, |(_, bytes)| *bytes),
@@ -217,7 +217,7 @@ mod tests {
 
     #[test]
     fn a_labs_lazy_chunks_depend_on_it_but_its_lesson_figure_does_not() {
-        let names = ["cap", "cap_below", "cap_picture", "cap_search", "raft_below"];
+        let names = ["cap", "cap_tabs", "cap_static", "cap_search", "raft_tabs"];
         assert_eq!([0b1, 0b10, 0b100].map(|chunks| with_dependants(chunks, &names)), [0b1011, 0b1010, 0b100]);
     }
 

@@ -14,8 +14,8 @@ const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n
     topic\ttraffic\tTraffic\tWho answers?\nstep\tread\ttopics/traffic/\tTraffic\nwords\tcards-traffic.bin\n\
     card\tproxy\ttold\n";
 
-const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_below assets/shared.bin assets/cap_below.bin\n\
-                     cap_picture assets/shared.bin assets/cap_picture.bin\ncap_living assets/cap_living.bin\nquorum_below assets/q.bin\n";
+const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_tabs assets/shared.bin assets/cap_tabs.bin\n\
+                     cap_static assets/shared.bin assets/cap_static.bin\ncap_live assets/cap_live.bin\nquorum_tabs assets/q.bin\n";
 
 /// The real template, so that the tests catch an unfilled placeholder.
 const TEMPLATE: &str = include_str!("../../../static/course/course.html");
@@ -37,9 +37,9 @@ fn site() -> TempDir {
         ("assets/lab.css", "p{}".to_owned()),
         ("assets/boot.js", "if (isAsked) import(\"./print.js\");".to_owned()),
         ("assets/print.js", "new URL(\"./lab.css\", here)".to_owned()),
-        ("assets/cap_below.bin", "below the picture".to_owned()),
-        ("assets/cap_living.bin", "after the story".to_owned()),
-        ("assets/cap_picture.bin", "in a lesson".to_owned()),
+        ("assets/cap_tabs.bin", "tabs".to_owned()),
+        ("assets/cap_live.bin", "live mode".to_owned()),
+        ("assets/cap_static.bin", "static view".to_owned()),
         ("assets/shared.bin", "shared".to_owned()),
         ("assets/q.bin", "of another lab".to_owned()),
         ("assets/words-1/cards-cap.bin", "words".repeat(100)),
@@ -108,9 +108,9 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
         "site/assets/a.css",
         "site/assets/b.svg",
         "site/assets/boot.js",
-        "site/assets/cap_below.bin",
-        "site/assets/cap_living.bin",
-        "site/assets/cap_picture.bin",
+        "site/assets/cap_tabs.bin",
+        "site/assets/cap_live.bin",
+        "site/assets/cap_static.bin",
         "site/assets/lab.css",
         "site/assets/print.js",
         "site/assets/shared.bin",

@@ -7,11 +7,11 @@
 //! Every pod requests one CPU, which does [`PROCESSOR`] units of work a second. The rules are those of Kubernetes 1.32
 //! with its defaults:
 //!
-//! 1. Requests are spread evenly over the pods that Kubernetes considers *ready*. Requests beyond a pod's capacity fail,
-//!    as do those sent to a pod that is unreachable or still starting.
-//! 2. A node renews its lease every [`LEASE_S`] seconds, and the node controller checks every [`NODE_MONITOR_S`] seconds.
-//!    A node that has been silent for longer than `grace_s` is *not ready*, and its pods get no more requests. They are
-//!    evicted `toleration_s` later, and only then does their Deployment create replacements on other nodes.
+//! 1. Requests are spread evenly over the pods that Kubernetes considers *ready*. Requests beyond a pod's capacity
+//!    fail, as do those sent to a pod that is unreachable or still starting.
+//! 2. A node renews its lease every [`LEASE_S`] seconds, and the node controller checks every [`NODE_MONITOR_S`]
+//!    seconds. A node that has been silent for longer than `grace_s` is *not ready*, and its pods get no more requests.
+//!    They are evicted `toleration_s` later, and only then does their Deployment create replacements on other nodes.
 //! 3. A rolling update stays within `surge_percent` above and `unavailable_percent` below the desired replica count. It
 //!    waits for new pods to become ready, and never rolls back.
 //! 4. A container that exits is restarted at once, then with a backoff of 10, 20, 40 … 300 s (CrashLoopBackOff). The

@@ -4,8 +4,8 @@
 //!
 //! - LRU (Che's approximation): every key stays for the same characteristic time T after its last request, where T
 //!   solves Σ(1 − e^(−pᵢT)) = C for capacity C (Che, Tung and Wang, *Hierarchical Web caching systems*, 2002).
-//! - FIFO: a key stays for T after its insertion, so it is cached pᵢT/(1 + pᵢT) of the time (Fricker, Robert and Roberts,
-//!   *A versatile and accurate approximation for LRU cache performance*, 2012).
+//! - FIFO: a key stays for T after its insertion, so it is cached pᵢT/(1 + pᵢT) of the time (Fricker, Robert and
+//!   Roberts, *A versatile and accurate approximation for LRU cache performance*, 2012).
 //! - LFU: in the steady state, the most popular keys are cached.
 //! - A key with a TTL of T that is read λ times a second: λT/(1 + λT), as each miss is followed by λT hits.
 

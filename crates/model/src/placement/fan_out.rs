@@ -5,11 +5,11 @@
 //! - *Range scan*: with range partitioning, the shards from the first key's to the last key's. With hash or random
 //!   placement, all shards (scatter-gather). With a compound key, one shard if the whole range has the same partition
 //!   key (one user's posts in a week), and otherwise all.
-//! - *Next n keys*: with range partitioning, consecutive shards until there are n. Otherwise every shard returns its own
-//!   first n, since any of them might hold them all, and most of what is read is discarded.
+//! - *Next n keys*: with range partitioning, consecutive shards until there are n. Otherwise every shard returns its
+//!   own first n, since any of them might hold them all, and most of what is read is discarded.
 //!
-//! Each shard keeps its keys sorted ([`super::strategy`]), so it reads only what it returns. A node is queried if any of
-//! its shards is. Empty shards are queried too, since the client cannot know that they are empty.
+//! Each shard keeps its keys sorted ([`super::strategy`]), so it reads only what it returns. A node is queried if any
+//! of its shards is. Empty shards are queried too, since the client cannot know that they are empty.
 //!
 //! Not modelled: replicas, secondary indexes, and early termination of scans.
 

@@ -7,14 +7,14 @@
 //!
 //! The first non-blank line determines the format:
 //!
-//! - It is a header if one of its fields is `key`, `reads`, `writes` or `bytes`. The key is in the column `key`, or else
-//!   in the first column with another name. Other columns are ignored.
+//! - It is a header if one of its fields is `key`, `reads`, `writes` or `bytes`. The key is in the column `key`, or
+//!   else in the first column with another name. Other columns are ignored.
 //! - It starts a table without a header if its first field is followed by one to three integers, or if it is a single
 //!   quoted field.
 //! - Otherwise each line is a key.
 //!
-//! Tables follow RFC 4180, with commas, semicolons or tabs as separators. Lines end in LF, CR or CRLF. A byte order mark
-//! and blank lines are skipped.
+//! Tables follow RFC 4180, with commas, semicolons or tabs as separators. Lines end in LF, CR or CRLF. A byte order
+//! mark and blank lines are skipped.
 //!
 //! An invalid row is skipped and counted without affecting the others, and the first few are reported. A quote that is
 //! not closed within [`ROW_BYTES_MAX`] bytes invalidates only its own line; the following lines are parsed again as

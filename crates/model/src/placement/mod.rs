@@ -12,9 +12,9 @@
 //! Suggested reading order:
 //!
 //! - Shared: [`keys`] (compact key storage) and [`hash`] (the hash function).
-//! - Partitioning: [`dataset`] (generated keys), [`key_import`] (the user's own keys), [`access`] (request frequencies),
-//!   [`strategy`] (key to shard), [`load`] (load per node), [`salt`] (salting hot keys), [`fan_out`] (shards per query)
-//!   and [`sizing`] (number of shards).
+//! - Partitioning: [`dataset`] (generated keys), [`key_import`] (the user's own keys), [`access`] (request
+//!   frequencies), [`strategy`] (key to shard), [`load`] (load per node), [`salt`] (salting hot keys), [`fan_out`]
+//!   (shards per query) and [`sizing`] (number of shards).
 //! - Rebalancing: [`ring`], [`rendezvous`] and [`jump`] (three ways to map a hash to a node), and [`rebalance`] (seven
 //!   schemes, and what each moves).
 //! - Behaviour over time: [`overload`] (automatic rebalancing under load) and [`routing`] (request routing while shards

@@ -7,10 +7,10 @@
 //! - A *routing tier* between the clients and the nodes, which stores no data.
 //! - The *client*, which contacts the owner directly.
 //!
-//! A coordination service such as ZooKeeper holds the authoritative mapping. Every other copy may be stale: it is either
-//! polled periodically or notified of each move. The nodes involved in a move know of it at once, and the old owner
-//! remembers the new one. A request that reaches a former owner is *forwarded*, *redirected* (the caller corrects its
-//! table and retries), or *fails* (the caller reloads its table).
+//! A coordination service such as ZooKeeper holds the authoritative mapping. Every other copy may be stale: it is
+//! either polled periodically or notified of each move. The nodes involved in a move know of it at once, and the old
+//! owner remembers the new one. A request that reaches a former owner is *forwarded*, *redirected* (the caller corrects
+//! its table and retries), or *fails* (the caller reloads its table).
 //!
 //! A *hop* is one message on the way to the owner; the response is not counted. For two of the run's five minutes, a
 //! random shard moves to a random other node at regular intervals.

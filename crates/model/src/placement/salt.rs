@@ -3,18 +3,18 @@
 //! Each of the hottest names, ranked by reads plus writes, is split into m sub-names (at most `name#00` to `name#99`),
 //! which are placed like any other key. The effect depends on the data:
 //!
-//! - For mutable records (users, names, imported keys), a name is a key. Its record is split into m parts and each write
-//!   goes to one of them, so writes and bytes are divided evenly.
+//! - For mutable records (users, names, imported keys), a name is a key. Its record is split into m parts and each
+//!   write goes to one of them, so writes and bytes are divided evenly.
 //! - For append-only data (posts, readings), a name is the first part of a key, such as a user. New records go whole to
 //!   the sub-names in round-robin order.
 //!
-//! Either way, a read must query all m sub-names and merge the results, so a salted name's reads are multiplied by m. To
-//! avoid that cost for other names, every client needs the list of salted names; this is the bookkeeping overhead.
+//! Either way, a read must query all m sub-names and merge the results, so a salted name's reads are multiplied by m.
+//! To avoid that cost for other names, every client needs the list of salted names; this is the bookkeeping overhead.
 //!
-//! The salt can be a suffix or a prefix (`07#name`), which makes no difference to a hash. With range partitioning neither
-//! helps: `name#00` to `name#99` are adjacent and mostly stay in one shard, and `00#name` to `99#name` fall into a range
-//! that has no boundaries. They would separate only if boundaries followed requests instead of records, which no strategy
-//! here does.
+//! The salt can be a suffix or a prefix (`07#name`), which makes no difference to a hash. With range partitioning
+//! neither helps: `name#00` to `name#99` are adjacent and mostly stay in one shard, and `00#name` to `99#name` fall
+//! into a range that has no boundaries. They would separate only if boundaries followed requests instead of records,
+//! which no strategy here does.
 //!
 //! Not modelled: migrating existing records when a name becomes hot.
 

@@ -1,7 +1,7 @@
 //! Five partitioning strategies that map keys to shards.
 //!
-//! - *Fixed key ranges*: boundaries divide the space of possible keys ([`KeySpace`]) evenly, before any data is seen. One
-//!   range may therefore get all the keys.
+//! - *Fixed key ranges*: boundaries divide the space of possible keys ([`KeySpace`]) evenly, before any data is seen.
+//!   One range may therefore get all the keys.
 //! - *Adapted key ranges*: boundaries are the quantiles of a seeded sample of up to [`SAMPLE_MAX`] existing keys, since
 //!   sorting a million keys in one go would block the page. They are as even as the sample allows, but only for the
 //!   current keys.

@@ -1,8 +1,7 @@
 //! Versioned values and conflict resolution, for protocols in which several replicas accept writes.
 //!
 //! - *Last write wins*: the later timestamp wins, regardless of causality. One of two concurrent writes is lost
-//! although
-//!   both were acknowledged, and a writer with a slow clock loses to values that it had already read.
+//!   although both were acknowledged, and a writer with a slow clock loses to values that it had already read.
 //! - *Siblings*: a version is superseded by one whose writer had seen it, and concurrent versions are all kept. The
 //!   whole set is replicated together, as dotted version vectors require (see [`crate::version`]).
 //! - *Merge*: like siblings, but readers get the union if all siblings are sets.

@@ -7,14 +7,16 @@
 //!    the servers being told. A client makes up to `n_tries` attempts, with an optional backoff between them.
 //! 2. Requests wait for a server in one shared queue. A full queue rejects an attempt, which then fails immediately.
 //! 3. A server handles one request at a time, and finishes it even if its client has timed out.
-//! 4. A retry budget allows a percentage of retries per first attempt, and banks up to what [`BUDGET_WINDOW`] of them earn.
-//! 5. All clients share one circuit breaker ([`breaker`]). It counts attempts, and calls that it rejects are not retried.
+//! 4. A retry budget allows a percentage of retries per first attempt, and banks up to what [`BUDGET_WINDOW`] of them
+//!    earn.
+//! 5. All clients share one circuit breaker ([`breaker`]). It counts attempts, and calls that it rejects are not
+//!    retried.
 //! 6. An [`Incident`] affects the servers from `trouble_at` for `trouble_for`.
 //!
-//! Individual messages say little about an overloaded service, so a run is a [`Job`](crate::job::Job) that records counts
-//! for every tenth of a second instead of a trace. The next event is the earliest of five candidates: an arrival, a
-//! timeout, a completion, a retry, and the end of the incident. Timeouts expire in the order of their attempts, so a FIFO
-//! queue holds them; only backoffs need a heap. The closed forms are in [`crate::maths::storm`].
+//! Individual messages say little about an overloaded service, so a run is a [`Job`](crate::job::Job) that records
+//! counts for every tenth of a second instead of a trace. The next event is the earliest of five candidates: an
+//! arrival, a timeout, a completion, a retry, and the end of the incident. Timeouts expire in the order of their
+//! attempts, so a FIFO queue holds them; only backoffs need a heap. The closed forms are in [`crate::maths::storm`].
 //!
 //! Not modelled: network delays, chains of services, connection pools, and adaptive limits.
 

@@ -6,8 +6,8 @@
 //! lease⇥a lock that ends⇥page 7       extra cells are ignored
 //! ```
 //!
-//! The first two columns are the question and the answer. The user is asked to choose if the first row could be a header
-//! in an unknown language, or if there are more columns.
+//! The first two columns are the question and the answer. The user is asked to choose if the first row could be a
+//! header in an unknown language, or if there are more columns.
 
 use super::anki::{CLOZE, CellCleaner, FileHeader};
 use super::spreadsheet::{HEADER_SEARCH_ROWS, escape_backslashes, parse_rows};

@@ -1,4 +1,5 @@
-//! Deck importers, one module per file format. Each turns its input into card drafts, which the parent module validates.
+//! Deck importers, one module per file format. Each turns its input into card drafts, which the parent module
+//! validates.
 
 mod anki;
 mod choice_columns;

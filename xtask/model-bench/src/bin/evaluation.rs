@@ -8,7 +8,7 @@ use faultline_model::maths::availability::{CommonCause, evaluate};
 const N_EVALUATIONS: usize = 100;
 
 fn main() {
-    let diagram: Diagram = sixty_four().parse().expect("the text is a diagram");
+    let diagram: Diagram = diagram_text().parse().expect("the text is a diagram");
     assert_eq!(diagram.names().len(), 64);
     model_bench::measure(|| {
         for _ in 0..N_EVALUATIONS {
@@ -20,7 +20,7 @@ fn main() {
 }
 
 /// Returns a diagram of eight zones in series, each of which needs two of five branches.
-fn sixty_four() -> String {
+fn diagram_text() -> String {
     let zone = |z: usize| {
         let name = |i: usize| format!("z{z}c{i} 99.9%");
         let [a, b, c, d, e, f, g, h] = std::array::from_fn(name);

@@ -14,20 +14,20 @@ const N: u32 = 1_000_000;
 const N_SHARDS: u32 = 64;
 
 thread_local! {
-    static MADE: OnceCell<(Data, Rc<Placer>)> = const { OnceCell::new() };
+    static FIXTURE: OnceCell<(Data, Rc<Placer>)> = const { OnceCell::new() };
 }
 
 fn main() {
     model_bench::measure(|| {
-        MADE.with(|made| {
-            let (data, placer) = made.get_or_init(make);
+        FIXTURE.with(|made| {
+            let (data, placer) = made.get_or_init(build_fixture);
             black_box(job::run(loads(black_box(data), placer.clone())));
             N as usize
         })
     });
 }
 
-fn make() -> (Data, Rc<Placer>) {
+fn build_fixture() -> (Data, Rc<Placer>) {
     let kind = Some(DataKind::Names);
     let keys = Rc::new(job::run(generate(Dataset { kind: DataKind::Names, n: N, seed: 1 })));
     let traffic = Rc::new(job::run(traffic(Access::Uniform, kind, keys.clone(), 1)));

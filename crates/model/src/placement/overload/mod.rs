@@ -6,19 +6,20 @@
 //! node has really crashed, however, automation reacts quickly while the operator is still asleep. Neither outcome is
 //! scripted; both follow from these rules, applied once per second:
 //!
-//! 1. Each shard has a request rate and is served by its *owner*. One other node holds a passive *copy*. Each node starts
-//!    with [`SHARDS_EACH`] shards, whose rates vary at random.
+//! 1. Each shard has a request rate and is served by its *owner*. One other node holds a passive *copy*. Each node
+//!    starts with [`SHARDS_EACH`] shards, whose rates vary at random.
 //! 2. A node serves up to [`CAPACITY`] requests a second in FIFO order. Requests fail if they would wait longer than
 //!    [`CLIENT_TIMEOUT_S`] or are sent to a crashed node.
-//! 3. A failure detector probes every node each second. Probes queue like requests, so a node whose response takes longer
-//!    than `timeout_s` is *suspected* until its responses are on time again. The detector cannot tell slow from dead.
-//! 4. A shard's owner and copy can swap roles instantly. Any other move is a *transfer* of the shard's data. A node takes
-//!    part in one transfer at a time, which costs `throttle_percent` of its capacity; 100 % is [`BANDWIDTH_MB`] a second.
-//!    Transfers start only between trusted nodes. One is aborted if its receiver is suspected, or if its sender is and
-//!    another node has the shard.
+//! 3. A failure detector probes every node each second. Probes queue like requests, so a node whose response takes
+//!    longer than `timeout_s` is *suspected* until its responses are on time again. The detector cannot tell slow from
+//!    dead.
+//! 4. A shard's owner and copy can swap roles instantly. Any other move is a *transfer* of the shard's data. A node
+//!    takes part in one transfer at a time, which costs `throttle_percent` of its capacity; 100 % is [`BANDWIDTH_MB`] a
+//!    second. Transfers start only between trusted nodes. One is aborted if its receiver is suspected, or if its sender
+//!    is and another node has the shard.
 //! 5. With *automatic* rebalancing, a suspected node's shards fail over to their copies. A shard without a copy gets a
-//!    new one on the node that holds the fewest. Once no copy is missing, the node that owns the most shards hands one to
-//!    the node that owns the fewest, until they differ by at most one. This balances shard counts, not requests.
+//!    new one on the node that holds the fewest. Once no copy is missing, the node that owns the most shards hands one
+//!    to the node that owns the fewest, until they differ by at most one. This balances shard counts, not requests.
 //! 6. With *manual* rebalancing, nothing moves until `after_min` minutes after the first alert. The operator can tell
 //!    slow from dead, and handles a dead node as the automation would and a slow one according to `order`. From then on
 //!    the operator reacts immediately.

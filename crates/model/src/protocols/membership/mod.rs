@@ -3,10 +3,9 @@
 //! A run uses one of three detectors:
 //!
 //! - SWIM (Das, Gupta and Motivala 2002), with the rules and defaults of HashiCorp's memberlist. In each interval a
-//! node
-//!   pings one other. Without an ack it requests indirect probes from a few helpers (`probe.rs`). It then suspects the
-//!   target and gossips the suspicion (`gossip.rs`). A suspect that hears of it refutes it with a higher *incarnation*
-//!   number. Otherwise it is declared dead when the suspicion times out.
+//!   node pings one other. Without an ack it requests indirect probes from a few helpers (`probe.rs`). It then suspects
+//!   the target and gossips the suspicion (`gossip.rs`). A suspect that hears of it refutes it with a higher
+//!   *incarnation* number. Otherwise it is declared dead when the suspicion times out.
 //! - All-to-all heartbeats with a fixed timeout (`heartbeat.rs`).
 //! - All-to-all heartbeats with the φ accrual detector, which measures how unlikely a silence is.
 //!

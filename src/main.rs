@@ -1,11 +1,11 @@
-//! The program. In a browser it takes over the page; on a desktop it serves the playground and tells runs.
+//! The entry point. In a browser it mounts the app; natively it is the `faultline` command.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod cli;
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    faultline::app::start();
+    faultline::start();
 }
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,4 +1,4 @@
-//! The entry point. In a browser it mounts the app; natively it is the `faultline` command.
+//! Entry point. In a browser it mounts the app; natively it runs the `faultline` CLI.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod cli;

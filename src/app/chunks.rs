@@ -10,7 +10,7 @@
 //!
 //! The splitter emits a module for every set of chunks that share code, some two thousand in all. xtask merges them
 //! into a few files and compresses those itself, since many hosts would not. `wasm_split_helpers` calls itself a
-//! prototype, so its version is pinned. If a new compiler breaks it, `cargo xtask build --in-one-piece` still builds
+//! prototype, so its version is pinned. If a new compiler breaks it, `cargo xtask build --unsplit` still builds
 //! the whole site without compiling the splitter, at the cost of larger first loads.
 //!
 //! [`wasm_split`]: https://docs.rs/wasm_split_helpers
@@ -44,7 +44,7 @@ pub enum Chunk {
     /// The progress page.
     Progress,
     /// Exams and numeric practice.
-    Examining,
+    Assessment,
     /// The capacity calculator.
     CapacityCalculator,
     /// User decks, including the import parsers.
@@ -65,7 +65,7 @@ impl Chunk {
             Route::Study | Route::Cards | Route::TopicCards(_) => Chunk::Studying,
             Route::InterviewPrep => Chunk::InterviewPrep,
             Route::Progress => Chunk::Progress,
-            Route::Exam | Route::Practice => Chunk::Examining,
+            Route::Exam | Route::Practice => Chunk::Assessment,
             Route::CapacityCalculator => Chunk::CapacityCalculator,
             Route::Deck => Chunk::UserDecks,
             Route::ProtocolEditor | Route::Play => Chunk::ProtocolEditor,
@@ -83,7 +83,7 @@ impl Chunk {
             Chunk::Studying => "studying",
             Chunk::InterviewPrep => "tonight",
             Chunk::Progress => "progress",
-            Chunk::Examining => "examining",
+            Chunk::Assessment => "examining",
             Chunk::CapacityCalculator => "service",
             Chunk::UserDecks => "own_decks",
             Chunk::Teaching => "teaching",
@@ -126,7 +126,7 @@ mod registry {
             Chunk::Studying => EntryPoint::Pages(pages::study_page),
             Chunk::InterviewPrep => EntryPoint::Pages(pages::interview_prep_page),
             Chunk::Progress => EntryPoint::Pages(pages::progress_page),
-            Chunk::Examining => EntryPoint::Pages(pages::assessment_page),
+            Chunk::Assessment => EntryPoint::Pages(pages::assessment_page),
             Chunk::CapacityCalculator => EntryPoint::Pages(pages::capacity_calculator_page),
             Chunk::UserDecks => EntryPoint::Pages(pages::user_decks_page),
             Chunk::Teaching => EntryPoint::Pages(pages::teaching_page),
@@ -169,7 +169,7 @@ mod registry {
             Chunk::Studying => Box::pin(studying()),
             Chunk::InterviewPrep => Box::pin(tonight()),
             Chunk::Progress => Box::pin(progress()),
-            Chunk::Examining => Box::pin(examining()),
+            Chunk::Assessment => Box::pin(examining()),
             Chunk::CapacityCalculator => Box::pin(service()),
             Chunk::UserDecks => Box::pin(own_decks()),
             Chunk::Teaching => Box::pin(teaching()),

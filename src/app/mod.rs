@@ -69,7 +69,7 @@ fn skip_to_main(event: MouseEvent) {
 #[derive(Clone, PartialEq)]
 struct RouterState {
     location: Location,
-    arrival: NavigationKind,
+    navigation_kind: NavigationKind,
     navigation_id: u32,
 }
 
@@ -92,7 +92,7 @@ impl NavigationCounters {
 fn use_router(props: &AppProps) -> Site {
     let state = use_state(|| RouterState {
         location: props.location.clone(),
-        arrival: NavigationKind::InPage,
+        navigation_kind: NavigationKind::InPage,
         navigation_id: 0,
     });
     let counters = use_memo((), |()| NavigationCounters::default());
@@ -114,10 +114,10 @@ fn use_router(props: &AppProps) -> Site {
             navigate(location, kind);
         }
     };
-    let (follow, change) = (push_with(NavigationKind::Link), push_with(NavigationKind::InPage));
-    let go = use_memo((), move |()| Callback::from(follow));
-    let go_here = use_memo((), move |()| Callback::from(change));
-    let write_query = {
+    let (on_link, on_in_page) = (push_with(NavigationKind::Link), push_with(NavigationKind::InPage));
+    let push = use_memo((), move |()| Callback::from(on_link));
+    let push_in_page = use_memo((), move |()| Callback::from(on_in_page));
+    let replace_query = {
         let (setter, counters, root) = (state.setter(), counters.clone(), root.clone());
         use_memo((state.location.route.clone(), state.navigation_id), move |(route, navigation_id)| {
             let (route, navigation_id) = (route.clone(), *navigation_id);
@@ -128,7 +128,7 @@ fn use_router(props: &AppProps) -> Site {
                 }
                 let location = Location { route: route.clone(), query };
                 browser::replace_url(&embed::with_options(root.url(&location.route, &location.query)));
-                setter.set(RouterState { location, arrival: NavigationKind::InPage, navigation_id });
+                setter.set(RouterState { location, navigation_kind: NavigationKind::InPage, navigation_id });
             })
         })
     };
@@ -138,11 +138,11 @@ fn use_router(props: &AppProps) -> Site {
     Site {
         root,
         location: state.location.clone(),
-        navigation_kind: state.arrival,
+        navigation_kind: state.navigation_kind,
         navigation_id: state.navigation_id,
-        push: (*go).clone(),
-        push_in_page: (*go_here).clone(),
-        replace_query: (*write_query).clone(),
+        push: (*push).clone(),
+        push_in_page: (*push_in_page).clone(),
+        replace_query: (*replace_query).clone(),
     }
 }
 
@@ -161,7 +161,7 @@ fn navigate_to(
         move || {
             if counters.requested.get() == navigation_id && counters.committed.replace(navigation_id) != navigation_id {
                 browser::set_root_attribute(NAVIGATING_ATTR, None);
-                state.set(RouterState { location: location.clone(), arrival: kind, navigation_id });
+                state.set(RouterState { location: location.clone(), navigation_kind: kind, navigation_id });
             }
         }
     };

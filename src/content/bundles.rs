@@ -6,7 +6,7 @@
 use std::sync::Mutex;
 
 #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
-use super::PACKED;
+use super::BUNDLES;
 use super::{Card, Distractor, Inline, ListEntry, Misconception, Term, Texts, Topic, lock, published_topics, quoted};
 
 /// Identifies a text bundle: one file with all the text for one kind of page.
@@ -56,7 +56,7 @@ impl TextBundle {
         #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
         if find().is_none() {
             let name = self.name();
-            let (_, bytes) = PACKED.iter().find(|(packed, _)| *packed == name)?;
+            let (_, bytes) = BUNDLES.iter().find(|(packed, _)| *packed == name)?;
             self.register(bytes).expect("embedded bundles are valid");
         }
         find()
@@ -126,8 +126,8 @@ pub fn feedback_for(distractor: &Distractor) -> Option<Feedback<'_>> {
     let name = known.map_or("", |known| &known.name);
     let general = known.map_or(&[][..], |known| &known.explanation);
     let because = if distractor.because.is_empty() { general } else { &distractor.because };
-    let note = Feedback { misconception: name, because };
-    (!name.is_empty() || !because.is_empty()).then_some(note)
+    let feedback = Feedback { misconception: name, because };
+    (!name.is_empty() || !because.is_empty()).then_some(feedback)
 }
 
 /// Looks up a misconception in the loaded bundles.

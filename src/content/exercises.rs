@@ -4,7 +4,7 @@ use std::sync::Mutex;
 
 use super::lock;
 #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
-use super::{LESSONS, is_prerendering};
+use super::{EXERCISES, is_prerendering};
 
 /// A lab configuration that demonstrates a point, with a prediction question to answer first.
 #[derive(Debug, PartialEq)]
@@ -82,7 +82,7 @@ pub fn exercises(lab: &str) -> Option<&'static Exercises> {
     let find = || lock(&LOADED_EXERCISES).iter().copied().find(|parsed| parsed.lab == lab);
     #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
     if find().is_none() && !is_prerendering() {
-        let (lab, lines) = LESSONS.iter().find(|(id, _)| *id == lab)?;
+        let (lab, lines) = EXERCISES.iter().find(|(id, _)| *id == lab)?;
         register_exercises(lab, lines);
     }
     find()

@@ -56,8 +56,8 @@ fn challenge_entry(
             <h3>{ challenge.title }</h3>
             <p>{ challenge.goal }</p>
             // `data-condition` lets an embedded lab report which conditions of the host's goal it does not have.
-            <ul>{ for conditions.into_iter().enumerate().map(|(at, (name, condition))| html! {
-                <li key={at} class={if condition.is_met { "met" } else { "open" }} data-condition={name}>
+            <ul>{ for conditions.into_iter().enumerate().map(|(index, (name, condition))| html! {
+                <li key={index} class={if condition.is_met { "met" } else { "open" }} data-condition={name}>
                     { if condition.is_met { "✓ " } else { "○ " } }{ condition.text }
                 </li>
             }) }</ul>

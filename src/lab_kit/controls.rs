@@ -53,7 +53,7 @@ pub fn field_for_config<C: Config>(
 ) -> Html {
     let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
     let Setting { key, label, hint, value } = setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
-    let read = {
+    let parse = {
         let config = config.clone();
         move |text: &str| {
             let mut config = config.clone();
@@ -62,7 +62,7 @@ pub fn field_for_config<C: Config>(
     };
     let on_input = on_input.reform(move |input| (*value, input));
     let text = value.write(config);
-    let field = Field { key, label, hint, text, parse: Rc::new(read), on_input };
+    let field = Field { key, label, hint, text, parse: Rc::new(parse), on_input };
     field.render(value.control(config), drag)
 }
 
@@ -120,8 +120,8 @@ impl Field {
         let number: u32 = self.text.parse().unwrap_or_default();
         let value = stops.partition_point(|stop| *stop <= number).saturating_sub(1).to_string();
         let max = stops.len() as i32 - 1;
-        let value_label = format_thousands(number.into());
-        slider(Slider { id: self.key, label: self.label, min: 0, max, value, value_text: value_label }, drag, on_slide)
+        let value_text = format_thousands(number.into());
+        slider(Slider { id: self.key, label: self.label, min: 0, max, value, value_text }, drag, on_slide)
     }
 
     fn choice(self, choices: Vec<(&'static str, &'static str)>) -> Html {
@@ -145,8 +145,8 @@ impl Field {
     }
 
     fn text(self, chars_max: u32) -> Html {
-        let Field { key: id, label, hint, text: value, parse: read, on_input } = self;
-        html! { <TextField {id} {label} {hint} {value} validate={read} {on_input} {chars_max} /> }
+        let Field { key: id, label, hint, text: value, parse, on_input } = self;
+        html! { <TextField {id} {label} {hint} {value} validate={parse} {on_input} {chars_max} /> }
     }
 
     /// Renders a dropdown of examples above a text field. A value that matches no example gets an extra option.

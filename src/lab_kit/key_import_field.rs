@@ -14,11 +14,11 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions as How};
+use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
 use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, message, placeholder};
-use crate::viz::strings::{self, own_keys as key_words};
+use crate::viz::strings::{self, own_keys as key_strings};
 
 /// Bytes read per step: a few milliseconds of work, even on a slow phone.
 const PIECE_BYTES: usize = 1 << 17;
@@ -82,7 +82,7 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
         let (importer, field) = (importer.clone(), field.clone());
         Callback::from(move |_: MouseEvent| {
             let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
-            importer.start(browser::text_blob(&text), How::default());
+            importer.start(browser::text_blob(&text), ImportOptions::default());
         })
     };
     let on_open = {
@@ -90,7 +90,7 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                importer.start(Some(file.into()), How::default());
+                importer.start(Some(file.into()), ImportOptions::default());
             }
             field.set_value("");
         })
@@ -101,7 +101,7 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
             let file = event.data_transfer().and_then(|data| data.files()?.get(0));
             if let Some(file) = file {
                 event.prevent_default();
-                importer.start(Some(file.into()), How::default());
+                importer.start(Some(file.into()), ImportOptions::default());
             }
         })
     };
@@ -109,20 +109,20 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
     html! {
         <div ondragover={on_over} ondrop={on_drop}>
             <div class="field">
-                <label for="own-text">{ key_words::FIELD }</label>
+                <label for="own-text">{ key_strings::FIELD }</label>
                 <textarea ref={field} id="own-text" rows="4" spellcheck="false" autocapitalize="off" autocomplete="off"
                     value={props.text.clone()} aria-describedby="own-hint" />
-                <p id="own-hint" class="hint">{ key_words::FIELD_HINT }</p>
+                <p id="own-hint" class="hint">{ key_strings::FIELD_HINT }</p>
             </div>
             <div class="tools">
-                <button type="button" onclick={on_paste}>{ key_words::USE }</button>
+                <button type="button" onclick={on_paste}>{ key_strings::USE }</button>
                 <label class="button file">
-                    <span>{ key_words::OPEN }</span>
+                    <span>{ key_strings::OPEN }</span>
                     <input type="file" accept=".csv,.tsv,.txt,.xlsx,text/*" onchange={on_open} />
                 </label>
             </div>
             { progress(&state, importer) }
-            { hint(key_words::STAYS) }
+            { hint(key_strings::STAYS) }
         </div>
     }
 }
@@ -132,7 +132,7 @@ pub fn KeyImportField(props: &KeyImportFieldProps) -> Html {
 fn progress(state: &ImportState, importer: Importer) -> Html {
     let (text, bar) = match state {
         ImportState::Idle => ("", placeholder()),
-        ImportState::Stopped => (key_words::STOPPED, placeholder()),
+        ImportState::Stopped => (key_strings::STOPPED, placeholder()),
         ImportState::Failed(error) => (*error, placeholder()),
         ImportState::Ambiguous(blob, ambiguity) => {
             let blob = blob.clone();
@@ -143,11 +143,11 @@ fn progress(state: &ImportState, importer: Importer) -> Html {
             let (max, value) = (n_bytes.to_string(), n_read.to_string());
             let bar = html! {
                 <span class="work">
-                    <progress {max} {value} aria-label={key_words::READING} />
+                    <progress {max} {value} aria-label={key_strings::READING} />
                     <button type="button" {onclick}>{ strings::CANCEL }</button>
                 </span>
             };
-            (key_words::READING, bar)
+            (key_strings::READING, bar)
         }
     };
     html! { <div class="work"><span role="status">{ text }</span>{ bar }</div> }
@@ -164,10 +164,10 @@ struct Importer {
 
 impl Importer {
     /// Starts an import and abandons the one in progress.
-    fn start(&self, blob: Option<Blob>, options: How) {
+    fn start(&self, blob: Option<Blob>, options: ImportOptions) {
         let id = self.generation.get().wrapping_add(1);
         self.generation.set(id);
-        let Some(blob) = blob else { return self.state.set(ImportState::Failed(key_words::FAILED)) };
+        let Some(blob) = blob else { return self.state.set(ImportState::Failed(key_strings::FAILED)) };
         let importer = self.clone();
         spawn_local(async move {
             let result = importer.read(&blob, id, options).await;
@@ -176,7 +176,7 @@ impl Importer {
             }
             match result {
                 Ok(result) if result.imported.keys.is_empty() => {
-                    importer.state.set(ImportState::Failed(key_words::NOTHING))
+                    importer.state.set(ImportState::Failed(key_strings::NOTHING))
                 }
                 Ok(result) => {
                     importer.state.set(ImportState::Idle);
@@ -194,9 +194,9 @@ impl Importer {
     }
 
     /// Reads the whole blob, or stops early if `id` is no longer the current generation.
-    async fn read(&self, blob: &Blob, id: u32, mut options: How) -> Result<KeyImport, ImportBlocked> {
-        let readers = file_import::load_importers().await?;
-        let blob = &(readers.first_sheet)(blob.clone()).await;
+    async fn read(&self, blob: &Blob, id: u32, mut options: ImportOptions) -> Result<KeyImport, ImportBlocked> {
+        let importers = file_import::load_importers().await?;
+        let blob = &(importers.first_sheet)(blob.clone()).await;
         // One byte over the limit, so that the parser notices the excess.
         let n_bytes = (blob.size() as usize).min(BYTES_MAX + 1);
         let mut whole = Vec::new();
@@ -205,23 +205,24 @@ impl Importer {
         while n_read < n_bytes {
             let end = (n_read + PIECE_BYTES).min(n_bytes);
             let piece =
-                browser::read_slice(blob, n_read, end).await.ok_or(ImportBlocked::Invalid(key_words::FAILED))?;
+                browser::read_slice(blob, n_read, end).await.ok_or(ImportBlocked::Invalid(key_strings::FAILED))?;
             if self.generation.get() != id {
                 break;
             }
             if n_read == 0 {
-                let plan = (readers.keys)(&piece, options)?;
+                let plan = (importers.keys)(&piece, options)?;
                 reader = Reader::new(n_bytes);
                 if let Some((layout, n_above)) = plan.layout {
                     reader = reader.with_layout(layout, n_above);
                 }
-                decoder = (plan.encoding != UTF_8).then(|| (readers.decoder)(plan.encoding));
+                decoder = (plan.encoding != UTF_8).then(|| (importers.decoder)(plan.encoding));
                 is_plain = decoder.is_none() && plan.layout.is_none();
             } else if decoder.is_none() {
                 // The first invalid UTF-8 may appear late. The text is then read again from the start in the new
                 // encoding.
                 let n_continuation = piece.iter().take(3).take_while(|byte| **byte & 0xc0 == 0x80).count();
-                let plan = (readers.keys)(&piece[n_continuation..], How { encoding: None, selection: Some(0) });
+                let plan =
+                    (importers.keys)(&piece[n_continuation..], ImportOptions { encoding: None, selection: Some(0) });
                 match plan {
                     Ok(plan) if plan.encoding == UTF_8 => {}
                     Ok(plan) => {
@@ -286,7 +287,7 @@ pub fn import_report(imported: &ImportedKeys, n_keys: usize) -> Html {
         <div>
             <p role="status">{ import_summary(imported, n_keys) }</p>
             if !imported.bad.is_empty() {
-                { table(key_words::BAD, &head(&key_words::BAD_HEAD), imported.bad.iter().map(bad_row).collect()) }
+                { table(key_strings::BAD, &head(&key_strings::BAD_HEAD), imported.bad.iter().map(bad_row).collect()) }
                 if n_more > 0 {
                     <p class="hint">{ strings::more_errors(n_more) }</p>
                 }
@@ -298,7 +299,7 @@ pub fn import_report(imported: &ImportedKeys, n_keys: usize) -> Html {
 /// Summarises an import: the number of keys and rows, the format, and how many rows were invalid or duplicates.
 pub fn import_summary(imported: &ImportedKeys, n_keys: usize) -> String {
     let format = match imported.format {
-        None => return key_words::NOTHING.to_owned(),
+        None => return key_strings::NOTHING.to_owned(),
         Some(Format::Lines) => "one per line",
         Some(Format::Table) => "a table without a header",
         Some(Format::TableWithHeader) => "a table with a header",
@@ -347,6 +348,6 @@ mod tests {
             "1 key from 3 rows (a table with a header); 2 rows could not be used.",
         );
         check("ann,5\n", "1 key from 1 row (a table without a header).");
-        check(" \n", key_words::NOTHING);
+        check(" \n", key_strings::NOTHING);
     }
 }

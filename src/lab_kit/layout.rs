@@ -19,7 +19,7 @@ use super::controls::undo_keys;
 use super::session::Session;
 use super::setting::Config;
 use super::tabs::PREDICTIONS_TAB;
-use crate::lab_kit::predictions::PICTURE_ID;
+use crate::lab_kit::predictions::STAGE_ID;
 use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
 use crate::platform::loader::use_exercises;
 use crate::platform::navigation::{Site, use_site};
@@ -33,7 +33,7 @@ pub struct LabLayout {
     pub lab: &'static str,
     pub viewport: Viewport,
     /// The id of the open tab, if any.
-    pub open: UseStateHandle<Option<&'static str>>,
+    pub open_tab: UseStateHandle<Option<&'static str>>,
     /// Called to play the run that answers a prediction question.
     pub on_run: Callback<()>,
     /// Placeholder text shown while the exercises load.
@@ -70,7 +70,7 @@ pub fn use_layout(lab: &'static str) -> LabLayout {
     LabLayout {
         lab,
         viewport: use_viewport(),
-        open: use_state(|| embed::preset().map(|_| PREDICTIONS_TAB)),
+        open_tab: use_state(|| embed::preset().map(|_| PREDICTIONS_TAB)),
         on_run: Callback::noop(),
         loading_text: use_exercises(lab),
         site: use_site(),
@@ -86,13 +86,13 @@ impl LabLayout {
 
     /// Returns whether the tab `id` is open.
     pub fn is_open(&self, id: &str) -> bool {
-        *self.open == Some(id)
+        *self.open_tab == Some(id)
     }
 
     /// Returns a callback that opens a tab and moves the focus to it, since the button that was pressed may be gone by
     /// then.
     pub fn open_tab_callback(&self, id: &'static str) -> Callback<()> {
-        let open = self.open.clone();
+        let open = self.open_tab.clone();
         Callback::from(move |()| {
             open.set(Some(id));
             // Wait until it has rendered.
@@ -121,12 +121,12 @@ impl LabLayout {
         let [stage, sidebar] = page.aria_labels;
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
         html! {
-            <div class={classes!(page.class, self.open.map(|_| "with-drawer"))} {onkeydown}>
+            <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} {onkeydown}>
                 { warnings }
                 { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
                 { page.notice }
                 <div class="bench">
-                    <section id={PICTURE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
+                    <section id={STAGE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
                     <section class="beside" aria-label={sidebar}>{ page.story }{ page.controls }</section>
                     { page.under }
                 </div>

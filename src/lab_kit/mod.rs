@@ -1,10 +1,15 @@
 //! Building blocks shared by all lab pages. Nothing here depends on a specific lab.
 //!
+//! Modules:
+//!
 //! - [`descriptor`]: a lab's interface to the rest of the app
 //! - [`setting`], [`controls`], [`service_inputs`], [`session`]: declarative settings, their controls, and undo
 //! - [`layout`], [`tabs`]: the page layout and the tabs below the visualisation
+//! - [`predictions`], [`challenges`], [`share`]: the tabs that every lab has
 //! - [`story`], [`presenter`]: the guided opening, and presenter mode
+//! - `sim`, `live`: replay mode and live mode for the labs that run the simulator
 //! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
+//! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
 pub mod challenges;
 pub mod controls;

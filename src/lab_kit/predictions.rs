@@ -15,7 +15,7 @@ use crate::ui::flashcard::choices::{Choices, choices};
 use crate::ui::presenter_link::{present_button, present_callback};
 
 /// DOM id of a lab's visualisation.
-pub const PICTURE_ID: &str = "picture";
+pub const STAGE_ID: &str = "picture";
 /// The section heading.
 pub const PREDICT_FIRST: &str = "Predict first";
 
@@ -24,7 +24,7 @@ pub struct PredictionsProps {
     /// The lab's id.
     pub lab: AttrValue,
     /// Text to show while the presets load.
-    pub waiting: AttrValue,
+    pub loading_text: AttrValue,
     /// Called when the user asks to see a run.
     #[prop_or_default]
     pub on_run: Callback<()>,
@@ -48,7 +48,7 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
         }
     });
     let Some(preset) = presets.get(open_at) else {
-        return html! { <section class="panel predictions"><p role="status">{ props.waiting.clone() }</p></section> };
+        return html! { <section class="panel predictions"><p role="status">{ props.loading_text.clone() }</p></section> };
     };
     let on_run = props.on_run.clone();
     let on_present = present_callback(&site, preset.lab, || query::encode_query(preset.scenario), preset.id);
@@ -90,14 +90,14 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
 /// Reloads the preset, discarding later changes, and scrolls to the visualisation.
 fn show_run(run: &impl Fn()) {
     run();
-    browser::scroll_to(PICTURE_ID);
+    browser::scroll_to(STAGE_ID);
 }
 
 fn prediction(
     preset: &'static Preset,
     chosen: Option<usize>,
     on_choose: &Callback<usize>,
-    show_me: Callback<MouseEvent>,
+    on_show_run: Callback<MouseEvent>,
 ) -> Html {
     let order = shuffled(preset.choices.len(), preset.id);
     let correct = order.iter().position(|at| *at == preset.correct).unwrap_or_default();
@@ -116,7 +116,7 @@ fn prediction(
                 }
             </div>
             <p hidden={chosen.is_none()}>
-                <button type="button" class="show-run" onclick={show_me}>{ "Watch it happen" }</button>
+                <button type="button" class="show-run" onclick={on_show_run}>{ "Watch it happen" }</button>
             </p>
         </div>
     }

@@ -64,12 +64,12 @@ pub fn long_window(window: Tick) -> &'static str {
 /// Explains how the rule's threshold follows from its burn rate.
 pub fn explain_burn_rate(settings: &Settings, rule: &AlertRule) -> String {
     let (limit, allowed) = (percent(threshold_ppm(settings, rule)), percent(settings.allowed_ppm));
-    let why = match rule.rate_tenths {
+    let explanation = match rule.rate_tenths {
         10 => format!("{limit} % is all that is allowed"),
         rate => format!("{limit} % is {} times the allowed {allowed} %", label(i64::from(rate) * 100_000)),
     };
     let (spent, window) = (budget_spent_percent(rule), long_window(rule.long));
-    format!("{why}. At this pace, {spent} % of a month’s allowed errors are gone in {window}.")
+    format!("{explanation}. At this pace, {spent} % of a month’s allowed errors are gone in {window}.")
 }
 
 /// Returns the rules file as YAML.
@@ -141,19 +141,19 @@ mod tests {
     /// Parses our subset of YAML into (indent, key, value) lines. A list item's dash counts as indentation, and a `|`
     /// block is one value.
     fn parse_yaml(text: &str) -> Vec<(usize, &str, String)> {
-        let mut read: Vec<(usize, &str, String)> = Vec::new();
+        let mut entries: Vec<(usize, &str, String)> = Vec::new();
         let mut block = None;
         for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
             let indent = line.len() - line.trim_start_matches([' ', '-']).len();
             if block.is_some_and(|block| indent > block) {
-                read.last_mut().expect("a key").2 += &format!(" {}", line.trim());
+                entries.last_mut().expect("a key").2 += &format!(" {}", line.trim());
                 continue;
             }
             let (key, value) = line[indent..].split_once(':').expect("a key with its value");
             block = (value.trim() == "|").then_some(indent);
-            read.push((indent, key, if block.is_some() { String::new() } else { value.trim().to_owned() }));
+            entries.push((indent, key, if block.is_some() { String::new() } else { value.trim().to_owned() }));
         }
-        read
+        entries
     }
 
     fn is_name(text: &str, others: &str) -> bool {
@@ -164,9 +164,9 @@ mod tests {
     /// Checks what `promtool check rules` requires: one named group of recording and alerting rules, each with an
     /// expression and a valid name.
     fn check_grammar(text: &str) {
-        let read = parse_yaml(text);
-        assert_eq!(read[..3].iter().map(|(_, key, _)| *key).collect::<Vec<_>>(), ["groups", "name", "rules"]);
-        let rules = read[3..].chunk_by(|_, (_, key, _)| !matches!(*key, "record" | "alert"));
+        let entries = parse_yaml(text);
+        assert_eq!(entries[..3].iter().map(|(_, key, _)| *key).collect::<Vec<_>>(), ["groups", "name", "rules"]);
+        let rules = entries[3..].chunk_by(|_, (_, key, _)| !matches!(*key, "record" | "alert"));
         let mut recorded: Vec<String> = Vec::new();
         for rule in rules {
             let keys: Vec<&str> = rule.iter().map(|(_, key, _)| *key).collect();
@@ -210,8 +210,8 @@ mod tests {
     #[test]
     fn rules_match_the_golden_files() {
         expect_file!["../../tests/native/prometheus/workbook.rules.yml"].assert_eq(&workbook_rules(1_000));
-        let own = settings(500, [true, false, false], false, 2);
-        expect_file!["../../tests/native/prometheus/own.rules.yml"].assert_eq(&rules_yaml(&own));
+        let custom = settings(500, [true, false, false], false, 2);
+        expect_file!["../../tests/native/prometheus/own.rules.yml"].assert_eq(&rules_yaml(&custom));
         assert_eq!(rules_yaml(&settings(1_000, [false; 3], true, 1)), "# Choose a rule in the settings first.\n");
     }
 }

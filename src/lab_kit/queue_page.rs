@@ -20,13 +20,13 @@ use crate::viz::playback::player::Player;
 use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::queue::layout::window_length;
 
-/// The stage of such a lab, whose runs are `R`.
+/// Page state of a queueing lab. `R` is the lab's run type.
 pub struct QueuePage<C: Config, R: 'static> {
     pub session: Session<C>,
     pub layout: LabLayout,
-    /// The page without a run.
+    /// The slots that do not depend on a run.
     page: PageSlots<'static>,
-    first: Option<Node>,
+    prerendered: Option<Node>,
     playhead: Playhead,
     guarantees: LazyHandle<QueueTabProps<C, R>>,
     tabs: LazyHandle<QueueTabProps<C, R>>,
@@ -41,67 +41,67 @@ pub struct QueueTabProps<C: Config, R> {
     pub playhead: Playhead,
 }
 
-/// A run as shown on the stage.
+/// A run and how to display it.
 pub struct QueuePageSpec<'a, R> {
     pub run: Rc<R>,
-    /// The setup that is drawn, and a name that no other run's picture has.
+    /// The setup to draw. `run_id` identifies the run.
     pub setup: &'a Setup,
-    pub name: usize,
-    /// Names all else that the picture shows.
-    pub look: String,
-    /// The moment at which it stands.
+    pub run_id: usize,
+    /// Memoisation key for everything else that the visualisation shows.
+    pub view_key: String,
+    /// The playhead time.
     pub at: Tick,
     pub draw: Callback<Tick, Html>,
-    /// The result of the run: the figure, and the rest of the sentence.
+    /// The run's result: a headline figure and the rest of the sentence.
     pub outcome: [String; 2],
     pub fingerprint: &'a dyn Fn() -> String,
-    /// Whether it is the run of the present settings, and how far that one is.
+    /// Whether the run matches the current settings. If not, `progress_bar` shows the pending run's progress.
     pub is_settled: bool,
-    pub bar: Html,
-    /// The keys of the settings beside the picture.
-    pub chosen: &'static [&'static str],
+    pub progress_bar: Html,
+    /// The keys of the settings in the sidebar.
+    pub sidebar_keys: &'static [&'static str],
     /// Content directly under the visualisation.
     pub under: Html,
 }
 
-/// Creates the page host. `names` are the ARIA labels in [`PageSlots`]. The lazy views load after the first render.
+/// Creates the page host. The lazy views load after the first render.
 #[hook]
 pub fn use_queue_page<C: Config, R: 'static>(
-    names: [&'static str; 2],
+    aria_labels: [&'static str; 2],
     guarantees: &'static LazyView<QueueTabProps<C, R>>,
     tabs: &'static LazyView<QueueTabProps<C, R>>,
 ) -> QueuePage<C, R> {
     let (session, layout) = (use_session::<C>(), use_layout(C::LAB));
     let story = use_story(&session).view(&session, None, layout.open_tab_callback(CHALLENGES_TAB));
-    let (guarantees, tabs, first) = (use_lazy_idle(guarantees), use_lazy_idle(tabs), use_prerendered_view());
+    let (guarantees, tabs, prerendered) = (use_lazy_idle(guarantees), use_lazy_idle(tabs), use_prerendered_view());
     // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
-    let page = PageSlots { class: "queues", aria_labels: names, story, ..PageSlots::default() };
-    QueuePage { session, layout, page, first, playhead, guarantees, tabs }
+    let page = PageSlots { class: "queues", aria_labels, story, ..PageSlots::default() };
+    QueuePage { session, layout, page, prerendered, playhead, guarantees, tabs }
 }
 
 impl<C: Config, R> QueuePage<C, R> {
-    /// The page before there is any run. `bar` says how far that is.
-    pub fn waiting(self, bar: Html) -> Html {
-        self.layout.view(&self.session, PageSlots { stage: pending_stage(self.first, bar), ..self.page })
+    /// Renders the page while the first run is being computed.
+    pub fn pending(self, progress_bar: Html) -> Html {
+        self.layout.view(&self.session, PageSlots { stage: pending_stage(self.prerendered, progress_bar), ..self.page })
     }
 
-    /// The page.
+    /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
-        let QueuePageSpec { run, setup, name, look, at, draw, outcome: [figure, rest], .. } = spec;
+        let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, outcome: [figure, rest], .. } = spec;
         let props = QueueTabProps { session: self.session, layout: self.layout, run, playhead: self.playhead };
         let stage = html! {
             <>
                 <Player run={name} {look} {at} end={window_length(setup)} drag={props.session.drag.clone()} {draw} />
                 <p class="outcome" role="status"><strong>{ dynamic_text(figure) }</strong>{ " " }{ dynamic_text(rest) }</p>
-                { spec.bar }
+                { spec.progress_bar }
             </>
         };
         let page = PageSlots {
             fingerprint: Some(spec.fingerprint),
             is_stale: !spec.is_settled,
             stage,
-            controls: html! { <>{ sidebar_controls(&props.session, spec.chosen) }{ self.guarantees.render(&props) }</> },
+            controls: html! { <>{ sidebar_controls(&props.session, spec.sidebar_keys) }{ self.guarantees.render(&props) }</> },
             under: spec.under,
             below: self.tabs.render(&props),
             ..self.page
@@ -111,12 +111,12 @@ impl<C: Config, R> QueuePage<C, R> {
 }
 
 impl<C: Config, R> QueueTabProps<C, R> {
-    /// Names the settings and the run.
-    pub fn stamp(&self) -> String {
+    /// Returns a memoisation key for the settings and the run.
+    pub fn memo_key(&self) -> String {
         format!("{} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize)
     }
 
-    /// The settings with these keys under a heading, and the button back to the defaults.
+    /// Renders a panel with the given settings, and the undo, redo and reset buttons.
     pub fn settings(&self, heading: &'static str, keys: &[&str], reset: &'static str) -> Html {
         let tools = html! { <div class="tools">{ session_tools(&self.session, reset) }</div> };
         client_only(|| panel("more", heading, vec![fields(&self.session, "", keys), tools]))

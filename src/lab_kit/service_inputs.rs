@@ -115,12 +115,12 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
             html! { <InlineInput {name} setting={number.key} range={number.range} number={value} on_change={on_input} /> }
         }
     };
-    let DerivedMetrics { headline: figure, is_bad, detail: rest } = (inputs.result)(&session.config);
+    let DerivedMetrics { headline, is_bad, detail } = (inputs.result)(&session.config);
     html! {
         <section class="own-numbers" aria-label={LABEL}>
             <p class="blanks">{ for inputs.sentence.iter().map(part) }</p>
             <p class="follows" aria-live="polite">
-                <strong class={is_bad.then_some("bad")}>{ dynamic_text(figure) }</strong>{ " " }{ dynamic_text(rest) }
+                <strong class={is_bad.then_some("bad")}>{ dynamic_text(headline) }</strong>{ " " }{ dynamic_text(detail) }
             </p>
         </section>
     }
@@ -131,8 +131,8 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
 /// Computes the utilisation and headroom of `servers` at `load` requests per second with service time `work`.
 pub fn utilisation(load: u32, servers: u32, work: Tick) -> DerivedMetrics {
     let service = Service { load, servers, work, timeout: work, tries: 1, hits_percent: 0, database: load };
-    let figure = format!("The servers are {}\u{a0}% busy.", service.busy_percent());
-    DerivedMetrics { headline: figure, is_bad: !service.is_stable(), detail: headroom(&service) }
+    let headline = format!("The servers are {}\u{a0}% busy.", service.busy_percent());
+    DerivedMetrics { headline, is_bad: !service.is_stable(), detail: headroom(&service) }
 }
 
 /// Returns the requests per second that give this utilisation, rounded and clamped to [`LOAD_RANGE`].
@@ -181,9 +181,9 @@ impl<C> SettingValue<C> for PerSecond<C> {
 
 /// Maps the shared query keys to a lab's own, such as `servers` to `n`. Only numeric values are mapped: in some labs,
 /// `work=uneven` is a different setting.
-pub fn apply_key_aliases(fields: &mut QueryParams, keys: &[(&str, &str)]) {
+pub fn apply_key_aliases(params: &mut QueryParams, keys: &[(&str, &str)]) {
     let is_number = |text: &str| text.trim_start().starts_with(|c: char| c.is_ascii_digit());
-    keys.iter().for_each(|(from, to)| fields.rename(from, to, is_number));
+    keys.iter().for_each(|(from, to)| params.rename(from, to, is_number));
 }
 
 /// Converts a duration to whole milliseconds.

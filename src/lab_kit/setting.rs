@@ -126,20 +126,20 @@ pub trait Config: Clone + PartialEq + Default + 'static {
 
     /// Parses a query string. Never fails: invalid input produces warnings.
     fn from_query(query: &str) -> (Self, Vec<QueryWarning>) {
-        let mut fields = QueryParams::parse(query);
-        Self::apply_aliases(&mut fields);
+        let mut params = QueryParams::parse(query);
+        Self::apply_aliases(&mut params);
         let mut config = Self::default();
         for Setting { key, value, .. } in Self::SETTINGS {
-            if let Some(text) = fields.take_text(key) {
-                value.read_lenient(&mut config, &text, &mut |message| fields.warn(key, message));
+            if let Some(text) = params.take_text(key) {
+                value.read_lenient(&mut config, &text, &mut |message| params.warn(key, message));
             }
         }
         // Presenter mode is handled by the page and does not affect the run.
-        let _ = fields.take_text(presenter_link::KEY);
-        *config.fingerprint_mut() = fields.take_text(FINGERPRINT_KEY).filter(|trace| !trace.is_empty());
-        Self::warn_about_moved_keys(&mut fields);
+        let _ = params.take_text(presenter_link::KEY);
+        *config.fingerprint_mut() = params.take_text(FINGERPRINT_KEY).filter(|trace| !trace.is_empty());
+        Self::warn_about_moved_keys(&mut params);
         let known: Vec<&str> = Self::SETTINGS.iter().map(|setting| setting.key).chain([FINGERPRINT_KEY]).collect();
-        (config, fields.finish(&known))
+        (config, params.finish(&known))
     }
 
     /// Serialises the configuration as a query string, omitting defaults.
@@ -227,7 +227,7 @@ macro_rules! lens {
 
 pub(crate) use lens;
 
-/// Implements the fingerprint accessors of [`Config`] for a field: `fingerprint_field!(script.trace);`.
+/// Implements the fingerprint accessors of [`Config`] for a field: `fingerprint_field!(scenario.trace);`.
 macro_rules! fingerprint_field {
     ($($field:tt)+) => {
         fn fingerprint(&self) -> &Option<String> {

@@ -34,7 +34,7 @@ const SHOW: &str = "Just show me";
 const GUESSED: &str = "Your guess:";
 const RIGHT: &str = "✓ Right:";
 const WRONG: &str = "✗ Not quite:";
-const OWN_RUN: &str = "This run is your own. The story waits.";
+const LEFT_STORY: &str = "This run is your own. The story waits.";
 const RETURN: &str = "Back to the story";
 const BEGIN: &str = "Start with the story";
 
@@ -111,8 +111,8 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     });
     let votes = use_state(Votes::default);
     use_preset_question(session, preset_question.map(|preset| preset.id), &steps, &position, &votes);
-    let at = matching_step(&steps, position.last_opened, &session.config);
-    let story = Story { steps, position, current: at, votes, site };
+    let current = matching_step(&steps, position.last_opened, &session.config);
+    let story = Story { steps, position, current, votes, site };
     // The controls render later in this pass and read it.
     session.highlighted.set(story.highlighted_keys());
     story
@@ -151,14 +151,14 @@ fn use_preset_question<C: Config>(
 pub fn use_autoplay<C: Config>(story: &Story<C>, session: &Session<C>, playhead: Playhead) -> Playhead {
     let step = story.current.map(|at| story.steps[at].1);
     let value = step.map(|step| setting_values(&session.config, step.control));
-    let key = PlaybackKey { at: story.current, value, n_opened: story.position.n_opened };
+    let key = PlaybackKey { step: story.current, value, n_opened: story.position.n_opened };
     let last = use_mut_ref(PlaybackKey::default);
     let before = last.replace(key);
     match step {
         _ if before == *last.borrow() => playhead,
         Some(step) if step.is_question() => playhead,
         Some(step) => playhead.playing(playback_segment(step)),
-        None if before.at.is_some() && session.is_user_edit => {
+        None if before.step.is_some() && session.is_user_edit => {
             playhead.playing(PlaySegment { from: None, until: None, lasts_ms: None })
         }
         None => playhead,
@@ -168,7 +168,7 @@ pub fn use_autoplay<C: Config>(story: &Story<C>, session: &Session<C>, playhead:
 /// The state whose change restarts a step's playback.
 #[derive(Default, PartialEq)]
 struct PlaybackKey {
-    at: Option<usize>,
+    step: Option<usize>,
     /// The value of the setting that the step changes.
     value: Option<String>,
     n_opened: u32,
@@ -269,7 +269,7 @@ impl<C: Config> Story<C> {
         let is_step = presenter::step_index(session.slide.as_ref()).is_some()
             || session.slide.as_deref() == Some(presenter_link::ON);
         // A challenge or a custom question is not a step, even if its run matches one.
-        let at = self.current.filter(|_| is_preset || is_step);
+        let current = self.current.filter(|_| is_preset || is_step);
         let on_go = {
             let (session, story) = (session.clone(), self.clone());
             Callback::from(move |to: usize| {
@@ -285,13 +285,13 @@ impl<C: Config> Story<C> {
         Presentation {
             lab: C::LAB,
             steps: self.steps.iter().map(|(_, step)| *step).collect(),
-            current: at,
+            current,
             has_highlights: !self.highlighted_keys()[0].is_empty(),
             votes: self.votes.clone(),
             site: self.site.clone(),
             playhead: playhead.cloned(),
             choice_order,
-            segment: at.map(|at| playback_segment(self.steps[at].1)),
+            segment: current.map(|current| playback_segment(self.steps[current].1)),
             on_go,
             on_end: Some(on_end)
                 .filter(|_| has_live_mode && self.steps.last().is_some_and(|(_, step)| !step.next.is_empty())),
@@ -326,7 +326,7 @@ impl StoryView {
             (Some(at), _) if self.steps[at].is_question() => self.question(at),
             (Some(at), _) => self.step(at, playhead, on_end),
             (None, Some(last_opened)) => {
-                let sentence = html! { <span class="said">{ dynamic_text(OWN_RUN) }</span> };
+                let sentence = html! { <span class="said">{ dynamic_text(LEFT_STORY) }</span> };
                 self.section(
                     sentence,
                     placeholder(),
@@ -412,8 +412,8 @@ impl StoryView {
                 }
             })
         };
-        let asks = question.map(|_| "asks");
-        let class = classes!("story", self.has_highlights.then_some("has-control"), asks);
+        let question_class = question.map(|_| "asks");
+        let class = classes!("story", self.has_highlights.then_some("has-control"), question_class);
         html! {
             <section {class} aria-label="Story" {onkeydown}>
                 <ol class="story-steps" aria-label="Steps">{ for (0..self.steps.len()).map(number) }</ol>

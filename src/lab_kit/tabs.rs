@@ -102,8 +102,8 @@ impl LabLayout {
         report: Box<dyn Fn() -> String>,
     ) -> Html {
         let (lab, on_run, loading_text) = (self.lab, self.on_run.clone(), self.loading_text.clone());
-        let questions = client_only(|| html! { <Predictions {lab} {on_run} waiting={loading_text} /> });
-        let mut all = vec![RenderedTab { id: PREDICTIONS_TAB, name: PREDICT_FIRST, content: questions }];
+        let predictions = client_only(|| html! { <Predictions {lab} {on_run} {loading_text} /> });
+        let mut all = vec![RenderedTab { id: PREDICTIONS_TAB, name: PREDICT_FIRST, content: predictions }];
         all.extend(lab_tabs);
         all.push(RenderedTab {
             id: "drawer-share",
@@ -122,7 +122,7 @@ impl LabLayout {
     }
 
     fn tab_button(&self, &RenderedTab { id, name, .. }: &RenderedTab) -> Html {
-        let (open, is_open) = (self.open.clone(), self.is_open(id));
+        let (open, is_open) = (self.open_tab.clone(), self.is_open(id));
         let onclick = Callback::from(move |_| open.set((!is_open).then_some(id)));
         html! {
             <li key={id}>

@@ -20,27 +20,27 @@ use crate::viz::playback::controls::playback_controls;
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::{Playhead, use_playhead};
 
-const STAGE: &str = "The run";
-const KEYS: &str = "The run. Space plays and pauses, the arrow keys go on and back.";
+const STAGE_LABEL: &str = "The run";
+const KEYBOARD_HELP: &str = "The run. Space plays and pauses, the arrow keys go on and back.";
 const RESET: &str = "Start over";
 /// Label of the sidebar and of the settings tab.
 pub const SETTINGS: &str = "Settings";
 pub const RESULTS: &str = "Results";
 pub const LOG: &str = "Log";
 
-/// How many events are listed: some things happen again and again for as long as the run goes on.
+/// Maximum number of events in the log. Periodic events recur for as long as the run lasts.
 const EVENTS_MAX: usize = 100;
 
 /// A lab's static description of its page.
 pub struct TimelinePageSpec<C: 'static> {
-    /// Names the lab for the style sheets.
+    /// The lab's CSS class.
     pub class: &'static str,
     /// The playhead's initial position.
     pub at: Lens<C, Tick>,
     /// The keys of the settings in the sidebar.
-    pub chosen: &'static [&'static str],
+    pub sidebar_keys: &'static [&'static str],
     /// The tab that opens when the story ends.
-    pub on_end: &'static str,
+    pub end_tab: &'static str,
 }
 
 /// The page host's state.
@@ -53,16 +53,16 @@ pub struct TimelinePage {
     /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
     /// playback.
     memo_key: Rc<str>,
-    /// Makes the query of a link to this moment of the run.
-    link: Rc<dyn Fn() -> String>,
+    /// Computes the permalink query for the run at the playhead.
+    permalink: Rc<dyn Fn() -> String>,
 }
 
 /// The rendered parts of a run.
 pub struct TimelineSlots {
-    pub picture: Html,
+    pub visualisation: Html,
     /// A progress bar, for slow runs.
-    pub work: Html,
-    /// Whether it is the run of the present settings.
+    pub progress_bar: Html,
+    /// Whether the run matches the current settings.
     pub is_settled: bool,
     /// The run's guarantees, hidden until `is_checked`.
     pub guarantees: Html,
@@ -70,60 +70,60 @@ pub struct TimelineSlots {
     pub tabs: Html,
 }
 
-/// The stage of the lab on this page.
+/// Creates the page host for the lab on this page.
 #[hook]
 pub fn use_timeline_page<C: Config>(
     session: &Session<C>,
     trace_index: &Rc<TraceIndex>,
     spec: &'static TimelinePageSpec<C>,
 ) -> TimelinePage {
-    let on_rest = {
+    let on_stop = {
         let session = session.clone();
         Callback::from(move |at: Tick| session.update_view_state(move |config| (spec.at.set)(config, at)))
     };
-    let playhead = use_playhead(std::slice::from_ref(trace_index), (spec.at.get)(&session.config), &on_rest);
+    let playhead = use_playhead(std::slice::from_ref(trace_index), (spec.at.get)(&session.config), &on_stop);
     let (story, layout) = (use_story(session), use_layout(C::LAB).with_on_run(playhead.on_run()));
     let playhead = use_autoplay(&story, session, playhead);
-    let link = {
+    let permalink = {
         let (mut config, trace_index) = (session.config.clone(), trace_index.clone());
         (spec.at.set)(&mut config, playhead.at);
         Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
-    let story = story.view(session, Some(&playhead), layout.open_tab_callback(spec.on_end));
+    let story = story.view(session, Some(&playhead), layout.open_tab_callback(spec.end_tab));
     let memo_key = format!("{} {}", trace_index.id(), session.memo_key()).into();
-    TimelinePage { layout, playhead, trace_index: trace_index.clone(), story, memo_key, link }
+    TimelinePage { layout, playhead, trace_index: trace_index.clone(), story, memo_key, permalink }
 }
 
 impl TimelinePage {
-    /// The page.
+    /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, spec: &TimelinePageSpec<C>, slots: TimelineSlots) -> Html {
         let tools = (session.can_undo || session.can_redo).then(|| session_tools(session, RESET));
         let guarantees = html! { <div hidden={!slots.is_checked}>{ slots.guarantees }</div> };
         let page = PageSlots {
             class: spec.class,
-            aria_labels: [STAGE, SETTINGS],
+            aria_labels: [STAGE_LABEL, SETTINGS],
             fingerprint: Some(&|| self.trace_index.recording().fingerprint()),
             is_stale: !slots.is_settled,
-            stage: self.playing(slots.picture, tools, slots.work),
+            stage: self.stage(slots.visualisation, tools, slots.progress_bar),
             story: self.story.clone(),
-            controls: html! { <>{ sidebar_controls(session, spec.chosen) }{ guarantees }</> },
+            controls: html! { <>{ sidebar_controls(session, spec.sidebar_keys) }{ guarantees }</> },
             below: slots.tabs,
             ..PageSlots::default()
         };
         self.layout.view(session, page)
     }
 
-    fn playing(&self, picture: Html, tools: Option<Html>, work: Html) -> Html {
+    fn stage(&self, visualisation: Html, tools: Option<Html>, progress_bar: Html) -> Html {
         html! {
             <>
-                <div class="squared" role="group" tabindex="0" aria-label={KEYS} onkeydown={self.playhead.on_key()}>
-                    { picture }
+                <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP} onkeydown={self.playhead.on_key()}>
+                    { visualisation }
                 </div>
                 <div class="under-picture">
                     { playback_controls(&self.playhead, std::slice::from_ref(&self.trace_index)) }
                     <p class="tools" hidden={tools.is_none()}>{ for tools }</p>
                 </div>
-                { work }
+                { progress_bar }
             </>
         }
     }
@@ -133,7 +133,7 @@ impl TimelinePage {
         let recording = self.trace_index.recording();
         let lines =
             (0..self.trace_index.n_lines().min(EVENTS_MAX)).filter_map(|nth| self.trace_index.line(nth)).enumerate();
-        let line = lines.map(|(nth, event)| {
+        let items = lines.map(|(nth, event)| {
             let (playhead, at) = (self.playhead.clone(), event.at);
             let onclick = Callback::from(move |_: MouseEvent| playhead.seek(at));
             html! {
@@ -143,7 +143,7 @@ impl TimelinePage {
                 </li>
             }
         });
-        panel("log-panel", LOG, vec![html! { <ol class="happened">{ for line }</ol> }])
+        panel("log-panel", LOG, vec![html! { <ol class="happened">{ for items }</ol> }])
     }
 }
 
@@ -163,6 +163,6 @@ impl<R: Clone + 'static> TimelineTabProps<R> {
 
     /// Renders all tabs.
     pub fn render_tabs(&self, tab_set: &TabSet<Self>) -> Html {
-        self.page.layout.render_tabs(self, tab_set, &self.page.memo_key, |props| (props.page.link)())
+        self.page.layout.render_tabs(self, tab_set, &self.page.memo_key, |props| (props.page.permalink)())
     }
 }

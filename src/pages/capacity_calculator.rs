@@ -20,7 +20,7 @@ use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;
 use crate::ui::format::format_thousands;
-use crate::ui::inline_input::{InlineInput as Field, parse_integer};
+use crate::ui::inline_input::{InlineInput, parse_integer};
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{button, placeholder};
 use crate::viz::avatar::{Expression, avatar};
@@ -36,7 +36,7 @@ const EXAMPLE: Service = Service {
     database: 400,
 };
 /// Timeout rate, in thousandths, at which callers start to notice.
-const LATE_PERMILLE: u32 = 10;
+const NOTICEABLE_TIMEOUT_PERMILLE: u32 = 10;
 /// Maximum number of server icons. Above it, each icon represents a group of servers.
 const SERVER_ICONS_MAX: u32 = 40;
 
@@ -102,16 +102,16 @@ const INPUTS: [InputSpec; 7] = [
 ];
 
 fn from_query(query: &str) -> (Service, Vec<QueryWarning>) {
-    let mut fields = QueryParams::parse(query);
+    let mut params = QueryParams::parse(query);
     let mut service = EXAMPLE;
     for input in &INPUTS {
-        let number = fields.take(input.key, (input.get)(&EXAMPLE), |text| {
+        let number = params.take(input.key, (input.get)(&EXAMPLE), |text| {
             // Links from other pages include the unit.
             parse_integer(text.trim_end_matches("ms"), input.range)
         });
         (input.set)(&mut service, number);
     }
-    (service, fields.finish(&INPUTS.map(|input| input.key)))
+    (service, params.finish(&INPUTS.map(|input| input.key)))
 }
 
 fn to_query(service: &Service) -> String {
@@ -137,10 +137,10 @@ pub fn CapacityCalculator() -> Html {
     let input = |at: usize| {
         let InputSpec { name, range, get, .. } = INPUTS[at];
         let on_input = change.reform(move |(number, _): (u32, bool)| (at, number));
-        html! { <Field {name} {range} number={get(&service)} on_change={on_input} /> }
+        html! { <InlineInput {name} {range} number={get(&service)} on_change={on_input} /> }
     };
-    let advised = service.servers_recommended().min(INPUTS[1].range[1]);
-    let on_advice = change.reform(move |_: MouseEvent| (1, advised));
+    let recommended = service.servers_recommended().min(INPUTS[1].range[1]);
+    let on_use_recommended = change.reform(move |_: MouseEvent| (1, recommended));
     let adequate = service.stabilised();
     html! {
         <div class="page own-service">
@@ -154,8 +154,8 @@ pub fn CapacityCalculator() -> Html {
             <section class="busy" aria-label="Are there enough servers?">
                 { utilisation_view(&service) }
                 <p class="verdict-line" aria-live="polite">{ headroom(&service) }</p>
-                if service.servers < advised {
-                    { button("Take as many as advised", on_advice) }
+                if service.servers < recommended {
+                    { button("Take as many as advised", on_use_recommended) }
                 } else {
                     { placeholder() }
                 }
@@ -266,7 +266,7 @@ struct Finding {
 /// and with mitigation.
 fn findings(service: &Service, [unmitigated, mitigated]: [Option<Tick>; 2]) -> Vec<Finding> {
     let Service { load, database, tries, .. } = *service;
-    let late = service.late_permille().unwrap_or(1_000);
+    let timeout_permille = service.late_permille().unwrap_or(1_000);
     let within = |ppm| service.within(ppm).map_or_else(String::new, |time| RoundedDuration(time).to_string());
     let (misses, queue) = (service.misses(), service.queue());
     let queue_params = queue_query(service);
@@ -344,13 +344,13 @@ fn findings(service: &Service, [unmitigated, mitigated]: [Option<Tick>; 2]) -> V
     vec![
         Finding {
             headline: format!("99 of 100 answers come within {}.", within(990_000)),
-            is_bad: late >= LATE_PERMILLE,
+            is_bad: timeout_permille >= NOTICEABLE_TIMEOUT_PERMILLE,
             explanation: format!(
                 "Half of them come within {}, and 95 within {}. {} {}",
                 within(500_000),
                 within(950_000),
                 queueing_sentence(service),
-                timeout_sentence(service, late)
+                timeout_sentence(service, timeout_permille)
             ),
             method: "Formula: random arrivals, one queue (M/M/n)",
             links: queue_links,
@@ -393,16 +393,16 @@ fn queueing_sentence(service: &Service) -> String {
 }
 
 /// Describes the share of requests that time out, and what would reduce it.
-fn timeout_sentence(service: &Service, late_permille: u32) -> String {
+fn timeout_sentence(service: &Service, timeout_permille: u32) -> String {
     let timeout = RoundedDuration(service.timeout);
-    if late_permille < LATE_PERMILLE {
+    if timeout_permille < NOTICEABLE_TIMEOUT_PERMILLE {
         return format!("Callers wait {timeout}, so hardly anybody gives up.");
     }
     let advice = match service.servers_in_time() {
         Some(n) if n > service.servers => format!("{n} servers are enough for 99 of 100."),
         _ => "More servers do not help, but less work for each request does.".to_owned(),
     };
-    format!("Callers wait {timeout}, so {} of 1,000 give up. {advice}", format_thousands(late_permille.into()))
+    format!("Callers wait {timeout}, so {} of 1,000 give up. {advice}", format_thousands(timeout_permille.into()))
 }
 
 /// Builds the query that reproduces this service in the queueing labs.
@@ -414,10 +414,10 @@ fn queue_query(service: &Service) -> String {
 /// Builds the query that reproduces the outage in the retry storm lab.
 fn storm_query(service: &Service, is_mitigated: bool) -> String {
     let run = service.outage(is_mitigated);
-    let advice =
+    let mitigation =
         if is_mitigated { format!("&budget={BUDGET_PERCENT}&queue={}", service.queue()) } else { String::new() };
     format!(
-        "{}&tries={}{advice}&from={}&run={}",
+        "{}&tries={}{mitigation}&from={}&run={}",
         queue_query(service),
         run.n_tries,
         run.trouble_at.compact(),
@@ -485,7 +485,7 @@ mod tests {
         for service in [EXAMPLE, Service { servers: 100, tries: 1, ..EXAMPLE }, large].map(Service::stabilised) {
             for finding in findings(&service, [None, Some(Tick::SECOND)]) {
                 for (_, lab, query) in finding.links {
-                    let report = labs::descriptor(lab).expect("there is such a lab").report;
+                    let report = labs::descriptor(lab).expect("the lab exists").report;
                     assert_eq!(report(&query).warnings, Vec::<QueryWarning>::new(), "{lab}: {query}");
                 }
             }
@@ -495,7 +495,7 @@ mod tests {
     #[test]
     fn storm_lab_link_reproduces_the_simulated_outage() {
         let service = EXAMPLE.stabilised();
-        let report = labs::descriptor("storm").expect("there is such a lab").report;
+        let report = labs::descriptor("storm").expect("the lab exists").report;
         let outcome = job::run(ServiceJob::new(&service.outage(true)));
         assert!(report(&storm_query(&service, true)).fingerprint.contains(&outcome.fingerprint()));
     }

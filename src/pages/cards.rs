@@ -19,8 +19,8 @@ use crate::ui::widgets::{client_only, placeholder};
 
 /// Renders the browser for one topic's cards.
 pub fn topic_cards(topic: &'static Topic, texts: &'static Texts) -> Html {
-    let line = |card: &Card| ListEntry { id: card.id.clone(), text: card.title() };
-    let prompts: Vec<ListEntry> = texts.cards.iter().map(line).collect();
+    let list_entry = |card: &Card| ListEntry { id: card.id.clone(), text: card.title() };
+    let prompts: Vec<ListEntry> = texts.cards.iter().map(list_entry).collect();
     html! {
         <div class="page cards">
             <p class="crumbs">
@@ -100,13 +100,14 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
     let step = |to: Option<&ListEntry>| to.map(location);
     let (previous, next) = (step(at.checked_sub(1).and_then(|at| order.get(at))), step(order.get(at + 1)));
     let on_next = {
-        let (go, next) = (site.push_in_page.clone(), next.clone());
-        Callback::from(move |()| next.iter().for_each(|next| go.emit(next.clone())))
+        let (navigate, next) = (site.push_in_page.clone(), next.clone());
+        Callback::from(move |()| next.iter().for_each(|next| navigate.emit(next.clone())))
     };
     let button = |text: &'static str, target: Option<Location>, class: &'static str| {
-        let go = site.push_in_page.clone();
+        let navigate = site.push_in_page.clone();
         let is_missing = target.is_none();
-        let onclick = Callback::from(move |_: MouseEvent| target.iter().for_each(|target| go.emit(target.clone())));
+        let onclick =
+            Callback::from(move |_: MouseEvent| target.iter().for_each(|target| navigate.emit(target.clone())));
         html! { <button type="button" {class} {onclick} disabled={is_missing}>{ text }</button> }
     };
     let ids: Vec<&str> = order.iter().map(|prompt| prompt.id.as_str()).collect();
@@ -122,7 +123,7 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
         }
     };
     // The list of all topics' cards is too long to prerender. Each topic's page prerenders its own.
-    let all = || {
+    let card_list = || {
         html! {
             <details class="all-cards" open=true>
                 <summary>{ format!("All {} questions", order.len()) }</summary>
@@ -147,11 +148,11 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
             </div>
             {
                 if !is_all_cards {
-                    all()
+                    card_list()
                 } else if deck.is_none() && content::prompts().is_empty() {
                     listing.view()
                 } else {
-                    client_only(all)
+                    client_only(card_list)
                 }
             }
         </>
@@ -219,13 +220,13 @@ pub fn card_query(id: &str) -> String {
 
 /// Returns the index in `order` of the card named by the query, and any query warnings.
 fn card_from_query(query: &str, order: &[ListEntry], allows_deck: bool) -> (Option<usize>, Vec<QueryWarning>) {
-    let mut fields = QueryParams::parse(query);
+    let mut params = QueryParams::parse(query);
     if allows_deck {
-        fields.take_text("deck");
+        params.take_text("deck");
     }
     let find = |id: &str| order.iter().position(|prompt| prompt.id == id);
-    let at = fields.take_known("card", find, |id| format!("there is no card `{id}` here; this is the first one"));
-    (at, fields.finish(&["card"]))
+    let at = params.take_known("card", find, |id| format!("there is no card `{id}` here; this is the first one"));
+    (at, params.finish(&["card"]))
 }
 
 /// Renders a card's mastery as a symbol, with a label for screen readers.

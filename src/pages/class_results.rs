@@ -19,15 +19,15 @@ const FILE_MAX: usize = 2_000_000;
 #[component]
 pub fn ClassResultsPage() -> Html {
     let pasted = use_state(String::new);
-    let opened = use_state(Vec::<(String, String)>::new);
-    let on_type = {
+    let files = use_state(Vec::<(String, String)>::new);
+    let on_input = {
         let pasted = pasted.setter();
         Callback::from(move |event: InputEvent| {
             pasted.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
         })
     };
     let on_open = {
-        let opened = opened.clone();
+        let files = files.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let chosen = field.files();
@@ -35,19 +35,19 @@ pub fn ClassResultsPage() -> Html {
                 .filter_map(|at| chosen.as_ref()?.get(at))
                 .collect::<Vec<_>>();
             field.set_value("");
-            let opened = opened.clone();
+            let files = files.clone();
             spawn_local(async move {
-                let mut all = (*opened).clone();
+                let mut all = (*files).clone();
                 for file in chosen {
                     let bytes = browser::read_slice(&file, 0, FILE_MAX).await.unwrap_or_default();
                     all.push((file.name(), file_import::plain_text(&bytes)));
                 }
-                opened.set(all);
+                files.set(all);
             });
         })
     };
     let texts: Vec<(String, String)> =
-        opened.iter().cloned().chain(std::iter::once((String::new(), (*pasted).clone()))).collect();
+        files.iter().cloned().chain(std::iter::once((String::new(), (*pasted).clone()))).collect();
     let has_text = texts.iter().any(|(_, text)| !text.trim().is_empty());
     let (classes, notes) = parse_results(&texts);
     html! {
@@ -64,7 +64,7 @@ pub fn ClassResultsPage() -> Html {
                 <div class="opening">
                     <div class="field">
                         <label for="reports">{ "Paste the reports, one below the other" }</label>
-                        <textarea id="reports" rows="6" spellcheck="false" oninput={on_type} />
+                        <textarea id="reports" rows="6" spellcheck="false" oninput={on_input} />
                     </div>
                     <label class="button file">
                         <span>{ "Or open files" }</span>

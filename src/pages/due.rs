@@ -52,7 +52,7 @@ mod tests {
         let none = Progress::default();
         assert_eq!(topics(&[], &none), ["reliability", "fault-tolerance", "single-leader", "multi-leader"]);
         assert_eq!(topics(&["cap", "quorums"], &none), ["quorums", "cap", "quorums", "cap"]);
-        assert_eq!(topics(&["no-such"], &none).len(), 4, "all of them");
+        assert_eq!(topics(&["no-such"], &none).len(), 4, "falls back to all topics");
         // A card seen in another topic is still reviewed when due.
         let mut progress = Progress::default();
         let card = content::card_ids("sharding")[0];

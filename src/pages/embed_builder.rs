@@ -189,15 +189,15 @@ fn content_picker(config: &EmbedConfig, change: &Change) -> Html {
             }
         })
     };
-    let read: Validator = Rc::new(|text: &str| match text.trim() {
+    let validate: Validator = Rc::new(|text: &str| match text.trim() {
         "" => Ok(String::new()),
         text => EmbedConfig::from_url(text).map(|_| text.to_owned()).map_err(error_sentence),
     });
-    let chosen = config.lab().map_or(CARD, |lab| lab.id);
+    let selected = config.lab().map_or(CARD, |lab| lab.id);
     html! {
         <>
-            { select("What to embed", options, chosen, on_select) }
-            <TextField id="address" label="Or paste the link of a lab or a card" value="" validate={read} {on_input}
+            { select("What to embed", options, selected, on_select) }
+            <TextField id="address" label="Or paste the link of a lab or a card" value="" {validate} {on_input}
                 is_live=true chars_max={query::QUERY_MAX as u32} />
         </>
     }
@@ -212,7 +212,7 @@ fn initial_state_fields(config: &EmbedConfig, change: &Change, loading_status: &
         options.push((CUSTOM.to_owned(), "The state of the link".to_owned()));
     }
     options.extend(presets.iter().map(|preset| (preset.id.to_owned(), format!("Predict: {}", preset.title))));
-    let chosen = match (preset.as_str(), scenario.is_empty()) {
+    let selected = match (preset.as_str(), scenario.is_empty()) {
         ("", true) => "",
         ("", false) => CUSTOM,
         (preset, _) => preset,
@@ -232,7 +232,7 @@ fn initial_state_fields(config: &EmbedConfig, change: &Change, loading_status: &
     };
     html! {
         <>
-            { select("Start with", options, chosen, on_select) }
+            { select("Start with", options, selected, on_select) }
             { goal_select(config, lab.id, change) }
             <p class="hint" role="status" hidden={content::exercises(lab.id).is_some()}>{ loading_status }</p>
         </>
@@ -245,12 +245,12 @@ fn goal_select(config: &EmbedConfig, lab: &'static str, change: &Change) -> Html
     let mut options = vec![(String::new(), "None".to_owned())];
     options.extend(challenges.iter().map(|challenge| (challenge.id.to_owned(), challenge.title.to_owned())));
     let known = challenges.iter().find(|challenge| goal_param(challenge) == config.goal);
-    let chosen = match known {
+    let selected = match known {
         Some(challenge) => challenge.id,
         None if config.goal.is_empty() => "",
         None => CUSTOM,
     };
-    if chosen == CUSTOM {
+    if selected == CUSTOM {
         options.push((CUSTOM.to_owned(), query::truncate(&config.goal)));
     }
     let change = change.clone();
@@ -261,7 +261,7 @@ fn goal_select(config: &EmbedConfig, lab: &'static str, change: &Change) -> Html
             None => {}
         });
     });
-    select("Goal to mark", options, chosen, on_select)
+    select("Goal to mark", options, selected, on_select)
 }
 
 /// Renders the topic and card selectors.
@@ -270,14 +270,14 @@ fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
     let topics = content::published_topics().filter(|topic| !content::card_ids(topic.id).is_empty());
     let topics = topics.map(|topic| (topic.id.to_owned(), topic.title.to_owned())).collect();
     let prompt = |id: &str| {
-        let line = content::prompts().iter().find(|line| line.id == id);
-        line.map_or_else(|| id.to_owned(), |line| query::truncate(&line.text))
+        let entry = content::prompts().iter().find(|entry| entry.id == id);
+        entry.map_or_else(|| id.to_owned(), |entry| query::truncate(&entry.text))
     };
     let cards = content::card_ids(topic.id).iter().map(|id| ((*id).to_owned(), prompt(id))).collect();
     let on_topic = {
         let change = change.clone();
-        Callback::from(move |chosen: String| {
-            let first = content::topic(&chosen).zip(content::card_ids(&chosen).first());
+        Callback::from(move |selected: String| {
+            let first = content::topic(&selected).zip(content::card_ids(&selected).first());
             change(&|config| {
                 if let Some((topic, id)) = first {
                     config.content = EmbedContent::Card { topic, id };
@@ -287,8 +287,8 @@ fn card_picker(config: &EmbedConfig, change: &Change) -> Html {
     };
     let on_card = {
         let change = change.clone();
-        Callback::from(move |chosen: String| {
-            let id = content::card_ids(topic.id).iter().find(|id| **id == chosen);
+        Callback::from(move |selected: String| {
+            let id = content::card_ids(topic.id).iter().find(|id| **id == selected);
             change(&|config| {
                 if let Some(id) = id {
                     config.content = EmbedContent::Card { topic, id };
@@ -306,10 +306,10 @@ fn theme_select(config: &EmbedConfig, change: &Change) -> Html {
         Theme::Dark => "Dark",
         Theme::Projector => "For a projector",
     };
-    let options = THEMES.iter().map(|(word, theme)| ((*word).to_owned(), name(*theme).to_owned())).collect();
+    let options = THEMES.iter().map(|(value, theme)| ((*value).to_owned(), name(*theme).to_owned())).collect();
     let change = change.clone();
-    let on_select = Callback::from(move |word: String| {
-        let theme = THEMES.iter().find(|(known, _)| *known == word).map_or(Theme::Auto, |(_, theme)| *theme);
+    let on_select = Callback::from(move |value: String| {
+        let theme = THEMES.iter().find(|(known, _)| *known == value).map_or(Theme::Auto, |(_, theme)| *theme);
         change(&|config| config.theme = theme);
     });
     select("Light or dark", options, choice_name(config.theme, THEMES), on_select)
@@ -322,10 +322,10 @@ fn height_field(config: &EmbedConfig, change: &Change) -> Html {
             change(&|config| config.height = height);
         }
     });
-    let read: Validator =
+    let validate: Validator =
         Rc::new(|text: &str| parse_height(text).map(|height| height.to_string()).map_err(error_sentence));
     html! {
-        <TextField id="height" label="Height, in pixels" value={config.height.to_string()} validate={read} {on_input}
+        <TextField id="height" label="Height, in pixels" value={config.height.to_string()} {validate} {on_input}
             hint="A plain frame keeps this height. The element grows with its content." chars_max=6 />
     }
 }
@@ -348,26 +348,26 @@ fn embed_options(config: &EmbedConfig, change: &Change) -> Html {
 fn option_list(
     name: &'static str,
     all: Vec<EmbedOption>,
-    chosen: &[&'static str],
+    selected: &[&'static str],
     change: &Change,
     list: fn(&mut EmbedConfig) -> &mut Vec<&'static str>,
 ) -> Html {
     let names: Rc<[&'static str]> = all.iter().map(|(name, _)| *name).collect();
-    let one = |(key, label): &EmbedOption| {
+    let option_checkbox = |(key, label): &EmbedOption| {
         let (key, names) = (*key, names.clone());
-        checkbox(key, label, chosen.contains(&key), change, move |config, is_on| {
+        checkbox(key, label, selected.contains(&key), change, move |config, is_on| {
             let list = list(config);
             let is_chosen = |other: &&str| if *other == key { is_on } else { list.contains(other) };
             *list = names.iter().copied().filter(is_chosen).collect();
         })
     };
-    let n_chosen = if chosen.is_empty() { "nothing".to_owned() } else { chosen.len().to_string() };
+    let n_chosen = if selected.is_empty() { "nothing".to_owned() } else { selected.len().to_string() };
     html! {
         <details key={name}>
             <summary>{ name }{ ": " }{ n_chosen }</summary>
             <fieldset>
                 <legend class="hidden-name">{ name }</legend>
-                { for all.iter().map(one) }
+                { for all.iter().map(option_checkbox) }
             </fieldset>
         </details>
     }
@@ -396,11 +396,11 @@ fn snippets(
     root: &str,
     copy: impl Fn(&'static str, String) + Clone + 'static,
 ) -> Html {
-    let options = PLATFORMS.iter().map(|(word, platform)| ((*word).to_owned(), platform.name().to_owned())).collect();
+    let options = PLATFORMS.iter().map(|(value, platform)| ((*value).to_owned(), platform.name().to_owned())).collect();
     let change = change.clone();
-    let on_select = Callback::from(move |word: String| {
+    let on_select = Callback::from(move |value: String| {
         let platform =
-            PLATFORMS.iter().find(|(known, _)| *known == word).map_or(HostPlatform::Html, |(_, platform)| *platform);
+            PLATFORMS.iter().find(|(known, _)| *known == value).map_or(HostPlatform::Html, |(_, platform)| *platform);
         change(&|config| config.platform = platform);
     });
     let text = |Snippet { name, text }: Snippet| {
@@ -438,12 +438,12 @@ fn oembed(config: &EmbedConfig) -> Option<Snippet> {
 /// Renders the live preview. The iframe is recreated on every change, because changing its `src` would add a browser
 /// history entry.
 fn preview(config: &EmbedConfig, site: &Site) -> Html {
-    let has_frames = !site.root.is_single_file();
+    let supports_iframes = !site.root.is_single_file();
     let src = site.href(&config.route(), &config.iframe_query());
     html! {
         <>
             <h2>{ "What readers see" }</h2>
-            if has_frames {
+            if supports_iframes {
                 <AutoIframe key={src.clone()} src={src.clone()} title={title(config)} min_height={config.height} />
             } else {
                 <p key="none">{ "The site in one file shows no frames. Readers need a site on a host." }</p>

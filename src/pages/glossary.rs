@@ -32,10 +32,10 @@ pub fn Glossary() -> Html {
 
 /// Returns the term named by the query, and any query warnings.
 fn term_from_query(query: &str, terms: &'static [Term]) -> (Option<&'static str>, Vec<QueryWarning>) {
-    let mut fields = QueryParams::parse(query);
+    let mut params = QueryParams::parse(query);
     let find = |id: &str| terms.iter().map(|term| term.id.as_str()).find(|known| *known == id);
-    let requested = fields.take_known("term", find, |id| format!("the glossary has no `{id}`"));
-    (requested, fields.finish(&["term"]))
+    let requested = params.take_known("term", find, |id| format!("the glossary has no `{id}`"));
+    (requested, params.finish(&["term"]))
 }
 
 fn term(term: &'static Term, is_requested: bool) -> Html {

@@ -49,7 +49,7 @@ pub fn Home() -> Html {
 /// Shows a returning student what is due. Falls back to the demo until that chunk has loaded.
 #[component]
 fn ReturningStudent() -> Html {
-    use_lazy_prerendered(&WELCOME_BACK).map_or_else(|| html! { <HomeDemo /> }, |back| back(&()))
+    use_lazy_prerendered(&WELCOME_BACK).map_or_else(|| html! { <HomeDemo /> }, |render| render(&()))
 }
 
 /// Renders the teaser for interview preparation.
@@ -74,13 +74,13 @@ fn protocol_editor_teaser() -> Html {
     }
 }
 
-fn unit_view((title, line, topics): &CourseUnit, progress: &Progress) -> Html {
+fn unit_view((title, tagline, topics): &CourseUnit, progress: &Progress) -> Html {
     let topics = content::TOPICS.iter().filter(|topic| topics.contains(&topic.id));
     let entry = |topic: &'static Topic| topic_entry(topic, progress.count(content::card_ids(topic.id).iter().copied()));
     html! {
         <section key={*title}>
             <h2>{ *title }</h2>
-            <p class="line">{ *line }</p>
+            <p class="line">{ *tagline }</p>
             <ol>{ for topics.map(entry) }</ol>
         </section>
     }

@@ -1,7 +1,7 @@
 //! Interactive figure in a lesson: a lab's visualisation with playback controls, at most one setting, and a caption.
 //!
 //! Each lab's renderer is a separate chunk, lazy-loaded after the lesson text is displayed. Until then the figure
-//! reuses its prerendered DOM node (see [`save_prerendered_svgs`](crate::browser::save_prerendered_svgs)).
+//! reuses its prerendered DOM node (see [`save_prerendered_svgs`](browser::save_prerendered_svgs)).
 
 use faultline_model::tick::{Tick, parse_duration};
 use web_sys::HtmlInputElement;
@@ -31,16 +31,16 @@ pub struct FigureProps {
 #[component]
 pub fn LessonFigure(props: &FigureProps) -> Html {
     let FigureProps { figure, nth } = *props;
-    let lazy_view = labs::static_view(&figure.lab).expect("the build step checks the labs that texts name");
+    let lazy_view = labs::static_view(&figure.lab).expect("the content build validates lab ids");
     let render = use_lazy_prerendered(lazy_view);
     use_effect_with(&figure.lab, |lab| drop(loader::load_stylesheet(lab)));
     let viewport = use_viewport();
     let prerendered = use_state(|| browser::take_prerendered_figure(nth));
-    let chosen = use_state(|| control_value(&figure.query, figure.control.as_ref()));
+    let selected = use_state(|| control_value(&figure.query, figure.control.as_ref()));
     let end = end_time(&figure.query);
     let time = use_tween(end);
-    let query = with_value(&figure.query, figure.control.as_ref(), &chosen);
-    let picture = match (render, &*prerendered) {
+    let query = with_value(&figure.query, figure.control.as_ref(), &selected);
+    let visualisation = match (render, &*prerendered) {
         (Some(render), _) => {
             let query = if figure.from_ms.is_some() { at_time(&query, time.at) } else { query.clone() };
             render(&StaticViewProps { query: query::encode_query(&query), viewport })
@@ -50,9 +50,9 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     };
     let from = figure.from_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
     let on_choose = {
-        let (chosen, time) = (chosen.clone(), time.clone());
+        let (selected, time) = (selected.clone(), time.clone());
         Callback::from(move |value: String| {
-            chosen.set(value);
+            selected.set(value);
             if let Some(from) = from {
                 time.play_briefly(from, end);
             }
@@ -62,10 +62,10 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let lab = content::lab(&figure.lab).map(Route::Lab).unwrap_or(Route::Home);
     html! {
         <figure class="run-figure" id={id.clone()} aria-labelledby={format!("{id}-caption")}>
-            <div class="squared">{ picture }</div>
+            <div class="squared">{ visualisation }</div>
             <div class="controls">
                 { from.map_or_else(placeholder, |from| player(&time, from, end)) }
-                { setting(&id, figure, &chosen, &on_choose) }
+                { setting(&id, figure, &selected, &on_choose) }
                 <Link to={lab} query={query::encode_query(&query)}>{ "Open in the lab" }</Link>
             </div>
             <figcaption id={format!("{id}-caption")}>

@@ -34,7 +34,7 @@ fn block(block: &'static Block, nth: usize) -> Html {
         Block::List { items, .. } => html! { <ul>{ for items.iter().map(|item| list_item(item)) }</ul> },
         Block::Table { head, rows } => {
             let names: Vec<String> = head.iter().map(|cell| plain(cell)).collect();
-            let columns: Vec<Html> = head.iter().map(|part| cell(part)).collect();
+            let columns: Vec<Html> = head.iter().map(|inline| cell(inline)).collect();
             let named: &[String] = if needs_stacking(rows) { &names } else { &[] };
             table(names.join(", "), &columns, rows.iter().map(|row| table_row(row, named)).collect())
         }
@@ -55,7 +55,7 @@ fn cell(text: &[Inline]) -> Html {
 
 fn is_short(text: &[Inline]) -> bool {
     const SHORT_MAX: usize = 12;
-    let has_link = text.iter().any(|part| matches!(part, Inline::Link(..)));
+    let has_link = text.iter().any(|inline| matches!(inline, Inline::Link(..)));
     !has_link && plain(text).chars().count() <= SHORT_MAX
 }
 

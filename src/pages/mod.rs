@@ -1,4 +1,4 @@
-//! The site's pages, one module each.
+//! The site's pages, one module each, and the components and helpers that only pages use.
 //!
 //! Each `*_page` function here is the entry point of a chunk. It renders the page for a route that the chunk covers.
 

@@ -40,7 +40,7 @@ pub fn MythsPage(props: &MythsProps) -> Html {
                         { topic.title }
                     }
                 </h2>
-                { for in_topic.into_iter().map(|each| myth_view(each, requested == Some(each.id.as_str()))) }
+                { for in_topic.into_iter().map(|myth| myth_view(myth, requested == Some(myth.id.as_str()))) }
             </section>
         }
     };
@@ -60,24 +60,24 @@ pub fn MythsPage(props: &MythsProps) -> Html {
 
 /// Returns the myth named by the query, and any query warnings.
 fn myth_from_query(query: &str, myths: &'static [Myth]) -> (Option<&'static str>, Vec<QueryWarning>) {
-    let mut fields = QueryParams::parse(query);
+    let mut params = QueryParams::parse(query);
     let find = |id: &str| myths.iter().map(|myth| myth.id.as_str()).find(|known| *known == id);
-    let requested = fields.take_known("doubt", find, |id| format!("there is no statement `{id}` here"));
-    (requested, fields.finish(&["doubt"]))
+    let requested = params.take_known("doubt", find, |id| format!("there is no statement `{id}` here"));
+    (requested, params.finish(&["doubt"]))
 }
 
 /// Renders a myth and its correction.
-pub fn myth_view(myth_view: &'static Myth, is_requested: bool) -> Html {
+pub fn myth_view(myth: &'static Myth, is_requested: bool) -> Html {
     html! {
-        <dl key={myth_view.id.clone()} id={myth_view.id.clone()} class={if is_requested { "doubt here" } else { "doubt" }}
+        <dl key={myth.id.clone()} id={myth.id.clone()} class={if is_requested { "doubt here" } else { "doubt" }}
             data-asked={is_requested.then_some("")}>
             <div class="says">
                 <dt>{ "You may have heard" }</dt>
-                <dd>{ &myth_view.claim }{ " " }<cite>{ &myth_view.source }</cite></dd>
+                <dd>{ &myth.claim }{ " " }<cite>{ &myth.source }</cite></dd>
             </div>
             <div class="holds">
                 <dt>{ "In fact" }</dt>
-                <dd>{ rich_text(&myth_view.correction) }{ evidence_link(myth_view.evidence.as_ref()) }</dd>
+                <dd>{ rich_text(&myth.correction) }{ evidence_link(myth.evidence.as_ref()) }</dd>
             </div>
         </dl>
     }

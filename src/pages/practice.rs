@@ -29,17 +29,17 @@ struct PracticeParams {
 
 impl PracticeParams {
     fn from_query(query: &str) -> (PracticeParams, Vec<QueryWarning>) {
-        let mut fields = QueryParams::parse(query);
+        let mut params = QueryParams::parse(query);
         let find = |id: &str| content::topic(id).filter(|topic| topic.is_published);
         let missing = |id: &str| format!("there is no topic `{id}`; these are questions of all");
-        let topic = fields.take_known("topic", find, missing);
+        let topic = params.take_known("topic", find, missing);
         let known = |id: &str| content::topic_of_card(id).map(|_| id.to_owned());
         let template =
-            fields.take_known("template", known, |id| format!("there is no card `{id}`; this is a question of all"));
-        let seed = fields.take("seed", 1, |text| {
+            params.take_known("template", known, |id| format!("there is no card `{id}`; this is a question of all"));
+        let seed = params.take("seed", 1, |text| {
             text.parse().map_err(|_| format!("a seed is a whole number such as 7, not `{}`", query::truncate(text)))
         });
-        (PracticeParams { topic, template, seed }, fields.finish(&["topic", "template", "seed"]))
+        (PracticeParams { topic, template, seed }, params.finish(&["topic", "template", "seed"]))
     }
 
     fn query(&self) -> String {
@@ -83,9 +83,9 @@ pub fn PracticePage() -> Html {
     let is_loaded = params.topics().into_iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     // The cards of all topics are too many to prerender.
     let card = if is_loaded && !content::is_prerendering() { params.card() } else { None };
-    let go = {
-        let go = site.push_in_page.clone();
-        move |params: &PracticeParams| go.emit(Location { route: Route::Practice, query: params.query() })
+    let navigate = {
+        let navigate = site.push_in_page.clone();
+        move |params: &PracticeParams| navigate.emit(Location { route: Route::Practice, query: params.query() })
     };
     // Move focus to the question after navigating, but not on the first one.
     let previous_query = use_mut_ref(|| query.clone());
@@ -95,8 +95,9 @@ pub fn PracticePage() -> Html {
         }
     });
     let next = {
-        let (go, params) = (go.clone(), PracticeParams { seed: params.seed.wrapping_add(1), ..params.clone() });
-        Callback::from(move |()| go(&params))
+        let (navigate, params) =
+            (navigate.clone(), PracticeParams { seed: params.seed.wrapping_add(1), ..params.clone() });
+        Callback::from(move |()| navigate(&params))
     };
     let on_review = {
         let (score, answered, query) = (score.clone(), answered.clone(), query.clone());
@@ -115,7 +116,7 @@ pub fn PracticePage() -> Html {
             <p class="lead">{ "Questions with numbers, each drawn anew, worked out once you have answered." }</p>
             { query_warnings(&warnings) }
             <div class="study-head">
-                { choose_topic(params.clone(), go.clone()) }
+                { topic_select(params.clone(), navigate.clone()) }
                 <p role="status">{ if n > 0 { format!("{n_right} of {n} right") } else { String::new() } }</p>
             </div>
             <div class="session">
@@ -129,7 +130,7 @@ pub fn PracticePage() -> Html {
                     { loading.view() }
                 }
                 <p class="session-moves" hidden={card.is_none()}>
-                    { template_toggle(card, &params, go) }
+                    { template_toggle(card, &params, navigate) }
                     <button type="button" class={if is_answered { "primary" } else { "" }} {onclick}>
                         { "Another one" }
                     </button>
@@ -143,12 +144,12 @@ pub fn PracticePage() -> Html {
     }
 }
 
-fn choose_topic(params: PracticeParams, go: impl Fn(&PracticeParams) + 'static) -> Html {
+fn topic_select(params: PracticeParams, navigate: impl Fn(&PracticeParams) + 'static) -> Html {
     let all = std::iter::once((String::new(), "All topics".to_owned()));
     let options = all.chain(content::published_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
     let topic = params.topic.map_or("", |topic| topic.id);
     let on_select = Callback::from(move |id: String| {
-        go(&PracticeParams { topic: content::topic(&id), template: None, ..params });
+        navigate(&PracticeParams { topic: content::topic(&id), template: None, ..params });
     });
     select("Questions of", options.collect(), topic, on_select)
 }
@@ -157,7 +158,7 @@ fn choose_topic(params: PracticeParams, go: impl Fn(&PracticeParams) + 'static) 
 fn template_toggle(
     card: Option<&'static Card>,
     params: &PracticeParams,
-    go: impl Fn(&PracticeParams) + 'static,
+    navigate: impl Fn(&PracticeParams) + 'static,
 ) -> Html {
     let Some(card) = card else { return placeholder() };
     let (template, text) = match params.template {
@@ -166,7 +167,7 @@ fn template_toggle(
     };
     let seed = params.seed.wrapping_add(u64::from(template.is_some()));
     let params = PracticeParams { template, seed, ..params.clone() };
-    let onclick = Callback::from(move |_: MouseEvent| go(&params));
+    let onclick = Callback::from(move |_: MouseEvent| navigate(&params));
     html! { <button type="button" {onclick}>{ text }</button> }
 }
 

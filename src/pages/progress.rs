@@ -39,7 +39,7 @@ pub fn ProgressPage() -> Html {
     }
     let topics = use_decks().all_topics();
     let schedule = now.map(|now| schedule(&topics, &handle.selected_topics, &handle.progress, now));
-    let transfer = use_backup_controls(&handle, &message.setter());
+    let backup_controls = use_backup_controls(&handle, &message.setter());
     html! {
         <div class="page progress">
             <h1 tabindex="-1">{ "Your progress" }</h1>
@@ -50,7 +50,7 @@ pub fn ProgressPage() -> Html {
             { history_and_forecast(&handle.progress, schedule.as_ref().zip(*now)) }
             { settings_form(&handle, schedule.as_ref(), &topics) }
             <h2>{ "Back up your progress" }</h2>
-            { transfer }
+            { backup_controls }
             <p class="message" role="status">{ &*message }</p>
         </div>
     }
@@ -205,9 +205,9 @@ fn use_backup_controls(handle: &ProgressHandle, message: &UseStateSetter<String>
 
 /// Reads the text of a backup file, even if a spreadsheet application has re-saved it.
 async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
-    let readers = file_import::load_importers().await?;
-    let bytes = file_import::read_bytes(&(readers.first_sheet)(file.clone().into()).await).await?;
-    (readers.backup)(&bytes)
+    let importers = file_import::load_importers().await?;
+    let bytes = file_import::read_bytes(&(importers.first_sheet)(file.clone().into()).await).await?;
+    (importers.backup)(&bytes)
 }
 
 fn import_message(name: &str, handle: &ProgressHandle, text: &str) -> String {

@@ -59,20 +59,20 @@ pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, topic
 
 /// Renders the checkboxes for the topics that new cards come from.
 fn topic_selection(handle: &ProgressHandle, all_topics: &[&'static Topic]) -> Html {
-    let chosen = active_topics(all_topics, &handle.selected_topics);
+    let selected = active_topics(all_topics, &handle.selected_topics);
     let on_toggle = {
-        let (handle, all_topics, chosen) = (handle.clone(), all_topics.to_vec(), chosen.clone());
+        let (handle, all_topics, selected) = (handle.clone(), all_topics.to_vec(), selected.clone());
         move |topic: &'static Topic, is_on| {
-            let chosen = toggled(&all_topics, &chosen, topic, is_on);
+            let selected = toggled(&all_topics, &selected, topic, is_on);
             // Store "all" as an empty list, so that it includes topics added in later releases.
-            let chosen = if chosen.len() == all_topics.len() { Vec::new() } else { chosen };
-            handle.set_selected_topics(chosen.iter().map(|topic| topic.id.to_owned()).collect());
+            let selected = if selected.len() == all_topics.len() { Vec::new() } else { selected };
+            handle.set_selected_topics(selected.iter().map(|topic| topic.id.to_owned()).collect());
         }
     };
     html! {
         <details class="choosing">
-            <summary>{ format!("New cards come from {} of {} topics", chosen.len(), all_topics.len()) }</summary>
-            { topic_checkboxes(all_topics, &chosen, on_toggle) }
+            <summary>{ format!("New cards come from {} of {} topics", selected.len(), all_topics.len()) }</summary>
+            { topic_checkboxes(all_topics, &selected, on_toggle) }
         </details>
     }
 }

@@ -10,8 +10,8 @@ use crate::platform::route::Route;
 use crate::ui::rich_text::definitions;
 
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
-    let Texts { concept, myths: doubts, .. } = texts;
-    let texts = concept.iter().flat_map(Block::texts).chain(doubts.iter().map(|doubt| doubt.correction.as_slice()));
+    let Texts { concept: lesson, myths, .. } = texts;
+    let texts = lesson.iter().flat_map(Block::texts).chain(myths.iter().map(|myth| myth.correction.as_slice()));
     let definitions = definitions(texts);
     html! {
         <div class="page">
@@ -25,12 +25,12 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                 </aside>
             }) }
             <div class="lesson">
-                <nav class="contents" aria-label="On this page">{ contents(concept, !doubts.is_empty()) }</nav>
+                <nav class="contents" aria-label="On this page">{ contents(lesson, !myths.is_empty()) }</nav>
                 <div class="prose">
-                    { blocks(concept) }
-                    <section hidden={doubts.is_empty()}>
+                    { blocks(lesson) }
+                    <section hidden={myths.is_empty()}>
                         <h2 id="doubts">{ "Common myths" }</h2>
-                        { for doubts.iter().map(|each| myth_view(each, false)) }
+                        { for myths.iter().map(|myth| myth_view(myth, false)) }
                         <p><Link to={Route::Myths}>{ "All common myths" }</Link></p>
                     </section>
                     <section>
@@ -48,8 +48,8 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     }
 }
 
-fn contents(concept: &[Block], has_myths: bool) -> Html {
-    let headings = concept.iter().filter_map(|block| match block {
+fn contents(lesson: &[Block], has_myths: bool) -> Html {
+    let headings = lesson.iter().filter_map(|block| match block {
         Block::Heading { level: 2, id, text, .. } => Some((id.clone(), plain(text))),
         _ => None,
     });

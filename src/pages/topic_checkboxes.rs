@@ -8,13 +8,13 @@ use crate::content::{self, Topic};
 /// Renders a checkbox for each topic, with its card count. `on_toggle` receives the topic and its new state.
 pub fn topic_checkboxes(
     topics: &[&'static Topic],
-    chosen: &[&'static Topic],
+    selected: &[&'static Topic],
     on_toggle: impl Fn(&'static Topic, bool) + Clone + 'static,
 ) -> Html {
     let topic = |topic: &'static Topic| {
         let on_toggle = on_toggle.clone();
         let name = format!("{} ({})", topic.title, content::card_ids(topic.id).len());
-        checkbox(topic.id, name, chosen.contains(&topic), move |is_on| on_toggle(topic, is_on))
+        checkbox(topic.id, name, selected.contains(&topic), move |is_on| on_toggle(topic, is_on))
     };
     html! {
         <fieldset>
@@ -27,11 +27,11 @@ pub fn topic_checkboxes(
 /// Returns the selection after one checkbox has changed, in the order of `topics`.
 pub fn toggled(
     topics: &[&'static Topic],
-    chosen: &[&'static Topic],
+    selected: &[&'static Topic],
     changed: &'static Topic,
     is_on: bool,
 ) -> Vec<&'static Topic> {
-    let is_chosen = |topic: &&'static Topic| if *topic == changed { is_on } else { chosen.contains(topic) };
+    let is_chosen = |topic: &&'static Topic| if *topic == changed { is_on } else { selected.contains(topic) };
     topics.iter().copied().filter(is_chosen).collect()
 }
 

@@ -180,7 +180,7 @@ mod tests {
     fn queue_summary_counts_reviews_missed_and_new_cards() {
         let [first, second, third] = [0, 1, 2].map(|at| content::card_ids("cap")[at]);
         let text = format!("faultline-progress,2\n{first},1,again,choice,,0\n{second},2,good,choice,,0\n");
-        let (progress, _) = Progress::parse(&text).expect("answers");
+        let (progress, _) = Progress::parse(&text).expect("valid progress file");
         assert_eq!(
             queue_summary(&progress, &[first, second, third]),
             "1 to repeat, 1 you missed and 1 new on CAP and consistency."

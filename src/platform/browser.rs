@@ -282,7 +282,7 @@ pub fn take_prerendered_view() -> Option<Node> {
 
 /// Takes the prerendered SVG of the `nth` figure, counted from 1. Later calls return `None`.
 pub fn take_prerendered_figure(nth: usize) -> Option<Node> {
-    PRERENDERED_FIGURES.with_borrow_mut(|frames| frames.get_mut(nth.checked_sub(1)?)?.take())
+    PRERENDERED_FIGURES.with_borrow_mut(|figures| figures.get_mut(nth.checked_sub(1)?)?.take())
 }
 
 /// Returns whether the user or the embed host has turned animation off.
@@ -303,8 +303,8 @@ pub fn now_ms() -> f64 {
 /// Returns the current time and UTC offset.
 pub fn local_time() -> LocalTime {
     // `getTimezoneOffset` has the opposite sign, and is always less than a day.
-    let zone_min = -js_sys::Date::new_0().get_timezone_offset() as i16;
-    LocalTime { at: now_ms() as u64, utc_offset_min: zone_min }
+    let utc_offset_min = -js_sys::Date::new_0().get_timezone_offset() as i16;
+    LocalTime { at: now_ms() as u64, utc_offset_min }
 }
 
 /// Returns a time in milliseconds for measuring durations. Always zero outside a browser.

@@ -84,14 +84,14 @@ impl Route {
     pub fn parse(path: &str) -> Route {
         let clean = path.strip_suffix("index.html").unwrap_or(path).trim_matches('/');
         let parts: Vec<&str> = clean.split('/').collect();
-        let open_topic = |id| content::topic(id).filter(|topic| topic.is_published);
+        let published_topic = |id| content::topic(id).filter(|topic| topic.is_published);
         let route = match parts.as_slice() {
             [""] => Some(Route::Home),
-            ["topics", id] => open_topic(id).map(Route::Topic),
+            ["topics", id] => published_topic(id).map(Route::Topic),
             ["labs", id] => content::lab(id).map(Route::Lab),
             ["study"] => Some(Route::Study),
             ["cards"] => Some(Route::Cards),
-            ["cards", id] => open_topic(id).map(Route::TopicCards),
+            ["cards", id] => published_topic(id).map(Route::TopicCards),
             ["tonight"] => Some(Route::InterviewPrep),
             ["glossary"] => Some(Route::Glossary),
             ["doubts"] => Some(Route::Myths),

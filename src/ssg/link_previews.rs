@@ -77,21 +77,21 @@ fn alt_text(route: &Route) -> String {
 
 /// Returns a lab's oEmbed document, for the site at the absolute URL `site`.
 pub fn oembed(lab: &'static Lab, site: &str) -> String {
-    let embedding = EmbedConfig::for_lab(lab);
+    let config = EmbedConfig::for_lab(lab);
     let image = format!("{site}{IMAGE_FOLDER}{}.png", image_name(&Route::Lab(lab)));
     let texts = [
         ("version", "1.0"),
         ("type", "rich"),
         ("provider_name", "Faultline"),
         ("provider_url", site),
-        ("title", &title(&embedding)),
+        ("title", &title(&config)),
         ("thumbnail_url", &image),
-        ("html", iframe(&embedding, site).trim_end()),
+        ("html", iframe(&config, site).trim_end()),
     ]
     .map(|(key, value)| format!("  \"{key}\": {}", json_string(value)));
     let numbers = [
         ("width", OEMBED_WIDTH),
-        ("height", embedding.height),
+        ("height", config.height),
         ("thumbnail_width", IMAGE_SIZE.0),
         ("thumbnail_height", IMAGE_SIZE.1),
         ("cache_age", 86_400),

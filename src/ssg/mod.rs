@@ -21,7 +21,7 @@ pub use self::render::render;
 use crate::app::chunks::Chunk;
 use crate::app::route_deps::text_bundles;
 use crate::app::{App, AppProps};
-use crate::content::{self, Block, LABS, LESSONS, PACKED, STORIES, TextBundle};
+use crate::content::{self, BUNDLES, Block, EXERCISES, LABS, STORIES, TextBundle};
 use crate::labs::EMBED_OPTIONS;
 use crate::pages::embed_snippet::markup::oembed_url;
 use crate::platform::loader::{EDITOR_STYLES, LIVE_STYLES, story_file, stylesheet_file};
@@ -54,8 +54,8 @@ struct ContentFiles {
 impl ContentFiles {
     /// Collects the content that is compiled into this binary.
     fn embedded(stylesheets: Stylesheets) -> ContentFiles {
-        let bundles = PACKED.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
-        let exercises = LESSONS.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
+        let bundles = BUNDLES.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
+        let exercises = EXERCISES.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
         let stories = STORIES.iter().map(|(lab, lines)| (story_file(lab), lines.as_bytes().to_vec()));
         ContentFiles::new(bundles.chain(exercises).chain(stories).collect(), stylesheets)
     }
@@ -327,7 +327,7 @@ mod tests {
 
     #[test]
     fn any_change_gives_a_new_release_hash() {
-        let release = |text: &str, parts: &str| Template::new(text, parts, String::new()).text;
+        let release = |text: &str, chunks: &str| Template::new(text, chunks, String::new()).text;
         let page = "<html data-release=\"\">";
         assert!(release(page, "").starts_with("<html data-release=\"") && !release(page, "").contains("\"\""));
         assert_eq!(release(page, "a b"), release(page, "a b"));

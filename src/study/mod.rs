@@ -1,4 +1,4 @@
-//! The logic behind quiz cards, without their views.
+//! Study logic, without its views.
 //!
 //! - [`practice`]: numeric questions with generated values
 //! - [`progress`]: the review log, persisted in localStorage

@@ -5,17 +5,17 @@ use rand::seq::SliceRandom;
 
 /// Returns a display order for `n` choices. It is seeded by `id`, so the correct answer is not always first and the
 /// order is stable.
-pub fn shuffled(n: usize, by: &str) -> Vec<usize> {
+pub fn shuffled(n: usize, id: &str) -> Vec<usize> {
     let mut order: Vec<usize> = (0..n).collect();
-    order.shuffle(&mut prng::stream(0, "choices", by));
+    order.shuffle(&mut prng::stream(0, "choices", id));
     order
 }
 
 /// Like [`shuffled`], rotated for each `attempt` from 0. No choice keeps its previous position, so students cannot
 /// memorise positions.
-pub fn shuffled_for_attempt(n: usize, by: &str, time: u64) -> Vec<usize> {
-    let mut order = shuffled(n, by);
-    order.rotate_left((time % n.max(1) as u64) as usize);
+pub fn shuffled_for_attempt(n: usize, id: &str, attempt: u64) -> Vec<usize> {
+    let mut order = shuffled(n, id);
+    order.rotate_left((attempt % n.max(1) as u64) as usize);
     order
 }
 
@@ -34,8 +34,8 @@ impl Arrangement {
     }
 
     /// Returns the initial order for the given attempt, counted from 0.
-    pub fn for_attempt(n: usize, card: &str, time: u64) -> Arrangement {
-        let mut order = shuffled_for_attempt(n, card, time);
+    pub fn for_attempt(n: usize, card: &str, attempt: u64) -> Arrangement {
+        let mut order = shuffled_for_attempt(n, card, attempt);
         if n > 1 && order.is_sorted() {
             order.rotate_left(1);
         }
@@ -63,7 +63,7 @@ mod tests {
     #[test]
     fn no_choice_keeps_its_previous_position() {
         for n in 2..=7 {
-            let orders = (0..20).map(|time| shuffled_for_attempt(n, "a-card", time)).collect::<Vec<_>>();
+            let orders = (0..20).map(|attempt| shuffled_for_attempt(n, "a-card", attempt)).collect::<Vec<_>>();
             assert_eq!(orders[0], shuffled(n, "a-card"), "exports have the first order");
             for pair in orders.windows(2) {
                 assert!(pair[0].iter().zip(&pair[1]).all(|(before, after)| before != after), "{pair:?}");
@@ -75,17 +75,17 @@ mod tests {
     #[test]
     fn initial_order_is_never_correct_and_can_be_sorted() {
         for n in 2..=7 {
-            for at in 0..50 {
-                let mut arranged = Arrangement::for_attempt(n, "card", at);
-                assert!(!arranged.is_right(), "{arranged:?}");
+            for attempt in 0..50 {
+                let mut arrangement = Arrangement::for_attempt(n, "card", attempt);
+                assert!(!arrangement.is_right(), "{arrangement:?}");
                 for end in (1..n).rev() {
-                    for place in 0..end {
-                        if arranged.order[place] > arranged.order[place + 1] {
-                            arranged.order = moved(&arranged.order, [place, place + 1]);
+                    for index in 0..end {
+                        if arrangement.order[index] > arrangement.order[index + 1] {
+                            arrangement.order = moved(&arrangement.order, [index, index + 1]);
                         }
                     }
                 }
-                assert!(arranged.is_right(), "{arranged:?}");
+                assert!(arrangement.is_right(), "{arrangement:?}");
             }
         }
     }

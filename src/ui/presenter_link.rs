@@ -50,8 +50,8 @@ pub fn current_slide(site: &Site) -> Option<String> {
 }
 
 /// Changes the presented slide, or leaves presenter mode with `None`.
-pub fn set_slide(site: &Site, view: Option<&str>) {
-    site.replace_query.emit(with_slide(&site.location.query, view));
+pub fn set_slide(site: &Site, slide: Option<&str>) {
+    site.replace_query.emit(with_slide(&site.location.query, slide));
 }
 
 /// Returns a callback that opens a lab in presenter mode. `query` is evaluated on click.
@@ -59,13 +59,13 @@ pub fn present_callback(
     site: &Site,
     lab: &'static str,
     query: impl Fn() -> String + 'static,
-    view: &'static str,
+    slide: &'static str,
 ) -> Callback<MouseEvent> {
     let go = site.push_in_page.clone();
     Callback::from(move |_: MouseEvent| {
         // Browsers allow full screen only in response to a user gesture.
         browser::set_fullscreen(true);
-        go.emit(Location { route: Route::lab(lab), query: with_slide(&query(), Some(view)) });
+        go.emit(Location { route: Route::lab(lab), query: with_slide(&query(), Some(slide)) });
     })
 }
 

@@ -76,11 +76,11 @@ fn corrupt_lines_notice(handle: &ProgressHandle, store: &'static StoredDocument,
         store if *store == DECKS => ("Some cards of your own decks could not be read", "faultline-decks-damaged.txt"),
         _ => ("A part of your saved exam could not be read", "faultline-exam-damaged.txt"),
     };
-    let whole = text.to_owned();
-    let on_save = Callback::from(move |_| drop(browser::save_file(file, "text/plain", &whole)));
+    let contents = text.to_owned();
+    let on_save = Callback::from(move |_| drop(browser::save_file(file, "text/plain", &contents)));
     let handle = handle.clone();
     let on_discard = Callback::from(move |_| handle.discard(store));
-    let shown: Vec<&str> = text.lines().take(N_LINES_SHOWN).collect();
+    let visible_lines: Vec<&str> = text.lines().take(N_LINES_SHOWN).collect();
     notice(
         title,
         html! {
@@ -88,7 +88,7 @@ fn corrupt_lines_notice(handle: &ProgressHandle, store: &'static StoredDocument,
                 <p>{ "They were set aside, and everything else is here." }</p>
                 <details>
                     <summary>{ "Look at them" }</summary>
-                    <pre>{ shown.join("\n") }</pre>
+                    <pre>{ visible_lines.join("\n") }</pre>
                     <p class="actions">
                         { button("Save them as a file", on_save) }
                         { button("Discard them", on_discard) }

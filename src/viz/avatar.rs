@@ -33,14 +33,14 @@ impl Expression {
 
 /// Renders a head and shoulders centred on (0, 0), about 74 units wide and 85 high. Clients 0, 1 and 2 are Ana, Ben and
 /// Cleo; higher numbers reuse their faces.
-pub fn face(person: u8, expression: Expression) -> Html {
-    let has_glasses = person % 3 == 1;
+pub fn face(client: u8, expression: Expression) -> Html {
+    let has_glasses = client % 3 == 1;
     html! {
         <>
             <path class="body" d="M-37 46C-37 27-24 20-8 18H8C24 20 37 27 37 46Z" />
             <path class="face" d="M-7 10V19Q0 25 7 19V10" />
             <path class="face" d="M-16-12C-16-26-9-31 0-31 9-31 16-26 16-12 16 4 9 13 0 13-9 13-16 4-16-12Z" />
-            <path class="hair" d={[ANAS_HAIR, BENS_HAIR, CLEOS_HAIR][usize::from(person % 3)]} />
+            <path class="hair" d={[ANAS_HAIR, BENS_HAIR, CLEOS_HAIR][usize::from(client % 3)]} />
             <path class="line" d={if has_glasses { GLASSES } else { "" }} />
             <circle class="eye" cx="-7" cy="-7" r="1.9" /><circle class="eye" cx="7" cy="-7" r="1.9" />
             <path class="line" d={expression.mouth()} />

@@ -86,19 +86,19 @@ pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
 fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
     let record = recording.journey(message);
     let [from, to] = [record.from, record.to].map(display_name);
-    let but = match record.fate {
+    let loss_reason = match record.fate {
         DeliveryStatus::Underway | DeliveryStatus::Delivered => String::new(),
         DeliveryStatus::Cut => "but the cable is cut".to_owned(),
         DeliveryStatus::Lost | DeliveryStatus::Dropped => "but it is lost".to_owned(),
         DeliveryStatus::Down => format!("but {to} is down"),
     };
     let content = phrase(&recording.label(message));
-    let joint = match (but.is_empty(), content.ends_with('?')) {
+    let separator = match (loss_reason.is_empty(), content.ends_with('?')) {
         (true, _) => "",
         (false, true) => " – ",
         (false, false) => ", ",
     };
-    format!("{from} tells {to}: {content}{joint}{but}")
+    format!("{from} tells {to}: {content}{separator}{loss_reason}")
 }
 
 /// Translates a message label into plain language.
@@ -108,11 +108,11 @@ fn phrase(label: &str) -> String {
     match PHRASES.iter().find(|(known, _)| *known == word) {
         Some((_, phrase)) => phrase.replace('*', &rest).replace('#', rest.split(' ').next().unwrap_or_default()),
         None => {
-            let mut worded = with_display_names(label);
-            if let Some(first) = worded.get_mut(..1) {
+            let mut text = with_display_names(label);
+            if let Some(first) = text.get_mut(..1) {
                 first.make_ascii_lowercase();
             }
-            worded
+            text
         }
     }
 }

@@ -24,12 +24,12 @@ pub fn squares(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String
 }
 
 /// Renders a server's box around its centre. It must be inside a group with the class `server`.
-pub fn machine(middle: [i32; 2], size: [i32; 2]) -> Html {
-    machine_with_overshoot(middle, size, 3)
+pub fn server_box(middle: [i32; 2], size: [i32; 2]) -> Html {
+    server_box_with_overshoot(middle, size, 3)
 }
 
-/// Like [`machine`], with edges that extend `overshoot` units past the corners.
-pub fn machine_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], overshoot: i32) -> Html {
+/// Like [`server_box`], with edges that extend `overshoot` units past the corners.
+pub fn server_box_with_overshoot([x, y]: [i32; 2], [width, height]: [i32; 2], overshoot: i32) -> Html {
     let (left, right, top, bottom) = (x - width / 2, x + width / 2, y - height / 2, y + height / 2);
     let thin =
         format!("M{} {top}H{}M{left} {}V{}", left - overshoot, right + overshoot, top - overshoot, bottom + overshoot);
@@ -120,7 +120,7 @@ pub fn selectable_row(
 
 /// Renders a collapsible list of guarantees, each with a description of the row that violates it, if any.
 pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
-    const KEPT: &str = "Kept, wherever the crash is.";
+    const HOLDS: &str = "Kept, wherever the crash is.";
     let style = |is_violated: bool| if is_violated { ("broken", "✗") } else { ("holds", "✓") };
     let n_violated = all.iter().filter(|(_, violation)| violation.is_some()).count();
     let (class, sign) = style(n_violated > 0);
@@ -130,7 +130,7 @@ pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) 
         html! {
             <li key={name} {class}>
                 <span class="sign" aria-hidden="true">{ sign }</span>
-                <div><strong>{ name }</strong><p>{ dynamic_text(violation.unwrap_or_else(|| KEPT.to_owned())) }</p></div>
+                <div><strong>{ name }</strong><p>{ dynamic_text(violation.unwrap_or_else(|| HOLDS.to_owned())) }</p></div>
             </li>
         }
     };

@@ -158,7 +158,7 @@ pub struct GridCaption {
 }
 
 /// Renders the grid. `label` is its text alternative.
-pub fn render(grid: &ShardGrid, label: String, below: Option<&GridCaption>) -> Html {
+pub fn render(grid: &ShardGrid, label: String, footer: Option<&GridCaption>) -> Html {
     let fill = |(at, (colour, path)): (usize, &(usize, String))| {
         html! { <path key={at} class={format!("cell look-{colour}")} d={path.clone()} /> }
     };
@@ -168,7 +168,7 @@ pub fn render(grid: &ShardGrid, label: String, below: Option<&GridCaption>) -> H
         };
         html! { <g {class}>{ for texts.iter().enumerate().map(text) }</g> }
     };
-    let height = grid.height + below.map_or(0, |_| CAPTION_HEIGHT);
+    let height = grid.height + footer.map_or(0, |_| CAPTION_HEIGHT);
     html! {
         <svg class="cell-map" role="img" aria-label={label} viewBox={format!("0 0 {WIDTH} {height}")}>
             <g>{ for grid.fills.iter().enumerate().map(fill) }</g>
@@ -176,25 +176,25 @@ pub fn render(grid: &ShardGrid, label: String, below: Option<&GridCaption>) -> H
             <path class="selected" d={grid.selected.clone()} />
             { texts("names", &grid.names) }
             { texts("numbers", &grid.numbers) }
-            { for below.map(|below| legend(grid, below)) }
+            { for footer.map(|footer| legend(grid, footer)) }
         </svg>
     }
 }
 
 /// Renders the total and the legend for a moved cell.
-fn legend(grid: &ShardGrid, below: &GridCaption) -> Html {
-    let has_letters = !grid.numbers.is_empty();
+fn legend(grid: &ShardGrid, footer: &GridCaption) -> Html {
+    let has_labels = !grid.numbers.is_empty();
     let y = grid.height + 28;
     let sample = Rect { x: 0, y: y + 12, width: 20, height: 20 };
     let letter = sample.middle("A".to_owned());
-    let caption = if has_letters { &below.from_a } else { &below.moved };
+    let caption = if has_labels { &footer.from_a } else { &footer.moved };
     html! {
         <g class="legend">
-            <text class="total" x="0" y={y.to_string()}>{ &below.total }</text>
+            <text class="total" x="0" y={y.to_string()}>{ &footer.total }</text>
             if !grid.moved.is_empty() {
                 <path class="cell look-0" d={sample.path(1)} />
                 <path class="moved" d={sample.path(1)} />
-                if has_letters {
+                if has_labels {
                     <g class="numbers"><text x={letter.x.to_string()} y={letter.y.to_string()}>{ letter.text }</text></g>
                 }
                 <text x="28" y={(y + 27).to_string()}>{ caption }</text>
@@ -214,8 +214,8 @@ mod tests {
     #[test]
     fn a_cell_has_its_new_nodes_row_and_its_old_nodes_colour() {
         let grid = shard_grid(&[cell(0, 0), cell(0, 1), cell(1, 1)], &[0, 1], None);
-        let looks: Vec<usize> = grid.fills.iter().map(|(look, _)| *look).collect();
-        assert_eq!(looks, [0, 1]);
+        let styles: Vec<usize> = grid.fills.iter().map(|(style, _)| *style).collect();
+        assert_eq!(styles, [0, 1]);
         assert_eq!(grid.numbers.iter().map(|number| number.text.as_str()).collect::<Vec<_>>(), ["A"]);
         assert_eq!(grid.moved.matches('M').count(), 1);
         assert_eq!(grid.names.iter().map(|name| name.text.as_str()).collect::<Vec<_>>(), ["A", "B"]);
@@ -240,8 +240,8 @@ mod tests {
             for n_nodes in [1_u16, 5, 16, 17] {
                 let nodes: Vec<u16> = (0..n_nodes).collect();
                 let cells: Vec<Cell> = (0..n).map(|at| cell(0, at as u16 % n_nodes)).collect();
-                let shown = &cells[..n.min(CELLS_MAX)];
-                let rects = if nodes.len() <= ROWS_MAX { in_rows(shown, &nodes) } else { in_order(shown) };
+                let visible = &cells[..n.min(CELLS_MAX)];
+                let rects = if nodes.len() <= ROWS_MAX { in_rows(visible, &nodes) } else { in_order(visible) };
                 let is_within = |p: &Rect| p.x >= 0 && p.x + p.width <= WIDTH && p.y >= 0 && p.y + p.height <= HEIGHT;
                 assert!(rects.iter().all(is_within), "{n} cells on {n_nodes} nodes");
             }

@@ -129,8 +129,8 @@ const SECONDS_FROM: Tick = Tick(20_000_000);
 const MINUTES_FROM: Tick = Tick(20 * Tick::MINUTE.0);
 
 /// Formats a time: `12.5 ms`, `20.5 s`.
-pub fn format_time(format_time: Tick) -> String {
-    match format_time {
+pub fn format_time(time: Tick) -> String {
+    match time {
         at if at < SECONDS_FROM => format!("{} ms", ms(at)),
         at if at < MINUTES_FROM => format!("{} s", ms(Tick(at.0 / 1_000))),
         at => {
@@ -165,11 +165,11 @@ pub fn playhead_position(at: Tick, end: Tick) -> String {
             (tenth, 1, name)
         }
     };
-    let shown = |tick: Tick| {
-        let (shown, whole) = (tick.0 / unit, 10_u64.pow(places));
-        format!("{}.{:0width$}", shown / whole, shown % whole, width = places as usize)
+    let format = |tick: Tick| {
+        let (scaled, divisor) = (tick.0 / unit, 10_u64.pow(places));
+        format!("{}.{:0width$}", scaled / divisor, scaled % divisor, width = places as usize)
     };
-    format!("{} of {} {name}", shown(at), shown(end))
+    format!("{} of {} {name}", format(at), format(end))
 }
 
 /// Describes the playhead's time and the latest event: `12.5 ms: A tells B: save x=7`.
@@ -243,8 +243,8 @@ const NAMED_MAX: usize = 4;
 /// Returns the text alternative of a cluster view: replica status, partitions, held messages and messages in flight.
 pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
     let replicas = |is_up: bool| {
-        let like = (0..).zip(&state.replicas).filter(move |(_, replica)| replica.is_up == is_up);
-        list(like.map(|(replica, _)| Endpoint::Replica(replica).to_string()))
+        let matching = (0..).zip(&state.replicas).filter(move |(_, replica)| replica.is_up == is_up);
+        list(matching.map(|(replica, _)| Endpoint::Replica(replica).to_string()))
     };
     let mut text = format!("At {}: ", format_time(now));
     let (up, down) = (replicas(true), replicas(false));
@@ -318,8 +318,8 @@ pub fn slow_down(by: Tick) -> String {
 
 /// Returns the label of the button that skews a replica's clock.
 pub fn set_clock(skew_us: i64) -> String {
-    let way = if skew_us < 0 { "back" } else { "forward" };
-    format!("Set the clock {way} {} ms", ms(Tick(skew_us.unsigned_abs())))
+    let direction = if skew_us < 0 { "back" } else { "forward" };
+    format!("Set the clock {direction} {} ms", ms(Tick(skew_us.unsigned_abs())))
 }
 
 /// Returns the label of the button that sends a client's request to the selected replica.
@@ -344,8 +344,8 @@ pub fn release_one_way(from: Endpoint, to: Endpoint) -> String {
 
 /// Returns the label of the button that moves an endpoint to the other side of a partition.
 pub fn on_side(endpoint: Endpoint, is_b: bool) -> String {
-    let (own, other) = if is_b { ("2", "1") } else { ("1", "2") };
-    format!("{} {own}, move to side {other}", display_name(endpoint))
+    let (current, other) = if is_b { ("2", "1") } else { ("1", "2") };
+    format!("{} {current}, move to side {other}", display_name(endpoint))
 }
 
 /// Describes a message that is not in flight at the playhead.
@@ -389,9 +389,9 @@ pub fn more_errors(n: usize) -> String {
 }
 
 /// Returns the text alternative of a space-time diagram. The event log has the details.
-pub fn space_time(index: &TraceIndex, picture: &SpaceTimeLayout) -> String {
-    let (window, recording) = (picture.window, index.recording());
-    let n_lost = picture.arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost).count();
+pub fn space_time(index: &TraceIndex, layout: &SpaceTimeLayout) -> String {
+    let (window, recording) = (layout.window, index.recording());
+    let n_lost = layout.arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost).count();
     format!(
         "From {} to {}: {} clients, {} replicas, {} operations, {} messages, {n_lost} of them lost. The event log \
          says the same in words.",
@@ -399,8 +399,8 @@ pub fn space_time(index: &TraceIndex, picture: &SpaceTimeLayout) -> String {
         format_time(window.to),
         recording.n_clients(),
         recording.n_replicas(),
-        picture.bars.len(),
-        picture.arrows.len(),
+        layout.bars.len(),
+        layout.arrows.len(),
     )
 }
 

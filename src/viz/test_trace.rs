@@ -82,7 +82,7 @@ impl TestTrace {
             id,
             client,
             replica: client % self.n_replicas,
-            key: "x".parse::<ShortStr>().expect("a word"),
+            key: "x".parse::<ShortStr>().expect("a key"),
             action: Command::Read,
             invoked: ms(invoked),
             received: None,

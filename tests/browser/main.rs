@@ -10,7 +10,7 @@ mod links;
 mod parity;
 
 use faultline::app::{App, AppProps};
-use faultline::content::{self, LESSONS, PACKED, STORIES, TextBundle, register_exercises, register_story};
+use faultline::content::{self, BUNDLES, EXERCISES, STORIES, TextBundle, register_exercises, register_story};
 use faultline::labs::DESCRIPTORS;
 use faultline::platform::jobs;
 use faultline::platform::navigation::{BaseUrl, Location};
@@ -88,7 +88,7 @@ fn a_sample_of_corpus_links_keeps_its_fingerprints() {
 
 #[wasm_bindgen_test]
 fn reports_match_the_native_ones() {
-    LESSONS.iter().for_each(|(lab, lines)| register_exercises(lab, lines));
+    EXERCISES.iter().for_each(|(lab, lines)| register_exercises(lab, lines));
     let (wasm, native) = (parity::reports(), include_str!("../parity/reports.txt"));
     for (at, (wasm, native)) in wasm.lines().zip(native.lines()).enumerate() {
         assert_eq!(wasm, native, "line {}", at + 1);
@@ -131,7 +131,7 @@ async fn an_unknown_path_shows_the_not_found_page() {
 async fn text_bundles_decode_and_topics_render_from_them() {
     for bundle in TextBundle::all() {
         assert!(bundle.register(&[9, 9, 9]).is_err() && bundle.texts().is_none(), "a corrupt bundle is rejected");
-        let (_, bytes) = PACKED.iter().find(|(name, _)| *name == bundle.name()).expect("every bundle has a file");
+        let (_, bytes) = BUNDLES.iter().find(|(name, _)| *name == bundle.name()).expect("every bundle has a file");
         bundle.register(bytes).expect("embedded bundles are valid");
     }
     for topic in content::published_topics() {

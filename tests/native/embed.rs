@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::{env, fs};
 
-use faultline::content::{self, LABS, LESSONS};
+use faultline::content::{self, EXERCISES, LABS};
 use faultline::labs::{self, DESCRIPTORS, EMBED_OPTIONS};
 use faultline::platform::embed;
 use faultline::platform::query::{QUERY_MAX, encode_query};
@@ -62,7 +62,7 @@ fn setting_keys_do_not_clash_with_embed_options_or_attributes() {
 
 #[test]
 fn exercise_files_end_in_a_newline_so_a_goal_can_be_appended() {
-    for (lab, lines) in LESSONS {
+    for (lab, lines) in EXERCISES {
         assert!(lines.ends_with('\n'), "{lab}");
     }
 }

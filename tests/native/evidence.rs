@@ -24,12 +24,12 @@ fn claims() -> Vec<Claim> {
     // A numeric card's evidence is a template. It is tested separately, with drawn values.
     let cards = catalog().cards().flat_map(|(topic, card)| {
         let source = format!("content/{topic}/cards.toml, `{}`", card.id);
-        let own = if matches!(card.kind, CardKind::Numeric(_)) { None } else { card.evidence.clone() };
+        let card_evidence = if matches!(card.kind, CardKind::Numeric(_)) { None } else { card.evidence.clone() };
         let refuting = card.distractors.iter().map({
             let source = source.clone();
             move |distractor| (format!("{source}, refuting “{}”", plain(&distractor.text)), distractor.refuted.clone())
         });
-        std::iter::once((source, own)).chain(refuting)
+        std::iter::once((source, card_evidence)).chain(refuting)
     });
     let myths = catalog().myths.iter().map(|myth| {
         let source = format!("content/doubts.toml, `{}`", myth.id);
@@ -70,14 +70,14 @@ fn claims() -> Vec<Claim> {
 
 /// Returns a figure's claims, for its initial state and for other values of its setting.
 fn figure_claims(figure: &Figure) -> Vec<Evidence> {
-    let own = evidence(&figure.lab, &figure.query, &[], &[]);
+    let initial = evidence(&figure.lab, &figure.query, &[], &[]);
     let key = figure.control.as_ref().map_or("", |control| control.key.as_str());
     let others = figure.shows_with.iter().map(|(value, line)| {
         let others = figure.query.split('&').filter(|pair| !pair.starts_with(&format!("{key}=")));
         let pairs: Vec<&str> = others.collect();
         evidence(&figure.lab, &format!("{}&{key}={value}", pairs.join("&")), &[line], &[])
     });
-    std::iter::once(Evidence { shows: figure.shows.clone(), ..own }).chain(others).collect()
+    std::iter::once(Evidence { shows: figure.shows.clone(), ..initial }).chain(others).collect()
 }
 
 /// Returns all stories, each with its source.
@@ -90,9 +90,9 @@ fn stories() -> impl Iterator<Item = (String, &'static Story)> {
 
 /// Returns a story step's claims, for its own setting value and each value in `enough`. A question has none.
 fn step_claims<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evidence> + 'a {
-    step.scenario.iter().flat_map(move |own| {
-        let others = step.enough.iter().map(move |value| with_setting(own, &step.control, Some(value)));
-        std::iter::once(own.clone()).chain(others).map(move |scenario| step_claim(lab, step, scenario))
+    step.scenario.iter().flat_map(move |base| {
+        let others = step.enough.iter().map(move |value| with_setting(base, &step.control, Some(value)));
+        std::iter::once(base.clone()).chain(others).map(move |scenario| step_claim(lab, step, scenario))
     })
 }
 
@@ -199,14 +199,14 @@ fn the_setting_a_story_step_changes_causes_its_outcome() {
         let with_scenario: Vec<_> =
             story.steps.iter().filter_map(|step| Some((step, step.scenario.as_deref()?))).collect();
         for pair in with_scenario.windows(2) {
-            let [(_, before), (step, own)] = pair else { unreachable!("a window of two") };
+            let [(_, before), (step, after)] = pair else { unreachable!("a window of two") };
             let holds_for_all = step.then.is_empty() && step.enough.is_empty();
             if step.control.is_empty() || holds_for_all {
                 continue;
             }
             let value = value_in(before, &step.control);
-            assert_ne!(value, value_in(own, &step.control), "{source}: “{}” does not change its setting", step.say);
-            let evidence = step_claim(story.lab.get_ref(), step, with_setting(own, &step.control, value));
+            assert_ne!(value, value_in(after, &step.control), "{source}: “{}” does not change its setting", step.say);
+            let evidence = step_claim(story.lab.get_ref(), step, with_setting(after, &step.control, value));
             assert_ne!(
                 failures(&evidence),
                 Vec::<String>::new(),

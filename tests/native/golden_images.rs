@@ -99,7 +99,7 @@ fn write_review_page(images: &str) -> PathBuf {
     };
     let stylesheets = ["site.css", "labs.css"].map(link_tag).concat();
     let page =
-        format!("<!doctype html>\n<meta charset=\"utf-8\">\n<title>Changed pictures</title>\n{stylesheets}{images}");
+        format!("<!doctype html>\n<meta charset=\"utf-8\">\n<title>Changed images</title>\n{stylesheets}{images}");
     fs::write(&path, page).expect("the build folder can be written");
     path
 }

@@ -35,5 +35,8 @@ fn the_model_manifest_matches_the_workspace_metadata() {
     let (workspace, model) = (read("Cargo.toml"), read("crates/model/Cargo.toml"));
     let package = workspace.split("[workspace.package]\n").nth(1).and_then(|text| text.split("\n\n").next());
     let lines: Vec<&str> = package.expect("the workspace has a package table").lines().collect();
-    assert!(lines.len() > 3 && lines.iter().all(|line| model.lines().any(|own| own == *line)), "{lines:?}");
+    assert!(
+        lines.len() > 3 && lines.iter().all(|line| model.lines().any(|model_line| model_line == *line)),
+        "{lines:?}"
+    );
 }

@@ -15,7 +15,7 @@ use crate::project;
 use crate::reports;
 
 #[path = "../links/mod.rs"]
-mod kept;
+mod corpus;
 
 /// Returns a lab's known good queries: the default, presets, challenges and pinned links.
 pub fn good_links(descriptor: &LabDescriptor) -> Vec<String> {
@@ -77,7 +77,7 @@ fn assert_no_warnings(descriptor: &LabDescriptor, query: &str) {
 
 #[test]
 fn corpus_links_keep_their_fingerprints() {
-    let differing = kept::current().filter_map(|it| {
+    let differing = corpus::current().filter_map(|it| {
         let now = reports::report(it.descriptor(), it.query).fingerprint;
         (now != it.fingerprint).then(|| format!("{}?{}: {} and now {now}", it.lab, it.query, it.fingerprint))
     });
@@ -95,10 +95,10 @@ fn corpus_links_keep_their_fingerprints() {
 #[test]
 fn a_new_version_changes_only_the_intended_runs() {
     let mut changed = String::new();
-    for files in kept::FILES.windows(2) {
+    for files in corpus::FILES.windows(2) {
         let [(_, before), (version, after)] = files else { unreachable!("windows of two") };
-        for old in kept::links(before) {
-            let new = kept::links(after).find(|new| (new.lab, new.query) == (old.lab, old.query));
+        for old in corpus::links(before) {
+            let new = corpus::links(after).find(|new| (new.lab, new.query) == (old.lab, old.query));
             let new = new.unwrap_or_else(|| panic!("version {version} lacks {}?{}", old.lab, old.query));
             if new.fingerprint != old.fingerprint {
                 changed += &format!("{version}: {}?{}\n", old.lab, old.query);
@@ -115,8 +115,8 @@ fn a_new_version_changes_only_the_intended_runs() {
 
 #[test]
 fn links_of_every_version_parse_without_warnings() {
-    for (version, text) in kept::FILES {
-        for it in kept::links(text) {
+    for (version, text) in corpus::FILES {
+        for it in corpus::links(text) {
             println!("version {version}");
             assert_no_warnings(it.descriptor(), it.query);
         }
@@ -125,7 +125,7 @@ fn links_of_every_version_parse_without_warnings() {
 
 #[test]
 fn the_corpus_covers_every_lab_and_version() {
-    let present: Vec<kept::CorpusLink> = kept::current().collect();
+    let present: Vec<corpus::CorpusLink> = corpus::current().collect();
     assert!(present.len() >= 300, "{} links", present.len());
     for descriptor in DESCRIPTORS {
         let n = present.iter().filter(|it| it.lab == descriptor.lab.id).count();
@@ -136,9 +136,12 @@ fn the_corpus_covers_every_lab_and_version() {
 
     let files = std::fs::read_dir(project::root().join("tests/links")).expect("the corpus has a folder");
     let names = files.map(|file| file.expect("it can be listed").file_name().into_string().expect("plain names"));
-    let kept: BTreeSet<String> = names.filter(|name| name.starts_with('v')).collect();
-    assert_eq!(kept, (1..=VERSION).map(|version| format!("v{version}.txt")).collect());
-    assert_eq!(kept::FILES.iter().map(|(version, _)| *version).collect::<Vec<_>>(), (1..=VERSION).collect::<Vec<_>>());
+    let file_names: BTreeSet<String> = names.filter(|name| name.starts_with('v')).collect();
+    assert_eq!(file_names, (1..=VERSION).map(|version| format!("v{version}.txt")).collect());
+    assert_eq!(
+        corpus::FILES.iter().map(|(version, _)| *version).collect::<Vec<_>>(),
+        (1..=VERSION).collect::<Vec<_>>()
+    );
 }
 
 #[test]

@@ -56,14 +56,14 @@ const VOID: &[&str] = &["area", "base", "br", "col", "embed", "hr", "img", "inpu
 /// # Errors
 /// Returns the first error, with the source text at that point.
 pub fn parse(source: &str) -> Result<Vec<Element>, String> {
-    let mut reader = Parser { rest: source, elements: Vec::new(), open: Vec::new() };
-    while !reader.rest.is_empty() {
-        let at = reader.rest;
-        reader.node().map_err(|error| format!("{error}, at: {}", at.chars().take(120).collect::<String>()))?;
+    let mut parser = Parser { rest: source, elements: Vec::new(), open: Vec::new() };
+    while !parser.rest.is_empty() {
+        let at = parser.rest;
+        parser.node().map_err(|error| format!("{error}, at: {}", at.chars().take(120).collect::<String>()))?;
     }
-    match reader.open.last() {
-        Some(at) => Err(format!("{} is never closed", reader.elements[*at].tag())),
-        None => Ok(reader.elements),
+    match parser.open.last() {
+        Some(at) => Err(format!("{} is never closed", parser.elements[*at].tag())),
+        None => Ok(parser.elements),
     }
 }
 
@@ -179,8 +179,8 @@ fn decode(text: &str) -> Result<String, String> {
 #[test]
 fn malformed_markup_is_rejected() {
     fn check(source: &str, error: Option<&str>) {
-        let read = parse(source);
-        assert_eq!(read.as_ref().err().and_then(|message| message.split(", at").next()), error, "{source}");
+        let parsed = parse(source);
+        assert_eq!(parsed.as_ref().err().and_then(|message| message.split(", at").next()), error, "{source}");
     }
     check(r#"<!doctype html><p class="a b" hidden>x &amp; <br>y</p>"#, None);
     check("<p><b>x</p></b>", Some("</p> closes <b>"));

@@ -267,8 +267,8 @@ fn id_references_resolve_on_their_page() {
     check(|page| {
         let ids: BTreeSet<&str> = page.ids().collect();
         let references = page.elements.iter().flat_map(|element| {
-            let own = element.attributes.iter().filter(|(key, _)| REFERENCES.contains(&key.as_str()));
-            own.flat_map(move |(key, value)| value.split(' ').map(move |id| (element, key, id)))
+            let attributes = element.attributes.iter().filter(|(key, _)| REFERENCES.contains(&key.as_str()));
+            attributes.flat_map(move |(key, value)| value.split(' ').map(move |id| (element, key, id)))
         });
         let dangling = references.filter(|(_, _, id)| !ids.contains(id));
         dangling.map(|(element, key, id)| format!("{key}={id:?} of <{}> is not on the page", element.name)).collect()

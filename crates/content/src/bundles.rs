@@ -64,7 +64,7 @@ fn interview_bundle(catalog: &Catalog) -> Texts {
 }
 
 /// Bundles cards with the misconceptions and terms that they refer to.
-fn cards_bundle(cards: Vec<&Card>, cards_bundle: Vec<InterviewQuestion>, catalog: &Catalog) -> Texts {
+fn cards_bundle(cards: Vec<&Card>, interview_questions: Vec<InterviewQuestion>, catalog: &Catalog) -> Texts {
     let distractors = cards.iter().flat_map(|card| &card.distractors);
     let misconception_ids: BTreeSet<&str> = distractors.map(|distractor| distractor.misconception.as_str()).collect();
     let misconceptions =
@@ -75,20 +75,17 @@ fn cards_bundle(cards: Vec<&Card>, cards_bundle: Vec<InterviewQuestion>, catalog
         refuted.chain(card.evidence.as_mut()).for_each(|evidence| *evidence = without_assertions(evidence));
         card
     });
-    with_terms(
-        Texts { cards: cards.collect(), misconceptions, interview_questions: cards_bundle, ..Texts::default() },
-        catalog,
-    )
+    with_terms(Texts { cards: cards.collect(), misconceptions, interview_questions, ..Texts::default() }, catalog)
 }
 
 fn lists_bundle(catalog: &Catalog) -> Texts {
     let prompts = catalog.cards().map(|(_, card)| ListEntry { id: card.id.clone(), text: card.title() }).collect();
     let distractors = catalog.cards().flat_map(|(_, card)| &card.distractors);
     let used: BTreeSet<&str> = distractors.map(|distractor| distractor.misconception.as_str()).collect();
-    let misconception_ids = catalog.misconceptions.iter().filter(|it| used.contains(it.id.as_str()));
-    let misconception_ids =
-        misconception_ids.map(|it| ListEntry { id: it.id.clone(), text: it.name.clone() }).collect();
-    Texts { prompts, misconception_names: misconception_ids, keywords: catalog.keywords.clone(), ..Texts::default() }
+    let misconception_names = catalog.misconceptions.iter().filter(|it| used.contains(it.id.as_str()));
+    let misconception_names =
+        misconception_names.map(|it| ListEntry { id: it.id.clone(), text: it.name.clone() }).collect();
+    Texts { prompts, misconception_names, keywords: catalog.keywords.clone(), ..Texts::default() }
 }
 
 fn without_assertions(evidence: &Evidence) -> Evidence {
@@ -140,7 +137,7 @@ fn for_each_text(texts: &mut Texts, visit: &mut impl FnMut(&mut Vec<Inline>)) {
             Block::Code(_) => {}
         }
     }
-    texts.interview_questions.iter_mut().for_each(|asked| visit(&mut asked.model_answer));
+    texts.interview_questions.iter_mut().for_each(|question| visit(&mut question.model_answer));
     for card in &mut texts.cards {
         [&mut card.prompt, &mut card.answer, &mut card.why].into_iter().for_each(&mut *visit);
         for distractor in &mut card.distractors {
@@ -248,8 +245,8 @@ mod tests {
         let cards = "0 blocks; cards a-card; doubts; beliefs believed; terms of-a-belief of-a-card of-a-choice";
         assert_eq!(summary("cards-a"), cards);
         assert_eq!(summary("doubts"), "0 blocks; cards; doubts d; beliefs; terms of-a-doubt");
-        let tonight = "0 blocks; cards a-card; doubts; beliefs believed; terms of-a-belief of-a-card of-a-choice";
-        assert_eq!(summary("tonight"), tonight);
+        let interview = "0 blocks; cards a-card; doubts; beliefs believed; terms of-a-belief of-a-card of-a-choice";
+        assert_eq!(summary("tonight"), interview);
         assert_eq!(bundles(&catalog()).len(), 8, "two bundles per topic and four global ones");
         assert!(summary("glossary").ends_with("terms of-a of-a-belief of-a-card of-a-choice of-a-doubt other"));
     }

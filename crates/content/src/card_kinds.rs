@@ -70,10 +70,10 @@ fn signature_errors(model: &Signature, numeric: &schema::Numeric, unit: Unit) ->
 /// Checks a numeric card's placeholders: each must be defined, and the prompt must state every input of the formula.
 pub(crate) fn check_placeholders(card: &schema::Card, numeric: &schema::Numeric) -> Vec<String> {
     let mut errors = Vec::new();
-    let drawn: BTreeSet<&str> = numeric.draw.keys().map(String::as_str).collect();
+    let variables: BTreeSet<&str> = numeric.draw.keys().map(String::as_str).collect();
     let mut check = |field: &str, text: &str, computed: &[&str]| {
         for name in placeholders(text) {
-            if !drawn.contains(name) && !computed.contains(&name) {
+            if !variables.contains(name) && !computed.contains(&name) {
                 errors.push(format!("uses `{{{name}}}` in its {field}, which is not defined in `draw`"));
             }
         }
@@ -195,21 +195,21 @@ pub(crate) fn check_order(steps: &[String]) -> Vec<String> {
 }
 
 /// Validates a prediction card, apart from its references.
-pub(crate) fn check_prediction(check_prediction: &schema::Predict) -> Vec<String> {
+pub(crate) fn check_prediction(predict: &schema::Predict) -> Vec<String> {
     let mut errors = Vec::new();
-    if !CHOICES.contains(&check_prediction.choices.len()) {
+    if !CHOICES.contains(&predict.choices.len()) {
         errors.push("needs two to four choices; the first is the correct one, and the page shuffles them".to_owned());
     }
-    for (at, choice) in check_prediction.choices.iter().enumerate() {
+    for (at, choice) in predict.choices.iter().enumerate() {
         if choice.shows.trim().is_empty() {
             errors.push(format!("has no report line for the choice “{}”: add `shows`", choice.text));
         }
         let is_duplicate = |other: &schema::Prediction| other.text == choice.text || other.shows == choice.shows;
-        if check_prediction.choices[..at].iter().any(is_duplicate) {
+        if predict.choices[..at].iter().any(is_duplicate) {
             errors.push(format!("has the choice “{}” twice, or two choices with the same `shows`", choice.text));
         }
     }
-    if check_prediction.choices.first().is_some_and(|choice| choice.misconception.is_some()) {
+    if predict.choices.first().is_some_and(|choice| choice.misconception.is_some()) {
         errors.push("has a misconception on its first choice, which is the correct one".to_owned());
     }
     errors

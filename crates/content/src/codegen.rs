@@ -20,11 +20,11 @@ pub fn generate_index(content: &Content) -> String {
     };
     let topics = &content.topics;
     table("TOPICS", "Topic", list(topics, topic));
-    table("MAP", "Outline", list(topics, outline));
+    table("OUTLINES", "Outline", list(topics, outline));
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
-    table("PACKED", "(&str, &[u8])", list(&bundles(&content.catalog()), include_bundle));
-    table("LESSONS", "(&str, &str)", list(&exercises(content), |(lab, _)| include_text("lessons", lab)));
+    table("BUNDLES", "(&str, &[u8])", list(&bundles(&content.catalog()), include_bundle));
+    table("EXERCISES", "(&str, &str)", list(&exercises(content), |(lab, _)| include_text("lessons", lab)));
     table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| include_text("story", lab)));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));

@@ -209,10 +209,10 @@ pub fn load(root: &Path) -> Result<Content, Vec<Diagnostic>> {
         pillars: loader.toml::<Pillars>("pillars.toml").pillar,
         terms: loader.toml::<Glossary>("glossary.toml").term,
         misconceptions: loader.toml::<Misconceptions>("misconceptions.toml").misconception,
-        myths: loader.toml::<Doubts>("doubts.toml").doubt,
+        myths: loader.toml::<Myths>("doubts.toml").doubt,
         syllabus: loader.toml::<Syllabus>("syllabus.toml").entry,
-        keywords: loader.toml::<Finds>("finds.toml").entry,
-        interview: loader.toml::<Tonight>("tonight.toml").question,
+        keywords: loader.toml::<Keywords>("finds.toml").entry,
+        interview: loader.toml::<InterviewQuestions>("tonight.toml").question,
         topics: Vec::new(),
     };
     for topic in loader.toml::<Topics>("topics.toml").topic {

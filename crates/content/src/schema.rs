@@ -33,13 +33,13 @@ entries! {
     /// `misconceptions.toml`
     Misconceptions.misconception: Misconception,
     /// `doubts.toml`
-    Doubts.doubt: Myth,
+    Myths.doubt: Myth,
     /// `syllabus.toml`
     Syllabus.entry: SyllabusEntry,
     /// `finds.toml`
-    Finds.entry: SearchKeywords,
+    Keywords.entry: SearchKeywords,
     /// `tonight.toml`
-    Tonight.question: InterviewQuestion,
+    InterviewQuestions.question: InterviewQuestion,
     /// `<topic>/cards.toml`
     Cards.cards: Card,
 }

@@ -140,10 +140,10 @@ fn run_locally<T: Task>(task: T) -> T::Output {
 
 #[test]
 fn a_search_in_a_worker_matches_the_main_thread() {
-    fn is_found<P: Searchable + Clone + Debug>(question: SearchSpec<P>) -> bool {
-        let answer = Browser::new(2).run(&[SearchTask::from(question.clone())]).remove(0);
-        assert_eq!(answer, job::run(Search::new(question.clone())), "{question:?}");
-        answer.found.is_some()
+    fn is_found<P: Searchable + Clone + Debug>(spec: SearchSpec<P>) -> bool {
+        let result = Browser::new(2).run(&[SearchTask::from(spec.clone())]).remove(0);
+        assert_eq!(result, job::run(Search::new(spec.clone())), "{spec:?}");
+        result.found.is_some()
     }
     assert!(is_found(search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)));
     assert!(is_found(search_spec(MultiLeader::new(3), Property::NoAckedWriteLost)));
@@ -171,21 +171,21 @@ fn raft_trials_give_the_same_result_on_any_number_of_cores() {
 
 #[test]
 fn placement_and_rebalancing_match_the_main_thread() {
-    let refused = rebalance::Setup { scheme: Scheme::Jump, changes: vec![Change::Remove(1)], ..plan(1) };
-    let plans = [plan(1), refused, rebalance::Setup { scheme: Scheme::Fixed { shards: 64 }, ..plan(2) }];
+    let rejected = rebalance::Setup { scheme: Scheme::Jump, changes: vec![Change::Remove(1)], ..plan(1) };
+    let plans = [plan(1), rejected, rebalance::Setup { scheme: Scheme::Fixed { shards: 64 }, ..plan(2) }];
     let outcomes = plans.clone().map(|setup| rebalance::plan(&setup).map(job::run));
     assert!(outcomes[1].is_err());
     for n_cores in [2, 3, 16] {
         assert_eq!(Browser::new(n_cores).run(&plans), outcomes);
     }
-    let placing = PlacementTask {
+    let task = PlacementTask {
         dataset: Dataset { kind: DataKind::Posts, n: 5_000, seed: 1 },
         access: Access::Celebrity { percent: 30 },
         n_shards: 60,
         salting: Some(Salting { n_hot: 1, m: 10, side: SaltPosition::InFront }),
         n_displayed: 200,
     };
-    assert_eq!(Browser::new(2).run(&[placing]), [run_locally(placing)]);
+    assert_eq!(Browser::new(2).run(&[task]), [run_locally(task)]);
 }
 
 #[test]
@@ -219,15 +219,15 @@ fn a_stopped_job_frees_its_core_and_resumes_where_it_was() {
 #[test]
 fn stopping_or_cancelling_is_safe_with_reports_in_flight() {
     let small = |seed| rebalance::Setup { n_keys: 1_000, ..plan(seed) };
-    for n_turns in 0..30 {
+    for n_ticks in 0..30 {
         let mut browser = Browser::new(2);
-        let (dropped, kept) = (browser.send(&[small(1)]), browser.send(&[small(2)]));
-        browser.ticks(n_turns);
-        browser.pool.cancel(&dropped);
-        browser.ticks(n_turns);
-        browser.pool.set_stopped(&kept, true);
-        browser.pool.set_stopped(&kept, false);
-        assert_eq!(browser.outputs::<rebalance::Setup>(&kept), [run_locally(small(2))], "after {n_turns} turns");
+        let (cancelled, resumed) = (browser.send(&[small(1)]), browser.send(&[small(2)]));
+        browser.ticks(n_ticks);
+        browser.pool.cancel(&cancelled);
+        browser.ticks(n_ticks);
+        browser.pool.set_stopped(&resumed, true);
+        browser.pool.set_stopped(&resumed, false);
+        assert_eq!(browser.outputs::<rebalance::Setup>(&resumed), [run_locally(small(2))], "after {n_ticks} ticks");
     }
 }
 
@@ -250,11 +250,11 @@ fn a_worker_failure_fails_every_batch_until_the_pool_resets() {
 
 #[test]
 fn a_worker_refuses_unsupported_or_malformed_requests() {
-    let long = SearchSpec {
+    let spec = SearchSpec {
         long: Some(DeepSearch::new(Tick(1))),
         ..search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)
     };
-    let unsupported = message::encode_request(&SearchTask::from(long));
+    let unsupported = message::encode_request(&SearchTask::from(spec));
     for request in [unsupported.as_str(), "begin \u{1}", "begin ", "", RESUME] {
         assert_eq!(Report::from_text(&JobSlot::default().handle(request)), Report::Refused, "{request:?}");
     }

@@ -78,7 +78,7 @@ pub struct PlacementResult {
     /// The salted names, hottest first.
     pub hot: Vec<HotName>,
     /// The shards that each [`QueryKind`] touches, per strategy.
-    pub touched: Vec<(QueryKind, Vec<FanOut>)>,
+    pub fan_outs: Vec<(QueryKind, Vec<FanOut>)>,
     /// The displayed keys, in key order.
     pub displayed: Vec<SampledKey>,
     /// The key with the most requests.
@@ -124,12 +124,12 @@ impl Job for PlacementJob {
                 LAST_KEYS.set(Some((self.task.dataset, keys.clone())));
                 self.phase = Some(self.start_traffic(keys));
             }
-            Phase::Traffic(keys, sharing) => {
-                let (keys, traffic) = (keys.clone(), sharing.advance(units)?);
+            Phase::Traffic(keys, traffic_job) => {
+                let (keys, traffic) = (keys.clone(), traffic_job.advance(units)?);
                 self.phase = Some(self.start_placement(keys, traffic));
             }
-            Phase::Place(placing, data, placer) => {
-                let loads = placing.advance(units)?;
+            Phase::Place(load_job, data, placer) => {
+                let loads = load_job.advance(units)?;
                 let result = PlacementResult::new(data, placer.clone(), loads, self.task.n_displayed);
                 let data = data.clone();
                 self.phase = Some(self.start_salting(data, result));
@@ -141,11 +141,11 @@ impl Job for PlacementJob {
                 result.hot = salted.hot;
                 self.phase = Some(start_fan_out(keys, result));
             }
-            Phase::FanOut(touching, ..) => {
-                let touched = touching.advance(units)?;
+            Phase::FanOut(fan_out_job, ..) => {
+                let touched = fan_out_job.advance(units)?;
                 let Some(Phase::FanOut(_, keys, mut result)) = self.phase.take() else { unreachable!("matched above") };
-                result.touched.push((QueryKind::ALL[result.touched.len()], touched));
-                if result.touched.len() == QueryKind::ALL.len() {
+                result.fan_outs.push((QueryKind::ALL[result.fan_outs.len()], touched));
+                if result.fan_outs.len() == QueryKind::ALL.len() {
                     return Some(result);
                 }
                 self.phase = Some(start_fan_out(keys, result));
@@ -157,11 +157,11 @@ impl Job for PlacementJob {
     fn done_permille(&self) -> u16 {
         match &self.phase {
             Some(Phase::Generate(generation)) => generation.done_permille() / 5,
-            Some(Phase::Traffic(_, sharing)) => 200 + sharing.done_permille() / 5,
-            Some(Phase::Place(placing, ..)) => 400 + placing.done_permille() / 3,
+            Some(Phase::Traffic(_, traffic_job)) => 200 + traffic_job.done_permille() / 5,
+            Some(Phase::Place(load_job, ..)) => 400 + load_job.done_permille() / 3,
             Some(Phase::Salt(salting, ..)) => 733 + salting.done_permille() / 10,
-            Some(Phase::FanOut(touching, _, result)) => {
-                833 + 50 * result.touched.len() as u16 + touching.done_permille() / 20
+            Some(Phase::FanOut(fan_out_job, _, result)) => {
+                833 + 50 * result.fan_outs.len() as u16 + fan_out_job.done_permille() / 20
             }
             None => 1_000,
         }
@@ -187,8 +187,8 @@ impl PlacementJob {
             let traffic = Traffic { reads: reads.clone(), writes: writes.clone() };
             return self.start_placement(keys, traffic);
         }
-        let sharing = traffic(self.task.access, self.kind, keys.clone(), self.task.dataset.seed);
-        Phase::Traffic(keys, sharing)
+        let traffic_job = traffic(self.task.access, self.kind, keys.clone(), self.task.dataset.seed);
+        Phase::Traffic(keys, traffic_job)
     }
 
     /// Starts the placement phase.
@@ -235,7 +235,7 @@ impl PlacementResult {
             loads,
             unsalted: Vec::new(),
             hot: Vec::new(),
-            touched: Vec::new(),
+            fan_outs: Vec::new(),
             displayed: sample_keys(&data.keys, n_displayed).into_iter().map(pick).collect(),
             hottest: hottest(&data.traffic).map(pick).unwrap_or_default(),
         }
@@ -258,7 +258,7 @@ fn hottest(traffic: &Traffic) -> Option<u32> {
 /// Starts measuring the next query's fan-out.
 fn start_fan_out(keys: Rc<Keys>, result: PlacementResult) -> Phase {
     let middle = result.middle();
-    let request = match QueryKind::ALL[result.touched.len()] {
+    let request = match QueryKind::ALL[result.fan_outs.len()] {
         QueryKind::Point => Request::Point(middle.to_vec()),
         QueryKind::Next => Request::Next(middle.to_vec(), N_NEXT),
         QueryKind::Group => group_query(&result),

@@ -195,11 +195,11 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
     /// Records that `op` has completed. Returns the requests that follow it and, if the round is over, the start time
     /// of the next round.
     pub fn on_end(&mut self, op: OpId, now: Tick) -> (Vec<(Tick, u8)>, Option<Tick>) {
-        let Some(index) = self.requests.iter().position(|turn| *turn == Progress::InFlight(op)) else {
+        let Some(index) = self.requests.iter().position(|progress| *progress == Progress::InFlight(op)) else {
             return (Vec::new(), None);
         };
         self.requests[index] = Progress::Done;
-        let is_over = self.requests.iter().all(|turn| *turn == Progress::Done);
+        let is_over = self.requests.iter().all(|progress| *progress == Progress::Done);
         let next = (now + self.round.pause).max(self.started_at + self.round.period);
         (self.successors(now, Some(index)), is_over.then_some(next.max(now + Tick(1))))
     }

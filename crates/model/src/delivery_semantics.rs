@@ -224,9 +224,9 @@ impl Simulation<'_> {
 
     /// Looks up the server's idempotency key. Returns whether the stored result is an error.
     fn look_up_key(&self, at: Tick, server: u8) -> Option<bool> {
-        let is_same = |note: &&KeyRecord| self.plan.numbered == KeyScope::Payment || note.server == server;
-        let is_unexpired = |note: &&KeyRecord| self.plan.kept.is_none_or(|kept| at < note.at + kept);
-        self.keys.iter().filter(is_same).find(is_unexpired).map(|note| note.is_error)
+        let is_same = |record: &&KeyRecord| self.plan.numbered == KeyScope::Payment || record.server == server;
+        let is_unexpired = |record: &&KeyRecord| self.plan.kept.is_none_or(|ttl| at < record.at + ttl);
+        self.keys.iter().filter(is_same).find(is_unexpired).map(|record| record.is_error)
     }
 
     fn deliver(&mut self, at: Tick, server: u8) {
@@ -319,13 +319,13 @@ mod tests {
     const PAY_AND_NOTE: Option<[Step; 2]> = Some([Step::Pay, Step::Note]);
 
     /// Returns the number of charges without a crash, then for each crash point.
-    fn paid(plan: Plan) -> Vec<u8> {
+    fn charge_counts(plan: Plan) -> Vec<u8> {
         table(&plan).iter().map(|run| run.n_paid).collect()
     }
 
-    /// Oracle for `paid`: the next server repeats everything, unless it finds the key or the message was already
-    /// acknowledged.
-    fn paid_by_rule(order: [Step; 3]) -> Vec<u8> {
+    /// Oracle for `charge_counts`: the next server repeats everything, unless it finds the key or the message was
+    /// already acknowledged.
+    fn expected_charge_counts(order: [Step; 3]) -> Vec<u8> {
         let after = |crash_point: usize| {
             let done = &order[..crash_point];
             let is_repeated = !done.contains(&Step::Note) && !done.contains(&Step::Confirm);
@@ -336,17 +336,17 @@ mod tests {
 
     #[test]
     fn no_order_of_three_separate_steps_survives_a_crash_anywhere() {
-        let outcomes = ORDERS.map(|order| paid(Plan { order, ..PLAN }));
-        assert_eq!(outcomes, ORDERS.map(paid_by_rule));
+        let outcomes = ORDERS.map(|order| charge_counts(Plan { order, ..PLAN }));
+        assert_eq!(outcomes, ORDERS.map(expected_charge_counts));
         let with = |n: u8| outcomes.iter().filter(|outcome| outcome.contains(&n)).count();
-        assert_eq!((with(2), with(0)), (2, 4), "two orders may charge twice, and four never");
+        assert_eq!((with(2), with(0)), (2, 4), "two orders may charge twice, and four may never charge");
     }
 
     #[test]
     fn atomic_charge_is_exactly_once_unless_the_third_step_comes_first() {
         let once = |first: Step, second: Step| {
             let is_once = |order: &[Step; 3]| {
-                paid(Plan { order: *order, tied: Some([first, second]), ..PLAN }).iter().all(|n| *n == 1)
+                charge_counts(Plan { order: *order, tied: Some([first, second]), ..PLAN }).iter().all(|n| *n == 1)
             };
             ORDERS.iter().filter(|order| is_once(order)).count()
         };
@@ -366,12 +366,12 @@ mod tests {
             ("and the key stops the second payment", Plan { work: slow, ..tied }, &[1, 1, 1]),
             ("the key expires first", Plan { kept: Some(Tick::MINUTE), hidden: Tick::HOUR, ..tied }, &[1, 1, 2]),
             ("every server crashes", Plan { crashes: 5, ..PLAN }, &[1, 0, 5, 1]),
-            ("an error is kept", Plan { first_try: FirstTry::FailsAndIsNoted, ..tied }, &[0, 0, 0]),
-            ("an error is not kept", Plan { first_try: FirstTry::Fails, ..tied }, &[1, 1, 1]),
+            ("an error is stored", Plan { first_try: FirstTry::FailsAndIsNoted, ..tied }, &[0, 0, 0]),
+            ("an error is not stored", Plan { first_try: FirstTry::Fails, ..tied }, &[1, 1, 1]),
             ("no crashes", Plan { crashes: 0, ..PLAN }, &[1]),
         ];
         for (name, plan, expected) in table {
-            assert_eq!(paid(*plan), *expected, "{name}");
+            assert_eq!(charge_counts(*plan), *expected, "{name}");
         }
     }
 
@@ -398,7 +398,7 @@ mod tests {
             for crashes in 0..5 {
                 let [hidden, work] = [hidden, work].map(|seconds| Tick(seconds * Tick::SECOND.0));
                 let plan = Plan { tied: PAY_AND_NOTE, hidden, work, crashes, ..PLAN };
-                assert!(paid(plan).iter().all(|n| *n == 1), "{plan:?}");
+                assert!(charge_counts(plan).iter().all(|n| *n == 1), "{plan:?}");
             }
         }
     }

@@ -242,9 +242,9 @@ impl<P: Explorable> State<P> {
     /// Returns the transitions that led to this state, one line each, such as `r0 → r1 Copy x=1`.
     pub fn path(&self) -> Vec<String> {
         let (mut path, mut node) = (Vec::new(), self.path.as_deref());
-        while let Some(PathNode { parent: before, transition: what }) = node {
-            path.push(self.describe(what));
-            node = before.as_deref();
+        while let Some(PathNode { parent, transition }) = node {
+            path.push(self.describe(transition));
+            node = parent.as_deref();
         }
         path.reverse();
         path
@@ -371,12 +371,12 @@ impl<P: Explorable> State<P> {
     }
 
     fn invoke(&mut self, protocol: &P, scope: &Scope, number: usize) {
-        let ask = scope.scripts[number][self.n_issued[number]].clone();
+        let queued = scope.scripts[number][self.n_issued[number]].clone();
         self.n_issued[number] += 1;
         let op = OpId(self.history().len() as u32);
-        let action = ask.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
-        let (client, key, context, now) = (number as u8, ask.key, self.contexts.0[number], self.now());
-        let replica = ask.replica.unwrap_or(client) % scope.n_replicas;
+        let action = queued.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
+        let (client, key, context, now) = (number as u8, queued.key, self.contexts.0[number], self.now());
+        let replica = queued.replica.unwrap_or(client) % scope.n_replicas;
         let is_own_write =
             |earlier: &Operation| (earlier.client, earlier.key) == (client, key) && earlier.action.is_write();
         let has_written = self.history().iter().any(is_own_write);
@@ -449,9 +449,9 @@ impl<P: Explorable> State<P> {
 }
 
 impl<T: Debug> Hashed<T> {
-    fn new(part: T) -> Hashed<T> {
-        let hash = debug_hash(&part);
-        Hashed(Rc::new(part), hash)
+    fn new(value: T) -> Hashed<T> {
+        let hash = debug_hash(&value);
+        Hashed(Rc::new(value), hash)
     }
 
     fn change(&mut self, change: impl FnOnce(&mut T))
@@ -464,7 +464,7 @@ impl<T: Debug> Hashed<T> {
 }
 
 /// Hashes a value's `Debug` output.
-fn debug_hash(part: &impl Debug) -> u64 {
+fn debug_hash(value: &impl Debug) -> u64 {
     struct HashWriter(Fnv1a);
 
     impl Write for HashWriter {
@@ -475,7 +475,7 @@ fn debug_hash(part: &impl Debug) -> u64 {
     }
 
     let mut hasher = HashWriter(Fnv1a::default());
-    let _ = write!(hasher, "{part:?}");
+    let _ = write!(hasher, "{value:?}");
     hasher.0.finalize()
 }
 

@@ -116,7 +116,7 @@ impl Command {
             Command::Read => None,
             Command::Write(value) => Some(value.clone()),
             Command::Add(word) => {
-                let old: &[ShortStr] = if let Some(Value::Set(words)) = before { words } else { &[] };
+                let old: &[ShortStr] = if let Some(Value::Set(elements)) = before { elements } else { &[] };
                 Some(Value::union(old, &[*word]))
             }
             Command::Withdraw(amount) => {
@@ -177,9 +177,9 @@ impl fmt::Display for Value {
         match self {
             Value::Word(word) => write!(f, "{word}"),
             Value::Number(number) => write!(f, "{number}"),
-            Value::Set(words) => {
+            Value::Set(elements) => {
                 f.write_str("{")?;
-                for (i, word) in words.iter().enumerate() {
+                for (i, word) in elements.iter().enumerate() {
                     write!(f, "{}{word}", if i == 0 { "" } else { ", " })?;
                 }
                 f.write_str("}")
@@ -200,9 +200,9 @@ impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Merged siblings share one value, which is printed once.
         let list = |f: &mut fmt::Formatter<'_>, seen: &[ReadValue]| {
-            for (i, own) in seen.iter().enumerate() {
-                if !seen[..i].iter().any(|earlier| earlier.value == own.value) {
-                    write!(f, "{}{}", if i == 0 { "" } else { " and " }, own.value)?;
+            for (i, read) in seen.iter().enumerate() {
+                if !seen[..i].iter().any(|earlier| earlier.value == read.value) {
+                    write!(f, "{}{}", if i == 0 { "" } else { " and " }, read.value)?;
                 }
             }
             if seen.is_empty() { f.write_str("nothing") } else { Ok(()) }

@@ -110,8 +110,8 @@ impl FromStr for ShortStr {
 
 impl ShortStr {
     /// Creates a string of one lower-case ASCII letter.
-    pub(crate) fn from_letter(from_letter: u8) -> ShortStr {
-        ShortStr(u64::from(from_letter).to_le_bytes())
+    pub(crate) fn from_letter(letter: u8) -> ShortStr {
+        ShortStr(u64::from(letter).to_le_bytes())
     }
 
     pub fn as_str(&self) -> &str {

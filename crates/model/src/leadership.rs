@@ -129,8 +129,8 @@ impl Connectivity {
     fn set_partitioned(&mut self, links: &Links, is_partitioned: bool) {
         for_each_link(links, &mut |from, to| {
             let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) else { return };
-            if let Some(cut) = self.partitioned.get_mut(usize::from(from)) {
-                *cut = *cut & !(1 << to) | u32::from(is_partitioned) << to;
+            if let Some(mask) = self.partitioned.get_mut(usize::from(from)) {
+                *mask = *mask & !(1 << to) | u32::from(is_partitioned) << to;
             }
         });
     }

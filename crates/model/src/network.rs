@@ -143,9 +143,9 @@ impl Network {
 
     /// Samples the latency, loss and duplication of a message sent at `now`.
     pub fn transmit(&mut self, now: Tick, from: Endpoint, to: Endpoint, leg: Leg) -> Transmission {
-        let slow = self.extra_delay[to.index()] + self.setup.inter_site_delay(from, to);
+        let extra_delay = self.extra_delay[to.index()] + self.setup.inter_site_delay(from, to);
         let (Endpoint::Replica(sender), Endpoint::Replica(receiver)) = (from, to) else {
-            return Transmission { delay: self.setup.client_delay + slow, is_lost: false, duplicate: None };
+            return Transmission { delay: self.setup.client_delay + extra_delay, is_lost: false, duplicate: None };
         };
         let (setup, seed, is_remote) = (&self.setup, self.seed, sender != receiver);
         let link = &mut self.links[usize::from(sender) * self.n_replicas + usize::from(receiver)];
@@ -165,10 +165,10 @@ impl Network {
             *last_arrival = (*last_arrival).max(now + delay);
             *last_arrival - now
         };
-        let delay = in_order(setup.latency.draw(leg, is_remote, latency) + slow);
+        let delay = in_order(setup.latency.draw(leg, is_remote, latency) + extra_delay);
         let is_lost = bernoulli(setup.loss_ppm, loss).is_some();
         let duplicate = bernoulli(setup.duplication_ppm, duplication)
-            .map(|stream| in_order(setup.latency.draw(leg, is_remote, stream) + slow));
+            .map(|stream| in_order(setup.latency.draw(leg, is_remote, stream) + extra_delay));
         Transmission { delay, is_lost, duplicate }
     }
 

@@ -80,7 +80,7 @@ pub enum RunFileError {
 impl fmt::Display for RunFileError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            RunFileError::OtherFormat => write!(f, "it is no run: the text of `Recorded` begins with `{FORMAT}`"),
+            RunFileError::OtherFormat => write!(f, "it is no run: the text of `RecordedRun` begins with `{FORMAT}`"),
             RunFileError::TooNew(version) => {
                 write!(
                     f,
@@ -161,8 +161,8 @@ impl RecordedRun {
 
     /// Serialises the run.
     pub fn to_text(&self) -> String {
-        let RecordedRun { n_replicas, n_clients, end, is_truncated: is_cut_short, .. } = self;
-        let mut text = format!("{FORMAT} {VERSION} {n_replicas} {n_clients} {} {is_cut_short}\n", end.0);
+        let RecordedRun { n_replicas, n_clients, end, is_truncated, .. } = self;
+        let mut text = format!("{FORMAT} {VERSION} {n_replicas} {n_clients} {} {is_truncated}\n", end.0);
         for step in &self.steps {
             let _ = writeln!(text, "s {step}");
         }
@@ -175,8 +175,8 @@ impl RecordedRun {
         for operation in &self.operations {
             let Operation { client, replica, key, action, invoked, received, returned, outcome, .. } = operation;
             let [received, returned] = [received, returned].map(|at| at.map_or("-".into(), |at| at.0.to_string()));
-            let (invoked, outcome, about) = (invoked.0, outcome_text(outcome), action.describe(*key));
-            let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {about}");
+            let (invoked, outcome, command) = (invoked.0, outcome_text(outcome), action.describe(*key));
+            let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {command}");
         }
         for note in &self.notes {
             let _ = writeln!(text, "n {note}");
@@ -184,8 +184,8 @@ impl RecordedRun {
         for event in &self.events {
             let _ = writeln!(text, "e {} {}", event.at.0, event_text(event.what));
         }
-        for (at, replica, held) in &self.stored {
-            let _ = writeln!(text, "h {} {replica} {}", at.0, held.join("\t"));
+        for (at, replica, values) in &self.stored {
+            let _ = writeln!(text, "h {} {replica} {}", at.0, values.join("\t"));
         }
         for verdict in &self.verdicts {
             let _ = writeln!(text, "v {verdict}");
@@ -216,15 +216,9 @@ impl RecordedRun {
 
     fn parse_header<'a>(fields: &mut impl Iterator<Item = &'a str>) -> Option<RecordedRun> {
         let (n_replicas, n_clients) = (parse_field(fields.next())?, parse_field(fields.next())?);
-        let (end, is_cut_short) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
+        let (end, is_truncated) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
         let is_valid = n_replicas > 0 && n_replicas <= REPLICAS_MAX && n_clients <= CLIENTS_MAX;
-        is_valid.then_some(RecordedRun {
-            n_replicas,
-            n_clients,
-            end,
-            is_truncated: is_cut_short,
-            ..RecordedRun::default()
-        })
+        is_valid.then_some(RecordedRun { n_replicas, n_clients, end, is_truncated, ..RecordedRun::default() })
     }
 
     /// Parses one line and adds it to the run. Anything it refers to must already be defined.
@@ -254,10 +248,10 @@ impl RecordedRun {
                 let (client, replica) = (parse_field(fields.next())?, parse_field(fields.next())?);
                 let (invoked, received) = (Tick(parse_field(fields.next())?), parse_optional_time(fields.next())?);
                 let (returned, outcome) = (parse_optional_time(fields.next())?, parse_outcome(fields.next()?)?);
-                let Action::Ask(ask) = fields.next()?.parse().ok()? else { return None };
+                let Action::Ask(request) = fields.next()?.parse().ok()? else { return None };
                 (client < self.n_clients && replica < self.n_replicas).then_some(())?;
                 let id = OpId(self.operations.len() as u32);
-                let (key, action, after) = (ask.key, ask.action?, Vec::new());
+                let (key, action, after) = (request.key, request.action?, Vec::new());
                 self.operations.push(Operation {
                     id,
                     client,
@@ -275,8 +269,8 @@ impl RecordedRun {
             "h" => {
                 let mut fields = rest.splitn(3, ' ');
                 let (at, replica) = (Tick(parse_field(fields.next())?), parse_field(fields.next())?);
-                let held = fields.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
-                self.stored.push((at, replica, held));
+                let values = fields.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
+                self.stored.push((at, replica, values));
             }
             "v" => self.verdicts.push(rest.into()),
             "w" => {
@@ -290,8 +284,8 @@ impl RecordedRun {
         Some(())
     }
 
-    fn has_endpoint(&self, end: Endpoint) -> bool {
-        match end {
+    fn has_endpoint(&self, endpoint: Endpoint) -> bool {
+        match endpoint {
             Endpoint::Replica(replica) => replica < self.n_replicas,
             Endpoint::Client(client) => client < self.n_clients,
         }
@@ -318,13 +312,13 @@ fn one_line(text: &str) -> String {
     text.replace(['\n', '\r', '\t'], " ")
 }
 
-fn parse_field<T: FromStr>(word: Option<&str>) -> Option<T> {
-    word?.parse().ok()
+fn parse_field<T: FromStr>(field: Option<&str>) -> Option<T> {
+    field?.parse().ok()
 }
 
 /// Parses a time, or `-` for none.
-fn parse_optional_time(word: Option<&str>) -> Option<Option<Tick>> {
-    match word? {
+fn parse_optional_time(field: Option<&str>) -> Option<Option<Tick>> {
+    match field? {
         "-" => Some(None),
         time => Some(Some(Tick(time.parse().ok()?))),
     }
@@ -346,8 +340,8 @@ fn event_text(event: EventKind) -> String {
     }
 }
 
-fn parse_event(word: &str) -> Option<EventKind> {
-    let (kind, rest) = word.split_at_checked(1)?;
+fn parse_event(field: &str) -> Option<EventKind> {
+    let (kind, rest) = field.split_at_checked(1)?;
     let (first, second) = rest.split_once('.').unwrap_or((rest, "0"));
     let number: u32 = first.parse().ok()?;
     let (message, op, replica) = (MessageId(number), OpId(number), u8::try_from(number).unwrap_or(u8::MAX));
@@ -367,7 +361,7 @@ fn parse_event(word: &str) -> Option<EventKind> {
     })
 }
 
-fn parse_status(word: &str) -> Option<DeliveryStatus> {
+fn parse_status(field: &str) -> Option<DeliveryStatus> {
     const ALL: [DeliveryStatus; 6] = [
         DeliveryStatus::Underway,
         DeliveryStatus::Delivered,
@@ -376,7 +370,7 @@ fn parse_status(word: &str) -> Option<DeliveryStatus> {
         DeliveryStatus::Dropped,
         DeliveryStatus::Down,
     ];
-    ALL.into_iter().find(|fate| (*fate as u8).to_string() == word)
+    ALL.into_iter().find(|status| (*status as u8).to_string() == field)
 }
 
 /// Formats an outcome as one field: `pending`, `late`, `done,7@3`, `refused,1,2`. A set is `{bread+milk}`.
@@ -393,11 +387,11 @@ fn outcome_text(outcome: &Outcome) -> String {
     name.to_owned() + &seen.collect::<String>()
 }
 
-fn parse_outcome(word: &str) -> Option<Outcome> {
-    let (name, rest) = word.split_once(',').unwrap_or((word, ""));
+fn parse_outcome(field: &str) -> Option<Outcome> {
+    let (name, rest) = field.split_once(',').unwrap_or((field, ""));
     let seen =
         || rest.split(',').filter(|part| !part.is_empty()).map(parse_read_value).collect::<Option<Vec<ReadValue>>>();
-    let answers = || rest.split_once(',').and_then(|(n, of)| Some((n.parse().ok()?, of.parse().ok()?)));
+    let answers = || rest.split_once(',').and_then(|(n, needed)| Some((n.parse().ok()?, needed.parse().ok()?)));
     Some(match name {
         "pending" => Outcome::Pending,
         "late" => Outcome::TimedOut,

@@ -171,7 +171,7 @@ impl Step {
                 Links::Between(groups) => groups.iter().collect(),
                 Links::From(from, to) => vec![from, to],
             };
-            groups.into_iter().flatten().filter_map(|end| end.replica()).collect()
+            groups.into_iter().flatten().filter_map(|endpoint| endpoint.replica()).collect()
         };
         let named: Vec<u8> = match &self.deed {
             Action::Crash(replica) | Action::Restart(replica) | Action::Stand(replica) => vec![*replica],

@@ -234,10 +234,10 @@ fn format_tenths(rounded: u64, exact: u64, unit: u64) -> String {
 }
 
 /// Splits `us` into `units` (largest first), omitting leading and trailing zero components.
-fn split_into_units(us: u64, split_into_units: &[(Tick, &str)]) -> Vec<String> {
+fn split_into_units(us: u64, units: &[(Tick, &str)]) -> Vec<String> {
     let mut parts = Vec::new();
     let mut rest = us;
-    for (unit, name) in split_into_units {
+    for (unit, name) in units {
         let n = rest / unit.0;
         if (n > 0 || !parts.is_empty()) && rest > 0 {
             parts.push(format!("{n} {name}"));

@@ -121,7 +121,7 @@ pub struct Trace<P: Protocol> {
 /// A trace with the protocol's types erased.
 pub trait Recording {
     fn events(&self) -> &[Event];
-    /// Message records: returns them indexed by [`MessageId`].
+    /// Returns the message records, indexed by [`MessageId`].
     #[doc(alias = "messages")]
     fn journeys(&self) -> &[MessageRecord];
     fn operations(&self) -> &[Operation];
@@ -152,7 +152,8 @@ pub trait Recording {
             EventKind::Step(step) => !matches!(self.steps()[usize::from(step)].deed, Action::Ask(_)),
             EventKind::Sent(message) => {
                 let record = self.journey(message);
-                let has_client = [record.from, record.to].iter().any(|end| matches!(end, Endpoint::Client(_)));
+                let has_client =
+                    [record.from, record.to].iter().any(|endpoint| matches!(endpoint, Endpoint::Client(_)));
                 !has_client || record.was_held || record.fate != DeliveryStatus::Delivered
             }
             EventKind::Delivered(message) => self.journey(message).was_held,
@@ -161,12 +162,12 @@ pub trait Recording {
         }
     }
 
-    /// Message record: returns the one for `message`.
+    /// Returns the record of `message`.
     fn journey(&self, message: MessageId) -> &MessageRecord {
         &self.journeys()[message.0 as usize]
     }
 
-    /// Event log: formats the whole run, one line per event with its time.
+    /// Formats the whole run as an event log, one line per event with its time.
     #[doc(alias = "log")]
     fn story(&self) -> String {
         let mut log = String::new();

@@ -103,6 +103,7 @@ impl CommitRun {
     }
 
     /// Returns whether any participant is blocked.
+    #[doc(alias = "is_blocked")]
     pub fn has_waiting(&self) -> bool {
         self.fates.contains(&TxnState::Waits)
     }

@@ -151,13 +151,13 @@ mod tests {
             right in [0u16..4, 0u16..4, 0u16..4],
         ) {
             let (left, right) = (vector(left), vector(right));
-            let mut both = left;
-            both.join(&right);
-            for part in [left, right] {
-                prop_assert!(matches!(part.compare(&both), CausalOrder::Before | CausalOrder::Equal));
+            let mut joined = left;
+            joined.join(&right);
+            for operand in [left, right] {
+                prop_assert!(matches!(operand.compare(&joined), CausalOrder::Before | CausalOrder::Equal));
             }
             for replica in 0..3 {
-                prop_assert_eq!(both.count(replica), left.count(replica).max(right.count(replica)));
+                prop_assert_eq!(joined.count(replica), left.count(replica).max(right.count(replica)));
             }
         }
     }

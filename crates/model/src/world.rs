@@ -627,9 +627,9 @@ impl<P: Protocol> World<'_, P> {
         if let Some(context) = context {
             key_context.context.join(&context);
         }
-        let own = (operation.action.is_write() && operation.outcome.is_done()).then_some(op);
-        for write in operation.outcome.seen().iter().map(|seen| seen.write).chain(own) {
-            // The list is long, so search it only for writes that are not newer than everything in it. Most are.
+        let own_write = (operation.action.is_write() && operation.outcome.is_done()).then_some(op);
+        for write in operation.outcome.seen().iter().map(|seen| seen.write).chain(own_write) {
+            // The list is long, so skip the search for a write that is newer than everything in it, as most are.
             if key_context.newest < Some(write) || !key_context.writes.iter().rev().any(|known| *known == write) {
                 key_context.writes.push(write);
                 key_context.newest = key_context.newest.max(Some(write));

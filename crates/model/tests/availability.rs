@@ -19,7 +19,7 @@ fn diagram(text: &str) -> Diagram {
 }
 
 fn beta(percent: &str) -> CommonCause {
-    CommonCause::new(percent.parse().expect("a number")).expect("a share")
+    CommonCause::new(percent.parse().expect("a number")).expect("a percentage")
 }
 
 fn system(text: &str) -> Probability {
@@ -115,8 +115,8 @@ fn availability_converts_to_nines_and_back() {
 fn importance_identifies_the_weakest_link() {
     let result = evaluate(&diagram("lb 99% > (a 90% | b 80%)"), CommonCause::NONE).expect("small");
     let row = |i: usize| {
-        let one = &result.components[i];
-        (one.name.as_str(), one.importance, one.gain, one.importance_rank, one.gain_rank)
+        let component = &result.components[i];
+        (component.name.as_str(), component.importance, component.gain, component.importance_rank, component.gain_rank)
     };
     // ∂A/∂lb = A(a|b) = .98; ∂A/∂a = .99·.2; ∂A/∂b = .99·.1.
     let expect = [("lb", 0.98, 0.0098, 1, 3), ("a", 0.198, 0.0198, 2, 1), ("b", 0.099, 0.0198, 3, 1)];
@@ -176,8 +176,9 @@ fn groups_are_replicas_and_direct_members() {
 
 #[test]
 fn replicas_for_a_target() {
-    let own = Probability::from_down(0.01);
-    let needed = |k, cause, target: f64| replicas_for_target(own, k, cause, Probability::from_down(target)).needed;
+    let component = Probability::from_down(0.01);
+    let needed =
+        |k, cause, target: f64| replicas_for_target(component, k, cause, Probability::from_down(target)).needed;
     assert_eq!(needed(1, CommonCause::NONE, 1e-6), ReplicasNeeded::Enough(3));
     assert_eq!(needed(1, CommonCause::NONE, 0.01), ReplicasNeeded::Enough(1));
     assert_eq!(needed(2, CommonCause::NONE, 0.000_3), ReplicasNeeded::Enough(3));
@@ -191,8 +192,8 @@ fn replicas_for_a_target() {
 #[test]
 fn the_table_of_replicas_agrees_with_the_diagram() {
     for percent in ["0", "5"] {
-        let own = Probability::from_spec(&"98%".parse().expect("a value"));
-        let answer = replicas_for_target(own, 2, beta(percent), Probability::from_down(1e-9));
+        let component = Probability::from_spec(&"98%".parse().expect("a value"));
+        let answer = replicas_for_target(component, 2, beta(percent), Probability::from_down(1e-9));
         assert_eq!(answer.table.iter().map(|row| row.0).collect::<Vec<_>>(), [2, 3, 4, 5, 6, 7, 8]);
         for (n, probability) in answer.table {
             let same = evaluate(&diagram(&format!("2 of {n} a 98%")), beta(percent)).expect("small").system;
@@ -239,7 +240,7 @@ fn thousandths(diagram: &Diagram) -> Vec<(String, u128)> {
         _ => unreachable!("the generator gives percentages"),
     };
     let instances = diagram.instances().into_iter();
-    instances.map(|one| (one.id, in_thousandths(diagram.spec(&one.name).expect("a value")))).collect()
+    instances.map(|instance| (instance.id, in_thousandths(diagram.spec(&instance.name).expect("a value")))).collect()
 }
 
 /// Computes the system's availability by summing over all states of up to ten instances, in exact integers.
@@ -273,7 +274,7 @@ struct Oracle {
 impl Oracle {
     fn new(diagram: &Diagram) -> Oracle {
         let mut builder = BddVariableSetBuilder::new();
-        let ids: Vec<String> = diagram.instances().into_iter().map(|one| one.id).collect();
+        let ids: Vec<String> = diagram.instances().into_iter().map(|instance| instance.id).collect();
         let by_id =
             ids.iter().enumerate().map(|(i, id)| (id.clone(), builder.make_variable(&format!("x{i}")))).collect();
         Oracle { variables: builder.build(), by_id }
@@ -284,8 +285,10 @@ impl Oracle {
         match block {
             Block::Component(name) if copy.is_empty() => self.variables.mk_var(self.by_id[name.as_str()]),
             Block::Component(name) => self.variables.mk_var(self.by_id[&format!("{name}#{copy}")]),
-            Block::Series(members) => all(members).iter().fold(self.variables.mk_true(), |sum, one| sum.and(one)),
-            Block::Parallel(members) => all(members).iter().fold(self.variables.mk_false(), |sum, one| sum.or(one)),
+            Block::Series(members) => all(members).iter().fold(self.variables.mk_true(), |sum, member| sum.and(member)),
+            Block::Parallel(members) => {
+                all(members).iter().fold(self.variables.mk_false(), |sum, member| sum.or(member))
+            }
             Block::KOfN { k, members } => self.at_least((*k).into(), &all(members)),
             Block::Replicas { k, n, of } => {
                 let copies = (1..=*n).map(|i| if copy.is_empty() { i.to_string() } else { format!("{copy}.{i}") });
@@ -311,13 +314,18 @@ impl Oracle {
         let own: BTreeMap<BddVariable, Probability> = diagram
             .instances()
             .iter()
-            .map(|one| (self.by_id[&one.id], Probability::from_spec(diagram.spec(&one.name).expect("a value"))))
+            .map(|instance| {
+                (self.by_id[&instance.id], Probability::from_spec(diagram.spec(&instance.name).expect("a value")))
+            })
             .collect();
         let mut probabilities = vec![Probability::DOWN, Probability::UP];
         for pointer in function.pointers().skip(2) {
-            let of = |at: BddPointer| probabilities[at.to_index()];
-            let (own, low, high) =
-                (own[&function.var_of(pointer)], of(function.low_link_of(pointer)), of(function.high_link_of(pointer)));
+            let probability_at = |at: BddPointer| probabilities[at.to_index()];
+            let (own, low, high) = (
+                own[&function.var_of(pointer)],
+                probability_at(function.low_link_of(pointer)),
+                probability_at(function.high_link_of(pointer)),
+            );
             probabilities.push(Probability {
                 up: own.up * high.up + own.down * low.up,
                 down: own.up * high.down + own.down * low.down,
@@ -355,14 +363,14 @@ proptest! {
     #[test]
     fn importance_and_gain_match_finite_differences(diagram in common::diagrams(common::tenths())) {
         let result = evaluate(&diagram, CommonCause::NONE).expect("small");
-        for one in &result.components {
+        for component in &result.components {
             let at = |percent: u32| {
-                let changed = with_spec(&diagram, one.name.as_str(), Spec::percent(percent.into()).expect("a share"));
+                let changed = with_spec(&diagram, component.name.as_str(), Spec::percent(percent.into()).expect("a percentage"));
                 evaluate(&changed, CommonCause::NONE).expect("small").system.up
             };
-            prop_assert!((one.gain - (at(100) - result.system.up)).abs() < 1e-13, "{diagram}: {one:?}");
-            if one.n_instances == 1 {
-                prop_assert!((one.importance - (at(100) - at(0))).abs() < 1e-13, "{diagram}: {one:?}");
+            prop_assert!((component.gain - (at(100) - result.system.up)).abs() < 1e-13, "{diagram}: {component:?}");
+            if component.n_instances == 1 {
+                prop_assert!((component.importance - (at(100) - at(0))).abs() < 1e-13, "{diagram}: {component:?}");
             }
         }
     }
@@ -377,11 +385,11 @@ proptest! {
     ) {
         let names = diagram.names();
         let component = &names[which % names.len()];
-        let cause = CommonCause::new(Decimal::from(beta)).expect("a share");
+        let cause = CommonCause::new(Decimal::from(beta)).expect("a percentage");
         // This also holds with a common cause: improving one member lowers the group's geometric mean, which helps the
         // others.
         let at = |percent: u32| {
-            let changed = with_spec(&diagram, component.as_str(), Spec::percent(percent.into()).expect("a share"));
+            let changed = with_spec(&diagram, component.as_str(), Spec::percent(percent.into()).expect("a percentage"));
             evaluate(&changed, cause).expect("small").system.down
         };
         let (worse, better) = (at(percent), at((percent + more).min(100)));
@@ -390,11 +398,11 @@ proptest! {
 
     #[test]
     fn availability_and_unavailability_sum_to_one(diagram in common::diagrams(common::specs()), beta in 0..=100u32) {
-        let cause = CommonCause::new(Decimal::from(beta)).expect("a share");
+        let cause = CommonCause::new(Decimal::from(beta)).expect("a percentage");
         let result = evaluate(&diagram, cause).expect("small");
         prop_assert!((result.system.up + result.system.down - 1.0).abs() < 1e-13);
-        for one in &result.components {
-            prop_assert!((0.0..=1.0 + 1e-12).contains(&one.importance) && (0.0..=1.0).contains(&one.gain));
+        for component in &result.components {
+            prop_assert!((0.0..=1.0 + 1e-12).contains(&component.importance) && (0.0..=1.0).contains(&component.gain));
         }
     }
 }

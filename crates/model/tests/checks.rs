@@ -63,14 +63,14 @@ impl SequentialSpec for Register {
                 return Reply::Nothing;
             }
             Command::Add(word) => {
-                let mut words = match &before {
-                    Some(Value::Set(words)) => words.to_vec(),
+                let mut elements = match &before {
+                    Some(Value::Set(elements)) => elements.to_vec(),
                     _ => Vec::new(),
                 };
-                words.push(*word);
-                words.sort();
-                words.dedup();
-                self.0 = Some(Value::Set(words.into()));
+                elements.push(*word);
+                elements.sort();
+                elements.dedup();
+                self.0 = Some(Value::Set(elements.into()));
             }
             Command::Withdraw(amount) => {
                 let balance = if let Some(Value::Number(balance)) = before { balance } else { 0 };
@@ -106,7 +106,7 @@ impl Specification for ReadWriteSpec {
     }
 
     fn apply(operation: &ReadWriteOp, state: &Option<i64>) -> (bool, Option<i64>) {
-        let number = |value: &Value| if let Value::Number(number) = value { *number } else { panic!("no number") };
+        let number = |value: &Value| if let Value::Number(number) = value { *number } else { panic!("not a number") };
         match operation {
             ReadWriteOp::Read(value) => (value.as_ref().map(number) == *state, *state),
             ReadWriteOp::Write(value) => (true, Some(number(value))),
@@ -176,8 +176,8 @@ impl<'a> Generator<'a> {
         let mine = |other: &&Operation| usize::from(other.client) == client;
         let mut after = Vec::new();
         for other in self.history.iter().filter(mine).filter(|_| action.is_write() && self.options.has_dependencies) {
-            let own = (other.action.is_write() && other.outcome.is_done()).then_some(other.id);
-            after.extend(other.outcome.seen().iter().map(|seen| seen.write).chain(own));
+            let own_write = (other.action.is_write() && other.outcome.is_done()).then_some(other.id);
+            after.extend(other.outcome.seen().iter().map(|seen| seen.write).chain(own_write));
         }
         let index = self.history.len();
         self.history.push(Operation {
@@ -361,17 +361,19 @@ fn compare(history: &[Operation], options: GenOptions) -> Result<bool, TestCaseE
     }
     match search(&write_order, word("x")) {
         Search::Order(order) => {
-            prop_assert!(expect, "ours finds an order");
+            prop_assert!(expect, "only our checker finds a linearization");
             let answered = history.iter().filter(|operation| reply_of(operation).is_some());
             prop_assert!(answered.clone().all(|operation| order.contains(&operation.id)));
             prop_assert!(is_legal(history, &order), "{:?}", order);
         }
         Search::NoOrder(violation) => {
-            prop_assert!(!expect, "ours finds no order");
-            let ViolationKind::NotLinearizable(explanation) = violation.kind else { panic!("of another kind") };
+            prop_assert!(!expect, "only our checker finds no linearization");
+            let ViolationKind::NotLinearizable(explanation) = violation.kind else {
+                panic!("unexpected violation kind")
+            };
             assert_explanation(history, &explanation, &violation.operations, options)?;
         }
-        Search::GaveUp => prop_assert!(false, "ours gives up"),
+        Search::GaveUp => prop_assert!(false, "our checker reached its limit"),
     }
     Ok(expect)
 }
@@ -391,18 +393,23 @@ fn assert_explanation(
         prop_assert!(!explanation.could_hold.contains(&value(stuck.outcome.seen())), "{:?}", explanation);
     }
     if explanation.reason != Reason::NoPlace && !options.has_updates && !options.has_dependencies {
-        let is_kept = |operation: &&Operation| operation.action.is_write() || witnesses.contains(&operation.id);
-        let part: Vec<Operation> = history.iter().filter(is_kept).cloned().collect();
-        prop_assert!(!by_stateright(&part), "{:?}", witnesses);
+        let is_relevant = |operation: &&Operation| operation.action.is_write() || witnesses.contains(&operation.id);
+        let subhistory: Vec<Operation> = history.iter().filter(is_relevant).cloned().collect();
+        prop_assert!(!by_stateright(&subhistory), "{:?}", witnesses);
     }
     Ok(())
 }
 
 /// Runs `check` on random histories, and asserts that at least a tenth return each verdict.
-fn run(n_cases: u32, n_turns: usize, options: GenOptions, check: impl Fn(&[Operation]) -> Result<bool, TestCaseError>) {
+fn run(
+    n_cases: u32,
+    tape_len: usize,
+    options: GenOptions,
+    check: impl Fn(&[Operation]) -> Result<bool, TestCaseError>,
+) {
     let counts = [Cell::new(0), Cell::new(0)];
     let mut runner = TestRunner::new(Config { cases: n_cases, failure_persistence: None, ..Config::default() });
-    let tapes = prop::collection::vec(any::<u8>(), n_turns / 2..n_turns);
+    let tapes = prop::collection::vec(any::<u8>(), tape_len / 2..tape_len);
     let result = runner.run(&tapes, |tape| {
         let history = Generator::history(&tape, options);
         let count = &counts[usize::from(check(&history)?)];
@@ -440,7 +447,7 @@ fn linearizability_with_indeterminate_ops_matches_two_oracles() {
 
 #[test]
 fn linearizability_of_adds_and_withdrawals_matches_stateright() {
-    let builds = GenOptions {
+    let updates = GenOptions {
         has_updates: true,
         has_dependencies: true,
         returns_previous: true,
@@ -448,7 +455,7 @@ fn linearizability_of_adds_and_withdrawals_matches_stateright() {
         n_wrong: 5,
         ..PLAIN
     };
-    run(4_000, 50, builds, |history| compare(history, builds));
+    run(4_000, 50, updates, |history| compare(history, updates));
 }
 
 /// Returns the verdicts of the stale-read and session checks.
@@ -496,13 +503,13 @@ fn verdicts(history: &[Operation], replicas: &[(Vec<StoredValue>, bool)]) -> Vec
 
 /// Generates a sequential history on a register that ignores the write at index `forgotten`. Also returns the final
 /// value.
-fn sequential(turns: &[(u8, bool)], forgotten: usize) -> (Vec<Operation>, Option<ReadValue>) {
+fn sequential(requests: &[(u8, bool)], dropped: usize) -> (Vec<Operation>, Option<ReadValue>) {
     let mut stored: Option<ReadValue> = None;
     let mut history: Vec<Operation> = Vec::new();
-    for (index, (client, is_write)) in turns.iter().enumerate() {
+    for (index, (client, is_write)) in requests.iter().enumerate() {
         let (id, value) = (OpId(index as u32), Value::Number(index as i64));
         let seen = if *is_write { Vec::new() } else { stored.iter().cloned().collect() };
-        if *is_write && index != forgotten {
+        if *is_write && index != dropped {
             stored = Some(ReadValue { value: value.clone(), write: id });
         }
         let begin = Tick(2_000 * index as u64);
@@ -534,17 +541,17 @@ proptest! {
 
     #[test]
     fn a_dropped_write_violates_exactly_the_expected_properties(
-        turns in prop::collection::vec((0u8..3, any::<bool>()), 1..30),
+        requests in prop::collection::vec((0u8..3, any::<bool>()), 1..30),
         pick in any::<prop::sample::Index>(),
     ) {
-        let writes: Vec<usize> = (0..turns.len()).filter(|index| turns[*index].1).collect();
+        let writes: Vec<usize> = (0..requests.len()).filter(|index| requests[*index].1).collect();
         prop_assume!(!writes.is_empty());
-        let forgotten = *pick.get(&writes);
-        let (history, stored) = sequential(&turns, forgotten);
-        let later = &turns[forgotten + 1..];
+        let dropped = *pick.get(&writes);
+        let (history, stored) = sequential(&requests, dropped);
+        let later = &requests[dropped + 1..];
         let n_readers = later.iter().take_while(|(_, is_write)| !is_write).count();
         let is_last = later.len() == n_readers;
-        let has_own_reader = later[..n_readers].iter().any(|(client, _)| *client == turns[forgotten].0);
+        let has_own_reader = later[..n_readers].iter().any(|(client, _)| *client == requests[dropped].0);
         for verdict in verdicts(&history, &replicas_storing(stored)) {
             let is_violated = match verdict.property {
                 Property::NoAckedWriteLost => is_last,
@@ -553,7 +560,7 @@ proptest! {
                 _ => false,
             };
             prop_assert_eq!(verdict.is_violated(), is_violated, "{:?} {:?}", verdict, history);
-            let lost = OpId(forgotten as u32);
+            let lost = OpId(dropped as u32);
             prop_assert!(verdict.violations.iter().all(|found| found.operations.contains(&lost)));
         }
     }

@@ -11,7 +11,10 @@ fn every_version_after_the_first_has_a_change_note() {
     let versions: Vec<u32> = CHANGES.iter().map(|(version, _)| *version).collect();
     assert_eq!(versions, (1..VERSION).map(|before| before + 1).collect::<Vec<_>>());
     for (version, change) in CHANGES {
-        assert!(change.len() > 20 && !change.ends_with('.'), "version {version}: `{change}` ends a sentence");
+        assert!(
+            change.len() > 20 && !change.ends_with('.'),
+            "version {version}: `{change}` must be a clause without a full stop"
+        );
     }
 }
 

@@ -206,13 +206,13 @@ fn edits() -> impl Strategy<Value = Edit> {
 fn is_normal(block: &Block) -> bool {
     let kind = block.kind();
     let is_flat = |flat: BlockKind| kind != flat || block.children().iter().all(|child| child.kind() != flat);
-    let is_group_of_more = match block {
+    let is_nontrivial = match block {
         Block::Component(_) => true,
         Block::Series(members) | Block::Parallel(members) => members.len() > 1,
         Block::KOfN { k, members } => *k > 1 && usize::from(*k) <= members.len(),
         Block::Replicas { k, n, .. } => *n > 1 && *k >= 1 && k <= n,
     };
-    is_group_of_more
+    is_nontrivial
         && is_flat(BlockKind::Series)
         && is_flat(BlockKind::Parallel)
         && block.children().iter().all(is_normal)

@@ -30,7 +30,7 @@ fn views(protocol: &Membership, seed: u64, steps: &str) -> MembershipViews {
     MembershipViews::from_trace(&run_trace(protocol, (seed, 0), steps))
 }
 
-fn with(n: u8, detector: Detector) -> Membership {
+fn with_detector(n: u8, detector: Detector) -> Membership {
     Membership { detector, ..Membership::new(n) }
 }
 
@@ -73,8 +73,8 @@ fn large_clusters_suspect_as_soon_but_declare_later() {
         let first = mean(&|_| Tick::ZERO, 0);
         assert!((first.value - suspected).abs() < first.half + tolerance, "{n}: {first:?}");
         // Nearly all of the variance is in the first suspicion.
-        let [waits, unsynchronised, synchronised] = [1, 2, 3].map(|stage| mean(&|run| run[0], stage).value);
-        assert!((waits + late - (declared - suspected)).abs() < tolerance, "{n}: {waits}");
+        let [declaration_delay, unsynchronised, synchronised] = [1, 2, 3].map(|stage| mean(&|run| run[0], stage).value);
+        assert!((declaration_delay + late - (declared - suspected)).abs() < tolerance, "{n}: {declaration_delay}");
         assert!((synchronised - (known - suspected)).abs() < tolerance, "{n}: {synchronised}");
         assert!(
             unsynchronised < synchronised,
@@ -99,9 +99,9 @@ fn the_reduced_model_matches_the_simulator_at_25_nodes() {
 #[test]
 fn false_suspicion_rate_matches_the_closed_form() {
     for (n_helpers, percent) in [(0, 1), (1, 10), (3, 20)] {
-        let protocol = with(25, Detector::Swim(Swim { n_helpers, ..Swim::default() }));
+        let protocol = with_detector(25, Detector::Swim(Swim { n_helpers, ..Swim::default() }));
         let n_runs = 20;
-        let accusations: u32 = (0..n_runs)
+        let n_suspicions: u32 = (0..n_runs)
             .map(|seed| {
                 MembershipViews::from_trace(&run_trace(&protocol, (seed, percent * 10_000), "20000 heal"))
                     .n_false_suspicions
@@ -114,7 +114,10 @@ fn false_suspicion_rate_matches_the_closed_form() {
             * 28.5
             * n_runs as f64;
         let deviation = expected.sqrt();
-        assert!((f64::from(accusations) - expected).abs() < 3.0 * deviation, "{n_helpers}: {accusations}, {expected}");
+        assert!(
+            (f64::from(n_suspicions) - expected).abs() < 3.0 * deviation,
+            "{n_helpers}: {n_suspicions}, {expected}"
+        );
     }
 }
 
@@ -130,16 +133,16 @@ fn a_long_pause_causes_a_false_positive_but_a_short_one_does_not() {
     let pause = |seconds: u64| {
         format!("5000 hold r3 | r0 r1 r2 r4 r5 r6 r7 r8 r9;{} release;25000 heal", 5_000 + seconds * 1_000)
     };
-    let mut n_fatal = 0;
+    let mut n_declared_dead = 0;
     for seed in 0..20 {
         let [short, long] = [5, 9].map(|seconds| views(&Membership::new(10), seed, &pause(seconds)));
         assert_eq!(false_positives(&short), "", "{seed}");
-        n_fatal += u32::from(false_positives(&long) == "3");
+        n_declared_dead += u32::from(false_positives(&long) == "3");
         // A node that refutes its death is readmitted.
         let end = long.at(SECONDS(35));
         assert!(end.iter().all(|state| *state == State::Alive), "{seed}");
     }
-    assert!(n_fatal >= 19, "{n_fatal}");
+    assert!(n_declared_dead >= 19, "{n_declared_dead}");
 }
 
 #[test]
@@ -155,7 +158,7 @@ fn every_detector_mistakes_a_slow_node_for_a_dead_one() {
             Detector::Swim(_) => "5000 slow r3 6000",
             _ => "5000 slow r0 6000;5000 slow r1 6000",
         };
-        let found = views(&with(10, detector), 1, steps);
+        let found = views(&with_detector(10, detector), 1, steps);
         assert!(!found.alarms.is_empty(), "{detector:?}");
     }
 }
@@ -183,7 +186,7 @@ fn a_restarted_node_is_readmitted() {
 #[test]
 fn all_to_all_heartbeats_cost_600_messages_a_second() {
     let sent = |detector| {
-        let trace = run_trace(&with(25, detector), (1, 0), "");
+        let trace = run_trace(&with_detector(25, detector), (1, 0), "");
         let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
         trace.parcels.iter().filter(is_probe).count()
     };
@@ -195,7 +198,7 @@ fn all_to_all_heartbeats_cost_600_messages_a_second() {
 #[test]
 fn the_accrual_timeout_depends_on_the_interval_distribution() {
     for (intervals, from_ms, to_ms) in [(Intervals::Normal, 1_500, 1_600), (Intervals::Exponential, 18_300, 18_500)] {
-        let found = views(&with(3, Detector::Accrual { phi: 8, intervals }), 1, "20000 crash r2;40000 heal");
+        let found = views(&with_detector(3, Detector::Accrual { phi: 8, intervals }), 1, "20000 crash r2;40000 heal");
         // The last heartbeat arrived up to a second before the crash.
         let silence = found.deaths[0].declared.expect("the crash is detected") - found.deaths[0].at;
         assert!((from_ms - 1_000..to_ms).contains(&(silence.0 / 1_000)), "{intervals:?}: {silence:?}");

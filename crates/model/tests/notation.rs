@@ -474,13 +474,13 @@ proptest! {
 
     #[test]
     fn any_token_sequence_round_trips_or_is_rejected(
-        words in proptest::collection::vec(proptest::sample::select(&[
+        tokens in proptest::collection::vec(proptest::sample::select(&[
             "a", "b1", "of", "mtbf", "mttr", "down", "nines", "2", "3", "99.9", "%", ">", "|", "(", ")", "/", "year",
             "4h", "30m", "0", "64", "999999999999999999999", "é", "\u{0}", "\n",
         ][..]), 0..40),
         separator in proptest::sample::select(&["", " "][..]),
     ) {
-        let text = words.join(separator);
+        let text = tokens.join(separator);
         match text.parse::<Diagram>() {
             Ok(diagram) => prop_assert_eq!(diagram.to_string().parse::<Diagram>(), Ok(diagram)),
             Err(error) => prop_assert!(error.at.end <= text.chars().count()),

@@ -11,7 +11,7 @@ use faultline_model::placement::key_import::{ImportedKeys, Reader};
 use faultline_model::placement::keys::Keys;
 use faultline_model::placement::load::{Bytes, Data, Load, loads, skew};
 use faultline_model::placement::salt::{SaltPosition, Salting, salt};
-use faultline_model::placement::strategy::{Nodes, Strategy as How, placer};
+use faultline_model::placement::strategy::{Nodes, Strategy as Sharding, placer};
 use proptest::prelude::*;
 
 /// Imports a text fed in chunks whose sizes cycle through `sizes`.
@@ -31,15 +31,15 @@ fn import(text: &[u8], sizes: &[usize]) -> ImportedKeys {
 
 /// Generates CSV-like texts with errors, to cover every branch of the parser.
 fn text() -> impl Strategy<Value = Vec<u8>> {
-    let part = prop_oneof![
+    let fragment = prop_oneof![
         4 => prop::sample::select(vec!["a", "b", "key", "reads", "7", "4294967296", "größe", "名", "\u{feff}", " "])
-            .prop_map(|part| part.as_bytes().to_vec()),
+            .prop_map(|fragment| fragment.as_bytes().to_vec()),
         4 => prop::sample::select(vec![",", ";", "\t", "\"", "\"\"", "\n", "\r", "\r\n", "\n\n"])
-            .prop_map(|part| part.as_bytes().to_vec()),
+            .prop_map(|fragment| fragment.as_bytes().to_vec()),
         1 => prop::collection::vec(any::<u8>(), 0..4),
         1 => (4000usize..4200).prop_map(|n| vec![b'x'; n]),
     ];
-    prop::collection::vec(part, 0..60).prop_map(|parts| parts.concat())
+    prop::collection::vec(fragment, 0..60).prop_map(|fragments| fragments.concat())
 }
 
 /// Generates distinct, unsorted keys over a small alphabet, so that many share prefixes and first components.
@@ -68,7 +68,7 @@ fn access() -> impl Strategy<Value = Access> {
 fn run_in_slices<J: Job>(mut job: J, sizes: &[u32]) -> J::Output {
     let mut sizes = sizes.iter().cycle();
     loop {
-        if let Some(found) = job.advance(*sizes.next().expect("endless")) {
+        if let Some(found) = job.advance(*sizes.next().expect("a cycle never ends")) {
             return found;
         }
     }
@@ -107,20 +107,20 @@ proptest! {
         let placer = placer(&keys, None, n_shards, seed);
         let mut sorted: Vec<&[u8]> = keys.iter().collect();
         sorted.sort_unstable();
-        for strategy in [How::RangeFixed, How::RangeAdapted] {
+        for strategy in [Sharding::RangeFixed, Sharding::RangeAdapted] {
             let shards: Vec<u32> = sorted.iter().map(|key| placer.shard_of(strategy, 0, key)).collect();
             prop_assert!(shards.is_sorted(), "{:?}: {:?}", strategy, shards);
         }
         for (left, right) in sorted.iter().zip(sorted.iter().skip(1)) {
             if first_part(left) == first_part(right) {
-                let shard = |key: &[u8]| placer.shard_of(How::Compound, 0, key);
+                let shard = |key: &[u8]| placer.shard_of(Sharding::Compound, 0, key);
                 prop_assert_eq!(shard(left), shard(right));
             }
         }
         // With fewer than 10,000 keys, adapted ranges are built from all of them, so their sizes differ by at most one
         // unless shards share keys.
         let mut n_each = vec![0; n_shards as usize];
-        sorted.iter().for_each(|key| n_each[placer.shard_of(How::RangeAdapted, 0, key) as usize] += 1);
+        sorted.iter().for_each(|key| n_each[placer.shard_of(Sharding::RangeAdapted, 0, key) as usize] += 1);
         if !sorted.is_empty() {
             prop_assert!(n_each.iter().all(|&n| n <= sorted.len().div_ceil(n_shards as usize)), "{:?}", n_each);
         }
@@ -159,7 +159,7 @@ proptest! {
                 let n_least = if is_exact { touched.n_read() } else { touched.n_read().min(found.len() as u64) };
                 prop_assert_eq!(n_least, found.len() as u64, "{}", context);
                 prop_assert_eq!(touched.n_nodes(&Nodes::equal(1)), 1);
-                if touched.strategy == How::Random {
+                if touched.strategy == Sharding::Random {
                     prop_assert_eq!(touched.asked, 0..n_shards);
                 }
             }
@@ -213,8 +213,8 @@ proptest! {
     fn import_is_independent_of_chunk_boundaries(text in text(), sizes in prop::collection::vec(1usize..50, 1..5)) {
         let whole = import(&text, &[usize::MAX]);
         prop_assert_eq!(&import(&text, &sizes), &whole);
-        let n_kept = whole.keys.len() as u32 + whole.n_bad + whole.n_duplicates;
-        prop_assert_eq!(n_kept, whole.n_rows);
+        let n_accounted = whole.keys.len() as u32 + whole.n_bad + whole.n_duplicates;
+        prop_assert_eq!(n_accounted, whole.n_rows);
         for column in [&whole.reads, &whole.writes, &whole.bytes].into_iter().flatten() {
             prop_assert_eq!(column.len(), whole.keys.len());
         }
@@ -227,11 +227,11 @@ proptest! {
     ) {
         let terminator = if is_crlf { csv::Terminator::CRLF } else { csv::Terminator::Any(b'\n') };
         let mut writer = csv::WriterBuilder::new().terminator(terminator).from_writer(Vec::new());
-        writer.write_record(["key", "reads", "note", "bytes"]).expect("memory");
+        writer.write_record(["key", "reads", "note", "bytes"]).expect("writing to memory cannot fail");
         for (key, reads, note, bytes) in &rows {
-            writer.write_record([key, &reads.to_string(), note, &bytes.to_string()]).expect("memory");
+            writer.write_record([key, &reads.to_string(), note, &bytes.to_string()]).expect("writing to memory cannot fail");
         }
-        let text = writer.into_inner().expect("memory");
+        let text = writer.into_inner().expect("writing to memory cannot fail");
         let imported = import(&text, &[7]);
 
         // The oracle, with duplicate keys merged as the importer documents.
@@ -258,7 +258,7 @@ proptest! {
 fn hashed_and_random_skew_match_the_closed_form() {
     let (n_keys, n_nodes, n_seeds) = (10_000, 10, 200);
     let nodes = Nodes::equal(n_nodes);
-    for strategy in [How::Hash, How::Random] {
+    for strategy in [Sharding::Hash, Sharding::Random] {
         let mut squares = 0;
         for seed in 0..n_seeds {
             // Names differ by seed, so their hashes do.
@@ -283,7 +283,7 @@ fn skew_accounts_for_node_weights() {
     let nodes = Nodes::new(&[1, 1, 2]);
     let mut n_each = vec![0; 3];
     for key in keys.iter() {
-        n_each[nodes.node_of(placer.shard_of(How::Hash, 0, key), 400)] += 1;
+        n_each[nodes.node_of(placer.shard_of(Sharding::Hash, 0, key), 400)] += 1;
     }
     let fair = skew(&n_each, &nodes);
     assert!(fair.max_permille < 1020, "{fair:?}");

@@ -23,9 +23,9 @@ fn run(scenario: &TestScenario) -> ErasedRun {
     run_with(scenario, RunMode::Whole)
 }
 
-fn run_with(scenario: &TestScenario, run_with: RunMode) -> ErasedRun {
+fn run_with(scenario: &TestScenario, mode: RunMode) -> ErasedRun {
     let (cluster, setup) = parse(&scenario.text());
-    cluster.run_with(&setup, &run_with)
+    cluster.run_with(&setup, &mode)
 }
 
 /// Returns the scenario with steps appended. Generated steps all fall within the first 80 ms.
@@ -110,11 +110,11 @@ fn assert_conserved(recording: &dyn Recording) {
 /// Asserts that each client has at most one operation in flight.
 fn assert_sessions(recording: &dyn Recording) {
     for client in 0..recording.n_clients() {
-        let mut own = recording.operations().iter().filter(|operation| operation.client == client).peekable();
-        while let Some(operation) = own.next() {
+        let mut operations = recording.operations().iter().filter(|operation| operation.client == client).peekable();
+        while let Some(operation) = operations.next() {
             let is_open = operation.outcome == Outcome::Pending;
             assert_eq!(operation.returned.is_none(), is_open);
-            if let Some(next) = own.peek() {
+            if let Some(next) = operations.peek() {
                 assert!(operation.returned.is_some_and(|returned| returned <= next.invoked), "{operation:?} {next:?}");
             }
         }
@@ -239,15 +239,15 @@ proptest! {
     )) {
         let recording = run(&with_steps(&scenario, &["81 release"])).recording;
         // A ping may still be in flight when everything else has ended.
-        let is_kept = |record: &MessageRecord| record.fate == DeliveryStatus::Delivered || record.due > recording.end();
-        assert!(recording.journeys().iter().all(is_kept));
+        let is_not_lost = |record: &MessageRecord| record.fate == DeliveryStatus::Delivered || record.due > recording.end();
+        assert!(recording.journeys().iter().all(is_not_lost));
     }
 
     #[test]
     fn fifo_links_deliver_in_order(mut scenario in strategies::any()) {
         scenario.network = scenario.network.replace("fifo=off", "fifo=on");
-        let has_own_order = |step: &String| ["duplicate", "hold m", "release m"].iter().any(|action| step.contains(action));
-        scenario.steps.retain(|step| !has_own_order(step));
+        let reorders = |step: &String| ["duplicate", "hold m", "release m"].iter().any(|action| step.contains(action));
+        scenario.steps.retain(|step| !reorders(step));
         let recording = run(&scenario).recording;
         let n_replicas = usize::from(recording.n_replicas());
         for ((from, to), order) in arrivals(&*recording) {

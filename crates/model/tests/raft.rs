@@ -163,13 +163,13 @@ fn has_lost_agrees_with_the_durability_check() {
 fn leaderless_times(spread_ms: u64) -> Vec<u64> {
     let timeout = (Tick(150_000), Tick((150 + spread_ms) * 1_000));
     let protocol = Raft { timeout, ..Raft::new(5) };
-    let took = |seed: u64| {
+    let leaderless_ms = |seed: u64| {
         // Vary the crash time between two heartbeats.
         let crash = 1_000 + seed % 50;
         let run = run(&protocol, &setup(seed, 5, &format!("{crash} crash r0;{} heal", crash + 20_000)));
         leadership_intervals(&run.trace).get(1).map_or(20_000, |next| next.from.0 / 1_000 - crash)
     };
-    let mut all: Vec<u64> = (0..500).map(took).collect();
+    let mut all: Vec<u64> = (0..500).map(leaderless_ms).collect();
     all.sort();
     all
 }
@@ -181,14 +181,14 @@ fn randomised_timeouts_end_elections_quickly() {
     // apart with probability 99.7%, and fewer than ten of our runs exceed the other maximum with probability 99.9%.
     for (spread, median, longest) in [(5, 588, 5_800), (50, 155, 807), (150, 168, 410)] {
         let all = leaderless_times(spread);
-        let sooner = all.partition_point(|took| *took < median);
-        let by_then = all.partition_point(|took| *took <= median);
+        let sooner = all.partition_point(|leaderless_ms| *leaderless_ms < median);
+        let by_then = all.partition_point(|leaderless_ms| *leaderless_ms <= median);
         assert!(sooner <= 250 + 47 && by_then >= 250 - 47, "{spread}: {sooner} to {by_then} of 500, {:?}", all[250]);
-        let longer = 500 - all.partition_point(|took| *took <= longest);
+        let longer = 500 - all.partition_point(|leaderless_ms| *leaderless_ms <= longest);
         assert!(longer < 10, "{spread}: {longer} of 500, {:?}", all[499]);
     }
-    // Without randomisation, split votes repeat: the median exceeds the 4.2 s found there, and some runs take over 20
-    // s.
+    // Without randomisation, split votes repeat: the median exceeds the reference's 4.2 s, and some runs take over 20
+    // seconds.
     let all = leaderless_times(0);
     assert!(all[250] > 4_200 && all[499] >= 20_000, "{:?}", all[250]);
 }
@@ -209,17 +209,17 @@ fn partial_partition(protocol: Raft) -> (f64, f64) {
 
 #[test]
 fn a_partial_partition_disrupts_the_leader_without_pre_vote() {
-    let never = Raft { bystander: Some(1), ..Raft::new(3) };
+    let with_bystander = Raft { bystander: Some(1), ..Raft::new(3) };
     // An independent simulation has 22.7 elections in ten seconds if the middle server never campaigns, and 56.6% of
     // writes fail. If it may campaign, 7.4% fail there and fewer here, because of when the election timer is reset. As
     // in the paper, it is reset only on granting a vote or hearing from the current leader. If it were also reset on
     // every newer term and every message from an old leader, the middle server would campaign later and 7.8% would fail
     // here.
-    let (n_elections, failed) = partial_partition(never);
+    let (n_elections, failed) = partial_partition(with_bystander);
     assert!((n_elections - 22.7).abs() < 1.5 && (failed - 56.6).abs() < 3.0, "{n_elections}, {failed} %");
     let (n_elections, failed) = partial_partition(Raft::new(3));
     assert!((1.0..3.0).contains(&n_elections) && (1.0..7.4).contains(&failed), "{n_elections}, {failed} %");
-    for protocol in [Raft::new(3), never] {
+    for protocol in [Raft::new(3), with_bystander] {
         assert_eq!(partial_partition(Raft { has_pre_vote: true, ..protocol }), (0.0, 0.0));
     }
 }

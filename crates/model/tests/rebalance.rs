@@ -43,9 +43,13 @@ fn describe_stage(stage: &Stage) -> String {
         format!("{from} → n{} {}", flow.to, flow.n_keys)
     };
     let flows: Vec<String> = stage.flows.iter().map(flow).collect();
-    let (moved, kept, min, old) = (stage.n_moved, stage.n_kept, stage.n_moved_min, stage.n_between_old);
-    let how = format!("{:?} for {} ms", stage.meanwhile, stage.duration.0 / 1_000);
-    format!("{}: {moved} of {kept}, at least {min}, between old {old}; {how}\n  {}", stage.change, flows.join(", "))
+    let (moved, retained, min, old) = (stage.n_moved, stage.n_kept, stage.n_moved_min, stage.n_between_old);
+    let migration = format!("{:?} for {} ms", stage.meanwhile, stage.duration.0 / 1_000);
+    format!(
+        "{}: {moved} of {retained}, at least {min}, between old {old}; {migration}\n  {}",
+        stage.change,
+        flows.join(", ")
+    )
 }
 
 #[test]

@@ -21,18 +21,18 @@ fn run(text: &str, settings: Settings) -> Simulation {
 }
 
 fn beta(percent: u32) -> CommonCause {
-    CommonCause::new(percent.into()).expect("a share")
+    CommonCause::new(percent.into()).expect("a percentage")
 }
 
 /// Describes the first simulated year: each outage's start (day and hour) and duration.
 fn describe_first_year(simulation: &Simulation) -> String {
-    let line = |bars: &OutageTimeline| {
-        let id = if bars.id.is_empty() { "system" } else { &bars.id };
-        let each = bars.down.iter().map(|(from, to)| {
+    let line = |timeline: &OutageTimeline| {
+        let id = if timeline.id.is_empty() { "system" } else { &timeline.id };
+        let each = timeline.down.iter().map(|(from, to)| {
             let (day, hour) = (from.0 / Tick::DAY.0 + 1, from.0 % Tick::DAY.0 / Tick::HOUR.0);
             format!("  day {day:3}, {hour:2} h, for {}\n", *to - *from)
         });
-        format!("{id}: {} outages, {} in all\n{}", bars.n_outages, bars.down_total, each.collect::<String>())
+        format!("{id}: {} outages, {} in all\n{}", timeline.n_outages, timeline.down_total, each.collect::<String>())
     };
     let rows = simulation.instances.iter().chain([&simulation.system]);
     rows.map(line).collect::<String>() + &simulation.fingerprint_text()
@@ -117,9 +117,9 @@ fn a_replay_is_the_same_simulation() {
 fn adding_a_component_leaves_the_others_outages_unchanged() {
     let before = run("lb 99% > (db1 98% | db2 98%)", Settings::new(1));
     let after = run("new 97% > lb 99% > (db1 98% | db2 98% | db3 90%) > 2 of 3 app 95%", Settings::new(1));
-    for bars in &before.instances {
-        let same = after.instances.iter().find(|other| other.id == bars.id).expect("the instance still exists");
-        assert_eq!(bars, same);
+    for timeline in &before.instances {
+        let same = after.instances.iter().find(|other| other.id == timeline.id).expect("the instance still exists");
+        assert_eq!(timeline, same);
     }
 }
 
@@ -149,13 +149,13 @@ fn the_confidence_interval_has_its_nominal_coverage() {
     ];
     for (text, percent) in cases {
         let cause = beta(percent);
-        let closed = evaluate(&diagram(text), cause).expect("small").system;
+        let closed_form = evaluate(&diagram(text), cause).expect("small").system;
         let n_seeds = 400;
         let covers = |seed| {
             let settings = Settings { years_max: 30, common_cause: cause, ..Settings::new(seed) };
             let simulation = run(text, settings);
             assert!(!simulation.is_rough());
-            simulation.interval.contains(closed).expect("thirty years with outages")
+            simulation.interval.contains(closed_form).expect("thirty years with outages")
         };
         let n_covered = (0..n_seeds).filter(|&seed| covers(seed)).count();
         // 95% of 400 is 380, with a standard deviation of 4.4. Allow three either way, plus a margin for skew.
@@ -178,13 +178,13 @@ fn outage_frequency_matches_the_closed_form() {
         [("a 99% > b 98%", 0), ("a 95% | b 90%", 0), ("2 of 3 app 97% > (a 90% | b 95% | a)", 0), ("1 of 2 a 98%", 20)];
     for (text, percent) in cases {
         let cause = beta(percent);
-        let closed = evaluate(&diagram(text), cause).expect("small").outages_per_year(Tick(24 * Tick::HOUR.0));
+        let closed_form = evaluate(&diagram(text), cause).expect("small").outages_per_year(Tick(24 * Tick::HOUR.0));
         let default_mttr = Tick(24 * Tick::HOUR.0);
         let simulation = run(text, Settings { default_mttr, common_cause: cause, ..Settings::new(9) });
-        let seen = simulation.outages_per_year();
+        let observed = simulation.outages_per_year();
         // A count's standard deviation is about its square root.
-        let sigma = (closed / f64::from(simulation.n_years())).sqrt();
-        assert!((seen - closed).abs() < 4.0 * sigma, "{text}: {seen} against {closed} ± {sigma}");
+        let sigma = (closed_form / f64::from(simulation.n_years())).sqrt();
+        assert!((observed - closed_form).abs() < 4.0 * sigma, "{text}: {observed} against {closed_form} ± {sigma}");
     }
 }
 
@@ -192,7 +192,9 @@ fn outage_frequency_matches_the_closed_form() {
 fn no_observed_outage_gives_an_upper_bound_on_the_rate() {
     let simulation = run("a 99.99% | b 99.99%", Settings { years_max: 5, ..Settings::new(1) });
     assert_eq!((simulation.n_outages, simulation.is_rough()), (0, true));
-    let Interval::NoOutageSeen { rate_max_per_year } = simulation.interval else { panic!("nothing was seen") };
+    let Interval::NoOutageSeen { rate_max_per_year } = simulation.interval else {
+        panic!("expected no observed outage")
+    };
     assert!((rate_max_per_year - 0.599_146).abs() < 1e-6);
 }
 
@@ -230,10 +232,10 @@ proptest! {
         let settings = Settings { years_max: 3, common_cause: beta(percent), ..Settings::new(seed) };
         if let Ok(simulation) = simulate(&diagram, &settings) {
             prop_assert_eq!(simulation.instances.len(), diagram.instances().len());
-            for bars in simulation.instances.iter().chain([&simulation.system]) {
-                prop_assert!(bars.down_total <= Tick::YEAR);
-                prop_assert!(bars.down.iter().all(|(from, to)| from < to && *to <= Tick::YEAR));
-                prop_assert!(bars.down.windows(2).all(|pair| pair[0].1 < pair[1].0));
+            for timeline in simulation.instances.iter().chain([&simulation.system]) {
+                prop_assert!(timeline.down_total <= Tick::YEAR);
+                prop_assert!(timeline.down.iter().all(|(from, to)| from < to && *to <= Tick::YEAR));
+                prop_assert!(timeline.down.windows(2).all(|pair| pair[0].1 < pair[1].0));
             }
             prop_assert_eq!(simulation.system.down_total, simulation.downtimes[0]);
         }
@@ -244,15 +246,15 @@ proptest! {
         let settings = Settings { years_max: 1, ..Settings::new(seed) };
         let Ok(simulation) = simulate(&diagram, &settings) else { return Ok(()) };
         let rows = simulation.instances.iter().chain([&simulation.system]);
-        if rows.clone().any(|bars| bars.n_not_kept() > 0) {
+        if rows.clone().any(|timeline| timeline.n_not_kept() > 0) {
             return Ok(());
         }
-        let is_down = |bars: &OutageTimeline, tick: Tick| bars.down.iter().any(|(from, to)| *from <= tick && tick < *to);
-        let transitions = rows.flat_map(|bars| bars.down.iter().flat_map(|(from, to)| [*from, *to]));
+        let is_down = |timeline: &OutageTimeline, tick: Tick| timeline.down.iter().any(|(from, to)| *from <= tick && tick < *to);
+        let transitions = rows.flat_map(|timeline| timeline.down.iter().flat_map(|(from, to)| [*from, *to]));
         for tick in transitions.filter(|tick| *tick < Tick::YEAR).take(200) {
             let mut is_instance_up = |id: &str| {
-                let bars = simulation.instances.iter().find(|bars| bars.id == id).expect("a known instance");
-                !is_down(bars, tick)
+                let timeline = simulation.instances.iter().find(|timeline| timeline.id == id).expect("a known instance");
+                !is_down(timeline, tick)
             };
             let is_up = common::is_up(diagram.root(), "", &mut is_instance_up);
             prop_assert_eq!(is_up, !is_down(&simulation.system, tick), "{} at {}", diagram, tick);

@@ -42,8 +42,8 @@ fn run_scenario(scenario: &TestScenario) -> Run<SingleLeader> {
 
 /// Generates protocol lines with the `fixed` options and random values for the rest.
 fn protocol(fixed: &'static str, acks: fn(u8) -> u8) -> BoxedStrategy<String> {
-    let words = |words: &'static [&'static str]| select(words);
-    let parts = (2u8..=5, words(&["0ms", "10ms", "1ms..30ms"]), words(&["0", "2"]), words(&["0", "15"]));
+    let one_of = |values: &'static [&'static str]| select(values);
+    let parts = (2u8..=5, one_of(&["0ms", "10ms", "1ms..30ms"]), one_of(&["0", "2"]), one_of(&["0", "15"]));
     let join = move |(n, lag, service, startup)| {
         let acks = acks(n);
         format!("single-leader n={n} acks={acks} lag={lag} service={service} startup={startup} retry=10 ping=7 {fixed}")
@@ -121,8 +121,8 @@ fn at_their_own_replicas(mut scenario: TestScenario) -> TestScenario {
 
 /// Generates many reads and writes of two keys, each at the client's own replica.
 fn busy_clients() -> impl Strategy<Value = Vec<String>> {
-    let turn = (0u32..90, 0u8..3, select(&["read", "read", "write"][..]), select(&["x", "y"][..]));
-    vec(turn.prop_map(|(at, client, verb, key)| format!("{at} {verb} c{client} {key}")), 30..60)
+    let request = (0u32..90, 0u8..3, select(&["read", "read", "write"][..]), select(&["x", "y"][..]));
+    vec(request.prop_map(|(at, client, verb, key)| format!("{at} {verb} c{client} {key}")), 30..60)
 }
 
 proptest! {
@@ -146,7 +146,7 @@ proptest! {
         mut scenario in scenarios(protocol(SAFE, enough_acks), fast_network(), StepKinds::Any),
     ) {
         scenario.steps.extend(HEAL_ALL.iter().map(|step| (*step).to_owned()));
-        let (AnyProtocol::SingleLeader(protocol), setup) = parse(&scenario.text()) else { panic!("another protocol") };
+        let (AnyProtocol::SingleLeader(protocol), setup) = parse(&scenario.text()) else { panic!("expected single-leader replication") };
         let Run { trace, replicas } = run(&protocol, &setup);
         let context = || format!("{}\n{}", scenario.text(), event_log(&trace));
         let leaders: Vec<_> = replicas.iter().filter(|(replica, _)| replica.leads().is_some()).collect();
@@ -194,7 +194,7 @@ proptest! {
         ),
         routing in select(&["own", "sticky", "rotate"][..]),
     ) {
-        let scenario = TestScenario { network: format!("{} {routing}", scenario.network), ..scenario };
+        let scenario = TestScenario { network: format!("{} routing={routing}", scenario.network), ..scenario };
         assert_holds(&scenario, read_your_writes::check);
         assert_holds(&scenario, monotonic_reads::check);
     }

@@ -71,7 +71,7 @@ fn can_violate_linearizability(protocol: &Leaderless, scope: &Scope) -> bool {
 /// Asserts that replicas have converged and kept all acknowledged writes whenever every update is acknowledged. Returns
 /// the number of such states with siblings.
 fn check_multi_leader(protocol: &MultiLeader, scope: &Scope) -> usize {
-    let n_forked = Cell::new(0);
+    let n_with_siblings = Cell::new(0);
     histories(protocol, scope, |state| {
         if state.replicas().any(|replica| replica.backlog().any(|(_, n_open)| n_open > 0)) {
             return;
@@ -83,9 +83,9 @@ fn check_multi_leader(protocol: &MultiLeader, scope: &Scope) -> usize {
             let verdict = acked_write_lost::check(&WriteOrder::new(state.history()), &stored, Tick::ZERO);
             assert!(verdict.holds(), "{protocol:?}: {verdict:?}\n{}", history_text(state.history()));
         }
-        n_forked.set(n_forked.get() + usize::from(stored[0].0.len() > 1));
+        n_with_siblings.set(n_with_siblings.get() + usize::from(stored[0].0.len() > 1));
     });
-    n_forked.get()
+    n_with_siblings.get()
 }
 
 fn history_text(history: &[Operation]) -> String {
@@ -154,8 +154,8 @@ fn multi_leader_converges_in_every_ordering() {
     for topology in [Topology::AllToAll, Topology::Ring, Topology::Star] {
         for conflicts in [Conflicts::LastWriteWins, Conflicts::Siblings, Conflicts::Merge] {
             let protocol = MultiLeader { topology, conflicts, ..MultiLeader::new(3) };
-            let n_forked = check_multi_leader(&protocol, &faulty("write c0 r0 x=1\nwrite c1 r1 x=2", 1, 1, 0));
-            assert_eq!(n_forked > 0, conflicts != Conflicts::LastWriteWins, "{protocol:?}");
+            let n_with_siblings = check_multi_leader(&protocol, &faulty("write c0 r0 x=1\nwrite c1 r1 x=2", 1, 1, 0));
+            assert_eq!(n_with_siblings > 0, conflicts != Conflicts::LastWriteWins, "{protocol:?}");
             check_multi_leader(&protocol, &faulty("write c0 r0 x=1\nread c1 r1 x, write c1 r1 x=2", 0, 0, 1));
             check_multi_leader(
                 &protocol,

@@ -112,7 +112,7 @@ fn folder() -> PathBuf {
 
 fn check(protocol: &str, behaviour: &str) {
     let path = folder().join(protocol).join(format!("{behaviour}.trace"));
-    let text = std::fs::read_to_string(&path).unwrap_or_else(|_| panic!("{} holds the scenario", path.display()));
+    let text = std::fs::read_to_string(&path).unwrap_or_else(|_| panic!("cannot read {}", path.display()));
     let scenario = text.split(SEPARATOR).next().unwrap_or_default();
     let (cluster, setup) = parse(scenario);
     let log = cluster.run_with(&setup, &LogRunner);

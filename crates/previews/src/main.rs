@@ -70,5 +70,5 @@ fn parse_page(text: &str) -> Option<Page<'_>> {
     let mut parts = text.splitn(4, '\n');
     let (title, description, class) = (parts.next()?, parts.next()?, parts.next()?);
     let svg = parts.next().unwrap_or_default();
-    Some(Page { title, description, picture: (!svg.is_empty()).then_some((class, svg)) })
+    Some(Page { title, description, lab_svg: (!svg.is_empty()).then_some((class, svg)) })
 }

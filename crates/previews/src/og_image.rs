@@ -52,7 +52,7 @@ pub struct Page<'a> {
     pub title: &'a str,
     pub description: &'a str,
     /// The lab's CSS classes and SVG. `None` for a page without a lab.
-    pub picture: Option<(&'a str, &'a str)>,
+    pub lab_svg: Option<(&'a str, &'a str)>,
 }
 
 /// Renders preview images.
@@ -90,15 +90,15 @@ impl<'a> Painter<'a> {
     fn svg(&self, page: &Page) -> Result<String, String> {
         let (width, height) = SIZE;
         let paper = self.styles.root("--paper");
-        let (layout, picture) = match page.picture {
-            Some(picture) => self.card(picture)?,
+        let (layout, artwork) = match page.lab_svg {
+            Some(artwork) => self.card(artwork)?,
             None => (&PLAIN, self.logo(780.0, 110.0, 17.0, 0.1)),
         };
         let text = self.text(page, layout);
         let brand = self.logo(MARGIN, MARGIN - 8.0, 1.3, 1.0);
         Ok(format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\">\
-             <rect width=\"{width}\" height=\"{height}\" fill=\"{paper}\"/>{picture}{brand}{text}</svg>"
+             <rect width=\"{width}\" height=\"{height}\" fill=\"{paper}\"/>{artwork}{brand}{text}</svg>"
         ))
     }
 
@@ -159,8 +159,8 @@ impl<'a> Painter<'a> {
 
     /// Draws a lab's SVG on its card, as large as possible, and returns it with the chosen layout.
     fn card(&self, (class, svg): (&str, &str)) -> Result<(&'static Layout, String), String> {
-        let picture = self.styles.resolve(&format!("<svg class=\"{class}\">{svg}</svg>"))?;
-        let inner = inner(&picture).ok_or("the SVG is empty")?;
+        let markup = self.styles.resolve(&format!("<svg class=\"{class}\">{svg}</svg>"))?;
+        let inner = inner(&markup).ok_or("the SVG is empty")?;
         let [left, top, view_width, view_height] = view_box(svg).ok_or("the SVG has no viewBox")?;
         let layout = Layout::best_for([view_width, view_height]);
         let scale = layout.scale([view_width, view_height]);
@@ -180,8 +180,8 @@ impl<'a> Painter<'a> {
 
 /// Returns the markup inside a document's two outermost `<svg>` elements.
 fn inner(document: &str) -> Option<&str> {
-    let picture = document.get(document.find('>')? + 1..document.rfind("</svg>")?)?;
-    picture.get(picture.find('>')? + 1..picture.rfind("</svg>")?)
+    let markup = document.get(document.find('>')? + 1..document.rfind("</svg>")?)?;
+    markup.get(markup.find('>')? + 1..markup.rfind("</svg>")?)
 }
 
 /// Parses the root element's `viewBox`.
@@ -199,7 +199,7 @@ mod tests {
     const CSS: &str = ":root { --paper: #fbfaf6; --sheet: #fff; --line: #ddd; --ink: #000; --soft: #555; \
                        --link: #00f; --bad: #f00 } .a rect { fill: teal }";
 
-    fn painted(page: &Page) -> Vec<u8> {
+    fn render_png(page: &Page) -> Vec<u8> {
         let sheets = [CSS.to_owned()];
         Painter::new(&sheets).png(page).expect("a valid image")
     }
@@ -207,12 +207,12 @@ mod tests {
     #[test]
     fn images_are_reproducible_pngs_of_the_right_size() {
         let svg = "<svg viewBox=\"0 0 40 20\"><rect width=\"40\" height=\"20\"></rect></svg>";
-        let page = Page { title: "Quorums", description: "How many?", picture: Some(("a", svg)) };
-        let png = painted(&page);
+        let page = Page { title: "Quorums", description: "How many?", lab_svg: Some(("a", svg)) };
+        let png = render_png(&page);
         let number = |at: usize| u32::from_be_bytes(png[at..at + 4].try_into().expect("four bytes"));
         assert_eq!((&png[1..4], number(16), number(20)), (&b"PNG"[..], SIZE.0, SIZE.1));
-        assert!(png == painted(&page), "reproducible");
-        assert!(png != painted(&Page { picture: None, ..page }), "the lab's SVG is drawn");
+        assert!(png == render_png(&page), "reproducible");
+        assert!(png != render_png(&Page { lab_svg: None, ..page }), "the lab's SVG is drawn");
     }
 
     #[test]
@@ -238,7 +238,7 @@ mod tests {
     fn an_invalid_svg_is_an_error() {
         let sheets = [CSS.to_owned()];
         for svg in ["<svg", "<svg></svg>"] {
-            let page = Page { title: "", description: "", picture: Some(("a", svg)) };
+            let page = Page { title: "", description: "", lab_svg: Some(("a", svg)) };
             assert!(Painter::new(&sheets).png(&page).is_err(), "{svg}");
         }
     }

@@ -10,10 +10,10 @@ fn a_page_file_becomes_a_png_of_the_same_name() {
     fs::create_dir_all(&pages).expect("a folder can be made");
     fs::write(pages.join("cap.txt"), "CAP\nWhat must be given up?\n\n").expect("a file can be written");
     let styles = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/css");
-    let mut program = Command::new(env!("CARGO_BIN_EXE_faultline-previews"));
-    program.args(["--styles", styles, "--pages"]).arg(&pages).arg("--out").arg(&out);
-    assert!(program.status().expect("the program runs").success());
-    let picture = fs::read(out.join("cap.png")).expect("the image exists");
-    assert!(picture.starts_with(b"\x89PNG") && picture.len() > 1_000, "{} bytes", picture.len());
+    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline-previews"));
+    command.args(["--styles", styles, "--pages"]).arg(&pages).arg("--out").arg(&out);
+    assert!(command.status().expect("the binary runs").success());
+    let png = fs::read(out.join("cap.png")).expect("the image exists");
+    assert!(png.starts_with(b"\x89PNG") && png.len() > 1_000, "{} bytes", png.len());
     fs::remove_dir_all(folder).expect("the folder can be removed");
 }

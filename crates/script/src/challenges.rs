@@ -198,7 +198,7 @@ impl Challenge {
     pub fn supports_guarantee(&self, guarantee: Property) -> bool {
         match self.promise {
             Property::OneLeader => guarantee == Property::OneLeader,
-            own if self.has_likes() => guarantee == own,
+            default if self.has_likes() => guarantee == default,
             _ => guarantee != Property::OneLeader,
         }
     }

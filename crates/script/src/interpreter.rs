@@ -119,7 +119,7 @@ impl Interpreter<'_> {
 
     fn call_value(&mut self, function: &Value, args: Vec<Value>, line: u16) -> ScriptResult<Value> {
         match function {
-            Value::Function(then) => self.call(then.inner.function, args, &then.inner.captures),
+            Value::Function(closure) => self.call(closure.inner.function, args, &closure.inner.captures),
             other => fail(line, format!("This is {}, and not a function.", other.type_name())),
         }
     }
@@ -277,12 +277,12 @@ impl Interpreter<'_> {
         expressions.iter().map(|expression| self.eval(expression, variables)).collect()
     }
 
-    fn eval_global(&mut self, eval_global: Global, line: u16) -> ScriptResult<Value> {
+    fn eval_global(&mut self, global: Global, line: u16) -> ScriptResult<Value> {
         let CallContext { me, n_servers, now, ref request } = *self.context;
         let servers = |include: &dyn Fn(u8) -> bool| {
             at_line(line, Value::list((0..n_servers).filter(|server| include(*server)).map(server_name).collect()))
         };
-        Ok(match eval_global {
+        Ok(match global {
             Global::Disk => self.disk.clone(),
             Global::Memory => self.memory.clone(),
             Global::Me => server_name(me),
@@ -295,12 +295,12 @@ impl Interpreter<'_> {
     }
 
     /// Evaluates an index access without cloning the container.
-    fn eval_index(&mut self, operand: &Expression, eval_index: &Value, variables: Variables) -> ScriptResult<Value> {
+    fn eval_index(&mut self, operand: &Expression, index: &Value, variables: Variables) -> ScriptResult<Value> {
         match &operand.kind {
-            ExprKind::Global(Global::Disk) => Ok(self.disk.get(eval_index)),
-            ExprKind::Global(Global::Memory) => Ok(self.memory.get(eval_index)),
-            ExprKind::Variable(slot) => Ok(variables[usize::from(*slot)].get(eval_index)),
-            _ => Ok(self.eval(operand, variables)?.get(eval_index)),
+            ExprKind::Global(Global::Disk) => Ok(self.disk.get(index)),
+            ExprKind::Global(Global::Memory) => Ok(self.memory.get(index)),
+            ExprKind::Variable(slot) => Ok(variables[usize::from(*slot)].get(index)),
+            _ => Ok(self.eval(operand, variables)?.get(index)),
         }
     }
 
@@ -400,13 +400,13 @@ impl Interpreter<'_> {
 
     fn eval_call(
         &mut self,
-        eval_call: &Callee,
+        callee: &Callee,
         args: &[Expression],
         variables: Variables,
         line: u16,
     ) -> ScriptResult<Value> {
         let args = self.eval_all(args, variables)?;
-        match eval_call {
+        match callee {
             Callee::Named(function) => self.call(*function, args, &[]),
             Callee::Value(function) => {
                 let function = self.eval(function, variables)?;
@@ -511,12 +511,12 @@ impl Interpreter<'_> {
             }
             Method::Filter | Method::Find | Method::Some | Method::Every => {
                 for item in list {
-                    let predicate = self.call_value(&first, vec![item.clone()], line)?.is_truthy();
+                    let is_match = self.call_value(&first, vec![item.clone()], line)?.is_truthy();
                     match method {
-                        Method::Find if predicate => return Ok(item.clone()),
-                        Method::Some if predicate => return Ok(Value::Bool(true)),
-                        Method::Every if !predicate => return Ok(Value::Bool(false)),
-                        Method::Filter if predicate => found.push(item.clone()),
+                        Method::Find if is_match => return Ok(item.clone()),
+                        Method::Some if is_match => return Ok(Value::Bool(true)),
+                        Method::Every if !is_match => return Ok(Value::Bool(false)),
+                        Method::Filter if is_match => found.push(item.clone()),
                         _ => {}
                     }
                 }
@@ -570,7 +570,7 @@ fn expect_sendable(value: Value, line: u16) -> ScriptResult<Value> {
 
 fn expect_function(value: Value, line: u16) -> ScriptResult<Rc<Compound<Closure>>> {
     match value {
-        Value::Function(then) => Ok(then),
+        Value::Function(closure) => Ok(closure),
         _ => fail(line, "Last comes what to do then, as a function: () => reply(\"saved\")."),
     }
 }

@@ -179,9 +179,9 @@ impl<'a> Parser<'a> {
         }
         self.advance();
         let name = self.expect_ident("the function")?;
-        let number = self.n_parsed;
+        let index = self.n_parsed;
         self.n_parsed += 1;
-        if self.function_names[..number].contains(&name) {
+        if self.function_names[..index].contains(&name) {
             return fail(line, format!("There are two functions {name}. Take one out."));
         }
         check_not_reserved(name, line)?;
@@ -195,7 +195,7 @@ impl<'a> Parser<'a> {
             return fail(self.line(), "Put what the function does between { and }.");
         }
         let body = self.block("the function")?;
-        self.functions[number] = self.finish_function(name.into(), line, body);
+        self.functions[index] = self.finish_function(name.into(), line, body);
         Ok(())
     }
 
@@ -243,30 +243,30 @@ impl<'a> Parser<'a> {
     /// Declares a variable and returns its slot.
     fn declare(&mut self, name: &'a str, line: u16) -> ScriptResult<u16> {
         check_not_reserved(name, line)?;
-        let frame = self.scope();
-        if frame.n_slots >= VARIABLES_MAX {
+        let scope = self.scope();
+        if scope.n_slots >= VARIABLES_MAX {
             return fail(line, "This function has too many variables. Put a part of it into another one.");
         }
-        frame.names.push((name, frame.n_slots));
-        frame.n_slots += 1;
-        Ok(frame.n_slots - 1)
+        scope.names.push((name, scope.n_slots));
+        scope.n_slots += 1;
+        Ok(scope.n_slots - 1)
     }
 
     /// Resolves a variable to its slot in the scope at `depth`, capturing it from enclosing functions if necessary.
     fn resolve(&mut self, name: &str, depth: usize) -> Option<u16> {
-        let frame = self.scopes.get(depth)?;
-        if let Some((_, slot)) = frame.names.iter().rev().find(|(known, _)| *known == name) {
+        let scope = self.scopes.get(depth)?;
+        if let Some((_, slot)) = scope.names.iter().rev().find(|(known, _)| *known == name) {
             return Some(*slot);
         }
         let outer = self.resolve(name, depth.checked_sub(1)?)?;
-        let frame = &mut self.scopes[depth];
-        if let Some((_, own)) = frame.captures.iter().find(|(from, _)| *from == outer) {
-            return Some(*own);
+        let scope = &mut self.scopes[depth];
+        if let Some((_, inner)) = scope.captures.iter().find(|(from, _)| *from == outer) {
+            return Some(*inner);
         }
-        let own = frame.n_slots;
-        frame.n_slots += 1;
-        frame.captures.push((outer, own));
-        Some(own)
+        let inner = scope.n_slots;
+        scope.n_slots += 1;
+        scope.captures.push((outer, inner));
+        Some(inner)
     }
 
     // --- Statements
@@ -459,8 +459,8 @@ impl<'a> Parser<'a> {
         };
         path.reverse();
         if let Root::Variable(slot) = root
-            && let Some(frame) = self.scopes.last()
-            && frame.captures.iter().any(|(_, own)| *own == slot)
+            && let Some(scope) = self.scopes.last()
+            && scope.captures.iter().any(|(_, captured)| *captured == slot)
         {
             let text = "This function is called later, when the variable is gone. Keep it in memory: memory.votes = 1.";
             return fail(line, text);
@@ -660,8 +660,8 @@ impl<'a> Parser<'a> {
         if let Some(slot) = self.resolve(name, self.scopes.len() - 1) {
             return Ok(ExprKind::Variable(slot));
         }
-        match Global::ALL.iter().find(|(word, _)| *word == name) {
-            Some((_, word)) => Ok(ExprKind::Global(*word)),
+        match Global::ALL.iter().find(|(global, _)| *global == name) {
+            Some((_, global)) => Ok(ExprKind::Global(*global)),
             None => fail(line, format!("{name} has no value here. Write {name}: and its value.")),
         }
     }
@@ -688,16 +688,16 @@ impl<'a> Parser<'a> {
         if let Some(slot) = self.resolve(name, self.scopes.len() - 1) {
             return Ok(ExprKind::Variable(slot));
         }
-        if let Some((_, word)) = Global::ALL.iter().find(|(word, _)| *word == name) {
-            return Ok(ExprKind::Global(*word));
+        if let Some((_, global)) = Global::ALL.iter().find(|(global, _)| *global == name) {
+            return Ok(ExprKind::Global(*global));
         }
         let is_call = self.is_same_line() && self.at_punct("(");
-        if let Some(number) = self.function_names.iter().position(|declared| *declared == name) {
-            let number = number as u16;
+        if let Some(index) = self.function_names.iter().position(|declared| *declared == name) {
+            let index = index as u16;
             return Ok(if is_call {
-                ExprKind::Call(Callee::Named(number), self.arguments()?)
+                ExprKind::Call(Callee::Named(index), self.arguments()?)
             } else {
-                ExprKind::Function(number)
+                ExprKind::Function(index)
             });
         }
         if let Some((_, builtin, arity, usage)) = Builtin::ALL.iter().find(|(builtin, ..)| *builtin == name) {
@@ -715,10 +715,11 @@ impl<'a> Parser<'a> {
     }
 
     fn unknown_name(&self, name: &str, line: u16, is_call: bool) -> ScriptResult<ExprKind> {
-        let words = Global::ALL.iter().map(|(word, _)| *word).chain(["nothing", "return", "let", "if", "for", "else"]);
+        let globals =
+            Global::ALL.iter().map(|(word, _)| *word).chain(["nothing", "return", "let", "if", "for", "else"]);
         let functions = Builtin::ALL.iter().map(|(builtin, ..)| *builtin).chain(self.function_names.iter().copied());
-        let variables = self.scopes.iter().flat_map(|frame| &frame.names).map(|(name, _)| *name);
-        let near = if is_call { nearest(name, functions) } else { nearest(name, words.chain(variables)) };
+        let variables = self.scopes.iter().flat_map(|scope| &scope.names).map(|(name, _)| *name);
+        let near = if is_call { nearest(name, functions) } else { nearest(name, globals.chain(variables)) };
         let text = match (near, is_call) {
             (Some(near), _) => format!("{name} is not known. Do you mean {near}?"),
             (None, true) => format!("There is no function {name}. Write one, or take this out."),

@@ -66,7 +66,7 @@ pub struct Server {
     disk: Value,
     memory: Value,
     pending_asks: Vec<PendingAsk>,
-    n_asked: u32,
+    n_asks: u32,
     n_timers: usize,
     n_steps: u32,
     /// For each write that this server accepted, the writes that it was based on.
@@ -212,8 +212,8 @@ impl ScriptedCluster {
         (server.disk, server.memory) = (disk, memory);
         server.n_steps += n_steps;
         let line = self.program.functions.get(usize::from(function)).map_or(0, |function| function.line);
-        let done = result.and_then(|_| server.check_limits(&effects, line));
-        if let Err(error) = done {
+        let checked = result.and_then(|_| server.check_limits(&effects, line));
+        if let Err(error) = checked {
             return server.stop(*error, out);
         }
         for effect in effects {
@@ -255,12 +255,12 @@ impl ScriptedCluster {
                     .into_iter()
                     .for_each(|to| post(to, Message { kind: MessageKind::Told, payload: payload.clone(), request }));
             }
-            Effect::Ask { targets, payload: what, n_needed, callback } => {
-                server.n_asked += 1;
-                let id = server.n_asked;
+            Effect::Ask { targets, payload, n_needed, callback } => {
+                server.n_asks += 1;
+                let id = server.n_asks;
                 server.pending_asks.push(PendingAsk { id, n_needed, replies: Vec::new(), replied: 0, callback, cause });
                 let kind = MessageKind::Asked(id);
-                targets.into_iter().for_each(|to| post(to, Message { kind, payload: what.clone(), request }));
+                targets.into_iter().for_each(|to| post(to, Message { kind, payload: payload.clone(), request }));
             }
             // A background timer, so that periodic gossip does not keep the run alive for ever.
             Effect::After(delay_ms, callback) => {
@@ -282,14 +282,14 @@ impl ScriptedCluster {
         out: &mut Outbox<Self>,
         loopback: &mut Loopback,
     ) {
-        let Message { kind, payload: what, request } = message;
+        let Message { kind, payload, request } = message;
         let reply_to = match kind {
-            MessageKind::Replied(ask_id) => return self.receive_reply(server, from, ask_id, what, out, loopback),
+            MessageKind::Replied(ask_id) => return self.receive_reply(server, from, ask_id, payload, out, loopback),
             MessageKind::Asked(ask_id) => ReplyTo::Server(from, ask_id),
             MessageKind::Told => ReplyTo::Nobody,
         };
         if let Some(function) = self.function("message") {
-            let args = vec![what.unshared(), server_name(from)];
+            let args = vec![payload.unshared(), server_name(from)];
             self.call_once(server, (function, &[]), args, Cause { reply_to, request }, out, loopback);
         }
     }
@@ -448,7 +448,7 @@ impl Protocol for ScriptedCluster {
             disk: empty(),
             memory: empty(),
             pending_asks: Vec::new(),
-            n_asked: 0,
+            n_asks: 0,
             n_timers: 0,
             n_steps: 0,
             origins: Vec::new(),

@@ -156,10 +156,10 @@ impl<P: Checkable> Job for CounterexampleSearch<P> {
             return if found.is_some() { self.finish(found) } else { None };
         }
         if let Some(search) = &mut self.exhaustive {
-            let answer = search.advance(units)?;
-            (self.exhaustive, self.n_steps) = (None, answer.scope.n_steps);
-            self.n_runs += answer.n_runs;
-            let scenario = answer.found.map(|found| Scenario { steps: found.steps, seed: 0 });
+            let result = search.advance(units)?;
+            (self.exhaustive, self.n_steps) = (None, result.scope.n_steps);
+            self.n_runs += result.n_runs;
+            let scenario = result.found.map(|found| Scenario { steps: found.steps, seed: 0 });
             let found = scenario.and_then(|scenario| self.try_scenario(scenario, SearchMethod::Shortest));
             return if found.is_some() { self.finish(found) } else { None };
         }
@@ -187,25 +187,25 @@ impl<P: Checkable> Job for CounterexampleSearch<P> {
 
 /// Runs the random run with this number. If it violates the guarantee, returns it shrunk as far as possible.
 pub fn try_random_run<P: Checkable>(challenge: &Challenge, servers: &P, number: u32) -> Option<Scenario> {
-    let breaks = |moves: &[Vec<Step>], seed: u64| {
-        let scenario = scenario(moves, seed);
+    let breaks = |groups: &[Vec<Step>], seed: u64| {
+        let scenario = scenario(groups, seed);
         challenge.run_scenario(servers, &scenario).trouble.map(|_| scenario)
     };
     // Every fourth run has a fixed-latency network, which is the easiest to follow.
     let seed = if number.is_multiple_of(4) { 0 } else { number.into() };
-    let mut moves = random_moves(challenge, &mut stream(number.into(), "trial", challenge.name));
-    let mut shortest = breaks(&moves, seed)?;
+    let mut groups = random_step_groups(challenge, &mut stream(number.into(), "trial", challenge.name));
+    let mut shortest = breaks(&groups, seed)?;
     let mut seed = seed;
-    if let Some(fixed_network) = breaks(&moves, 0) {
+    if let Some(fixed_network) = breaks(&groups, 0) {
         (shortest, seed) = (fixed_network, 0);
     }
     let mut index = 0;
-    while index < moves.len() {
-        let removed = moves.remove(index);
-        match breaks(&moves, seed) {
+    while index < groups.len() {
+        let removed = groups.remove(index);
+        match breaks(&groups, seed) {
             Some(shorter) => (shortest, index) = (shorter, 0),
             None => {
-                moves.insert(index, removed);
+                groups.insert(index, removed);
                 index += 1;
             }
         }
@@ -213,21 +213,22 @@ pub fn try_random_run<P: Checkable>(challenge: &Challenge, servers: &P, number: 
     Some(shortest)
 }
 
-fn scenario(moves: &[Vec<Step>], seed: u64) -> Scenario {
-    let mut steps: Vec<Step> = moves.iter().flatten().cloned().collect();
+fn scenario(groups: &[Vec<Step>], seed: u64) -> Scenario {
+    let mut steps: Vec<Step> = groups.iter().flatten().cloned().collect();
     steps.sort_by_key(|step| step.at);
     Scenario { steps, seed }
 }
 
 /// Generates a random run as groups of steps. Steps that belong together, such as a crash and its restart, form one
 /// group and are shrunk together.
-fn random_moves(challenge: &Challenge, rng: &mut SimRng) -> Vec<Vec<Step>> {
+fn random_step_groups(challenge: &Challenge, rng: &mut SimRng) -> Vec<Vec<Step>> {
     let mut draw = |n: u64| uniform_53(rng) % n.max(1);
     let mut builder = RunBuilder { n_values: 0, free_from: 0, has_permanent_crash: false, request_times: Vec::new() };
-    let n_moves = 2 + draw(ACTIONS_MAX - 1);
-    let mut kinds: Vec<RandomAction> =
-        (0..n_moves).map(|_| challenge.random_actions[draw(challenge.random_actions.len() as u64) as usize]).collect();
-    let mut times: Vec<u64> = (0..n_moves).map(|_| draw(SPAN_MS)).collect();
+    let n_actions = 2 + draw(ACTIONS_MAX - 1);
+    let mut kinds: Vec<RandomAction> = (0..n_actions)
+        .map(|_| challenge.random_actions[draw(challenge.random_actions.len() as u64) as usize])
+        .collect();
+    let mut times: Vec<u64> = (0..n_actions).map(|_| draw(SPAN_MS)).collect();
     times.sort_unstable();
     kinds.extend(challenge.final_actions);
     let last = SPAN_MS + 20;
@@ -237,11 +238,11 @@ fn random_moves(challenge: &Challenge, rng: &mut SimRng) -> Vec<Vec<Step>> {
         true => (1..=n).map(|index| index * pause).collect(),
         false => times.into_iter().chain(std::iter::repeat(last)).take(n as usize).collect(),
     };
-    let moves = kinds.into_iter().zip(times).map(|(kind, at)| {
+    let groups = kinds.into_iter().zip(times).map(|(kind, at)| {
         let until = if challenge.is_on_time { at + 50 + pause * draw(3) } else { at + 1 + draw(30) };
         builder.steps(kind, at, until, challenge.writers, &mut draw)
     });
-    moves.filter(|steps| !steps.is_empty()).collect()
+    groups.filter(|steps| !steps.is_empty()).collect()
 }
 
 /// The state of a random run under construction.

@@ -255,13 +255,13 @@ mod tests {
     #[test]
     fn transcripts_round_trip_through_text() {
         for challenge in &CHALLENGES {
-            let servers = challenge.servers(challenge.starter).expect("a program");
+            let servers = challenge.servers(challenge.starter).expect("the script compiles");
             let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 0 };
             let transcript = Transcript::record(challenge, &servers, &scenario);
-            let read = Transcript::from_text(&transcript.to_text()).expect("a valid transcript");
-            assert_eq!(read, transcript, "{}", challenge.name);
+            let parsed = Transcript::from_text(&transcript.to_text()).expect("a valid transcript");
+            assert_eq!(parsed, transcript, "{}", challenge.name);
             let trace = challenge.run_scenario(&servers, &scenario).run.trace;
-            assert_eq!((read.fingerprint(), read.story()), (trace.fingerprint(), trace.story()));
+            assert_eq!((parsed.fingerprint(), parsed.story()), (trace.fingerprint(), trace.story()));
         }
     }
 }

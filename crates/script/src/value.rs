@@ -161,8 +161,8 @@ impl Value {
     }
 
     /// Indexes a list or record. A missing element is `nothing`.
-    pub fn get(&self, get: &Value) -> Value {
-        let found = match (self, get) {
+    pub fn get(&self, key: &Value) -> Value {
+        let found = match (self, key) {
             (Value::Record(record), part) => record.inner.get(&*part.to_key()).cloned(),
             (Value::List(list), Value::Number(index, _)) => {
                 usize::try_from(*index).ok().and_then(|index| list.inner.get(index).cloned())

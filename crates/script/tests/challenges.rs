@@ -17,7 +17,7 @@ fn search_summary(challenge: &'static Challenge, source: &str) -> String {
         Some(counterexample) => {
             let method = match counterexample.how {
                 SearchMethod::Shortest => "shortest",
-                SearchMethod::ByLuck => "by luck",
+                SearchMethod::ByLuck => "random",
                 SearchMethod::Prepared => "prepared",
             };
             format!(
@@ -111,15 +111,15 @@ fn each_prepared_run_breaks_its_starter_and_no_solution() {
 
 /// Scripts that exceed a limit or contain an error.
 const BAD: [(&str, &str); 36] = [
-    ("an endless loop", "function read(key) {\n  while (true) { }\n}"),
-    ("a call of itself", "function read(key) {\n  read(key)\n}"),
-    ("a text that doubles", "function read(key) {\n  let t = 'ab'\n  while (true) t += t\n}"),
+    ("an infinite loop", "function read(key) {\n  while (true) { }\n}"),
+    ("infinite recursion", "function read(key) {\n  read(key)\n}"),
+    ("a string that doubles", "function read(key) {\n  let t = 'ab'\n  while (true) t += t\n}"),
     ("a list that grows", "function read(key) {\n  const list = []\n  while (true) list.push(1)\n}"),
     ("a list of lists", "function read(key) {\n  let list = [1]\n  while (true) list = [list, list]\n}"),
     ("a record that grows", "function read(key) {\n  let n = 0\n  while (true) { n += 1; disk['k' + n] = n }\n}"),
     ("a disk in itself", "function read(key) {\n  while (true) disk.a = disk\n}"),
     (
-        "a chain of functions",
+        "a chain of closures",
         "function read(key) {\n  let f = () => 1\n  while (true) { const g = f; f = () => g() }\n}",
     ),
     ("too many messages", "function read(key) {\n  while (true) send(others, key)\n}"),
@@ -130,29 +130,29 @@ const BAD: [(&str, &str); 36] = [
         "a disk that grows slowly",
         "function start() {\n  for (let i = 0; i < 20; i++) disk['at ' + now + ' ' + i] = 1\n  after(1, start)\n}",
     ),
-    ("work without an end", "function start() {\n  for (let i = 0; i < 2000; i++) { }\n  after(1, start)\n}"),
-    ("a slip in a word", "function read(key) {\n  reply(disc[key])\n}"),
-    ("a slip in a verb", "function read(key) {\n  repyl(disk[key])\n}"),
+    ("an exhausted step budget", "function start() {\n  for (let i = 0; i < 2000; i++) { }\n  after(1, start)\n}"),
+    ("a misspelt variable", "function read(key) {\n  reply(disc[key])\n}"),
+    ("a misspelt function", "function read(key) {\n  repyl(disk[key])\n}"),
     ("a missing comma", "function read(key) {\n  send(others, { key: key value: 1 })\n}"),
     ("a missing bracket", "function read(key) {\n  reply(disk[key]\n}"),
     ("a missing brace", "function read(key) {\n  reply(disk[key])\n\nfunction write(key, value) {\n}"),
-    ("no end", "function read(key) {\n  reply(disk[key])"),
+    ("an unclosed block", "function read(key) {\n  reply(disk[key])"),
     ("a single =", "function read(key) {\n  if (key = 'x') reply(1)\n}"),
-    ("another disk", "function read(key) {\n  disk = 1\n}"),
+    ("an assignment to disk", "function read(key) {\n  disk = 1\n}"),
     ("a variable called all", "function read(key) {\n  const all = 1\n}"),
     ("a server that is not there", "function read(key) {\n  send('D', key)\n}"),
     ("too many replies", "function read(key) {\n  ask(others, key, 3, () => reply(1))\n}"),
-    ("no function to go on with", "function read(key) {\n  ask(others, key, 1, reply(1))\n}"),
-    ("a count that is gone", "function read(key) {\n  let n = 0\n  after(1, () => { n += 1 })\n}"),
-    ("a copy", "function read(key) {\n  disk.x = { n: 1 }\n  const x = disk.x\n  x.n = 2\n}"),
-    ("a record for a person", "function read(key) {\n  reply({ value: 1 })\n}"),
+    ("a missing callback", "function read(key) {\n  ask(others, key, 1, reply(1))\n}"),
+    ("an assignment to a captured variable", "function read(key) {\n  let n = 0\n  after(1, () => { n += 1 })\n}"),
+    ("a change to an aliased record", "function read(key) {\n  disk.x = { n: 1 }\n  const x = disk.x\n  x.n = 2\n}"),
+    ("a record as a client response", "function read(key) {\n  reply({ value: 1 })\n}"),
     ("a record as a number", "function read(key) {\n  reply({ a: 1 } + 1)\n}"),
     ("Python", "def read(key):\n  reply(disk[key])"),
-    ("a variable outside", "let n = 0\nfunction read(key) { }"),
+    ("a top-level variable", "let n = 0\nfunction read(key) { }"),
     ("a template", "function read(key) {\n  reply(`${key}`)\n}"),
-    ("a part of a number", "function read(key) {\n  after(0.5, read)\n}"),
-    ("no program", ""),
-    ("a function that nobody calls", "function reed(key) { }"),
+    ("a fractional number", "function read(key) {\n  after(0.5, read)\n}"),
+    ("an empty script", ""),
+    ("no handler", "function reed(key) { }"),
 ];
 
 #[test]
@@ -171,11 +171,11 @@ fn bad_scripts_give_an_error_within_half_a_second() {
         report += &format!("{name}\n    {failure}\n");
     }
     expect![[r#"
-        an endless loop
+        an infinite loop
             A server stops. Line 2: This goes on for too long. Does the loop ever end?
-        a call of itself
+        infinite recursion
             A server stops. Line 1: This function calls itself without an end.
-        a text that doubles
+        a string that doubles
             A server stops. Line 3: This text has grown to more than 1000 letters. What makes it grow?
         a list that grows
             A server stops. Line 3: This list or record has grown to more than 500 things. What can be forgotten?
@@ -185,7 +185,7 @@ fn bad_scripts_give_an_error_within_half_a_second() {
             A server stops. Line 3: This list or record has grown to more than 500 things. What can be forgotten?
         a disk in itself
             A server stops. Line 2: Lists and records lie too deep in each other here. Does one of them contain itself?
-        a chain of functions
+        a chain of closures
             A server stops. Line 3: Lists and records lie too deep in each other here. Does one of them contain itself?
         too many messages
             A server stops. Line 2: One call may do 100 such things. Does a loop send too much?
@@ -197,11 +197,11 @@ fn bad_scripts_give_an_error_within_half_a_second() {
             A server stops. Line 1: More than 50 timers run at once. Does each of them start several new ones?
         a disk that grows slowly
             A server stops. Line 2: This list or record has grown to more than 500 things. What can be forgotten?
-        work without an end
+        an exhausted step budget
             A server stops. Line 1: The server has worked too much in this run. What does it do again and again?
-        a slip in a word
+        a misspelt variable
             Line 2: disc is not known. Do you mean disk?
-        a slip in a verb
+        a misspelt function
             Line 2: repyl is not known. Do you mean reply?
         a missing comma
             Line 2: value cannot stand here. Is something missing before it?
@@ -209,11 +209,11 @@ fn bad_scripts_give_an_error_within_half_a_second() {
             Line 3: A ) is missing before this }: line 2 has opened a (.
         a missing brace
             Line 4: A function stands on its own. Is a } missing before it?
-        no end
+        an unclosed block
             Line 1: This { is never closed. Put a } where it ends.
         a single =
             Line 2: To compare, write ==. A single = puts a value somewhere.
-        another disk
+        an assignment to disk
             Line 2: Put something into it instead: disk.count = 1, or memory.count = 1.
         a variable called all
             Line 2: all already means something else. Choose another name.
@@ -221,27 +221,27 @@ fn bad_scripts_give_an_error_within_half_a_second() {
             A server stops. Line 2: There is no server D. The servers are A to C.
         too many replies
             A server stops. Line 2: You ask 2 servers, so wait for 1 to 2 replies.
-        no function to go on with
+        a missing callback
             A server stops. Line 2: Last comes what to do then, as a function: () => reply("saved").
-        a count that is gone
+        an assignment to a captured variable
             Line 3: This function is called later, when the variable is gone. Keep it in memory: memory.votes = 1.
-        a copy
+        a change to an aliased record
             A server stops. Line 4: This also stands elsewhere, and would not change there. Change it there: disk[key].value = 1.
-        a record for a person
+        a record as a client response
             A server stops. Line 2: A reader got a whole record. Reply with its value: reply(copy.value).
         a record as a number
             A server stops. Line 2: Nobody can calculate with a record and a number.
         Python
             Line 1: Put what the function does between { and }.
-        a variable outside
+        a top-level variable
             Line 1: Only functions stand out here. What a server keeps goes into disk or memory: memory.count = 1.
         a template
             Line 2: Put texts between " and ", and join them with +: "key " + number.
-        a part of a number
+        a fractional number
             Line 2: Numbers are whole here. Write milliseconds, not parts of a second.
-        no program
+        an empty script
             The servers do nothing yet. Begin with: function read(key) { reply(disk[key]) }
-        a function that nobody calls
+        no handler
             The servers do nothing yet. Begin with: function read(key) { reply(disk[key]) }
     "#]].assert_eq(&report);
 }
@@ -250,6 +250,6 @@ fn bad_scripts_give_an_error_within_half_a_second() {
 fn python_keywords_are_accepted() {
     let source =
         "def read(key) {\n  if not disk[key] and True { return reply(None) }  # nothing yet\n  reply(disk[key])\n}";
-    let servers = CHALLENGES[0].servers(source).expect("a program");
+    let servers = CHALLENGES[0].servers(source).expect("the script compiles");
     assert_eq!(CHALLENGES[0].play(&servers, "0 read c0 r0 x").expect("a step").trouble, None);
 }

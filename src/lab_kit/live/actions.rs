@@ -26,10 +26,10 @@ pub enum UserActionKind {
 
 /// Returns the user actions in a configuration, sorted by time.
 pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
-    let script = config.scenario();
+    let scenario = config.scenario();
     let steps =
-        script.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.deed.clone()) });
-    let changes = script.live.changes.iter();
+        scenario.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.deed.clone()) });
+    let changes = scenario.live.changes.iter();
     let changes =
         changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });
     let mut actions: Vec<UserAction> = steps.chain(changes).collect();

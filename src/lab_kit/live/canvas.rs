@@ -41,7 +41,7 @@ impl MainPanel {
             }
         });
         let label = format!("{}. The arrow keys choose a thing, Enter breaks or mends it.", self.strings.label);
-        let class = classes!("people-picture", partition.is_some_and(|(_, is_cut)| is_cut).then_some("divided"));
+        let class = classes!("people-picture", partition.is_some_and(|(_, is_down)| is_down).then_some("divided"));
         html! {
             <div key={index} class="scene">
                 if !panel.title.is_empty() { <h2>{ panel.title }</h2> }
@@ -63,9 +63,9 @@ impl MainPanel {
     /// Renders the hit targets over the drawing. They are memoised, so animation does not touch them.
     fn hit_layer(&self, index: usize, targets: Vec<HitTarget>, layout: &Rc<ClusterLayout>) -> Html {
         let (on_action, dispatcher) = (self.on_action.clone(), self.dispatcher.clone());
-        let invitation = self.strings.first_prompt;
-        let is_invited = self.run.actions.is_empty() && index == 0;
-        memo((targets, layout.clone(), is_invited), move |(targets, layout, is_invited)| {
+        let prompt = self.strings.first_prompt;
+        let shows_prompt = self.run.actions.is_empty() && index == 0;
+        memo((targets, layout.clone(), shows_prompt), move |(targets, layout, shows_prompt)| {
             let on_press = {
                 let (targets, on_action, dispatcher) = (targets.clone(), on_action.clone(), dispatcher.clone());
                 Callback::from(move |pressed: usize| match targets.get(pressed) {
@@ -81,12 +81,12 @@ impl MainPanel {
             };
             let is_first = |hit: &HitTarget| matches!(hit.id, TargetId::Server(_) | TargetId::Partition);
             let first = targets.iter().position(is_first).unwrap_or(0);
-            let suggested = is_invited.then_some(invitation.0);
+            let suggested = shows_prompt.then_some(prompt.0);
             // The prompt has its own group, so that removing it does not recreate the focused button.
             html! {
                 <g>
                     { hit_targets::buttons(targets, layout, first, suggested, &on_press) }
-                    <g>{ for is_invited.then(|| first_prompt(targets, layout, invitation)) }</g>
+                    <g>{ for shows_prompt.then(|| first_prompt(targets, layout, prompt)) }</g>
                 </g>
             }
         })

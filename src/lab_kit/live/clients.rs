@@ -62,16 +62,16 @@ pub fn client_history(
     row: fn(u8) -> u8,
     lost_at: &dyn Fn(usize) -> Option<Tick>,
 ) -> ClientHistory {
-    let mut confirmed: Vec<(Tick, i64)> = Vec::new();
+    let mut acked: Vec<(Tick, i64)> = Vec::new();
     for operation in operations.iter().filter(|operation| operation.outcome.is_done()) {
         if let (Command::Write(value), Some(returned)) = (&operation.action, operation.returned) {
-            confirmed.push((returned, Value::number(Some(value))));
+            acked.push((returned, Value::number(Some(value))));
         }
     }
-    confirmed.sort_unstable();
+    acked.sort_unstable();
     let mut newest = TimeSeries::default();
     let mut greatest = 0;
-    for (at, value) in confirmed {
+    for (at, value) in acked {
         greatest = greatest.max(value);
         newest.push(at, greatest);
     }
@@ -81,11 +81,11 @@ pub fn client_history(
         let is_read = !operation.action.is_write();
         let written = if let Command::Write(value) = &operation.action { Value::number(Some(value)) } else { 0 };
         let client = operation.client;
-        let asks = match is_read {
+        let request = match is_read {
             true => Speech::from_text("What is it?", Expression::Calm),
             false => Speech::with_value("Write", written, ValueStyle::Latest, Expression::Calm),
         };
-        builder.say(client, operation.invoked, asks);
+        builder.say(client, operation.invoked, request);
         let Some(returned) = operation.returned else { continue };
         let before = newest.at(operation.invoked).copied().unwrap_or_default();
         let mut seen: Vec<i64> = operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))).collect();
@@ -100,8 +100,8 @@ pub fn client_history(
             Outcome::Done(_) => OpStatus::Ok,
             _ => OpStatus::Failed,
         };
-        let (answer, sentence) = describe_response(&completed);
-        builder.say(client, returned, answer);
+        let (response, sentence) = describe_response(&completed);
+        builder.say(client, returned, response);
         let lost_at = lost_at(op).map(|lost_at| lost_at.max(returned)).filter(|_| completed.status == OpStatus::Ok);
         if let Some(lost_at) = lost_at {
             builder.report_loss(client, lost_at, written);
@@ -159,15 +159,15 @@ fn describe_response(op: &CompletedOp) -> (Speech, String) {
 /// Summarises the most recent reads and writes as sentence fragments, each flagged if it reports an anomaly.
 pub fn summarise_recent_ops(results: &[ClientResult], now: Tick) -> Vec<(String, bool)> {
     const N_RECENT: usize = 20;
-    let recent = |is_read: bool| results.iter().rev().filter(move |results| results.is_read == is_read).take(N_RECENT);
+    let recent = |is_read: bool| results.iter().rev().filter(move |result| result.is_read == is_read).take(N_RECENT);
     let (n_reads, n_writes) = (recent(true).count(), recent(false).count());
     let count = |is_read: bool, matches: &dyn Fn(&ClientResult) -> bool| {
-        recent(is_read).filter(|results| matches(results)).count()
+        recent(is_read).filter(|result| matches(result)).count()
     };
-    let n_stale = count(true, &|results| results.status == OpStatus::Anomaly);
-    let n_failed = count(true, &|results| results.status == OpStatus::Failed);
-    let gone = count(false, &|results| results.lost_at.is_some_and(|gone| gone <= now));
-    let n_unconfirmed = count(false, &|results| results.status == OpStatus::Failed);
+    let n_stale = count(true, &|result| result.status == OpStatus::Anomaly);
+    let n_failed = count(true, &|result| result.status == OpStatus::Failed);
+    let n_lost = count(false, &|result| result.lost_at.is_some_and(|n_lost| n_lost <= now));
+    let n_unconfirmed = count(false, &|result| result.status == OpStatus::Failed);
     if n_reads == 0 {
         return vec![("Ana writes 1, 2, 3 and so on. Ben reads after each.".to_owned(), false)];
     }
@@ -186,14 +186,14 @@ pub fn summarise_recent_ops(results: &[ClientResult], now: Tick) -> Vec<(String,
             push(".".to_owned(), false);
         }
     }
-    if gone + n_unconfirmed > 0 {
+    if n_lost + n_unconfirmed > 0 {
         push(format!(" Of {n_writes} writes, "), false);
-        if gone > 0 {
+        if n_lost > 0 {
             push(
                 format!(
-                    "{gone} {} saved, and {} gone",
-                    if gone > 1 { "were" } else { "was" },
-                    if gone > 1 { "are" } else { "is" }
+                    "{n_lost} {} saved, and {} gone",
+                    if n_lost > 1 { "were" } else { "was" },
+                    if n_lost > 1 { "are" } else { "is" }
                 ),
                 true,
             );
@@ -202,7 +202,7 @@ pub fn summarise_recent_ops(results: &[ClientResult], now: Tick) -> Vec<(String,
             push(
                 format!(
                     "{}{n_unconfirmed} {} not confirmed",
-                    if gone > 0 { " and " } else { "" },
+                    if n_lost > 0 { " and " } else { "" },
                     if n_unconfirmed > 1 { "were" } else { "was" }
                 ),
                 false,

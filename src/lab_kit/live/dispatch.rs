@@ -17,20 +17,20 @@ pub fn apply_action<C: LiveLab>(session: &Session<C>, clock: &LiveClock, change:
     // Record the current time first, so that undo returns to it.
     session.update_view_state(move |config| config.scenario_mut().live.until = Some(now));
     session.change(false, move |config| {
-        let script = config.scenario_mut();
-        if script.steps.len() >= STEPS_MAX {
+        let scenario = config.scenario_mut();
+        if scenario.steps.len() >= STEPS_MAX {
             return;
         }
         if is_past {
-            script.steps.retain(|step| step.at < at);
-            script.live.changes.retain(|change| change.at < at);
+            scenario.steps.retain(|step| step.at < at);
+            scenario.live.changes.retain(|change| change.at < at);
         }
-        (script.live.until, script.at) = (Some(at), None);
+        (scenario.live.until, scenario.at) = (Some(at), None);
         change(config, at);
         // A goal's solution may have actions that still lie in the future.
-        let script = config.scenario_mut();
-        script.steps.sort_by_key(|step| step.at);
-        script.live.changes.sort_by_key(|change| change.at);
+        let scenario = config.scenario_mut();
+        scenario.steps.sort_by_key(|step| step.at);
+        scenario.live.changes.sort_by_key(|change| change.at);
     });
     clock.set(at);
     clock.resume();
@@ -61,11 +61,11 @@ pub fn apply_setting<C: LiveLab>(
     }
     let at = next_tenth(clock.latest().at);
     session.change(true, move |config| {
-        let script = config.scenario_mut();
-        if script.live.changes.last().is_some_and(|last| last.key == key) {
-            script.live.changes.pop();
+        let scenario = config.scenario_mut();
+        if scenario.live.changes.last().is_some_and(|last| last.key == key) {
+            scenario.live.changes.pop();
         }
-        script.live.until = Some(at);
+        scenario.live.until = Some(at);
         write(config, at);
     });
 }

@@ -66,8 +66,8 @@ fn message(hop: &MessageHop, link: &LinkCurve, is_reversed: bool, at: Tick, scal
     let trail_class = if hop.is_write { "trail write" } else { "trail" };
     if at >= ends && hop.lost.is_none() {
         // Replies that contributed to the client's result leave a trail for a while.
-        let is_seen = hop.is_used && at < ends + LINGER;
-        return is_seen.then(|| html! { <path {key} class="trail done" d={bezier_path(link.curve)} /> });
+        let leaves_trail = hop.is_used && at < ends + LINGER;
+        return leaves_trail.then(|| html! { <path {key} class="trail done" d={bezier_path(link.curve)} /> });
     }
     if at > ends + LINGER {
         return None;
@@ -80,8 +80,8 @@ fn message(hop: &MessageHop, link: &LinkCurve, is_reversed: bool, at: Tick, scal
         let fallen = ((at.0 - ends.0) as f64 / FALL.0 as f64).min(1.0).powi(2);
         let fades = (at.0 - ends.0) as f64 / LINGER.0 as f64;
         let opacity = coord((1.5 - 1.5 * fades).min(1.0));
-        let place = (x, y + 26.0 * fallen * scale);
-        return Some(html! { <g {key} class="lost" {opacity}>{ message_glyph(hop.glyph, place, scale) }</g> });
+        let position = (x, y + 26.0 * fallen * scale);
+        return Some(html! { <g {key} class="lost" {opacity}>{ message_glyph(hop.glyph, position, scale) }</g> });
     }
     let dashes = if is_reversed {
         format!("0 {} 101", coord(100.0 * (1.0 - progress)))
@@ -177,7 +177,7 @@ fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLay
     let notes = if server.is_down { Vec::new() } else { notes(server, rect, layout) };
     let Rect { centre: (x, y), size: (width, height) } = rect;
     let (left, right, top, bottom) = (rect.left(), rect.right(), rect.top(), rect.bottom());
-    let over = if layout.is_narrow { 3.0 } else { 4.0 };
+    let overshoot = if layout.is_narrow { 3.0 } else { 4.0 };
     let is_log = layout.n_cards > 1;
     // A long log leaves no space next to the name.
     let is_above = !is_log || width < 300.0;
@@ -210,10 +210,10 @@ fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLay
                 <g></g>
             }
             <rect class="fill" x={coord(left)} y={coord(top)} width={coord(width)} height={coord(height)} />
-            <path class="thin" d={format!("M{} {}H{}M{} {}V{}", coord(left - over), coord(top), coord(right + over), coord(left),
-                coord(top - over), coord(bottom + over))} />
-            <path class="thick" d={format!("M{} {}H{}M{} {}V{}", coord(left - over), coord(bottom), coord(right + over), coord(right),
-                coord(top - over), coord(bottom + over))} />
+            <path class="thin" d={format!("M{} {}H{}M{} {}V{}", coord(left - overshoot), coord(top), coord(right + overshoot), coord(left),
+                coord(top - overshoot), coord(bottom + overshoot))} />
+            <path class="thick" d={format!("M{} {}H{}M{} {}V{}", coord(left - overshoot), coord(bottom), coord(right + overshoot), coord(right),
+                coord(top - overshoot), coord(bottom + overshoot))} />
             if server.is_down {
                 <rect x={coord(left)} y={coord(top)} width={coord(width)} height={coord(height)} fill={format!("url(#{id}-shade)")} />
             } else {
@@ -256,22 +256,22 @@ fn stored_values(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Htm
     let space = width * if width < 300.0 { 0.76 } else { 0.66 };
     let size = ((space - gap * n_cards) / n_cards).min(height * if layout.is_narrow { 0.5 } else { 0.48 });
     let step = size + gap;
-    let place = |(nth, held): (usize, &Option<ValueCard>)| {
+    let render_slot = |(nth, entry): (usize, &Option<ValueCard>)| {
         let at = (rect.right() - edge - size / 2.0 - (n_cards - 1.0 - nth as f64) * step, y + height * 0.1);
-        match held {
-            Some(held) => html! { <g key={nth}>{ card(at, *held, size) }</g> },
+        match entry {
+            Some(entry) => html! { <g key={nth}>{ card(at, *entry, size) }</g> },
             None => html! {
                 <rect key={nth} class="hole" x={coord(at.0 - size / 2.0)} y={coord(at.1 - size / 2.0)} width={coord(size)}
                     height={coord(size)} rx="3" />
             },
         }
     };
-    html! { <>{ for server.cards.iter().take(layout.n_cards).enumerate().map(place) }</> }
+    html! { <>{ for server.cards.iter().take(layout.n_cards).enumerate().map(render_slot) }</> }
 }
 
 /// Returns each client's speech bubble at `at`.
 pub fn speeches(panel: &Panel, at: Tick) -> Vec<Speech> {
-    panel.speech.iter().map(|says| says.at(at).copied().unwrap_or_default()).collect()
+    panel.speech.iter().map(|series| series.at(at).copied().unwrap_or_default()).collect()
 }
 
 /// Renders the clients and their speech bubbles.
@@ -288,17 +288,17 @@ pub fn clients(layout: &ClusterLayout, speeches: &[Speech]) -> Html {
 
 fn client_avatar(client: u8, slot: ClientSlot, speech: Speech) -> Html {
     let ((x, y), scale) = (slot.at, slot.scale);
-    let mood = match speech.expression {
+    let expression = match speech.expression {
         Expression::Calm => avatar::Expression::Calm,
         Expression::Good => avatar::Expression::Good,
         Expression::Failed | Expression::Bad => avatar::Expression::Bad,
     };
-    let who = ["ana", "ben", "cleo"][usize::from(client.min(2))];
+    let client_class = ["ana", "ben", "cleo"][usize::from(client.min(2))];
     let expression_class = ["calm", "good", "empty", "bad"][speech.expression as usize];
     html! {
         <g key={client}>
-            <g class={classes!("person", who, expression_class)} transform={format!("translate({} {}) scale({scale})", coord(x), coord(y))}>
-                { face(client, mood) }
+            <g class={classes!("person", client_class, expression_class)} transform={format!("translate({} {}) scale({scale})", coord(x), coord(y))}>
+                { face(client, expression) }
             </g>
             if speech.text.is_empty() {
                 <g></g>
@@ -328,8 +328,8 @@ fn bubble(bubble: Bubble, speech: Speech, expression_class: &'static str) -> Htm
         SecondLine::Lost => "is gone".to_owned(),
     };
     let middle = if second.is_empty() { y + height / 2.0 } else { y + height * 0.36 };
-    let place = |(nth, held): (usize, &ValueCard)| {
-        card((left + text_width + gap + size * 1.08 * (nth as f64 + 0.5), middle), *held, size)
+    let render_card = |(nth, value): (usize, &ValueCard)| {
+        card((left + text_width + gap + size * 1.08 * (nth as f64 + 0.5), middle), *value, size)
     };
     html! {
         <g class={classes!("bubble", expression_class)}>
@@ -337,7 +337,7 @@ fn bubble(bubble: Bubble, speech: Speech, expression_class: &'static str) -> Htm
             <text x={coord(left + text_width / 2.0)} y={coord(middle + font_size * 0.35)} font-size={coord(font_size)}>
                 { speech.text }
             </text>
-            { for cards.iter().enumerate().map(place) }
+            { for cards.iter().enumerate().map(render_card) }
             <text class="second" x={coord(x + width / 2.0)} y={coord(y + height - font_size * 0.5)}
                 font-size={coord(bubble.font_size * 0.85)}>
                 { second }

@@ -63,10 +63,14 @@ impl ChartGeometry {
     /// Returns the horizontal scroll offset, which keeps the playhead in view.
     fn scroll_offset(&self, chart: &HistoryChart) -> f64 {
         let plot_width = self.width - self.left - 30.0;
-        let whole = |at: Tick| (at.0 as f64 / 1_000.0 * self.per_ms - plot_width).max(0.0);
-        let free = whole(chart.now);
-        let here = chart.at.0 as f64 / 1_000.0 * self.per_ms;
-        if chart.is_past && here < free + 20.0 { (here - plot_width / 2.0).clamp(0.0, free) } else { free }
+        let offset_for = |at: Tick| (at.0 as f64 / 1_000.0 * self.per_ms - plot_width).max(0.0);
+        let latest = offset_for(chart.now);
+        let playhead_x = chart.at.0 as f64 / 1_000.0 * self.per_ms;
+        if chart.is_past && playhead_x < latest + 20.0 {
+            (playhead_x - plot_width / 2.0).clamp(0.0, latest)
+        } else {
+            latest
+        }
     }
 }
 
@@ -173,7 +177,7 @@ fn action_markers(
     describe_change: fn(&str, &str) -> (String, String),
     inside: &dyn Fn(Tick) -> bool,
 ) -> Vec<Html> {
-    let mut free = f64::INFINITY;
+    let mut next_icon_x = f64::INFINITY;
     let mut all = Vec::new();
     for (key, entry) in actions.iter().enumerate().rev().filter(|(_, entry)| inside(entry.at)) {
         let x = geometry.x(entry.at);
@@ -182,13 +186,13 @@ fn action_markers(
             UserActionKind::Step(_) => String::new(),
         };
         let width = if text.is_empty() { 20.0 } else { text.chars().count() as f64 * 7.4 + 6.0 };
-        let place = x.min(free - width);
-        let fits = x - place < 42.0;
+        let icon_x = x.min(next_icon_x - width);
+        let fits = x - icon_x < 42.0;
         if fits {
-            free = place;
+            next_icon_x = icon_x;
         }
         let y = geometry.row_height * (n_rows as f64 - 0.5) + 4.0;
-        let sign = match &entry.kind {
+        let icon = match &entry.kind {
             UserActionKind::Step(action) => {
                 html! { <path class="icon" transform="scale(.82)" d={action_icon(action)} /> }
             }
@@ -203,7 +207,7 @@ fn action_markers(
             <g key={format!("deed-{key}")} {class}>
                 <path d={format!("M{} 2V{}", coord(x), coord(geometry.row_height * (n_rows as f64 - 1.0) + 4.0))} />
                 if fits {
-                    <g transform={format!("translate({} {})", coord(place), coord(y))}>{ sign }</g>
+                    <g transform={format!("translate({} {})", coord(icon_x), coord(y))}>{ icon }</g>
                 } else {
                     <g></g>
                 }

@@ -57,8 +57,8 @@ pub fn hit_targets(
         };
         HitTarget { id: TargetId::Server(index), at: rect.centre, label, is_broken: is_down, action: Some(action) }
     };
-    let cable = |(index, cable): (usize, &LinkCurve)| {
-        let (a, b) = cable.ends;
+    let link = |(index, link): (usize, &LinkCurve)| {
+        let (a, b) = link.ends;
         let links = Links::Between(vec![vec![to_endpoint(a)], vec![to_endpoint(b)]]);
         let is_broken = snapshot.is_link_down[index];
         let (verb, action) = match is_broken {
@@ -66,7 +66,7 @@ pub fn hit_targets(
             false => ("Cut", Action::Partition(links)),
         };
         let label = format!("{verb} the cable between {} and {}", participant_name(a), participant_name(b));
-        let at = bezier_point(cable.curve, 0.5);
+        let at = bezier_point(link.curve, 0.5);
         HitTarget { id: TargetId::Link(index), at, label, is_broken, action: Some(action) }
     };
     let more = |(index, rect): (u8, &Rect)| {
@@ -76,8 +76,8 @@ pub fn hit_targets(
         HitTarget { id: TargetId::Menu(index), at, label, is_broken: false, action: None }
     };
     let mut all: Vec<HitTarget> =
-        partition.map(|(links, is_cut)| partition_target(links, is_cut, layout)).into_iter().collect();
-    all.extend(layout.links.iter().enumerate().filter(|(_, cable)| cable.can_partition).map(cable));
+        partition.map(|(links, is_down)| partition_target(links, is_down, layout)).into_iter().collect();
+    all.extend(layout.links.iter().enumerate().filter(|(_, link)| link.can_partition).map(link));
     all.extend((0..).zip(&layout.servers).map(server));
     if partition.is_none() {
         all.extend((0..).zip(&layout.servers).map(more));
@@ -91,8 +91,8 @@ fn partition_target(links: &Links, is_broken: bool, layout: &ClusterLayout) -> H
         true => ("Mend the network", Action::Heal(Some(links.clone()))),
         false => ("Cut the network", Action::Partition(links.clone())),
     };
-    let place = (layout.size.0 / 2.0, layout.partition_y.unwrap_or_default());
-    HitTarget { id: TargetId::Partition, at: place, label: label.to_owned(), is_broken, action: Some(action) }
+    let at = (layout.size.0 / 2.0, layout.partition_y.unwrap_or_default());
+    HitTarget { id: TargetId::Partition, at, label: label.to_owned(), is_broken, action: Some(action) }
 }
 
 /// Renders the targets as buttons with arrow-key navigation. `on_press` receives the index of the pressed target.
@@ -171,13 +171,13 @@ fn event_target_index(event: &KeyboardEvent) -> Option<usize> {
 /// Returns the nearest target in a direction, penalising sideways distance.
 fn nearest_in_direction(positions: &[Point], from: usize, (dx, dy): Point) -> Option<usize> {
     let (x, y) = *positions.get(from)?;
-    let cost = |place: &Point| {
-        let (u, v) = (place.0 - x, place.1 - y);
+    let cost = |point: &Point| {
+        let (u, v) = (point.0 - x, point.1 - y);
         let (ahead, aside) = (u * dx + v * dy, (u * dy).abs() + (v * dx).abs());
         (ahead > 4.0).then_some(ahead + 2.2 * aside)
     };
-    let ahead = positions.iter().enumerate().filter_map(|(place, at)| Some((place, cost(at)?)));
-    ahead.min_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(place, _)| place)
+    let ahead = positions.iter().enumerate().filter_map(|(index, at)| Some((index, cost(at)?)));
+    ahead.min_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(index, _)| index)
 }
 
 const SCISSORS: &str =
@@ -186,23 +186,23 @@ const SCISSORS: &str =
 fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
     let (x, y) = hit.at;
     match hit.id {
-        TargetId::Server(place) => {
-            let rect = layout.servers[usize::from(place)];
+        TargetId::Server(index) => {
+            let rect = layout.servers[usize::from(index)];
             html! {
                 <rect x={coord(rect.left() - 5.0)} y={coord(rect.top() - 5.0)} width={coord(rect.size.0 + 10.0)}
                     height={coord(rect.size.1 + 10.0)} rx="5" />
             }
         }
-        TargetId::Link(place) => html! {
+        TargetId::Link(index) => html! {
             <>
-                <path class="reach" d={bezier_path(layout.links[place].curve)} />
+                <path class="reach" d={bezier_path(layout.links[index].curve)} />
                 <circle cx={coord(x)} cy={coord(y)} r={if layout.is_narrow { "15" } else { "17" }} />
                 <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))} d={SCISSORS} />
             </>
         },
         TargetId::Partition => {
             let width = layout.size.0;
-            let torn = (0..=24).map(|at| {
+            let zigzag = (0..=24).map(|at| {
                 let x = width * f64::from(at) / 24.0;
                 let y = y + if at % 2 == 0 { -7.0 } else { 7.0 };
                 format!("{}{} {}", if at == 0 { "M" } else { "L" }, coord(x), coord(y))
@@ -211,7 +211,7 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
                 <>
                     <rect x="0" y={coord(y - 20.0)} width={coord(width)} height="40" />
                     <path class="dots" d={format!("M34 {}H{}", coord(y), coord(width))} />
-                    <path class="torn" d={torn.collect::<String>()} />
+                    <path class="torn" d={zigzag.collect::<String>()} />
                     <path class="icon" transform={format!("translate(18 {}) rotate(90)", coord(y))} d={SCISSORS} />
                 </>
             }

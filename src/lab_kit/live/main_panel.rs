@@ -15,7 +15,7 @@ use super::layout::ClusterLayout;
 use super::run_cache::LiveRun;
 use super::ui_state::{LiveUiState, UiDispatcher, update_ui};
 use super::view_model::{ClientResult, OpStatus, Participant};
-use crate::lab_kit::predictions::PICTURE_ID;
+use crate::lab_kit::predictions::STAGE_ID;
 use crate::platform::browser;
 use crate::ui::widgets::dynamic_text;
 
@@ -57,7 +57,7 @@ impl MainPanel {
     /// Renders the panel. `tools` is appended to the playback controls.
     pub fn view(&self, tools: Html) -> Html {
         html! {
-            <section id={PICTURE_ID} class="living" aria-label={PANEL_LABEL}>
+            <section id={STAGE_ID} class="living" aria-label={PANEL_LABEL}>
                 { self.cluster_views() }
                 { self.caption() }
                 { self.history() }
@@ -117,8 +117,7 @@ impl MainPanel {
 
     fn caption_text(&self) -> String {
         let (LiveRun { model, actions, .. }, at) = (&self.run, self.clock.at);
-        if actions.iter().filter(|last_action| matches!(last_action.kind, UserActionKind::Step(_))).count() >= STEPS_MAX
-        {
+        if actions.iter().filter(|action| matches!(action.kind, UserActionKind::Step(_))).count() >= STEPS_MAX {
             return TOO_MANY_ACTIONS.to_owned();
         }
         if at >= AT_MAX {
@@ -128,7 +127,7 @@ impl MainPanel {
             return (model.explain)(selected);
         }
         let n_results = model.n_results(at);
-        let last_action = actions.iter().rev().find(|last_action| last_action.at <= at);
+        let last_action = actions.iter().rev().find(|action| action.at <= at);
         let since = last_action.map_or(Tick::ZERO, |last_action| last_action.at);
         // Anomalies take priority over failures.
         let observed_at =

@@ -96,8 +96,8 @@ pub fn lost_at(record: &MessageRecord, steps: &[Step]) -> Option<Tick> {
         DeliveryStatus::Cut => {
             let is_cause =
                 |step: &&Step| step.at <= record.due && partitions_link(&step.deed, (record.from, record.to));
-            let cut = steps.iter().filter(is_cause).map(|step| step.at).max();
-            Some(cut.unwrap_or_default().max(middle).min(record.due))
+            let partitioned_at = steps.iter().filter(is_cause).map(|step| step.at).max();
+            Some(partitioned_at.unwrap_or_default().max(middle).min(record.due))
         }
     }
 }
@@ -105,7 +105,7 @@ pub fn lost_at(record: &MessageRecord, steps: &[Step]) -> Option<Tick> {
 /// Returns whether the action partitions this directed link.
 fn partitions_link(action: &Action, link: (Endpoint, Endpoint)) -> bool {
     let Action::Partition(links) = action else { return false };
-    let mut is_cut = false;
-    for_each_link(links, &mut |from, to| is_cut |= (from, to) == link);
-    is_cut
+    let mut is_affected = false;
+    for_each_link(links, &mut |from, to| is_affected |= (from, to) == link);
+    is_affected
 }

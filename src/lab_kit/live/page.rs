@@ -33,7 +33,7 @@ use crate::ui::widgets::{dynamic_text, select, tool_button};
 
 const LIVE_ID: &str = "living";
 const UNDO: &str = "Undo";
-const AGAIN: &str = "Start again";
+const RESTART: &str = "Start again";
 const STORY: &str = "Back to the story";
 
 /// Interval between goal checks, in simulated time.
@@ -210,7 +210,7 @@ fn tools<C: LiveLab>(session: &Rc<Session<C>>, dispatcher: &UiDispatcher) -> Htm
             update_ui(&dispatcher, |ui| *ui = LiveUiState::default());
         })
     };
-    html! { <>{ tool_button(UNDO, session.can_undo, undo) }{ tool_button(AGAIN, true, restart) }</> }
+    html! { <>{ tool_button(UNDO, session.can_undo, undo) }{ tool_button(RESTART, true, restart) }</> }
 }
 
 /// Renders the settings and what they imply. The setting `hinted_key` is highlighted.

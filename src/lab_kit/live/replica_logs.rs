@@ -124,8 +124,7 @@ impl LogRecorder {
         self.leaders.iter().for_each(|leadership| leader.push(leadership.from, leadership.leader));
         let servers = aligned_logs(&self.logs, n_cards, &committed_at(&results));
         let panel = Panel { hops: message_hops(&trace, glyph_of), servers, leader, speech, ..Panel::default() };
-        let times: Vec<(Tick, Option<Tick>)> =
-            results.iter().map(|results| (results.returned, results.lost_at)).collect();
+        let times: Vec<(Tick, Option<Tick>)> = results.iter().map(|result| (result.returned, result.lost_at)).collect();
         LiveViewModel {
             panels: vec![panel],
             results,
@@ -140,7 +139,7 @@ impl LogRecorder {
 /// least `period`.
 pub fn leader_workload(period: Tick) -> Round {
     let key = parse_builtin("x");
-    let turn = |client, request, after, pause| RoundRequest {
+    let round_request = |client, request, after, pause| RoundRequest {
         client,
         whom: RequestTarget::Leader,
         key,
@@ -149,7 +148,10 @@ pub fn leader_workload(period: Tick) -> Round {
         pause,
     };
     Round {
-        turns: vec![turn(0, Request::Count, None, Tick::ZERO), turn(1, Request::Read, Some(0), Tick(2_000))],
+        turns: vec![
+            round_request(0, Request::Count, None, Tick::ZERO),
+            round_request(1, Request::Read, Some(0), Tick(2_000)),
+        ],
         pause: Tick(3_000),
         period,
         ..Round::default()

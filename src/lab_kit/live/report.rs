@@ -24,14 +24,14 @@ pub fn live_report<C: LiveLab>(query: &str) -> Option<Report> {
 }
 
 /// Renders one instant of a live run, or returns `None` if the query is not in live mode.
-pub fn render_static<C: LiveLab>(request: &StaticViewProps) -> Option<Html> {
-    let config = C::from_query(&request.query).0;
+pub fn render_static<C: LiveLab>(props: &StaticViewProps) -> Option<Html> {
+    let config = C::from_query(&props.query).0;
     let scenario = config.scenario();
-    let (until, is_narrow) = (scenario.live.until?, request.viewport.is_narrow);
+    let (until, is_narrow) = (scenario.live.until?, props.viewport.is_narrow);
     let at = scenario.at.unwrap_or(until).min(until);
     let model = C::simulate(&phases(&config), until);
     let (current, actions) = (config_at(&config, at), user_actions(&config));
-    let picture = |(index, panel): (usize, &Panel)| {
+    let render_panel = |(index, panel): (usize, &Panel)| {
         let layout = Rc::new(current.layout(&model, index, at, is_narrow));
         let snapshot = ClusterSnapshot::at(panel, &layout, &actions, at, NEVER);
         let (width, height) = layout.size;
@@ -42,15 +42,15 @@ pub fn render_static<C: LiveLab>(request: &StaticViewProps) -> Option<Html> {
             </svg>
         }
     };
-    Some(html! { <>{ for model.panels.iter().enumerate().map(picture) }</> })
+    Some(html! { <>{ for model.panels.iter().enumerate().map(render_panel) }</> })
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.
 pub fn report_text<C: LiveLab>(model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
     let mut text = format!("A run that goes on, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(C::STRINGS.rows) {
-        let results = model.results[..model.n_results(now)].iter().filter(|results| results.row == row);
-        let sentences: Vec<&str> = results.map(|results| results.caption.as_str()).collect();
+        let results = model.results[..model.n_results(now)].iter().filter(|result| result.row == row);
+        let sentences: Vec<&str> = results.map(|result| result.caption.as_str()).collect();
         if !sentences.is_empty() {
             text.push_str(&format!("{name}:\n  {}\n", sentences.join("\n  ")));
         }

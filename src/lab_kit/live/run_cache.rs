@@ -139,11 +139,10 @@ pub mod testing {
 
     /// Serialises what is visible before a time: client results, delivered messages and stored values.
     fn visible_state(model: &LiveViewModel, before: Tick) -> String {
-        let results = model.results.iter().filter(|results| results.returned < before);
-        let results =
-            results.map(|ClientResult { row, invoked: asked, returned: heard, status: feeling, values, .. }| {
-                (row, asked, heard, feeling, values)
-            });
+        let results = model.results.iter().filter(|result| result.returned < before);
+        let results = results.map(|ClientResult { row, invoked, returned, status, values, .. }| {
+            (row, invoked, returned, status, values)
+        });
         let mut state = format!("{:?}\n", results.collect::<Vec<_>>());
         for panel in &model.panels {
             let hops = panel.hops.iter().filter(|hop| hop.lost.unwrap_or(hop.due) < before);

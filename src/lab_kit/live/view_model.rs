@@ -219,7 +219,7 @@ impl LiveViewModel {
         mut marks: Vec<(ClientResult, String)>,
         fingerprint: Rc<dyn Fn() -> String>,
     ) -> LiveViewModel {
-        marks.sort_by_key(|(results, _)| results.returned);
+        marks.sort_by_key(|(result, _)| result.returned);
         let (results, explanations): (Vec<ClientResult>, Vec<String>) = marks.into_iter().unzip();
         LiveViewModel {
             panels,
@@ -232,7 +232,7 @@ impl LiveViewModel {
 
     /// Returns how many operations have returned by `at`.
     pub fn n_results(&self, at: Tick) -> usize {
-        self.results.partition_point(|results| results.returned <= at)
+        self.results.partition_point(|result| result.returned <= at)
     }
 }
 

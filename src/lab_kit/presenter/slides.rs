@@ -165,14 +165,14 @@ impl Presentation {
     fn choices(&self, question: usize, is_open: bool, is_revealed: bool) -> Html {
         let step = self.steps[question];
         let order = (self.choice_order)(step);
-        let choices = Ballot {
+        let ballot = Ballot {
             votes: &self.votes,
             question,
             texts: order.iter().map(|nth| step.choices[*nth]).collect(),
             correct: order.iter().position(|nth| *nth == 0).filter(|_| is_revealed),
             is_open,
         };
-        choices.view()
+        ballot.view()
     }
 
     /// Returns the "next" button after the last step: the story's own ending if it has one, otherwise the next preset.
@@ -270,8 +270,8 @@ impl Presentation {
                 </li>
             }
         };
-        let (name, on_next) = content.next.unwrap_or_default();
-        let is_last = name.is_empty();
+        let (label, on_next) = content.next.unwrap_or_default();
+        let is_last = label.is_empty();
         html! {
             <section class={classes!("story", content.class, self.has_highlights.then_some("has-control"))} aria-label="Story">
                 <div class="say" aria-live="polite">{ content.headline }</div>
@@ -279,7 +279,7 @@ impl Presentation {
                 <div class="hall-bar">
                     <p class="story-moves">
                         <button type="button" class="primary" data-hall="next" hidden={is_last} onclick={on_next}>
-                            { dynamic_text(name) }
+                            { dynamic_text(label) }
                         </button>
                         <button type="button" data-hall="pause" hidden={content.pause.is_none()} onclick={content.pause}>
                             { PAUSE }

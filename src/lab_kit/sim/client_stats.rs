@@ -17,7 +17,7 @@ use super::conflicts::{CausalProtocol, Causality, Conflict};
 pub struct ClientStats {
     pub experiment: Experiment,
     pub conflicts: Rc<[Conflict]>,
-    pub shares: RequestCounts,
+    pub counts: RequestCounts,
     pub latency: Option<Latencies>,
 }
 
@@ -75,8 +75,8 @@ impl ClientStats {
     /// lazily loaded chunk.
     pub fn without_conflicts(experiment: Experiment) -> ClientStats {
         let recording = &*experiment.recording;
-        let (shares, latency) = (request_counts(recording), Latencies::from_operations(recording.operations()));
-        ClientStats { conflicts: Rc::from([]), shares, latency, experiment }
+        let (counts, latency) = (request_counts(recording), Latencies::from_operations(recording.operations()));
+        ClientStats { conflicts: Rc::from([]), counts, latency, experiment }
     }
 
     /// Returns the operations in order of invocation.

@@ -36,8 +36,8 @@ fn request_button(operation: &Operation, playhead: &Playhead) -> Html {
 }
 
 fn result_cell(stats: &ClientStats, operation: &Operation, first: &ClientStats) -> Html {
-    let Some(own) = stats.counterpart(operation, first.operations()) else { return Html::default() };
-    let (class, text) = strings::client_result(stats, own);
+    let Some(counterpart) = stats.counterpart(operation, first.operations()) else { return Html::default() };
+    let (class, text) = strings::client_result(stats, counterpart);
     html! { <span {class}>{ text }</span> }
 }
 

@@ -135,8 +135,8 @@ impl Causality {
             first.key == second.key && !self.depends_on(first.id, second.id) && !self.depends_on(second.id, first.id)
         };
         let is_superseded = |write: &Operation, other: &Operation| {
-            let followers = done.iter().filter(|later| later.id != write.id && self.depends_on(later.id, write.id));
-            followers.into_iter().any(|later| are_concurrent(later, other))
+            let successors = done.iter().filter(|later| later.id != write.id && self.depends_on(later.id, write.id));
+            successors.into_iter().any(|later| are_concurrent(later, other))
         };
         let mut pairs = Vec::new();
         for (at, first) in done.iter().enumerate() {
@@ -170,10 +170,10 @@ impl Causality {
             return Resolution::Lost(lost_write);
         }
         let is_set = all.iter().all(|(_, value)| matches!(value, Value::Set(_)));
-        let is_one = all.iter().all(|(_, value)| *value == all[0].1);
-        let has = |write: OpId| all.iter().any(|(held, _)| *held == write || self.depends_on(*held, write));
+        let all_equal = all.iter().all(|(_, value)| *value == all[0].1);
+        let has = |write: OpId| all.iter().any(|(stored, _)| *stored == write || self.depends_on(*stored, write));
         match (all.len() > 1, is_set) {
-            (true, _) if merges && (is_set || is_one) => Resolution::Merged,
+            (true, _) if merges && (is_set || all_equal) => Resolution::Merged,
             (true, _) => Resolution::Siblings,
             (false, true) => Resolution::Merged,
             (false, false) if has(first) && has(second) => Resolution::Replaced,
@@ -207,14 +207,14 @@ fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> V
         let original = original(trace, at);
         match (&trace.parcels[original], is_sent) {
             (Payload::Request(request), false) => {
-                if let Some(index_of) = index_of(request.op) {
-                    *replica_past |= 1 << index_of | client_past(index_of, writes, &pasts);
-                    pasts[index_of] = *replica_past;
+                if let Some(index) = index_of(request.op) {
+                    *replica_past |= 1 << index | client_past(index, writes, &pasts);
+                    pasts[index] = *replica_past;
                 }
             }
             (Payload::Answer(answer), true) if !P::IS_ORDERED_ON_REQUEST => {
-                if let Some(index_of) = index_of(answer.op) {
-                    pasts[index_of] = *replica_past;
+                if let Some(index) = index_of(answer.op) {
+                    pasts[index] = *replica_past;
                 }
             }
             (Payload::Peer(content), true) if at == original => {
@@ -230,8 +230,8 @@ fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> V
 
 /// Returns the writes that a write's client had already seen, together with their causal pasts.
 fn client_past(write: usize, writes: &[&Operation], pasts: &[WriteSet]) -> WriteSet {
-    let (after, is_whole) = (&writes[write].after, matches!(writes[write].action, Command::Write(_)));
-    let is_seen = |(_, other): &(usize, &&Operation)| is_whole && after.contains(&other.id);
+    let (after, is_overwrite) = (&writes[write].after, matches!(writes[write].action, Command::Write(_)));
+    let is_seen = |(_, other): &(usize, &&Operation)| is_overwrite && after.contains(&other.id);
     let seen = writes.iter().enumerate().filter(is_seen);
     seen.fold(0, |bits, (at, _)| bits | 1 << at | pasts[at])
 }

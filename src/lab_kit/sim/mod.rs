@@ -1,4 +1,6 @@
-//! Shared code for labs that run on the simulator. [`Experiment`] is a finished run with lazily computed verdicts.
+//! Shared code for labs that run on the simulator: scenarios, replay mode, result panels and the counterexample search.
+//!
+//! [`Experiment`] is a finished run with lazily computed verdicts.
 
 pub mod client_stats;
 pub mod comparison;
@@ -76,7 +78,7 @@ impl Experiment {
             !matches!(verdict.property, Property::Linearizable | Property::Converged | Property::OneLeader)
         };
         let verdicts = self.verdicts.get().into_iter().flatten().filter(is_client_visible);
-        let wrong =
+        let violations =
             verdicts.flat_map(|verdict| verdict.violations.iter().map(|violation| (verdict.property, violation)));
         let visible_at = |(property, violation): (Property, &Violation)| {
             let op = *violation.operations.first()?;
@@ -84,7 +86,7 @@ impl Experiment {
             let is_lost = property == Property::NoAckedWriteLost && matches!(operation.action, Command::Write(_));
             Some((op, operation.returned.filter(|_| is_lost).unwrap_or(violation.at)))
         };
-        wrong.filter_map(visible_at).collect()
+        violations.filter_map(visible_at).collect()
     }
 
     /// Runs a scenario. The first `n_homes` replicas store every key; the others store only hints.

@@ -27,8 +27,8 @@ pub fn sorted_verdicts(experiment: &Experiment) -> Vec<&Verdict> {
 
 /// Returns the verdicts in display order as lines, each with the time of its first violation.
 pub fn verdict_lines(experiment: &Experiment) -> Vec<VerdictLine> {
-    let remarks = strings::caveats(experiment);
-    sorted_verdicts(experiment).into_iter().map(|verdict| verdict_line(experiment, verdict, &remarks)).collect()
+    let caveats = strings::caveats(experiment);
+    sorted_verdicts(experiment).into_iter().map(|verdict| verdict_line(experiment, verdict, &caveats)).collect()
 }
 
 fn verdict_status(experiment: &Experiment, verdict: &Verdict) -> VerdictStatus {
@@ -40,7 +40,7 @@ fn verdict_status(experiment: &Experiment, verdict: &Verdict) -> VerdictStatus {
     }
 }
 
-fn verdict_line(experiment: &Experiment, verdict: &Verdict, remarks: &[(Property, String)]) -> VerdictLine {
+fn verdict_line(experiment: &Experiment, verdict: &Verdict, caveats: &[(Property, String)]) -> VerdictLine {
     let (first, status) = (verdict.violations.first(), verdict_status(experiment, verdict));
     let sentence = match first {
         Some(first) => {
@@ -50,8 +50,8 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, remarks: &[(Property
         None if status == VerdictStatus::NotTested => strings::untested(verdict.property).to_owned(),
         None => strings::guarantee(verdict.property).to_owned(),
     };
-    let remarks = remarks.iter().filter(|(property, _)| *property == verdict.property);
-    let sentence = remarks.fold(sentence, |so_far, (_, remark)| format!("{so_far} {remark}"));
+    let caveats = caveats.iter().filter(|(property, _)| *property == verdict.property);
+    let sentence = caveats.fold(sentence, |so_far, (_, caveat)| format!("{so_far} {caveat}"));
     let mut name = strings::property(verdict.property).to_owned();
     if verdict.property == Property::Available && status == VerdictStatus::Holds && !answers_all(experiment) {
         name.push_str(strings::BUT_CRASHED);

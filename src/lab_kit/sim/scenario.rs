@@ -93,8 +93,8 @@ struct StepsValue;
 impl<C: SimConfig> SettingValue<C> for StepsValue {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
         let (steps, errors) = parse_steps(text);
-        if let Some(errors) = errors.first() {
-            return Err(step_error_message(errors));
+        if let Some(error) = errors.first() {
+            return Err(step_error_message(error));
         }
         config.scenario_mut().steps = steps;
         Ok(())

@@ -41,7 +41,7 @@ pub fn fork(steps: &[Step], at: Tick, action: Action) -> Result<Vec<Step>, StepE
 fn names_message(action: &Action) -> bool {
     match action {
         Action::Drop(_) | Action::Duplicate(_) => true,
-        Action::Hold(wait) | Action::Release(Some(wait)) => matches!(wait, HoldTarget::Message(_)),
+        Action::Hold(target) | Action::Release(Some(target)) => matches!(target, HoldTarget::Message(_)),
         _ => false,
     }
 }
@@ -70,9 +70,9 @@ fn step_line(index: usize, step: &Step, steps: &[Step], playhead: &Playhead, on_
     let remove = {
         let (on_steps, steps) = (on_steps.clone(), steps.to_vec());
         Callback::from(move |_| {
-            let mut left = steps.clone();
-            left.remove(index);
-            on_steps.emit((left, false));
+            let mut remaining = steps.clone();
+            remaining.remove(index);
+            on_steps.emit((remaining, false));
         })
     };
     let text = step.to_string();
@@ -121,7 +121,7 @@ fn error_list(errors: &[String]) -> Html {
     if errors.is_empty() {
         return Html::default();
     }
-    let error_item = |(index, errors): (usize, &String)| html! { <li key={index}>{ message(errors) }</li> };
+    let error_item = |(index, error): (usize, &String)| html! { <li key={index}>{ message(error) }</li> };
     let n_more = errors.len().saturating_sub(ERRORS_MAX);
     html! {
         <ul class="faults">

@@ -57,8 +57,8 @@ pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
     match verdict.property {
         Property::NoAckedWriteLost => format!("Acknowledged writes lost: {n}"),
         Property::NoStaleRead => format!("Stale reads: {n}"),
-        Property::ReadYourWrites => format!("Read your writes: {}", kept_or_broken(verdict)),
-        Property::MonotonicReads => format!("Monotonic reads: {}", kept_or_broken(verdict)),
+        Property::ReadYourWrites => format!("Read your writes: {}", held_or_violated(verdict)),
+        Property::MonotonicReads => format!("Monotonic reads: {}", held_or_violated(verdict)),
         Property::Linearizable => format!(
             "Linearizable: {}",
             match verdict.finding {
@@ -72,12 +72,12 @@ pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
             let RequestCounts { n_asked, n_answered, .. } = request_counts(recording);
             format!("Requests answered: {n_answered} of {n_asked}")
         }
-        Property::ConsistentPrefix => format!("Consistent prefix: {}", kept_or_broken(verdict)),
+        Property::ConsistentPrefix => format!("Consistent prefix: {}", held_or_violated(verdict)),
         Property::OneLeader => format!("Split brain: {}", if verdict.is_violated() { "yes" } else { "no" }),
     }
 }
 
-fn kept_or_broken(verdict: &Verdict) -> &'static str {
+fn held_or_violated(verdict: &Verdict) -> &'static str {
     if verdict.is_violated() { "broken" } else { "kept" }
 }
 
@@ -102,15 +102,14 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
 /// Returns caveats that prevent a verdict from being read as more than it says.
 pub fn caveats(experiment: &Experiment) -> Vec<(Property, String)> {
     let (operations, mut caveats) = (experiment.recording.operations(), Vec::new());
-    let out_of_reach = experiment.unreachable_writes();
-    if !out_of_reach.is_empty() {
-        let named: Vec<String> = out_of_reach
-            .iter()
-            .filter_map(|write| operations.get(write.0 as usize))
-            .map(Operation::to_string)
-            .collect();
-        caveats
-            .push((Property::NoAckedWriteLost, format!("Out of reach, and not lost: {}. {WAITS}", named.join(", "))));
+    let unreachable = experiment.unreachable_writes();
+    if !unreachable.is_empty() {
+        let named: Vec<String> =
+            unreachable.iter().filter_map(|write| operations.get(write.0 as usize)).map(Operation::to_string).collect();
+        caveats.push((
+            Property::NoAckedWriteLost,
+            format!("Out of reach, and not lost: {}. {UNREACHABLE_NOTE}", named.join(", ")),
+        ));
     }
     let lost: Vec<OpId> = experiment.verdict(Property::NoAckedWriteLost).map(witnesses).unwrap_or_default();
     let is_replaced = |write: &&OpId| {
@@ -129,7 +128,7 @@ pub fn caveats(experiment: &Experiment) -> Vec<(Property, String)> {
     caveats
 }
 
-const WAITS: &str = "Only servers that are down have it, and the others can’t take over.";
+const UNREACHABLE_NOTE: &str = "Only servers that are down have it, and the others can’t take over.";
 const REPLACED_ONE: &str = "One of them had already been replaced by another lost write.";
 const REPLACED: &str = "had already been replaced by other lost writes.";
 const UNSEEN_LOSS: &str = "Linearizability judges only the answers, and no answer shows that a write is lost.";
@@ -242,8 +241,8 @@ pub fn and_others(n: usize) -> String {
 }
 
 /// Formats how many requests were answered, from the clients' point of view.
-pub fn answered(run: &ClientStats) -> String {
-    format!("{} of {}", run.shares.n_answered, run.shares.n_asked)
+pub fn answered(stats: &ClientStats) -> String {
+    format!("{} of {}", stats.counts.n_answered, stats.counts.n_asked)
 }
 
 /// Formats a duration in milliseconds.
@@ -252,22 +251,22 @@ pub fn duration(duration: Tick) -> String {
 }
 
 /// Formats the median latency.
-pub fn median(run: &ClientStats) -> String {
-    run.latency.map_or(NONE.to_owned(), |latency| duration(latency.median))
+pub fn median(stats: &ClientStats) -> String {
+    stats.latency.map_or(NONE.to_owned(), |latency| duration(latency.median))
 }
 
 /// Formats the maximum latency.
-pub fn slowest(run: &ClientStats) -> String {
-    run.latency.map_or(NONE.to_owned(), |latency| duration(latency.slowest))
+pub fn slowest(stats: &ClientStats) -> String {
+    stats.latency.map_or(NONE.to_owned(), |latency| duration(latency.slowest))
 }
 
 const NONE: &str = "none";
 
 /// Says whether the replicas converged.
-pub fn converged(run: &ClientStats) -> &'static str {
-    match run.experiment.verdict(Property::Converged) {
+pub fn converged(stats: &ClientStats) -> &'static str {
+    match stats.experiment.verdict(Property::Converged) {
         Some(verdict) if verdict.is_violated() => "no",
-        Some(verdict) if verdict.is_tested(run.operations()) => "yes",
+        Some(verdict) if verdict.is_tested(stats.operations()) => "yes",
         _ => "not tested",
     }
 }
@@ -301,17 +300,19 @@ fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
 }
 
 /// Returns the CSS class and text for the result that a client saw.
-pub fn client_result(run: &ClientStats, operation: &Operation) -> (&'static str, String) {
-    let (is_stale, is_lost) =
-        (run.is_violating(operation, Property::NoStaleRead), run.is_violating(operation, Property::NoAckedWriteLost));
+pub fn client_result(stats: &ClientStats, operation: &Operation) -> (&'static str, String) {
+    let (is_stale, is_lost) = (
+        stats.is_violating(operation, Property::NoStaleRead),
+        stats.is_violating(operation, Property::NoAckedWriteLost),
+    );
     let after = match operation.returned {
         Some(end) => format!(" · {}", duration(end - operation.invoked)),
         None => String::new(),
     };
     let answer = match &operation.outcome {
-        Outcome::Done(seen) if operation.action == Command::Read => values(seen, run.experiment.merges),
+        Outcome::Done(seen) if operation.action == Command::Read => values(seen, stats.experiment.merges),
         Outcome::Done(_) => "done".to_owned(),
-        Outcome::Declined(seen) => format!("declined: there is {}", values(seen, run.experiment.merges)),
+        Outcome::Declined(seen) => format!("declined: there is {}", values(seen, stats.experiment.merges)),
         Outcome::Refused { .. } => return ("refused", format!("✗ refused{after}")),
         Outcome::Failed { .. } => return ("refused", format!("✗ failed, and may still happen{after}")),
         Outcome::TimedOut => return ("refused", format!("✗ no answer{after}")),

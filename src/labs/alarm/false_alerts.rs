@@ -56,15 +56,15 @@ pub struct FalseAlertsProps {
 pub fn FalseAlerts(FalseAlertsProps { settings, is_open }: &FalseAlertsProps) -> Html {
     // Incident-free months do not depend on the error curve or the run length, so the key omits them.
     let key = Settings { curve: Vec::new(), per_hour: 0, end: Default::default(), ..settings.clone() };
-    let work = use_job((key, *is_open), || is_open.then(|| FalseAlertJob::new(settings)));
+    let job = use_job((key, *is_open), || is_open.then(|| FalseAlertJob::new(settings)));
     let table_row = |(per_hour, months): (u32, &Vec<u32>)| {
         let closed_form = strings::pages_closed_form(&Settings { per_hour, ..settings.clone() });
         row(crate::ui::format::format_thousands(per_hour.into()), vec![strings::pages_per_month(months), closed_form])
     };
-    let rows = work.output.iter().flat_map(|results| LOADS.into_iter().zip(results.iter())).map(table_row).collect();
+    let rows = job.output.iter().flat_map(|results| LOADS.into_iter().zip(results.iter())).map(table_row).collect();
     let children = vec![
         hint(strings::FALSE_ALERTS_HINT),
-        jobs::progress_bar(&work.progress, &strings::FALSE_ALERTS_JOB),
+        jobs::progress_bar(&job.progress, &strings::FALSE_ALERTS_JOB),
         table(strings::FALSE_ALERTS, &head(&strings::FALSE_ALERTS_HEAD), rows),
     ];
     panel("quiet", strings::FALSE_ALERTS, children)

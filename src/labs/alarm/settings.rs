@@ -5,7 +5,9 @@ use faultline_model::tick::Tick;
 
 use super::strings;
 use crate::lab_kit::prometheus_rules::percent;
-use crate::lab_kit::service_inputs::{LOAD_RANGE as OWN_LOADS, NumberInput, PER_SECOND, SentencePart, ServiceInputs};
+use crate::lab_kit::service_inputs::{
+    LOAD_RANGE as PER_SECOND_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs,
+};
 use crate::lab_kit::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, SeedSetting, Setting, SettingValue,
     SliderSetting, fingerprint_field, lens, row,
@@ -65,7 +67,7 @@ impl AlarmConfig {
     }
 
     fn per_s(&self) -> u32 {
-        ((self.run.per_hour + HOUR_S / 2) / HOUR_S).clamp(OWN_LOADS[0], OWN_LOADS[1])
+        ((self.run.per_hour + HOUR_S / 2) / HOUR_S).clamp(PER_SECOND_RANGE[0], PER_SECOND_RANGE[1])
     }
 
     fn set_per_s(&mut self, per_s: u32) {
@@ -77,7 +79,7 @@ const SERVICE_INPUTS: ServiceInputs<AlarmConfig> = ServiceInputs {
     sentence: &[
         SentencePart::Input(NumberInput {
             key: "load",
-            range: OWN_LOADS,
+            range: PER_SECOND_RANGE,
             get: AlarmConfig::per_s,
             set: AlarmConfig::set_per_s,
         }),
@@ -96,7 +98,7 @@ struct Load;
 impl SettingValue<AlarmConfig> for Load {
     fn read(&self, config: &mut AlarmConfig, text: &str) -> Result<(), String> {
         match text.trim().strip_suffix(PER_SECOND) {
-            Some(per_s) => config.set_per_s(parse_integer(per_s, OWN_LOADS[0], OWN_LOADS[1])?),
+            Some(per_s) => config.set_per_s(parse_integer(per_s, PER_SECOND_RANGE[0], PER_SECOND_RANGE[1])?),
             None => (config.run.per_hour, config.is_per_second) = (parse_integer(text, 1, LOAD_MAX)?, false),
         }
         Ok(())

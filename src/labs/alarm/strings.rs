@@ -112,13 +112,13 @@ fn window_name(window: Tick) -> &'static str {
 /// Describes the paging threshold for the user's own request rate.
 pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
     let rules = ALL.iter().zip(settings.has_rule);
-    let Some((rule, _)) = rules.into_iter().find(|(rule, has_it)| rule.is_page && *has_it) else {
+    let Some((rule, _)) = rules.into_iter().find(|(rule, is_enabled)| rule.is_page && *is_enabled) else {
         return DerivedMetrics { headline: "Nobody is woken.".to_owned(), is_bad: true, detail: NO_RULE.to_owned() };
     };
     let hours = rule.long.0 / Tick::HOUR.0;
     let failed = u64::from(settings.per_hour) * hours * u64::from(threshold_ppm(settings, rule)) / 1_000_000;
-    let figure = format!("{} failures in {} wake somebody.", format_thousands(failed), long_window(rule.long));
-    DerivedMetrics { headline: figure, is_bad: false, detail: explain_burn_rate(settings, rule) }
+    let headline = format!("{} failures in {} wake somebody.", format_thousands(failed), long_window(rule.long));
+    DerivedMetrics { headline, is_bad: false, detail: explain_burn_rate(settings, rule) }
 }
 
 /// Describes a rule's condition, in terms of budget spent, and its action.
@@ -144,8 +144,8 @@ pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, 
         span(at),
         share(failing_ppm)
     );
-    for RuleStatus { label: says, .. } in rules.iter().filter(|rule| rule.is_firing) {
-        description += &format!(" {}.", says.join(" "));
+    for RuleStatus { label, .. } in rules.iter().filter(|rule| rule.is_firing) {
+        description += &format!(" {}.", label.join(" "));
     }
     description
 }
@@ -251,13 +251,13 @@ fn reset_time(metrics: &AlertMetrics) -> String {
 
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, metrics: &AlertMetrics) -> Vec<[String; 2]> {
-    let woken = match (metrics.incident, metrics.detection_time) {
+    let detection = match (metrics.incident, metrics.detection_time) {
         (None, _) => "there is no trouble".to_owned(),
         (_, None) => "nobody".to_owned(),
         (_, Some(after)) => format!("after {}", span(after)),
     };
     let all = [
-        ("Somebody is woken", woken),
+        ("Somebody is woken", detection),
         ("The alarm rings on after the errors for", reset_time(metrics)),
         ("False alarms", metrics.n_false_alerts.to_string()),
         ("Used up of what may fail in 30 days", permille(metrics.used_permille)),

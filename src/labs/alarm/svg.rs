@@ -40,14 +40,9 @@ impl AlertRenderer {
     }
 
     /// Renders the run at time `at`. `playhead` animates the chart, and `overlay` renders on top of it.
-    pub fn render(
-        &self,
-        render: Tick,
-        playhead: Option<&Playhead>,
-        overlay: impl FnOnce(&'static Layout) -> Html,
-    ) -> Html {
+    pub fn render(&self, at: Tick, playhead: Option<&Playhead>, overlay: impl FnOnce(&'static Layout) -> Html) -> Html {
         let Layout { width, height, is_tall, .. } = *self.layout;
-        let snapshot = snapshot(&self.settings, &self.outcome, render);
+        let snapshot = snapshot(&self.settings, &self.outcome, at);
         html! {
             <svg class="people-picture alarm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {width} {height}")}>
@@ -56,19 +51,19 @@ impl AlertRenderer {
                 { self.budget_jar(&snapshot) }
                 { for (0..).zip(&snapshot.rules).map(|(nth, status)| self.rule_status(nth, status)) }
                 { self.ben(&snapshot) }
-                { self.chart(render, playhead) }
+                { self.chart(at, playhead) }
                 { overlay(self.layout) }
             </svg>
         }
     }
 
     fn phone(&self, mood: Expression) -> Html {
-        let rings = mood == Expression::Bad;
+        let is_ringing = mood == Expression::Bad;
         let at = if self.layout.is_tall { "translate(94 74) scale(0.55)" } else { "translate(184 196)" };
         html! {
-            <g class={if rings { "phone rings" } else { "phone" }} transform={at}>
+            <g class={if is_ringing { "phone rings" } else { "phone" }} transform={at}>
                 <path d={PHONE} />
-                <path class="waves" d={if rings { WAVES } else { "" }} />
+                <path class="waves" d={if is_ringing { WAVES } else { "" }} />
             </g>
         }
     }
@@ -168,13 +163,13 @@ impl AlertRenderer {
 
     /// Renders the paths that the playhead reveals.
     fn lines(&self) -> Html {
-        let Curves { area, pages: calls, tickets, page_markers: begins, .. } = &self.curves;
+        let Curves { area, pages, tickets, page_markers, .. } = &self.curves;
         html! {
             <>
                 <path class="area" d={area.clone()} />
-                <path class="calls" d={calls.clone()} />
+                <path class="calls" d={pages.clone()} />
                 <path class="tickets" d={tickets.clone()} />
-                <path class="call" d={begins.clone()} />
+                <path class="call" d={page_markers.clone()} />
             </>
         }
     }

@@ -61,8 +61,8 @@ pub fn render_tabs(props: &AlarmTabProps) -> Html {
     props.render_tabs(&TABS)
 }
 
-fn false_alerts_tab(AlarmTabProps { run, page: stage }: &AlarmTabProps) -> Html {
-    let is_open = stage.layout.is_open(FALSE_ALERTS_TAB);
+fn false_alerts_tab(AlarmTabProps { run, page }: &AlarmTabProps) -> Html {
+    let is_open = page.layout.is_open(FALSE_ALERTS_TAB);
     client_only(|| html! { <FalseAlerts settings={run.session.config.run.clone()} {is_open} /> })
 }
 
@@ -77,11 +77,11 @@ fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }
     let rules = rules.map(|[rule, after, formula]| row(rule, vec![after, formula]));
     let worst = settings.curve.iter().map(|segment| segment.failing_ppm).max().unwrap_or_default();
     let times = strings::response_times(worst).into_iter().map(|[name, time]| row(name, vec![time]));
-    let chosen = RULES.iter().zip(settings.has_rule).find(|(_, has_it)| *has_it);
-    let pace =
-        chosen.map_or_else(placeholder, |(rule, _)| paragraph(prometheus_rules::explain_burn_rate(settings, rule)));
+    let first_enabled = RULES.iter().zip(settings.has_rule).find(|(_, is_enabled)| *is_enabled);
+    let burn_rate = first_enabled
+        .map_or_else(placeholder, |(rule, _)| paragraph(prometheus_rules::explain_burn_rate(settings, rule)));
     let by_rule = vec![
-        pace,
+        burn_rate,
         hint(strings::BY_RULE_HINT),
         table(strings::BY_RULE, &head(&strings::BY_RULE_HEAD), rules.collect()),
     ];

@@ -18,8 +18,12 @@ use crate::ui::viewport::{Viewport, use_viewport};
 use crate::ui::widgets::placeholder;
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
-    TimelinePageSpec { class: "simulated alarm", at: AT, chosen: &["errors", "load", "short"], on_end: CHALLENGES_TAB };
+static PAGE_SPEC: TimelinePageSpec<AlarmConfig> = TimelinePageSpec {
+    class: "simulated alarm",
+    at: AT,
+    sidebar_keys: &["errors", "load", "short"],
+    end_tab: CHALLENGES_TAB,
+};
 
 lazy_view! { static GUARANTEES: AlarmTabProps = alarm_tabs::alarm_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }
@@ -43,20 +47,20 @@ pub fn AlarmLab() -> Html {
         PreparedRun { trace_index: trace_index(run, &outcome), metrics: Rc::new(metrics), renderer, outcome }
     });
     let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
-    let stage = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
-    let playhead = &stage.playhead;
+    let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
+    let playhead = &page.playhead;
     let picture = prepared.renderer.render(playhead.at, Some(playhead), |layout| curve_editor(&session, layout));
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
-    let props = AlarmTabProps { run, page: stage.clone() };
-    let parts = TimelineSlots {
-        picture,
-        work: placeholder(),
+    let props = AlarmTabProps { run, page: page.clone() };
+    let slots = TimelineSlots {
+        visualisation: picture,
+        progress_bar: placeholder(),
         is_settled: true,
         guarantees: guarantees.render(&props),
         is_checked: !playhead.is_playing,
         tabs: tabs.render(&props),
     };
-    stage.view(&props.run.session, &PAGE_SPEC, parts)
+    page.view(&props.run.session, &PAGE_SPEC, slots)
 }
 
 /// Renders the static visualisation for a configuration.

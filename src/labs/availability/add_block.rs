@@ -31,7 +31,7 @@ const KINDS: [(&str, &str); 7] = [
 ];
 
 /// Creates a component with a fresh name and a typical availability.
-pub fn new_part(diagram: &Diagram, stem: &str) -> ComponentRef {
+pub fn new_component(diagram: &Diagram, stem: &str) -> ComponentRef {
     let stem: Name = parse_builtin(stem);
     ComponentRef::New(diagram.fresh_name(&stem), parse_builtin("99.9%"))
 }
@@ -85,7 +85,7 @@ pub fn plus_buttons(diagram: &Diagram, vm: &ViewModel, direction: Direction, on_
 /// Renders the choice of component to insert. `on_close` cancels.
 pub fn component_picker(context: &EditorContext, point: &InsertPoint, on_close: Callback<MouseEvent>) -> Html {
     let kind = |(stem, name): (&'static str, &'static str)| {
-        let part = new_part(&context.session.config.diagram, stem);
+        let part = new_component(&context.session.config.diagram, stem);
         let edit = match point.clone() {
             InsertPoint::Before(path) => Edit::InsertBefore { path, part },
             InsertPoint::After(path) => Edit::InsertAfter { path, part },
@@ -93,8 +93,8 @@ pub fn component_picker(context: &EditorContext, point: &InsertPoint, on_close: 
         button(name, context.on_edit.reform(move |_: MouseEvent| edit.clone()))
     };
     html! {
-        <section class="panel adding" aria-label={strings::WHAT_COMES}>
-            <h2>{ strings::WHAT_COMES }</h2>
+        <section class="panel adding" aria-label={strings::PICKER_HEADING}>
+            <h2>{ strings::PICKER_HEADING }</h2>
             <p class="tools">{ for KINDS.into_iter().map(kind) }</p>
             <p><button type="button" class="plain" onclick={on_close}>{ strings::CANCEL }</button></p>
         </section>

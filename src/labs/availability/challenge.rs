@@ -26,7 +26,12 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
         }
         "component_availability_max" => {
             let best = probability()?;
-            let is_met = config.diagram.specs().values().map(Probability::from_spec).all(|own| own.down >= best.down);
+            let is_met = config
+                .diagram
+                .specs()
+                .values()
+                .map(Probability::from_spec)
+                .all(|component| component.down >= best.down);
             (strings::goal_component(value), is_met)
         }
         "needs" => {

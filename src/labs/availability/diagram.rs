@@ -87,18 +87,18 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
         _ if is_small(&vm) => "small",
         _ => "",
     };
-    let placed = result_label::label_layout_with_ana(&vm, props.direction, &props.outcome);
-    let [left, top, width, height] = placed.view;
+    let label_layout = result_label::label_layout_with_ana(&vm, props.direction, &props.outcome);
+    let [left, top, width, height] = label_layout.view;
     html! {
         <div class={classes!("picture", size)}>
             <svg width={width.to_string()} height={height.to_string()}
                 viewBox={format!("{left} {top} {width} {height}")} class="diagram">
                 { result_label::ana(&vm, props.direction) }
                 { wires(&vm) }
-                <g ref={tree} role="tree" aria-label={strings::PICTURE_LABEL} {onkeydown}>
+                <g ref={tree} role="tree" aria-label={strings::DIAGRAM_LABEL} {onkeydown}>
                     { for vm.blocks.iter().map(item) }
                 </g>
-                { result_label::render(&placed, props.direction, &props.outcome) }
+                { result_label::render(&label_layout, props.direction, &props.outcome) }
                 { for props.on_add.iter().map(|on_add| plus_buttons(&props.diagram, &vm, props.direction, on_add)) }
             </svg>
         </div>

@@ -36,7 +36,7 @@ pub fn downtime_calendar(system: Probability, before: Probability, direction: Di
         };
         html! { <text key={at} x={x.to_string()} y={y.to_string()}>{ name }</text> }
     };
-    let [whole, down, saved] =
+    let [ordinary, down, saved] =
         squares([system, before].map(|availability| availability.downtime(Period::Year)), is_narrow);
     html! {
         <figure class={classes!("days", is_narrow.then_some("tall"))}>
@@ -44,7 +44,7 @@ pub fn downtime_calendar(system: Probability, before: Probability, direction: Di
             <svg viewBox={format!("-1 0 {width} {height}")} aria-hidden="true">
                 // On a phone only every other row has space for a name.
                 { for MONTHS.into_iter().enumerate().step_by(1 + usize::from(is_narrow)).map(month) }
-                <path class="day" d={whole} />
+                <path class="day" d={ordinary} />
                 <path class="saved" d={saved} />
                 <path class="down" d={down} />
             </svg>
@@ -54,7 +54,7 @@ pub fn downtime_calendar(system: Probability, before: Probability, direction: Di
 
 /// Returns three paths: the ordinary days, the downtime, and the days saved since `before`.
 fn squares([down, before]: [Tick; 2], is_narrow: bool) -> [String; 3] {
-    let [mut whole, mut red, mut saved] = [const { String::new() }; 3];
+    let [mut ordinary, mut red, mut saved] = [const { String::new() }; 3];
     for nth in 0..N_DAYS {
         // Scatter the days over the year. 365 and 149 are coprime, so each day occurs once.
         let [x, y] = day_position((nth * 149 + 24) % N_DAYS, is_narrow);
@@ -64,7 +64,7 @@ fn squares([down, before]: [Tick; 2], is_narrow: bool) -> [String; 3] {
         if lost == 0 && before.0 > from {
             saved += &square;
         } else {
-            whole += &square;
+            ordinary += &square;
         }
         if lost > 0 {
             // Keep even an outage of seconds visible.
@@ -72,7 +72,7 @@ fn squares([down, before]: [Tick; 2], is_narrow: bool) -> [String; 3] {
             red += &format!("M{x} {}h{SIDE}v{part}h-{SIDE}z", y + SIDE - part);
         }
     }
-    [whole, red, saved]
+    [ordinary, red, saved]
 }
 
 /// Returns the position of a day, counted from 0.
@@ -96,8 +96,8 @@ mod tests {
     fn red_days_sum_to_the_downtime_and_saved_days_are_dashed() {
         let days = |n: u64| Tick(n * DAY + DAY / 2);
         for is_narrow in [false, true] {
-            let [whole, red, saved] = squares([days(3), days(7)], is_narrow);
-            assert_eq!([&whole, &red, &saved].map(|path| path.matches('M').count()), [361, 4, 4]);
+            let [ordinary, red, saved] = squares([days(3), days(7)], is_narrow);
+            assert_eq!([&ordinary, &red, &saved].map(|path| path.matches('M').count()), [361, 4, 4]);
             assert_eq!(red.matches(&format!("v{SIDE}h")).count(), 3, "three whole days: {red}");
         }
     }

@@ -6,7 +6,7 @@ use faultline_model::block_diagram::{Block, ComponentRef, Diagram, Edit, Name, N
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::add_block::new_part;
+use super::add_block::new_component;
 use super::context::EditorContext;
 use super::input_mode::InputMode;
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
@@ -19,7 +19,7 @@ use crate::ui::widgets::{button, hint, placeholder, select, tool_button};
 pub fn toolbar(context: &EditorContext) -> Html {
     let diagram = &context.session.config.diagram;
     let path = context.selection.clone();
-    let part = || new_part(diagram, "part");
+    let part = || new_component(diagram, "part");
     let replicate = match diagram.block(&path) {
         Some(Block::Replicas { k, n, .. }) => Edit::Replicate { path: path.clone(), k: *k, n: n.saturating_add(1) },
         _ => Edit::Replicate { path: path.clone(), k: 1, n: 2 },

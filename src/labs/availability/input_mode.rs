@@ -43,13 +43,15 @@ impl InputMode {
     pub fn format(self, spec: &Spec, default_mttr: Tick) -> String {
         let availability = Probability::from_spec(spec);
         let mttr = spec.mttr().unwrap_or(default_mttr);
-        let own = spec.mttr().map(|mttr| format!(" mttr {}", mttr.compact())).unwrap_or_default();
+        let mttr_suffix = spec.mttr().map(|mttr| format!(" mttr {}", mttr.compact())).unwrap_or_default();
         match self {
-            InputMode::Percent => format!("{}%{own}", availability.percent()),
-            InputMode::Nines => format!("{} nines{own}", fixed(availability.nines().min(18.0), 2)),
-            InputMode::Downtime => format!("down {}/year{own}", rounded(availability.downtime(Period::Year)).compact()),
+            InputMode::Percent => format!("{}%{mttr_suffix}", availability.percent()),
+            InputMode::Nines => format!("{} nines{mttr_suffix}", fixed(availability.nines().min(18.0), 2)),
+            InputMode::Downtime => {
+                format!("down {}/year{mttr_suffix}", rounded(availability.downtime(Period::Year)).compact())
+            }
             InputMode::Mtbf => {
-                let mtbf = mtbf::at_repair_time(availability, mttr).map_or(Tick::MAX_TYPED, |rhythm| rhythm.mtbf);
+                let mtbf = mtbf::at_repair_time(availability, mttr).map_or(Tick::MAX_TYPED, |rates| rates.mtbf);
                 format!("mtbf {} mttr {}", rounded(mtbf).compact(), mttr.compact())
             }
         }

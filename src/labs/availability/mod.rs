@@ -58,9 +58,9 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = availability_static::availability_static(render_static); }
 
 /// Renders a scenario without interaction.
-fn render_static(request: &StaticViewProps) -> Html {
-    let direction = if request.viewport.is_narrow { Direction::Down } else { Direction::Across };
-    static_view::static_diagram(&AvailabilityConfig::from_query(&request.query).0, direction)
+fn render_static(props: &StaticViewProps) -> Html {
+    let direction = if props.viewport.is_narrow { Direction::Down } else { Direction::Across };
+    static_view::static_diagram(&AvailabilityConfig::from_query(&props.query).0, direction)
 }
 
 /// The sections that an embedding page can hide: CSS class and heading.

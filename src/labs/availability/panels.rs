@@ -62,10 +62,10 @@ fn beta_field(context: &EditorContext, exact: &Evaluation) -> Html {
 pub fn replicas(context: &EditorContext) -> Html {
     let config = &context.session.config;
     let names = config.diagram.names();
-    let Some(name) = config.chosen_part().or_else(|| names.first().cloned()) else { return placeholder() };
-    let own = config.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
+    let Some(name) = config.chosen_component().or_else(|| names.first().cloned()) else { return placeholder() };
+    let component = config.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
     let target = strings::target(config);
-    let answer = replicas_for_target(own, config.needed, common_cause(config), target);
+    let answer = replicas_for_target(component, config.needed, common_cause(config), target);
     let count = |(n, availability): &(u8, Probability)| {
         let reached = if availability.down <= target.down { strings::REACHED } else { "" };
         row(strings::k_of_n(config.needed, *n), vec![strings::percent(*availability), reached.to_owned()])
@@ -84,8 +84,8 @@ pub fn replicas(context: &EditorContext) -> Html {
 }
 
 fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Html {
-    let parts = names.iter().map(|name| (name.to_string(), name.to_string())).collect();
-    let on_part = {
+    let options = names.iter().map(|name| (name.to_string(), name.to_string())).collect();
+    let on_select = {
         let context = context.clone();
         Callback::from(move |value: String| {
             let part = names.iter().find(|name| name.as_str() == value).cloned();
@@ -94,7 +94,7 @@ fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Ht
     };
     html! {
         <div class="fields inline">
-            { select(strings::COMPONENT, parts, name.as_str(), on_part) }
+            { select(strings::COMPONENT, options, name.as_str(), on_select) }
             { field(&context.session, "need") }
             { field(&context.session, "target") }
         </div>
@@ -106,9 +106,9 @@ pub fn reliability_panel(run: &AvailabilityRun) -> Html {
     let Ok(exact) = &run.exact else { return placeholder() };
     let system = exact.system;
     let rate = |(name, per_year): (&'static str, f64)| match same_availability(system, per_year) {
-        Some(rhythm) => {
-            let month = reliability(rhythm.mtbf, Tick::MONTH);
-            let times = [rhythm.mttr, rhythm.mtbf].map(|tick| tick.to_string());
+        Some(rates) => {
+            let month = reliability(rates.mtbf, Tick::MONTH);
+            let times = [rates.mttr, rates.mtbf].map(|tick| tick.to_string());
             row(name, times.into_iter().chain([strings::percent_rounded(month)]).collect())
         }
         None => row(name, vec![strings::NONE.to_owned(); 3]),
@@ -129,7 +129,7 @@ pub fn reliability_panel(run: &AvailabilityRun) -> Html {
 pub fn nines(run: &AvailabilityRun) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
     let nines = |n: u32| {
-        let availability = Probability::from_down(strings::tenth_to_the(n));
+        let availability = Probability::from_down(strings::ten_to_the_minus(n));
         let is_here = system.is_some_and(|system| strings::whole_nines(system) == Some(n));
         Row {
             class: if is_here { "here" } else { "" },

@@ -45,9 +45,9 @@ impl Role {
     fn from_name(name: &Name) -> Role {
         let name = name.as_str().to_lowercase();
         let mut words = name.split(|c: char| !c.is_alphabetic());
-        let is_one = |word: &str, affix: &&str| word.starts_with(affix) || word.ends_with(affix);
+        let has_affix = |word: &str, affix: &&str| word.starts_with(affix) || word.ends_with(affix);
         let found =
-            words.find_map(|word| ROLE_NAMES.iter().find(|(_, all)| all.iter().any(|affix| is_one(word, affix))));
+            words.find_map(|word| ROLE_NAMES.iter().find(|(_, all)| all.iter().any(|affix| has_affix(word, affix))));
         found.map_or(Role::Other, |(role, _)| *role)
     }
 }
@@ -100,7 +100,7 @@ mod tests {
 
     fn questions(text: &str) -> Vec<String> {
         let diagram: Diagram = text.parse().expect("notation");
-        redundancy_prompts(&diagram).into_iter().map(|ask| ask.question).collect()
+        redundancy_prompts(&diagram).into_iter().map(|prompt| prompt.question).collect()
     }
 
     #[test]

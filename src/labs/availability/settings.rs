@@ -54,7 +54,7 @@ impl Default for AvailabilityConfig {
 
 impl AvailabilityConfig {
     /// Returns the replica calculator's component, if the diagram still has it.
-    pub fn chosen_part(&self) -> Option<Name> {
+    pub fn chosen_component(&self) -> Option<Name> {
         self.part.clone().filter(|part| self.diagram.names().contains(part))
     }
 }
@@ -88,7 +88,7 @@ impl Config for AvailabilityConfig {
             &TextSetting { lens: lens!(mttr), parse: parse_mttr, format: |mttr| mttr.compact(), control: TEXT_FIELD },
         ),
         row("target", strings::TARGET_PERCENT, &PercentSetting { lens: lens!(target) }),
-        row("part", strings::COMPONENT, &PartValue),
+        row("part", strings::COMPONENT, &ComponentValue),
         row("need", strings::NEEDED, &NeededValue),
         row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
     ];
@@ -109,9 +109,9 @@ fn parse_mttr(text: &str) -> Result<Tick, String> {
 }
 
 /// The `part` setting: the name of the replica calculator's component.
-struct PartValue;
+struct ComponentValue;
 
-impl SettingValue<AvailabilityConfig> for PartValue {
+impl SettingValue<AvailabilityConfig> for ComponentValue {
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
         let part = config.diagram.names().into_iter().find(|name| name.as_str() == text);
         let part = part.ok_or_else(|| format!("the diagram has no component `{}`", truncate(text)))?;
@@ -120,7 +120,7 @@ impl SettingValue<AvailabilityConfig> for PartValue {
     }
 
     fn write(&self, config: &AvailabilityConfig) -> String {
-        config.chosen_part().as_ref().map(Name::to_string).unwrap_or_default()
+        config.chosen_component().as_ref().map(Name::to_string).unwrap_or_default()
     }
 
     fn control(&self, _: &AvailabilityConfig) -> Control {

@@ -16,7 +16,7 @@ pub fn static_diagram(config: &AvailabilityConfig, direction: Direction) -> Html
     let lines = result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system));
     let layout = result_label::label_layout(&vm, direction, &lines);
     let [left, top, width, height] = layout.view;
-    let label = format!("{}: {}. {}", strings::PICTURE_LABEL, config.diagram, lines.join(", "));
+    let label = format!("{}: {}. {}", strings::DIAGRAM_LABEL, config.diagram, lines.join(", "));
     html! {
         <svg width={width.to_string()} height={height.to_string()} class="diagram" role="img" aria-label={label}
             viewBox={format!("{left} {top} {width} {height}")}>

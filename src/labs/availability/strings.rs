@@ -15,9 +15,9 @@ use super::settings::AvailabilityConfig;
 use crate::ui::format::{fixed, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";
-pub const PICTURE_LABEL: &str = "Block diagram";
+pub const DIAGRAM_LABEL: &str = "Block diagram";
 pub const CHANGE: &str = "Change the diagram";
-pub const PICTURE_HINT: &str = "Click a part, or use the arrow keys. Esc selects the group around a part, and Enter goes into a group. Alt and an arrow key move a part. Delete removes it.";
+pub const DIAGRAM_HINT: &str = "Click a part, or use the arrow keys. Esc selects the group around a part, and Enter goes into a group. Alt and an arrow key move a part. Delete removes it.";
 pub const NOTATION_LABEL: &str = "The same diagram as text";
 pub const NOTATION_HINT: &str =
     "a 99% > b 3 nines is a series, and a | b is parallel. 2 of 3 a means three replicas, of which two are needed.";
@@ -42,10 +42,10 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
     match block {
         Block::Component(name) => match diagram.spec(name) {
             // Start with the visible text, so that voice control can address the block.
-            Some(spec) if spec_words(spec) == spec_short(spec) => {
+            Some(spec) if spec_long(spec) == spec_short(spec) => {
                 format!("{}, {}", component_label(name), spec_short(spec))
             }
-            Some(spec) => format!("{}, {}: {}", component_label(name), spec_short(spec), spec_words(spec)),
+            Some(spec) => format!("{}, {}: {}", component_label(name), spec_short(spec), spec_long(spec)),
             None => component_label(name),
         },
         Block::Series(members) if is_root => format!("the whole system, {} blocks in series", members.len()),
@@ -71,7 +71,7 @@ pub fn kind_name(block: &Block) -> String {
 }
 
 /// Formats a component's availability in full.
-pub fn spec_words(spec: &Spec) -> String {
+pub fn spec_long(spec: &Spec) -> String {
     match spec {
         Spec::Percent { up, .. } => format!("{up}\u{a0}%"),
         Spec::Nines { nines, .. } => format!("{nines} nines"),
@@ -254,11 +254,11 @@ pub fn down_a_year(system: Probability) -> String {
 /// Ana's speech bubble at the start of the diagram.
 pub const ORDER: &str = "I’ll buy it";
 /// The hint below the story while nothing is selected.
-pub const PRESS: &str = "Press a part to change it, or to draw a system of your own.";
+pub const SELECT_HINT: &str = "Press a part to change it, or to draw a system of your own.";
 
 // --- Adding blocks, and redundancy prompts
 
-pub const WHAT_COMES: &str = "What comes here?";
+pub const PICKER_HEADING: &str = "What comes here?";
 pub const CANCEL: &str = "Cancel";
 pub const ADD_SPARE: &str = "Add a spare";
 pub const REMOVE_IT: &str = "Remove it";
@@ -276,7 +276,7 @@ pub fn add_here(diagram: &Diagram, point: &InsertPoint) -> String {
 }
 
 /// Joins names for a sentence: `a, b and c`.
-fn listed(names: &[Name]) -> String {
+fn join_names(names: &[Name]) -> String {
     let names: Vec<String> = names.iter().map(component_label).collect();
     match names.split_last() {
         Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
@@ -285,11 +285,11 @@ fn listed(names: &[Name]) -> String {
 }
 
 pub fn ask_members(names: &[Name]) -> String {
-    format!("How many of {} must work, to carry all the load?", listed(names))
+    format!("How many of {} must work, to carry all the load?", join_names(names))
 }
 
-pub fn ask_replicas(of: &Name) -> String {
-    format!("How many {} must work, to carry all the load?", component_label(of))
+pub fn ask_replicas(name: &Name) -> String {
+    format!("How many {} must work, to carry all the load?", component_label(name))
 }
 
 pub fn ask_spare(one: &Name, other: &Name) -> String {
@@ -350,12 +350,12 @@ pub fn input_mode_hint(mode: InputMode) -> &'static str {
 pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
     let probability = Probability::from_spec(spec);
     let mttr = spec.mttr().unwrap_or(default_mttr);
-    let rhythm = match at_repair_time(probability, mttr) {
-        Some(rhythm) => format!("fails every {}, repaired in {mttr} on average", rhythm.mtbf),
+    let failure_text = match at_repair_time(probability, mttr) {
+        Some(failure_text) => format!("fails every {}, repaired in {mttr} on average", failure_text.mtbf),
         None => "never fails".to_owned(),
     };
     let down = downtime(probability, Period::Year);
-    format!("{} · {} nines · down {down} a year · {rhythm}", percent(probability), nines(probability))
+    format!("{} · {} nines · down {down} a year · {failure_text}", percent(probability), nines(probability))
 }
 
 /// Formats a notation error with its position.
@@ -535,7 +535,7 @@ pub fn reliability_intro(system: Probability) -> String {
 }
 
 /// Returns 10⁻ⁿ, for the rows of the table of nines.
-pub fn tenth_to_the(n: u32) -> f64 {
+pub fn ten_to_the_minus(n: u32) -> f64 {
     [1.0, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6].get(n as usize).copied().unwrap_or(1e-7)
 }
 
@@ -543,8 +543,8 @@ pub fn tenth_to_the(n: u32) -> f64 {
 pub fn whole_nines(probability: Probability) -> Option<u32> {
     (1..=6)
         .rev()
-        .find(|n| probability.down <= tenth_to_the(*n))
-        .filter(|n| *n < 6 || probability.down > tenth_to_the(7))
+        .find(|n| probability.down <= ten_to_the_minus(*n))
+        .filter(|n| *n < 6 || probability.down > ten_to_the_minus(7))
 }
 
 /// Describes the `availability_min` condition.

@@ -77,8 +77,8 @@ pub fn AvailabilityLab() -> Html {
         Err(_) => Vec::new(),
     };
     // If all components tie, marking them says nothing.
-    let n_parts = config.diagram.names().len();
-    let weakest = if weakest.len() < n_parts { weakest } else { Vec::new() };
+    let n_components = config.diagram.names().len();
+    let weakest = if weakest.len() < n_components { weakest } else { Vec::new() };
     let context =
         EditorContext { session: session.clone(), selection: selected.clone(), direction, on_select, on_edit };
     let on_end = layout.open_tab_callback(CHALLENGES_TAB);
@@ -109,14 +109,14 @@ pub fn AvailabilityLab() -> Html {
             { match &*insert_point {
                 Some(insert_point) => add_block::component_picker(&context, insert_point, on_close),
                 None if is_chosen => block_editor(&context),
-                None => hint(strings::PRESS),
+                None => hint(strings::SELECT_HINT),
             } }
             { for is_editing.then(|| prompts_panel(&context)) }
         </>
     };
     let page = PageSlots {
         class: "availability",
-        aria_labels: [strings::PICTURE_LABEL, strings::SIDE_PANEL],
+        aria_labels: [strings::DIAGRAM_LABEL, strings::SIDE_PANEL],
         story: story.view(&session, None, on_end),
         fingerprint: Some(&|| run.fingerprint()),
         stage,
@@ -135,7 +135,7 @@ fn editor_and_results(context: &EditorContext, edit_error: &str, run: &Rc<Availa
                 { toolbar(context) }
                 <p class="refusal" role="status">{ edit_error }</p>
                 { notation_field(context) }
-                <p class="hint keys">{ strings::PICTURE_HINT }</p>
+                <p class="hint keys">{ strings::DIAGRAM_HINT }</p>
             </section>
             { results(&context.session.config, run) }
         </div>

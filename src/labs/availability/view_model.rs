@@ -209,13 +209,13 @@ impl Layout {
         let middle = at.cross + size.cross / 2;
         let mut main = at.main;
         for (i, member) in members.iter().enumerate() {
-            let own = self.size(member);
+            let member_size = self.size(member);
             if i > 0 {
                 self.wire(Axes { main: main - GAP, cross: middle }, Axes { main, cross: middle });
             }
-            let position = Axes { main, cross: middle - own.cross / 2 };
-            self.place(member, path.child(i), position, own, (i + 1, members.len()));
-            main += own.main + GAP;
+            let position = Axes { main, cross: middle - member_size.cross / 2 };
+            self.place(member, path.child(i), position, member_size, (i + 1, members.len()));
+            main += member_size.main + GAP;
         }
     }
 
@@ -230,28 +230,28 @@ impl Layout {
         let widest = members.iter().map(|member| self.size(member).main).max().unwrap_or_default();
         let mut cross = at.cross + PAD + label_cross;
         for (i, member) in members.iter().enumerate() {
-            let own = self.size(member);
-            let main = start + FORK + label_main + (widest - own.main) / 2;
-            let center = cross + own.cross / 2;
+            let member_size = self.size(member);
+            let main = start + FORK + label_main + (widest - member_size.main) / 2;
+            let center = cross + member_size.cross / 2;
             // The fork bends near the group's ends, whatever the member's length.
             let (near, far) = (start + FORK + label_main, end - FORK - label_main);
             self.wire(Axes { main: start, cross: middle }, Axes { main: near, cross: center });
             self.wire(Axes { main: near, cross: center }, Axes { main, cross: center });
-            self.wire(Axes { main: main + own.main, cross: center }, Axes { main: far, cross: center });
+            self.wire(Axes { main: main + member_size.main, cross: center }, Axes { main: far, cross: center });
             self.wire(Axes { main: far, cross: center }, Axes { main: end, cross: middle });
-            self.place(member, path.child(i), Axes { main, cross }, own, (i + 1, members.len()));
-            cross += own.cross + CROSS_GAP;
+            self.place(member, path.child(i), Axes { main, cross }, member_size, (i + 1, members.len()));
+            cross += member_size.cross + CROSS_GAP;
         }
     }
 
-    fn place_replicas(&mut self, of: &Block, path: &BlockPath, at: Axes, size: Axes) {
-        let own = self.size(of);
+    fn place_replicas(&mut self, member: &Block, path: &BlockPath, at: Axes, size: Axes) {
+        let member_size = self.size(member);
         let middle = at.cross + size.cross / 2;
-        let main = at.main + (size.main - own.main) / 2;
+        let main = at.main + (size.main - member_size.main) / 2;
         self.wire(Axes { main: at.main, cross: middle }, Axes { main, cross: middle });
         let end = at.main + size.main;
-        self.wire(Axes { main: main + own.main, cross: middle }, Axes { main: end, cross: middle });
-        self.place(of, path.child(0), Axes { main, cross: middle - own.cross / 2 }, own, (1, 1));
+        self.wire(Axes { main: main + member_size.main, cross: middle }, Axes { main: end, cross: middle });
+        self.place(member, path.child(0), Axes { main, cross: middle - member_size.cross / 2 }, member_size, (1, 1));
     }
 }
 

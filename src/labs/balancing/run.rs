@@ -115,9 +115,9 @@ impl PolicyResult {
 
     /// Returns whether this policy has a lower mean response time than `other` without causing more errors.
     pub fn is_better_than(&self, other: &PolicyResult) -> bool {
-        let is_quicker = !other.is_stable() || self.mean.value < other.mean.value;
+        let is_faster = !other.is_stable() || self.mean.value < other.mean.value;
         let has_more_errors = self.setup.is_failing && self.first_server_share() > other.first_server_share() * 1.1;
-        self.is_stable() && self.has_successes() && is_quicker && !has_more_errors
+        self.is_stable() && self.has_successes() && is_faster && !has_more_errors
     }
 
     /// Returns the fraction of requests that went to the first server.

@@ -127,7 +127,7 @@ impl BalancingConfig {
     }
 }
 
-const BUSY_PLACE: Lens<BalancingConfig, u16> =
+const BUSY_LENS: Lens<BalancingConfig, u16> =
     Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
 const PER_S: Lens<BalancingConfig, Option<u32>> =
     Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
@@ -188,7 +188,7 @@ impl Config for BalancingConfig {
             strings::SERVERS,
             &IntegerSetting { lens: lens!(n), min: SERVERS_RANGE[0], max: SERVERS_RANGE[1], stops: SERVERS },
         ),
-        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_PLACE, min: 10, max: 98, stops: BUSY }),
+        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_LENS, min: 10, max: 98, stops: BUSY }),
         row("load", strings::LOAD, &PerSecond { lens: PER_S }),
         row(
             "s",

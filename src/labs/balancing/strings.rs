@@ -9,7 +9,7 @@ use super::settings::{BalancingConfig, RULES, ServerFault};
 use crate::ui::format::{fixed, format_thousands};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const STAGE: &str = "The servers and their queues";
+pub const VISUALISATION: &str = "The servers and their queues";
 pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "The next request goes";
 pub const SERVERS: &str = "Servers";
@@ -27,7 +27,7 @@ pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Settings";
 pub const RESET: &str = "Start over";
 
-pub const DOING: &str = "Simulating the requests …";
+pub const RUNNING: &str = "Simulating the requests …";
 pub const STOPPED: &str = "Stopped. You still see the run before.";
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Go on";
@@ -109,14 +109,14 @@ pub fn outcome(result: &PolicyResult) -> [String; 2] {
     if !result.has_successes() {
         return ["Nobody gets an answer.".to_owned(), "Server 1 gets all requests, and all of them fail.".to_owned()];
     }
-    let figure = format!("{} on average.", time(result.mean.value));
-    let rest = match result.setup.is_failing {
+    let headline = format!("{} on average.", time(result.mean.value));
+    let detail = match result.setup.is_failing {
         true => {
             format!("Server 1 gets {} of the requests, and all of them fail.", percent(result.first_server_share()))
         }
         false => format!("1 request in 100 takes more than {}.", time(result.p99().0 as f64)),
     };
-    [figure, rest]
+    [headline, detail]
 }
 
 /// Returns the cells of a policy's row in the comparison table.

@@ -42,7 +42,7 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
 };
 
 pub fn render_tabs(props: &BalancingTabProps) -> Html {
-    props.layout.render_tabs(props, &TABS, &props.stamp(), |props| {
+    props.layout.render_tabs(props, &TABS, &props.memo_key(), |props| {
         props.session.config.to_permalink_query(&props.run.fingerprint())
     })
 }

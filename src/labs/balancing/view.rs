@@ -20,7 +20,7 @@ use crate::viz::avatar::Expression;
 use crate::viz::queue::{QueueView, queue};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::DOING,
+    running: strings::RUNNING,
     stopped: strings::STOPPED,
     stop: strings::STOP,
     resume: strings::RESUME,
@@ -34,30 +34,30 @@ lazy_view! { static LAZY_TABS: BalancingTabProps = balancing_tabs::balancing_tab
 /// The lab's root component.
 #[component]
 pub fn BalancingLab() -> Html {
-    let stage = use_queue_page([strings::STAGE, strings::BESIDE], &GUARANTEES, &LAZY_TABS);
-    let config = &stage.session.config;
+    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &GUARANTEES, &LAZY_TABS);
+    let config = &page.session.config;
     let BalancingConfig { at, rule, timeout, .. } = *config;
-    let work = use_job(config.paced(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
-    let bar = jobs::progress_bar(&work.progress, &JOB_STRINGS);
-    let Some(run) = work.output.clone() else { return stage.waiting(bar) };
-    let (result, is_narrow) = (run.result(rule), stage.layout.viewport.is_narrow);
+    let job = use_job(config.paced(BalancingPolicy::Random), || Some(ComparisonJob::new(config)));
+    let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
+    let Some(run) = job.output.clone() else { return page.pending(bar) };
+    let (result, is_narrow) = (run.result(rule), page.layout.viewport.is_narrow);
     let draw = {
         let run = run.clone();
         Callback::from(move |now| render_queues(run.result(rule), now, timeout, is_narrow))
     };
-    stage.view(QueuePageSpec {
+    page.view(QueuePageSpec {
         run: run.clone(),
         setup: &result.setup,
         // Each policy has a separate run, so it needs a separate identity.
-        name: Rc::as_ptr(&run) as usize + rule as usize,
-        look: format!("{timeout} {is_narrow}"),
+        run_id: Rc::as_ptr(&run) as usize + rule as usize,
+        view_key: format!("{timeout} {is_narrow}"),
         at,
         draw,
         outcome: strings::outcome(result),
         fingerprint: &|| run.fingerprint(),
-        is_settled: work.is_settled,
-        bar,
-        chosen: &["rule", "busy", "news", "trouble"],
+        is_settled: job.is_settled,
+        progress_bar: bar,
+        sidebar_keys: &["rule", "busy", "news", "trouble"],
         under: comparison_table(rule, &run),
     })
 }

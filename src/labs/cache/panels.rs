@@ -23,19 +23,19 @@ use crate::viz::chart::{Axis, Chart, Series, chart};
 pub fn by_size(props: &CacheTabProps) -> Html {
     let bar = jobs::progress_bar(&props.sweep_progress, &JOB_STRINGS);
     let sized = props.sweep.as_ref().and_then(|done| match &done.run {
-        CacheRun::Policies(counted) => Some((&done.config, counted)),
+        CacheRun::Policies(counts) => Some((&done.config, counts)),
         _ => None,
     });
-    let chart_view = sized.map_or_else(placeholder, |(config, counted)| curves(config, counted, props));
+    let chart_view = sized.map_or_else(placeholder, |(config, counts)| curves(config, counts, props));
     panel("by-size", strings::BY_SIZE, vec![chart_view, bar, hint(strings::SIZES_HINT)])
 }
 
-fn curves(config: &CacheConfig, counted: &[HitCounts], props: &CacheTabProps) -> Html {
-    let line = |(rule, counted): (EvictionPolicy, &[HitCounts])| {
-        let shares = || counted.iter().map(measured_hit_ratio);
+fn curves(config: &CacheConfig, counts: &[HitCounts], props: &CacheTabProps) -> Html {
+    let line = |(rule, counts): (EvictionPolicy, &[HitCounts])| {
+        let shares = || counts.iter().map(measured_hit_ratio);
         Series {
             name: strings::policy_name(rule).to_owned(),
-            points: counted.iter().zip(shares()).map(|(at, share)| (at.room.into(), share.value * 100.0)).collect(),
+            points: counts.iter().zip(shares()).map(|(at, share)| (at.room.into(), share.value * 100.0)).collect(),
             band: shares()
                 .map(|share| ((share.value - share.half) * 100.0, (share.value + share.half) * 100.0))
                 .collect(),
@@ -46,10 +46,10 @@ fn curves(config: &CacheConfig, counted: &[HitCounts], props: &CacheTabProps) ->
         description: strings::SIZES_DESCRIPTION.to_owned(),
         x: Axis { label: strings::SIZES_X.to_owned(), from: (to / 100.0).max(1.0), to, is_log: true, decimals: 0 },
         y: Axis { label: strings::SIZES_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 1 },
-        series: charted_policies(config.rule).into_iter().zip(counted.chunks(SIZES_PERCENT.len())).map(line).collect(),
+        series: charted_policies(config.rule).into_iter().zip(counts.chunks(SIZES_PERCENT.len())).map(line).collect(),
         markers: Vec::new(),
         cursor: Some(props.session.config.cache_size.into()),
-        is_narrow: props.frame.viewport.is_narrow,
+        is_narrow: props.layout.viewport.is_narrow,
     })
 }
 
@@ -60,15 +60,15 @@ pub fn metrics(props: &CacheTabProps) -> Html {
         CacheRun::ColdStart(run) => {
             vec![
                 paragraph(strings::cold_load(config, run)),
-                queue_delay_chart(config, run, props.frame.viewport.is_narrow),
+                queue_delay_chart(config, run, props.layout.viewport.is_narrow),
             ]
         }
-        CacheRun::Policies(counted) => {
-            let line = |counted: &HitCounts| Row {
-                class: if counted.rule == config.rule { "here" } else { "" },
-                ..row(strings::policy_name(counted.rule), strings::policy_cells(config, counted))
+        CacheRun::Policies(counts) => {
+            let line = |counts: &HitCounts| Row {
+                class: if counts.rule == config.rule { "here" } else { "" },
+                ..row(strings::policy_name(counts.rule), strings::policy_cells(config, counts))
             };
-            let rows = counted.iter().map(line).collect();
+            let rows = counts.iter().map(line).collect();
             vec![table(strings::METRICS, &head(&strings::POLICIES_COLUMNS), rows), hint(strings::FORMULAS)]
         }
         CacheRun::Steps(all) => {

@@ -14,20 +14,20 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool) ->
     // A square represents 2 % of the requests, or 4 % on a narrow viewport.
     let (width, left, pitch, per_square) = if is_narrow { (360, 96, 8, 4) } else { (900, 140, 13, 2) };
     let height = TOP + ROW * rules.len() as i32 + 6;
-    let row = |(at, counted): (usize, &HitCounts)| {
+    let row = |(at, counts): (usize, &HitCounts)| {
         let (y, square, n) = (TOP + ROW * at as i32, pitch - 3, 100 / per_square);
-        let n_hits = (counted.ppm() as i32 + 5_000 * per_square) / (10_000 * per_square);
+        let n_hits = (counts.ppm() as i32 + 5_000 * per_square) / (10_000 * per_square);
         let squares = |from: i32, to: i32| -> String {
             (from..to).map(|at| format!("M{} {y}h{square}v22h-{square}z", left + at * pitch)).collect()
         };
-        let class = classes!("rule", (counted.rule == selected).then_some("chosen"));
+        let class = classes!("rule", (counts.rule == selected).then_some("chosen"));
         let (middle, right) = ((y + 17).to_string(), (left + n * pitch + 8).to_string());
         html! {
             <g key={at} {class}>
-                <text class="name" x={(left - 10).to_string()} y={middle.clone()}>{ strings::policy_name(counted.rule) }</text>
+                <text class="name" x={(left - 10).to_string()} y={middle.clone()}>{ strings::policy_name(counts.rule) }</text>
                 <path class="full" d={squares(0, n_hits)} />
                 <path class="free" d={squares(n_hits, n)} />
-                <text class="share" x={right} y={middle}>{ strings::percent(counted.ppm()) }</text>
+                <text class="share" x={right} y={middle}>{ strings::percent(counts.ppm()) }</text>
             </g>
         }
     };

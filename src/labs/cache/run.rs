@@ -44,7 +44,7 @@ impl CacheRun {
                     take(&[second.hits, second.in_time, second.refused, second.waiting, second.cached]);
                 }
             }
-            CacheRun::Policies(rules) => rules.iter().for_each(|counted| take(&counted.hits)),
+            CacheRun::Policies(rules) => rules.iter().for_each(|counts| take(&counts.hits)),
             CacheRun::Steps(rules) => {
                 for access in rules.iter().flatten() {
                     take(&[access.key, access.is_hit.into(), access.thrown_out.map_or(0, |key| key + 1)]);

@@ -171,7 +171,7 @@ impl CacheConfig {
 
     /// Returns the configuration with every setting that does not affect the current view's run reset to its default.
     pub fn scenario(&self) -> CacheConfig {
-        let (own, default) = (self.clone(), CacheConfig { view: self.view, ..CacheConfig::default() });
+        let (current, default) = (self.clone(), CacheConfig { view: self.view, ..CacheConfig::default() });
         match self.view {
             View::ColdStart => CacheConfig {
                 typed: default.typed,
@@ -180,23 +180,23 @@ impl CacheConfig {
                 time_to_live: default.time_to_live,
                 at: default.at,
                 trace: None,
-                ..own
+                ..current
             },
             View::Policies => CacheConfig {
-                n_keys: own.n_keys,
-                zipf: own.zipf,
-                access_pattern: own.access_pattern,
-                cache_size: own.cache_size,
-                hits: own.hits,
-                seed: own.seed,
+                n_keys: current.n_keys,
+                zipf: current.zipf,
+                access_pattern: current.access_pattern,
+                cache_size: current.cache_size,
+                hits: current.hits,
+                seed: current.seed,
                 ..default
             },
-            View::Steps => CacheConfig { typed: own.typed, n_slots: own.n_slots, ..default },
+            View::Steps => CacheConfig { typed: current.typed, n_slots: current.n_slots, ..default },
         }
     }
 }
 
-const KEYS_PLACE: Lens<CacheConfig, u32> =
+const KEYS_LENS: Lens<CacheConfig, u32> =
     Lens { get: |config| config.n_keys, set: |config, n| config.set_workload(|config| config.n_keys = n) };
 const ZIPF: Lens<CacheConfig, u16> =
     Lens { get: |config| config.zipf, set: |config, zipf| config.set_workload(|config| config.zipf = zipf) };
@@ -251,7 +251,7 @@ impl Config for CacheConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row("show", strings::VIEW, &ChoiceSetting { lens: lens!(view), choices: VIEWS, name: strings::view }),
         row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::policy }),
-        row("keys", strings::KEYS, &IntegerSetting { lens: KEYS_PLACE, min: 100, max: N_KEYS_MAX, stops: KEYS }),
+        row("keys", strings::KEYS, &IntegerSetting { lens: KEYS_LENS, min: 100, max: N_KEYS_MAX, stops: KEYS }),
         row(
             "zipf",
             strings::ZIPF,

@@ -13,11 +13,11 @@ const TOP: i32 = 34;
 const GAP: i32 = 12;
 
 /// Renders how a policy handles a sequence of requests. `names` labels the keys.
-pub fn render(names: &[&str], rule: EvictionPolicy, asked: &[CacheStep], is_narrow: bool) -> Html {
-    let per_row = if is_narrow { 9 } else { asked.len().clamp(16, 24) };
-    let n_slots = asked.first().map_or(1, |asked| asked.places.len()) as i32;
+pub fn render(names: &[&str], rule: EvictionPolicy, steps: &[CacheStep], is_narrow: bool) -> Html {
+    let per_row = if is_narrow { 9 } else { steps.len().clamp(16, 24) };
+    let n_slots = steps.first().map_or(1, |steps| steps.places.len()) as i32;
     let band = CELL * (n_slots + 1) + GAP + 26;
-    let n_bands = asked.len().div_ceil(per_row) as i32;
+    let n_bands = steps.len().div_ceil(per_row) as i32;
     let (width, height) = (2 * LEFT + CELL * per_row as i32, TOP + n_bands * band);
     let name = |key: u32| names.get(key as usize).copied().unwrap_or_default().to_owned();
     let column = |(at, access): (usize, &CacheStep)| {
@@ -40,11 +40,11 @@ pub fn render(names: &[&str], rule: EvictionPolicy, asked: &[CacheStep], is_narr
             </g>
         }
     };
-    let heading = strings::steps(rule, asked);
+    let heading = strings::steps(rule, steps);
     html! {
         <svg class="typed" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={heading.clone()}>
             <text class="head" x={LEFT.to_string()} y="20">{ heading }</text>
-            { for asked.iter().enumerate().map(column) }
+            { for steps.iter().enumerate().map(column) }
         </svg>
     }
 }

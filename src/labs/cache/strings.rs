@@ -40,7 +40,7 @@ pub const RESET: &str = "Start over";
 
 // --- Page sections
 
-pub const STAGE: &str = "Readers, cache and database";
+pub const VISUALISATION: &str = "Readers, cache and database";
 pub const BY_SIZE: &str = "Hits by size";
 pub const METRICS: &str = "In numbers";
 pub const EXPIRY: &str = "Entries that expire";
@@ -171,15 +171,15 @@ pub fn describe(run: &ColdStartOutcome, at: Tick) -> String {
 pub fn derived_metrics(config: &CacheConfig) -> DerivedMetrics {
     let load = config.per_s.unwrap_or_default();
     let misses = (load * u32::from(100 - config.hits_percent())).div_ceil(100);
-    let figure = format!("The database gets {} queries a second.", format_thousands(misses.into()));
-    let rest = match config.capacity {
+    let headline = format!("The database gets {} queries a second.", format_thousands(misses.into()));
+    let detail = match config.capacity {
         capacity if capacity < misses => "That is too much, even while the cache is full.".to_owned(),
         capacity if capacity < load => {
             format!("While the cache is empty, it gets {}. That is too much.", format_thousands(load.into()))
         }
         _ => format!("While the cache is empty, it gets {}, which it can do.", format_thousands(load.into())),
     };
-    DerivedMetrics { headline: figure, is_bad: config.capacity < load, detail: rest }
+    DerivedMetrics { headline, is_bad: config.capacity < load, detail }
 }
 
 // --- Guarantees
@@ -235,16 +235,16 @@ pub const FORMULAS: &str = "The formulas are Che’s approximation for LRU and F
      hold while the favourites stay the same.";
 
 /// Lists the hit ratio of each policy in one sentence.
-pub fn hit_ratios(counted: &[HitCounts]) -> String {
-    let one = |counted: &HitCounts| format!("{} {}", policy_name(counted.rule), percent(counted.ppm()));
-    let all: Vec<String> = counted.iter().map(one).collect();
+pub fn hit_ratios(counts: &[HitCounts]) -> String {
+    let one = |counts: &HitCounts| format!("{} {}", policy_name(counts.rule), percent(counts.ppm()));
+    let all: Vec<String> = counts.iter().map(one).collect();
     format!("Hits of each rule: {}.", all.join(", "))
 }
 
 /// Compares the misses of the selected policy with LRU's, or with the optimum's if LRU is selected.
 pub fn compare_misses(rules: &[HitCounts], selected: EvictionPolicy) -> String {
     let misses = |rule: EvictionPolicy| {
-        rules.iter().find(|counted| counted.rule == rule).map(misses_per_thousand).unwrap_or_default()
+        rules.iter().find(|counts| counts.rule == rule).map(misses_per_thousand).unwrap_or_default()
     };
     let other = if selected == EvictionPolicy::Lru { EvictionPolicy::Belady } else { EvictionPolicy::Lru };
     format!(
@@ -257,15 +257,15 @@ pub fn compare_misses(rules: &[HitCounts], selected: EvictionPolicy) -> String {
 }
 
 /// Returns a row of [`POLICIES_COLUMNS`] without its first cell.
-pub fn policy_cells(config: &CacheConfig, counted: &HitCounts) -> Vec<String> {
-    let mean = measured_hit_ratio(counted);
-    let formula = closed_form(config, counted.rule).map_or_else(|| "–".to_owned(), share);
+pub fn policy_cells(config: &CacheConfig, counts: &HitCounts) -> Vec<String> {
+    let mean = measured_hit_ratio(counts);
+    let formula = closed_form(config, counts.rule).map_or_else(|| "–".to_owned(), share);
     let half = fixed(mean.half * 100.0, 1);
-    vec![format!("{} ± {half}", share(mean.value)), formula, misses_per_thousand(counted)]
+    vec![format!("{} ± {half}", share(mean.value)), formula, misses_per_thousand(counts)]
 }
 
-fn misses_per_thousand(counted: &HitCounts) -> String {
-    ((1_000_500 - counted.ppm()) / 1_000).to_string()
+fn misses_per_thousand(counts: &HitCounts) -> String {
+    ((1_000_500 - counts.ppm()) / 1_000).to_string()
 }
 
 /// Returns the closed-form hit ratio of a policy, if there is one. It requires key popularity to be stationary.
@@ -304,7 +304,7 @@ pub fn compare_with_optimum(rule: EvictionPolicy, all: &[Vec<CacheStep>]) -> Str
 }
 
 pub fn n_hits(accesses: &[CacheStep]) -> usize {
-    accesses.iter().filter(|accesses| accesses.is_hit).count()
+    accesses.iter().filter(|access| access.is_hit).count()
 }
 
 pub const STEPS_COLUMNS: [&str; 2] = ["Rule", "Hits"];
@@ -343,13 +343,13 @@ pub const EXPIRY_HINT: &str = "Each miss is followed by one time to live of hits
 
 /// Describes the hit ratio of an entry with a TTL, by formula and by simulation.
 pub fn expiry(config: &CacheConfig) -> String {
-    let CacheConfig { read_interval: every, time_to_live, seed, .. } = *config;
-    let counted = sample_ttl_hit_ratio(every, time_to_live, seed);
+    let CacheConfig { read_interval, time_to_live, seed, .. } = *config;
+    let sampled = sample_ttl_hit_ratio(read_interval, time_to_live, seed);
     format!(
-        "Read every {every}, kept for {time_to_live}: {} hits by the formula, {} ± {} in 100,000 reads",
-        share(ttl_hit_ratio(every, time_to_live)),
-        share(counted.value),
-        fixed(counted.half * 100.0, 1)
+        "Read every {read_interval}, kept for {time_to_live}: {} hits by the formula, {} ± {} in 100,000 reads",
+        share(ttl_hit_ratio(read_interval, time_to_live)),
+        share(sampled.value),
+        fixed(sampled.half * 100.0, 1)
     )
 }
 
@@ -410,17 +410,17 @@ fn cold_start_lines(config: &CacheConfig, run: &ColdStartOutcome) -> Vec<String>
 fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
     let size = format_thousands(config.cache_size.into());
     let head = format!("Cache: room for {size}, {} requests", format_thousands(N_REQUESTS.into()));
-    let line = |counted: &HitCounts| {
-        let mean = measured_hit_ratio(counted);
+    let line = |counts: &HitCounts| {
+        let mean = measured_hit_ratio(counts);
         let closed_form =
-            closed_form(config, counted.rule).map(|closed_form| format!(" (formula {})", share(closed_form)));
+            closed_form(config, counts.rule).map(|closed_form| format!(" (formula {})", share(closed_form)));
         format!(
             "{}: {} hits ± {}{}; of 1,000 requests, the database gets {}",
-            policy_name(counted.rule),
+            policy_name(counts.rule),
             share(mean.value),
             fixed(mean.half * 100.0, 1),
             closed_form.unwrap_or_default(),
-            misses_per_thousand(counted)
+            misses_per_thousand(counts)
         )
     };
     [workload_line(config), head].into_iter().chain(rules.iter().map(line)).collect()
@@ -452,6 +452,6 @@ pub fn goal_recovers(max: &str) -> String {
     format!("All is well at most {max}\u{a0}s after the cache was emptied")
 }
 
-pub fn goal_beats(rule: EvictionPolicy, own: usize, lru: usize) -> String {
-    format!("{} has more hits than LRU (now {own} and {lru})", policy_name(rule))
+pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> String {
+    format!("{} has more hits than LRU (now {hits} and {lru})", policy_name(rule))
 }

@@ -30,7 +30,7 @@ pub struct CacheTabProps {
     /// Result of the size sweep, which starts when its tab is opened.
     pub sweep: Option<Rc<FinishedRun>>,
     pub sweep_progress: Progress,
-    pub frame: LabLayout,
+    pub layout: LabLayout,
 }
 
 static TABS: TabSet<CacheTabProps> = TabSet {
@@ -46,13 +46,13 @@ static TABS: TabSet<CacheTabProps> = TabSet {
 
 pub fn render_tabs(props: &CacheTabProps) -> Html {
     let stamp = format!("{} {}", props.session.memo_key(), Rc::as_ptr(&props.finished) as usize);
-    props.frame.render_tabs(props, &TABS, &stamp, |props| {
+    props.layout.render_tabs(props, &TABS, &stamp, |props| {
         props.session.config.to_permalink_query(&complete_run(props).fingerprint())
     })
 }
 
-fn render_challenges(CacheTabProps { run_config: shown, finished: done, .. }: &CacheTabProps) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, shown, &done.run))
+fn render_challenges(CacheTabProps { run_config, finished, .. }: &CacheTabProps) -> Html {
+    challenges(super::LAB.id, |name, value| condition(name, value, run_config, &finished.run))
 }
 
 /// Returns the complete run for sharing. The page may still be showing a preliminary one.

@@ -53,7 +53,7 @@ pub fn CacheLab() -> Html {
     let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     let is_comparison = config.view == View::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
-    let work = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
+    let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
     let is_sweep_open = layout.is_open(SIZES_TAB);
     let sweep =
         use_job((config.workload(), config.rule, is_sweep_open), || is_sweep_open.then(|| size_sweep_job(config)));
@@ -65,16 +65,20 @@ pub fn CacheLab() -> Html {
     let playhead = use_playhead(&*indexes, config.at, &on_pause);
     let story = use_story(&session);
     let playhead = use_autoplay(&story, &session, playhead);
-    let use_preview = !work.is_settled && preview.is_settled && is_comparison;
-    let output = if use_preview { preview.output } else { work.output.clone() };
-    let first = use_prerendered_view();
+    let use_preview = !job.is_settled && preview.is_settled && is_comparison;
+    let output = if use_preview { preview.output } else { job.output.clone() };
+    let prerendered = use_prerendered_view();
     let story = story.view(&session, Some(&playhead), layout.open_tab_callback(CHALLENGES_TAB));
-    let page =
-        PageSlots { class: "cache", aria_labels: [strings::STAGE, strings::BESIDE], story, ..PageSlots::default() };
+    let page = PageSlots {
+        class: "cache",
+        aria_labels: [strings::VISUALISATION, strings::BESIDE],
+        story,
+        ..PageSlots::default()
+    };
     let Some(finished) = output else {
         return layout.view(
             &session,
-            PageSlots { stage: pending_stage(first, jobs::progress_bar(&work.progress, &JOB_STRINGS)), ..page },
+            PageSlots { stage: pending_stage(prerendered, jobs::progress_bar(&job.progress, &JOB_STRINGS)), ..page },
         );
     };
     // Render with the configuration of the available run, but highlight the currently selected policy.
@@ -84,19 +88,19 @@ pub fn CacheLab() -> Html {
         session: session.clone(),
         run_config: run_config.clone(),
         finished: finished.clone(),
-        is_settled: work.is_settled,
+        is_settled: job.is_settled,
         sweep: sweep.output,
         sweep_progress: sweep.progress,
-        frame: layout.clone(),
+        layout: layout.clone(),
     };
     let stage = html! {
         <>
             <div class="squared">{ svg }</div>
             { if config.view == View::ColdStart { timeline(&playhead) } else { placeholder() } }
-            { jobs::progress_bar(&work.progress, &JOB_STRINGS) }
+            { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
         </>
     };
-    let result = if is_comparison && !work.is_settled {
+    let result = if is_comparison && !job.is_settled {
         status(strings::PRELIMINARY)
     } else {
         outcome(&run_config, &finished, &playhead)
@@ -104,7 +108,7 @@ pub fn CacheLab() -> Html {
     let controls = html! { <>{ client_only(|| main_controls(&session)) }{ result }</> };
     let page = PageSlots {
         fingerprint: Some(&|| finished.run.fingerprint()),
-        is_stale: !work.is_settled,
+        is_stale: !job.is_settled,
         stage,
         controls,
         below: tabs.render(&props),
@@ -117,7 +121,7 @@ pub fn CacheLab() -> Html {
 pub fn render(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     match run {
         CacheRun::ColdStart(run) => cold_start::render(config, run, at, is_narrow, is_playing),
-        CacheRun::Policies(counted) => policies::render(counted, config.rule, is_narrow),
+        CacheRun::Policies(counts) => policies::render(counts, config.rule, is_narrow),
         CacheRun::Steps(all) => {
             let accesses = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
             steps::render(&config.requests().0, config.rule, accesses, is_narrow)
@@ -176,16 +180,16 @@ pub fn zipf_slider(session: &CacheSession) -> Html {
             });
         })
     };
-    let (value, shown) = ((zipf / ZIPF_STEP).to_string(), format_zipf(&zipf));
+    let (value, value_text) = ((zipf / ZIPF_STEP).to_string(), format_zipf(&zipf));
     let max = (ZIPF_MAX / ZIPF_STEP).into();
-    slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text: shown }, &session.drag, on_slide)
+    slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text }, &session.drag, on_slide)
 }
 
 /// Renders the outcome: collapsible verdicts for the cold start, otherwise a sentence.
 fn outcome(config: &CacheConfig, finished: &Rc<FinishedRun>, playhead: &Playhead) -> Html {
     let run = match &finished.run {
         CacheRun::ColdStart(run) => run,
-        CacheRun::Policies(counted) => return status(strings::compare_misses(counted, config.rule)),
+        CacheRun::Policies(counts) => return status(strings::compare_misses(counts, config.rule)),
         CacheRun::Steps(all) => return status(strings::compare_with_optimum(config.rule, all)),
     };
     if playhead.at.0 < u64::from(EMPTIED_S) * Tick::SECOND.0 {

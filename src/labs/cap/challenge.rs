@@ -68,8 +68,8 @@ fn count(subject: &str, config: &CapConfig, runs: &AllRuns) -> Option<(&'static 
         "cp_refused" => (strings::GOAL_CP_REFUSED, runs.cp.stats.n_refused()),
         "ap_refused" => (strings::GOAL_AP_REFUSED, runs.ap.stats.n_refused()),
         "cp_answered" => {
-            let shares = runs.cp.stats.shares;
-            (strings::GOAL_CP_ANSWERED, 100 * shares.n_received_answered / shares.n_received.max(1))
+            let counts = runs.cp.stats.counts;
+            (strings::GOAL_CP_ANSWERED, 100 * counts.n_received_answered / counts.n_received.max(1))
         }
         "ap_conflicts" => (strings::GOAL_CONFLICTS, runs.ap.stats.conflicts.len()),
         "ap_lost" => (strings::GOAL_LOST, runs.ap.stats.n_violations(Property::NoAckedWriteLost)),
@@ -176,10 +176,13 @@ mod tests {
 
     #[test]
     fn every_challenge_starts_unsolved_and_has_a_solution() {
-        let cut = "30 partition r0 r1 c0 c1 | r2 c2;40 write c0 x=2;80 read c1 x;120 read c0 x;160 heal";
+        let partition = "30 partition r0 r1 c0 c1 | r2 c2;40 write c0 x=2;80 read c1 x;120 read c0 x;160 heal";
         let solutions = [
-            ("unnoticed-cut", format!("side=cp&do=0 write c0 x=1;{cut};200 read c0 x;250 read c2 x")),
-            ("available-and-nothing-lost", format!("side=ap&merge=siblings&do=0 write c0 x=1;{cut};40 write c2 x=3")),
+            ("unnoticed-cut", format!("side=cp&do=0 write c0 x=1;{partition};200 read c0 x;250 read c2 x")),
+            (
+                "available-and-nothing-lost",
+                format!("side=ap&merge=siblings&do=0 write c0 x=1;{partition};40 write c2 x=3"),
+            ),
             (
                 "rob-the-bank",
                 "story=bank&do=0 write c0 balance=100;40 partition r0 c0 | r1 c1 | r2 c2;60 withdraw c0 balance=80;\
@@ -193,10 +196,10 @@ mod tests {
             ("no-answer-without-a-cut", "do=0 crash r1;0 crash r2;1 write c0 r0 x=1".to_owned()),
         ];
         for challenge in crate::content::challenges_of(super::super::LAB.id) {
-            let (_, solutions) =
+            let (_, solution) =
                 solutions.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
-            assert!(!is_solved(challenge, challenge.start), "{} is won where it starts", challenge.id);
-            assert!(is_solved(challenge, solutions), "{}", challenge.id);
+            assert!(!is_solved(challenge, challenge.start), "{} is already solved at its start", challenge.id);
+            assert!(is_solved(challenge, solution), "{}", challenge.id);
         }
     }
 

@@ -28,8 +28,8 @@ const MONTH: Tick = Tick(56_000);
 /// Lead-in of each month's run, during which the balance is written.
 const LEAD_IN: Tick = Tick(60_000);
 /// When Ana and Ben withdraw, from the start of the month.
-const ANA_ASKS: Tick = Tick(2_000);
-const BEN_ASKS: Tick = Tick(26_000);
+const ANA_WITHDRAWS_AT: Tick = Tick(2_000);
+const BEN_WITHDRAWS_AT: Tick = Tick(26_000);
 /// The balance at the start of each month.
 const BALANCE: i64 = 100;
 /// The banks, in display order.
@@ -66,8 +66,9 @@ impl LiveLab for CapConfig {
             n_reached: |context| {
                 let eager = context.results().filter(|result| result.row == 1);
                 streak(eager.map(|result| {
-                    let is_cut = context.is_link_down(result.returned, Participant::Server(0), Participant::Server(1));
-                    is_cut && result.status == OpStatus::Ok && !result.has_refusal
+                    let is_partitioned =
+                        context.is_link_down(result.returned, Participant::Server(0), Participant::Server(1));
+                    is_partitioned && result.status == OpStatus::Ok && !result.has_refusal
                 }))
             },
             solution: "set=170ms each=50&do=180 partition r0 c0 | r1 r2 c1",
@@ -126,9 +127,9 @@ impl LiveLab for CapConfig {
     }
 
     fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
-        let months = |row| results.iter().rev().filter(move |results| results.row == row).take(N_RECENT);
-        let refused = months(0).filter(|results| results.has_refusal).count();
-        let lost = months(1).filter(|results| results.status == OpStatus::Anomaly).count();
+        let months = |row| results.iter().rev().filter(move |result| result.row == row).take(N_RECENT);
+        let refused = months(0).filter(|result| result.has_refusal).count();
+        let lost = months(1).filter(|result| result.status == OpStatus::Anomaly).count();
         if refused + lost == 0 {
             return vec![("Both banks serve everybody, and no money is missing.".to_owned(), false)];
         }
@@ -179,14 +180,14 @@ impl CapConfig {
         let mut steps = parse_steps("0 write c0 r0 balance=100").0;
         let (earlier, later): (Vec<&Step>, Vec<&Step>) = self.scenario.steps.iter().partition(|step| step.at < from);
         steps.extend(active_faults(&earlier).into_iter().map(|action| Step::once(LEAD_IN, action)));
-        let asks = format!(
+        let withdrawals = format!(
             "{} withdraw c0 r0 balance={each};{} withdraw c1 r1 balance={each}",
-            ms(LEAD_IN + ANA_ASKS),
-            ms(LEAD_IN + BEN_ASKS)
+            ms(LEAD_IN + ANA_WITHDRAWS_AT),
+            ms(LEAD_IN + BEN_WITHDRAWS_AT)
         );
-        steps.extend(parse_steps(&asks).0);
-        let own = later.into_iter().filter(|step| step.at < from + MONTH);
-        steps.extend(own.map(|step| Step::once(LEAD_IN + (step.at - from), step.deed.clone())));
+        steps.extend(parse_steps(&withdrawals).0);
+        let this_month = later.into_iter().filter(|step| step.at < from + MONTH);
+        steps.extend(this_month.map(|step| Step::once(LEAD_IN + (step.at - from), step.deed.clone())));
         write_steps(&steps)
     }
 
@@ -273,16 +274,22 @@ impl MonthsBuilder {
         let within = month.hops.iter().filter(|hop| hop.sent < MONTH);
         panel.hops.extend(within.map(|hop| hop.map_times(|at| from + at)));
         panel.servers.resize(month.servers.len(), TimeSeries::default());
-        for (all, own) in panel.servers.iter_mut().zip(&month.servers) {
-            for at in own.times().filter(|at| *at < MONTH).collect::<Vec<_>>() {
-                all.push(from + at, own.at(at).cloned().unwrap_or_default());
+        for (all, series) in panel.servers.iter_mut().zip(&month.servers) {
+            for at in series.times().filter(|at| *at < MONTH).collect::<Vec<_>>() {
+                all.push(from + at, series.at(at).cloned().unwrap_or_default());
             }
         }
         let (mut paid, mut refused) = (0, Vec::new());
-        for (client, (asks, answer)) in (0..).zip([ANA_ASKS, BEN_ASKS].into_iter().zip(month.withdrawals)) {
+        for (client, (offset, outcome)) in
+            (0..).zip([ANA_WITHDRAWS_AT, BEN_WITHDRAWS_AT].into_iter().zip(month.withdrawals))
+        {
             builder.say(client, from, Speech::default());
-            builder.say(client, from + asks, Speech::with_value("I want", each, ValueStyle::Latest, Expression::Calm));
-            let speech = match answer {
+            builder.say(
+                client,
+                from + offset,
+                Speech::with_value("I want", each, ValueStyle::Latest, Expression::Calm),
+            );
+            let speech = match outcome {
                 Withdrawal::Paid(_) => {
                     paid += each;
                     Speech::with_value("Got", each, ValueStyle::Latest, Expression::Good)
@@ -293,7 +300,7 @@ impl MonthsBuilder {
                     Speech::from_text("No answer", Expression::Failed)
                 }
             };
-            builder.say(client, from + answer.at(), speech);
+            builder.say(client, from + outcome.at(), speech);
         }
         let returned = from + month.withdrawals.map(Withdrawal::at).into_iter().max().unwrap_or_default();
         let (sum, overdraft, n_refused) = &mut self.totals[bank];
@@ -314,7 +321,7 @@ impl MonthsBuilder {
         };
         let number = from.0 / MONTH.0 + 1;
         let name = BANKS[bank].1;
-        let away =
+        let refusal_text =
             if refused.is_empty() { String::new() } else { format!(", and {} got no answer", refused.join(" and ")) };
         let result = ClientResult {
             row: bank as u8,
@@ -326,7 +333,7 @@ impl MonthsBuilder {
             wait: None,
             lost_at: None,
             has_refusal: !refused.is_empty(),
-            caption: format!("Month {number}: {name} paid out {paid}{away}"),
+            caption: format!("Month {number}: {name} paid out {paid}{refusal_text}"),
         };
         let explanation = match (status, refused.is_empty()) {
             (OpStatus::Anomaly, _) => {

@@ -44,9 +44,9 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = cap_static::cap_static(render_static); }
 
 /// Renders a scenario without interaction.
-fn render_static(request: &StaticViewProps) -> Html {
-    crate::lab_kit::live::render_static::<CapConfig>(request)
-        .unwrap_or_else(|| view::static_view(&CapConfig::from_query(&request.query).0, request.viewport))
+fn render_static(props: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<CapConfig>(props)
+        .unwrap_or_else(|| view::static_view(&CapConfig::from_query(&props.query).0, props.viewport))
 }
 
 /// The sections that an embedding page can hide: CSS class and heading.

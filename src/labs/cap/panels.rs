@@ -22,16 +22,15 @@ const SLIDER_MAX_MS: i32 = 200;
 
 /// Renders the panel on "CA" systems, and what happens to one under a partition.
 pub fn ca(props: &CapTabProps) -> Html {
-    let ask = change_config(props.session(), |config| {
+    let choose_ca = change_config(props.session(), |config| {
         config.show = Show::Only(Side::Ca);
         config.scenario.steps = config.without_faults().scenario.steps;
     });
-    let cut = change_config(props.session(), |config| {
+    let add_partition = change_config(props.session(), |config| {
         config.show = Show::Only(Side::Ca);
         config.scenario.steps = parse_steps(&config.story.steps(config.nodes)).0;
     });
-    let buttons =
-        html! { <p class="actions">{ button(strings::ASK_FOR_CA, ask) }{ button(strings::PARTITION_CA, cut) }</p> };
+    let buttons = html! { <p class="actions">{ button(strings::ASK_FOR_CA, choose_ca) }{ button(strings::PARTITION_CA, add_partition) }</p> };
     panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(strings::ca(&props.all_runs().ca))])
 }
 

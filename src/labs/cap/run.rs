@@ -133,7 +133,7 @@ impl SideRun {
 
     /// Returns how many messages a partition dropped.
     pub fn n_dropped(&self) -> usize {
-        self.stats.experiment.recording.journeys().iter().filter(|journey| journey.fate == DeliveryStatus::Cut).count()
+        self.stats.experiment.recording.journeys().iter().filter(|record| record.fate == DeliveryStatus::Cut).count()
     }
 
     /// Returns the sum of all successful withdrawals.
@@ -240,8 +240,8 @@ mod tests {
         let run = CapRun::new(&config("do=0 partition r0 r1 | r2;10 read c2 x;20 write c2 x=1;30 write c0 x=2"));
         let [cp, ap] = run.sides.as_slice() else { panic!("CP and AP") };
         for operation in cp.stats.operations() {
-            let own = ap.stats.counterpart(operation, cp.stats.operations()).expect("the same requests");
-            assert_eq!((own.client, &own.action), (operation.client, &operation.action));
+            let counterpart = ap.stats.counterpart(operation, cp.stats.operations()).expect("the same requests");
+            assert_eq!((counterpart.client, &counterpart.action), (operation.client, &operation.action));
         }
         assert_ne!(cp.stats.operations()[1].action, ap.stats.operations()[1].action);
     }
@@ -249,12 +249,12 @@ mod tests {
     #[test]
     fn consistency_levels_reuse_the_same_systems() {
         let config = config("side=levels");
-        let (own, runs) = (CapRun::new(&config), AllRuns::new(&config));
-        let shown = CapRun { sides: config.show.sides().iter().map(|side| runs.side(*side)).collect() };
-        assert_eq!(own.fingerprint(), shown.fingerprint());
+        let (direct, runs) = (CapRun::new(&config), AllRuns::new(&config));
+        let reused = CapRun { sides: config.show.sides().iter().map(|side| runs.side(*side)).collect() };
+        assert_eq!(direct.fingerprint(), reused.fingerprint());
         let names = |run: &CapRun| run.sides.iter().map(|side| side.side).collect::<Vec<_>>();
-        assert_eq!(names(&own), [Side::Weak, Side::Eventual, Side::Strong]);
-        assert_eq!(names(&own), names(&shown));
+        assert_eq!(names(&direct), [Side::Weak, Side::Eventual, Side::Strong]);
+        assert_eq!(names(&direct), names(&reused));
     }
 
     #[test]

@@ -34,7 +34,8 @@ const MERGES: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 
 /// Selecting a story also replaces the steps.
-const STORY: Lens<CapConfig, Story> = Lens { get: |of| of.story, set: |of, story| *of = of.with(of.nodes, story) };
+const STORY: Lens<CapConfig, Story> =
+    Lens { get: |config| config.story, set: |config, story| *config = config.with(config.nodes, story) };
 
 /// A system that serves the requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -113,24 +114,24 @@ impl Story {
     /// Returns a story's default steps as text: an initial write, a partition that isolates a minority with its
     /// clients, requests on both sides, the heal, and a read on each side.
     pub fn steps(self, nodes: u8) -> String {
-        let cut = nodes / 2 + 1;
+        let majority = nodes / 2 + 1;
         let group = |ends: std::ops::Range<u8>| {
             let names = ends.clone().map(|end| format!("r{end}")).chain(ends.map(|end| format!("c{end}")));
             names.collect::<Vec<_>>().join(" ")
         };
-        let partition = format!("partition {} | {}", group(0..cut), group(cut..nodes));
+        let partition = format!("partition {} | {}", group(0..majority), group(majority..nodes));
         match self {
             Story::Register => format!(
-                "0 write c0 x=1;40 {partition};50 write c0 x=2;60 read c{cut} x;120 write c0 x=3;\
-                 120 write c{cut} x=4;240 heal;330 read c0 x;380 read c{cut} x"
+                "0 write c0 x=1;40 {partition};50 write c0 x=2;60 read c{majority} x;120 write c0 x=3;\
+                 120 write c{majority} x=4;240 heal;330 read c0 x;380 read c{majority} x"
             ),
             Story::Bank => format!(
-                "0 write c0 balance=100;40 {partition};50 withdraw c0 balance=80;60 withdraw c{cut} balance=80;\
-                 180 heal;270 read c0 balance;320 read c{cut} balance"
+                "0 write c0 balance=100;40 {partition};50 withdraw c0 balance=80;60 withdraw c{majority} balance=80;\
+                 180 heal;270 read c0 balance;320 read c{majority} balance"
             ),
             Story::Cart => format!(
-                "0 add c0 cart=milk;40 {partition};50 add c0 cart=bread;60 add c{cut} cart=eggs;180 heal;\
-                 270 read c0 cart;320 read c{cut} cart"
+                "0 add c0 cart=milk;40 {partition};50 add c0 cart=bread;60 add c{majority} cart=eggs;180 heal;\
+                 270 read c0 cart;320 read c{majority} cart"
             ),
         }
     }
@@ -352,8 +353,8 @@ mod tests {
     fn untouched_steps_follow_the_story_and_the_number_of_replicas() {
         let config = CapConfig::default().with(5, Story::Bank);
         assert_eq!(config, CapConfig::from_query("nodes=5&story=bank").0);
-        let own = CapConfig::from_query("do=0+crash+r0").0;
-        assert_eq!(own.with(4, Story::Register).scenario, own.scenario);
+        let edited = CapConfig::from_query("do=0+crash+r0").0;
+        assert_eq!(edited.with(4, Story::Register).scenario, edited.scenario);
     }
 
     #[test]
@@ -362,8 +363,8 @@ mod tests {
             for nodes in NODES_MIN..=NODES_MAX {
                 let (steps, errors) = parse_steps(&story.steps(nodes));
                 assert_eq!(errors, []);
-                let cuts = steps.iter().filter(|step| matches!(step.deed, Action::Partition(_)));
-                assert_eq!(cuts.count(), 1, "{story:?} with {nodes}");
+                let partitions = steps.iter().filter(|step| matches!(step.deed, Action::Partition(_)));
+                assert_eq!(partitions.count(), 1, "{story:?} with {nodes}");
             }
         }
     }

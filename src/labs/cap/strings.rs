@@ -243,8 +243,9 @@ pub fn cap_summary(run: &SideRun) -> String {
         Finding::Undecided => "consistency not decided",
     };
     let available = if properties.is_available { "available" } else { "not available" };
-    let cut = if properties.was_partitioned { "while the network was cut" } else { "and the network was never cut" };
-    format!("{consistent}, {available}, {cut}")
+    let partition =
+        if properties.was_partitioned { "while the network was cut" } else { "and the network was never cut" };
+    format!("{consistent}, {available}, {partition}")
 }
 
 fn requests(n: usize) -> String {
@@ -293,7 +294,7 @@ pub fn delay(config: &CapConfig, all: &AllRuns) -> String {
         ),
         n => format!(
             "CP does not answer {n} of {}. Its servers waited {timeout} for a majority, as they do in a cut. AP answers {}.",
-            requests(cp.stats.shares.n_asked),
+            requests(cp.stats.counts.n_asked),
             answered(&all.fault_free.1.stats)
         ),
     }
@@ -306,13 +307,13 @@ pub fn cap_evidence(run: &SideRun) -> [String; 3] {
         Finding::Violated => "not linearizable",
         Finding::Undecided => "not decided",
     };
-    let shares = run.stats.shares;
+    let counts = run.stats.counts;
     [
         consistent.to_owned(),
         format!(
             "{} of {} received requests answered; clients count {}",
-            shares.n_received_answered,
-            shares.n_received,
+            counts.n_received_answered,
+            counts.n_received,
             answered(&run.stats)
         ),
         format!("{} messages lost to the cut", run.n_dropped()),
@@ -342,9 +343,9 @@ mod tests {
     fn describes_each_clients_result() {
         let (_, all) = all("");
         let answers = |run: &SideRun| -> Vec<String> {
-            let saw =
+            let describe =
                 |operation: &Operation| format!("{} → {}", request(operation), client_result(&run.stats, operation).1);
-            run.stats.operations().iter().map(saw).collect()
+            run.stats.operations().iter().map(describe).collect()
         };
         let check = |run: &SideRun, expect: Expect| expect.assert_eq(&answers(run).join("\n"));
         check(

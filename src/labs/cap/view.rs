@@ -19,7 +19,7 @@ use crate::lab_kit::sim::replay::{
     ReplayPage, ReplayProps, System, end, static_clusters, trace_indexes, use_lab_mode, use_replay_page,
 };
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::sim::strings::{self as shared_words, stored_value};
+use crate::lab_kit::sim::strings::{self as labels, stored_value};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::Viewport;
 use crate::ui::widgets::placeholder;
@@ -51,11 +51,11 @@ fn CapReplay(ReplayProps { session }: &ReplayProps<CapConfig>) -> Html {
     let settings = replay.memo("beside", |replay| fields(&replay.session, "", &["story", "side"]));
     // Render the scores first: that computes the verdicts, which the cluster views mark.
     let scores = scores.render(&replay);
-    let pictures = html! { <>{ cluster_views(&replay, &run, action_menu.render(&replay)) }{ scores }</> };
+    let views = html! { <>{ cluster_views(&replay, &run, action_menu.render(&replay)) }{ scores }</> };
     replay.view(PageSlots {
         class: "simulated cap side-by-side",
-        aria_labels: [strings::STAGE, shared_words::SIDE_PANEL],
-        stage: pictures,
+        aria_labels: [strings::STAGE, labels::SIDE_PANEL],
+        stage: views,
         controls: settings,
         below: tabs.render(&replay),
         ..PageSlots::default()
@@ -65,8 +65,8 @@ fn CapReplay(ReplayProps { session }: &ReplayProps<CapConfig>) -> Html {
 /// Returns the displayed systems.
 fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     let system = |side: &SideRun| {
-        let (own, config) = (side.clone(), config.clone());
-        let stored_at = Rc::new(move |at| own.stored_at(&config, at));
+        let (side_run, config) = (side.clone(), config.clone());
+        let stored_at = Rc::new(move |at| side_run.stored_at(&config, at));
         System::new(strings::side(side.side), side.stats.experiment.clone(), message_styles(side.side), stored_at)
     };
     run.sides.iter().map(system).collect()
@@ -88,8 +88,8 @@ fn cluster_view(replay: &CapPage, side: &SideRun, system: &System, menu: Html) -
     let lines = served_lines(side, config, replay.playhead.at);
     // The bank story is about the money, so show the total.
     let paid = (config.story == Story::Bank).then(|| {
-        let [paid, most] = side.paid_out_of(replay.playhead.at);
-        html! { <strong class={if paid > most { "paid bad" } else { "paid" }}>{ strings::paid(paid, most) }</strong> }
+        let [paid, deposited] = side.paid_out_of(replay.playhead.at);
+        html! { <strong class={if paid > deposited { "paid bad" } else { "paid" }}>{ strings::paid(paid, deposited) }</strong> }
     });
     html! {
         <section key={name} class="system" aria-label={name}>
@@ -105,10 +105,10 @@ fn cluster_view(replay: &CapPage, side: &SideRun, system: &System, menu: Html) -
 
 /// Returns the values that each replica serves, without hints.
 fn served_lines(side: &SideRun, config: &CapConfig, at: Tick) -> Vec<Vec<String>> {
-    let of_replica = |(stored, _): &(Vec<StoredValue>, bool)| {
-        stored.iter().filter(|holding| !holding.is_hint).map(stored_value).collect()
+    let replica_lines = |(stored, _): &(Vec<StoredValue>, bool)| {
+        stored.iter().filter(|entry| !entry.is_hint).map(stored_value).collect()
     };
-    side.stored_at(config, at).iter().map(of_replica).collect()
+    side.stored_at(config, at).iter().map(replica_lines).collect()
 }
 
 fn message_styles(side: Side) -> &'static [MessageStyle] {

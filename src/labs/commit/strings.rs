@@ -8,7 +8,7 @@ use faultline_model::two_phase_commit::{
 use super::settings::CommitConfig;
 use crate::ui::format::fixed;
 
-pub const STAGE: &str = "What the banks do";
+pub const VISUALISATION: &str = "What the banks do";
 pub const CONTROLS: &str = "Story and rules";
 pub const RULES: &str = "All rules";
 pub const RULES_HINT: &str = "What happens to the payment, for each place of a crash and each rule.";

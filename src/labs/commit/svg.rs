@@ -8,7 +8,7 @@ use faultline_model::two_phase_commit::{CommitRun, Plan, STEPS, Step, TxnState};
 use yew::prelude::*;
 
 use super::strings;
-use crate::viz::primitives::{crash_mark, machine, text};
+use crate::viz::primitives::{crash_mark, server_box, text};
 
 /// Dimensions of one layout, in SVG units.
 struct Geometry {
@@ -102,7 +102,7 @@ impl Geometry {
         let crash_mark = run.crash.map(|at| crash_mark([position(at) - self.step / 2, y], [x + width / 2, height]));
         html! {
             <g class="server">
-                { machine([x, y], self.coordinator) }
+                { server_box([x, y], self.coordinator) }
                 { for STEPS.into_iter().enumerate().map(mark) }
                 { crash_mark.unwrap_or_default() }
             </g>
@@ -147,7 +147,7 @@ impl Geometry {
         let (width, height) = (self.mark * 7 / 5, self.mark);
         html! {
             <g class="server">
-                { machine([x, y], self.bank) }
+                { server_box([x, y], self.bank) }
                 <g {class} transform={format!("translate({x} {y})")}>
                     <rect class={if state == TxnState::Unchanged { "free" } else { "" }} x={(-width / 2).to_string()}
                         y={(-height / 2).to_string()} width={width.to_string()} height={height.to_string()} rx="3" />

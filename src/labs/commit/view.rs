@@ -43,7 +43,7 @@ pub fn CommitLab() -> Html {
     };
     let page = PageSlots {
         class: "commit simulated",
-        aria_labels: [strings::STAGE, strings::CONTROLS],
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,

@@ -74,13 +74,13 @@ impl LiveLab for FamiliesConfig {
         ];
         let mut panels = Vec::new();
         let mut marks = Vec::new();
-        let mut names = Vec::new();
+        let mut fingerprints = Vec::new();
         for (row, (family, run)) in (0..).zip(FAMILIES.into_iter().zip(runs)) {
             panels.push(Panel { title: strings::family(family), ..run.panel });
             marks.extend(rounds(row, &run.clients));
-            names.push(run.fingerprint);
+            fingerprints.push(run.fingerprint);
         }
-        LiveViewModel::new(panels, marks, combined_fingerprint(names))
+        LiveViewModel::new(panels, marks, combined_fingerprint(fingerprints))
     }
 
     fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
@@ -99,14 +99,14 @@ impl LiveLab for FamiliesConfig {
         }
     }
 
-    fn summarise_results(felt: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
+    fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
         const N_RECENT: usize = 10;
         let mut spans = vec![("Ana waited ".to_owned(), false)];
         for (row, name) in ["one leader", "several", "none"].into_iter().enumerate() {
-            let recent = || felt.iter().rev().filter(|felt| usize::from(felt.row) == row).take(N_RECENT);
+            let recent = || results.iter().rev().filter(|result| usize::from(result.row) == row).take(N_RECENT);
             let n = recent().count().max(1) as u64;
-            let waited = recent().filter_map(|felt| felt.wait).map(|wait| wait.0).sum::<u64>() / n / 1_000;
-            let n_stale = recent().filter(|felt| felt.status == OpStatus::Anomaly).count();
+            let waited = recent().filter_map(|result| result.wait).map(|wait| wait.0).sum::<u64>() / n / 1_000;
+            let n_stale = recent().filter(|result| result.status == OpStatus::Anomaly).count();
             spans.push((format!("{}{waited} ms with {name}", ["", ", ", " and "][row]), false));
             if n_stale > 0 {
                 spans.push((format!(" ({n_stale} reads were old)"), true));
@@ -152,7 +152,7 @@ fn run_family<P: Protocol + Clone>(
 
 fn round() -> Round {
     let key = parse_builtin("x");
-    let turn = |client, request, after| RoundRequest {
+    let round_request = |client, request, after| RoundRequest {
         client,
         whom: RequestTarget::Replica(client),
         key,
@@ -161,7 +161,7 @@ fn round() -> Round {
         pause: Tick(2_000),
     };
     Round {
-        turns: vec![turn(0, Request::Count, None), turn(1, Request::Read, Some(0))],
+        turns: vec![round_request(0, Request::Count, None), round_request(1, Request::Read, Some(0))],
         pause: Tick(10_000),
         period: Tick(110_000),
         ..Round::default()

@@ -119,8 +119,8 @@ impl FamiliesRun {
     pub fn systems(&self, config: &FamiliesConfig) -> Vec<System> {
         let system = |(family, stats): (Family, &ClientStats)| {
             let config = config.clone();
-            let held_at = Rc::new(move |at| stored_values(&config, family, at));
-            System::new(strings::family(family), stats.experiment.clone(), message_styles(family), held_at)
+            let values_at = Rc::new(move |at| stored_values(&config, family, at));
+            System::new(strings::family(family), stats.experiment.clone(), message_styles(family), values_at)
         };
         FAMILIES.into_iter().zip(&self.sides).map(system).collect()
     }

@@ -62,14 +62,14 @@ pub struct Server {
 /// A value stored on a replica.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ValueView {
-    /// `x=2`; where a run has one key, `2`.
+    /// The value's label: `x=2`, or just `2` if the run has only one key.
     pub text: String,
-    /// Whether another server has a newer one.
-    pub is_old: bool,
+    /// Whether another replica has a newer value.
+    pub is_stale: bool,
 }
 
 impl RequestView {
-    /// How long it has taken up to a time.
+    /// Returns how long the request has taken by time `at`.
     pub fn waited(&self, at: Tick) -> Tick {
         Tick(self.until.unwrap_or(at).0.min(at.0).saturating_sub(self.from.0))
     }
@@ -78,37 +78,37 @@ impl RequestView {
 impl Snapshot {
     pub fn new(system: &System, at: Tick) -> Snapshot {
         let (recording, state) = (system.index.recording(), ClusterState::from_index(&system.index, at));
-        let holdings = (system.stored_at)(at);
+        let stored = (system.stored_at)(at);
         // Hints are stored for another replica and do not serve reads.
-        let served = |(held, is_up): &(Vec<StoredValue>, bool)| {
-            (held.iter().filter(|holding| !holding.is_hint).cloned().collect(), *is_up)
+        let served = |(values, is_up): &(Vec<StoredValue>, bool)| {
+            (values.iter().filter(|value| !value.is_hint).cloned().collect(), *is_up)
         };
-        let lines = stored_lines(&holdings.iter().map(served).collect::<Vec<_>>());
-        let old = stale_lines(recording, &lines, at);
+        let lines = stored_lines(&stored.iter().map(served).collect::<Vec<_>>());
+        let stale = stale_lines(recording, &lines, at);
         let operations = recording.operations();
         let has_one_key = operations.iter().all(|operation| operation.key == operations[0].key);
-        let held = |line: &String| {
+        let value_view = |line: &String| {
             let value = line.split_once('=').filter(|_| has_one_key).map_or(line.as_str(), |(_, value)| value);
-            ValueView { text: value.replace(['{', '}'], ""), is_old: old.contains(line) }
+            ValueView { text: value.replace(['{', '}'], ""), is_stale: stale.contains(line) }
         };
         let server = |id: u8| {
-            let own = &state.replicas[usize::from(id)];
+            let replica = &state.replicas[usize::from(id)];
             let me = Endpoint::Replica(id);
-            let is_cut = |other: &u8| {
+            let is_partitioned = |other: &u8| {
                 let other = Endpoint::Replica(*other);
                 state.is_cut(me, other) || state.is_cut(other, me)
             };
             Server {
-                is_up: own.is_up,
-                leads: own.is_up && own.term.is_some(),
-                is_slow: own.slow > Tick::ZERO,
-                unreachable: (0..SITES).filter(|other| *other != id).filter(is_cut).collect(),
-                values: lines[usize::from(id)].iter().map(held).collect(),
+                is_up: replica.is_up,
+                leads: replica.is_up && replica.term.is_some(),
+                is_slow: replica.slow > Tick::ZERO,
+                unreachable: (0..SITES).filter(|other| *other != id).filter(is_partitioned).collect(),
+                values: lines[usize::from(id)].iter().map(value_view).collect(),
             }
         };
         let site = |id: u8| {
-            let last = latest_request(system, &holdings, id, at);
-            let request = last.map(|operation| request_view(system, &holdings, operation, at));
+            let last = latest_request(system, &stored, id, at);
+            let request = last.map(|operation| request_view(system, &stored, operation, at));
             Site { client: last.map_or(id, |operation| operation.client), request, server: server(id) }
         };
         Snapshot { sites: (0..SITES).map(site).collect() }
@@ -118,23 +118,25 @@ impl Snapshot {
 /// Returns a site's latest lost write, or else its latest request.
 fn latest_request<'a>(
     system: &'a System,
-    held: &[(Vec<StoredValue>, bool)],
+    stored: &[(Vec<StoredValue>, bool)],
     site: u8,
     at: Tick,
 ) -> Option<&'a Operation> {
     let operations = system.index.recording().operations().iter().rev();
-    let own = || operations.clone().filter(|operation| operation.client % SITES == site && operation.invoked <= at);
-    own().find(|operation| is_lost(system, held, operation, at)).or_else(|| own().next())
+    let site_operations =
+        || operations.clone().filter(|operation| operation.client % SITES == site && operation.invoked <= at);
+    site_operations().find(|operation| is_lost(system, stored, operation, at)).or_else(|| site_operations().next())
 }
 
-/// Whether a write was confirmed, and no server that is up has it any more or will have it again.
-fn is_lost(system: &System, held: &[(Vec<StoredValue>, bool)], write: &Operation, at: Tick) -> bool {
-    let is_told = write.returned.is_some_and(|returned| returned <= at);
-    is_told && !is_held(held, write.id) && has_violated(system, Property::NoAckedWriteLost, write.id)
+/// Returns whether an acknowledged write is lost: no running replica stores it, and the checker found that none will
+/// again.
+fn is_lost(system: &System, stored: &[(Vec<StoredValue>, bool)], write: &Operation, at: Tick) -> bool {
+    let has_returned = write.returned.is_some_and(|returned| returned <= at);
+    has_returned && !is_stored(stored, write.id) && has_violated(system, Property::NoAckedWriteLost, write.id)
 }
 
-fn is_held(held: &[(Vec<StoredValue>, bool)], write: OpId) -> bool {
-    held.iter().any(|(holdings, is_up)| *is_up && holdings.iter().any(|holding| holding.write == write))
+fn is_stored(stored: &[(Vec<StoredValue>, bool)], write: OpId) -> bool {
+    stored.iter().any(|(values, is_up)| *is_up && values.iter().any(|value| value.write == write))
 }
 
 /// Returns whether an operation violated `property`. Always false until the run has been checked.
@@ -144,31 +146,31 @@ fn has_violated(system: &System, property: Property, op: OpId) -> bool {
     violations.iter().any(|violation| violation.operations.first() == Some(&op))
 }
 
-fn request_view(system: &System, held: &[(Vec<StoredValue>, bool)], operation: &Operation, at: Tick) -> RequestView {
+fn request_view(system: &System, stored: &[(Vec<StoredValue>, bool)], operation: &Operation, at: Tick) -> RequestView {
     let Operation { id, invoked: from, .. } = *operation;
     let until = operation.returned.filter(|returned| *returned <= at);
     let utterance = speech(operation, until.is_some());
     let (status, label) = match until {
         None => (RequestStatus::Pending, utterance),
         Some(_) if !operation.outcome.is_answer() => (RequestStatus::Failed, utterance),
-        Some(_) if is_lost(system, held, operation, at) => (RequestStatus::Anomaly, strings::lost(operation)),
+        Some(_) if is_lost(system, stored, operation, at) => (RequestStatus::Anomaly, strings::lost(operation)),
         Some(_) if has_violated(system, Property::NoStaleRead, id) => {
             (RequestStatus::Anomaly, strings::stale(&utterance))
         }
-        Some(_) => (RequestStatus::Ok, replaced(system, held, operation).unwrap_or(utterance)),
+        Some(_) => (RequestStatus::Ok, replaced(system, stored, operation).unwrap_or(utterance)),
     };
     RequestView { from, until, status, label }
 }
 
 /// Describes a write that a later write superseded, in an order on which all replicas agree.
-fn replaced(system: &System, held: &[(Vec<StoredValue>, bool)], write: &Operation) -> Option<String> {
+fn replaced(system: &System, stored: &[(Vec<StoredValue>, bool)], write: &Operation) -> Option<String> {
     // Until the run has been checked, a superseded write cannot be told from a lost one.
     system.experiment.cached_verdict(Property::NoAckedWriteLost)?;
-    if !write.action.is_write() || is_held(held, write.id) {
+    if !write.action.is_write() || is_stored(stored, write.id) {
         return None;
     }
-    let up = held.iter().filter(|(_, is_up)| *is_up).flat_map(|(holdings, _)| holdings);
-    let newest = up.filter(|holding| holding.key == write.key && !holding.is_hint).max_by_key(|it| it.write.0)?;
+    let up = stored.iter().filter(|(_, is_up)| *is_up).flat_map(|(values, _)| values);
+    let newest = up.filter(|value| value.key == write.key && !value.is_hint).max_by_key(|it| it.write.0)?;
     Some(strings::replaced(write, &newest.value))
 }
 
@@ -186,11 +188,11 @@ mod tests {
         let line = |system: &System| {
             system.experiment.verdicts();
             let snapshot = Snapshot::new(system, system.index.end());
-            let people = snapshot.sites.iter().map(|site| match &site.request {
+            let clients = snapshot.sites.iter().map(|site| match &site.request {
                 Some(request) => format!("{} ms {}", request.waited(Tick(u64::MAX)).0 / 1_000, request.label),
                 None => "-".to_owned(),
             });
-            people.collect::<Vec<_>>().join("; ")
+            clients.collect::<Vec<_>>().join("; ")
         };
         systems.iter().map(line).collect()
     }

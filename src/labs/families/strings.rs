@@ -16,7 +16,7 @@ use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use crate::ui::format::fixed;
 use crate::viz::strings::display_name;
 
-pub const STAGE: &str = "The same traffic under each family";
+pub const VISUALISATION: &str = "The same traffic under each family";
 pub const FORK_HINT: &str = "Each of the three data centres has one server and one client. What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
 pub const WRITE_X: &str = "Write x";
 pub const READ_X: &str = "Read x";
@@ -98,8 +98,8 @@ pub fn stale(speech: &str) -> String {
 }
 
 /// Labels a write that was superseded by another.
-pub fn replaced(write: &Operation, metric: &Value) -> String {
-    format!("{}, then {metric}", written(write))
+pub fn replaced(write: &Operation, newer: &Value) -> String {
+    format!("{}, then {newer}", written(write))
 }
 
 /// Formats a write's operand: `x=2`, or the element that it adds.
@@ -120,11 +120,11 @@ pub fn fault(server: &Server) -> String {
 }
 
 /// Describes a replica: `Server A leads and holds x=2`.
-pub fn describe_replica(id: u8, describe_replica: &Server) -> String {
-    let stored: Vec<&str> = describe_replica.values.iter().map(|stored| stored.text.as_str()).collect();
+pub fn describe_replica(id: u8, server: &Server) -> String {
+    let stored: Vec<&str> = server.values.iter().map(|stored| stored.text.as_str()).collect();
     let stored = if stored.is_empty() { "nothing".to_owned() } else { stored.join(", ") };
-    let leads = if describe_replica.leads { " leads and" } else { "" };
-    let fault_note = match fault(describe_replica) {
+    let leads = if server.leads { " leads and" } else { "" };
+    let fault_note = match fault(server) {
         none if none.is_empty() => none,
         some => format!(" ({some})"),
     };
@@ -163,12 +163,12 @@ pub fn protocol(config: &FamiliesConfig, family: Family) -> String {
     let FamiliesConfig { acks, r, w, .. } = config;
     match family {
         Family::SingleLeader => {
-            let stored = match acks {
+            let waits_for = match acks {
                 0 => String::new(),
                 1 => ", and waits for one copy".to_owned(),
                 n => format!(", and waits for {n} copies"),
             };
-            format!("A takes all writes{stored}")
+            format!("A takes all writes{waits_for}")
         }
         Family::MultiLeader => "each server leads in its data centre and updates the others later".to_owned(),
         Family::Leaderless if r == w => format!("any server takes requests, and waits for {r} of three"),

@@ -19,7 +19,7 @@ use crate::viz::cluster::controls::ClusterControls;
 use crate::viz::cluster::layout::{Layout, NodeBox, Size};
 use crate::viz::cluster::{shorten_after, shorten_speech, static_marks};
 use crate::viz::playback::Playhead;
-use crate::viz::primitives::{machine, text};
+use crate::viz::primitives::{server_box, text};
 
 /// Size of the visualisation.
 const WIDE: Size = Size { width: 272, height: 432 };
@@ -30,7 +30,7 @@ const SMALL: Size = Size { width: 358, height: 106 };
 struct Geometry {
     is_small: bool,
     face: [i32; 2],
-    /// The upper left corner of the bar, and how long and how high it may be.
+    /// Top left corner of the response-time bar. `bar_size` is its maximum width and its height.
     bar: [i32; 2],
     bar_size: [i32; 2],
     /// Point at which the replica joins the network link.
@@ -74,7 +74,7 @@ impl Geometry {
         if self.is_small { [14, 13] } else { [19, 15] }
     }
 
-    /// How long the bar of a wait is, where the longest one has all the room.
+    /// Returns the bar length for a response time, scaled so that `longest` fills the bar.
     fn length(&self, wait: Tick, longest: Tick) -> i32 {
         let share = wait.0 * self.bar_size[0] as u64 / longest.0.max(1);
         (share as i32).clamp(2, self.bar_size[0])
@@ -93,11 +93,11 @@ pub fn longest_wait(systems: &[System]) -> Tick {
 
 /// Returns the endpoint positions, which determine the message paths.
 pub fn layout(n_clients: u8, is_small: bool) -> Layout {
-    let spot = |endpoint, [x, y]: [i32; 2]| NodeBox { endpoint, x, y, half_width: 0, half_height: 0, port: 0 };
-    let server = |id: u8| spot(Endpoint::Replica(id), Geometry::new(id, is_small).link);
-    let client = |id: u8| spot(Endpoint::Client(id), Geometry::new(id % SITES, is_small).face);
-    let places = (0..SITES).map(server).chain((0..n_clients).map(client)).collect();
-    Layout { size: Geometry::size(is_small), nodes: places, n_replicas: SITES, sites: Vec::new() }
+    let node = |endpoint, [x, y]: [i32; 2]| NodeBox { endpoint, x, y, half_width: 0, half_height: 0, port: 0 };
+    let server = |id: u8| node(Endpoint::Replica(id), Geometry::new(id, is_small).link);
+    let client = |id: u8| node(Endpoint::Client(id), Geometry::new(id % SITES, is_small).face);
+    let nodes = (0..SITES).map(server).chain((0..n_clients).map(client)).collect();
+    Layout { size: Geometry::size(is_small), nodes, n_replicas: SITES, sites: Vec::new() }
 }
 
 /// Rendering options for a snapshot.
@@ -107,20 +107,20 @@ pub struct RenderOptions<'a> {
     /// See [`longest_wait`].
     pub longest: Tick,
     pub is_small: bool,
-    pub desk: &'a ClusterControls,
+    pub controls: &'a ClusterControls,
     /// Playhead that animates the bars of pending requests, if any.
     pub playhead: Option<&'a Playhead>,
 }
 
-/// Draws a family at a moment. `marks` are the messages, where the picture shows them itself.
+/// Renders one strategy's snapshot. `marks` are the in-flight messages, if they are drawn into the SVG itself.
 pub fn render(snapshot: &Snapshot, view: &RenderOptions, marks: Html) -> Html {
     let Size { width, height } = Geometry::size(view.is_small);
     let label = format!("{}. {}", view.name, strings::describe(snapshot, view.at));
     let class =
-        classes!("cluster-picture", "people-picture", "family-picture", view.desk.partition().map(|_| "cutting"));
+        classes!("cluster-picture", "people-picture", "family-picture", view.controls.partition().map(|_| "cutting"));
     html! {
         <svg {class} role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
-            { parts(snapshot, view) }
+            { contents(snapshot, view) }
             { marks }
         </svg>
     }
@@ -131,18 +131,18 @@ pub fn render_all(systems: &[System], at: Tick, is_small: bool) -> Html {
     /// Height reserved for a strategy's name.
     const NAME: i32 = 28;
     let (size, longest, controls) = (Geometry::size(is_small), longest_wait(systems), ClusterControls::default());
-    // A gap between those side by side.
+    // Leave a gap between strategies that are side by side.
     let [step_x, step_y] = if is_small { [0, size.height + NAME] } else { [size.width + 20, 0] };
     let one = |(nth, system): (i32, &System)| {
         system.experiment.verdicts();
         let snapshot = Snapshot::new(system, at);
-        let view = RenderOptions { name: system.name, at, longest, is_small, desk: &controls, playhead: None };
+        let view = RenderOptions { name: system.name, at, longest, is_small, controls: &controls, playhead: None };
         let layout = layout(system.index.recording().n_clients(), is_small);
         let transform = format!("translate({} {})", nth * step_x, nth * step_y + NAME);
         html! {
             <g key={nth} {transform}>
                 { text("start", [8, -8], if is_small { 15 } else { 19 }, system.name) }
-                { parts(&snapshot, &view) }
+                { contents(&snapshot, &view) }
                 { static_marks(&system.index, system.styles, &layout, at) }
             </g>
         }
@@ -152,15 +152,15 @@ pub fn render_all(systems: &[System], at: Tick, is_small: bool) -> Html {
     let names: Vec<&str> = systems.iter().map(|system| system.name).collect();
     html! {
         <svg class="cluster-picture people-picture family-picture" role="img"
-            aria-label={format!("{}: {}", strings::STAGE, names.join(", "))} viewBox={format!("0 0 {width} {height}")}>
+            aria-label={format!("{}: {}", strings::VISUALISATION, names.join(", "))} viewBox={format!("0 0 {width} {height}")}>
             { for (0..).zip(systems).map(one) }
         </svg>
     }
 }
 
-/// The picture without its frame.
-fn parts(snapshot: &Snapshot, view: &RenderOptions) -> Html {
-    let line = view.desk.partition().and_then(|cut| cut.line);
+/// Renders the contents of the `<svg>` element.
+fn contents(snapshot: &Snapshot, view: &RenderOptions) -> Html {
+    let line = view.controls.partition().and_then(|partition| partition.line);
     let line = line.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
     html! {
         <>
@@ -189,14 +189,14 @@ fn render_site(id: u8, site: &Site, view: &RenderOptions) -> Html {
     html! {
         <g key={id} class="city">
             { render_client(&geometry, site, view) }
-            { render_replica(&geometry, id, &site.server, view.desk) }
+            { render_replica(&geometry, id, &site.server, view.controls) }
         </g>
     }
 }
 
 /// Renders a client and its response time.
 fn render_client(geometry: &Geometry, site: &Site, view: &RenderOptions) -> Html {
-    let (pick, class, side) = view.desk.node_attributes(Endpoint::Client(site.client));
+    let (pick, class, side) = view.controls.node_attributes(Endpoint::Client(site.client));
     let mood = match site.request.as_ref().map(|request| request.status) {
         None | Some(RequestStatus::Pending) => Expression::Calm,
         Some(RequestStatus::Ok) => Expression::Good,
@@ -211,13 +211,13 @@ fn render_client(geometry: &Geometry, site: &Site, view: &RenderOptions) -> Html
             { avatar(site.client, geometry.face, scale, mood) }
             { text("", [x, y + 51], 15, name) }
             { text("side", [x, y - 4], 17, side) }
-            { for site.request.as_ref().map(|request| waiting(geometry, request, view)) }
+            { for site.request.as_ref().map(|request| render_request(geometry, request, view)) }
         </g>
     }
 }
 
 /// Renders a request's response-time bar and result.
-fn waiting(geometry: &Geometry, request: &RequestView, view: &RenderOptions) -> Html {
+fn render_request(geometry: &Geometry, request: &RequestView, view: &RenderOptions) -> Html {
     let ([x, y], [_, height], [large, small]) = (geometry.bar, geometry.bar_size, geometry.font_sizes());
     let class = match request.status {
         RequestStatus::Pending => "wait",
@@ -263,13 +263,13 @@ fn waiting(geometry: &Geometry, request: &RequestView, view: &RenderOptions) -> 
     }
 }
 
-/// Lets a bar and its number grow while the run plays.
+/// Animates a pending request's bar and elapsed time during playback.
 fn grow(playhead: &Playhead, [rect, number]: [&NodeRef; 2], request: RequestView, geometry: Geometry, longest: Tick) {
     let (rect, number) = (rect.clone(), number.clone());
     playhead.on_frame(move |at, _| {
         let waited = request.waited(at);
         if let Some(rect) = rect.cast::<Element>() {
-            // Fails for names that no attribute can have.
+            // This only fails for invalid attribute names.
             let _ = rect.set_attribute("width", &geometry.length(waited, longest).to_string());
         }
         if let Some(number) = number.get() {
@@ -312,7 +312,7 @@ fn render_replica(geometry: &Geometry, id: u8, server: &Server, controls: &Clust
         <g class={classes!("server", class, (!server.is_up).then_some("down"))} data-pick={pick}>
             <title>{ strings::describe_replica(id, server) }</title>
             { for leads }
-            { machine([x, y], [2 * half_width, 2 * half_height]) }
+            { server_box([x, y], [2 * half_width, 2 * half_height]) }
             { text("called", name_at, size, strings::replica_name(id)) }
             if server.is_up {
                 { render_values(geometry, server, is_note) }
@@ -333,27 +333,27 @@ fn render_values(geometry: &Geometry, server: &Server, has_note: bool) -> Html {
         && only.text.chars().count() <= 2
     {
         let size = if geometry.is_small { 21 } else { 28 };
-        return card([right - size / 2 - 1, y], [size, size], size * 7 / 10, &only.text, only.is_old);
+        return card([right - size / 2 - 1, y], [size, size], size * 7 / 10, &only.text, only.is_stale);
     }
-    // One below the other; where there is little room, side by side.
+    // Stack the cards, or put them side by side in the compact layout.
     let n = server.values.len().min(if geometry.is_small && has_note { 1 } else { 3 }) as i32;
-    let longest = server.values.iter().map(|held| held.text.chars().count()).max().unwrap_or_default() as i32;
-    let (room, height, font_size) = if geometry.is_small { (80 / n.max(1) - 2, 19, 12) } else { (41, 18, 13) };
-    let width = (longest * font_size / 2 + 7).min(room);
-    let card_at = |(nth, held): (i32, &ValueView)| {
+    let longest = server.values.iter().map(|value| value.text.chars().count()).max().unwrap_or_default() as i32;
+    let (max_width, height, font_size) = if geometry.is_small { (80 / n.max(1) - 2, 19, 12) } else { (41, 18, 13) };
+    let width = (longest * font_size / 2 + 7).min(max_width);
+    let card_at = |(nth, value): (i32, &ValueView)| {
         let at = match geometry.is_small {
             true => [right - width / 2 - (n - 1 - nth) * (width + 2), y],
             false => [right - width / 2 + 1, y - (n - 1) * (height + 2) / 2 + nth * (height + 2)],
         };
-        html! { <g key={nth}>{ card(at, [width, height], font_size, &held.text, held.is_old) }</g> }
+        html! { <g key={nth}>{ card(at, [width, height], font_size, &value.text, value.is_stale) }</g> }
     };
     html! { <>{ for (0..n).zip(&server.values).map(card_at) }</> }
 }
 
-fn card([x, y]: [i32; 2], [width, height]: [i32; 2], font_size: i32, label: &str, is_old: bool) -> Html {
+fn card([x, y]: [i32; 2], [width, height]: [i32; 2], font_size: i32, label: &str, is_stale: bool) -> Html {
     let n_max = (width / (font_size / 2)).max(2) as usize;
     html! {
-        <g class={if is_old { "value old" } else { "value" }}>
+        <g class={if is_stale { "value old" } else { "value" }}>
             <rect x={(x - width / 2).to_string()} y={(y - height / 2).to_string()} width={width.to_string()}
                 height={height.to_string()} rx="3" />
             { text("", [x, y + font_size * 7 / 20], font_size, shorten_after(label, "=", n_max)) }

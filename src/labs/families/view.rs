@@ -43,11 +43,11 @@ fn ReplayView(ReplayProps { session }: &ReplayProps<FamiliesConfig>) -> Html {
     let (action_menu, checks, tabs) = (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&CHECKS), use_lazy_idle(&LAZY_TABS));
     // Run the checks first, because the visualisation marks the violations they find.
     let checks = checks.render(&page);
-    let pictures = html! { <>{ render_systems(&page, action_menu.render(&page)) }{ checks }</> };
+    let systems_view = html! { <>{ render_systems(&page, action_menu.render(&page)) }{ checks }</> };
     page.view(PageSlots {
         class: "simulated families side-by-side",
-        aria_labels: [strings::STAGE, labels::SIDE_PANEL],
-        stage: pictures,
+        aria_labels: [strings::VISUALISATION, labels::SIDE_PANEL],
+        stage: systems_view,
         below: tabs.render(&page),
         ..PageSlots::default()
     })
@@ -72,22 +72,15 @@ fn render_systems(page: &FamiliesPage, menu: Html) -> Html {
 
 fn render_system(page: &FamiliesPage, system: &System, longest: Tick, menu: Html) -> Html {
     let (playhead, controls) = (&page.playhead, page.controls(system));
-    let System { index: film, styles: kinds, name, .. } = system;
+    let System { index, styles, name, .. } = system;
     let is_small = is_small(page.layout.viewport);
-    let layout = layout(film.recording().n_clients(), is_small);
+    let layout = layout(index.recording().n_clients(), is_small);
     let (snapshot, at) = (Snapshot::new(system, playhead.at), playhead.at);
-    let options = RenderOptions { name, at, longest, is_small, desk: &controls, playhead: Some(playhead) };
-    let cluster = ClusterView {
-        index: film,
-        styles: kinds,
-        holdings: &[],
-        size: layout.size,
-        violating: &[],
-        sites: None,
-        label: name,
-    };
-    // When prerendering, draw the messages into the SVG itself.
-    let marks = if IS_BROWSER { placeholder() } else { static_marks(film, kinds, &layout, at) };
+    let options = RenderOptions { name, at, longest, is_small, controls: &controls, playhead: Some(playhead) };
+    let cluster =
+        ClusterView { index, styles, holdings: &[], size: layout.size, violating: &[], sites: None, label: name };
+    // When prerendering, draw the in-flight messages into the SVG itself.
+    let marks = if IS_BROWSER { placeholder() } else { static_marks(index, styles, &layout, at) };
     let svg = svg::render(&snapshot, &options, marks);
     html! {
         <section key={*name} class="system" aria-label={*name}>

@@ -48,17 +48,17 @@ pub fn render(length: u32, is_narrow: bool) -> Html {
 impl BitGrid {
     /// Renders the bits `from..to` as dashed lines, one per row.
     fn bits(&self, class: &'static str, from: u32, to: u32) -> Html {
-        let [wide, high] = self.pitch;
+        let [width, height] = self.pitch;
         let row = |row: u32| {
             let (start, end) = (from.max(row * ROW), to.min((row + 1) * ROW));
-            let x = self.left + wide * (start % ROW) as i32;
-            format!("M{x} {}h{}", self.y(row), wide * (end - start) as i32)
+            let x = self.left + width * (start % ROW) as i32;
+            format!("M{x} {}h{}", self.y(row), width * (end - start) as i32)
         };
         let d: String = (from / ROW..to.div_ceil(ROW)).map(row).collect();
-        let gap = (wide / 4).max(1);
+        let gap = (width / 4).max(1);
         html! {
-            <path {class} {d} stroke-width={(high * 3 / 4).max(1).to_string()}
-                stroke-dasharray={format!("{} {gap}", wide - gap)} />
+            <path {class} {d} stroke-width={(height * 3 / 4).max(1).to_string()}
+                stroke-dasharray={format!("{} {gap}", width - gap)} />
         }
     }
 

@@ -80,9 +80,9 @@ impl Config for FlipsConfig {
 
 fn parse_message(text: &str) -> Result<u64, String> {
     let text = text.trim();
-    let is_good =
+    let is_valid =
         !text.is_empty() && text.len() <= N_CHARACTERS as usize && text.bytes().all(|byte| is_printable(&byte));
-    if !is_good {
+    if !is_valid {
         return Err(format!("expected 1 to 8 English letters, digits or signs, not `{}`", truncate(text)));
     }
     let bytes = text.bytes().chain(std::iter::repeat(b' ')).take(N_CHARACTERS as usize);

@@ -7,7 +7,7 @@ use super::run::{CodeResult, decode_all, undetected_error};
 use super::settings::{FlipsConfig, is_printable};
 use crate::ui::format::{fixed, format_thousands};
 
-pub const STAGE: &str = "What arrives";
+pub const VISUALISATION: &str = "What arrives";
 pub const CONTROLS: &str = "Story and verdicts";
 pub const BITS: &str = "Bits of the message. Arrow keys move, Enter changes a bit.";
 pub const RESTORE: &str = "Undo all changes to the bits";

@@ -74,7 +74,7 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool) -> 
             viewBox={format!("0 0 {width} {height}")}>
             { geometry.headings(config) }
             { for (0..N_CHARACTERS).map(|at| geometry.character(config, at)) }
-            { for results.iter().enumerate().map(|(at, judged)| geometry.code_row(judged, at)) }
+            { for results.iter().enumerate().map(|(at, result)| geometry.code_row(result, at)) }
         </svg>
     }
 }
@@ -163,7 +163,7 @@ impl Geometry {
             CheckOutcome::Noticed => "start",
             CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "start bad",
         };
-        let place = |[dx, dy]: [i32; 2]| [left + dx, y + dy];
+        let position = |[dx, dy]: [i32; 2]| [left + dx, y + dy];
         let fooled = result.rates.map(|rates| {
             let share = match rates.fooled {
                 Fraction::Exact(share) => share,
@@ -179,8 +179,8 @@ impl Geometry {
         });
         html! {
             <g key={at}>
-                { text("start", place(self.name), names, strings::code(result.code)) }
-                { text(class, place(self.verdict), verdicts, strings::verdict_with_symbol(result.outcome)) }
+                { text("start", position(self.name), names, strings::code(result.code)) }
+                { text(class, position(self.verdict), verdicts, strings::verdict_with_symbol(result.outcome)) }
                 { self.card(result, y) }
                 <path class="track" d={format!("M{left} {}H{right}", y + self.bar)} />
                 { fooled.unwrap_or_default() }

@@ -61,7 +61,7 @@ fn patterns_tab(all: &[CodeResult]) -> Html {
 /// Renders the maximum message length that each CRC protects. The search is slow, so it only runs while the tab is
 /// open.
 fn long_messages_tab(is_open: bool) -> Html {
-    let figures = || {
+    let lengths_table = || {
         let line = |(n_flips, lengths): (u32, &[Option<u32>; 2])| {
             row(n_flips.to_string(), lengths.iter().map(|length| strings::up_to(*length)).collect())
         };
@@ -71,7 +71,7 @@ fn long_messages_tab(is_open: bool) -> Html {
             ERROR_WEIGHTS.into_iter().zip(max_protected_lengths()).map(line).collect(),
         )
     };
-    panel("long", strings::LONG, vec![hint(strings::LONG_HINT), if is_open { figures() } else { placeholder() }])
+    panel("long", strings::LONG, vec![hint(strings::LONG_HINT), if is_open { lengths_table() } else { placeholder() }])
 }
 
 fn settings_tab(session: &Session<FlipsConfig>) -> Html {

@@ -28,16 +28,16 @@ pub fn FlipsLab() -> Html {
     let config = &session.config;
     let results = use_memo(config.clone(), decode_all);
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
-    let picture = if config.is_long() {
+    let svg = if config.is_long() {
         crc_view::render(config.length, layout.viewport.is_narrow)
     } else {
         html! { <>{ render(config, &results, layout.viewport.is_narrow) }<Bits session={session.clone()} /></> }
     };
-    let stage = html! { <div class="squared"><div class="with-bits">{ picture }</div></div> };
+    let stage = html! { <div class="squared"><div class="with-bits">{ svg }</div></div> };
     let controls = if config.is_long() { field(&session, "length") } else { verdicts(&session, &results) };
     let page = PageSlots {
         class: "flips simulated",
-        aria_labels: [strings::STAGE, strings::CONTROLS],
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
         fingerprint: Some(&|| fingerprint(config)),
         stage,

@@ -205,8 +205,8 @@ mod tests {
         let pod_layout = PodLayout::new(&settings, &outcome, &WIDE);
         let [before, silent, noticed] = [50, 100, 200].map(|second: usize| pod_layout.paths(&outcome.moments[second]));
         assert!(before.overflow.is_empty() && before.failing.is_empty());
-        assert!(!silent.failing.is_empty() && silent.idle.is_empty(), "they still get requests");
-        assert!(noticed.failing.is_empty() && !noticed.idle.is_empty(), "they get none");
+        assert!(!silent.failing.is_empty() && silent.idle.is_empty(), "pods on the failed node still receive requests");
+        assert!(noticed.failing.is_empty() && !noticed.idle.is_empty(), "pods on the failed node receive no requests");
         assert_eq!(noticed.overflow.matches('z').count(), 6);
     }
 }

@@ -105,10 +105,10 @@ pub fn speech(permille: u32, is_slow: bool) -> String {
 }
 
 /// Returns three labels for an activity of Kubernetes that lasts `for_s` seconds, from longest to shortest.
-pub fn activity_labels(activity_labels: Activity, for_s: u32) -> [String; 3] {
+pub fn activity_labels(activity: Activity, for_s: u32) -> [String; 3] {
     let short = format!("{for_s}\u{a0}s");
     let long = if for_s.is_multiple_of(60) && for_s > 60 { format!("{} minutes", for_s / 60) } else { short.clone() };
-    match activity_labels {
+    match activity {
         Activity::Detecting => [format!("notices nothing for {long}"), short.clone(), short],
         Activity::Tolerating => [format!("waits {long} before it makes new pods"), format!("waits {long}"), short],
         Activity::Creating { n } => [format!("makes {n} pods"), format!("+{n}"), String::new()],
@@ -121,26 +121,26 @@ pub fn activity_labels(activity_labels: Activity, for_s: u32) -> [String; 3] {
 }
 
 /// Describes a snapshot for screen readers.
-pub fn describe(settings: &Settings, describe: &Snapshot) -> String {
-    let count = |stage: PodPhase| describe.pods.iter().filter(|pod| pod.stage == stage).count();
-    let mut description = format!("{} pods on {} nodes.", describe.pods.len(), settings.n_nodes);
-    let unreachable = describe.pods.iter().find(|pod| pod.stage == PodPhase::Unreachable);
+pub fn describe(settings: &Settings, snapshot: &Snapshot) -> String {
+    let count = |phase: PodPhase| snapshot.pods.iter().filter(|pod| pod.stage == phase).count();
+    let mut description = format!("{} pods on {} nodes.", snapshot.pods.len(), settings.n_nodes);
+    let unreachable = snapshot.pods.iter().find(|pod| pod.stage == PodPhase::Unreachable);
     if let Some(pod) = unreachable {
         let requests = if pod.is_asked { "still get requests" } else { "get no more requests" };
         description += &format!(" One node is silent, and its {} pods {requests}.", count(PodPhase::Unreachable));
     }
-    for (stage, activity) in [(PodPhase::Starting, "are starting"), (PodPhase::Paused, "wait for their next start")] {
-        let n = count(stage);
+    for (phase, activity) in [(PodPhase::Starting, "are starting"), (PodPhase::Paused, "wait for their next start")] {
+        let n = count(phase);
         if n > 0 {
             description += &format!(" {n} {activity}.");
         }
     }
-    let working = describe.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
+    let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
     match working.map(|pod| pod.load_percent).max() {
         Some(load) => description += &format!(" {} work, with {load} % of what they can do.", count(PodPhase::Working)),
         None => description += " None works.",
     }
-    format!("{description} {}.", failure_rate(describe.failed_permille()))
+    format!("{description} {}.", failure_rate(snapshot.failed_permille()))
 }
 
 // --- Verdicts and the report

@@ -14,7 +14,7 @@ use super::view_model::{Activity, Curves, Layout, TALL, WIDE, curves};
 use crate::viz::avatar::{Expression, ana};
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{reveal, translate};
-use crate::viz::primitives::{machine_with_overshoot, text};
+use crate::viz::primitives::{server_box_with_overshoot, text};
 
 /// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct HealingRenderer {
@@ -38,9 +38,9 @@ impl HealingRenderer {
     }
 
     /// Renders the run at time `at`. `playhead` animates the chart.
-    pub fn render(&self, render: Tick, playhead: Option<&Playhead>) -> Html {
+    pub fn render(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
         let Layout { width, height, .. } = self.layout;
-        let second = ((render.0 / Tick::SECOND.0) as usize).min(self.outcome.moments.len() - 1);
+        let second = ((at.0 / Tick::SECOND.0) as usize).min(self.outcome.moments.len() - 1);
         let snapshot = &self.outcome.moments[second];
         html! {
             <svg class="people-picture healing-picture" role="img" aria-label={strings::describe(&self.settings, snapshot)}
@@ -49,7 +49,7 @@ impl HealingRenderer {
                 { self.pods(&self.pod_layout.paths(snapshot)) }
                 { self.crack(second as u32) }
                 { self.ana(snapshot, second as u32) }
-                { self.chart(render, playhead) }
+                { self.chart(at, playhead) }
             </svg>
         }
     }
@@ -84,7 +84,7 @@ impl HealingRenderer {
             let (below, font_size) = if is_tall { (19, 14) } else { (27, 18) };
             html! {
                 <g key={node} class={if is_silent { "server down" } else { "server" }}>
-                    { machine_with_overshoot(*middle, *size, over) }
+                    { server_box_with_overshoot(*middle, *size, over) }
                     { text(if is_silent { "silent" } else { "" }, [x, y + size[1] / 2 + below], font_size, name) }
                 </g>
             }

@@ -29,8 +29,8 @@ pub type HealingTabProps = TimelineTabProps<HealingRun>;
 
 /// Renders the collapsible verdict summary.
 pub fn guarantees(props: &HealingTabProps) -> Html {
-    props.memo(|HealingTabProps { run, page: stage }| {
-        collapsible_verdicts(&strings::verdicts(&run.session.config.run, &run.outcome), &stage.playhead)
+    props.memo(|HealingTabProps { run, page }| {
+        collapsible_verdicts(&strings::verdicts(&run.session.config.run, &run.outcome), &page.playhead)
     })
 }
 

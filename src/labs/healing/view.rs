@@ -17,8 +17,12 @@ use crate::ui::viewport::{Viewport, use_viewport};
 use crate::ui::widgets::placeholder;
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
-    TimelinePageSpec { class: "simulated healing", at: AT, chosen: &["busy", "trouble"], on_end: PREDICTIONS_TAB };
+static PAGE_SPEC: TimelinePageSpec<HealingConfig> = TimelinePageSpec {
+    class: "simulated healing",
+    at: AT,
+    sidebar_keys: &["busy", "trouble"],
+    end_tab: PREDICTIONS_TAB,
+};
 
 lazy_view! { static GUARANTEES: HealingTabProps = healing_tabs::healing_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: HealingTabProps = healing_tabs::healing_tabs(tabs::render_tabs); }
@@ -43,22 +47,22 @@ pub fn HealingLab() -> Html {
         }
     });
     let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
-    let stage = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
+    let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let outcome = prepared.outcome.clone();
     // Show the verdicts only after recovery, since its duration is not known earlier.
     let healed_s = outcome.converged_after_s().max(outcome.errors_end_after_s()).unwrap_or(u32::MAX / 2);
     let verdict_at = seconds(INCIDENT_S + healed_s).min(session.config.end());
-    let props = HealingTabProps { run: HealingRun { session, outcome }, page: stage.clone() };
-    let playhead = &stage.playhead;
-    let parts = TimelineSlots {
-        picture: prepared.renderer.render(playhead.at, Some(playhead)),
-        work: placeholder(),
+    let props = HealingTabProps { run: HealingRun { session, outcome }, page: page.clone() };
+    let playhead = &page.playhead;
+    let slots = TimelineSlots {
+        visualisation: prepared.renderer.render(playhead.at, Some(playhead)),
+        progress_bar: placeholder(),
         is_settled: true,
         guarantees: guarantees.render(&props),
         is_checked: playhead.at >= verdict_at,
         tabs: tabs.render(&props),
     };
-    stage.view(&props.run.session, &PAGE_SPEC, parts)
+    page.view(&props.run.session, &PAGE_SPEC, slots)
 }
 
 /// Renders the static visualisation for a configuration.

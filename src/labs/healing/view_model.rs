@@ -118,7 +118,7 @@ fn spans<T: PartialEq>(snapshots: &[Snapshot], key: impl Fn(usize, &Snapshot) ->
 
 /// Returns what Kubernetes is doing or waiting for in a snapshot, if anything.
 fn activity_in(settings: &Settings, snapshot: &Snapshot) -> Option<Activity> {
-    let find = |stage: PodPhase| snapshot.pods.iter().find(|pod| pod.stage == stage);
+    let find = |phase: PodPhase| snapshot.pods.iter().find(|pod| pod.stage == phase);
     if let Some(pod) = find(PodPhase::Unreachable) {
         return Some(if pod.is_asked { Activity::Detecting } else { Activity::Tolerating });
     }

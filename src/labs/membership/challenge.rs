@@ -46,8 +46,8 @@ fn millis(time: Option<Tick>) -> (Option<u64>, String) {
 }
 
 /// Returns the longest time until all nodes knew of a crash. `None` if a crash is still undetected or there was none.
-fn slowest_detection(deaths: &[CrashDetection]) -> Option<Tick> {
-    let durations = deaths.iter().map(|death| Some(death.known? - death.at));
+fn slowest_detection(crashes: &[CrashDetection]) -> Option<Tick> {
+    let durations = crashes.iter().map(|crash| Some(crash.known? - crash.at));
     durations.collect::<Option<Vec<Tick>>>()?.into_iter().max()
 }
 

@@ -27,7 +27,7 @@ impl PartialEq for LargeClusterProps {
     }
 }
 
-fn crashes(config: &MembershipConfig) -> Option<CrashTrials> {
+fn crash_trials(config: &MembershipConfig) -> Option<CrashTrials> {
     (config.detector == DetectorKind::Swim)
         .then(|| CrashTrials::new(config.large_cluster_size, config.swim(), config.interval))
 }
@@ -39,7 +39,7 @@ fn means(runs: &[DetectionTimes]) -> Option<Means> {
 
 /// Computes the means synchronously, for the text report.
 pub fn sample_means(config: &MembershipConfig) -> Option<Means> {
-    means(&run(crashes(config)?))
+    means(&run(crash_trials(config)?))
 }
 
 /// Panel that shows the detection time and the false-positive rate in a large cluster.
@@ -47,9 +47,9 @@ pub fn sample_means(config: &MembershipConfig) -> Option<Means> {
 pub fn LargeCluster(LargeClusterProps { session }: &LargeClusterProps) -> Html {
     let config = &session.config;
     let key = (config.detector, config.large_cluster_size, config.swim(), config.interval);
-    let work = use_job(key, || crashes(config));
-    let found = work.output.as_deref().map(Vec::as_slice).filter(|_| work.is_settled).and_then(means);
-    let sentence = match (config.detector, found) {
+    let job = use_job(key, || crash_trials(config));
+    let result = job.output.as_deref().map(Vec::as_slice).filter(|_| job.is_settled).and_then(means);
+    let sentence = match (config.detector, result) {
         (DetectorKind::Swim, Some(means)) => strings::large_cluster(config.large_cluster_size, &means),
         (DetectorKind::Swim, None) => strings::SIMULATING.to_owned(),
         _ => strings::ONLY_SWIM.to_owned(),
@@ -60,7 +60,7 @@ pub fn LargeCluster(LargeClusterProps { session }: &LargeClusterProps) -> Html {
         vec![
             fields(session, "", &["crowd"]),
             status(sentence),
-            jobs::progress_bar(&work.progress, &strings::JOB_STRINGS),
+            jobs::progress_bar(&job.progress, &strings::JOB_STRINGS),
             hint(strings::closed_forms(config)),
         ],
     )

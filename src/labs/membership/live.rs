@@ -135,20 +135,23 @@ impl LiveLab for MembershipConfig {
         }
     }
 
-    fn summarise_results(felt: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
-        let noticed: Vec<i64> =
-            felt.iter().filter(|felt| felt.status == OpStatus::Ok).filter_map(|felt| felt.values[0]).collect();
-        let n_wrong = felt.iter().filter(|felt| felt.status == OpStatus::Anomaly).count();
-        let crashes = match noticed.as_slice() {
+    fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
+        let detection_times_ms: Vec<i64> = results
+            .iter()
+            .filter(|result| result.status == OpStatus::Ok)
+            .filter_map(|result| result.values[0])
+            .collect();
+        let n_false_positives = results.iter().filter(|result| result.status == OpStatus::Anomaly).count();
+        let crashes = match detection_times_ms.as_slice() {
             [] => "No crash was noticed so far".to_owned(),
             all => format!("All others knew of a crash after {} ms", all.iter().sum::<i64>() / all.len() as i64),
         };
-        let wrong = match n_wrong {
+        let false_positives = match n_false_positives {
             0 => "nobody was taken for dead wrongly".to_owned(),
             1 => "one server was taken for dead that lived".to_owned(),
             n => format!("{n} times a server was taken for dead that lived"),
         };
-        vec![(crashes + ", and ", false), (wrong, n_wrong > 0), (".".to_owned(), false)]
+        vec![(crashes + ", and ", false), (false_positives, n_false_positives > 0), (".".to_owned(), false)]
     }
 }
 
@@ -215,19 +218,19 @@ fn marks(views: &MembershipViews, n: u8) -> Vec<(ClientResult, String)> {
         (result, sentence)
     };
     let mut all = Vec::new();
-    for death in &views.deaths {
-        if let Some(known) = death.known {
-            let after = (known - death.at).0 / 1_000;
-            let first = death.declared.map_or(after, |declared| (declared - death.at).0 / 1_000);
-            let crashed = participant_name(Participant::Server(death.replica));
+    for crash in &views.deaths {
+        if let Some(known) = crash.known {
+            let after = (known - crash.at).0 / 1_000;
+            let first = crash.declared.map_or(after, |declared| (declared - crash.at).0 / 1_000);
+            let crashed = participant_name(Participant::Server(crash.replica));
             let sentence =
                 format!("{crashed} crashed. The first server knew after {first} ms, and all of them after {after} ms.");
-            all.push(mark(1, death.at, known, OpStatus::Ok, Some(after as i64), sentence));
+            all.push(mark(1, crash.at, known, OpStatus::Ok, Some(after as i64), sentence));
         }
     }
     // Mark only the first accusation of a live node, until all nodes consider it alive again.
     let is_up = |server: u8, at: Tick| {
-        !views.deaths.iter().any(|death| death.replica == server && death.at <= at && !death.is_over)
+        !views.deaths.iter().any(|crash| crash.replica == server && crash.at <= at && !crash.is_over)
     };
     let mut accused = vec![0_u32; usize::from(n)];
     for change in &views.changes {

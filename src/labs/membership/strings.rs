@@ -21,7 +21,7 @@ use crate::ui::format::{fixed, format_thousands};
 use crate::viz::strings::display_name;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const STAGE: &str = "What the servers believe";
+pub const VISUALISATION: &str = "What the servers believe";
 pub const CONTROLS: &str = "Story and settings";
 pub const STAGES: &str = "How soon a crash is known";
 pub const LARGE_CLUSTER: &str = "More servers";
@@ -116,7 +116,7 @@ pub fn declared_dead(server: usize) -> String {
 pub fn since(last: Option<&CrashDetection>) -> String {
     last.map_or_else(
         || "No server has crashed.".to_owned(),
-        |death| format!("After {} crashed:", node_name(death.replica.into())),
+        |crash| format!("After {} crashed:", node_name(crash.replica.into())),
     )
 }
 
@@ -234,17 +234,17 @@ pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
 
 /// Formats the detection of a crash: `r3 crashed: suspected after 2.0 s, declared dead after 6.0 s, known to all after
 /// 6.2 s`.
-fn describe_crash(describe_crash: &CrashDetection) -> String {
+fn describe_crash(crash: &CrashDetection) -> String {
     let after = |stage: Option<Tick>, name: &str| match stage {
-        Some(at) => format!("{name} after {}", seconds(Tick(at.0.saturating_sub(describe_crash.at.0)))),
+        Some(at) => format!("{name} after {}", seconds(Tick(at.0.saturating_sub(crash.at.0)))),
         None => format!("not {name}"),
     };
     format!(
         "r{} crashed: {}, {}, {}",
-        describe_crash.replica,
-        after(describe_crash.suspected, "suspected"),
-        after(describe_crash.declared, "declared dead"),
-        after(describe_crash.known, "known to all")
+        crash.replica,
+        after(crash.suspected, "suspected"),
+        after(crash.declared, "declared dead"),
+        after(crash.known, "known to all")
     )
 }
 

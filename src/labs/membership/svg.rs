@@ -14,7 +14,7 @@ use crate::viz::avatar::{Expression, SpeakerSide, speech_bubble};
 use crate::viz::cluster::controls::ClusterControls;
 use crate::viz::cluster::layout::{Layout, NodeBox, Size, TURN, sine};
 use crate::viz::cluster::state::ClusterState;
-use crate::viz::primitives::{machine, text};
+use crate::viz::primitives::{server_box, text};
 use crate::viz::strings::display_name;
 
 /// State of the cluster at one instant.
@@ -40,8 +40,8 @@ impl Snapshot {
         others.map(move |from| self.matrix[from * self.n + about])
     }
 
-    /// Whether messages between two servers are lost, in either direction.
-    fn is_cut(&self, one: usize, other: usize) -> bool {
+    /// Returns whether two nodes are partitioned from each other, in either direction.
+    fn is_partitioned(&self, one: usize, other: usize) -> bool {
         let [one, other] = [one, other].map(|server| Endpoint::Replica(server as u8));
         self.state.is_cut(one, other) || self.state.is_cut(other, one)
     }
@@ -64,7 +64,7 @@ struct Geometry {
     size: Size,
     middle: (i32, i32),
     radius: (i32, i32),
-    /// Half of a server's box.
+    /// Half the width and height of a node's box.
     half: (i32, i32),
 }
 
@@ -85,7 +85,7 @@ impl Geometry {
         Geometry { is_tall, size: Size { width: 900, height: 480 }, middle: (450, 240), radius: (270, 200), half }
     }
 
-    /// The middle of a server's box.
+    /// Returns the centre of a node's box.
     fn server(&self, at: usize, n: usize) -> (i32, i32) {
         let angle = at as i32 * TURN / n as i32 - TURN / 4;
         let (x, y) = (sine(angle + TURN / 4), sine(angle));
@@ -97,41 +97,41 @@ impl Geometry {
 pub fn layout(n: usize, is_tall: bool) -> Layout {
     let geometry = Geometry::new(n, is_tall);
     let (half_width, half_height) = geometry.half;
-    let place = |at: usize| {
+    let node = |at: usize| {
         let (x, y) = geometry.server(at, n);
         NodeBox { endpoint: Endpoint::Replica(at as u8), x, y, half_width, half_height, port: 0 }
     };
-    Layout { size: geometry.size, nodes: (0..n).map(place).collect(), n_replicas: n as u8, sites: Vec::new() }
+    Layout { size: geometry.size, nodes: (0..n).map(node).collect(), n_replicas: n as u8, sites: Vec::new() }
 }
 
 /// Renders a snapshot, highlighting the selection in `controls`.
 pub fn render(snapshot: &Snapshot, is_tall: bool, controls: &ClusterControls) -> Html {
     let (geometry, n) = (Geometry::new(snapshot.n, is_tall), snapshot.n);
     let Size { width, height } = geometry.size;
-    let line = controls.partition().and_then(|cut| cut.line);
-    let drawn = line.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
+    let line = controls.partition().and_then(|partition| partition.line);
+    let partition_path = line.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
     let class =
         classes!("cluster-picture", "people-picture", "beliefs-picture", controls.partition().map(|_| "cutting"));
     html! {
         <svg {class} role="img" aria-label={strings::describe(snapshot)} viewBox={format!("0 0 {width} {height}")}>
-            { cracks(&geometry, snapshot) }
+            { render_ring(&geometry, snapshot) }
             { flags(&geometry, snapshot) }
             { by_key((0..n).map(|at| server(&geometry, snapshot, at, controls))) }
             { death_count(&geometry, snapshot) }
             { legend(&geometry) }
-            <g class="links"><path class="drawn" d={drawn} /></g>
+            <g class="links"><path class="drawn" d={partition_path} /></g>
         </svg>
     }
 }
 
-/// The ring, broken where it is cut.
-fn cracks(geometry: &Geometry, snapshot: &Snapshot) -> Html {
+/// Renders the ring, with a crack between neighbours that are partitioned.
+fn render_ring(geometry: &Geometry, snapshot: &Snapshot) -> Html {
     let (mut ring, mut cracks) = (String::new(), String::new());
     for at in 0..snapshot.n {
         let next = (at + 1) % snapshot.n;
         let ((x0, y0), (x1, y1)) = (geometry.server(at, snapshot.n), geometry.server(next, snapshot.n));
         let _ = write!(ring, "M{x0} {y0}L{x1} {y1}");
-        if snapshot.is_cut(at, next) {
+        if snapshot.is_partitioned(at, next) {
             let _ = write!(cracks, "M{} {}l-8 15 11 3-8 15", x0.midpoint(x1) + 6, y0.midpoint(y1) - 17);
         }
     }
@@ -164,7 +164,7 @@ fn flags(geometry: &Geometry, snapshot: &Snapshot) -> Html {
     }
 }
 
-/// A pennant that begins beside a box and points somewhere.
+/// Returns the path of a triangular flag that starts beside one node and points at another.
 fn flag((x, y): (i32, i32), (to_x, to_y): (i32, i32), half: i32) -> String {
     let (dx, dy) = (to_x - x, to_y - y);
     let length = (dx * dx + dy * dy).isqrt().max(1);
@@ -179,15 +179,15 @@ fn server(geometry: &Geometry, snapshot: &Snapshot, at: usize, controls: &Cluste
     let endpoint = Endpoint::Replica(at as u8);
     let ((x, y), (half_width, half_height)) = (geometry.server(at, snapshot.n), geometry.half);
     let (pick, class, side) = controls.node_attributes(endpoint);
-    let letter = half_height * 11 / 10;
+    let font_size = half_height * 11 / 10;
     let crack = format!("M{} {}l-6 11 8 3-6 11", x + half_width * 2 / 3, y - 12);
     let is_up = snapshot.is_up(at);
     html! {
         <g key={at} {class} data-pick={pick}>
             <title>{ strings::describe_node(snapshot, at) }</title>
             <g class={if is_up { "server" } else { "server crashed" }}>
-                { machine([x, y], [2 * half_width, 2 * half_height]) }
-                { text("called", [x, y + letter * 7 / 20], letter, display_name(endpoint)) }
+                { server_box([x, y], [2 * half_width, 2 * half_height]) }
+                { text("called", [x, y + font_size * 7 / 20], font_size, display_name(endpoint)) }
                 <path class="crack" d={if is_up { String::new() } else { crack }} />
                 { text("side", [x - half_width + 7, y - half_height + 12], 13, side) }
             </g>
@@ -198,18 +198,18 @@ fn server(geometry: &Geometry, snapshot: &Snapshot, at: usize, controls: &Cluste
 /// Renders in the centre how many nodes have declared a peer dead, and that peer's protest if it is alive.
 fn death_count(geometry: &Geometry, snapshot: &Snapshot) -> Html {
     let is_dead = |view: &State| *view == State::Dead;
-    let doubted = |about: &usize| snapshot.views_of(*about).filter(is_dead).count();
-    let Some(about) = (0..snapshot.n).max_by_key(|about| (doubted(about), snapshot.n - about)) else {
+    let n_accusers = |about: &usize| snapshot.views_of(*about).filter(is_dead).count();
+    let Some(about) = (0..snapshot.n).max_by_key(|about| (n_accusers(about), snapshot.n - about)) else {
         return placeholder();
     };
-    let (n, all) = (doubted(&about), snapshot.views_of(about).count());
+    let (n, all) = (n_accusers(&about), snapshot.views_of(about).count());
     if n == 0 {
         return placeholder();
     }
     let ((x, y), (middle, centre)) = (geometry.server(about, snapshot.n), geometry.middle);
     let is_alive = snapshot.is_up(about);
     let (size, is_right) = (if geometry.is_tall { 30 } else { 46 }, x >= middle);
-    // On a phone there is only room towards the middle.
+    // In the narrow layout, the bubble only fits on the side facing the centre.
     let (aside, speaker) = match is_right != geometry.is_tall {
         true => (geometry.half.0 + 82, SpeakerSide::Left),
         false => (-geometry.half.0 - 82, SpeakerSide::Right),
@@ -234,11 +234,11 @@ fn legend(geometry: &Geometry) -> Html {
     let size = if geometry.is_tall { 13 } else { 15 };
     let flag = |nth: i32, class: &'static str, label: &'static str| {
         let y = 14 + nth * (size + 6);
-        let drawn = format!("M4 {}L22 {y}L4 {}z", y - 6, y + 6);
-        html! { <>{ text("start", [28, y + size / 3], size, label) }<path {class} d={drawn} /></> }
+        let path = format!("M4 {}L22 {y}L4 {}z", y - 6, y + 6);
+        html! { <>{ text("start", [28, y + size / 3], size, label) }<path {class} d={path} /></> }
     };
     match geometry.is_tall {
-        // The corners of a phone's picture are for servers.
+        // The narrow layout has no space for a legend, because nodes occupy its corners.
         true => placeholder(),
         false => html! {
             <g class="flags">

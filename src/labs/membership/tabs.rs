@@ -104,9 +104,9 @@ fn hold_button(page: &ReplayPage<MembershipConfig>, replica: u8) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         let (playhead, action) = (playhead.clone(), action.clone());
         session.change(false, move |config| {
-            let script = config.scenario_mut();
-            script.steps = panels::forked(&script.steps, &playhead, action);
-            script.at = Some(playhead.at);
+            let scenario = config.scenario_mut();
+            scenario.steps = panels::forked(&scenario.steps, &playhead, action);
+            scenario.at = Some(playhead.at);
         });
     });
     // The button is not keyed by its label, so it keeps the focus when it toggles.

@@ -62,7 +62,7 @@ fn ReplayView(ReplayProps { session }: &ReplayProps<MembershipConfig>) -> Html {
     let controls = page.memo("beside", |page| fields(&page.session, "sizes", main_controls(page.config().detector)));
     page.view(PageSlots {
         class: "simulated membership",
-        aria_labels: [strings::STAGE, strings::CONTROLS],
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         stage: main_panel(&props, action_menu.render(&props)),
         controls: html! { <>{ controls }{ guarantees.render(&props) }</> },
         below: tabs.render(&props),
@@ -86,16 +86,9 @@ fn main_panel(props: &MembershipTabProps, menu: Html) -> Html {
     let (controls, is_tall) = (page.controls(system), page.layout.viewport.is_narrow);
     let snapshot = Snapshot::new(&run.views, ClusterState::from_index(&system.index, playhead.at), playhead.at);
     let layout = layout(snapshot.n, is_tall);
-    let System { index: film, styles: kinds, sites, name, .. } = system;
-    let cluster = ClusterView {
-        index: film,
-        styles: kinds,
-        holdings: &[],
-        size: layout.size,
-        violating: &[],
-        sites: *sites,
-        label: name,
-    };
+    let System { index, styles, sites, name, .. } = system;
+    let cluster =
+        ClusterView { index, styles, holdings: &[], size: layout.size, violating: &[], sites: *sites, label: name };
     html! {
         <>
             <div class="with-menu">
@@ -109,15 +102,15 @@ fn main_panel(props: &MembershipTabProps, menu: Html) -> Html {
 
 /// Renders the times from the latest crash until it was first suspected, first declared and known to all.
 fn detection_times(views: &MembershipViews, at: Tick) -> Html {
-    let last = views.deaths.iter().rev().find(|death| death.at <= at);
+    let last = views.deaths.iter().rev().find(|crash| crash.at <= at);
     let after = |stage: fn(&CrashDetection) -> Option<Tick>| {
-        let death = last?;
-        stage(death).filter(|when| *when <= at).map(|when| when - death.at)
+        let crash = last?;
+        stage(crash).filter(|when| *when <= at).map(|when| when - crash.at)
     };
     let stages = [
-        (strings::FIRST_SUSPECTED, after(|death| death.suspected)),
-        (strings::FIRST_DECLARED, after(|death| death.declared)),
-        (strings::ALL_KNOW, after(|death| death.known)),
+        (strings::FIRST_SUSPECTED, after(|crash| crash.suspected)),
+        (strings::FIRST_DECLARED, after(|crash| crash.declared)),
+        (strings::ALL_KNOW, after(|crash| crash.known)),
     ];
     let stage = |(name, after): (&'static str, Option<Tick>)| {
         let label = after.map_or_else(|| strings::NOT_YET.to_owned(), strings::seconds);

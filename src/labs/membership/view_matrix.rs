@@ -28,13 +28,13 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
     let cell = (WIDTH / n as i32).min(44);
     let gap = (cell / 12).max(1);
     let side = cell - 2 * gap;
-    let (mut alive, mut crosses, mut rests) = (String::new(), String::new(), String::new());
+    let (mut alive, mut crosses, mut down_rows) = (String::new(), String::new(), String::new());
     // Paths of the correct and of the wrong entries.
     let mut marks = [String::new(), String::new()];
     for row in 0..n {
         let y = top + cell * row as i32;
         if !snapshot.is_up(row) {
-            let _ = write!(rests, "M{left} {}h{}", y + cell / 2, cell * n as i32);
+            let _ = write!(down_rows, "M{left} {}h{}", y + cell / 2, cell * n as i32);
             continue;
         }
         for column in (0..n).filter(|column| *column != row) {
@@ -55,7 +55,7 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
     let [right, wrong] = marks;
     let size = (cell * 3 / 5).min(17);
     let whole = (cell * n as i32).to_string();
-    let called = |at: usize| display_name(Endpoint::Replica(at as u8));
+    let name = |at: usize| display_name(Endpoint::Replica(at as u8));
     let class = |at: usize| if snapshot.is_up(at) { "axis" } else { "axis gone" };
     let middle = |at: usize| cell * at as i32 + cell / 2;
     let height = top + cell * n as i32 + LEGEND;
@@ -63,13 +63,13 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
         <svg class="people-picture beliefs-picture square" role="img" aria-label={strings::describe(snapshot)}
             viewBox={format!("0 0 {} {height}", LEFT + WIDTH + 4)}>
             <rect class="frame" x={left.to_string()} y={top.to_string()} width={whole.clone()} height={whole} />
-            <path class="rests" d={rests} />
+            <path class="rests" d={down_rows} />
             <path class="alive" d={alive} />
             <path class="right" d={right} />
             <path class="wrong" d={wrong} />
             <path class="crosses" d={crosses} />
-            { for (0..n).map(|at| text(class(at), [left - 15, top + middle(at) + size * 7 / 20], size, called(at))) }
-            { for (0..n).map(|at| text(class(at), [left + middle(at), top - 9], size, called(at))) }
+            { for (0..n).map(|at| text(class(at), [left - 15, top + middle(at) + size * 7 / 20], size, name(at))) }
+            { for (0..n).map(|at| text(class(at), [left + middle(at), top - 9], size, name(at))) }
             { text("heading", [left, top - 32], 14, strings::EACH_ROW) }
             { legend(top + cell * n as i32 + 22) }
         </svg>

@@ -80,12 +80,12 @@ fn slowest_write_ms(stats: &ClientStats) -> usize {
 /// Returns the largest number of data centres whose clients successfully wrote the same key.
 fn n_writers(config: &MultiConfig, stats: &ClientStats) -> usize {
     let writes = || stats.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done());
-    let of_key = |key| {
+    let n_sites_writing = |key| {
         let is_writing =
             |site: &u8| writes().any(|write| write.key == key && config.site_layout().of_client(write.client) == *site);
         (0..config.sites).filter(is_writing).count()
     };
-    writes().map(|write| of_key(write.key)).max().unwrap_or_default()
+    writes().map(|write| n_sites_writing(write.key)).max().unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -166,7 +166,7 @@ mod tests {
                     |(name, value): &(&str, &str)| condition(name, value, &config, &run).is_some_and(|it| it.is_met);
                 challenge.conditions.iter().all(is_met)
             };
-            assert!(!is_solved(challenge.start), "{} is won where it starts", challenge.id);
+            assert!(!is_solved(challenge.start), "{} is already solved at its start", challenge.id);
             assert!(is_solved(solution), "{}", challenge.id);
         }
     }

@@ -61,8 +61,8 @@ impl LiveLab for MultiConfig {
             key: "conflicts",
             n_needed: 3,
             n_reached: |attempt| {
-                let felt = attempt.results().filter(|felt| felt.is_read || felt.lost_at.is_some());
-                streak(felt.map(|felt| felt.lost_at.is_none() && felt.values[1].is_some()))
+                let results = attempt.results().filter(|result| result.is_read || result.lost_at.is_some());
+                streak(results.map(|result| result.lost_at.is_none() && result.values[1].is_some()))
             },
             solution: "set=180ms gap=0;180ms conflicts=siblings&do=",
         },
@@ -155,12 +155,12 @@ impl MultiConfig {
     fn phase(&self, from: Tick) -> Phase<MultiLeader> {
         let protocol = MultiLeader { conflicts: self.conflicts, retry: Tick(30_000), ..MultiLeader::new(2) };
         let key = parse_builtin("x");
-        let turn =
+        let round_request =
             |client, target, request, pause| RoundRequest { client, whom: target, key, request, after: None, pause };
         let turns = vec![
-            turn(ANA, RequestTarget::Replica(0), Request::Count, Tick::ZERO),
-            turn(CLEO, RequestTarget::Replica(1), Request::Count, self.gap + Tick(100)),
-            turn(BEN, RequestTarget::InTurn(2), Request::Read, Tick(25_000)),
+            round_request(ANA, RequestTarget::Replica(0), Request::Count, Tick::ZERO),
+            round_request(CLEO, RequestTarget::Replica(1), Request::Count, self.gap + Tick(100)),
+            round_request(BEN, RequestTarget::InTurn(2), Request::Read, Tick(25_000)),
         ];
         Phase { from, protocol, round: Round { turns, pause: Tick(3_000), period: Tick(39_000), ..Round::default() } }
     }
@@ -193,8 +193,7 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -
     let loss = |op: OpId| losses.iter().find(|loss| loss.lost == op);
     let lost_at = |op: usize| loss(trace.operations[op].id).map(|loss| loss.at);
     let row = |client| [0, 2, 1][usize::from(client)];
-    let ClientHistory { ops: response, results: felt, speech: says, .. } =
-        client_history(&trace.operations, 3, row, &lost_at);
+    let ClientHistory { ops, results, speech, .. } = client_history(&trace.operations, 3, row, &lost_at);
     let written = |op: OpId| match &trace.operations[op.0 as usize].action {
         Command::Write(value) => Value::number(Some(value)),
         _ => 0,
@@ -206,10 +205,10 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -
         Some(LostWrite { by: written(loss.kept), was_partitioned })
     };
     let answers: Vec<(CompletedOp, u8, Option<LostWrite>)> =
-        response.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
+        ops.iter().map(|response| (*response, trace.operations[response.op].replica, cause(response))).collect();
     LiveViewModel {
-        panels: vec![Panel { hops, servers, speech: says, ..Panel::default() }],
-        results: felt,
+        panels: vec![Panel { hops, servers, speech, ..Panel::default() }],
+        results,
         bands: Vec::new(),
         explain: Rc::new(move |index| explain(&answers[index])),
         fingerprint: Rc::new(move || trace.fingerprint()),

@@ -253,8 +253,8 @@ mod tests {
     fn write_latency_matches_the_closed_form() {
         for query in ["", "sites=3&followers=2", "followers=0&between=200ms", "between=0ms&lat=7ms", "sites=3&lat=3ms"]
         {
-            let script = config("do=0 write c0 x=1;700 write c1 x=2;1400 write c2 x=3").scenario;
-            let config = MultiConfig { scenario: script, ..config(query) };
+            let scenario = config("do=0 write c0 x=1;700 write c1 x=2;1400 write c2 x=3").scenario;
+            let config = MultiConfig { scenario, ..config(query) };
             let (main, single) = (MultiLeaderRun::compute(&config).stats, single_leader_stats(&config));
             for site in 0..config.sites {
                 let (near, remote) = closed_form_latency(&config, site).expect("all messages take the same time");
@@ -304,7 +304,7 @@ mod tests {
                 )));
                 n += run.stats.conflicts.len();
                 for conflict in run.stats.conflicts.iter() {
-                    let vector = |op| run.accepted_write(op).expect("it was taken").version.vector();
+                    let vector = |op| run.accepted_write(op).expect("the write was accepted").version.vector();
                     let order = vector(conflict.first).compare(&vector(conflict.second));
                     assert_eq!(order, faultline_model::version::CausalOrder::Concurrent, "seed {seed}, {rule}");
                 }
@@ -315,14 +315,18 @@ mod tests {
 
     #[test]
     fn overwriting_a_seen_value_at_another_leader_is_no_conflict() {
-        let home_fails = |then: &str| {
+        let conflicts_after_crash = |then: &str| {
             let query =
                 format!("followers=0&do=0 partition r0 | r1;1 write c0 x=1;10 crash r0;11 heal;{then};300 restart r0");
             MultiLeaderRun::compute(&config(&query)).stats.conflicts.len()
         };
-        assert_eq!(home_fails("15 write c2 x=2"), 1, "the other client does not know of x=1");
-        assert_eq!(home_fails("15 write c0 x=2"), 0, "it has written x=1 itself");
-        assert_eq!(home_fails("15 increment c0 x=1"), 1, "a change is made to what the leader holds");
+        assert_eq!(conflicts_after_crash("15 write c2 x=2"), 1, "the other client has not seen x=1");
+        assert_eq!(conflicts_after_crash("15 write c0 x=2"), 0, "the same client wrote x=1");
+        assert_eq!(
+            conflicts_after_crash("15 increment c0 x=1"),
+            1,
+            "an increment applies to the leader's stored value"
+        );
     }
 
     #[test]
@@ -335,16 +339,16 @@ mod tests {
     #[test]
     fn out_of_order_counts_only_causal_dependencies() {
         let held = "210 write c0 x=2;300 read c1 x;310 write c1 x=3;450 release";
-        let n_overtook = |query: &str| MultiLeaderRun::compute(&config(query)).propagation.n_out_of_order;
-        assert_eq!(n_overtook(&format!("sites=3&do=200 hold r0 > r4;{held}")), 1);
-        assert_eq!(n_overtook(&format!("sites=3&do=200 hold r0 > r5;{held}")), 0);
-        assert_eq!(n_overtook("sites=3&do=0 hold r0 > r4;1 write c0 x=1;300 write c1 y=1;450 release"), 0);
+        let n_out_of_order = |query: &str| MultiLeaderRun::compute(&config(query)).propagation.n_out_of_order;
+        assert_eq!(n_out_of_order(&format!("sites=3&do=200 hold r0 > r4;{held}")), 1);
+        assert_eq!(n_out_of_order(&format!("sites=3&do=200 hold r0 > r5;{held}")), 0);
+        assert_eq!(n_out_of_order("sites=3&do=0 hold r0 > r4;1 write c0 x=1;300 write c1 y=1;450 release"), 0);
     }
 
     #[test]
     fn compared_vectors_do_not_affect_the_scenario() {
-        let (remote, other) = (config("a=1.1&at=3ms"), config("b=0.5"));
-        assert_eq!(remote.run_key(), other.run_key());
-        assert_ne!(remote.without_playhead(), other.without_playhead());
+        let (one, other) = (config("a=1.1&at=3ms"), config("b=0.5"));
+        assert_eq!(one.run_key(), other.run_key());
+        assert_ne!(one.without_playhead(), other.without_playhead());
     }
 }

@@ -16,7 +16,7 @@ use crate::lab_kit::sim::strings::{self, duration};
 
 pub const GAP: &str = "From Ana’s write to Cleo’s";
 
-pub const STAGE: &str = "The data centres";
+pub const VISUALISATION: &str = "The data centres";
 pub const MAIN_CONTROLS: &str = "Data centres and leaders";
 pub const SITES: &str = "Data centres, each with a leader";
 pub const FOLLOWERS: &str = "Followers in each data centre";
@@ -222,8 +222,8 @@ pub fn sign(a: u8, b: u8) -> &'static str {
 }
 
 /// Formats propagation statistics as table cells.
-pub fn propagation_cells(propagation_cells: &PropagationStats) -> Vec<String> {
-    let PropagationStats { n_sent, n_forwarded, n_out_of_order, is_converged } = propagation_cells;
+pub fn propagation_cells(stats: &PropagationStats) -> Vec<String> {
+    let PropagationStats { n_sent, n_forwarded, n_out_of_order, is_converged } = stats;
     let converged = if *is_converged { "yes" } else { "no" };
     vec![n_sent.to_string(), n_forwarded.to_string(), n_out_of_order.to_string(), converged.to_owned()]
 }
@@ -354,7 +354,10 @@ mod tests {
 
     #[test]
     fn latency_text_shows_the_maximum_only_if_it_differs() {
-        let of = |median, slowest| latencies(Some(Latencies { median: Tick(median), slowest: Tick(slowest) }));
-        assert_eq!([of(2_000, 2_000), of(2_000, 102_500), latencies(None)], ["2 ms", "2 ms, slowest 102.5 ms", "none"]);
+        let text = |median, slowest| latencies(Some(Latencies { median: Tick(median), slowest: Tick(slowest) }));
+        assert_eq!(
+            [text(2_000, 2_000), text(2_000, 102_500), latencies(None)],
+            ["2 ms", "2 ms, slowest 102.5 ms", "none"]
+        );
     }
 }

@@ -27,13 +27,13 @@ pub fn comparison_panel(session: &MultiLeaderSession) -> Html {
     let size = 1 + config.followers;
     let order = a.vector(config.sites, size).compare(&b.vector(config.sites, size));
     // Three leaders would need three dimensions, so they only get the table.
-    let picture = if config.sites == 2 { plot(config, order) } else { placeholder() };
+    let svg = if config.sites == 2 { plot(config, order) } else { placeholder() };
     panel(
         "comparing",
         strings::COMPARING,
         vec![
             hint(strings::COMPARING_HINT),
-            html! { <div class="compared">{ vectors(session) }{ picture }</div> },
+            html! { <div class="compared">{ vectors(session) }{ svg }</div> },
             status(strings::order(order)),
         ],
     )

@@ -46,13 +46,13 @@ fn ReplayView(ReplayProps { session }: &ReplayProps<MultiConfig>) -> Html {
     let values = cards(page.config(), page.playhead.at);
     // Run the checks first, because the visualisation marks the violations they find.
     let guarantees = guarantees.render(&page);
-    let picture =
+    let cluster =
         page.cluster_view(&page.systems[0], &values, page.layout.viewport.full_size(), action_menu.render(&page));
     let controls = page.memo("beside", |page| main_controls(&page.session));
     page.view(PageSlots {
         class: "simulated leaders",
-        aria_labels: [strings::STAGE, strings::MAIN_CONTROLS],
-        stage: picture,
+        aria_labels: [strings::VISUALISATION, strings::MAIN_CONTROLS],
+        stage: cluster,
         controls: html! { <>{ controls }{ guarantees }</> },
         below: tabs.render(&page),
         ..PageSlots::default()
@@ -64,8 +64,8 @@ fn system(config: &MultiConfig) -> System {
     let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.n_replicas());
     let experiment = experiment.with_merging(config.conflicts == Conflicts::Merge);
     let (sites, config) = (config.site_layout(), config.clone());
-    let held_at = Rc::new(move |at| MultiLeaderRun::stored_values_at(&config, at));
-    System::new(super::LAB.title, experiment, MULTI_LEADER, held_at).with_sites(sites)
+    let values_at = Rc::new(move |at| MultiLeaderRun::stored_values_at(&config, at));
+    System::new(super::LAB.title, experiment, MULTI_LEADER, values_at).with_sites(sites)
 }
 
 /// Returns the lines on each replica's card: one per key, listing all its values.
@@ -99,8 +99,7 @@ pub fn static_view(config: &MultiConfig, size: Size) -> Html {
     let at = config.initial_playhead(system.index.end());
     let (values, index) = (cards(config, at), &system.index);
     let violating_ops = system.experiment.violating_ops();
-    let System { styles: kinds, sites, name: label, .. } = system;
-    let picture =
-        ClusterView { index, styles: kinds, holdings: &values, size, violating: &violating_ops, sites, label };
-    static_cluster(&picture, at)
+    let System { styles, sites, name: label, .. } = system;
+    let cluster = ClusterView { index, styles, holdings: &values, size, violating: &violating_ops, sites, label };
+    static_cluster(&cluster, at)
 }

@@ -8,7 +8,7 @@ use faultline_model::tick::Tick;
 use super::settings::{OnceConfig, STEPS};
 use crate::platform::query_values::choice_name;
 
-pub const STAGE: &str = "What Ana pays";
+pub const VISUALISATION: &str = "What Ana pays";
 pub const CONTROLS: &str = "Story and steps";
 pub const EVENT_LOG: &str = "What happened";
 pub const EVENT_LOG_HINT: &str = "Choose a row of the picture, or one of these.";
@@ -39,8 +39,8 @@ pub const AT_MOST_ONCE: &str = "Nobody pays twice";
 pub const AT_LEAST_ONCE: &str = "No payment is lost";
 
 /// Names the steps that form a transaction.
-pub fn transaction(tied: Option<[Step; 2]>) -> &'static str {
-    match tied {
+pub fn transaction(steps: Option<[Step; 2]>) -> &'static str {
+    match steps {
         None => "nothing",
         Some([Step::Pay, Step::Note]) => "pay and note",
         Some([Step::Pay, _]) => "pay and done",

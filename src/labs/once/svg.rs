@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::strings;
 use super::view_model::{RowVm, ServerVm, StepStatus, row, transaction_start};
 use crate::viz::avatar::{Expression, face};
-use crate::viz::primitives::{RowSelection, crash_mark, machine, selectable_row, text};
+use crate::viz::primitives::{RowSelection, crash_mark, selectable_row, server_box, text};
 
 /// Dimensions of one layout, in SVG units.
 struct Geometry {
@@ -164,7 +164,7 @@ impl Geometry {
         let crash_x = vm.crash_at.map(|crash_at| position(crash_at) - self.step / 2);
         html! {
             <g class={if vm.is_idle { "server idle" } else { "server" }}>
-                { machine([x, y], self.server) }
+                { server_box([x, y], self.server) }
                 { self.text("", name_at, 1, vm.name.to_string()) }
                 { transaction_start(plan).map(|at| self.transaction_border([position(at), y])).unwrap_or_default() }
                 { for vm.steps.iter().enumerate().map(card) }

@@ -29,7 +29,7 @@ pub fn OnceLab() -> Html {
     // Animate the rows when they change, but not on the first render.
     let initial_plan = use_state(|| config.plan);
     let on_select = {
-        let (session, open) = (session.clone(), layout.open.clone());
+        let (session, open) = (session.clone(), layout.open_tab.clone());
         Callback::from(move |row: usize| {
             session.update_view_state(move |config| config.row = row as u8);
             open.set(Some(EVENT_LOG_TAB));
@@ -47,7 +47,7 @@ pub fn OnceLab() -> Html {
     let controls = html! { <>{ steps(&session) }{ verdicts(&config.plan, &runs) }</> };
     let page = PageSlots {
         class: "once simulated",
-        aria_labels: [strings::STAGE, strings::CONTROLS],
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,

@@ -14,9 +14,9 @@ pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &Placem
         let (limit, times) = (number()? * 10, strings::busiest_node(run, outcome, measure).1);
         Some((strings::goal_max_load(measure, limit, times), times <= limit))
     };
-    let asked = |asked: QueryKind| {
-        let (limit, n) = (number()?, run.n_nodes_queried(outcome, asked) as u32);
-        Some((strings::goal_fan_out(run, asked, limit, n), n <= limit))
+    let fan_out_at_most = |fan_out_at_most: QueryKind| {
+        let (limit, n) = (number()?, run.n_nodes_queried(outcome, fan_out_at_most) as u32);
+        Some((strings::goal_fan_out(run, fan_out_at_most, limit, n), n <= limit))
     };
     let (label, is_met) = match name {
         "data" => (strings::goal_source(value), choice_name(config.source, SOURCES) == value),
@@ -30,8 +30,8 @@ pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &Placem
         "data_hundredths_max" => at_most(Measure::Data)?,
         "reads_hundredths_max" => at_most(Measure::Reads)?,
         "writes_hundredths_max" => at_most(Measure::Writes)?,
-        "next_nodes_max" => asked(QueryKind::Next)?,
-        "group_nodes_max" => asked(QueryKind::Group)?,
+        "next_nodes_max" => fan_out_at_most(QueryKind::Next)?,
+        "group_nodes_max" => fan_out_at_most(QueryKind::Group)?,
         _ => return None,
     };
     Some(Condition { text: label, is_met })

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, show_zipf};
+use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf};
 use super::strings;
 use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::session::Session;
@@ -21,7 +21,7 @@ pub fn settings(session: &PlacementSession) -> Html {
             { field(session, "show") }
             { field(session, "hot") }
             { field(session, "data") }
-            { if session.config.source == Source::Own { placeholder() } else { field(session, "n") } }
+            { if session.config.source == Source::Imported { placeholder() } else { field(session, "n") } }
             { field(session, "access") }
             { skew_slider(session) }
             { field(session, "nodes") }
@@ -36,7 +36,7 @@ fn skew_slider(session: &PlacementSession) -> Html {
     let PlacementConfig { access, zipf, percent, .. } = session.config;
     let (id, label, max, value, value_label) = match access {
         AccessKind::Uniform => return placeholder(),
-        AccessKind::Zipf => ("zipf", strings::ZIPF, ZIPF_MAX / ZIPF_STEP, zipf / ZIPF_STEP, show_zipf(&zipf)),
+        AccessKind::Zipf => ("zipf", strings::ZIPF, ZIPF_MAX / ZIPF_STEP, zipf / ZIPF_STEP, format_zipf(&zipf)),
         AccessKind::Celebrity => ("percent", strings::CELEBRITY, 100, percent.into(), format!("{percent}\u{a0}%")),
     };
     let on_slide = {

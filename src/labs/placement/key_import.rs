@@ -11,7 +11,7 @@ use faultline_model::placement::keys::Keys;
 use faultline_model::prng::{Fnv1a, base32_id};
 use yew::prelude::*;
 
-use super::settings::{OWN_BYTES_MAX, PlacementConfig, Source};
+use super::settings::{IMPORT_BYTES_MAX, PlacementConfig, Source};
 use super::strings;
 use super::view::PlacementState;
 use crate::lab_kit::key_import_field::{KeyImport, KeyImportField, import_report, to_csv};
@@ -24,7 +24,7 @@ use crate::ui::widgets::{hint, panel, placeholder};
 const CACHE_MAX: usize = 3;
 
 /// An imported list of keys, ready to be placed.
-pub struct OwnKeys {
+pub struct UserKeys {
     pub keys: Rc<Keys>,
     /// The import's other columns and errors. Its keys have been moved to `keys`.
     pub imported: Rc<key_import::ImportedKeys>,
@@ -36,7 +36,7 @@ pub struct OwnKeys {
 
 thread_local! {
     /// The most recently imported lists.
-    static CACHE: RefCell<Vec<Rc<OwnKeys>>> = const { RefCell::new(Vec::new()) };
+    static CACHE: RefCell<Vec<Rc<UserKeys>>> = const { RefCell::new(Vec::new()) };
 }
 
 /// sessionStorage keys for the last long list's fingerprint and contents.
@@ -46,27 +46,27 @@ const SESSION_KEYS: [&str; 2] = ["faultline.keys.name", "faultline.keys"];
 const SESSION_KEYS_MAX: usize = 100_000;
 
 /// Returns the configuration's imported keys, or `None` if it has none or they are unavailable.
-pub fn lookup(config: &PlacementConfig) -> Option<Rc<OwnKeys>> {
-    if config.source != Source::Own {
+pub fn lookup(config: &PlacementConfig) -> Option<Rc<UserKeys>> {
+    if config.source != Source::Imported {
         return None;
     }
-    let is_match = |own: &&Rc<OwnKeys>| match config.own_text.is_empty() {
-        true => own.fingerprint == config.own_fingerprint,
-        false => own.text == config.own_text,
+    let is_match = |user_keys: &&Rc<UserKeys>| match config.import_text.is_empty() {
+        true => user_keys.fingerprint == config.import_fingerprint,
+        false => user_keys.text == config.import_text,
     };
     let cached = CACHE.with_borrow(|cached| cached.iter().find(is_match).cloned());
-    cached.or_else(|| match config.own_text.is_empty() {
-        true => restore(&config.own_fingerprint),
-        false => Some(cache(parse(&config.own_text), &config.own_text)),
+    cached.or_else(|| match config.import_text.is_empty() {
+        true => restore(&config.import_fingerprint),
+        false => Some(cache(parse(&config.import_text), &config.import_text)),
     })
 }
 
 /// Restores a long list from sessionStorage after a reload.
-fn restore(name: &str) -> Option<Rc<OwnKeys>> {
+fn restore(expected_fingerprint: &str) -> Option<Rc<UserKeys>> {
     // Prerendering and tests run without a browser.
-    let is_stored = IS_BROWSER && storage::read_session(SESSION_KEYS[0]).as_deref() == Some(name);
+    let is_stored = IS_BROWSER && storage::read_session(SESSION_KEYS[0]).as_deref() == Some(expected_fingerprint);
     let text = is_stored.then(|| storage::read_session(SESSION_KEYS[1]))??;
-    Some(cache(parse(&text), "")).filter(|own| own.fingerprint == name)
+    Some(cache(parse(&text), "")).filter(|user_keys| user_keys.fingerprint == expected_fingerprint)
 }
 
 /// Parses a whole text at once.
@@ -77,15 +77,15 @@ fn parse(text: &str) -> key_import::ImportedKeys {
 }
 
 /// Caches an import. `text` is its source, or empty if that is too long for a URL.
-fn cache(mut imported: key_import::ImportedKeys, text: &str) -> Rc<OwnKeys> {
-    let name = base32_id(fingerprint(&imported));
+fn cache(mut imported: key_import::ImportedKeys, text: &str) -> Rc<UserKeys> {
+    let id = base32_id(fingerprint(&imported));
     let keys = Rc::new(std::mem::take(&mut imported.keys));
-    let own = Rc::new(OwnKeys { keys, imported: Rc::new(imported), fingerprint: name, text: text.to_owned() });
+    let user_keys = Rc::new(UserKeys { keys, imported: Rc::new(imported), fingerprint: id, text: text.to_owned() });
     CACHE.with_borrow_mut(|cached| {
         cached.truncate(CACHE_MAX - 1);
-        cached.insert(0, own.clone());
+        cached.insert(0, user_keys.clone());
     });
-    own
+    user_keys
 }
 
 fn fingerprint(imported: &key_import::ImportedKeys) -> u64 {
@@ -106,23 +106,23 @@ pub fn display_key(key: &[u8]) -> String {
 }
 
 /// Switches a configuration to newly imported keys.
-fn apply_import(config: &mut PlacementConfig, KeyImport { imported: own, text }: KeyImport) {
+fn apply_import(config: &mut PlacementConfig, KeyImport { imported: user_keys, text }: KeyImport) {
     let text = text.unwrap_or_default();
     // A list that does not fit in sessionStorage must be imported again after a reload.
-    let list = (text.is_empty() && own.keys.len() <= SESSION_KEYS_MAX).then(|| to_csv(&own));
-    let own = cache(own, &text);
+    let list = (text.is_empty() && user_keys.keys.len() <= SESSION_KEYS_MAX).then(|| to_csv(&user_keys));
+    let user_keys = cache(user_keys, &text);
     if let Some(list) = list {
         let stored = storage::write_session(SESSION_KEYS[1], &list);
-        let _ = storage::write_session(SESSION_KEYS[0], stored.map_or("", |()| &own.fingerprint));
+        let _ = storage::write_session(SESSION_KEYS[0], stored.map_or("", |()| &user_keys.fingerprint));
     }
-    config.source = Source::Own;
-    config.own_fingerprint = if text.is_empty() { own.fingerprint.clone() } else { String::new() };
-    config.own_text = text;
+    config.source = Source::Imported;
+    config.import_fingerprint = if text.is_empty() { user_keys.fingerprint.clone() } else { String::new() };
+    config.import_text = text;
 }
 
 /// Returns whether the URL refers to keys that are unavailable, in which case the run differs from the shared one.
 pub fn is_missing(config: &PlacementConfig) -> bool {
-    config.source == Source::Own && lookup(config).is_none()
+    config.source == Source::Imported && lookup(config).is_none()
 }
 
 /// Renders a notice if the URL refers to keys that are unavailable.
@@ -131,26 +131,26 @@ pub fn missing_notice(state: &PlacementState) -> Html {
     if !is_missing(config) {
         return placeholder();
     }
-    let text = if config.own_fingerprint.is_empty() {
-        strings::NO_OWN.to_owned()
+    let text = if config.import_fingerprint.is_empty() {
+        strings::NO_IMPORT.to_owned()
     } else {
-        strings::own_elsewhere(&config.own_fingerprint)
+        strings::import_unavailable(&config.import_fingerprint)
     };
-    notice(strings::OWN_MISSING, html! { <p>{ text }</p> })
+    notice(strings::IMPORT_MISSING, html! { <p>{ text }</p> })
 }
 
 /// Renders the import panel with a summary of the imported keys.
 pub fn import_panel(state: &PlacementState) -> Html {
     let session = state.session.clone();
     let on_import =
-        Callback::from(move |taken: KeyImport| session.change(false, move |config| apply_import(config, taken)));
-    let text = state.config().own_text.clone();
+        Callback::from(move |import: KeyImport| session.change(false, move |config| apply_import(config, import)));
+    let text = state.config().import_text.clone();
     let summary = match lookup(state.config()) {
-        Some(own) => import_report(&own.imported, own.keys.len()),
+        Some(user_keys) => import_report(&user_keys.imported, user_keys.keys.len()),
         None => placeholder(),
     };
-    let url_hint = if state.config().own_fingerprint.is_empty() { "" } else { strings::OWN_LINK };
+    let url_hint = if state.config().import_fingerprint.is_empty() { "" } else { strings::IMPORT_LINK_HINT };
     let children =
-        vec![html! { <KeyImportField text_max={OWN_BYTES_MAX} {text} {on_import} /> }, summary, hint(url_hint)];
-    panel("own-keys", strings::OWN, children)
+        vec![html! { <KeyImportField text_max={IMPORT_BYTES_MAX} {text} {on_import} /> }, summary, hint(url_hint)];
+    panel("own-keys", strings::IMPORT, children)
 }

@@ -33,7 +33,7 @@ fn heading_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> H
         <g class="head">
             <text x={format_tenths(layout.map.0)} y="12">{ strings::keys_in_order(run) }</text>
             { for (0..).zip(measures).map(column) }
-            { for layout.fan_out_x.map(|x| html! { <text x={format_tenths(x)} y="12">{ strings::ASKS }</text> }) }
+            { for layout.fan_out_x.map(|x| html! { <text x={format_tenths(x)} y="12">{ strings::FAN_OUT_HEADING }</text> }) }
         </g>
     }
 }
@@ -53,8 +53,8 @@ pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure]
 pub fn render_static(run: &PlacementRun, viewport: Viewport) -> Html {
     let layout = if viewport.is_narrow { Layout::NARROW } else { Layout::WIDE };
     let skew = |measure: &Measure| {
-        let most = run.outcomes.iter().flat_map(|outcome| run.shares(outcome, *measure)).max();
-        most.unwrap_or_default()
+        let max = run.outcomes.iter().flat_map(|outcome| run.shares(outcome, *measure)).max();
+        max.unwrap_or_default()
     };
     let measures = match viewport.is_narrow {
         true => Measure::ALL.into_iter().max_by_key(skew).into_iter().collect(),
@@ -127,11 +127,11 @@ fn column(at: usize, vm: &ColumnVm, busiest: String, is_hot: bool) -> Html {
 /// Renders the number of nodes that each kind of request queries.
 fn fan_out_labels(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html {
     let line = |(at, (n, request)): (i32, (String, &'static str))| {
-        let y = format_tenths(view_model::HEAD + 90 + at * LINE);
+        let y = format_tenths(view_model::HEADER + 90 + at * LINE);
         html! {
             <g key={at}>
                 <text class="n-asked" x={format_tenths(x + 130)} {y}>{ n }</text>
-                <text x={format_tenths(x + 190)} y={format_tenths(view_model::HEAD + 90 + at * LINE)}>{ request }</text>
+                <text x={format_tenths(x + 190)} y={format_tenths(view_model::HEADER + 90 + at * LINE)}>{ request }</text>
             </g>
         }
     };

@@ -17,19 +17,20 @@ const HOT: u32 = 1_300;
 const SCALE_MIN: u32 = 2_000;
 
 /// Maximum width of a chart; `GAP` separates charts.
-const CHART: i32 = 560;
+const CHART_WIDTH: i32 = 560;
 const GAP: i32 = 36;
-/// Margins: two lines of text above the bars (`HEAD`), one below (`FOOT`), and the names on the left (`NAMES`).
-const HEAD: i32 = 60;
-const FOOT: i32 = 34;
-const NAMES: i32 = 26;
+/// Margins: two lines of text above the bars (`HEADER`), one below (`FOOTER`), and the names on the left
+/// (`NAMES_WIDTH`).
+const HEADER: i32 = 60;
+const FOOTER: i32 = 34;
+const NAMES_WIDTH: i32 = 26;
 /// Total height of a chart's bars. `ROW` bounds the height of each; on phones, where charts are stacked, the maximum is
 /// `ROW_NARROW`.
-const BARS: i32 = 300;
+const BARS_HEIGHT: i32 = 300;
 const ROW: (i32, i32) = (9, 34);
 const ROW_NARROW: i32 = 26;
 /// Minimum row height for a label. The hot server is always labelled.
-const NAMED: i32 = 16;
+const LABEL_ROW_MIN: i32 = 16;
 
 /// A bar chart for one measure, or for several with the same distribution.
 struct Chart {
@@ -45,12 +46,12 @@ pub fn render_bars(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: boo
     let charts = charts(run, outcome);
     let (width, n) = (if is_narrow { 360 } else { 900 }, charts.len() as i32);
     let step = if is_narrow { width } else { (width + GAP) / n };
-    let chart = (step - if is_narrow { 0 } else { GAP }).min(CHART);
+    let chart = (step - if is_narrow { 0 } else { GAP }).min(CHART_WIDTH);
     let left = if is_narrow || n > 1 { 0 } else { (width - chart) / 2 };
-    let row = (BARS / run.nodes.n().max(1) as i32).clamp(ROW.0, if is_narrow { ROW_NARROW } else { ROW.1 });
-    let height = HEAD + row * run.nodes.n() as i32 + FOOT;
-    let most = charts.iter().flat_map(|chart| &chart.shares).copied().max().unwrap_or_default();
-    let geometry = Geometry { bar_width: chart - NAMES, row, scale: most.max(SCALE_MIN) };
+    let row = (BARS_HEIGHT / run.nodes.n().max(1) as i32).clamp(ROW.0, if is_narrow { ROW_NARROW } else { ROW.1 });
+    let height = HEADER + row * run.nodes.n() as i32 + FOOTER;
+    let max_share = charts.iter().flat_map(|chart| &chart.shares).copied().max().unwrap_or_default();
+    let geometry = Geometry { bar_width: chart - NAMES_WIDTH, row, scale: max_share.max(SCALE_MIN) };
     let origin = |at: i32| if is_narrow { (0, at * height) } else { (left + at * step, 0) };
     let sentences: Vec<String> = charts.iter().map(|chart| chart.sentence(run, outcome)).collect();
     let rendered = (0..).zip(&charts).map(|(at, chart)| {
@@ -70,15 +71,15 @@ fn charts(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<Chart> {
     let mut charts: Vec<Chart> = Vec::new();
     for measure in Measure::ALL {
         let shares = run.shares(outcome, measure);
-        let is_like =
+        let is_similar =
             |chart: &&mut Chart| chart.shares.iter().zip(&shares).all(|(a, b)| a.abs_diff(*b) <= MERGE_TOLERANCE);
-        if let Some(chart) = charts.iter_mut().find(is_like) {
+        if let Some(chart) = charts.iter_mut().find(is_similar) {
             chart.measures.push(measure);
             continue;
         }
-        let most = busiest(&shares, &run.fair);
-        let is_hot = run.skew(outcome, measure, most) >= HOT;
-        charts.push(Chart { measures: vec![measure], shares, hot: is_hot.then_some(most) });
+        let busiest_node = busiest(&shares, &run.fair);
+        let is_hot = run.skew(outcome, measure, busiest_node) >= HOT;
+        charts.push(Chart { measures: vec![measure], shares, hot: is_hot.then_some(busiest_node) });
     }
     charts
 }
@@ -107,23 +108,23 @@ impl Geometry {
     }
 
     fn chart(&self, run: &PlacementRun, outcome: &StrategyOutcome, chart: &Chart) -> Html {
-        let top = |node: usize| HEAD + node as i32 * self.row;
-        let gap = if self.row >= NAMED { 4 } else { 1 };
+        let top = |node: usize| HEADER + node as i32 * self.row;
+        let gap = if self.row >= LABEL_ROW_MIN { 4 } else { 1 };
         let bar = |(node, share): (usize, &u32)| {
             let (length, height) = (self.length(*share), self.row - 2 * gap);
             let class = if chart.hot == Some(node) { "bar hot" } else { "bar" };
-            let outline = format!("M{NAMES} {}h{length}v{height}h-{length}z", top(node) + gap);
+            let outline = format!("M{NAMES_WIDTH} {}h{length}v{height}h-{length}z", top(node) + gap);
             html! { <path key={node} {class} d={outline} /> }
         };
         let name = |node: usize| {
             let y = top(node) + self.row / 2 + 6;
             html! { <text key={node} class="name" x="8" y={y.to_string()}>{ node_label(node as u16) }</text> }
         };
-        let is_named = |node: &usize| self.row >= NAMED || chart.hot == Some(*node);
+        let is_named = |node: &usize| self.row >= LABEL_ROW_MIN || chart.hot == Some(*node);
         let fair =
-            |(node, share): (usize, &u32)| format!("M{} {}v{}", NAMES + self.length(*share), top(node), self.row);
+            |(node, share): (usize, &u32)| format!("M{} {}v{}", NAMES_WIDTH + self.length(*share), top(node), self.row);
         let foot = top(run.fair.len()) + 20;
-        let mark = (NAMES + self.length(run.fair[0])).max(48);
+        let mark = (NAMES_WIDTH + self.length(run.fair[0])).max(48);
         let fair_share = strings::FAIR_SHARE.to_lowercase();
         html! {
             <>
@@ -160,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn three_charts_stand_side_by_side_or_below_each_other() {
+    fn charts_are_side_by_side_or_stacked() {
         let origins = |is_narrow: bool| {
             let rendered = render::<Shares>(SharesProps { is_narrow });
             let origins = rendered.split("translate(").skip(1).map(|rest| rest.split(')').next().unwrap_or_default());
@@ -171,8 +172,8 @@ mod tests {
     }
 
     fn share_lines(query: &str) -> Vec<String> {
-        let (config, notes) = PlacementConfig::from_query(query);
-        assert!(notes.is_empty(), "{notes:?}");
+        let (config, warnings) = PlacementConfig::from_query(query);
+        assert!(warnings.is_empty(), "{warnings:?}");
         let run = PlacementRun::new(&config);
         let outcome = run.outcome(config.strategy);
         charts(&run, outcome).iter().map(|chart| chart.sentence(&run, outcome)).collect()

@@ -66,9 +66,9 @@ fn render_static(props: &StaticViewProps) -> Html {
 const HIDEABLE: &[EmbedOption] = &[
     ("beside", strings::SETTINGS),
     ("details", strings::DETAILS),
-    ("touches", strings::TOUCH),
+    ("touches", strings::FAN_OUT),
     ("hot-keys", strings::HOT),
-    ("own-keys", strings::OWN),
+    ("own-keys", strings::IMPORT),
     ("more", strings::MORE),
     ("sizing", strings::SIZING),
     ("routing", strings::routing::TITLE),
@@ -78,7 +78,7 @@ const HIDEABLE: &[EmbedOption] = &[
 ];
 
 fn report(query: &str) -> Report {
-    let (config, notes) = PlacementConfig::from_query(query);
+    let (config, warnings) = PlacementConfig::from_query(query);
     let run = PlacementRun::new(&config);
-    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings: notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

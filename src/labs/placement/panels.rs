@@ -20,7 +20,7 @@ pub fn details(state: &PlacementState) -> Html {
         strings::DETAILS,
         vec![
             status(strings::outcome_sentence(run, outcome)),
-            paragraph(strings::merits(outcome.strategy)),
+            paragraph(strings::trade_offs(outcome.strategy)),
             paragraph(strings::fullest_shard(run, outcome)),
             html! { <div class="nodes-table">{ table }</div> },
             hint(strings::DETAILS_HINT),
@@ -42,12 +42,12 @@ pub fn fan_out(state: &PlacementState) -> Html {
     let rows = run.outcomes.iter().map(line).collect();
     panel(
         "touches",
-        strings::TOUCH,
+        strings::FAN_OUT,
         vec![
             paragraph(strings::fan_out_sentence(run)),
-            table(strings::TOUCH, &columns, rows),
-            hint(strings::TOUCH_HINT),
-            hint(strings::WHY_RANDOM),
+            table(strings::FAN_OUT, &columns, rows),
+            hint(strings::FAN_OUT_HINT),
+            hint(strings::RANDOM_HINT),
         ],
     )
 }

@@ -7,7 +7,7 @@ use faultline_model::placement::routing::{
 use yew::prelude::*;
 
 use super::settings::PlacementConfig;
-use super::strings::routing as words;
+use super::strings::routing as strings;
 use super::view::PlacementState;
 use crate::lab_kit::controls::fields;
 use crate::ui::table::{head, row, table};
@@ -71,17 +71,17 @@ impl RoutingRun {
 /// Renders the panel.
 pub fn routes(state: &PlacementState, is_narrow: bool) -> Html {
     let all = RoutingRun::all(state.config());
-    let rows = all.iter().map(|run| row(words::route(run.route), words::cells(run))).collect();
+    let rows = all.iter().map(|run| row(strings::route(run.route), strings::cells(run))).collect();
     panel(
         "routing",
-        words::TITLE,
+        strings::TITLE,
         vec![
-            hint(words::INTRO),
+            hint(strings::INTRO),
             fields(&state.session, "", &["rm", "rr", "rc", "rw"]),
-            status(words::description(&all)),
-            table(words::TITLE, &head(&words::HEAD), rows),
+            status(strings::description(&all)),
+            table(strings::TITLE, &head(&strings::HEAD), rows),
             misrouted_chart(&all, is_narrow),
-            hint(words::HINT),
+            hint(strings::HINT),
         ],
     )
 }
@@ -95,16 +95,16 @@ fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Html {
             ((at * POINT_S) as f64 / 60.0, f64::from(n_wrong) * 100.0 / f64::from(n.max(1)))
         };
         let points = run.outcome.seconds.chunks(POINT_S).enumerate().map(point).collect();
-        Series { name: words::route(run.route).to_owned(), points, band: Vec::new() }
+        Series { name: strings::route(run.route).to_owned(), points, band: Vec::new() }
     };
     let series: Vec<Series> = all.iter().map(series).collect();
-    let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |most: f64, (_, y)| most.max(*y));
+    let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |max: f64, (_, y)| max.max(*y));
     let to = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0].into_iter().find(|to| *to >= highest).unwrap_or(100.0);
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     chart(&Chart {
-        description: words::description(all),
-        x: axis(words::TIME, f64::from(DURATION_S) / 60.0, 1),
-        y: axis(words::WRONG_SHARE, to, 1),
+        description: strings::description(all),
+        x: axis(strings::TIME, f64::from(DURATION_S) / 60.0, 1),
+        y: axis(strings::MISROUTED_SHARE, to, 1),
         series,
         markers: Vec::new(),
         cursor: None,
@@ -119,8 +119,8 @@ mod tests {
 
     #[test]
     fn routing_settings_round_trip_and_omit_defaults() {
-        let (config, notes) = PlacementConfig::from_query("rr=0&rm=600&rc=7&rw=error");
-        assert_eq!((config.to_query().as_str(), notes.len()), ("rr=0&rm=600&rc=7&rw=error", 0));
+        let (config, warnings) = PlacementConfig::from_query("rr=0&rm=600&rc=7&rw=error");
+        assert_eq!((config.to_query().as_str(), warnings.len()), ("rr=0&rm=600&rc=7&rw=error", 0));
         assert_eq!(PlacementConfig::from_query("rr=60&rw=forward").0.to_query(), "");
         assert_eq!(PlacementConfig::from_query("rc=0").1.len(), 1);
     }
@@ -128,11 +128,11 @@ mod tests {
     #[test]
     fn closed_forms_match_the_simulation() {
         for run in RoutingRun::all(&PlacementConfig::from_query("shards=500&rr=10&rm=120&nodes=20&rc=1000").0) {
-            let (predicted, counted) = (run.predicted_hops() * 1_000.0, f64::from(run.before_moves().hops_milli()));
-            assert!((predicted - counted).abs() < 15.0, "{:?}: {predicted} and {counted}", run.route);
-            let counted = f64::from(run.during_moves().wrong_milli_percent());
+            let (predicted, simulated) = (run.predicted_hops() * 1_000.0, f64::from(run.before_moves().hops_milli()));
+            assert!((predicted - simulated).abs() < 15.0, "{:?}: {predicted} and {simulated}", run.route);
+            let simulated = f64::from(run.during_moves().wrong_milli_percent());
             let Some(stale) = run.predicted_stale_share().map(|share| share * 100_000.0) else { continue };
-            assert!((stale - counted).abs() < stale / 5.0, "{:?}: {stale} and {counted}", run.route);
+            assert!((stale - simulated).abs() < stale / 5.0, "{:?}: {stale} and {simulated}", run.route);
         }
     }
 }

@@ -78,8 +78,9 @@ impl PlacementRun {
         let nodes = config.nodes();
         let equal = |weight: &u16| u64::from(*weight) * nodes.n() as u64 * 1_000 / nodes.weight();
         let fair = nodes.weights().iter().map(|weight| equal(weight) as u32).collect();
-        let end =
-            |picked: Option<&SampledKey>| picked.map(|picked| key_import::display_key(&picked.key)).unwrap_or_default();
+        let end = |sampled: Option<&SampledKey>| {
+            sampled.map(|sampled| key_import::display_key(&sampled.key)).unwrap_or_default()
+        };
         let ends = (end(placed.displayed.first()), end(placed.displayed.last()));
         let all =
             |loads: &[ShardLoads]| loads.iter().map(|loads| StrategyOutcome::new(&placed, loads, &nodes)).collect();
@@ -136,7 +137,7 @@ impl PlacementRun {
 
     /// Returns the fan-out of a kind of request.
     pub fn fan_out(&self, outcome: &StrategyOutcome, kind: QueryKind) -> &FanOut {
-        let (_, fan_outs) = &self.placed.touched[kind as usize];
+        let (_, fan_outs) = &self.placed.fan_outs[kind as usize];
         &fan_outs[outcome.strategy as usize]
     }
 
@@ -157,8 +158,8 @@ impl PlacementRun {
         for outcome in &self.outcomes {
             outcome.cells.iter().for_each(|node| hash.word(u64::from(*node)));
             for node in &outcome.nodes {
-                let own = node.own;
-                [own.keys, own.bytes, own.reads, own.writes].into_iter().for_each(|number| hash.word(number));
+                let load = node.own;
+                [load.keys, load.bytes, load.reads, load.writes].into_iter().for_each(|number| hash.word(number));
             }
         }
         base32_id(hash.finalize())
@@ -172,7 +173,7 @@ impl StrategyOutcome {
         for node in 0..nodes.n() {
             nodes.shards_of(node, placer.n_shards()).for_each(|shard| owner[shard as usize] = node as u16);
         }
-        let cell = |picked: &SampledKey| owner[placer.shard_of(strategy, picked.at, &picked.key) as usize];
+        let cell = |sampled: &SampledKey| owner[placer.shard_of(strategy, sampled.at, &sampled.key) as usize];
         StrategyOutcome { strategy, cells: placed.displayed.iter().map(cell).collect(), nodes: loads.per_node(nodes) }
     }
 }
@@ -185,7 +186,10 @@ pub fn task(config: &PlacementConfig) -> PlacementTask {
 
 /// Creates the job that places all keys.
 pub fn placement_job(config: &PlacementConfig) -> PlacementJob {
-    PlacementJob::new(task(config), key_import::lookup(config).map(|own| (own.keys.clone(), own.imported.clone())))
+    PlacementJob::new(
+        task(config),
+        key_import::lookup(config).map(|user_keys| (user_keys.keys.clone(), user_keys.imported.clone())),
+    )
 }
 
 /// A row of the sizing table: a sharding policy and its results.

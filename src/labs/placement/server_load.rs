@@ -10,14 +10,14 @@ use super::settings::{AccessKind, PlacementConfig};
 use super::strings;
 use super::view_model::busiest;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{machine_with_overshoot, text};
+use crate::viz::primitives::{server_box_with_overshoot, text};
 
 /// Number of circles that represent the total demand.
 const CIRCLES: u32 = 120;
 /// Load from which a server is overloaded, in thousandths of its fair share.
 const HOT: u32 = 1_300;
 /// Minimum column width for a server label.
-const NAMED_MIN: i32 = 22;
+const LABEL_WIDTH_MIN: i32 = 22;
 
 /// Dimensions of the visualisation, in SVG units.
 struct Geometry {
@@ -31,7 +31,7 @@ struct Geometry {
     pitch: i32,
     radius: i32,
     /// Maximum number of circles per row.
-    in_row: i32,
+    per_row: i32,
     /// Size of a server's box.
     server_size: [i32; 2],
     /// Font sizes of server labels and of other text.
@@ -49,7 +49,7 @@ const WIDE: Geometry = Geometry {
     base: 352,
     pitch: 14,
     radius: 6,
-    in_row: 5,
+    per_row: 5,
     server_size: [92, 44],
     font_sizes: [26, 18],
     client_offset: 76,
@@ -62,7 +62,7 @@ const TALL: Geometry = Geometry {
     base: 306,
     pitch: 10,
     radius: 4,
-    in_row: 4,
+    per_row: 4,
     server_size: [42, 26],
     font_sizes: [17, 14],
     client_offset: 52,
@@ -72,8 +72,8 @@ const TALL: Geometry = Geometry {
 /// The client below the servers: which servers she queries, her expression and her speech bubble.
 struct WaitingClient {
     servers: Vec<usize>,
-    mood: Expression,
-    description: [String; 2],
+    expression: Expression,
+    bubble_text: [String; 2],
 }
 
 /// Renders the servers with their loads, and an accessible description.
@@ -124,15 +124,15 @@ fn celebrity_shares(
     }
     let shard = placed.placer.shard_of(outcome.strategy, hottest.at, &hottest.key);
     let owner = run.nodes.node_of(shard, placed.placer.n_shards());
-    let own = |node: usize| if node == owner { requests } else { 0 };
+    let celebrity_requests = |node: usize| if node == owner { requests } else { 0 };
     let unsalted = run.unsalted.as_ref().and_then(|all| all.iter().find(|it| it.strategy == outcome.strategy));
     let celebrity_load = |node: usize| match unsalted {
         // Load that salting has added to a server is also the celebrity's.
         Some(unsalted) => {
             let load = |loads: &[NodeLoad]| measure.value(&loads[node]);
-            (load(&outcome.nodes) + own(node)).saturating_sub(load(&unsalted.nodes))
+            (load(&outcome.nodes) + celebrity_requests(node)).saturating_sub(load(&unsalted.nodes))
         }
-        None => own(node),
+        None => celebrity_requests(node),
     };
     (0..n).map(|node| (celebrity_load(node) * n as u64 * 1_000 / run.total(measure).max(1)) as u32).collect()
 }
@@ -144,31 +144,31 @@ fn waiting_client(
     measure: Measure,
     celebrity_share: &[u32],
 ) -> WaitingClient {
-    let most = busiest(&run.shares(outcome, measure), &run.fair);
-    if run.skew(outcome, measure, most) >= HOT {
-        let is_due_to_celebrity = celebrity_share[most] * 2 > run.fair[most];
-        let mood = if measure == Measure::Data { Expression::Calm } else { Expression::Bad };
+    let busiest_node = busiest(&run.shares(outcome, measure), &run.fair);
+    if run.skew(outcome, measure, busiest_node) >= HOT {
+        let is_due_to_celebrity = celebrity_share[busiest_node] * 2 > run.fair[busiest_node];
+        let expression = if measure == Measure::Data { Expression::Calm } else { Expression::Bad };
         return WaitingClient {
-            servers: vec![most],
-            mood,
-            description: strings::overloaded_bubble(&node_label(most as u16), measure, is_due_to_celebrity),
+            servers: vec![busiest_node],
+            expression,
+            bubble_text: strings::overloaded_bubble(&node_label(busiest_node as u16), measure, is_due_to_celebrity),
         };
     }
     let salted: Vec<usize> = (0..celebrity_share.len()).filter(|node| celebrity_share[*node] > 0).collect();
     if config.n_hot > 0 && !salted.is_empty() {
         return WaitingClient {
             servers: salted,
-            mood: Expression::Calm,
-            description: strings::salted_read_bubble(config.salts),
+            expression: Expression::Calm,
+            bubble_text: strings::salted_read_bubble(config.salts),
         };
     }
     let fan_out = run.fan_out(outcome, QueryKind::Next);
     let is_queried = |node: &usize| {
-        let own = run.nodes.shards_of(*node, fan_out.read.len() as u32);
-        own.start.max(fan_out.asked.start) < own.end.min(fan_out.asked.end)
+        let shards = run.nodes.shards_of(*node, fan_out.read.len() as u32);
+        shards.start.max(fan_out.asked.start) < shards.end.min(fan_out.asked.end)
     };
     let queried: Vec<usize> = (0..run.nodes.n()).filter(is_queried).collect();
-    WaitingClient { mood: Expression::Calm, description: strings::scan_bubble(queried.len()), servers: queried }
+    WaitingClient { expression: Expression::Calm, bubble_text: strings::scan_bubble(queried.len()), servers: queried }
 }
 
 impl Geometry {
@@ -185,32 +185,32 @@ impl Geometry {
     /// thousandths of an equal share.
     fn column(&self, node: usize, n: usize, [share, fair, celebrity_share]: [u32; 3]) -> Html {
         let (x, step) = (self.x(node, n), self.step(n));
-        let in_row = ((step - 2) / self.pitch).clamp(1, self.in_row);
+        let per_row = ((step - 2) / self.pitch).clamp(1, self.per_row);
         let circles = |share: u32| ((u64::from(share) * u64::from(CIRCLES) / n as u64 + 500) / 1_000) as i32;
         let (all, fair, celebrity_share) = (circles(share), circles(fair), circles(celebrity_share));
         let radius = self.radius;
         let mut paths = [const { String::new() }; 3];
-        for nth in 0..all.min(self.base / self.pitch * in_row) {
-            let left = x - (in_row * self.pitch) / 2 + nth % in_row * self.pitch + self.pitch / 2 - radius;
-            let y = self.base - nth / in_row * self.pitch - self.pitch / 2;
+        for nth in 0..all.min(self.base / self.pitch * per_row) {
+            let left = x - (per_row * self.pitch) / 2 + nth % per_row * self.pitch + self.pitch / 2 - radius;
+            let y = self.base - nth / per_row * self.pitch - self.pitch / 2;
             let kind = if nth < celebrity_share { 0 } else { 1 + usize::from(nth >= fair) };
             let [there, back] = [2 * radius, -2 * radius];
             paths[kind] += &format!("M{left} {y}a{radius} {radius} 0 1 0 {there} 0a{radius} {radius} 0 1 0{back} 0");
         }
-        let [celebrity, usual, late] = paths;
-        let y = self.base - fair * self.pitch / in_row;
-        let beside = x - in_row * self.pitch / 2 - 5;
-        let from = if node == 0 { 8 } else { x - step + in_row * self.pitch / 2 + 5 };
+        let [celebrity, within_share, excess] = paths;
+        let y = self.base - fair * self.pitch / per_row;
+        let beside = x - per_row * self.pitch / 2 - 5;
+        let from = if node == 0 { 8 } else { x - step + per_row * self.pitch / 2 + 5 };
         let [width, height] = self.server_size;
         let middle = self.base + height / 2 + 4;
-        let name = if step >= NAMED_MIN { node_label(node as u16) } else { String::new() };
+        let name = if step >= LABEL_WIDTH_MIN { node_label(node as u16) } else { String::new() };
         html! {
             <g key={node} class="server">
-                <path class="one" d={usual} />
-                <path class="one late" d={late} />
+                <path class="one" d={within_share} />
+                <path class="one late" d={excess} />
                 <path class="one hers" d={celebrity} />
                 <path class="fair" d={if beside > from { format!("M{from} {y}H{beside}") } else { String::new() }} />
-                { machine_with_overshoot([x, middle], [width.min(step - 6), height], if self.is_tall { 2 } else { 4 }) }
+                { server_box_with_overshoot([x, middle], [width.min(step - 6), height], if self.is_tall { 2 } else { 4 }) }
                 { text("name", [x, middle + self.font_sizes[0] * 7 / 20], self.font_sizes[0].min(step), name) }
             </g>
         }
@@ -231,9 +231,9 @@ impl Geometry {
                 </>
             }
         };
-        let celebrity = if has_celebrity { strings::FOR_CLEO } else { "" };
+        let celebrity = if has_celebrity { strings::CELEBRITY_LEGEND } else { "" };
         // Below the first server's line; on a phone, wrapped over two lines.
-        let y = self.base - CIRCLES as i32 / n.max(1) as i32 * self.pitch / self.in_row + size + 4;
+        let y = self.base - CIRCLES as i32 / n.max(1) as i32 * self.pitch / self.per_row + size + 4;
         let [first, second] = if self.is_tall { strings::FAIR_SHARE_LINES } else { [strings::FAIR_SHARE, ""] };
         html! {
             <>
@@ -248,16 +248,23 @@ impl Geometry {
     /// Renders Ana below the servers that she queries, with the celebrity beside her if the celebrity causes the wait.
     fn clients(&self, client: &WaitingClient, n: usize, has_celebrity: bool) -> Html {
         let Geometry {
-            is_tall, width, base, server_size: [_, case], client_offset, scale, font_sizes: [_, size], ..
+            is_tall,
+            width,
+            base,
+            server_size: [_, server_height],
+            client_offset,
+            scale,
+            font_sizes: [_, size],
+            ..
         } = *self;
-        let is_two = has_celebrity && client.mood == Expression::Bad;
-        let half = if is_two { client_offset * 5 / 8 } else { 0 };
+        let shows_celebrity = has_celebrity && client.expression == Expression::Bad;
+        let half = if shows_celebrity { client_offset * 5 / 8 } else { 0 };
         let middle =
             client.servers.iter().map(|node| self.x(*node, n)).sum::<i32>() / client.servers.len().max(1) as i32;
         // Two figures and the speech bubble need space on the right or the left.
         let bubble_size = if is_tall { [128, 44] } else { [196, 60] };
         let x = middle.clamp(client_offset / 2 + half, width - client_offset / 2 - half);
-        let (foot, y) = (base + case + 8, base + case + client_offset);
+        let (foot, y) = (base + server_height + 8, base + server_height + client_offset);
         let head = y - if is_tall { 28 } else { 42 };
         let bend = (foot + head) / 2;
         let trail = |x: i32| {
@@ -275,9 +282,9 @@ impl Geometry {
         html! {
             <g class="waiting">
                 { trail(ana) }
-                { avatar(0, [ana, y], scale, client.mood) }
-                { if is_two { celebrity() } else { Html::default() } }
-                { speech_bubble([bubble, y], bubble_size, speaker, client.mood, size, client.description.clone().map(AttrValue::from)) }
+                { avatar(0, [ana, y], scale, client.expression) }
+                { if shows_celebrity { celebrity() } else { Html::default() } }
+                { speech_bubble([bubble, y], bubble_size, speaker, client.expression, size, client.bubble_text.clone().map(AttrValue::from)) }
             </g>
         }
     }
@@ -297,8 +304,8 @@ mod tests {
 
     #[component]
     fn ServerLoad(props: &ServerLoadProps) -> Html {
-        let (config, notes) = PlacementConfig::from_query(props.query);
-        assert!(notes.is_empty(), "{notes:?}");
+        let (config, warnings) = PlacementConfig::from_query(props.query);
+        assert!(warnings.is_empty(), "{warnings:?}");
         let run = PlacementRun::new(&config);
         render_servers(&config, &run, run.outcome(config.strategy), props.measure, false)
     }

@@ -29,7 +29,7 @@ const SALTS_MAX: u16 = 100;
 /// Maximum Zipf exponent, in hundredths.
 pub const ZIPF_MAX: u16 = 200;
 /// Maximum size of imported keys in a URL, in bytes.
-pub const OWN_BYTES_MAX: usize = 2_000;
+pub const IMPORT_BYTES_MAX: usize = 2_000;
 /// Maximum data size for sizing, in GB.
 const GB_MAX: u32 = 1_000_000;
 /// Maximum transfer speed of a node, in MB per second.
@@ -43,11 +43,11 @@ pub const SOURCES: Choices<Source> = &[
     ("users", Source::Generated(DataKind::Users)),
     ("names", Source::Generated(DataKind::Names)),
     ("sensors", Source::Generated(DataKind::Sensors)),
-    ("own", Source::Own),
+    ("own", Source::Imported),
 ];
 pub const ACCESSES: Choices<AccessKind> =
     &[("uniform", AccessKind::Uniform), ("zipf", AccessKind::Zipf), ("celebrity", AccessKind::Celebrity)];
-const SIDES: Choices<SaltPosition> = &[("behind", SaltPosition::Behind), ("front", SaltPosition::InFront)];
+const SALT_POSITIONS: Choices<SaltPosition> = &[("behind", SaltPosition::Behind), ("front", SaltPosition::InFront)];
 const STRATEGIES: Choices<Strategy> = &[
     ("range", Strategy::RangeFixed),
     ("adapted", Strategy::RangeAdapted),
@@ -76,7 +76,7 @@ pub enum Source {
     /// Generated from the seed.
     Generated(DataKind),
     /// Imported by the user.
-    Own,
+    Imported,
 }
 
 /// Distribution of requests over the keys.
@@ -92,9 +92,9 @@ pub enum AccessKind {
 pub struct PlacementConfig {
     pub source: Source,
     /// Text of the imported keys, if it is short enough for the URL.
-    pub own_text: String,
+    pub import_text: String,
     /// Fingerprint of imported keys that are not in the URL; otherwise empty.
-    pub own_fingerprint: String,
+    pub import_fingerprint: String,
     /// 1 to [`N_KEYS_MAX`].
     pub n_keys: u32,
     pub access: AccessKind,
@@ -113,7 +113,7 @@ pub struct PlacementConfig {
     /// Number of sub-keys per salted name.
     pub salts: u16,
     /// Position of the salt.
-    pub side: SaltPosition,
+    pub salt_position: SaltPosition,
     /// The selected strategy.
     pub strategy: Strategy,
     pub sizes: SizingInputs,
@@ -139,8 +139,8 @@ impl Default for PlacementConfig {
     fn default() -> Self {
         PlacementConfig {
             source: Source::Generated(DataKind::Posts),
-            own_text: String::new(),
-            own_fingerprint: String::new(),
+            import_text: String::new(),
+            import_fingerprint: String::new(),
             n_keys: 20_000,
             access: AccessKind::Zipf,
             zipf: 90,
@@ -150,7 +150,7 @@ impl Default for PlacementConfig {
             n_shards: 48,
             n_hot: 0,
             salts: 10,
-            side: SaltPosition::Behind,
+            salt_position: SaltPosition::Behind,
             strategy: Strategy::Hash,
             sizes: SizingInputs { gb: 200, mb_s: 100, overhead_mb: 40 },
             routing: Routing::DEFAULT,
@@ -165,7 +165,7 @@ impl PlacementConfig {
     pub fn dataset(&self) -> Dataset {
         let kind = match self.source {
             Source::Generated(kind) => kind,
-            Source::Own => DataKind::Posts,
+            Source::Imported => DataKind::Posts,
         };
         Dataset { kind, n: self.n_keys, seed: self.seed }
     }
@@ -187,7 +187,7 @@ impl PlacementConfig {
 
     /// Returns the salting configuration, or `None` if salting is off.
     pub fn salting(&self) -> Option<Salting> {
-        (self.n_hot > 0).then_some(Salting { n_hot: self.n_hot, m: self.salts, side: self.side })
+        (self.n_hot > 0).then_some(Salting { n_hot: self.n_hot, m: self.salts, side: self.salt_position })
     }
 
     /// Returns the placement job's cache key: the configuration with every setting that does not affect the shards
@@ -211,10 +211,10 @@ impl Config for PlacementConfig {
         row("data", strings::DATA, &ChoiceSetting { lens: lens!(source), choices: SOURCES, name: strings::source }),
         row(
             "own",
-            strings::OWN,
+            strings::IMPORT,
             &TextSetting {
-                lens: lens!(own_text),
-                parse: parse_own_text,
+                lens: lens!(import_text),
+                parse: parse_import_text,
                 format: String::clone,
                 control: Control::Hidden,
             },
@@ -223,8 +223,8 @@ impl Config for PlacementConfig {
             "keys",
             "",
             &TextSetting {
-                lens: lens!(own_fingerprint),
-                parse: parse_own_fingerprint,
+                lens: lens!(import_fingerprint),
+                parse: parse_import_fingerprint,
                 format: String::clone,
                 control: Control::Hidden,
             },
@@ -238,7 +238,7 @@ impl Config for PlacementConfig {
         row(
             "zipf",
             strings::ZIPF,
-            &TextSetting { lens: lens!(zipf), parse: parse_zipf, format: show_zipf, control: Control::Hidden },
+            &TextSetting { lens: lens!(zipf), parse: parse_zipf, format: format_zipf, control: Control::Hidden },
         ),
         row("percent", strings::CELEBRITY, &SliderSetting { lens: lens!(percent), min: 0, max: |_| 100 }),
         row("nodes", strings::NODES, &SliderSetting { lens: lens!(n_nodes), min: 1, max: |_| N_NODES_MAX }),
@@ -248,7 +248,7 @@ impl Config for PlacementConfig {
             &TextSetting {
                 lens: lens!(weights),
                 parse: parse_weights,
-                format: |weights| show_weights(weights),
+                format: |weights| format_weights(weights),
                 control: TEXT_FIELD,
             },
         )
@@ -264,7 +264,11 @@ impl Config for PlacementConfig {
             strings::SALTS,
             &TextSetting { lens: lens!(salts), parse: parse_salts, format: u16::to_string, control: SALTS },
         ),
-        row("salt", strings::SIDE, &ChoiceSetting { lens: lens!(side), choices: SIDES, name: strings::side }),
+        row(
+            "salt",
+            strings::SALT_POSITION,
+            &ChoiceSetting { lens: lens!(salt_position), choices: SALT_POSITIONS, name: strings::salt_position },
+        ),
         row(
             "show",
             strings::STRATEGY,
@@ -295,11 +299,11 @@ impl Config for PlacementConfig {
         ),
         row(
             "rw",
-            strings::routing::WRONG,
+            strings::routing::ON_WRONG_NODE,
             &ChoiceSetting {
                 lens: lens!(routing.on_wrong_node),
                 choices: ON_WRONG_NODE,
-                name: strings::routing::on_wrong,
+                name: strings::routing::on_wrong_node,
             },
         ),
     ];
@@ -308,7 +312,7 @@ impl Config for PlacementConfig {
 }
 
 /// Formats a Zipf exponent as it appears in URLs and on the slider.
-pub fn show_zipf(hundredths: &u16) -> String {
+pub fn format_zipf(hundredths: &u16) -> String {
     format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }
 
@@ -341,7 +345,7 @@ fn parse_weight(text: &str) -> Result<u16, String> {
 }
 
 /// Formats weights as they appear in URLs and the text field.
-pub fn show_weights(weights: &[u16]) -> String {
+pub fn format_weights(weights: &[u16]) -> String {
     weights.iter().map(u16::to_string).collect::<Vec<_>>().join(" ")
 }
 
@@ -349,18 +353,18 @@ fn parse_salts(text: &str) -> Result<u16, String> {
     parse_integer(text, SALTS_MIN.into(), SALTS_MAX.into()).map(|n| n as u16)
 }
 
-fn parse_own_text(text: &str) -> Result<String, String> {
+fn parse_import_text(text: &str) -> Result<String, String> {
     match text.len() {
-        ..=OWN_BYTES_MAX => Ok(text.to_owned()),
-        _ => Err(format!("a link carries keys of {OWN_BYTES_MAX} bytes at most, so open them as a file")),
+        ..=IMPORT_BYTES_MAX => Ok(text.to_owned()),
+        _ => Err(format!("a link carries keys of {IMPORT_BYTES_MAX} bytes at most, so open them as a file")),
     }
 }
 
 /// Parses the fingerprint of imported keys: seven lower-case letters and digits.
-fn parse_own_fingerprint(text: &str) -> Result<String, String> {
-    let is_name = text.len() == 7 && text.bytes().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
+fn parse_import_fingerprint(text: &str) -> Result<String, String> {
+    let is_valid = text.len() == 7 && text.bytes().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
     let error = || format!("expected the fingerprint of a list of keys, such as k3x9h2a, not `{}`", truncate(text));
-    is_name.then(|| text.to_owned()).ok_or_else(error)
+    is_valid.then(|| text.to_owned()).ok_or_else(error)
 }
 
 #[cfg(test)]
@@ -404,10 +408,10 @@ mod tests {
     fn imported_keys_round_trip_in_the_url_up_to_a_limit() {
         let query = query::write(&[("data", "own".to_owned()), ("own", "key,reads\nann,3\n".to_owned())]);
         let (config, warnings) = PlacementConfig::from_query(&query);
-        assert_eq!((config.own_text.as_str(), config.to_query(), warnings), ("key,reads\nann,3\n", query, vec![]));
-        let long = query::write(&[("own", "x".repeat(OWN_BYTES_MAX + 1))]);
+        assert_eq!((config.import_text.as_str(), config.to_query(), warnings), ("key,reads\nann,3\n", query, vec![]));
+        let long = query::write(&[("own", "x".repeat(IMPORT_BYTES_MAX + 1))]);
         let (config, warnings) = PlacementConfig::from_query(&long);
-        assert_eq!((config.own_text.as_str(), warnings.len()), ("", 1));
+        assert_eq!((config.import_text.as_str(), warnings.len()), ("", 1));
     }
 
     proptest! {

@@ -13,7 +13,7 @@ use crate::ui::widgets::{dynamic_text, hint};
 
 /// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
 pub fn strategies(props: &PlacementTabProps) -> Html {
-    let PlacementTabProps { state, frame: LabLayout { viewport, .. }, measure: (measure, _), .. } = props;
+    let PlacementTabProps { state, layout: LabLayout { viewport, .. }, measure: (measure, _), .. } = props;
     let (run, is_phone) = (&state.run, viewport.is_narrow && !viewport.is_low);
     let layout = match viewport.is_narrow {
         true if is_phone => Layout::NARROW,
@@ -32,19 +32,19 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
                 { dynamic_text(strings::hottest(run, &run.outcomes[state.config().strategy as usize])) }
             </p>
             <p class="ends" aria-hidden="true"><span>{ &run.ends.0 }</span><span>{ &run.ends.1 }</span></p>
-            { hint(strings::STAGE_HINT) }
+            { hint(strings::STRATEGIES_HINT) }
         </section>
     }
 }
 
 /// Renders the buttons that select the measure for the main visualisation, and on a phone also for the lanes.
 fn measure_choice(PlacementTabProps { measure: (selected, setter), .. }: &PlacementTabProps) -> Html {
-    let button = |which: Measure| {
+    let button = |measure: Measure| {
         let setter = setter.clone();
-        let onclick = Callback::from(move |_| setter.set(Some(which)));
+        let onclick = Callback::from(move |_| setter.set(Some(measure)));
         html! {
-            <button key={strings::measure(which)} type="button" {onclick} aria-pressed={(which == *selected).to_string()}>
-                { strings::measure(which) }
+            <button key={strings::measure(measure)} type="button" {onclick} aria-pressed={(measure == *selected).to_string()}>
+                { strings::measure(measure) }
             </button>
         }
     };
@@ -53,14 +53,14 @@ fn measure_choice(PlacementTabProps { measure: (selected, setter), .. }: &Placem
 
 fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
     let strategy = outcome.strategy;
-    let is_chosen = state.config().strategy == strategy;
+    let is_selected = state.config().strategy == strategy;
     let session = state.session.clone();
     let onclick = Callback::from(move |_| session.update_view_state(move |config| config.strategy = strategy));
     html! {
-        <li key={strings::strategy(strategy)} class={classes!("strategy", is_chosen.then_some("chosen"))}>
+        <li key={strings::strategy(strategy)} class={classes!("strategy", is_selected.then_some("chosen"))}>
             <p class="name">
-                <button type="button" {onclick} aria-pressed={is_chosen.to_string()}>{ strings::strategy(strategy) }</button>
-                <span class="gist">{ strings::gist(strategy) }</span>
+                <button type="button" {onclick} aria-pressed={is_selected.to_string()}>{ strings::strategy(strategy) }</button>
+                <span class="gist">{ strings::strategy_summary(strategy) }</span>
             </p>
             { lanes::lanes(&state.run, outcome, measures, layout) }
         </li>

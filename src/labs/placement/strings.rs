@@ -10,21 +10,21 @@ use faultline_model::tick::Tick;
 
 use super::routing::RoutingRun;
 use super::run::{Measure, N_NEXT, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
-use super::settings::{AccessKind, PlacementConfig, Source, show_weights, show_zipf};
-use super::view_model::busiest as busiest_of;
+use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
+use super::view_model::busiest;
 use crate::ui::format::format_thousands;
 use crate::viz::strings::display_name;
 
-pub const STAGE: &str = "What each server has to do";
+pub const VISUALISATION: &str = "What each server has to do";
 pub const STRATEGIES: &str = "Five strategies";
 pub const STRATEGIES_LABEL: &str = "The same keys, placed by five strategies";
-pub const STAGE_HINT: &str = "Each lane is a server. On the left, a mark means that this server has the key at that place. On the right, a bar shows how much the server carries, and the dashed line is its fair share. Choose a strategy to see its figures.";
+pub const STRATEGIES_HINT: &str = "Each lane is a server. On the left, a mark means that this server has the key at that place. On the right, a bar shows how much the server carries, and the dashed line is its fair share. Choose a strategy to see its figures.";
 pub const MEASURES: &str = "Measure";
-pub const ASKS: &str = "Servers asked for";
-pub const WORKING: &str = "Placing the keys …";
+pub const FAN_OUT_HEADING: &str = "Servers asked for";
+pub const RUNNING: &str = "Placing the keys …";
 pub const STOPPED: &str = "Stopped. You still see the results of the old settings.";
 pub const STOP: &str = "Stop";
-pub const GO_ON: &str = "Continue";
+pub const RESUME: &str = "Continue";
 
 pub const SETTINGS: &str = "Settings";
 pub const DATA: &str = "Kind of keys";
@@ -44,14 +44,14 @@ pub const STRATEGY: &str = "Strategy";
 pub const DETAILS_COLUMNS: [&str; 6] = ["Server", "Shards", "Keys", "Data", "Reads", "Writes"];
 pub const DETAILS_HINT: &str = "In brackets: the load as a multiple of the server’s fair share. A server with twice the weight has twice the fair share.";
 
-pub const TOUCH: &str = "What a request touches";
-pub const TOUCH_HINT: &str = "All these servers are asked at the same time, and the slowest one decides how long the request takes. Each server keeps its keys in order, so it reads only the keys that it returns. But when you ask for the next hundred keys, each server must offer its own first hundred, because it might have all of them.";
-pub const WHY_RANDOM: &str = "Random placement is as even as hashing, and it needs no knowledge of the keys. But later nothing says where a key went. So every read must ask every server, even for a key that does not exist. A hash is just as even, and it always gives the same server for the same key.";
+pub const FAN_OUT: &str = "What a request touches";
+pub const FAN_OUT_HINT: &str = "All these servers are asked at the same time, and the slowest one decides how long the request takes. Each server keeps its keys in order, so it reads only the keys that it returns. But when you ask for the next hundred keys, each server must offer its own first hundred, because it might have all of them.";
+pub const RANDOM_HINT: &str = "Random placement is as even as hashing, and it needs no knowledge of the keys. But later nothing says where a key went. So every read must ask every server, even for a key that does not exist. A hash is just as even, and it always gives the same server for the same key.";
 
 pub const HOT: &str = "Hot keys and salting";
 pub const N_HOT: &str = "Number of hot names to salt";
 pub const SALTS: &str = "Sub-keys per name";
-pub const SIDE: &str = "Salt";
+pub const SALT_POSITION: &str = "Salt";
 pub const NOT_SALTED: &str =
     "Nothing is salted yet. Split the hottest names into sub-keys, and see what reads and writes cost.";
 pub const HOT_COLUMNS: [&str; 3] =
@@ -66,12 +66,12 @@ pub const SIZING_HINT: &str = "You choose a fixed number once, and each shard gr
 
 pub const SIZING_COLUMNS: [&str; 6] =
     ["Shards", "Number", "Size of each", "Time to move one", "Time to replace a lost server", "Memory per server"];
-pub const OWN: &str = "Your own keys";
-pub const OWN_LINK: &str = "This list is too long for a link. A copied link names it, and asks \
+pub const IMPORT: &str = "Your own keys";
+pub const IMPORT_LINK_HINT: &str = "This list is too long for a link. A copied link names it, and asks \
     the person who opens it for the same list.";
 
-pub const OWN_MISSING: &str = "The keys of this link are missing";
-pub const NO_OWN: &str =
+pub const IMPORT_MISSING: &str = "The keys of this link are missing";
+pub const NO_IMPORT: &str =
     "This page does not have your keys yet, so it shows generated posts. Paste or open a list below.";
 
 pub const SEED: &str = "Seed";
@@ -88,7 +88,7 @@ pub fn strategy(strategy: Strategy) -> &'static str {
 }
 
 /// Returns a short description of a strategy.
-pub fn gist(strategy: Strategy) -> &'static str {
+pub fn strategy_summary(strategy: Strategy) -> &'static str {
     match strategy {
         Strategy::RangeFixed => "equal steps over all possible keys",
         Strategy::RangeAdapted => "boundaries from a sample",
@@ -141,13 +141,13 @@ pub fn source(source: Source) -> &'static str {
         Source::Generated(DataKind::Users) => "user ids, in order of sign-up",
         Source::Generated(DataKind::Names) => "names, some letters more common",
         Source::Generated(DataKind::Sensors) => "sensor readings by time",
-        Source::Own => "your own",
+        Source::Imported => "your own",
     }
 }
 
 fn key_noun(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
     match run.placed.kind {
-        Some(DataKind::Posts) if config.source == Source::Own => "posts, because the link’s own keys are missing",
+        Some(DataKind::Posts) if config.source == Source::Imported => "posts, because the link’s own keys are missing",
         Some(DataKind::Posts) => "posts",
         Some(DataKind::Users) => "user ids",
         Some(DataKind::Names) => "names",
@@ -183,7 +183,7 @@ pub fn times(thousandths: u32) -> String {
 pub const FAIR_SHARE: &str = "A fair share";
 pub const FAIR_SHARE_LINES: [&str; 2] = ["A fair", "share"];
 /// Legend entry for the celebrity's requests.
-pub const FOR_CLEO: &str = "for Cleo";
+pub const CELEBRITY_LEGEND: &str = "for Cleo";
 
 /// Returns the legend entry for one of `n` circles.
 pub fn circle_legend(n: u32, which: Measure) -> String {
@@ -232,17 +232,17 @@ pub fn percent(part: u64, whole: u64) -> String {
 
 /// Returns the heading of the key marks.
 pub fn keys_in_order(run: &PlacementRun) -> String {
-    let (n_drawn, n) = (run.placed.displayed.len(), run.placed.n_keys);
-    match n_drawn == n {
+    let (n_displayed, n) = (run.placed.displayed.len(), run.placed.n_keys);
+    match n_displayed == n {
         true => format!("{} keys in order", format_thousands(n as u64)),
-        false => format!("{n_drawn} of {} keys, in order", format_thousands(n as u64)),
+        false => format!("{n_displayed} of {} keys, in order", format_thousands(n as u64)),
     }
 }
 
 /// Returns the busiest node relative to its fair share, and its load in thousandths of that share.
 pub fn busiest_node(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> (usize, u32) {
     let shares = run.shares(outcome, measure);
-    let node = busiest_of(&shares, &run.fair);
+    let node = busiest(&shares, &run.fair);
     (node, run.times_fair(shares[node], node))
 }
 
@@ -282,11 +282,11 @@ pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let hottest = (1..shards.len()).fold(0, |best, at| if requests(at) > requests(best) { at } else { best });
     let all = run.total(Measure::Reads) + run.total(Measure::Writes);
     let shard = format!("Shard {hottest} gets {} of all requests", percent(requests(hottest), all));
-    let picked = &run.placed.hottest;
-    let n_requests = u64::from(picked.reads) + u64::from(picked.writes);
+    let hottest_key = &run.placed.hottest;
+    let n_requests = u64::from(hottest_key.reads) + u64::from(hottest_key.writes);
     match n_requests * 100 >= all * HOT_PERCENT {
         true => {
-            let key = super::key_import::display_key(&picked.key);
+            let key = super::key_import::display_key(&hottest_key.key);
             format!("{shard}. The key {key} alone gets {}.", percent(n_requests, all))
         }
         false => format!("{shard}. No single key stands out."),
@@ -349,8 +349,8 @@ fn request_short(run: &PlacementRun, kind: QueryKind) -> &'static str {
 }
 
 /// Returns the label of a kind of request, for column headings and sentences.
-pub fn request_name(run: &PlacementRun, request_name: QueryKind) -> &'static str {
-    match (request_name, run.placed.kind) {
+pub fn request_name(run: &PlacementRun, kind: QueryKind) -> &'static str {
+    match (kind, run.placed.kind) {
         (QueryKind::Point, _) => "One key",
         (QueryKind::Next, _) => "The next 100 keys",
         (QueryKind::Group, Some(DataKind::Posts)) => "All posts of a user in a week",
@@ -371,23 +371,23 @@ pub fn fan_out_cell(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKi
 
 /// Describes the three example requests.
 pub fn fan_out_sentence(run: &PlacementRun) -> String {
-    let found = run.fan_out(&run.outcomes[0], QueryKind::Group).n_returned;
+    let n_returned = run.fan_out(&run.outcomes[0], QueryKind::Group).n_returned;
     let request = request_name(run, QueryKind::Group).to_lowercase();
     let middle = super::key_import::display_key(run.placed.middle());
     format!(
         "The table compares three requests: the key {middle}, the next hundred keys from there, and {request} ({}).",
-        pluralise(found.into(), "key")
+        pluralise(n_returned.into(), "key")
     )
 }
 
 /// Returns the report's line for a request's fan-out under a strategy.
-fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, which: QueryKind) -> String {
-    let fan_out = run.fan_out(outcome, which);
+fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) -> String {
+    let fan_out = run.fan_out(outcome, kind);
     format!(
         "{} – {}: asks {} ({}), reads {}, gives {}",
-        request_name(run, which),
+        request_name(run, kind),
         strategy(outcome.strategy),
-        pluralise(run.n_nodes_queried(outcome, which) as u64, "server"),
+        pluralise(run.n_nodes_queried(outcome, kind) as u64, "server"),
         pluralise(u64::from(fan_out.asked.end - fan_out.asked.start), "shard"),
         pluralise(fan_out.n_read(), "key"),
         format_thousands(fan_out.n_returned.into())
@@ -399,7 +399,7 @@ fn cluster_line(run: &PlacementRun) -> String {
     let (n_shards, weights) = (run.placed.placer.n_shards(), run.nodes.weights());
     let mut text = format!("{} on {}", pluralise(n_shards.into(), "shard"), pluralise(weights.len() as u64, "server"));
     if weights.iter().any(|weight| *weight != weights[0]) {
-        text.push_str(&format!(", weights {}", show_weights(weights)));
+        text.push_str(&format!(", weights {}", format_weights(weights)));
     }
     text
 }
@@ -409,7 +409,7 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
     let n = run.placed.n_keys as u64;
     let spread = match config.access {
         AccessKind::Uniform => "all keys equally often".to_owned(),
-        AccessKind::Zipf => format!("Zipf’s law with exponent {}", show_zipf(&config.zipf)),
+        AccessKind::Zipf => format!("Zipf’s law with exponent {}", format_zipf(&config.zipf)),
         AccessKind::Celebrity => format!("one celebrity has {} % of them", config.percent),
     };
     let mut lines = vec![
@@ -417,7 +417,7 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
         format!("Requests: {spread}"),
         cluster_line(run),
     ];
-    lines.extend(super::key_import::lookup(config).map(|own| own_rows(&own.imported)));
+    lines.extend(super::key_import::lookup(config).map(|user_keys| import_summary(&user_keys.imported)));
     lines.extend(run.outcomes.iter().map(|outcome| outcome_sentence(run, outcome)));
     lines.extend(salt_line(run, config));
     lines.extend(sizing_rows(config).into_iter().map(|sizing| sizing_line(&sizing)));
@@ -430,9 +430,9 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
 }
 
 /// Returns the notice for a URL whose imported keys stayed in another browser.
-pub fn own_elsewhere(name: &str) -> String {
+pub fn import_unavailable(fingerprint: &str) -> String {
     format!(
-        "This link belongs to a list of keys with the fingerprint {name}. The list stayed in the browser where it was opened. Open the same list below to see the same result. Until then, the page shows generated posts."
+        "This link belongs to a list of keys with the fingerprint {fingerprint}. The list stayed in the browser where it was opened. Open the same list below to see the same result. Until then, the page shows generated posts."
     )
 }
 
@@ -460,7 +460,7 @@ fn salted_reads(run: &PlacementRun) -> String {
 }
 
 /// Returns a strategy's trade-offs.
-pub fn merits(strategy: Strategy) -> &'static str {
+pub fn trade_offs(strategy: Strategy) -> &'static str {
     match strategy {
         Strategy::RangeFixed => {
             "Neighbouring keys stay together, so a range is read from one place. But the boundaries were chosen before there was any data, so some shards may get much more than others."
@@ -481,8 +481,8 @@ pub fn merits(strategy: Strategy) -> &'static str {
 }
 
 /// Returns the label of a salt position.
-pub fn side(side: SaltPosition) -> &'static str {
-    match side {
+pub fn salt_position(position: SaltPosition) -> &'static str {
+    match position {
         SaltPosition::Behind => "as a suffix: name#07",
         SaltPosition::InFront => "as a prefix: 07#name",
     }
@@ -500,13 +500,13 @@ pub fn before_and_after(
 }
 
 /// Describes the challenge goal for the key source.
-pub fn goal_source(word: &str) -> String {
-    format!("Kind of keys: {word}")
+pub fn goal_source(value: &str) -> String {
+    format!("Kind of keys: {value}")
 }
 
 /// Describes the challenge goal for the access distribution.
-pub fn goal_access(word: &str) -> String {
-    format!("Requests: {word}")
+pub fn goal_access(value: &str) -> String {
+    format!("Requests: {value}")
 }
 
 /// Describes the challenge goal for the celebrity's share.
@@ -535,13 +535,13 @@ pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> String {
 }
 
 /// Describes the challenge goal for fan-out, with the selected strategy's current value.
-pub fn goal_fan_out(run: &PlacementRun, which: QueryKind, limit: u32, now: u32) -> String {
-    let (request, nodes) = (request_name(run, which).to_lowercase(), pluralise(limit.into(), "server"));
+pub fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -> String {
+    let (request, nodes) = (request_name(run, kind).to_lowercase(), pluralise(limit.into(), "server"));
     format!("With the chosen strategy, {request} come from at most {nodes} (now {now})")
 }
 
 /// Summarises an import: its rows, errors and duplicates.
-pub fn own_rows(imported: &ImportedKeys) -> String {
+pub fn import_summary(imported: &ImportedKeys) -> String {
     let bad: Vec<String> =
         imported.bad.iter().take(3).map(|bad| format!("; line {}: {}", bad.line, bad.fault)).collect();
     format!(
@@ -621,9 +621,9 @@ pub mod routing {
     pub const MOVES: &str = "Shards that move per minute";
     pub const REFRESH: &str = "Seconds between table updates (0: at each move)";
     pub const CLIENTS: &str = "Clients";
-    pub const WRONG: &str = "What a former owner does";
+    pub const ON_WRONG_NODE: &str = "What a former owner does";
     pub const TIME: &str = "Time, min";
-    pub const WRONG_SHARE: &str = "Requests that reach a former owner first, %";
+    pub const MISROUTED_SHARE: &str = "Requests that reach a former owner first, %";
     pub const HEAD: [&str; 8] = [
         "Who has the table",
         "Hops at rest",
@@ -636,8 +636,8 @@ pub mod routing {
     ];
     pub const HINT: &str = "A hop is a message from one machine to another on the way to the owner. If clients ask any server, that server must forward all requests but 1/N, which makes 2 − 1/N hops. Suppose that each shard moves at the rate μ, and a table is updated every T. Then (1 − 1/N)(1 − (1 − e^(−x))/x) of its entries are wrong, with x = μTN/(N − 1), if nobody corrects it earlier. Which shards move is random, so the counted share differs a little. Servers know about the moves in which they take part.";
 
-    pub fn on_wrong(wrong: OnWrongNode) -> &'static str {
-        match wrong {
+    pub fn on_wrong_node(action: OnWrongNode) -> &'static str {
+        match action {
             OnWrongNode::Forward => "forwards the request",
             OnWrongNode::Redirect => "redirects to the new owner",
             OnWrongNode::Error => "answers with an error",

@@ -25,10 +25,10 @@ pub struct PlacementTabProps {
     pub state: PlacementState,
     /// The measure shown in the visualisation, and its setter.
     pub measure: (Measure, UseStateSetter<Option<Measure>>),
-    pub frame: LabLayout,
+    pub layout: LabLayout,
     /// Handle for running the placement job in Web Workers. It is used here, to keep the worker code out of the lab's
     /// first chunk.
-    pub offer: Offload<PlacementResult>,
+    pub offload: Offload<PlacementResult>,
 }
 
 static TABS: TabSet<PlacementTabProps> = TabSet {
@@ -36,10 +36,10 @@ static TABS: TabSet<PlacementTabProps> = TabSet {
         challenges_tab(|props| render_challenges(&props.state)),
         dynamic_tab("drawer-strategies", strings::STRATEGIES, strategies),
         tab("drawer-details", strings::DETAILS, |props| details_tab(&props.state)),
-        tab("drawer-own", strings::OWN, |props| import_tab(&props.state)),
+        tab("drawer-own", strings::IMPORT, |props| import_tab(&props.state)),
         tab("drawer-sizing", strings::SIZING, |props| sizing(&props.state)),
         tab("drawer-routes", strings::routing::TITLE, |props| {
-            client_only(|| routes(&props.state, props.frame.viewport.is_narrow))
+            client_only(|| routes(&props.state, props.layout.viewport.is_narrow))
         }),
     ],
     report: |props| strings::report(props.state.config(), &props.state.run),
@@ -49,11 +49,11 @@ static TABS: TabSet<PlacementTabProps> = TabSet {
 pub fn render_tabs(props: &PlacementTabProps) -> Html {
     let config = props.state.config();
     // Imported keys stay on the main thread, since they would have to be copied for every change.
-    if config.source != Source::Own {
-        props.offer.single(task(config));
+    if config.source != Source::Imported {
+        props.offload.single(task(config));
     }
-    let stamp = format!("{} {}", props.state.session.memo_key(), props.state.run.fingerprint());
-    props.frame.render_tabs(props, &TABS, &stamp, |props| {
+    let memo_key = format!("{} {}", props.state.session.memo_key(), props.state.run.fingerprint());
+    props.layout.render_tabs(props, &TABS, &memo_key, |props| {
         props.state.config().to_permalink_query(&props.state.run.fingerprint())
     })
 }

@@ -21,10 +21,10 @@ use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{client_only, placeholder};
 
 const PROGRESS_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::WORKING,
+    running: strings::RUNNING,
     stopped: strings::STOPPED,
     stop: strings::STOP,
-    resume: strings::GO_ON,
+    resume: strings::RESUME,
 };
 
 /// State shared by the page's views.
@@ -53,23 +53,23 @@ lazy_view! { static LAZY_TABS: PlacementTabProps = placement_tabs::placement_tab
 pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
     let measure = use_state(|| None);
-    let (frame, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
+    let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     let story = use_story(&session);
-    let work = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
+    let job = use_job(session.config.placement_key(), || Some(run::placement_job(&session.config)));
     // Node changes apply immediately, even while a placement job is still running.
-    let run = use_nodes(&session.config, work.output.clone());
+    let run = use_nodes(&session.config, job.output.clone());
     let state = run.map(|run| PlacementState { session: session.clone(), run });
-    let on_end = frame.open_tab_callback(CHALLENGES_TAB);
-    let shown_measure = measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
+    let on_end = layout.open_tab_callback(CHALLENGES_TAB);
+    let active_measure = measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
     let visualisation = state.as_ref().map(|state| {
         let config = state.config();
-        html! { <div class="squared">{ render_servers(config, &state.run, state.selected(), shown_measure, frame.viewport.is_narrow) }</div> }
+        html! { <div class="squared">{ render_servers(config, &state.run, state.selected(), active_measure, layout.viewport.is_narrow) }</div> }
     });
-    let measure = (shown_measure, measure.setter());
-    let render_below = |state: PlacementState| {
-        tabs.render(&PlacementTabProps { state, measure, frame: frame.clone(), offer: work.offload.clone() })
+    let measure = (active_measure, measure.setter());
+    let render_tabs = |state: PlacementState| {
+        tabs.render(&PlacementTabProps { state, measure, layout: layout.clone(), offload: job.offload.clone() })
     };
-    let stage = html! { <>{ visualisation.unwrap_or_else(placeholder) }{ jobs::progress_bar(&work.progress, &PROGRESS_STRINGS) }</> };
+    let stage = html! { <>{ visualisation.unwrap_or_else(placeholder) }{ jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) }</> };
     let controls = html! {
         <>
             { client_only(|| settings(&session)) }
@@ -78,24 +78,24 @@ pub fn PlacementLab() -> Html {
     };
     let page = PageSlots {
         class: "placement",
-        aria_labels: [strings::STAGE, strings::SETTINGS],
+        aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         story: story.view(&session, None, on_end),
         fingerprint: Some(&|| state.as_ref().map(|state| state.run.fingerprint()).unwrap_or_default()),
-        is_stale: !work.is_settled || is_missing(&session.config),
+        is_stale: !job.is_settled || is_missing(&session.config),
         notice: state.as_ref().map_or_else(placeholder, missing_notice),
         stage,
         controls,
-        below: state.clone().map_or_else(placeholder, render_below),
+        below: state.clone().map_or_else(placeholder, render_tabs),
         ..PageSlots::default()
     };
-    frame.view(&session, page)
+    layout.view(&session, page)
 }
 
 /// Returns the more skewed of reads and writes under the selected strategy. With salting it is always writes, which
 /// salting is meant to spread.
 fn default_measure(state: &PlacementState) -> Measure {
-    let most = |measure| state.run.shares(state.selected(), measure).into_iter().max();
-    match state.config().n_hot == 0 && most(Measure::Reads) > most(Measure::Writes) {
+    let max_share = |measure| state.run.shares(state.selected(), measure).into_iter().max();
+    match state.config().n_hot == 0 && max_share(Measure::Reads) > max_share(Measure::Writes) {
         true => Measure::Reads,
         false => Measure::Writes,
     }

@@ -13,15 +13,15 @@ pub const SCALE_MAX: u32 = 6_000;
 /// Minimum axis range, so that nearly even loads look even.
 const SCALE_MIN: u32 = 2_000;
 /// Total height of the lanes. Up to six have their maximum height; more share the space.
-const LANES: i32 = 660;
+const LANES_HEIGHT: i32 = 660;
 const LANE_MAX: i32 = 110;
 const LANE_MIN: i32 = 15;
 /// Space above the lanes for the column labels.
-pub const HEAD: i32 = 150;
+pub const HEADER: i32 = 150;
 /// Space below the lanes.
-const FOOT: i32 = 20;
+const FOOTER: i32 = 20;
 /// Minimum lane height for a node label.
-const NAMED_MIN: i32 = 90;
+const LABEL_LANE_MIN: i32 = 90;
 
 /// Horizontal positions of the columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -85,8 +85,8 @@ pub struct ColumnVm {
 }
 
 /// Returns the axis range for a maximum load. All strategies share it, so that they can be compared.
-pub fn scale(most: u32) -> u32 {
-    most.clamp(SCALE_MIN, SCALE_MAX)
+pub fn scale(max_load: u32) -> u32 {
+    max_load.clamp(SCALE_MIN, SCALE_MAX)
 }
 
 /// Returns the node with the highest load relative to its fair share; the first on a tie.
@@ -103,24 +103,24 @@ pub fn ratio(loads: &[u32], fair: &[u32], node: usize) -> u64 {
 /// Returns the height of a lane.
 pub fn lane_height(n_nodes: usize) -> i32 {
     let n = i32::try_from(n_nodes.max(1)).unwrap_or(i32::MAX);
-    (LANES / n).clamp(LANE_MIN, LANE_MAX)
+    (LANES_HEIGHT / n).clamp(LANE_MIN, LANE_MAX)
 }
 
 /// Lays out a strategy's lanes.
 pub fn lanes(lanes: &Lanes, layout: &Layout) -> LanesVm {
     let n = lanes.fair.len();
     let lane = lane_height(n);
-    let tops = (0..n as i32).map(|at| HEAD + at * lane);
+    let tops = (0..n as i32).map(|at| HEADER + at * lane);
     let band = |(at, top): (usize, i32)| match at % 2 {
         0 => rect(layout.map.0, top, layout.map.1, lane),
         _ => String::new(),
     };
-    let is_named = |at: &usize| lane >= NAMED_MIN || *at == 0 || *at + 1 == n;
+    let is_named = |at: &usize| lane >= LABEL_LANE_MIN || *at == 0 || *at + 1 == n;
     LanesVm {
-        height: HEAD + n as i32 * lane + FOOT,
+        height: HEADER + n as i32 * lane + FOOTER,
         stripes: tops.clone().enumerate().map(band).collect(),
         marks: marks(lanes.cells, layout, lane),
-        names: (0..n).filter(is_named).map(|at| (at, HEAD + at as i32 * lane + lane / 2 + 32)).collect(),
+        names: (0..n).filter(is_named).map(|at| (at, HEADER + at as i32 * lane + lane / 2 + 32)).collect(),
         columns: lanes.loads.iter().enumerate().map(|(at, loads)| column(lanes, loads, layout, at as i32)).collect(),
     }
 }
@@ -134,7 +134,7 @@ fn marks(cells: &[u16], layout: &Layout, lane: i32) -> String {
         if end < cells.len() && cells[end] == cells[start] {
             continue;
         }
-        let top = HEAD + i32::from(cells[start]) * lane;
+        let top = HEADER + i32::from(cells[start]) * lane;
         path.push_str(&rect(x(start), top + gap, x(end) - x(start), lane - 2 * gap));
         start = end;
     }
@@ -146,13 +146,13 @@ fn column(lanes: &Lanes, loads: &[u32], layout: &Layout, at: i32) -> ColumnVm {
     let (x, lane) = (first + at * step, lane_height(loads.len()));
     let gap = if lane >= 40 { 15 } else { 0 };
     let length = |load: u32| (u64::from(load.min(lanes.scale)) * width as u64 / u64::from(lanes.scale.max(1))) as i32;
-    let top = |node: usize| HEAD + node as i32 * lane;
+    let top = |node: usize| HEADER + node as i32 * lane;
     let bar = |node: usize| rect(x, top(node) + gap, length(loads[node]), lane - 2 * gap);
-    let most = busiest(loads, lanes.fair);
-    let is_most = |node: usize| ratio(loads, lanes.fair, node) == ratio(loads, lanes.fair, most);
+    let busiest_node = busiest(loads, lanes.fair);
+    let is_busiest = |node: usize| ratio(loads, lanes.fair, node) == ratio(loads, lanes.fair, busiest_node);
     let (mut bars, mut hot) = (String::new(), String::new());
     for (node, load) in loads.iter().enumerate() {
-        let path = if is_most(node) { &mut hot } else { &mut bars };
+        let path = if is_busiest(node) { &mut hot } else { &mut bars };
         path.push_str(&bar(node));
         if *load > lanes.scale {
             path.push_str(&arrow(x + width, top(node) + lane / 2, (lane / 2 - gap).max(20)));

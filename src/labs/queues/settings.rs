@@ -121,7 +121,7 @@ impl QueuesConfig {
     }
 }
 
-const BUSY_PLACE: Lens<QueuesConfig, u16> =
+const BUSY_LENS: Lens<QueuesConfig, u16> =
     Lens { get: |config| config.busy, set: |config, busy| (config.busy, config.per_s) = (busy, None) };
 const PER_S: Lens<QueuesConfig, Option<u32>> =
     Lens { get: |config| config.per_s, set: |config, per_s| (config.busy, config.per_s) = (BUSY_DEFAULT, per_s) };
@@ -169,7 +169,7 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
 impl Config for QueuesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_PLACE, min: 5, max: 120, stops: BUSY }),
+        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_LENS, min: 5, max: 120, stops: BUSY }),
         row("load", strings::LOAD, &PerSecond { lens: PER_S }),
         row("n", strings::SERVERS, &IntegerSetting { lens: lens!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
         row(

@@ -13,7 +13,7 @@ use super::settings::{Queueing, QueuesConfig};
 use crate::ui::format::{fixed, format_thousands, significant};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const STAGE: &str = "The queue and its servers";
+pub const VISUALISATION: &str = "The queue and its servers";
 pub const BESIDE: &str = "Story and controls";
 pub const BUSY: &str = "Servers are busy, in percent of the time";
 pub const LOAD: &str = "Requests a second";
@@ -31,7 +31,7 @@ pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Settings";
 pub const RESET: &str = "Start over";
 
-pub const DOING: &str = "Simulating the requests …";
+pub const RUNNING: &str = "Simulating the requests …";
 pub const STOPPED: &str = "Stopped. You still see the run before.";
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Go on";

@@ -41,7 +41,7 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
 };
 
 pub fn render_tabs(props: &QueuesTabProps) -> Html {
-    props.layout.render_tabs(props, &TABS, &props.stamp(), |props| {
+    props.layout.render_tabs(props, &TABS, &props.memo_key(), |props| {
         props.session.config.to_permalink_query(&props.run.outcome.fingerprint_text())
     })
 }

@@ -20,7 +20,7 @@ use crate::viz::avatar::Expression;
 use crate::viz::queue::{QueueView, queue};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::DOING,
+    running: strings::RUNNING,
     stopped: strings::STOPPED,
     stop: strings::STOP,
     resume: strings::RESUME,
@@ -32,30 +32,30 @@ lazy_view! { static LAZY_TABS: QueuesTabProps = queues_tabs::queues_tabs(tabs::r
 /// The lab's root component.
 #[component]
 pub fn QueuesLab() -> Html {
-    let stage = use_queue_page([strings::STAGE, strings::BESIDE], &GUARANTEES, &LAZY_TABS);
-    let QueuesConfig { at, slo, .. } = stage.session.config;
-    let (paced, is_narrow) = (stage.session.config.paced(), stage.layout.viewport.is_narrow);
-    let work = use_job(paced, || Some(QueuesJob::new(paced)));
+    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &GUARANTEES, &LAZY_TABS);
+    let QueuesConfig { at, slo, .. } = page.session.config;
+    let (paced, is_narrow) = (page.session.config.paced(), page.layout.viewport.is_narrow);
+    let job = use_job(paced, || Some(QueuesJob::new(paced)));
     let setup = paced.setup;
     let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
-    let bar = jobs::progress_bar(&work.progress, &JOB_STRINGS);
-    let Some(run) = work.output.clone() else { return stage.waiting(bar) };
+    let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
+    let Some(run) = job.output.clone() else { return page.pending(bar) };
     let draw = {
         let run = run.clone();
         Callback::from(move |now| render_queues(&run, now, slo, is_narrow))
     };
-    stage.view(QueuePageSpec {
+    page.view(QueuePageSpec {
         run: run.clone(),
         setup: &run.setup,
-        name: Rc::as_ptr(&run) as usize,
-        look: format!("{slo} {is_narrow}"),
+        run_id: Rc::as_ptr(&run) as usize,
+        view_key: format!("{slo} {is_narrow}"),
         at,
         draw,
         outcome: strings::outcome(&run),
         fingerprint: &|| run.outcome.fingerprint_text(),
-        is_settled: work.is_settled,
-        bar,
-        chosen: &["busy", "n", "line"],
+        is_settled: job.is_settled,
+        progress_bar: bar,
+        sidebar_keys: &["busy", "n", "line"],
         under: by_load(&run, curve.output.as_deref(), is_narrow),
     })
 }

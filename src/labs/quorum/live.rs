@@ -55,7 +55,7 @@ impl LiveLab for QuorumConfig {
             key: "r",
             n_needed: 5,
             n_reached: |context| {
-                let is_cut = |result: &ClientResult| {
+                let is_partitioned = |result: &ClientResult| {
                     (0..N_MAX).any(|server| {
                         context.is_link_down(result.returned, Participant::Client(0), Participant::Server(server))
                     })
@@ -64,7 +64,7 @@ impl LiveLab for QuorumConfig {
                     context
                         .results()
                         .filter(|result| result.is_read)
-                        .map(|result| result.status == OpStatus::Ok && is_cut(result)),
+                        .map(|result| result.status == OpStatus::Ok && is_partitioned(result)),
                 )
             },
             solution: "do=200 partition c0 | r2&set=201ms r=2",
@@ -133,7 +133,7 @@ fn server_view(value: i64, is_up: bool) -> ServerView {
 /// Returns the workload: Ana writes, then Ben reads as soon as she has her response.
 fn workload() -> Round {
     let key = parse_builtin("x");
-    let turn = |client: u8, request, after, pause| RoundRequest {
+    let round_request = |client: u8, request, after, pause| RoundRequest {
         client,
         whom: RequestTarget::Replica(COORDINATORS[usize::from(client)]),
         key,
@@ -142,7 +142,10 @@ fn workload() -> Round {
         pause,
     };
     Round {
-        turns: vec![turn(0, Request::Count, None, Tick::ZERO), turn(1, Request::Read, Some(0), Tick(2_000))],
+        turns: vec![
+            round_request(0, Request::Count, None, Tick::ZERO),
+            round_request(1, Request::Read, Some(0), Tick(2_000)),
+        ],
         pause: Tick(4_000),
         period: Tick(30_000),
         // A server that missed a write has less to do, so it replies first.
@@ -169,7 +172,9 @@ impl QuorumConfig {
 /// Redirects a partition or heal of a client's link to its coordinator's link.
 fn through_coordinators(step: &Step) -> Step {
     let end = |end: &Endpoint| match end {
-        Endpoint::Client(client) => COORDINATORS.get(usize::from(*client)).map_or(*end, |own| Endpoint::Replica(*own)),
+        Endpoint::Client(client) => {
+            COORDINATORS.get(usize::from(*client)).map_or(*end, |coordinator| Endpoint::Replica(*coordinator))
+        }
         replica => *replica,
     };
     let group = |ends: &Vec<Endpoint>| ends.iter().map(end).collect::<Vec<_>>();
@@ -295,12 +300,12 @@ fn cause(trace: &Trace<Leaderless>, server: u8, value: i64) -> &'static str {
     }
 }
 
-fn explanation_text(Explanation { op: heard, repliers, n_needed, cause }: &Explanation) -> String {
-    let (value, newest) = (heard.value(), heard.newest);
+fn explanation_text(Explanation { op, repliers, n_needed, cause }: &Explanation) -> String {
+    let (value, newest) = (op.value(), op.newest);
     let first = server_list(&repliers[..repliers.len().min(*n_needed)]);
     let replied = if *n_needed > 1 { "replied" } else { "replied first" };
     let few = if repliers.is_empty() { "No server".to_owned() } else { format!("Only {first}") };
-    match (heard.is_read, heard.status) {
+    match (op.is_read, op.status) {
         (false, OpStatus::Failed) => {
             format!("{few} confirmed the {value}, but W = {n_needed}. So Ana does not know whether it is saved.")
         }

@@ -53,9 +53,9 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = quorum_static::quorum_static(render_static); }
 
 /// Renders a scenario without interaction.
-fn render_static(request: &StaticViewProps) -> Html {
-    crate::lab_kit::live::render_static::<QuorumConfig>(request)
-        .unwrap_or_else(|| view::static_view(&QuorumConfig::from_query(&request.query).0, request.viewport.full_size()))
+fn render_static(props: &StaticViewProps) -> Html {
+    crate::lab_kit::live::render_static::<QuorumConfig>(props)
+        .unwrap_or_else(|| view::static_view(&QuorumConfig::from_query(&props.query).0, props.viewport.full_size()))
 }
 
 /// The sections that an embedding page can hide: CSS class and heading.

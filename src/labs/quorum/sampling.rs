@@ -70,12 +70,12 @@ fn sample_in_slices(
     let Some(n) = sizes.next() else { return };
     let next = timer.clone();
     *timer.borrow_mut() = Some(Timeout::new(0, move || {
-        let of_size = QuorumConfig { n, ..config };
-        let is_done = run::sample_more(&of_size, DRAWS_PER_SLICE);
+        let sized_config = QuorumConfig { n, ..config };
+        let is_done = run::sample_more(&sized_config, DRAWS_PER_SLICE);
         if is_done {
             on_progress();
         }
-        let left = if is_done { sizes } else { n..=*sizes.end() };
-        sample_in_slices(left, of_size, on_progress, &next);
+        let remaining = if is_done { sizes } else { n..=*sizes.end() };
+        sample_in_slices(remaining, sized_config, on_progress, &next);
     }));
 }

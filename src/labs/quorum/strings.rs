@@ -153,16 +153,16 @@ pub fn sampled_share(sampled: Share) -> String {
 
 /// Formats milliseconds, with fewer decimals for larger values.
 pub fn ms(ms: f64) -> String {
-    format!("{}\u{a0}ms", fixed(ms, places(ms)))
+    format!("{}\u{a0}ms", fixed(ms, decimals(ms)))
 }
 
-fn places(ms: f64) -> u32 {
+fn decimals(ms: f64) -> u32 {
     if ms < 10.0 { 2 } else { u32::from(ms < 1000.0) }
 }
 
 /// Rounds as [`ms`] does, so that challenges are checked against the displayed value.
 pub fn displayed_ms(ms: f64) -> f64 {
-    rounded(ms, places(ms))
+    rounded(ms, decimals(ms))
 }
 
 /// Returns the percentage that [`share`] displays.
@@ -180,8 +180,8 @@ pub fn crashes(n: u8) -> String {
 }
 
 fn within(exact: &ClosedForm) -> String {
-    let one = |(k, probability): (&u8, &Probability)| format!("k={k} {}", percent(*probability));
-    K_VALUES.iter().zip(&exact.within).map(one).collect::<Vec<_>>().join(", ")
+    let format_entry = |(k, probability): (&u8, &Probability)| format!("k={k} {}", percent(*probability));
+    K_VALUES.iter().zip(&exact.within).map(format_entry).collect::<Vec<_>>().join(", ")
 }
 
 /// Formats the time after which 99.9 % of reads are consistent, with its interval.
@@ -290,15 +290,15 @@ pub fn goal_writes_survive(n: &str) -> String {
 }
 
 pub fn goal_read_ms(max: &str, now: Option<f64>) -> String {
-    format!("99\u{a0}% of reads take at most {max}\u{a0}ms{}", so_far(now.map(ms)))
+    format!("99\u{a0}% of reads take at most {max}\u{a0}ms{}", current_suffix(now.map(ms)))
 }
 
 pub fn goal_write_ms(max: &str, now: Option<f64>) -> String {
-    format!("99\u{a0}% of writes take at most {max}\u{a0}ms{}", so_far(now.map(ms)))
+    format!("99\u{a0}% of writes take at most {max}\u{a0}ms{}", current_suffix(now.map(ms)))
 }
 
 pub fn goal_current(min: &str, now: Option<Probability>) -> String {
-    format!("At least {min}\u{a0}% of reads right after a write are current{}", so_far(now.map(share)))
+    format!("At least {min}\u{a0}% of reads right after a write are current{}", current_suffix(now.map(share)))
 }
 
 pub fn goal_latency(latency: &str) -> String {
@@ -306,6 +306,6 @@ pub fn goal_latency(latency: &str) -> String {
     format!("Message latency: {}", named.map_or(latency, |(_, name)| name))
 }
 
-fn so_far(now: Option<String>) -> String {
+fn current_suffix(now: Option<String>) -> String {
     now.map(|now| format!(" (now {now})")).unwrap_or_default()
 }

@@ -77,7 +77,7 @@ struct QuorumTabProps {
 /// settings never appear together.
 #[component]
 fn Tabs(TabsProps { page }: &TabsProps) -> Html {
-    let sampled = use_samples(page.config(), page.layout.open.is_some());
+    let sampled = use_samples(page.config(), page.layout.open_tab.is_some());
     let memo_key = use_mut_ref(String::new);
     if sampled.is_current || memo_key.borrow().is_empty() {
         *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());

@@ -46,7 +46,7 @@ fn QuorumReplay(ReplayProps { session }: &ReplayProps<QuorumConfig>) -> Html {
     let lines = cards(config, replay.playhead.at);
     // Render the verdicts first, so that the cluster view can mark their violations.
     let guarantees = guarantees.render(&replay);
-    let picture = replay.cluster_view(
+    let stage = replay.cluster_view(
         &replay.systems[0],
         &lines,
         replay.layout.viewport.full_size(),
@@ -56,7 +56,7 @@ fn QuorumReplay(ReplayProps { session }: &ReplayProps<QuorumConfig>) -> Html {
     replay.view(PageSlots {
         class: "simulated quorum",
         aria_labels: [strings::STAGE, strings::SIZES],
-        stage: picture,
+        stage,
         controls: html! { <>{ sliders }{ guarantees }</> },
         below: tabs.render(&replay),
         ..PageSlots::default()
@@ -89,7 +89,7 @@ pub fn static_view(config: &QuorumConfig, size: Size) -> Html {
     let index = TraceIndex::new(experiment.recording.clone());
     let at = config.initial_playhead(index.end());
     let lines = cards(config, at);
-    let picture = ClusterView {
+    let view = ClusterView {
         index: &index,
         styles: LEADERLESS,
         holdings: &lines,
@@ -98,5 +98,5 @@ pub fn static_view(config: &QuorumConfig, size: Size) -> Html {
         sites: None,
         label: super::LAB.title,
     };
-    static_cluster(&picture, at)
+    static_cluster(&view, at)
 }

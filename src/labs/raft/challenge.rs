@@ -29,8 +29,8 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
         "elections" => (strings::GOAL_ELECTIONS, n_won as u64),
         "without_leader_ms" => (strings::GOAL_LEADERLESS, without_leader.0.div_ceil(1_000)),
         "writes" => {
-            let is_done = operations.iter().filter(|it| it.action.is_write() && it.outcome.is_done());
-            (strings::GOAL_WRITES, is_done.count() as u64)
+            let acked = operations.iter().filter(|it| it.action.is_write() && it.outcome.is_done());
+            (strings::GOAL_WRITES, acked.count() as u64)
         }
         _ => return None,
     };

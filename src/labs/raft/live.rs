@@ -139,7 +139,7 @@ impl LiveLab for RaftConfig {
             (_, false) => "After a crash a server forgets its vote now.",
             (_, true) => "A crash no longer erases the vote.",
         };
-        let name = RULES.iter().find(|(own, ..)| *own == key).map_or(key, |(_, _, name)| name);
+        let name = RULES.iter().find(|(rule_key, ..)| *rule_key == key).map_or(key, |(_, _, name)| name);
         (sentence.to_owned(), format!("{}{name}", if is_on { "+ " } else { "− " }))
     }
 }
@@ -175,9 +175,9 @@ fn bands(trace: &Trace<Raft>, rules: &[(Tick, SafetyRules)]) -> Vec<Band> {
             bands[index - 1].to = Some(from);
         }
     }
-    for (index, (from, now)) in rules.iter().enumerate() {
+    for (index, (from, enabled)) in rules.iter().enumerate() {
         let missing: Vec<&str> =
-            RULES.iter().filter(|(_, rule, _)| !now.has(*rule)).map(|(_, _, name)| *name).collect();
+            RULES.iter().filter(|(_, rule, _)| !enabled.has(*rule)).map(|(_, _, name)| *name).collect();
         if !missing.is_empty() {
             let to = rules.get(index + 1).map(|(to, _)| *to);
             bands.push(Band { row: 3, from: *from, to, text: missing.join(", "), is_fault: true });

@@ -80,10 +80,10 @@ mod tests {
         // The model's tests find this scenario by deep search, which is too slow for an unoptimised build.
         let steps = "69 partition r0 | r1 r2;120 write c0 r0 x=1;172 stand r1;249 heal;300 partition r1 | r0 r2;\
                      351 stand r0;445 crash r0;496 write c1 r1 x=2;548 heal";
-        let breaks = |rules: &str| {
+        let loses_write = |rules: &str| {
             let config = RaftConfig::from_query(&format!("{rules}do={steps}")).0;
             experiment(&config).violates(Property::NoAckedWriteLost)
         };
-        assert!(breaks("own=off&") && !breaks(""));
+        assert!(loses_write("own=off&") && !loses_write(""));
     }
 }

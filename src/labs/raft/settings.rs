@@ -79,8 +79,8 @@ impl RaftConfig {
 
     /// Returns the setup for the fault-injection trials, which supply their own steps.
     pub fn trials_setup(&self) -> Setup {
-        let script = Scenario { seed: 0, steps: trials::steps(0, self.servers), ..Scenario::from_steps("") };
-        Setup { steps: Vec::new(), ..RaftConfig { scenario: script, ..self.clone() }.setup() }
+        let scenario = Scenario { seed: 0, steps: trials::steps(0, self.servers), ..Scenario::from_steps("") };
+        Setup { steps: Vec::new(), ..RaftConfig { scenario, ..self.clone() }.setup() }
     }
 
     /// Returns the simulator setup, including the scenario's steps.

@@ -51,7 +51,7 @@ pub struct EntryView {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClientView {
     pub client: u8,
-    pub mood: Expression,
+    pub expression: Expression,
     /// Its speech bubble: a verb such as `Ack`, and the value.
     pub speech: Option<(&'static str, String)>,
     /// Whether one of its acknowledged writes is missing from every surviving log.
@@ -88,17 +88,17 @@ fn server(run: &Run<Raft>, state: &ClusterState, id: u8, at: Tick) -> Server {
         _ => None,
     });
     let (mut speech, mut lost) = (None, Vec::new());
-    for (noted, note) in notes {
+    for (noted_at, note) in notes {
         match note {
             Note::Discards { entry, index, .. } if is_acked_write(&run.trace.operations, entry.op) => {
                 lost.push((*index as usize, entry_view(entry)));
             }
-            note if noted + SPEECH_DURATION > at => speech = speech_for(note).or(speech),
+            note if noted_at + SPEECH_DURATION > at => speech = speech_for(note).or(speech),
             _ => {}
         }
     }
     let log: Vec<EntryView> = replica.entries().iter().map(entry_view).collect();
-    lost.retain(|(_, lost)| log.iter().all(|held| held.op != lost.op));
+    lost.retain(|(_, lost)| log.iter().all(|entry| entry.op != lost.op));
     Server {
         is_up: *is_up,
         leads: *is_up && matches!(replica.role(), Role::Leader { .. }),
@@ -126,7 +126,7 @@ fn speech_for(note: &Note) -> Option<String> {
         Note::Wonders { .. } => strings::PRE_VOTE_REQUEST.to_owned(),
         Note::Stands { .. } => strings::VOTE_REQUEST.to_owned(),
         Note::Votes { candidate, .. } => strings::vote_granted(*candidate),
-        Note::Refuses { why, .. } => match why {
+        Note::Refuses { why: rejection, .. } => match rejection {
             VoteRejection::OldTerm { .. } => strings::OLD_TERM.to_owned(),
             VoteRejection::HasVoted { .. } => strings::HAS_VOTED.to_owned(),
             VoteRejection::NewerLog { .. } => strings::HAS_NEWER_LOG.to_owned(),
@@ -140,16 +140,16 @@ fn speech_for(note: &Note) -> Option<String> {
 /// servers and of the crashed ones that could still be elected.
 fn client_view(run: &Run<Raft>, logs: &[&Replica], client: u8) -> ClientView {
     let operations = &run.trace.operations;
-    let is_held = |op: OpId| logs.iter().any(|replica| replica.entries().iter().any(|entry| entry.op == op));
-    let is_gone = |it: &&Operation| is_acked_write(operations, it.id) && !is_held(it.id);
-    let own = || operations.iter().rev().filter(|operation| operation.client == client);
-    let lost_write = own().find(is_gone);
-    let Some(operation) = lost_write.or(own().next()) else {
-        return ClientView { client, mood: Expression::Calm, speech: None, has_lost_write: false };
+    let is_stored = |op: OpId| logs.iter().any(|replica| replica.entries().iter().any(|entry| entry.op == op));
+    let is_lost = |it: &&Operation| is_acked_write(operations, it.id) && !is_stored(it.id);
+    let client_ops = || operations.iter().rev().filter(|operation| operation.client == client);
+    let lost_write = client_ops().find(is_lost);
+    let Some(operation) = lost_write.or(client_ops().next()) else {
+        return ClientView { client, expression: Expression::Calm, speech: None, has_lost_write: false };
     };
-    let (verb, value, mood) = bubble_of(operation);
-    let mood = if lost_write.is_some() { Expression::Bad } else { mood };
-    ClientView { client, mood, speech: Some((verb, value)), has_lost_write: lost_write.is_some() }
+    let (verb, value, expression) = bubble_of(operation);
+    let expression = if lost_write.is_some() { Expression::Bad } else { expression };
+    ClientView { client, expression, speech: Some((verb, value)), has_lost_write: lost_write.is_some() }
 }
 
 fn bubble_of(operation: &Operation) -> (&'static str, String, Expression) {

@@ -14,7 +14,7 @@ use crate::platform::jobs::ProgressStrings;
 use crate::ui::format::fixed;
 use crate::viz::strings::display_name;
 
-pub const STAGE: &str = "The servers and their logs";
+pub const VISUALISATION: &str = "The servers and their logs";
 pub const RULES: &str = "The rules";
 pub const RULE_NEWEST_LOG: &str = "Only the newest log may lead";
 pub const RULE_COMMIT_FIRST: &str = "First copy, then say “saved”";
@@ -45,7 +45,7 @@ pub const TRIALS: &str = "A thousand runs";
 pub const TRIALS_RUNNING: &str = "Trying it in 1,000 runs …";
 pub const TRIALS_HINT: &str = "In each run, every server keeps failing: it works for about 0.3 s, then it is down or cut off for about 0.6 s. With fewer failures, fewer runs lose something.";
 pub const OPEN_LOST: &str = "Watch one that lost";
-pub const WORK: ProgressStrings =
+pub const PROGRESS: ProgressStrings =
     ProgressStrings {
         running: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", resume: "Go on"
     };
@@ -103,40 +103,39 @@ pub fn bystander(server: Option<u8>) -> &'static str {
 }
 
 /// Describes a server: `A leads in term 1, holds 1, 2, 3`.
-pub fn describe_server(at: usize, describe_server: &Server) -> String {
+pub fn describe_server(at: usize, server: &Server) -> String {
     let name = server_name(at as u8);
-    let status = match (describe_server.is_up, describe_server.leads) {
+    let status = match (server.is_up, server.leads) {
         (false, _) => "is down".to_owned(),
-        (true, true) => format!("leads in term {}", describe_server.term),
-        (true, false) => format!("is in term {}", describe_server.term),
+        (true, true) => format!("leads in term {}", server.term),
+        (true, false) => format!("is in term {}", server.term),
     };
-    let entries: Vec<&str> = describe_server.log.iter().map(|card| card.text.as_str()).collect();
+    let entries: Vec<&str> = server.log.iter().map(|entry| entry.text.as_str()).collect();
     let entries = if entries.is_empty() { "nothing".to_owned() } else { entries.join(", ") };
-    let partitioned: Vec<String> = describe_server.partitioned_from.iter().map(|other| server_name(*other)).collect();
+    let partitioned: Vec<String> = server.partitioned_from.iter().map(|other| server_name(*other)).collect();
     let partitioned =
         if partitioned.is_empty() { String::new() } else { format!(", is cut off from {}", partitioned.join(", ")) };
-    let speech = describe_server.speech.as_ref().map(|speech| format!(", and says “{speech}”")).unwrap_or_default();
+    let speech = server.speech.as_ref().map(|speech| format!(", and says “{speech}”")).unwrap_or_default();
     format!("{name} {status}{partitioned}, holds {entries}{speech}")
 }
 
 /// Describes a client: `Ana: Saved 3, it is gone`.
-pub fn describe_client(describe_client: &ClientView) -> String {
-    let loss = if describe_client.has_lost_write { format!(", {IS_GONE}") } else { String::new() };
-    match &describe_client.speech {
-        Some((verb, value)) => format!("{}: {verb} {value}{loss}", client_name(describe_client.client)),
-        None => client_name(describe_client.client),
+pub fn describe_client(client: &ClientView) -> String {
+    let loss = if client.has_lost_write { format!(", {IS_GONE}") } else { String::new() };
+    match &client.speech {
+        Some((verb, value)) => format!("{}: {verb} {value}{loss}", client_name(client.client)),
+        None => client_name(client.client),
     }
 }
 
 /// Returns the visualisation's text alternative for screen readers.
 pub fn describe_snapshot(snapshot: &Snapshot) -> String {
-    let servers = snapshot.servers.iter().enumerate().map(|(at, one)| describe_server(at, one));
-    let clients = snapshot.clients.iter().filter(|person| person.speech.is_some()).map(describe_client);
+    let servers = snapshot.servers.iter().enumerate().map(|(at, server)| describe_server(at, server));
+    let clients = snapshot.clients.iter().filter(|client| client.speech.is_some()).map(describe_client);
     servers.chain(clients).collect::<Vec<_>>().join(". ") + "."
 }
 
-/// Summarises the trials with a 95% confidence interval: `Confirmed writes were lost in 64 % of 1,000 runs (61 to 67
-/// %)`.
+/// Summarises the trials: the percentage of runs that lost an acknowledged write, with its 95% confidence interval.
 pub fn lost_runs(share: Share) -> String {
     if share.hits == 0 {
         return "Nothing confirmed was lost in 1,000 runs".to_owned();
@@ -148,8 +147,8 @@ pub fn lost_runs(share: Share) -> String {
 
 /// Formats a fraction as a percentage, with one decimal below 10% and from 99%.
 fn percent(share: f64) -> String {
-    let is_near_an_end = !(0.1..0.99).contains(&share);
-    fixed(share * 100.0, is_near_an_end.into())
+    let needs_decimal = !(0.1..0.99).contains(&share);
+    fixed(share * 100.0, needs_decimal.into())
 }
 
 /// Describes the expected commit latency from the closed form, assuming exponential round-trip times.

@@ -93,20 +93,20 @@ pub fn layout(snapshot: &Snapshot, is_tall: bool) -> Layout {
         let endpoint = Endpoint::Replica(at as u8);
         NodeBox { endpoint, x, y: geometry.row(at), half_width, half_height, port: geometry.lane - x }
     };
-    let client = |person: &ClientView| {
-        let nth = clients.iter().position(|shown| shown.client == person.client);
+    let client = |client_view: &ClientView| {
+        let nth = clients.iter().position(|visible| visible.client == client_view.client);
         // Clients that do not fit are placed above the visualisation.
         let (x, y) = nth.map_or((geometry.lane, 0), |nth| geometry.face((nth as i32, clients.len() as i32)));
         let port = if is_tall { 0 } else { 44 };
-        NodeBox { endpoint: Endpoint::Client(person.client), x, y, half_width: 20, half_height: 30, port }
+        NodeBox { endpoint: Endpoint::Client(client_view.client), x, y, half_width: 20, half_height: 30, port }
     };
-    let places = (0..snapshot.servers.len()).map(server).chain(snapshot.clients.iter().map(client)).collect();
+    let nodes = (0..snapshot.servers.len()).map(server).chain(snapshot.clients.iter().map(client)).collect();
     let (width, height) = geometry.size;
-    Layout { size: Size { width, height }, nodes: places, n_replicas: snapshot.servers.len() as u8, sites: Vec::new() }
+    Layout { size: Size { width, height }, nodes, n_replicas: snapshot.servers.len() as u8, sites: Vec::new() }
 }
 
 /// Renders the snapshot and highlights the current selection.
-pub fn render(snapshot: &Snapshot, is_tall: bool, desk: &ClusterControls) -> Html {
+pub fn render(snapshot: &Snapshot, is_tall: bool, controls: &ClusterControls) -> Html {
     let geometry = Geometry::new(snapshot.servers.len(), is_tall);
     let longest = snapshot.servers.iter().map(|server| server.log.len()).max().unwrap_or_default();
     let first = (longest + 1).saturating_sub(geometry.n_slots);
@@ -114,49 +114,49 @@ pub fn render(snapshot: &Snapshot, is_tall: bool, desk: &ClusterControls) -> Htm
     let n = clients.len();
     let (width, height) = geometry.size;
     html! {
-        <svg class={classes!("cluster-picture", "raft-picture", desk.partition().map(|_| "cutting"))} role="img"
+        <svg class={classes!("cluster-picture", "raft-picture", controls.partition().map(|_| "cutting"))} role="img"
             aria-label={strings::describe_snapshot(snapshot)} viewBox={format!("0 0 {width} {height}")}>
-            { for clients.iter().enumerate().map(|(nth, client_view)| person(&geometry, client_view, (nth as i32, n as i32), desk)) }
-            { for (0..snapshot.servers.len()).map(|at| row(&geometry, &snapshot.servers, (at, first), desk)) }
-            { partition_line(desk) }
+            { for clients.iter().enumerate().map(|(nth, client_view)| client_avatar(&geometry, client_view, (nth as i32, n as i32), controls)) }
+            { for (0..snapshot.servers.len()).map(|at| row(&geometry, &snapshot.servers, (at, first), controls)) }
+            { partition_line(controls) }
         </svg>
     }
 }
 
 /// Renders the line that the user drags to create a partition.
-fn partition_line(desk: &ClusterControls) -> Html {
-    let line = desk.partition().and_then(|cut| cut.line);
+fn partition_line(controls: &ClusterControls) -> Html {
+    let line = controls.partition().and_then(|partition| partition.line);
     let d = line.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
     html! { <g class="links"><path class="drawn" {d} /></g> }
 }
 
 /// Returns the clients that fit, preferring those that lost a write.
 fn visible_clients(clients: &[ClientView], is_tall: bool) -> Vec<&ClientView> {
-    let mut shown: Vec<&ClientView> = clients.iter().collect();
-    shown.sort_by_key(|person| !person.has_lost_write);
-    shown.truncate(if is_tall { 2 } else { 3 });
-    shown.sort_by_key(|person| person.client);
-    shown
+    let mut visible: Vec<&ClientView> = clients.iter().collect();
+    visible.sort_by_key(|client_view| !client_view.has_lost_write);
+    visible.truncate(if is_tall { 2 } else { 3 });
+    visible.sort_by_key(|client_view| client_view.client);
+    visible
 }
 
-fn row(geometry: &Geometry, servers: &[Server], (at, first): (usize, usize), desk: &ClusterControls) -> Html {
+fn row(geometry: &Geometry, servers: &[Server], (at, first): (usize, usize), controls: &ClusterControls) -> Html {
     let (server, n_others) = (&servers[at], servers.len() - 1);
     let y = geometry.row(at);
-    let (name, class, side) = desk.node_attributes(Endpoint::Replica(at as u8));
+    let (name, class, side) = controls.node_attributes(Endpoint::Replica(at as u8));
     let slots = first..first + geometry.n_slots;
     let free = slots.clone().enumerate().map(|(nth, _)| cell(geometry, "free", (geometry.slot(nth), y)));
     let cards = server.log.iter().enumerate().skip(first).take(geometry.n_slots);
     let lost = server.lost.iter().filter(|(index, _)| slots.contains(&(index - 1)));
-    let n_known = server.n_committed.saturating_sub(first).min(geometry.n_slots);
+    let n_committed = server.n_committed.saturating_sub(first).min(geometry.n_slots);
     html! {
         <g key={at} class={classes!("raft-server", (!server.is_up).then_some("down"))}>
             <g {class} data-pick={name}>
-                { machine(geometry, server, (at, n_others), y) }
+                { server_box(geometry, server, (at, n_others), y) }
                 { text("side", (geometry.server.0 - geometry.server.1, y - geometry.server.2 + 6), 17, side) }
             </g>
             { for free }
             { for cards.map(|(index, entry)| card(geometry, entry, "entry", (geometry.slot(index - first), y))) }
-            <path class="known" d={commit_line(geometry, n_known, y)} />
+            <path class="known" d={commit_line(geometry, n_committed, y)} />
             { for lost.map(|(index, entry)| lost_card(geometry, entry, (geometry.slot(index - 1 - first), y))) }
             { server_bubble(geometry, server, y) }
         </g>
@@ -177,13 +177,14 @@ fn cell(geometry: &Geometry, class: &'static str, (x, y): (i32, i32)) -> Html {
 }
 
 fn card(geometry: &Geometry, card: &EntryView, class: &'static str, at: (i32, i32)) -> Html {
-    let (size, letters) = (geometry.card, card.text.chars().count() as i32);
+    let (size, n_chars) = (geometry.card, card.text.chars().count() as i32);
     // The term label leaves less space for the value.
-    let letter = (size * 7 / 10).min((size * 17 / 10 - if letters > 1 { TERM_FONT_SIZE } else { 0 }) / letters.max(1));
+    let font_size =
+        (size * 7 / 10).min((size * 17 / 10 - if n_chars > 1 { TERM_FONT_SIZE } else { 0 }) / n_chars.max(1));
     html! {
         <g key={card.op.to_string()} class={class} transform={format!("translate({} {})", at.0, at.1)}>
             { cell(geometry, "", (0, 0)) }
-            <text x="-4" y={(letter * 7 / 20 - 1).to_string()} font-size={letter.to_string()}>{ &card.text }</text>
+            <text x="-4" y={(font_size * 7 / 20 - 1).to_string()} font-size={font_size.to_string()}>{ &card.text }</text>
             <text class="of-term" x={(size / 2 - 2).to_string()} y={(size / 2 - 2).to_string()}
                 font-size={TERM_FONT_SIZE.to_string()}>{ card.term }</text>
         </g>
@@ -203,7 +204,7 @@ fn text(class: &'static str, (x, y): (i32, i32), size: i32, text: impl Into<Attr
 }
 
 /// Renders a server's box with its name, term and status.
-fn machine(geometry: &Geometry, server: &Server, (at, n_others): (usize, usize), y: i32) -> Html {
+fn server_box(geometry: &Geometry, server: &Server, (at, n_others): (usize, usize), y: i32) -> Html {
     let (x, half_width, half_height) = geometry.server;
     let (left, right, top) = (x - half_width, x + half_width, y - half_height);
     let (large, small) = if geometry.is_tall { (25, 13) } else { ((half_height * 7 / 8).min(36), 16) };
@@ -253,17 +254,23 @@ fn server_bubble(geometry: &Geometry, server: &Server, y: i32) -> Html {
     let width = (longest * size / 2 + size * 3 / 2).min(geometry.size.0 - geometry.speech_x - 4);
     let (x, n) = (geometry.speech_x, lines.len() as i32);
     let half = size * (3 + 2 * n) / 4;
-    let skin = format!("M{x} {}h{width}v{}h{}v{}l-9 -7 9 -7z", y - half, 2 * half, -width, 7 - half);
+    let outline = format!("M{x} {}h{width}v{}h{}v{}l-9 -7 9 -7z", y - half, 2 * half, -width, 7 - half);
     let line = |(nth, line): (i32, &&str)| {
         let y = y + size * 7 / 20 + (2 * nth + 1 - n) * size * 6 / 10;
         text("", (x + width / 2, y), size, line.trim_end().to_owned())
     };
-    html! { <g class="says"><path d={skin} />{ for (0..).zip(&lines).map(line) }</g> }
+    html! { <g class="says"><path d={outline} />{ for (0..).zip(&lines).map(line) }</g> }
 }
 
-fn person(geometry: &Geometry, client_view: &ClientView, (nth, n): (i32, i32), desk: &ClusterControls) -> Html {
-    let (pick, class, side) = desk.node_attributes(Endpoint::Client(client_view.client));
-    let mood = classes!("person", client_view.mood.class(), (client_view.client % 2 == 1).then_some("ben"));
+fn client_avatar(
+    geometry: &Geometry,
+    client_view: &ClientView,
+    (nth, n): (i32, i32),
+    controls: &ClusterControls,
+) -> Html {
+    let (pick, class, side) = controls.node_attributes(Endpoint::Client(client_view.client));
+    let expression_class =
+        classes!("person", client_view.expression.class(), (client_view.client % 2 == 1).then_some("ben"));
     let name = strings::client_name(client_view.client);
     let (x, y) = geometry.face((nth, n));
     let (scale, bubble_at, name_at) = match (geometry.is_tall, n > 2) {
@@ -274,8 +281,8 @@ fn person(geometry: &Geometry, client_view: &ClientView, (nth, n): (i32, i32), d
     html! {
         <g key={client_view.client} {class} data-pick={pick}>
             <title>{ strings::describe_client(client_view) }</title>
-            <g class={mood} transform={format!("translate({x} {y}) scale({scale})")}>
-                { face(client_view.client, client_view.mood) }
+            <g class={expression_class} transform={format!("translate({x} {y}) scale({scale})")}>
+                { face(client_view.client, client_view.expression) }
             </g>
             { text("", name_at, if geometry.is_tall { 13 } else { 17 }, name) }
             { text("side", (x - 30, y), 17, side) }
@@ -294,7 +301,7 @@ fn bubble(geometry: &Geometry, client_view: &ClientView, (x, y, width, first): (
         false => format!("M{} {}l11 12 11 -12", x + width / 2 - 11, y + height),
     };
     let value: String = value.chars().take(6).collect();
-    let class = classes!("bubble", if client_view.mood == Expression::Bad { "bad" } else { "" });
+    let class = classes!("bubble", if client_view.expression == Expression::Bad { "bad" } else { "" });
     html! {
         <g {class}>
             <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="7" />

@@ -25,14 +25,14 @@ use crate::ui::widgets::{button, client_only, hint, panel, placeholder};
 use crate::viz::cluster::controls::{ClientOpButton, MenuOptions, Selection};
 use crate::viz::cluster::selection_position_in;
 
-type RaftScene = ReplayPage<RaftConfig>;
+type RaftPage = ReplayPage<RaftConfig>;
 
 lazy_view! { static SEARCH: SearchRequest<RaftConfig> = raft_search::raft_search(render_search); }
 
 /// Renders the guarantees, each with a button that searches for a counterexample.
-pub fn guarantees(scene: &RaftScene) -> Html {
-    run::check(&scene.systems[0].experiment);
-    searchable_verdicts(scene, &SEARCH)
+pub fn guarantees(page: &RaftPage) -> Html {
+    run::check(&page.systems[0].experiment);
+    searchable_verdicts(page, &SEARCH)
 }
 
 /// Renders the counterexample search.
@@ -41,73 +41,73 @@ fn render_search(request: &SearchRequest<RaftConfig>) -> Html {
 }
 
 /// Renders the fault-injection trials.
-pub fn trials(scene: &RaftScene) -> Html {
-    let session = scene.session.clone();
+pub fn trials(page: &RaftPage) -> Html {
+    let session = page.session.clone();
     client_only(|| html! { <TrialsPanel {session} /> })
 }
 
-static TABS: TabSet<RaftScene> = TabSet {
+static TABS: TabSet<RaftPage> = TabSet {
     tabs: &[challenges_tab(render_challenges), tab(SETTINGS_TAB, labels::SETTINGS, settings)],
-    report: |scene| strings::report(scene.config(), &scene.systems[0].experiment),
+    report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };
 
 /// Renders the lab's tabs.
-pub fn render_tabs(scene: &RaftScene) -> Html {
-    run::check(&scene.systems[0].experiment);
-    scene.tabs(scene.clone(), &TABS)
+pub fn render_tabs(page: &RaftPage) -> Html {
+    run::check(&page.systems[0].experiment);
+    page.tabs(page.clone(), &TABS)
 }
 
 /// Renders the tab of advanced settings.
-fn settings(scene: &RaftScene) -> Html {
-    let session = &scene.session;
+fn settings(page: &RaftPage) -> Html {
+    let session = &page.session;
     let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "never", "own"]);
     html! {
         <div class="panels">
-            { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(scene.config()))]) }
+            { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(page.config()))]) }
             { panel("network", strings::NETWORK, vec![
-                fields(session, "", &["servers", "lat", "loss", "seed"]), hint(strings::commit_latency_hint(scene.config())),
+                fields(session, "", &["servers", "lat", "loss", "seed"]), hint(strings::commit_latency_hint(page.config())),
             ]) }
         </div>
     }
 }
 
-fn render_challenges(scene: &RaftScene) -> Html {
-    let (config, experiment) = (scene.config(), &scene.systems[0].experiment);
+fn render_challenges(page: &RaftPage) -> Html {
+    let (config, experiment) = (page.config(), &page.systems[0].experiment);
     challenges(super::LAB.id, |name, value| condition(name, value, config, experiment))
 }
 
 /// Renders the menu of actions on the selection at the playhead.
-pub fn action_menu(scene: &RaftScene) -> Html {
+pub fn action_menu(page: &RaftPage) -> Html {
     let key = parse_builtin("x");
     let buttons = [
         ClientOpButton { label: strings::WRITE, key, action: None },
         ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    let offers = MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: None };
-    let (system, at) = (&scene.systems[0], scene.playhead.at);
-    let selected = scene.controls(system).selected();
-    if selected.is_none() && scene.controls(system).partition().is_none() {
+    let options = MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: None };
+    let (system, at) = (&page.systems[0], page.playhead.at);
+    let selected = page.controls(system).selected();
+    if selected.is_none() && page.controls(system).partition().is_none() {
         return placeholder();
     }
-    let snapshot = Snapshot::at(scene.config(), at);
-    let layout = layout(&snapshot, scene.layout.viewport.is_narrow);
+    let snapshot = Snapshot::at(page.config(), at);
+    let layout = layout(&snapshot, page.layout.viewport.is_narrow);
     let can_campaign = |replica: u8| snapshot.servers.get(usize::from(replica)).is_some_and(Server::can_campaign);
     let extra_button = match selected {
-        Some(Selection::Replica(replica)) if can_campaign(replica) => election_button(scene, replica),
+        Some(Selection::Replica(replica)) if can_campaign(replica) => election_button(page, replica),
         _ => placeholder(),
     };
-    scene.action_menu_at(&offers, &|selected| selection_position_in(&layout, &system.index, selected, at), extra_button)
+    page.action_menu_at(&options, &|selected| selection_position_in(&layout, &system.index, selected, at), extra_button)
 }
 
 /// Renders the button that fires a server's election timer.
-fn election_button(scene: &RaftScene, replica: u8) -> Html {
-    let (session, playhead) = (scene.session.clone(), scene.playhead.clone());
+fn election_button(page: &RaftPage, replica: u8) -> Html {
+    let (session, playhead) = (page.session.clone(), page.playhead.clone());
     let onclick = Callback::from(move |_| {
         let playhead = playhead.clone();
         session.change(false, move |config| {
-            let script = config.scenario_mut();
-            script.steps = panels::forked(&script.steps, &playhead, Action::Stand(replica));
-            script.at = Some(playhead.at);
+            let scenario = config.scenario_mut();
+            scenario.steps = panels::forked(&scenario.steps, &playhead, Action::Stand(replica));
+            scenario.at = Some(playhead.at);
         });
     });
     html! { <div class="deeds">{ button(strings::START_ELECTION, onclick) }</div> }

@@ -36,11 +36,11 @@ impl PartialEq for TrialsPanelProps {
 pub fn TrialsPanel(TrialsPanelProps { session }: &TrialsPanelProps) -> Html {
     let config = &session.config;
     let (protocol, setup) = (config.protocol(), config.trials_setup());
-    let work = use_job((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
-    work.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
-    let lost = work.output.clone().unwrap_or_default();
-    let verdict = match &work.output {
-        Some(lost) if work.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
+    let job = use_job((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
+    job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
+    let lost = job.output.clone().unwrap_or_default();
+    let verdict = match &job.output {
+        Some(lost) if job.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
         _ => strings::TRIALS_RUNNING.to_owned(),
     };
     let next = next_losing_seed(&lost, config);
@@ -50,8 +50,8 @@ pub fn TrialsPanel(TrialsPanelProps { session }: &TrialsPanelProps) -> Html {
             let Some(seed) = next else { return };
             session.change(false, move |config| {
                 let steps = steps(seed, config.servers);
-                let script = config.scenario_mut();
-                (script.seed, script.steps, script.at) = (seed.into(), steps, None);
+                let scenario = config.scenario_mut();
+                (scenario.seed, scenario.steps, scenario.at) = (seed.into(), steps, None);
             });
         })
     };
@@ -63,7 +63,7 @@ pub fn TrialsPanel(TrialsPanelProps { session }: &TrialsPanelProps) -> Html {
             </p>
             { marks(&lost) }
             { hint(strings::TRIALS_HINT) }
-            { jobs::progress_bar(&work.progress, &strings::WORK) }
+            { jobs::progress_bar(&job.progress, &strings::PROGRESS) }
         </section>
     }
 }

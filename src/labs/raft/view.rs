@@ -21,12 +21,12 @@ use crate::viz::cluster::controls::ClusterControls;
 use crate::viz::cluster::{ClusterView, animated};
 use crate::viz::playback::controls::caption;
 
-type RaftScene = ReplayPage<RaftConfig>;
+type RaftPage = ReplayPage<RaftConfig>;
 
-lazy_view! { static ACTION_MENU: RaftScene = raft_tabs::raft_action_menu(tabs::action_menu); }
-lazy_view! { static GUARANTEES: RaftScene = raft_tabs::raft_guarantees(tabs::guarantees); }
-lazy_view! { static TRIALS: RaftScene = raft_tabs::raft_trials(tabs::trials); }
-lazy_view! { static LAZY_TABS: RaftScene = raft_tabs::raft_tabs(tabs::render_tabs); }
+lazy_view! { static ACTION_MENU: RaftPage = raft_tabs::raft_action_menu(tabs::action_menu); }
+lazy_view! { static GUARANTEES: RaftPage = raft_tabs::raft_guarantees(tabs::guarantees); }
+lazy_view! { static TRIALS: RaftPage = raft_tabs::raft_trials(tabs::trials); }
+lazy_view! { static LAZY_TABS: RaftPage = raft_tabs::raft_tabs(tabs::render_tabs); }
 
 /// The safety rules shown beside the visualisation. The own-term rule is left out, because it matters only in a case
 /// that takes four terms.
@@ -47,44 +47,37 @@ fn ReplayView(ReplayProps { session }: &ReplayProps<RaftConfig>) -> Html {
         let config = config.clone();
         move |_| vec![system(config)]
     });
-    let scene = use_replay_page(session, systems);
+    let page = use_replay_page(session, systems);
     let (action_menu, guarantees) = (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&GUARANTEES));
     let (trials, tabs) = (use_lazy_idle(&TRIALS), use_lazy_idle(&LAZY_TABS));
-    let rule_switches = scene.memo("beside", |scene| fields(&scene.session, "rules", RULES));
-    scene.view(PageSlots {
+    let rule_switches = page.memo("beside", |page| fields(&page.session, "rules", RULES));
+    page.view(PageSlots {
         class: "simulated raft",
-        aria_labels: [strings::STAGE, strings::RULES],
-        stage: stage(&scene, action_menu.render(&scene)),
-        under: trials.render(&scene),
-        controls: html! { <>{ rule_switches }{ guarantees.render(&scene) }</> },
-        below: tabs.render(&scene),
+        aria_labels: [strings::VISUALISATION, strings::RULES],
+        stage: visualisation(&page, action_menu.render(&page)),
+        under: trials.render(&page),
+        controls: html! { <>{ rule_switches }{ guarantees.render(&page) }</> },
+        below: tabs.render(&page),
         ..PageSlots::default()
     })
 }
 
 /// Renders the visualisation with its animated messages, click selection and the selection's action menu.
-fn stage(scene: &RaftScene, menu: Html) -> Html {
-    let (playhead, system) = (&scene.playhead, &scene.systems[0]);
-    let (desk, is_tall) = (scene.controls(system), scene.layout.viewport.is_narrow);
-    let snapshot = Snapshot::at(scene.config(), playhead.at);
+fn visualisation(page: &RaftPage, menu: Html) -> Html {
+    let (playhead, system) = (&page.playhead, &page.systems[0]);
+    let (controls, is_tall) = (page.controls(system), page.layout.viewport.is_narrow);
+    let snapshot = Snapshot::at(page.config(), playhead.at);
     let layout = layout(&snapshot, is_tall);
-    let System { index: film, styles: kinds, sites, name, .. } = system;
-    let cluster = ClusterView {
-        index: film,
-        styles: kinds,
-        holdings: &[],
-        size: layout.size,
-        violating: &[],
-        sites: *sites,
-        label: name,
-    };
+    let System { index, styles, sites, name, .. } = system;
+    let cluster =
+        ClusterView { index, styles, holdings: &[], size: layout.size, violating: &[], sites: *sites, label: name };
     html! {
         <>
             <div class="with-menu">
-                { animated(&cluster, &layout, playhead, &desk, render(&snapshot, is_tall, &desk)) }
+                { animated(&cluster, &layout, playhead, &controls, render(&snapshot, is_tall, &controls)) }
                 { menu }
             </div>
-            { caption(playhead, film) }
+            { caption(playhead, index) }
         </>
     }
 }

@@ -57,7 +57,7 @@ pub fn more(session: &RebalancingSession) -> Html {
 /// Renders a text field for the number of keys, since the slider only offers some values.
 fn keys_text(session: &RebalancingSession) -> Html {
     let parse = |text: &str| parse_integer(text, 1, N_KEYS_MAX);
-    let read: Validator = Rc::new(move |text: &str| parse(text).map(|n| n.to_string()).map_err(error_sentence));
+    let validate: Validator = Rc::new(move |text: &str| parse(text).map(|n| n.to_string()).map_err(error_sentence));
     let on_input = {
         let session = session.clone();
         Callback::from(move |InputValue { text, is_gesture }| {
@@ -67,7 +67,7 @@ fn keys_text(session: &RebalancingSession) -> Html {
         })
     };
     let value = session.config.n_keys.to_string();
-    html! { <TextField id="keys-text" label={strings::KEYS_TEXT} {value} validate={read} {on_input} chars_max=12 /> }
+    html! { <TextField id="keys-text" label={strings::KEYS_TEXT} {value} {validate} {on_input} chars_max=12 /> }
 }
 
 /// Renders the selector for the node to remove or fail.

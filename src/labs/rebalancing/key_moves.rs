@@ -13,7 +13,7 @@ use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
 use crate::ui::widgets::placeholder;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{machine_with_overshoot, squares, text};
+use crate::viz::primitives::{server_box_with_overshoot, squares, text};
 
 /// With more servers, the rows are too small to read.
 const SERVERS_MAX: usize = 13;
@@ -149,8 +149,8 @@ impl Geometry {
             .max()
             .unwrap_or_default()
             .max(PHOTOS_PER_SERVER) as i32;
-        let case = pitch * 4 / 5;
-        let first = left + case + size * 2 / 3;
+        let box_size = pitch * 4 / 5;
+        let first = left + box_size + size * 2 / 3;
         let step = ((left + side - first) / n_max).min(pitch * 3 / 4);
         let square = step * 4 / 5;
         let row = |nth: usize| {
@@ -165,11 +165,11 @@ impl Geometry {
                 (true, false) => "server gone",
                 _ => "server",
             };
-            let middle = [left + case / 2 + 3, y];
+            let middle = [left + box_size / 2 + 3, y];
             html! {
                 <g key={nth} {class}>
-                    { machine_with_overshoot(middle, [case; 2], if is_tall { 1 } else { 3 }) }
-                    { text("name", [middle[0], y + case / 4], case * 2 / 3, node_label(*id)) }
+                    { server_box_with_overshoot(middle, [box_size; 2], if is_tall { 1 } else { 3 }) }
+                    { text("name", [middle[0], y + box_size / 4], box_size * 2 / 3, node_label(*id)) }
                     <path class="photo" d={squares(0, *n_stayed)} />
                     <path class="photo moved" d={squares(*n_stayed, *n_arrived)} />
                 </g>
@@ -216,7 +216,7 @@ impl Geometry {
                 <g key={nth} class="server">
                     { text("start soft", [left + 10, y], size, strings::servers(n)) }
                     { text("start", [left + 10, y + size * 3 / 2], large, strings::modulo(EXAMPLE, n)) }
-                    { machine_with_overshoot([x, y + size / 2], [size * 5 / 2; 2], 3) }
+                    { server_box_with_overshoot([x, y + size / 2], [size * 5 / 2; 2], 3) }
                     { text("name", [x, y + size], size * 3 / 2, owner) }
                 </g>
             }

@@ -288,10 +288,16 @@ mod tests {
                 let (_, stage, _) = run.result(kind).stage(0).expect("a change");
                 (u128::from(stage.n_moved) * u128::from(run.result(kind).key_bytes), u128::from(stage.duration.0))
             };
-            let ((little, short), (much, long)) = (moved(&light), moved(&heavy));
+            let ((light_bytes, light_duration), (heavy_bytes, heavy_duration)) = (moved(&light), moved(&heavy));
             // Ten thousand times the data, up to rounding of the key size.
-            assert!((much / 10_000).abs_diff(little) <= little / 1_000, "{kind:?}: {much} against {little}");
-            assert!((long / 10_000).abs_diff(short) <= short / 1_000, "{kind:?}: {long} against {short}");
+            assert!(
+                (heavy_bytes / 10_000).abs_diff(light_bytes) <= light_bytes / 1_000,
+                "{kind:?}: {heavy_bytes} against {light_bytes}"
+            );
+            assert!(
+                (heavy_duration / 10_000).abs_diff(light_duration) <= light_duration / 1_000,
+                "{kind:?}: {heavy_duration} against {light_duration}"
+            );
         }
     }
 

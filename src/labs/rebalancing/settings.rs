@@ -111,7 +111,7 @@ pub struct RebalancingConfig {
     pub key: String,
     /// The node that the buttons remove or fail.
     pub node: u16,
-    /// Settings of the overload panel. Who decides on rebalancing, and the seed, are set elsewhere.
+    /// Settings of the overload panel. Its `decider` and `seed` are overridden for each run.
     pub overload: Overload,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,

@@ -13,7 +13,7 @@ use super::view_model::Detail;
 use crate::ui::format::{fixed, format_thousands};
 use crate::viz::shard_grid::GridCaption;
 
-pub const STAGE: &str = "What moves";
+pub const VISUALISATION: &str = "What moves";
 pub const SETTINGS: &str = "Settings";
 pub const SCHEME: &str = "Scheme to show";
 pub const NODES: &str = "Servers at the start";
@@ -52,7 +52,7 @@ pub const FULLEST: &str = "Fullest server";
 pub const TIME: &str = "Time";
 pub const BAR_HINT: &str = "The mark on each bar is the ideal: what must move to give every server its fair share. The fullest server is compared with that share.";
 
-pub const DOING: &str = "Placing the keys …";
+pub const RUNNING: &str = "Placing the keys …";
 pub const STOPPED: &str = "Stopped. You still see the results of the old settings.";
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
@@ -250,8 +250,8 @@ pub fn between_old(result: &SchemeResult, at: usize) -> String {
 }
 
 /// Returns the caption that explains the visualisation.
-pub fn caption(caption: Detail) -> String {
-    match caption {
+pub fn caption(detail: Detail) -> String {
+    match detail {
         Detail::Arcs => {
             "The inner ring is before the change, and the outer ring is after it. The marks between them show what moves. The dots are keys. Each key belongs to the next token clockwise."
                 .to_owned()
@@ -342,12 +342,12 @@ pub fn outcome(result: &SchemeResult, at: usize) -> [String; 2] {
     match (result.stage(at), &result.outcome) {
         (Some((before, stage, after)), _) => {
             let (moved, all) = (percent(stage.moved_ppm(), 1), format_thousands(stage.n_kept.into()));
-            let figure = format!("{}: {moved} of {all} keys move.", describe_change(stage.change));
+            let headline = format!("{}: {moved} of {all} keys move.", describe_change(stage.change));
             let minimum = match run::min_moved_ppm(before, after) {
                 0 => String::new(),
                 minimum => format!("For fair shares, {} have to move. ", percent(minimum, 1)),
             };
-            [figure, minimum + &migration_source(stage.meanwhile)]
+            [headline, minimum + &migration_source(stage.meanwhile)]
         }
         (None, Err(error)) => [format!("{} cannot do this: {error}.", scheme(result.kind)), String::new()],
         (None, Ok(_)) => [NOTHING_CHANGES.to_owned(), String::new()],

@@ -36,7 +36,7 @@ pub struct RebalancingTabProps {
     pub layout: LabLayout,
     /// Handle for offloading the current run to Web Workers. It is used in this chunk, so that the initial load has no
     /// worker code.
-    pub offer: Offload<RebalancingRun>,
+    pub offload: Offload<RebalancingRun>,
 }
 
 static TABS: TabSet<RebalancingTabProps> = TabSet {
@@ -57,12 +57,14 @@ static TABS: TabSet<RebalancingTabProps> = TabSet {
 pub fn render_tabs(props: &RebalancingTabProps) -> Html {
     let (config, config_for_join) = (props.session.config.clone(), props.session.config.clone());
     props
-        .offer
+        .offload
         .parallel(move |_| setups(&config), move |outcomes| RebalancingRun::from_outcomes(&config_for_join, outcomes));
     // Addresses can identify the results, since two results that are alive at once never share one.
     let curves = props.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
-    let stamp = format!("{} {curves} {}", props.displayed.to_query(), Rc::as_ptr(&props.run) as usize);
-    props.layout.render_tabs(props, &TABS, &stamp, |props| props.displayed.to_permalink_query(&props.run.fingerprint()))
+    let memo_key = format!("{} {curves} {}", props.displayed.to_query(), Rc::as_ptr(&props.run) as usize);
+    props
+        .layout
+        .render_tabs(props, &TABS, &memo_key, |props| props.displayed.to_permalink_query(&props.run.fingerprint()))
 }
 
 fn render_challenges(RebalancingTabProps { displayed, run, .. }: &RebalancingTabProps) -> Html {
@@ -94,9 +96,9 @@ fn balance_tab(RebalancingTabProps { displayed, curves, layout, .. }: &Rebalanci
 fn overload_tab(session: &RebalancingSession, is_narrow: bool) -> Html {
     let RebalancingConfig { overload, seed, .. } = session.config;
     let isolated = RebalancingConfig { overload, seed, ..RebalancingConfig::default() };
-    let stamp = format!("{} {is_narrow}", isolated.to_query());
+    let memo_key = format!("{} {is_narrow}", isolated.to_query());
     let session = session.clone();
     let view =
         Callback::from(move |()| overload_panel(&session, &OverloadRuns::compute(&isolated.overload()), is_narrow));
-    html! { <Memo memo_key={stamp} {view} /> }
+    html! { <Memo {memo_key} {view} /> }
 }

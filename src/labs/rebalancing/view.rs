@@ -27,7 +27,7 @@ use crate::viz::shard_grid;
 
 /// UI strings of the progress bar.
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::DOING,
+    running: strings::RUNNING,
     stopped: strings::STOPPED,
     stop: strings::STOP,
     resume: strings::RESUME,
@@ -42,30 +42,30 @@ lazy_view! { static LAZY_TABS: RebalancingTabProps = rebalancing_tabs::rebalanci
 pub fn RebalancingLab() -> Html {
     let session = use_session::<RebalancingConfig>();
     let config = &session.config;
-    let work = use_job(config.scenario(), || Some(ComparisonJob::new(config)));
+    let job = use_job(config.scenario(), || Some(ComparisonJob::new(config)));
     let curves = use_curves(config);
     let story = use_story(&session);
     let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
     // Until the new run finishes, keep displaying the old one with its own configuration.
     let displayed =
-        work.output.as_ref().map(|run| if work.is_settled { config.clone() } else { run.display_config(config) });
-    let run_and_config = work.output.clone().zip(displayed);
+        job.output.as_ref().map(|run| if job.is_settled { config.clone() } else { run.display_config(config) });
+    let run_and_config = job.output.clone().zip(displayed);
     let memo_key = run_and_config
         .as_ref()
         .map(|(run, settings)| (Rc::as_ptr(run) as usize, settings.kind, settings.at, settings.key.clone()));
     let view = use_memo(memo_key, |_| run_and_config.as_ref().map(|(run, displayed)| ChangeView::new(displayed, run)));
-    let first = use_prerendered_view();
+    let prerendered = use_prerendered_view();
     let story = story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB));
     let page = PageSlots {
         class: "rebalancing",
-        aria_labels: [strings::STAGE, strings::SETTINGS],
+        aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         story,
         ..PageSlots::default()
     };
     let (Some((run, displayed)), Some(view)) = (run_and_config, &*view) else {
         return layout.view(
             &session,
-            PageSlots { stage: pending_stage(first, jobs::progress_bar(&work.progress, &JOB_STRINGS)), ..page },
+            PageSlots { stage: pending_stage(prerendered, jobs::progress_bar(&job.progress, &JOB_STRINGS)), ..page },
         );
     };
     let props = RebalancingTabProps {
@@ -74,13 +74,13 @@ pub fn RebalancingLab() -> Html {
         run: run.clone(),
         curves: curves.output.clone(),
         layout: layout.clone(),
-        offer: work.offload.clone(),
+        offload: job.offload.clone(),
     };
-    let stage = main_panel(&session, &displayed, &run, view, &work, layout.viewport.is_narrow);
+    let stage = main_panel(&session, &displayed, &run, view, &job, layout.viewport.is_narrow);
     let controls = settings(&session);
     let page = PageSlots {
         fingerprint: Some(&|| run.fingerprint()),
-        is_stale: !work.is_settled,
+        is_stale: !job.is_settled,
         stage,
         controls,
         below: tabs.render(&props),
@@ -95,22 +95,22 @@ fn main_panel(
     displayed: &RebalancingConfig,
     run: &RebalancingRun,
     view: &ChangeView,
-    work: &JobState<RebalancingRun>,
+    job: &JobState<RebalancingRun>,
     is_narrow: bool,
 ) -> Html {
     let on_select = {
         let session = session.clone();
         Callback::from(move |kind: SchemeKind| session.update_view_state(move |config| config.kind = kind))
     };
-    let [figure, rest] = strings::outcome(run.result(displayed.kind), displayed.at);
+    let [headline, detail] = strings::outcome(run.result(displayed.kind), displayed.at);
     html! {
         <>
             { render(displayed, run, is_narrow) }
-            <div class={classes!("scene", (!work.is_settled && work.progress.is_slow).then_some("stale"))}>
+            <div class={classes!("scene", (!job.is_settled && job.progress.is_slow).then_some("stale"))}>
                 { change_figure(session, displayed, run, view) }
                 <div class="told">
-                    <p role="status"><strong>{ figure }</strong>{ " " }{ rest }</p>
-                    { jobs::progress_bar(&work.progress, &JOB_STRINGS) }
+                    <p role="status"><strong>{ headline }</strong>{ " " }{ detail }</p>
+                    { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
                     { action_menu(session) }
                     { changes(session, displayed) }
                     { comparison(displayed, run, &on_select) }

@@ -3,13 +3,13 @@
 //!
 //! The lab has no time and no network: a leader with one small table executes a script, and each follower replays its
 //! log. `settings` maps the configuration to the query string, `run` runs the model and `strings` holds the UI strings.
-//! `svg` and `panels` (the page) are Yew.
+//! `svg` and `view` (the page) are Yew.
 
-mod panels;
 mod run;
 mod settings;
 mod strings;
 mod svg;
+mod view;
 
 use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
@@ -26,7 +26,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
     lockable: &lockable::<_, { n_lockable(LogConfig::SETTINGS) }>(LogConfig::SETTINGS),
     hideable: HIDEABLE,
-    view: || html! { <panels::ReplicationLogLab /> },
+    view: || html! { <view::ReplicationLogLab /> },
     report,
     canonical: |query| LogConfig::from_query(query).0.to_query(),
     static_view: render_static,

@@ -1,12 +1,12 @@
 //! UI strings and text report of the replication log lab.
 
 use faultline_model::placement::ring::node_label;
-use faultline_model::replication_log::{Cause, Cell as Value, Difference, LogLine, ReplayOutcome};
+use faultline_model::replication_log::{Cause, Cell, Difference, LogLine, ReplayOutcome};
 
 use super::settings::{LogConfig, LogFormat};
 
 pub const SETTINGS: &str = "Script and log";
-pub const STAGE: &str = "The log and the tables";
+pub const VISUALISATION: &str = "The log and the tables";
 pub const TEXT_VIEW: &str = "The log and the tables in full";
 pub const FOLLOWERS_LABEL: &str = "Followers";
 pub const SCRIPT_LABEL: &str = "Script for the leader";
@@ -116,7 +116,7 @@ pub fn differences(outcome: &ReplayOutcome) -> Vec<String> {
 
 fn difference(diff: &Difference) -> String {
     let Difference { replica, row, column, .. } = diff;
-    let value = |cell: Option<Value>| cell.map_or_else(|| "no such row".to_owned(), |cell| cell.to_string());
+    let value = |cell: Option<Cell>| cell.map_or_else(|| "no such row".to_owned(), |cell| cell.to_string());
     let (actual, leader) = (value(diff.follower), value(diff.leader));
     let causes: Vec<&str> = diff.causes.iter().map(|cause| describe_cause(*cause)).collect();
     let (follower, column) = (self::follower(*replica), column.name());

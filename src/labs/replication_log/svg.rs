@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::strings;
 use crate::ui::widgets::{by_key, placeholder};
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
-use crate::viz::primitives::{machine_with_overshoot, text};
+use crate::viz::primitives::{server_box_with_overshoot, text};
 
 /// Maximum number of log entries drawn. `ROWS_MAX` is the same for table rows. The text view lists them all.
 const LINES_MAX: usize = 3;
@@ -136,7 +136,7 @@ impl Geometry {
         let log_path = format!("M{inner} {}h{inner_width}v{}h-{inner_width}z", log_area[0], log_area[1]);
         html! {
             <g key={replica} class="server">
-                { machine_with_overshoot([x, y], [width, height], if is_tall { 2 } else { 4 }) }
+                { server_box_with_overshoot([x, y], [width, height], if is_tall { 2 } else { 4 }) }
                 { text("start name", [left + 12, top + name * 11 / 10], name, strings::letter(replica)) }
                 { text("start soft", [left + 16 + name, top + name * 11 / 10], row, role) }
                 <path class="paper" d={log_path} />

@@ -75,8 +75,8 @@ impl Outlines {
     }
 
     fn view(self) -> Html {
-        let Outlines { ok: fine, violated: broken, old, new, marks } = self;
-        let layers = [("fine", fine), ("broken", broken), ("old", old), ("new", new), ("marks", marks)];
+        let Outlines { ok, violated, old, new, marks } = self;
+        let layers = [("fine", ok), ("broken", violated), ("old", old), ("new", new), ("marks", marks)];
         let layer = |(class, d): (&'static str, String)| html! { <path key={class} {class} {d} /> };
         html! { <g class="disks">{ for layers.into_iter().filter(|(_, d)| !d.is_empty()).map(layer) }</g> }
     }

@@ -9,7 +9,7 @@ use super::step_order::format_steps;
 use super::view_model::without_power_cut;
 use crate::ui::format::{fixed, format_thousands};
 
-pub const STAGE: &str = "What a power cut leaves";
+pub const VISUALISATION: &str = "What a power cut leaves";
 pub const CONTROLS: &str = "Story and promises";
 pub const STEPS: &str = "The steps";
 pub const END: &str = "The program ends here. It leaves out the steps below.";

@@ -10,7 +10,7 @@ use super::disks::disks;
 use super::strings;
 use super::view_model::{RecoveredDisk, recover, without_power_cut, worst};
 use crate::viz::avatar::{Expression, face};
-use crate::viz::primitives::{RowSelection, crash_mark, machine, selectable_row, text};
+use crate::viz::primitives::{RowSelection, crash_mark, selectable_row, server_box, text};
 
 /// Dimensions of one layout, in SVG units.
 struct Geometry {
@@ -187,7 +187,7 @@ fn program(plan: &Plan, cut: Option<usize>, [x, y]: [i32; 2], size: [i32; 2]) ->
     let crash_mark = cut.map(|cut| crash_mark([x + step * cut as i32, y], [x + size[0], size[1]]));
     html! {
         <g class="server">
-            { machine([x + size[0] / 2, y], size) }
+            { server_box([x + size[0] / 2, y], size) }
             { for plan.steps.iter().enumerate().map(card) }
             { crash_mark.unwrap_or_default() }
         </g>
@@ -202,7 +202,7 @@ fn icon(step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
         html! { <rect {class} x={at.clone()} y={at} width={size.clone()} height={size} rx="3" /> }
     };
     let path = |points: &[(char, i32, i32)]| -> String {
-        points.iter().map(|(font_size, x, y)| format!("{font_size}{} {}", scaled(*x), scaled(*y))).collect()
+        points.iter().map(|(command, x, y)| format!("{command}{} {}", scaled(*x), scaled(*y))).collect()
     };
     let lines = match step {
         Step::Log => {

@@ -32,7 +32,7 @@ pub fn SavedLab() -> Html {
     let run_id = fingerprint(&inputs.0, &cuts);
     let initial_run = use_state(|| run_id.clone());
     let on_select = {
-        let (session, open) = (session.clone(), layout.open.clone());
+        let (session, open) = (session.clone(), layout.open_tab.clone());
         Callback::from(move |row: usize| {
             session.update_view_state(move |config| config.row = row as u8);
             open.set(Some(DISKS_TAB));
@@ -55,7 +55,7 @@ pub fn SavedLab() -> Html {
     };
     let page = PageSlots {
         class: "saved simulated",
-        aria_labels: [strings::STAGE, strings::CONTROLS],
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
         fingerprint: Some(&|| run_id.clone()),
         stage,

@@ -100,8 +100,8 @@ fn measure(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Opt
 
 /// Returns the number of successful writes or reads, so that rejecting requests cannot solve a challenge.
 fn n_done(recording: &dyn Recording, is_write: bool) -> usize {
-    let of_kind = recording.operations().iter().filter(|it| it.action.is_write() == is_write);
-    of_kind.filter(|it| it.outcome.is_done()).count()
+    let matching = recording.operations().iter().filter(|it| it.action.is_write() == is_write);
+    matching.filter(|it| it.outcome.is_done()).count()
 }
 
 /// Parses decimal milliseconds into microseconds.
@@ -119,10 +119,10 @@ mod tests {
     /// Returns the conditions of a challenge that are unmet after applying `settings` to its start.
     fn unmet_conditions(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
         let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
-        let is_kept = |part: &&str| !settings.iter().any(|(key, _)| part.starts_with(&format!("{key}=")));
-        let kept: Vec<&str> = challenge.start.split('&').filter(is_kept).collect();
+        let is_unchanged = |part: &&str| !settings.iter().any(|(key, _)| part.starts_with(&format!("{key}=")));
+        let unchanged: Vec<&str> = challenge.start.split('&').filter(is_unchanged).collect();
         let settings: String = settings.iter().map(|(key, value)| format!("&{key}={value}")).collect();
-        let query = kept.join("&") + &settings;
+        let query = unchanged.join("&") + &settings;
         let config = LeaderConfig::from_query(&crate::platform::query::encode_query(&query)).0;
         let experiment = run::experiment(&config);
         let conditions = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &experiment));

@@ -103,9 +103,9 @@ impl LiveLab for LeaderConfig {
             logs.observe(moment.at, moment.replica, log, term, replica.entries().map(|(entry, _)| entry.op));
         });
         // An entry in the leader's log counts as committed unless another leader takes over.
-        let committed = |felt: &[ClientResult]| {
-            let writes = felt.iter().filter(|felt| !felt.is_read);
-            writes.filter_map(|felt| Some((felt.values[0]?, felt.invoked))).collect()
+        let committed = |results: &[ClientResult]| {
+            let writes = results.iter().filter(|result| !result.is_read);
+            writes.filter_map(|write| Some((write.values[0]?, write.invoked))).collect()
         };
         logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain)
     }

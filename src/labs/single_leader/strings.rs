@@ -12,7 +12,7 @@ use crate::lab_kit::sim::client_stats::Latencies;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::viz::strings::display_name;
 
-pub const STAGE: &str = "The cluster";
+pub const VISUALISATION: &str = "The cluster";
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
 

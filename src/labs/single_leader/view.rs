@@ -47,13 +47,13 @@ fn ReplayView(ReplayProps { session }: &ReplayProps<LeaderConfig>) -> Html {
     let values = stored_lines(&(page.systems[0].stored_at)(page.playhead.at));
     // Run the checks first, because the visualisation marks the violations they find.
     let guarantees = guarantees.render(&page);
-    let picture =
+    let cluster =
         page.cluster_view(&page.systems[0], &values, page.layout.viewport.full_size(), action_menu.render(&page));
     let controls = page.memo("beside", side_panel);
     page.view(PageSlots {
         class: "simulated single-leader",
-        aria_labels: [strings::STAGE, strings::MAIN_CONTROLS],
-        stage: picture,
+        aria_labels: [strings::VISUALISATION, strings::MAIN_CONTROLS],
+        stage: cluster,
         controls: html! { <>{ controls }{ guarantees }</> },
         below: tabs.render(&page),
         ..PageSlots::default()
@@ -88,7 +88,7 @@ pub fn static_view(config: &LeaderConfig, size: Size) -> Html {
     let index = TraceIndex::new(experiment.recording.clone());
     let at = config.initial_playhead(index.end());
     let values = stored_lines(&stored_at(&config.protocol(), &config.setup(), at));
-    let picture = ClusterView {
+    let cluster = ClusterView {
         index: &index,
         styles: SINGLE_LEADER,
         holdings: &values,
@@ -97,5 +97,5 @@ pub fn static_view(config: &LeaderConfig, size: Size) -> Html {
         sites: None,
         label: super::LAB.title,
     };
-    static_cluster(&picture, at)
+    static_cluster(&cluster, at)
 }

@@ -177,7 +177,7 @@ impl Config for StormConfig {
         row(
             "timeout",
             strings::TIMEOUT,
-            &Seconds { place: lens!(run.timeout), min: from_ms(TIMEOUT_RANGE_MS[0]), max_s: 30, is_typed: true },
+            &Seconds { lens: lens!(run.timeout), min: from_ms(TIMEOUT_RANGE_MS[0]), max_s: 30, is_typed: true },
         ),
         row("tries", strings::TRIES, &SliderSetting { lens: lens!(run.n_tries), min: 1, max: |_| TRIES_MAX }),
         row(
@@ -232,20 +232,16 @@ impl Config for StormConfig {
         row(
             "for",
             strings::DURATION,
-            &Seconds { place: lens!(run.trouble_for), min: Tick::ZERO, max_s: 60, is_typed: false },
+            &Seconds { lens: lens!(run.trouble_for), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
         row(
             "from",
             strings::START,
-            &Seconds { place: lens!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
+            &Seconds { lens: lens!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
-        row(
-            "run",
-            strings::RUN,
-            &Seconds { place: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false },
-        ),
+        row("run", strings::RUN, &Seconds { lens: lens!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false }),
         row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }),
-        row("at", "", &Seconds { place: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
+        row("at", "", &Seconds { lens: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
@@ -267,7 +263,7 @@ pub const AT: Lens<StormConfig, Tick> =
 
 /// Codec for a duration whose slider moves in whole seconds. URLs and text fields may contain fractions.
 struct Seconds {
-    place: Lens<StormConfig, Tick>,
+    lens: Lens<StormConfig, Tick>,
     min: Tick,
     max_s: u16,
     /// Whether fractions of a second matter, in which case the control is a text field.
@@ -277,12 +273,12 @@ struct Seconds {
 impl SettingValue<StormConfig> for Seconds {
     fn read(&self, config: &mut StormConfig, text: &str) -> Result<(), String> {
         let span = parse_duration_in(text, self.min, Tick(u64::from(self.max_s) * Tick::SECOND.0))?;
-        (self.place.set)(config, span);
+        (self.lens.set)(config, span);
         Ok(())
     }
 
     fn write(&self, config: &StormConfig) -> String {
-        strings::seconds((self.place.get)(config))
+        strings::seconds((self.lens.get)(config))
     }
 
     fn control(&self, _: &StormConfig) -> Control {

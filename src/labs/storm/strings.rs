@@ -39,7 +39,7 @@ pub const SEED: &str = "Seed";
 pub const CALLERS: &str = "People who ask";
 pub const SERVICE: &str = "The service";
 pub const OUTAGE_TITLE: &str = "The trouble";
-pub const DOING: &str = "Working out the run …";
+pub const RUNNING: &str = "Working out the run …";
 pub const STOPPED: &str = "Stopped. You see the run before.";
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Go on";
@@ -74,8 +74,8 @@ pub fn backoff(backoff: RetryBackoff) -> &'static str {
     }
 }
 
-pub fn contention_backoff(contention_backoff: BackoffStrategy) -> &'static str {
-    match contention_backoff {
+pub fn contention_backoff(strategy: BackoffStrategy) -> &'static str {
+    match strategy {
         BackoffStrategy::None => "none",
         BackoffStrategy::Doubling => "10 ms, then twice as long each time",
         BackoffStrategy::Jitter => "the same, but random (full jitter)",
@@ -219,13 +219,13 @@ pub fn service(settings: &Settings, service_time: Tick) -> Service {
 /// Describes the servers' capacity, and their load when every request is retried.
 pub fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetrics {
     let service = service(settings, service_time);
-    let figure = format!("The servers can answer {} a second.", format_thousands(service.capacity()));
+    let headline = format!("The servers can answer {} a second.", format_thousands(service.capacity()));
     if !service.is_stable() {
-        return DerivedMetrics { headline: figure, is_bad: true, detail: headroom(&service) };
+        return DerivedMetrics { headline, is_bad: true, detail: headroom(&service) };
     }
     let sent = fixed(storm::load_in_storm(settings), 0).parse().unwrap_or_default();
     DerivedMetrics {
-        headline: figure,
+        headline,
         is_bad: false,
         detail: format!("While all requests fail, they get {}.", format_thousands(sent)),
     }
@@ -265,7 +265,7 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
         sentence,
         show_at: (!holds && end < settings.end).then_some(end),
     };
-    let stopped = stopped_permille(settings, outcome);
+    let blocked = blocked_permille(settings, outcome);
     let mut lines = vec![
         line(
             "When the trouble ends, people get answers again",
@@ -289,8 +289,8 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
     if settings.breaker.is_some() {
         lines.push(line(
             "The circuit breaker stops only calls that would fail",
-            stopped <= WASTE_MAX,
-            format!("It stopped {} of all calls while the service worked.", percent(stopped)),
+            blocked <= WASTE_MAX,
+            format!("It stopped {} of all calls while the service worked.", percent(blocked)),
         ));
     }
     lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
@@ -299,15 +299,15 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
 
 /// Returns the share of calls, in thousandths, that the circuit breaker blocked while the service was at least partly
 /// available.
-fn stopped_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
+fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
     let is_down = |at: usize| {
         let at = Tick(at as u64 * SLOT.0);
         let is_in_incident = at >= settings.trouble_at && at < settings.incident_end();
         is_in_incident && matches!(settings.trouble, Incident::Stopped | Incident::Down)
     };
     let slots = outcome.slots.iter().enumerate().filter(|(at, _)| !is_down(*at));
-    let stopped: u64 = slots.map(|(_, slot)| u64::from(slot.n_cut_off)).sum();
-    (stopped * 1_000 / outcome.sum(|slot| slot.n_asked).max(1)) as u32
+    let blocked: u64 = slots.map(|(_, slot)| u64::from(slot.n_cut_off)).sum();
+    (blocked * 1_000 / outcome.sum(|slot| slot.n_asked).max(1)) as u32
 }
 
 /// Returns the rows of the results table as (name, value).
@@ -361,18 +361,18 @@ pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
 
 /// Formats the recovery time under a mitigation, and its details: confidence interval, number of recovered runs and
 /// closed form.
-pub fn trial_result(trial_result: &TrialResult) -> [String; 2] {
-    let observed = Tick(trial_result.settings.end.0.saturating_sub(trial_result.settings.incident_end().0));
-    let (formula, n_recovered) = (storm::closed_form(&trial_result.settings), trial_result.n_recovered);
-    let [headline, margin] = match trial_result.recovery_time {
+pub fn trial_result(trial: &TrialResult) -> [String; 2] {
+    let observed = Tick(trial.settings.end.0.saturating_sub(trial.settings.incident_end().0));
+    let (formula, n_recovered) = (storm::closed_form(&trial.settings), trial.n_recovered);
+    let [headline, margin] = match trial.recovery_time {
         _ if n_recovered == 0 && formula == Some(ClosedForm::Never) => ["never".to_owned(), String::new()],
         _ if n_recovered == 0 => [format!("not within {}", time(observed)), String::new()],
         Some(mean) if mean.value < 0.5 => ["at once".to_owned(), String::new()],
         Some(mean) => [format!("{} s", fixed(mean.value, 0)), format!("± {} s", fixed(mean.half, 0))],
         None => ["once".to_owned(), String::new()],
     };
-    let some = (n_recovered > 0 && n_recovered < trial_result.n_runs)
-        .then(|| format!("in {n_recovered} of {} runs", trial_result.n_runs));
+    let some =
+        (n_recovered > 0 && n_recovered < trial.n_runs).then(|| format!("in {n_recovered} of {} runs", trial.n_runs));
     let formula = match formula {
         Some(ClosedForm::Back(after)) => Some(format!("formula: {} s", fixed(after.0 as f64 / 1e6, 0))),
         _ => None,

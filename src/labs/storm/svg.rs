@@ -12,7 +12,7 @@ use super::view_model::{Curves, Layout, ServerState, Snapshot, TALL, WIDE, curve
 use crate::viz::avatar::ana;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{reveal, set_attribute, translate};
-use crate::viz::primitives::{machine_with_overshoot, squares, text};
+use crate::viz::primitives::{server_box_with_overshoot, squares, text};
 
 /// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct StormRenderer {
@@ -30,9 +30,9 @@ impl StormRenderer {
     }
 
     /// Renders the run at time `at`. `playhead` animates it from there.
-    pub fn render(&self, render: Tick, playhead: Option<&Playhead>) -> Html {
+    pub fn render(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
         let StormRenderer { settings, outcome, layout, .. } = self;
-        let snapshot = snapshot(settings, outcome, render, layout);
+        let snapshot = snapshot(settings, outcome, at, layout);
         let flow = NodeRef::default();
         if let Some(playhead) = playhead {
             animate_flow(playhead, &flow, snapshot.in_flight[1]);
@@ -40,11 +40,11 @@ impl StormRenderer {
         html! {
             <svg class="people-picture storm-picture" role="img" aria-label={snapshot.description.clone()}
                 viewBox={format!("0 0 {} {}", layout.width, layout.height)}>
-                { self.in_flight(&snapshot, flow_offset(render, snapshot.in_flight[1]), flow) }
+                { self.in_flight(&snapshot, flow_offset(at, snapshot.in_flight[1]), flow) }
                 { self.queue(&snapshot) }
                 { self.server(&snapshot) }
                 { ana(self.layout.is_tall, snapshot.mood, snapshot.speech.map(AttrValue::from)) }
-                { self.chart(render, playhead) }
+                { self.chart(at, playhead) }
             </svg>
         }
     }
@@ -116,7 +116,7 @@ impl StormRenderer {
         html! {
             <>
                 <g class={if is_down { "server down" } else { "server" }}>
-                    { machine_with_overshoot([x, y], [width, height], over) }
+                    { server_box_with_overshoot([x, y], [width, height], over) }
                     { text("name", name, name_size, "A") }
                     { text(if is_healthy { "soft" } else { "bad" }, [x, y + height / 2 + below], size_below, caption) }
                 </g>
@@ -160,7 +160,7 @@ impl StormRenderer {
 
     fn lines(&self, size: i32) -> Html {
         let Layout { chart: [.., bottom], .. } = *self.layout;
-        let Curves { answered_area, missing, sent, answered, incident, breaker_open: open, notes, .. } = &self.curves;
+        let Curves { answered_area, missing, sent, answered, incident, breaker_open, notes, .. } = &self.curves;
         let spans = |spans: &[[i32; 2]], y: i32| -> String {
             spans.iter().map(|[from, to]| format!("M{from} {y}H{to}")).collect()
         };
@@ -174,7 +174,7 @@ impl StormRenderer {
                 <path class="sent" d={sent.clone()} />
                 <path class="answered" d={answered.clone()} />
                 <path class="trouble" d={spans(incident.as_slice(), bottom + 5)} />
-                <path class="breaker-open" d={spans(open, bottom + 12)} />
+                <path class="breaker-open" d={spans(breaker_open, bottom + 12)} />
                 { for notes.iter().enumerate().map(note) }
             </>
         }

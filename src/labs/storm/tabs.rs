@@ -43,8 +43,8 @@ pub type StormTabProps = TimelineTabProps<StormRun>;
 
 /// Renders the collapsible verdict summary.
 pub fn guarantees(props: &StormTabProps) -> Html {
-    props.memo(|StormTabProps { run, page: stage }| {
-        collapsible_verdicts(&strings::verdicts(&run.settings, &run.outcome), &stage.playhead)
+    props.memo(|StormTabProps { run, page }| {
+        collapsible_verdicts(&strings::verdicts(&run.settings, &run.outcome), &page.playhead)
     })
 }
 
@@ -63,8 +63,8 @@ pub fn render_tabs(props: &StormTabProps) -> Html {
     props.render_tabs(&TABS)
 }
 
-fn mitigations_tab(StormTabProps { run, page: stage }: &StormTabProps) -> Html {
-    let is_open = stage.layout.is_open(MITIGATIONS_TAB);
+fn mitigations_tab(StormTabProps { run, page }: &StormTabProps) -> Html {
+    let is_open = page.layout.is_open(MITIGATIONS_TAB);
     client_only(|| html! { <Mitigations session={run.session.clone()} base={run.settings} {is_open} /> })
 }
 
@@ -104,7 +104,7 @@ struct MitigationsProps {
 /// Table of mitigations, best first, each with a button that applies it.
 #[component]
 fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -> Html {
-    let work = use_job((*base, *is_open), || is_open.then(|| TrialsJob::new(base)));
+    let job = use_job((*base, *is_open), || is_open.then(|| TrialsJob::new(base)));
     let contention = use_memo(*is_open, |is_open| contention_panel(*is_open));
     let row = |(mitigation, result): (&'static super::mitigations::Mitigation, &super::mitigations::TrialResult)| {
         let session = session.clone();
@@ -116,12 +116,12 @@ fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -
         let recovery = html! { <><strong>{ recovery }</strong>{ " " }<span class="soft">{ more }</span></> };
         Row { class: "", name, cells: vec![recovery] }
     };
-    let mut ranked: Vec<_> = work.output.iter().flat_map(|results| MITIGATIONS.iter().zip(results.iter())).collect();
+    let mut ranked: Vec<_> = job.output.iter().flat_map(|results| MITIGATIONS.iter().zip(results.iter())).collect();
     ranked.sort_by_key(|(_, result)| result.rank());
     let rows = ranked.into_iter().map(row).collect();
     let children = vec![
         hint(strings::MITIGATIONS_HINT),
-        jobs::progress_bar(&work.progress, &JOB_STRINGS),
+        jobs::progress_bar(&job.progress, &JOB_STRINGS),
         table(strings::MITIGATIONS, &head(&strings::MITIGATIONS_HEAD), rows),
     ];
     html! { <>{ panel("cures", strings::MITIGATIONS, children) }{ (*contention).clone() }</> }

@@ -17,11 +17,15 @@ use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<StormConfig> =
-    TimelinePageSpec { class: "simulated storm", at: AT, chosen: &["queue", "load"], on_end: tabs::MITIGATIONS_TAB };
+static PAGE_SPEC: TimelinePageSpec<StormConfig> = TimelinePageSpec {
+    class: "simulated storm",
+    at: AT,
+    sidebar_keys: &["queue", "load"],
+    end_tab: tabs::MITIGATIONS_TAB,
+};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::DOING,
+    running: strings::RUNNING,
     stopped: strings::STOPPED,
     stop: strings::STOP,
     resume: strings::RESUME,
@@ -35,17 +39,17 @@ lazy_view! { static LAZY_TABS: StormTabProps = storm_tabs::storm_tabs(tabs::rend
 pub fn StormLab() -> Html {
     let session = use_session::<StormConfig>();
     let run = session.config.run;
-    let work = use_job(run, || Some(StormJob(run, ServiceJob::new(&run))));
+    let job = use_job(run, || Some(StormJob(run, ServiceJob::new(&run))));
     let viewport = use_viewport();
     // The memoised value keeps the outcome alive, so no other outcome can reuse its address.
-    let finished = work.output.as_ref().map(|finished| Rc::as_ptr(&finished.1) as usize);
+    let finished = job.output.as_ref().map(|finished| Rc::as_ptr(&finished.1) as usize);
     let prepared = use_memo((finished, viewport.is_narrow), |_| {
-        work.output.as_deref().map(|finished| Rc::new(PreparedRun::new(finished, viewport)))
+        job.output.as_deref().map(|finished| Rc::new(PreparedRun::new(finished, viewport)))
     });
-    let progress = jobs::progress_bar(&work.progress, &JOB_STRINGS);
+    let progress = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     match &*prepared {
         Some(prepared) => {
-            html! { <Page {session} prepared={prepared.clone()} {progress} is_settled={work.is_settled} /> }
+            html! { <Page {session} prepared={prepared.clone()} {progress} is_settled={job.is_settled} /> }
         }
         None => html! { <div class="simulated storm">{ progress }</div> },
     }
@@ -64,22 +68,22 @@ struct PageProps {
 #[component]
 fn Page(PageProps { session, prepared, progress, is_settled }: &PageProps) -> Html {
     let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
-    let stage = use_timeline_page(session, &prepared.trace_index, &PAGE_SPEC);
-    let playhead = &stage.playhead;
+    let page = use_timeline_page(session, &prepared.trace_index, &PAGE_SPEC);
+    let playhead = &page.playhead;
     // Show the verdicts only once it is clear whether the service has recovered.
     let verdict_at = (prepared.settings.incident_end() + strings::RECOVERY_TIME_MAX).min(prepared.settings.end);
     let run =
         tabs::StormRun { session: session.clone(), settings: prepared.settings, outcome: prepared.outcome.clone() };
-    let props = StormTabProps { run, page: stage.clone() };
-    let parts = TimelineSlots {
-        picture: prepared.renderer.render(playhead.at, Some(playhead)),
-        work: progress.clone(),
+    let props = StormTabProps { run, page: page.clone() };
+    let slots = TimelineSlots {
+        visualisation: prepared.renderer.render(playhead.at, Some(playhead)),
+        progress_bar: progress.clone(),
         is_settled: *is_settled,
         guarantees: guarantees.render(&props),
         is_checked: playhead.at >= verdict_at,
         tabs: tabs.render(&props),
     };
-    stage.view(&props.run.session, &PAGE_SPEC, parts)
+    page.view(&props.run.session, &PAGE_SPEC, slots)
 }
 
 /// Job that returns its settings together with its outcome.

@@ -132,9 +132,9 @@ impl EditorContext {
 pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     let status = use_state(EditStatus::default);
     let pending = use_mut_ref(Vec::new);
-    let n_shown = use_state(|| PAGE_SIZE);
+    let n_visible = use_state(|| PAGE_SIZE);
     // Ids that matched when the search was typed, so that a card does not vanish while it is being edited.
-    let found = use_state(|| None::<Vec<String>>);
+    let matching_ids = use_state(|| None::<Vec<String>>);
     let deck = Rc::new(props.deck.clone());
     let context =
         EditorContext { decks: props.decks.clone(), deck: deck.clone(), pending, set_message: status.setter() };
@@ -156,26 +156,28 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
         })
     };
     let cards: Vec<(usize, &CardDraft)> = deck.cards.iter().enumerate().collect();
-    let cards = match &*found {
+    let cards = match &*matching_ids {
         None => cards,
-        Some(found) => cards.into_iter().filter(|(_, card)| found.binary_search(&card.id).is_ok()).collect(),
+        Some(matching_ids) => {
+            cards.into_iter().filter(|(_, card)| matching_ids.binary_search(&card.id).is_ok()).collect()
+        }
     };
     let undo = status.removed.clone().map_or_else(placeholder, |removed| {
         let context = context.clone();
         button("Undo", Callback::from(move |_| context.restore(removed.clone())))
     });
     let more = {
-        let (n_shown, n) = (n_shown.setter(), *n_shown + PAGE_SIZE);
-        Callback::from(move |_| n_shown.set(n))
+        let (n_visible, n) = (n_visible.setter(), *n_visible + PAGE_SIZE);
+        Callback::from(move |_| n_visible.set(n))
     };
     html! {
         <div class="editor" tabindex="-1" onfocusout={on_blur}>
             { hint("A change is saved when you leave its field, and the card keeps what you know of it. For choices, steps and \
                     units, save the deck as CSV or TOML, change the file, and open it again.") }
             { new_card(&context) }
-            { if deck.cards.len() > SEARCH_THRESHOLD { search(&deck, &found.setter()) } else { placeholder() } }
-            <ol>{ for cards.iter().take(*n_shown).map(|(at, card)| entry(&context, *at, card)) }</ol>
-            { if cards.len() > *n_shown { button("Show more cards", more) } else { placeholder() } }
+            { if deck.cards.len() > SEARCH_THRESHOLD { search(&deck, &matching_ids.setter()) } else { placeholder() } }
+            <ol>{ for cards.iter().take(*n_visible).map(|(at, card)| entry(&context, *at, card)) }</ol>
+            { if cards.len() > *n_visible { button("Show more cards", more) } else { placeholder() } }
             <div class="saying">
                 <p role="status">{ message(&status.text) }</p>
                 { undo }
@@ -207,8 +209,8 @@ fn use_save_on_leave(context: &EditorContext) {
 }
 
 /// Renders the search field, which matches cards containing all the words typed.
-fn search(deck: &Rc<UserDeck>, found: &UseStateSetter<Option<Vec<String>>>) -> Html {
-    let (deck, found) = (deck.clone(), found.clone());
+fn search(deck: &Rc<UserDeck>, matching_ids: &UseStateSetter<Option<Vec<String>>>) -> Html {
+    let (deck, matching_ids) = (deck.clone(), matching_ids.clone());
     let oninput = Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let text = field.value().to_ascii_lowercase();
@@ -218,7 +220,7 @@ fn search(deck: &Rc<UserDeck>, found: &UseStateSetter<Option<Vec<String>>>) -> H
         };
         let mut ids: Vec<String> = deck.cards.iter().filter(has_all).map(|card| card.id.clone()).collect();
         ids.sort_unstable();
-        found.set((!text.is_empty()).then_some(ids));
+        matching_ids.set((!text.is_empty()).then_some(ids));
     });
     html! {
         <label class="field">

@@ -23,9 +23,9 @@ pub struct ImportSource {
 }
 
 impl ImportSource {
-    pub fn from_file(from_file: File) -> ImportSource {
-        let name = from_file.name();
-        ImportSource { display_name: name.clone(), file_name: name, blob: from_file.into(), fields: Default::default() }
+    pub fn from_file(file: File) -> ImportSource {
+        let name = file.name();
+        ImportSource { display_name: name.clone(), file_name: name, blob: file.into(), fields: Default::default() }
     }
 }
 
@@ -76,7 +76,7 @@ pub fn import_deck(
     source: ImportSource,
     options: ImportOptions,
     decks: DecksHandle,
-    opened: UseStateSetter<ImportOutcome>,
+    set_outcome: UseStateSetter<ImportOutcome>,
 ) {
     spawn_local(async move {
         let display_name = &source.display_name;
@@ -90,7 +90,7 @@ pub fn import_deck(
                 ImportOutcome { message, ambiguity: Some((source, ambiguity)), ..ImportOutcome::default() }
             }
         };
-        opened.set(outcome);
+        set_outcome.set(outcome);
     });
 }
 
@@ -99,9 +99,9 @@ async fn parse_source(source: &ImportSource, options: ImportOptions) -> Result<P
     if source.blob.size() > 2.0 * BYTES_MAX as f64 {
         return Err(ImportBlocked::Invalid("It is larger than 1 MB. Put its cards into several files."));
     }
-    let readers = file_import::load_importers().await?;
-    let bytes = file_import::read_bytes(&(readers.all_sheets)(source.blob.clone()).await).await?;
-    decks::parse(&source.file_name, &(readers.text)(&bytes, options)?, options)
+    let importers = file_import::load_importers().await?;
+    let bytes = file_import::read_bytes(&(importers.all_sheets)(source.blob.clone()).await).await?;
+    decks::parse(&source.file_name, &(importers.text)(&bytes, options)?, options)
 }
 
 /// Stores the parsed deck, unless it is empty or conflicts with an existing deck.
@@ -112,7 +112,7 @@ fn store_deck(source: &ImportSource, parsed: ParsedDeck, decks: &DecksHandle) ->
     let mut deck = parsed.into_deck(&source.file_name, browser::local_time().at);
     let existing = decks.collection.deck(&deck.id);
     let fields = source.fields.clone();
-    let opened =
+    let outcome =
         |message, conflict| ImportOutcome { message, errors, n_errors, notes, conflict, ambiguity: None, fields };
     if let Some(existing) = existing {
         decks::reuse_ids(&mut deck, existing);
@@ -123,16 +123,16 @@ fn store_deck(source: &ImportSource, parsed: ParsedDeck, decks: &DecksHandle) ->
     }
     if n == 0 {
         let message = format!("{} has no card that could be read; nothing has changed.", source.display_name);
-        return opened(message, None);
+        return outcome(message, None);
     }
     if let Some(existing) = existing.filter(|existing| existing.cards != deck.cards) {
         let message = format!("You already have a deck of this name. {}", deck_sentence(existing, "is unchanged"));
-        return opened(message, Some(deck));
+        return outcome(message, Some(deck));
     }
-    let opened = opened(deck_sentence(&deck, if existing.is_some() { REPLACED } else { "opened" }), None);
+    let outcome = outcome(deck_sentence(&deck, if existing.is_some() { REPLACED } else { "opened" }), None);
     decks.put(deck);
-    opened.clear_fields();
-    opened
+    outcome.clear_fields();
+    outcome
 }
 
 /// Formats a deck's title, what happened to it and its card count.
@@ -144,20 +144,25 @@ fn deck_sentence(deck: &UserDeck, verb: &str) -> String {
 }
 
 /// Renders the file picker and the paste area.
-pub fn import_form(decks: &DecksHandle, opened: &UseStateSetter<ImportOutcome>, fields: &[NodeRef; 2]) -> Html {
+pub fn import_form(decks: &DecksHandle, set_outcome: &UseStateSetter<ImportOutcome>, fields: &[NodeRef; 2]) -> Html {
     let [text, name] = fields;
     let on_file = {
-        let (decks, opened) = (decks.clone(), opened.clone());
+        let (decks, set_outcome) = (decks.clone(), set_outcome.clone());
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                import_deck(ImportSource::from_file(file), ImportOptions::default(), decks.clone(), opened.clone());
+                import_deck(
+                    ImportSource::from_file(file),
+                    ImportOptions::default(),
+                    decks.clone(),
+                    set_outcome.clone(),
+                );
             }
             field.set_value("");
         })
     };
     let on_paste = {
-        let (decks, opened, fields) = (decks.clone(), opened.clone(), fields.clone());
+        let (decks, set_outcome, fields) = (decks.clone(), set_outcome.clone(), fields.clone());
         Callback::from(move |_: MouseEvent| {
             let [text, name] = &fields;
             let text = text.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
@@ -167,7 +172,7 @@ pub fn import_form(decks: &DecksHandle, opened: &UseStateSetter<ImportOutcome>, 
                 let file = if name.trim().is_empty() { name } else { format!("{name}.txt") };
                 let source =
                     ImportSource { display_name: "The text".to_owned(), file_name: file, blob, fields: fields.clone() };
-                import_deck(source, ImportOptions::default(), decks.clone(), opened.clone());
+                import_deck(source, ImportOptions::default(), decks.clone(), set_outcome.clone());
             }
         })
     };
@@ -202,8 +207,8 @@ pub fn import_form(decks: &DecksHandle, opened: &UseStateSetter<ImportOutcome>, 
 }
 
 /// Renders the outcome of the last import, with its errors.
-pub fn import_report(opened: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
-    let ambiguity = opened.ambiguity.as_ref().map_or_else(placeholder, |(source, ambiguity)| {
+pub fn import_report(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
+    let ambiguity = outcome.ambiguity.as_ref().map_or_else(placeholder, |(source, ambiguity)| {
         let (source, decks, setter) = (source.clone(), decks.clone(), setter.clone());
         ambiguity
             .view(&Callback::from(move |options| import_deck(source.clone(), options, decks.clone(), setter.clone())))
@@ -212,22 +217,22 @@ pub fn import_report(opened: &ImportOutcome, decks: &DecksHandle, setter: &UseSt
         let position = format!("{}:{}", error.position.line, error.position.column);
         Row { class: "", name: text(position), cells: vec![message(&error.message)] }
     };
-    let n_more = opened.n_errors - opened.errors.len();
+    let n_more = outcome.n_errors - outcome.errors.len();
     html! {
         <div>
-            <p class="message" role="status">{ &opened.message }{ match opened.n_errors {
+            <p class="message" role="status">{ &outcome.message }{ match outcome.n_errors {
                 0 => String::new(),
                 1 => " One thing could not be used as it stands.".to_owned(),
                 n => format!(" {n} things could not be used as they stand."),
             } }</p>
-            { for opened.notes.iter().map(|note| html! { <p class="hint">{ message(note) }</p> }) }
+            { for outcome.notes.iter().map(|note| html! { <p class="hint">{ message(note) }</p> }) }
             { ambiguity }
-            { conflict_prompt(opened, decks, setter) }
-            if opened.errors.is_empty() {
+            { conflict_prompt(outcome, decks, setter) }
+            if outcome.errors.is_empty() {
                 { placeholder() }
             } else {
                 { table("What could not be used", &head(&["Line:column", "What, and what would be right"]),
-                    opened.errors.iter().map(error).collect()) }
+                    outcome.errors.iter().map(error).collect()) }
             }
             { if n_more > 0 { hint(format!("and {n_more} more")) } else { placeholder() } }
         </div>
@@ -235,15 +240,15 @@ pub fn import_report(opened: &ImportOutcome, decks: &DecksHandle, setter: &UseSt
 }
 
 /// Asks whether to replace the existing deck or keep both.
-fn conflict_prompt(opened: &ImportOutcome, decks: &DecksHandle, set: &UseStateSetter<ImportOutcome>) -> Html {
-    let Some(conflict) = &opened.conflict else { return placeholder() };
+fn conflict_prompt(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseStateSetter<ImportOutcome>) -> Html {
+    let Some(conflict) = &outcome.conflict else { return placeholder() };
     let put = |name: &'static str, deck: UserDeck, message: String| {
-        let (decks, set) = (decks.clone(), set.clone());
-        let next = ImportOutcome { message, conflict: None, ..opened.clone() };
+        let (decks, setter) = (decks.clone(), setter.clone());
+        let next = ImportOutcome { message, conflict: None, ..outcome.clone() };
         let onclick = Callback::from(move |_| {
             decks.put(deck.clone());
             next.clear_fields();
-            set.set(next.clone());
+            setter.set(next.clone());
         });
         button(name, onclick)
     };

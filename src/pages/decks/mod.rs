@@ -43,24 +43,24 @@ enum DeckAction {
 #[component]
 pub fn DecksPage() -> Html {
     let decks = use_decks();
-    let opened = use_state(ImportOutcome::default);
-    let pasted = [use_node_ref(), use_node_ref()];
+    let outcome = use_state(ImportOutcome::default);
+    let paste_fields = [use_node_ref(), use_node_ref()];
     let action = use_state(DeckAction::default);
-    let chosen = use_state(|| content::published_topics().next());
-    let loading = use_text_bundles(chosen.iter().map(|topic| TextBundle::Cards(topic)).collect());
+    let selected_topic = use_state(|| content::published_topics().next());
+    let loading = use_text_bundles(selected_topic.iter().map(|topic| TextBundle::Cards(topic)).collect());
     let on_drop = {
-        let (decks, opened) = (decks.clone(), opened.setter());
+        let (decks, outcome) = (decks.clone(), outcome.setter());
         Callback::from(move |event: DragEvent| {
             if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
                 event.prevent_default();
-                import_deck(ImportSource::from_file(file), ImportOptions::default(), decks.clone(), opened.clone());
+                import_deck(ImportSource::from_file(file), ImportOptions::default(), decks.clone(), outcome.clone());
             }
         })
     };
     file_import::use_prefetch_importers();
-    let on_over = Callback::from(|event: DragEvent| event.prevent_default());
+    let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
     html! {
-        <div class="page decks" ondragover={on_over} ondrop={on_drop}>
+        <div class="page decks" ondragover={on_drag_over} ondrop={on_drop}>
             <h1 tabindex="-1">{ "Your own decks" }</h1>
             <p class="lead">
                 { "Questions that you or your teacher wrote, from a file, beside those of the site: to study, to sit an exam, \
@@ -69,14 +69,14 @@ pub fn DecksPage() -> Html {
             { client_only(|| html! {
                 <div>
                     { status_notice(&decks.status) }
-                    { import_form(&decks, &opened.setter(), &pasted) }
-                    { import_report(&opened, &decks, &opened.setter()) }
+                    { import_form(&decks, &outcome.setter(), &paste_fields) }
+                    { import_report(&outcome, &decks, &outcome.setter()) }
                     { deck_list(&decks, &action) }
                 </div>
             }) }
             <h2>{ "Write a deck" }</h2>
             { how_to() }
-            { client_only(|| templates(*chosen, &chosen.setter(), &loading)) }
+            { client_only(|| templates(*selected_topic, &selected_topic.setter(), &loading)) }
         </div>
     }
 }
@@ -200,8 +200,8 @@ fn how_to() -> Html {
 
 /// Renders download buttons for the templates and for a built-in topic's cards as TOML.
 fn templates(
-    chosen: Option<&'static content::Topic>,
-    choose: &UseStateSetter<Option<&'static content::Topic>>,
+    selected: Option<&'static content::Topic>,
+    set_selected: &UseStateSetter<Option<&'static content::Topic>>,
     loading: &LoadState,
 ) -> Html {
     let save = |name: &'static str, file: &'static str, mime: &'static str, text: &'static str| {
@@ -212,10 +212,10 @@ fn templates(
     };
     let options = content::published_topics().map(|topic| (topic.id.to_owned(), topic.title.to_owned()));
     let on_select = {
-        let choose = choose.clone();
-        Callback::from(move |id: String| choose.set(content::topic(&id)))
+        let set_selected = set_selected.clone();
+        Callback::from(move |id: String| set_selected.set(content::topic(&id)))
     };
-    let texts = chosen.and_then(|topic| Some((topic, TextBundle::Cards(topic).texts()?)));
+    let texts = selected.and_then(|topic| Some((topic, TextBundle::Cards(topic).texts()?)));
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some((topic, texts)) = texts {
             let _ = browser::save_file(
@@ -232,7 +232,7 @@ fn templates(
                 { save("A template in CSV", "deck.csv", CSV_MIME, TEMPLATE_CSV) }
             </p>
             <div class="transfer">
-                { select("Or the cards of", options.collect(), chosen.map_or("", |topic| topic.id), on_select) }
+                { select("Or the cards of", options.collect(), selected.map_or("", |topic| topic.id), on_select) }
                 <button type="button" {onclick} disabled={texts.is_none()}>{ "Save them as TOML" }</button>
             </div>
             { if texts.is_none() { loading.view() } else { placeholder() } }
@@ -248,9 +248,9 @@ mod tests {
     #[test]
     fn templates_import_without_errors() {
         for (name, text) in [("deck.toml", TEMPLATE_TOML), ("deck.csv", TEMPLATE_CSV)] {
-            let read = decks::parse(name, text, ImportOptions::default()).expect("the template is unambiguous");
-            assert_eq!(read.errors, [], "{name}");
-            assert!(read.cards.len() >= 3, "{name}");
+            let parsed = decks::parse(name, text, ImportOptions::default()).expect("the template is unambiguous");
+            assert_eq!(parsed.errors, [], "{name}");
+            assert!(parsed.cards.len() >= 3, "{name}");
         }
     }
 }

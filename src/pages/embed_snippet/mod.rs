@@ -29,7 +29,7 @@ const LAB_DEFAULT: &str = "quorum";
 const KEYS: [&str; 10] = ["lab", "card", "preset", "locked", "hidden", "look", "still", "aim", "height", "place"];
 /// Query keys of an iframe URL, excluding the scenario's. They are documented in EMBEDDING.md.
 #[cfg(test)]
-const FRAME_KEYS: [&str; 12] =
+const IFRAME_KEYS: [&str; 12] =
     ["embed", "theme", "lang", "lock", "hide", "motion", "goal", "preset", "card", "store", "course", "fit"];
 /// Keys of a lab URL that are passed through but are not lockable settings.
 const PASS_THROUGH_KEYS: [&str; 3] = ["at", "keys", "trace"];
@@ -136,41 +136,41 @@ impl EmbedConfig {
 
     /// Returns the elements of the lab's page that can be hidden.
     pub fn hideable(&self) -> Vec<EmbedOption> {
-        let own = self.lab().and_then(|lab| labs::embed_options(lab.id));
-        own.map_or(Vec::new(), |options| [&SHARED_HIDEABLE, options.hideable].concat())
+        let options = self.lab().and_then(|lab| labs::embed_options(lab.id));
+        options.map_or(Vec::new(), |options| [&SHARED_HIDEABLE, options.hideable].concat())
     }
 
     /// Parses the builder's query. Never fails: invalid values become warnings.
     pub fn from_query(query: &str) -> (EmbedConfig, Vec<QueryWarning>) {
-        let mut fields = QueryParams::parse(query);
+        let mut params = QueryParams::parse(query);
         let card =
-            fields.take_known("card", find_card, |name| format!("there is no card `{name}`; a lab is shown instead"));
-        let lab = fields.take_known("lab", content::lab, |name| format!("there is no lab `{name}`"));
+            params.take_known("card", find_card, |name| format!("there is no card `{name}`; a lab is shown instead"));
+        let lab = params.take_known("lab", content::lab, |name| format!("there is no lab `{name}`"));
         let mut config = match card {
             Some((topic, id)) => Self::for_card(topic, id),
             None => lab.map_or_else(Self::default, Self::for_lab),
         };
-        config.theme = take_choice(&mut fields, "look", Theme::Auto, THEMES);
-        config.is_motion_off = take_choice(&mut fields, "still", false, &[("no", false), ("yes", true)]);
-        config.allows_storage = take_choice(&mut fields, "kept", false, &[("no", false), ("yes", true)]);
-        config.height = fields.take("height", config.height, parse_height);
-        config.platform = take_choice(&mut fields, "place", HostPlatform::Html, platforms::PLATFORMS);
+        config.theme = take_choice(&mut params, "look", Theme::Auto, THEMES);
+        config.is_motion_off = take_choice(&mut params, "still", false, &[("no", false), ("yes", true)]);
+        config.allows_storage = take_choice(&mut params, "kept", false, &[("no", false), ("yes", true)]);
+        config.height = params.take("height", config.height, parse_height);
+        config.platform = take_choice(&mut params, "place", HostPlatform::Html, platforms::PLATFORMS);
         if config.lab().is_some() {
-            config.goal = fields.take_text("aim").unwrap_or_default();
-            config.locked = take_names(&mut fields, "locked", config.lockable());
-            config.hidden = take_names(&mut fields, "hidden", &config.hideable());
-            config.take_scenario(&mut fields);
+            config.goal = params.take_text("aim").unwrap_or_default();
+            config.locked = take_names(&mut params, "locked", config.lockable());
+            config.hidden = take_names(&mut params, "hidden", &config.hideable());
+            config.take_scenario(&mut params);
         }
-        (config, fields.finish(&KEYS))
+        (config, params.finish(&KEYS))
     }
 
     /// Sets the goal to a challenge's conditions. A lab still in its default state also gets the challenge's starting
     /// scenario.
     pub fn set_challenge(&mut self, challenge: &Challenge) {
         self.goal = goal_param(challenge);
-        let is_plain = self.page_query().is_empty();
+        let is_default = self.page_query().is_empty();
         if let EmbedContent::Lab { scenario, .. } = &mut self.content
-            && is_plain
+            && is_default
         {
             let keys: Vec<&str> = lab_keys(challenge.lab).collect();
             *scenario = QueryParams::parse(&query::encode_query(challenge.start)).take_all(&keys);
@@ -178,11 +178,11 @@ impl EmbedConfig {
     }
 
     /// Consumes the preset and the parameters that the lab recognises.
-    fn take_scenario(&mut self, fields: &mut QueryParams) {
+    fn take_scenario(&mut self, params: &mut QueryParams) {
         let keys: Vec<&str> = self.lab().map_or(Vec::new(), |lab| lab_keys(lab.id).collect());
         if let EmbedContent::Lab { preset, scenario, .. } = &mut self.content {
-            *preset = fields.take_text("preset").unwrap_or_default();
-            *scenario = fields.take_all(&keys);
+            *preset = params.take_text("preset").unwrap_or_default();
+            *scenario = params.take_all(&keys);
         }
     }
 
@@ -287,23 +287,23 @@ impl EmbedConfig {
         let (path, query) = url.split_once('?').unwrap_or((url, ""));
         let query = if query.len() > query::QUERY_MAX { "" } else { query };
         let segments: Vec<&str> = path.split('/').filter(|part| !part.is_empty() && *part != "index.html").collect();
-        let mut fields = QueryParams::parse(query);
+        let mut params = QueryParams::parse(query);
         let mut config = match segments[..] {
             [.., "labs", id] => content::lab(id).map(Self::for_lab),
             [.., "cards", _] => {
-                fields.take_text("card").and_then(|id| find_card(&id)).map(|(topic, id)| Self::for_card(topic, id))
+                params.take_text("card").and_then(|id| find_card(&id)).map(|(topic, id)| Self::for_card(topic, id))
             }
             _ => None,
         }
         .ok_or("expected the address of a lab, such as …/labs/quorum/?n=3, or of a card")?;
-        config.theme = take_choice(&mut fields, "theme", Theme::Auto, THEMES);
-        config.is_motion_off = fields.take_text("motion").is_some_and(|motion| motion == "off");
-        config.allows_storage = fields.take_text("store").is_some_and(|store| store == "1");
+        config.theme = take_choice(&mut params, "theme", Theme::Auto, THEMES);
+        config.is_motion_off = params.take_text("motion").is_some_and(|motion| motion == "off");
+        config.allows_storage = params.take_text("store").is_some_and(|store| store == "1");
         if config.lab().is_some() {
-            config.locked = take_names(&mut fields, "lock", config.lockable());
-            config.hidden = take_names(&mut fields, "hide", &config.hideable());
-            config.goal = fields.take_text("goal").unwrap_or_default();
-            config.take_scenario(&mut fields);
+            config.locked = take_names(&mut params, "lock", config.lockable());
+            config.hidden = take_names(&mut params, "hide", &config.hideable());
+            config.goal = params.take_text("goal").unwrap_or_default();
+            config.take_scenario(&mut params);
         }
         Ok(config)
     }
@@ -312,15 +312,15 @@ impl EmbedConfig {
 /// Formats a challenge's conditions as a `goal=` value. Commas separate conditions, so a condition with a list of
 /// values becomes one condition per value.
 pub fn goal_param(challenge: &Challenge) -> String {
-    let each =
+    let conditions =
         challenge.conditions.iter().flat_map(|(name, value)| value.split(',').map(move |one| (name, one.trim())));
-    each.map(|(name, value)| format!("{name}:{value}")).collect::<Vec<_>>().join(",")
+    conditions.map(|(name, value)| format!("{name}:{value}")).collect::<Vec<_>>().join(",")
 }
 
 /// Returns every query key that a lab accepts.
 fn lab_keys(lab: &str) -> impl Iterator<Item = &'static str> {
-    let own = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
-    own.iter().map(|(key, _)| *key).chain(PASS_THROUGH_KEYS)
+    let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);
+    settings.iter().map(|(key, _)| *key).chain(PASS_THROUGH_KEYS)
 }
 
 /// Looks up a card and its published topic.
@@ -331,11 +331,11 @@ fn find_card(id: &str) -> Option<(&'static Topic, &'static str)> {
 }
 
 /// Consumes a comma-separated list of names and returns them in the order of `known`. Unknown names become warnings.
-fn take_names(fields: &mut QueryParams, key: &str, known: &[EmbedOption]) -> Vec<&'static str> {
-    let text = fields.take_text(key).unwrap_or_default();
+fn take_names(params: &mut QueryParams, key: &str, known: &[EmbedOption]) -> Vec<&'static str> {
+    let text = params.take_text(key).unwrap_or_default();
     let requested: Vec<&str> = text.split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
     for name in requested.iter().filter(|name| !known.iter().any(|(known, _)| known == *name)) {
-        fields.warn(key, format!("the lab has no `{}`; it was left out", query::truncate(name)));
+        params.warn(key, format!("the lab has no `{}`; it was left out", query::truncate(name)));
     }
     known.iter().map(|(name, _)| *name).filter(|name| requested.contains(name)).collect()
 }
@@ -439,7 +439,7 @@ mod tests {
     fn a_challenge_sets_the_goal_and_starting_scenario() {
         let challenges = || content::LABS.iter().flat_map(|lab| content::challenges_of(lab.id));
         for challenge in challenges() {
-            let mut config = EmbedConfig::for_lab(content::lab(challenge.lab).expect("a lab"));
+            let mut config = EmbedConfig::for_lab(content::lab(challenge.lab).expect("the lab exists"));
             config.set_challenge(challenge);
             assert_eq!(config.page_query(), query::encode_query(challenge.start), "{}", challenge.id);
             let is_condition = |text: &str| text.split(':').filter(|part| !part.is_empty()).count() == 2;
@@ -451,9 +451,9 @@ mod tests {
     #[test]
     fn hideable_names_do_not_clash_with_the_shared_ones() {
         for lab in content::LABS {
-            let parts = EmbedConfig::for_lab(lab).hideable();
-            for (name, label) in &parts {
-                let n = parts.iter().filter(|other| other.0 == *name || other.1 == *label).count();
+            let elements = EmbedConfig::for_lab(lab).hideable();
+            for (name, label) in &elements {
+                let n = elements.iter().filter(|other| other.0 == *name || other.1 == *label).count();
                 assert_eq!(n, 1, "{}: {name}", lab.id);
             }
         }
@@ -463,7 +463,7 @@ mod tests {
     fn lab_keys_do_not_clash_with_embed_keys() {
         for lab in content::LABS {
             for key in lab_keys(lab.id) {
-                assert!(!KEYS.contains(&key) && !FRAME_KEYS.contains(&key), "{}: {key}", lab.id);
+                assert!(!KEYS.contains(&key) && !IFRAME_KEYS.contains(&key), "{}: {key}", lab.id);
             }
         }
     }
@@ -487,7 +487,7 @@ mod tests {
         }
 
         #[test]
-        fn any_pasted_text_is_read_without_a_panic(text in "\\PC{0,80}") {
+        fn from_url_never_panics(text in "\\PC{0,80}") {
             let _ = EmbedConfig::from_url(&text);
         }
     }

@@ -232,7 +232,7 @@ mod tests {
     /// VitePress compiles each page as a Vue component: a `<script>` breaks its build, and `{{` would start an
     /// expression.
     #[test]
-    fn vitepress_has_a_frame_without_a_script() {
+    fn vitepress_has_an_iframe_without_a_script() {
         let config = EmbedConfig::from_query("lab=availability&d={{a}}+99%25").0;
         let texts = HostPlatform::VitePress.snippets(&config, ROOT);
         assert!(

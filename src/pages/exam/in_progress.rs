@@ -23,13 +23,13 @@ pub fn exam_view(config: &ExamConfig, questions: &QuestionSet, attempt: &Attempt
     let Some((item, answer)) = questions.items.get(attempt.at).zip(attempt.answers.get(attempt.at)) else {
         return html! { <p>{ "These topics have no questions that a page can mark." }</p> };
     };
-    let place = format!("Question {} of {} · {}", attempt.at + 1, questions.items.len(), item.topic.title);
+    let position = format!("Question {} of {} · {}", attempt.at + 1, questions.items.len(), item.topic.title);
     let (kind, at, next) = (item.kind.clone(), attempt.at, (attempt.at + 1).min(questions.items.len() - 1));
     let key_handle = handle.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         match (shortcut_for(&event), &kind) {
-            (Some(Shortcut::Digit(place)), QuestionKind::Choice(order)) if place < order.len() => {
-                set_response(&key_handle, at, Response::Choice(order[place]));
+            (Some(Shortcut::Digit(position)), QuestionKind::Choice(order)) if position < order.len() => {
+                set_response(&key_handle, at, Response::Choice(order[position]));
             }
             (Some(Shortcut::Continue), _) => key_handle.update(move |attempt| attempt.at = next),
             _ => return,
@@ -44,8 +44,8 @@ pub fn exam_view(config: &ExamConfig, questions: &QuestionSet, attempt: &Attempt
             </div>
             <p class="hidden-name" role="status">{ time_warning(left_ms, config.minutes) }</p>
             { storage_warning(handle) }
-            <article class="card" key={item.card.id.clone()} aria-label={place.clone()} {onkeydown}>
-                <p class="card-place">{ place }</p>
+            <article class="card" key={item.card.id.clone()} aria-label={position.clone()} {onkeydown}>
+                <p class="card-place">{ position }</p>
                 <h2 class="prompt" tabindex="-1">{ definition(&item.text(&item.card.prompt)) }</h2>
                 { answer_input(item, answer, attempt.at, handle) }
                 { flag(answer, attempt.at, handle) }
@@ -83,12 +83,12 @@ fn answer_input(item: &ExamQuestion, answer: &Answer, at: usize, handle: &Attemp
 
 fn choice(item: &ExamQuestion, order: &[usize], answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
     let options = item.options();
-    let option = |(place, text): (&usize, &AnswerText)| {
-        let (place, handle) = (*place, handle.clone());
-        let is_chosen = answer.response == Some(Response::Choice(place));
-        let onchange = Callback::from(move |_: Event| set_response(&handle, at, Response::Choice(place)));
+    let option = |(index, text): (&usize, &AnswerText)| {
+        let (index, handle) = (*index, handle.clone());
+        let is_chosen = answer.response == Some(Response::Choice(index));
+        let onchange = Callback::from(move |_: Event| set_response(&handle, at, Response::Choice(index)));
         html! {
-            <li key={place}>
+            <li key={index}>
                 <label class={classes!("choice", is_chosen.then_some("chosen"))}>
                     <input type="radio" name="answer" checked={is_chosen} {onchange} />
                     <span>{ answer_view(text) }</span>
@@ -107,9 +107,9 @@ fn choice(item: &ExamQuestion, order: &[usize], answer: &Answer, at: usize, hand
 /// Renders the numeric input. The hint shows how the text was parsed, not whether it is correct.
 fn number(numeric: &NumericQuestion, answer: &Answer, at: usize, handle: &AttemptHandle) -> Html {
     let typed = answer.response.as_ref().and_then(Response::text).unwrap_or_default();
-    let read = match numeric.interpret(typed) {
+    let hint = match numeric.interpret(typed) {
         _ if typed.is_empty() => "A number with its unit, such as 43 min 50 s, 99.9 % or 7.".to_owned(),
-        Ok(read) => format!("Read as {read}."),
+        Ok(hint) => format!("Read as {hint}."),
         Err(body) => body,
     };
     let handle = handle.clone();
@@ -128,7 +128,7 @@ fn number(numeric: &NumericQuestion, answer: &Answer, at: usize, handle: &Attemp
             <label for="exam-number">{ "Your answer" }</label>
             <input id="exam-number" type="text" autocomplete="off" spellcheck="false" maxlength="100" value={typed.to_owned()}
                 {oninput} aria-describedby="exam-number-read" />
-            <p id="exam-number-read" class="hint" role="status">{ read }</p>
+            <p id="exam-number-read" class="hint" role="status">{ hint }</p>
         </div>
     }
 }
@@ -233,9 +233,9 @@ fn submit_section(attempt: &Attempt, handle: &AttemptHandle) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         handle.submit();
     });
-    let n_open = attempt.answers.len() - attempt.n_answered();
+    let n_unanswered = attempt.answers.len() - attempt.n_answered();
     let n_flagged = attempt.answers.iter().filter(|answer| answer.is_flagged).count();
-    let open = match n_open {
+    let unanswered = match n_unanswered {
         0 => "Every question has an answer.".to_owned(),
         1 => "One question has no answer yet.".to_owned(),
         n => format!("{n} questions have no answer yet."),
@@ -244,7 +244,7 @@ fn submit_section(attempt: &Attempt, handle: &AttemptHandle) -> Html {
     html! {
         <details class="hand-in">
             <summary>{ "Hand in" }</summary>
-            <p>{ open }{ flagged }{ " What is handed in cannot be changed." }</p>
+            <p>{ unanswered }{ flagged }{ " What is handed in cannot be changed." }</p>
             <p><button type="button" class="primary" {onclick}>{ "Hand in now" }</button></p>
         </details>
     }
@@ -269,8 +269,10 @@ mod tests {
 
     #[test]
     fn countdown_rounds_up_to_whole_seconds() {
-        for (left_ms, face) in [(0, "0:00"), (1, "0:01"), (59_001, "1:00"), (725_000, "12:05"), (7_200_000, "120:00")] {
-            assert_eq!(format_countdown(left_ms), face);
+        for (left_ms, expected) in
+            [(0, "0:00"), (1, "0:01"), (59_001, "1:00"), (725_000, "12:05"), (7_200_000, "120:00")]
+        {
+            assert_eq!(format_countdown(left_ms), expected);
         }
     }
 

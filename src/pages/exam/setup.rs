@@ -205,16 +205,16 @@ pub fn exam_link(site: &Site, config: &ExamConfig) -> Html {
 }
 
 fn summary(n: usize, config: &ExamConfig) -> String {
-    let n_askable = QuestionSet::n_eligible(config);
+    let n_eligible = QuestionSet::n_eligible(config);
     match n {
         0 => "Choose a topic with cards that a page can mark.".to_owned(),
         n if n < config.n.into() => {
             format!("{n} questions in {} min: these topics have no more.", config.minutes)
         }
         n if config.kinds == QuestionFilter::Predictions => {
-            format!("{n} of {n_askable} predictions, in {} min.", config.minutes)
+            format!("{n} of {n_eligible} predictions, in {} min.", config.minutes)
         }
-        n => format!("{n} of {n_askable} questions, in {} min.", config.minutes),
+        n => format!("{n} of {n_eligible} questions, in {} min.", config.minutes),
     }
 }
 

@@ -61,7 +61,7 @@ impl AttemptHandle {
         self.state.dispatch(Box::new(move |_| Rc::new(save(attempt))));
     }
 
-    /// Applies `change` to the attempt, unless it has been submitted or time is up.
+    /// Applies `update` to the attempt, unless it has been submitted or time is up.
     pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
         let (now, limit_ms) = (browser::local_time().at, self.limit_ms);
         let aligned = (*self.current).clone();
@@ -106,7 +106,8 @@ impl PartialEq for AttemptHandle {
 }
 
 fn save(attempt: Attempt) -> AttemptState {
-    let written = load(&LocalStorage).and_then(|(_, found)| EXAM.save(&LocalStorage, &found, &attempt.to_text()).ok());
+    let written =
+        load(&LocalStorage).and_then(|(_, report)| EXAM.save(&LocalStorage, &report, &attempt.to_text()).ok());
     UNSAVED.set(written.is_none().then(|| attempt.clone()));
     AttemptState { attempt: Some(attempt), is_persisted: written.is_some() }
 }
@@ -114,7 +115,7 @@ fn save(attempt: Attempt) -> AttemptState {
 /// Reads the stored attempt, if any, and the state of its storage keys. Returns `None` if storage is blocked.
 fn load(storage: &dyn Storage) -> Option<(Option<Attempt>, LoadReport)> {
     let mut attempt = None;
-    let found = EXAM.load(&EXAM.read_all(storage).ok()?, &mut |text| {
+    let report = EXAM.load(&EXAM.read_all(storage).ok()?, &mut |text| {
         let parsed = Attempt::parse(text);
         let known = parsed.as_ref().map(Attempt::to_text).unwrap_or_default();
         attempt = parsed.or(attempt.take());
@@ -125,12 +126,12 @@ fn load(storage: &dyn Storage) -> Option<(Option<Attempt>, LoadReport)> {
             None => Ok(corrupt.flat_map(|line| [line, "\n"]).collect()),
         }
     });
-    if found.needs_cleanup() {
+    if report.needs_cleanup() {
         // Quarantine now, so that the user is told before the next exam overwrites the text. If storage is full, it
         // stays as it is.
-        let _ = EXAM.save(storage, &found, &attempt.as_ref().map(Attempt::to_text).unwrap_or_default());
+        let _ = EXAM.save(storage, &report, &attempt.as_ref().map(Attempt::to_text).unwrap_or_default());
     }
-    Some((attempt, found))
+    Some((attempt, report))
 }
 
 /// Loads the attempt for `config` after the first render. `questions` is `None` until the cards have loaded.

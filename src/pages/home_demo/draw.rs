@@ -10,12 +10,12 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::layout::{Layout, Point, Rect, bezier_point};
-use super::scenario::{DemoRun, DemoSettings, Hop, MessageKind, Person, SERVERS};
+use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS};
 use crate::viz::avatar::{Expression, face};
 
 const NAMES: [&str; SERVERS as usize] = ["A", "B", "C"];
 /// Position of the partition along its link, from 0 to 1.
-const BREAK: f64 = 0.6;
+const PARTITION_POSITION: f64 = 0.6;
 /// How long a reply stays visible after it arrives, and how long a lost message takes to fall.
 const LINGER: Tick = Tick(2_500);
 
@@ -31,13 +31,13 @@ pub struct DemoViewProps {
 /// Renders both layouts. CSS shows the one that fits.
 #[component]
 pub fn DemoView(props: &DemoViewProps) -> Html {
-    let picture = |layout, class| {
+    let svg = |layout, class| {
         let (width, height) = Layout::size(layout);
         let frame = DemoFrame { run: &props.run, at: props.at, layout };
         html! {
             <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={props.run.sentence(props.at)}>
                 { frame.links() }
-                { frame.snip(props.on_cut.clone()) }
+                { frame.scissors(props.on_cut.clone()) }
                 { for (0..SERVERS).map(|server| frame.server(server)) }
                 { for props.run.hops.iter().enumerate().map(|(key, hop)| frame.message(key, hop)) }
                 { frame.ana() }
@@ -45,7 +45,7 @@ pub fn DemoView(props: &DemoViewProps) -> Html {
             </svg>
         }
     };
-    html! { <>{ picture(Layout::Wide, "people-picture wide") }{ picture(Layout::Tall, "people-picture tall") }</> }
+    html! { <>{ svg(Layout::Wide, "people-picture wide") }{ svg(Layout::Tall, "people-picture tall") }</> }
 }
 
 /// One instant of the demo in one layout.
@@ -56,34 +56,37 @@ struct DemoFrame<'a> {
 }
 
 impl DemoFrame<'_> {
-    fn is_cut(&self, who: Person, server: u8) -> bool {
-        self.run.scenario.is_cut && self.at >= DemoSettings::CUT && (who, server) == (Person::Ana, SERVERS - 1)
+    fn is_partitioned(&self, client: Client, server: u8) -> bool {
+        self.run.settings.is_partitioned
+            && self.at >= DemoSettings::PARTITION_AT
+            && (client, server) == (Client::Ana, SERVERS - 1)
     }
 
     fn links(&self) -> Html {
-        let all = [Person::Ana, Person::Ben].into_iter().flat_map(|who| (0..SERVERS).map(move |server| (who, server)));
-        let cable = |(who, server): (Person, u8)| {
-            let path = self.layout.link(who, server);
-            let key = format!("{who:?}{server}");
-            if !self.is_cut(who, server) {
+        let all =
+            [Client::Ana, Client::Ben].into_iter().flat_map(|client| (0..SERVERS).map(move |server| (client, server)));
+        let link = |(client, server): (Client, u8)| {
+            let path = self.layout.link(client, server);
+            let key = format!("{client:?}{server}");
+            if !self.is_partitioned(client, server) {
                 return html! { <path {key} class="cable" d={curve(path)} /> };
             }
-            let (from, to) = (bezier_point(path, BREAK), bezier_point(path, BREAK + 0.05));
-            let turn = (to.1 - from.1).atan2(to.0 - from.0) * 180.0 / PI - 28.0;
+            let (from, to) = (bezier_point(path, PARTITION_POSITION), bezier_point(path, PARTITION_POSITION + 0.05));
+            let angle = (to.1 - from.1).atan2(to.0 - from.0) * 180.0 / PI - 28.0;
             html! {
                 <g {key}>
                     <path class="cable" pathLength="100" stroke-dasharray="53 14 33" d={curve(path)} />
-                    { crack(from, self.layout.scale(), turn) }
+                    { crack(from, self.layout.scale(), angle) }
                 </g>
             }
         };
-        html! { <g>{ for all.map(cable) }</g> }
+        html! { <g>{ for all.map(link) }</g> }
     }
 
     /// Renders the scissors on the link that can be partitioned.
-    fn snip(&self, on_cut: Option<Callback<()>>) -> Html {
+    fn scissors(&self, on_cut: Option<Callback<()>>) -> Html {
         let Some(on_cut) = on_cut else { return Html::default() };
-        let at = bezier_point(self.layout.link(Person::Ana, SERVERS - 1), BREAK);
+        let at = bezier_point(self.layout.link(Client::Ana, SERVERS - 1), PARTITION_POSITION);
         html! {
             <g class="snip" transform={translate(at)} onclick={on_cut.reform(|_| ())}>
                 <circle r="19" />
@@ -116,19 +119,21 @@ impl DemoFrame<'_> {
     }
 
     fn message(&self, key: usize, hop: &Hop) -> Html {
-        let lost_at = hop.sent + Tick(((hop.arrives.0 - hop.sent.0) as f64 * BREAK) as u64);
-        let ends = if hop.is_lost { lost_at.max(DemoSettings::CUT) } else { hop.arrives };
+        let lost_at = hop.sent + Tick(((hop.arrives.0 - hop.sent.0) as f64 * PARTITION_POSITION) as u64);
+        let ends = if hop.is_lost { lost_at.max(DemoSettings::PARTITION_AT) } else { hop.arrives };
         if self.at < hop.sent || self.at > ends && !hop.is_lost {
             return Html::default();
         }
         let span = ends.0.saturating_sub(hop.sent.0).max(1) as f64;
-        let way = ((self.at.0 - hop.sent.0) as f64 / span).min(1.0) * if hop.is_lost { BREAK } else { 1.0 };
-        let is_back = matches!(hop.kind, MessageKind::Ack | MessageKind::Reply(_));
-        let path = self.layout.link(hop.who, hop.server);
-        let (mut x, mut y) = bezier_point(path, if is_back { 1.0 - way } else { way });
-        let inked = if is_back { format!("0 {} 101", 100.0 * (1.0 - way)) } else { format!("{} 101", 100.0 * way) };
-        let class = if hop.who == Person::Ana { "trail write" } else { "trail" };
-        let trail = html! { <path {class} pathLength="100" stroke-dasharray={inked} d={curve(path)} /> };
+        let progress =
+            ((self.at.0 - hop.sent.0) as f64 / span).min(1.0) * if hop.is_lost { PARTITION_POSITION } else { 1.0 };
+        let is_reply = matches!(hop.kind, MessageKind::Ack | MessageKind::Reply(_));
+        let path = self.layout.link(hop.client, hop.server);
+        let (mut x, mut y) = bezier_point(path, if is_reply { 1.0 - progress } else { progress });
+        let dashes =
+            if is_reply { format!("0 {} 101", 100.0 * (1.0 - progress)) } else { format!("{} 101", 100.0 * progress) };
+        let class = if hop.client == Client::Ana { "trail write" } else { "trail" };
+        let trail = html! { <path {class} pathLength="100" stroke-dasharray={dashes} d={curve(path)} /> };
         let size = 30.0 * self.layout.scale();
         if hop.is_lost && self.at > ends {
             // The message stays next to the partition, so that the cause remains visible.
@@ -160,42 +165,42 @@ impl DemoFrame<'_> {
 
     fn ana(&self) -> Html {
         let is_saved = self.run.acked_at.is_some_and(|saved| saved <= self.at);
-        let (mood, text) = if is_saved { (Expression::Good, "Saved") } else { (Expression::Calm, "Write") };
-        html! { <>{ self.person(Person::Ana, mood) }{ self.bubble(Person::Ana, mood, text, Some((2, true)), "") }</> }
+        let (expression, text) = if is_saved { (Expression::Good, "Saved") } else { (Expression::Calm, "Write") };
+        html! { <>{ self.person(Client::Ana, expression) }{ self.bubble(Client::Ana, expression, text, Some((2, true)), "") }</> }
     }
 
     fn ben(&self) -> Html {
-        let got = self.run.read_result.filter(|(got, _)| *got <= self.at);
-        let mood = match got {
+        let result = self.run.read_result.filter(|(result, _)| *result <= self.at);
+        let expression = match result {
             None => Expression::Calm,
             Some(_) if self.run.is_stale() => Expression::Bad,
             Some(_) => Expression::Good,
         };
-        let bubble = match got {
+        let bubble = match result {
             Some((_, value)) => {
-                let second = if mood == Expression::Bad { "should be 2" } else { "" };
-                self.bubble(Person::Ben, mood, "Got", Some((value, mood == Expression::Good)), second)
+                let second = if expression == Expression::Bad { "should be 2" } else { "" };
+                self.bubble(Client::Ben, expression, "Got", Some((value, expression == Expression::Good)), second)
             }
-            None if self.at >= self.run.read_at => self.bubble(Person::Ben, mood, "What is it?", None, ""),
+            None if self.at >= self.run.read_at => self.bubble(Client::Ben, expression, "What is it?", None, ""),
             None => Html::default(),
         };
-        html! { <>{ self.person(Person::Ben, mood) }{ bubble }</> }
+        html! { <>{ self.person(Client::Ben, expression) }{ bubble }</> }
     }
 
-    fn person(&self, who: Person, mood: Expression) -> Html {
-        let (x, y) = self.layout.person(who);
+    fn person(&self, client: Client, expression: Expression) -> Html {
+        let (x, y) = self.layout.person(client);
         let scale = self.layout.scale();
-        let (name, class, number) = match who {
-            Person::Ana => ("Ana", "ana", 0),
-            Person::Ben => ("Ben", "ben", 1),
+        let (name, class, number) = match client {
+            Client::Ana => ("Ana", "ana", 0),
+            Client::Ben => ("Ben", "ben", 1),
         };
         let is_wide = self.layout == Layout::Wide;
         let (name_x, name_y) = if is_wide { (x, y + 46.0 * scale + 24.0) } else { (x - 74.0, y + 10.0) };
-        let (port_x, port_y) = self.layout.port(who);
+        let (port_x, port_y) = self.layout.port(client);
         html! {
-            <g class={classes!("person", class, mood.class())}>
+            <g class={classes!("person", class, expression.class())}>
                 <g transform={format!("translate({x} {y}) scale({scale})")}>
-                    { face(number, mood) }
+                    { face(number, expression) }
                 </g>
                 <text x={name_x.to_string()} y={name_y.to_string()} font-size={if is_wide { "20" } else { "17" }}>
                     { name }
@@ -208,13 +213,13 @@ impl DemoFrame<'_> {
     /// Renders a speech bubble: text, an optional value, and a second line for an anomaly.
     fn bubble(
         &self,
-        who: Person,
-        mood: Expression,
+        client: Client,
+        expression: Expression,
         text: &'static str,
         value: Option<(i64, bool)>,
         second: &'static str,
     ) -> Html {
-        let ((left, top), (width, first)) = self.layout.bubble(who);
+        let ((left, top), (width, first)) = self.layout.bubble(client);
         let is_wide = self.layout == Layout::Wide;
         let (size, card_size) = if is_wide { (24.0, 38.0) } else { (18.0, 29.0) };
         let more = if second.is_empty() { 0.0 } else { size * 1.35 };
@@ -224,7 +229,7 @@ impl DemoFrame<'_> {
         let baseline = top + first / 2.0 + size * 0.35;
         let tail = match self.layout {
             Layout::Wide => {
-                let (x, bottom) = (self.layout.person(who).0, top + height);
+                let (x, bottom) = (self.layout.person(client).0, top + height);
                 format!("M{} {}L{x} {}L{} {}", x - 11.0, bottom - 1.0, bottom + 15.0, x + 11.0, bottom - 1.0)
             }
             Layout::Tall => {
@@ -234,7 +239,7 @@ impl DemoFrame<'_> {
         };
         let text_x = if value.is_some() { middle - card_size / 2.0 - 4.0 } else { middle };
         html! {
-            <g class={classes!("bubble", mood.class())}>
+            <g class={classes!("bubble", expression.class())}>
                 <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()}
                     rx="7" />
                 <path d={tail} />
@@ -264,9 +269,9 @@ fn card(at: Point, value: i64, is_newest: bool, size: f64) -> Html {
 }
 
 /// Renders the jagged line that marks a fault.
-fn crack((x, y): Point, scale: f64, turn: f64) -> Html {
+fn crack((x, y): Point, scale: f64, angle: f64) -> Html {
     html! {
-        <g class="crack" transform={format!("translate({x:.1} {y:.1}) rotate({turn:.0}) scale({scale})")}>
+        <g class="crack" transform={format!("translate({x:.1} {y:.1}) rotate({angle:.0}) scale({scale})")}>
             <path class="gap" d="M3-20-6-5 6 4-3 20" />
             <path d="M3-20-6-5 6 4-3 20" />
         </g>

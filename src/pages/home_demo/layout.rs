@@ -1,6 +1,6 @@
 //! Positions of the demo's clients, servers and links, in a wide layout and a tall one for phones.
 
-use super::scenario::{Person, SERVERS};
+use super::scenario::{Client, SERVERS};
 
 /// A point in SVG units.
 pub type Point = (f64, f64);
@@ -37,47 +37,47 @@ impl Layout {
         }
     }
 
-    pub fn person(self, who: Person) -> Point {
-        match (self, who) {
-            (Layout::Wide, Person::Ana) => (96.0, 286.0),
-            (Layout::Wide, Person::Ben) => (804.0, 286.0),
-            (Layout::Tall, Person::Ana) => (195.0, 46.0),
-            (Layout::Tall, Person::Ben) => (195.0, 376.0),
+    pub fn person(self, client: Client) -> Point {
+        match (self, client) {
+            (Layout::Wide, Client::Ana) => (96.0, 286.0),
+            (Layout::Wide, Client::Ben) => (804.0, 286.0),
+            (Layout::Tall, Client::Ana) => (195.0, 46.0),
+            (Layout::Tall, Client::Ben) => (195.0, 376.0),
         }
     }
 
     /// Returns the point at which a client's links begin.
-    pub fn port(self, who: Person) -> Point {
-        match (self, who) {
-            (Layout::Wide, Person::Ana) => (160.0, 286.0),
-            (Layout::Wide, Person::Ben) => (740.0, 286.0),
-            (Layout::Tall, Person::Ana) => (195.0, 95.0),
-            (Layout::Tall, Person::Ben) => (195.0, 328.0),
+    pub fn port(self, client: Client) -> Point {
+        match (self, client) {
+            (Layout::Wide, Client::Ana) => (160.0, 286.0),
+            (Layout::Wide, Client::Ben) => (740.0, 286.0),
+            (Layout::Tall, Client::Ana) => (195.0, 95.0),
+            (Layout::Tall, Client::Ben) => (195.0, 328.0),
         }
     }
 
     /// Returns the corner and size of a client's speech bubble.
-    pub fn bubble(self, who: Person) -> (Point, Point) {
-        match (self, who) {
-            (Layout::Wide, Person::Ana) => ((14.0, 158.0), (164.0, 62.0)),
-            (Layout::Wide, Person::Ben) => ((722.0, 158.0), (164.0, 62.0)),
-            (Layout::Tall, Person::Ana) => ((252.0, 18.0), (126.0, 50.0)),
-            (Layout::Tall, Person::Ben) => ((252.0, 350.0), (126.0, 50.0)),
+    pub fn bubble(self, client: Client) -> (Point, Point) {
+        match (self, client) {
+            (Layout::Wide, Client::Ana) => ((14.0, 158.0), (164.0, 62.0)),
+            (Layout::Wide, Client::Ben) => ((722.0, 158.0), (164.0, 62.0)),
+            (Layout::Tall, Client::Ana) => ((252.0, 18.0), (126.0, 50.0)),
+            (Layout::Tall, Client::Ben) => ((252.0, 350.0), (126.0, 50.0)),
         }
     }
 
     pub fn server(self, server: u8) -> Rect {
-        let place = f64::from(server) - f64::from(SERVERS - 1) / 2.0;
+        let offset = f64::from(server) - f64::from(SERVERS - 1) / 2.0;
         match self {
-            Layout::Wide => Rect { at: (450.0, 272.0 + 146.0 * place), size: (180.0, 106.0) },
-            Layout::Tall => Rect { at: (195.0 + 122.0 * place, 217.0), size: (104.0, 92.0) },
+            Layout::Wide => Rect { at: (450.0, 272.0 + 146.0 * offset), size: (180.0, 106.0) },
+            Layout::Tall => Rect { at: (195.0 + 122.0 * offset, 217.0), size: (104.0, 92.0) },
         }
     }
 
     /// Returns the link from a client to a server as a cubic Bézier curve.
-    pub fn link(self, who: Person, server: u8) -> [Point; 4] {
-        let (Rect { at: (x, y), size: (width, height) }, (port_x, port_y)) = (self.server(server), self.port(who));
-        let side = if who == Person::Ana { -0.5 } else { 0.5 };
+    pub fn link(self, client: Client, server: u8) -> [Point; 4] {
+        let (Rect { at: (x, y), size: (width, height) }, (port_x, port_y)) = (self.server(server), self.port(client));
+        let side = if client == Client::Ana { -0.5 } else { 0.5 };
         match self {
             Layout::Wide => {
                 let end = x + side * width;

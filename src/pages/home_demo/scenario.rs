@@ -20,14 +20,14 @@ const BEGIN: Tick = Tick(100_000);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DemoSettings {
     /// Whether the link between Ana and C is partitioned just after she writes.
-    pub is_cut: bool,
+    pub is_partitioned: bool,
     /// The read quorum.
     pub r: u8,
 }
 
 /// A client of the demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Person {
+pub enum Client {
     Ana,
     Ben,
 }
@@ -48,7 +48,7 @@ pub enum MessageKind {
 /// A message between a client and a server.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Hop {
-    pub who: Person,
+    pub client: Client,
     pub server: u8,
     pub kind: MessageKind,
     pub sent: Tick,
@@ -59,7 +59,7 @@ pub struct Hop {
 /// Everything that the demo displays.
 #[derive(Debug, Clone, PartialEq)]
 pub struct DemoRun {
-    pub scenario: DemoSettings,
+    pub settings: DemoSettings,
     pub hops: Vec<Hop>,
     /// Each server's values, with the time at which each was stored.
     stored: Vec<Vec<(Tick, i64)>>,
@@ -74,12 +74,12 @@ pub struct DemoRun {
 
 impl DemoSettings {
     /// When the link is partitioned.
-    pub const CUT: Tick = Tick(6_000);
+    pub const PARTITION_AT: Tick = Tick(6_000);
 
     fn steps(self) -> String {
-        let cut = if self.is_cut { "106 partition r3 | r2;" } else { "" };
+        let partition = if self.is_partitioned { "106 partition r3 | r2;" } else { "" };
         // Ben is close to C, so the others take longer to reply.
-        format!("0 write c0 r3 x=1;100 write c0 r3 x=2;{cut}150 slow r0 9;150 slow r1 5;150 read c1 r4 x")
+        format!("0 write c0 r3 x=1;100 write c0 r3 x=2;{partition}150 slow r0 9;150 slow r1 5;150 read c1 r4 x")
     }
 }
 
@@ -101,7 +101,7 @@ impl DemoRun {
 
     fn from_trace(scenario: DemoSettings, trace: &Trace<Leaderless>) -> DemoRun {
         let mut hops: Vec<Hop> = Vec::new();
-        let mut held: Vec<Vec<(Tick, i64)>> = vec![Vec::new(); SERVERS.into()];
+        let mut stored: Vec<Vec<(Tick, i64)>> = vec![Vec::new(); SERVERS.into()];
         for (journey, payload) in trace.journeys.iter().zip(&trace.parcels) {
             let (Endpoint::Replica(from), Endpoint::Replica(to), Payload::Peer(message)) =
                 (journey.from, journey.to, payload)
@@ -109,7 +109,7 @@ impl DemoRun {
                 continue;
             };
             let (coordinator, server) = if from < SERVERS { (to, from) } else { (from, to) };
-            let word = match message {
+            let kind = match message {
                 Message::Store { versions, .. } => MessageKind::Write(number(versions)),
                 Message::Stored { .. } => MessageKind::Ack,
                 Message::Fetch { .. } => MessageKind::Read,
@@ -117,33 +117,33 @@ impl DemoRun {
                 _ => continue,
             };
             let is_lost = matches!(journey.fate, DeliveryStatus::Cut | DeliveryStatus::Lost);
-            if let MessageKind::Write(value) = word
+            if let MessageKind::Write(value) = kind
                 && !is_lost
             {
-                held[usize::from(server)].push((since(journey.due), value));
+                stored[usize::from(server)].push((since(journey.due), value));
             }
             if journey.sent >= BEGIN {
-                let who = if coordinator == COORDINATORS[0] { Person::Ana } else { Person::Ben };
+                let who = if coordinator == COORDINATORS[0] { Client::Ana } else { Client::Ben };
                 let (sent, arrives) = (since(journey.sent), since(journey.due));
-                hops.push(Hop { who, server, kind: word, sent, arrives, is_lost });
+                hops.push(Hop { client: who, server, kind, sent, arrives, is_lost });
             }
         }
-        let ended = |place: usize| trace.operations.get(place).and_then(|operation| operation.returned).map(since);
-        let saved = ended(1).filter(|_| trace.operations[1].outcome.is_done());
-        let got = trace.operations.get(2).and_then(|read| match &read.outcome {
+        let ended = |index: usize| trace.operations.get(index).and_then(|operation| operation.returned).map(since);
+        let acked_at = ended(1).filter(|_| trace.operations[1].outcome.is_done());
+        let read_result = trace.operations.get(2).and_then(|read| match &read.outcome {
             Outcome::Done(seen) => Some((ended(2)?, Value::number(seen.first().map(|seen| &seen.value)))),
             _ => None,
         });
-        let asked = trace.operations.get(2).map_or(Tick::ZERO, |read| since(read.invoked));
+        let read_at = trace.operations.get(2).map_or(Tick::ZERO, |read| since(read.invoked));
         keep_read_quorum(&mut hops, scenario.r);
-        let end = got.map_or(asked, |(at, _)| at) + Tick(8_000);
-        DemoRun { scenario, hops, stored: held, acked_at: saved, read_at: asked, read_result: got, end }
+        let end = read_result.map_or(read_at, |(at, _)| at) + Tick(8_000);
+        DemoRun { settings: scenario, hops, stored, acked_at, read_at, read_result, end }
     }
 
     /// Returns a server's value at `at`.
     pub fn value(&self, server: u8, at: Tick) -> i64 {
-        let held = self.stored[usize::from(server)].iter().filter(|(from, _)| *from <= at);
-        held.map(|(_, value)| *value).max().unwrap_or_default()
+        let stored = self.stored[usize::from(server)].iter().filter(|(from, _)| *from <= at);
+        stored.map(|(_, value)| *value).max().unwrap_or_default()
     }
 
     /// Returns the newest value on any server at `at`.
@@ -162,7 +162,7 @@ impl DemoRun {
         let names = ["A", "B", "C"].iter().zip(0..);
         let servers = names.map(|(name, server)| format!("Server {name} holds {}.", self.value(server, at)));
         let mut sentence = servers.collect::<Vec<_>>().join(" ");
-        if self.scenario.is_cut && at >= DemoSettings::CUT {
+        if self.settings.is_partitioned && at >= DemoSettings::PARTITION_AT {
             sentence += " The cable between Ana and C is cut.";
         }
         if self.acked_at.is_some_and(|saved| saved <= at) {
@@ -192,17 +192,17 @@ fn keep_read_quorum(hops: &mut Vec<Hop>, r: u8) {
     }
     replies.truncate(r.into());
     let counted = |server| replies.iter().any(|(_, other)| *other == server);
-    hops.retain(|hop| hop.who == Person::Ana || counted(hop.server));
+    hops.retain(|hop| hop.client == Client::Ana || counted(hop.server));
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn check(is_cut: bool, r: u8, got: i64, is_stale: bool) {
-        let plan = DemoRun::simulate(DemoSettings { is_cut, r });
-        assert_eq!((plan.read_result.map(|(_, value)| value), plan.is_stale()), (Some(got), is_stale), "{plan:#?}");
-        assert!(plan.acked_at.is_some_and(|at| at < plan.read_at), "two of three have confirmed before Ben asks");
+    fn check(is_partitioned: bool, r: u8, expected: i64, is_stale: bool) {
+        let run = DemoRun::simulate(DemoSettings { is_partitioned, r });
+        assert_eq!((run.read_result.map(|(_, value)| value), run.is_stale()), (Some(expected), is_stale), "{run:#?}");
+        assert!(run.acked_at.is_some_and(|at| at < run.read_at), "the write is acknowledged before the read starts");
     }
 
     #[test]
@@ -214,9 +214,9 @@ mod tests {
 
     #[test]
     fn the_partition_begins_while_the_write_is_in_flight() {
-        let plan = DemoRun::simulate(DemoSettings { is_cut: true, r: 1 });
-        let lost: Vec<&Hop> = plan.hops.iter().filter(|hop| hop.is_lost).collect();
+        let run = DemoRun::simulate(DemoSettings { is_partitioned: true, r: 1 });
+        let lost: Vec<&Hop> = run.hops.iter().filter(|hop| hop.is_lost).collect();
         assert!(matches!(lost[..], [Hop { server: 2, kind: MessageKind::Write(2), .. }]), "{lost:?}");
-        assert!(lost[0].sent < DemoSettings::CUT && DemoSettings::CUT < lost[0].arrives);
+        assert!(lost[0].sent < DemoSettings::PARTITION_AT && DemoSettings::PARTITION_AT < lost[0].arrives);
     }
 }

@@ -1,4 +1,4 @@
-//! The home page demo: the visitor cuts a network link and sees a stale read. Each of its three steps is a simulator
+//! The home page demo: the visitor partitions the network and sees a stale read. Each of its three steps is a simulator
 //! run.
 
 use std::rc::Rc;
@@ -20,7 +20,7 @@ const READ_LEAD_IN: Tick = Tick(2_000);
 enum Step {
     /// Paused with Ana's write in flight and all links up.
     Connected,
-    /// The link to C is cut, and Ben reads from one replica.
+    /// Ana is partitioned from C, and Ben reads from one replica.
     Partitioned,
     /// Ben reads from two replicas.
     QuorumRead,
@@ -28,7 +28,7 @@ enum Step {
 
 impl Step {
     fn scenario(self) -> DemoSettings {
-        DemoSettings { is_cut: self != Step::Connected, r: if self == Step::QuorumRead { 2 } else { 1 } }
+        DemoSettings { is_partitioned: self != Step::Connected, r: if self == Step::QuorumRead { 2 } else { 1 } }
     }
 
     /// Returns the captions before and after Ben's read completes. A test checks them against the runs.
@@ -52,21 +52,21 @@ impl Step {
 pub fn HomeDemo() -> Html {
     let step = use_state(|| Step::Connected);
     let run = use_memo(*step, |step| DemoRun::simulate(step.scenario()));
-    let time = use_tween(DemoSettings::CUT);
-    let go = |to: Step| {
+    let time = use_tween(DemoSettings::PARTITION_AT);
+    let go_to = |to: Step| {
         let (step, time) = (step.clone(), time.clone());
         Callback::from(move |()| {
             let run = DemoRun::simulate(to.scenario());
             step.set(to);
             match to {
-                Step::Connected => time.pause_at(DemoSettings::CUT),
-                Step::Partitioned => time.play(DemoSettings::CUT, run.end),
+                Step::Connected => time.pause_at(DemoSettings::PARTITION_AT),
+                Step::Partitioned => time.play(DemoSettings::PARTITION_AT, run.end),
                 Step::QuorumRead => time.play(Tick(run.read_at.0.saturating_sub(READ_LEAD_IN.0)), run.end),
             }
         })
     };
     let button = |label: &'static str, to: Step| {
-        let onclick = go(to).reform(|_: MouseEvent| ());
+        let onclick = go_to(to).reform(|_: MouseEvent| ());
         html! { <button type="button" class="button primary" {onclick}>{ label }</button> }
     };
     let next = match *step {
@@ -79,8 +79,8 @@ pub fn HomeDemo() -> Html {
     };
     let has_answer = *step != Step::Connected && run.read_result.is_some_and(|(at, _)| at <= time.at);
     let caption = step.captions()[usize::from(has_answer)];
-    let on_restart = go(Step::Connected).reform(|_: MouseEvent| ());
-    let on_cut = (*step == Step::Connected).then(|| go(Step::Partitioned));
+    let on_restart = go_to(Step::Connected).reform(|_: MouseEvent| ());
+    let on_cut = (*step == Step::Connected).then(|| go_to(Step::Partitioned));
     html! {
         <section class="first-break">
             <h1 tabindex="-1"><span>{ "Ana writes 2." }</span>{ " What will Ben read?" }</h1>

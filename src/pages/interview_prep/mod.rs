@@ -49,10 +49,10 @@ pub fn InterviewPrep(props: &InterviewPrepProps) -> Html {
     let questions = Questions { cards: &props.texts.cards, interview: &props.texts.interview_questions };
     let site = use_site();
     let session = use_state(|| PrepSession::new(questions.len(), ""));
-    let mut fields = QueryParams::parse(&site.location.query);
-    let (card, page) = (fields.take_text("card"), fields.take_text("page"));
+    let mut params = QueryParams::parse(&site.location.query);
+    let (card, page) = (params.take_text("card"), params.take_text("page"));
     {
-        let (session, go) = (session.setter(), site.push_in_page.clone());
+        let (session, navigate) = (session.setter(), site.push_in_page.clone());
         use_effect_with(card, move |card| {
             let restored = PrepSession::new(questions.len(), &storage::read_session(KEY).unwrap_or_default());
             let Some(id) = card else { return session.set(restored) };
@@ -60,7 +60,7 @@ pub fn InterviewPrep(props: &InterviewPrepProps) -> Html {
                 session.set(restored.at_question(at));
             } else if let Some(topic) = content::topic_of_card(id) {
                 // A question from an earlier release still exists as a card.
-                go.emit(Location { route: Route::TopicCards(topic), query: card_query(id) });
+                navigate.emit(Location { route: Route::TopicCards(topic), query: card_query(id) });
             }
         });
     }

@@ -132,13 +132,13 @@ pub fn QuestionView(props: &QuestionProps) -> Html {
         Phase::Speak => "turn says",
         Phase::Compare => "turn says ours",
     };
-    let asks = html! {
+    let interviewer_question = html! {
         <>
             <p class="meta">{ "The interviewer asks" }</p>
             <p class="asks">{ format!("“{}”", interview.question) }</p>
         </>
     };
-    let after = match phase {
+    let phase_view = match phase {
         Phase::Predict => html! {},
         Phase::Watch => {
             let skip = on_answer.reform(|_: MouseEvent| ());
@@ -155,7 +155,7 @@ pub fn QuestionView(props: &QuestionProps) -> Html {
                 <>
                     { explanation(&state) }
                     <div class="speak">
-                        { asks }
+                        { interviewer_question }
                         <p class="meta">
                             { if *is_time_up { "Done? Compare it with ours." } else { "Say it aloud. Take 30 seconds." } }
                         </p>
@@ -171,7 +171,7 @@ pub fn QuestionView(props: &QuestionProps) -> Html {
             let (for_yes, for_no) = (state.clone(), state.clone());
             html! {
                 <div class="speak">
-                    { asks }
+                    { interviewer_question }
                     <p class="ours">{ rich_text(&interview.model_answer) }</p>
                     <p class="meta">{ "Did you say what is underlined?" }</p>
                     <p class="actions">
@@ -193,7 +193,7 @@ pub fn QuestionView(props: &QuestionProps) -> Html {
                 if is_full {
                     { choice_list(&state) }
                 }
-                <div class="after" aria-live="polite">{ after }</div>
+                <div class="after" aria-live="polite">{ phase_view }</div>
             </section>
             <RunView {card} {interview} {stage} {on_answer} />
         </div>
@@ -203,7 +203,7 @@ pub fn QuestionView(props: &QuestionProps) -> Html {
 /// Renders the choices. After the run, only the correct and the chosen one remain.
 fn choice_list(state: &QuestionState) -> Html {
     let is_over = matches!(*state.phase, Phase::Speak | Phase::Compare);
-    let one = |(at, choice): (usize, &usize)| {
+    let choice_item = |(at, choice): (usize, &usize)| {
         let (is_right, is_chosen) = (is_over && *choice == 0, *state.chosen == Some(at));
         let for_guess = state.clone();
         let onclick = Callback::from(move |_: MouseEvent| for_guess.predict(at));
@@ -220,7 +220,7 @@ fn choice_list(state: &QuestionState) -> Html {
             </li>
         }
     };
-    html! { <ul class="offers" aria-label="Choices">{ for state.order.iter().enumerate().map(one) }</ul> }
+    html! { <ul class="offers" aria-label="Choices">{ for state.order.iter().enumerate().map(choice_item) }</ul> }
 }
 
 /// Renders whether the prediction was right, and the explanation.

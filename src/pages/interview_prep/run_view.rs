@@ -35,8 +35,10 @@ pub struct RunViewProps {
 #[component]
 pub fn RunView(props: &RunViewProps) -> Html {
     let RunViewProps { card, interview, stage, .. } = *props;
-    let CardKind::Predict(predict) = &card.kind else { unreachable!("the build step checks that each predicts a run") };
-    let lazy_view = labs::static_view(&predict.lab).expect("the build step checks the labs that cards name");
+    let CardKind::Predict(predict) = &card.kind else {
+        unreachable!("the content build checks that interview cards are predictions")
+    };
+    let lazy_view = labs::static_view(&predict.lab).expect("the content build validates lab ids");
     let render = use_lazy_prerendered(lazy_view);
     use_effect_with(&predict.lab, |lab| drop(loader::load_stylesheet(lab)));
     let [from, ask, until] = interview.moments_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
@@ -66,7 +68,7 @@ pub fn RunView(props: &RunViewProps) -> Html {
         _ => format!("{}&at={}", predict.scenario, time.at.compact()),
     };
     let viewport = Viewport { is_narrow: true, is_low: false };
-    let picture = match render {
+    let visualisation = match render {
         _ if stage == RunStage::Question && until == Tick::ZERO && interview.before.is_empty() => {
             html! { <p class="waiting">{ "Guess first. Then look." }</p> }
         }
@@ -79,7 +81,7 @@ pub fn RunView(props: &RunViewProps) -> Html {
     };
     html! {
         <section class="run squared" aria-label="The run">
-            { picture }
+            { visualisation }
             <button type="button" class="plain" hidden={stage != RunStage::Answer || until == Tick::ZERO} onclick={on_replay}>
                 { "Watch again" }
             </button>

@@ -43,7 +43,7 @@ impl QuestionResult {
 impl PrepSession {
     /// Restores a session of `n` questions from `saved`, resuming the first round at the first unanswered question.
     pub fn new(n: usize, saved: &str) -> PrepSession {
-        let mark = |letter: Option<char>| match letter {
+        let mark = |c: Option<char>| match c {
             Some('y') => Some(true),
             Some('n') => Some(false),
             _ => None,
@@ -61,13 +61,15 @@ impl PrepSession {
 
     /// Serialises the results for sessionStorage, with two characters per question.
     pub fn to_text(&self) -> String {
-        let letter = |mark: Option<bool>| match mark {
+        let to_char = |mark: Option<bool>| match mark {
             Some(true) => 'y',
             Some(false) => 'n',
             None => '-',
         };
-        let pairs =
-            self.results.iter().map(|result| format!("{}{}", letter(result.is_predicted), letter(result.is_recalled)));
+        let pairs = self
+            .results
+            .iter()
+            .map(|result| format!("{}{}", to_char(result.is_predicted), to_char(result.is_recalled)));
         pairs.collect::<Vec<_>>().join(" ")
     }
 

@@ -1,8 +1,7 @@
 //! Run file player: replays a run that the user's Rust program recorded with `faultline-model`.
 //!
 //! The user opens the file here, or `faultline play FILE` serves it to this page. The file contains the whole run
-//! ([`RecordedRun`](faultline_model::recorded::RecordedRun)), so the page needs no knowledge of the protocol. Nothing
-//! is uploaded.
+//! ([`RecordedRun`]), so the page needs no knowledge of the protocol. Nothing is uploaded.
 
 use std::rc::Rc;
 
@@ -34,7 +33,7 @@ const EXAMPLE: &str = include_str!("example.run");
 const BYTES_MAX: f64 = 20_000_000.0;
 
 /// Code sample that shows how to record a run.
-const RECORDING_SAMPLE: &str = "let recorded = Recorded::of(&my_cluster, &setup);
+const RECORDING_SAMPLE: &str = "let recorded = RecordedRun::record(&my_cluster, &setup);
 std::fs::write(\"my.run\", recorded.to_text())?;";
 
 /// The run being displayed.
@@ -86,9 +85,9 @@ async fn fetch_run(url: String) -> Result<OpenedRun, String> {
 pub fn PlayPage() -> Html {
     let (site, viewport) = (use_site(), use_viewport());
     let parsed_query = use_memo(site.navigation_id, |_| {
-        let mut fields = QueryParams::parse(&site.location.query);
-        let is_served = fields.take_text(CLI_RUN[0]).is_some();
-        (is_served, fields.finish(&CLI_RUN[..1]))
+        let mut params = QueryParams::parse(&site.location.query);
+        let is_served = params.take_text(CLI_RUN[0]).is_some();
+        (is_served, params.finish(&CLI_RUN[..1]))
     });
     let run = use_state(OpenedRun::example);
     let at = use_state(|| run.last_answer());
@@ -137,10 +136,10 @@ pub fn PlayPage() -> Html {
             open.emit((file.name(), file.into()));
         }
     });
-    let on_over = Callback::from(|event: DragEvent| event.prevent_default());
+    let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
     let stored: Vec<Vec<String>> =
         (0..run.run.n_replicas()).map(|replica| run.run.stored_at(replica, playhead.at).to_vec()).collect();
-    let picture = ClusterView {
+    let view = ClusterView {
         index: &run.trace_index,
         styles: &[],
         holdings: &stored,
@@ -150,7 +149,7 @@ pub fn PlayPage() -> Html {
         label: "The servers of the run",
     };
     html! {
-        <div class="page simulated" ondragover={on_over} ondrop={on_drop}>
+        <div class="page simulated" ondragover={on_drag_over} ondrop={on_drop}>
             <h1 tabindex="-1">{ Route::Play.title() }</h1>
             <p class="lead">
                 { "Write a protocol in Rust, record a run of it, and watch here what each server did. The file stays in this \
@@ -165,7 +164,7 @@ pub fn PlayPage() -> Html {
             </p>
             { if error_text.is_empty() { placeholder() } else { error_message((*error_text).clone()) } }
             <h2>{ dynamic_text(format!("What happens in {}", run.name)) }</h2>
-            { cluster(&picture, &playhead, &ClusterControls::default()) }
+            { cluster(&view, &playhead, &ClusterControls::default()) }
             { caption(&playhead, &run.trace_index) }
             { playback_controls(&playhead, std::slice::from_ref(&run.trace_index)) }
             { verdicts(&run.run) }

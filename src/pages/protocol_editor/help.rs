@@ -12,11 +12,11 @@ pub fn reset_buttons(params: &EditorParams, saved: &SavedProgram, replace: &Call
     let starter = params.task.starter().to_owned();
     let is_edited = params.program != starter;
     let on_reset = replace.reform(move |_: MouseEvent| starter.clone());
-    let before = saved.previous.clone().filter(|before| *before != params.program);
+    let previous = saved.previous.clone().filter(|previous| *previous != params.program);
     html! {
         <>
             if is_edited { { button(strings::RESET_PROGRAM, on_reset) } } else { { placeholder() } }
-            { for before.map(|before| button(strings::RESTORE, replace.reform(move |_: MouseEvent| before.clone()))) }
+            { for previous.map(|previous| button(strings::RESTORE, replace.reform(move |_: MouseEvent| previous.clone()))) }
         </>
     }
 }

@@ -70,7 +70,7 @@ pub fn history_table(transcript: &Transcript, playhead: &Playhead) -> Html {
 }
 
 fn button(cell: &HistoryCell, playhead: &Playhead) -> Html {
-    let HistoryCell { at, status, value, label: word, sentence, .. } = cell;
+    let HistoryCell { at, status, value, label: status_label, sentence, .. } = cell;
     let class = match status {
         OpStatus::Ok => "fine",
         OpStatus::Failed => "none",
@@ -82,11 +82,11 @@ fn button(cell: &HistoryCell, playhead: &Playhead) -> Html {
         Callback::from(move |_: MouseEvent| playhead.seek(at))
     };
     // Start with the visible text, because voice control users say what they see.
-    let visible_text = [value.as_str(), word].join(" ");
+    let visible_text = [value.as_str(), status_label].join(" ");
     let label = format!("{}: {sentence} {}", visible_text.trim(), strings::SHOW_MOMENT);
     html! {
         <button type="button" {class} aria-label={label} aria-current={is_current} {onclick}>
-            <b>{ dynamic_text(value.clone()) }</b>{ " " }<small>{ dynamic_text(word.clone()) }</small>
+            <b>{ dynamic_text(value.clone()) }</b>{ " " }<small>{ dynamic_text(status_label.clone()) }</small>
         </button>
     }
 }
@@ -101,9 +101,9 @@ fn history_cells(transcript: &Transcript, now: Tick) -> Vec<HistoryCell> {
         operation_cell(operation, anomaly.is_some_and(|(_, at)| (*at).min(end) <= now), is_counter, end)
     });
     let faults = transcript.steps().iter().filter_map(|step| {
-        let (word, sentence) = describe_fault(&step.deed)?;
+        let (label, sentence) = describe_fault(&step.deed)?;
         let at = step.at.min(end);
-        Some(HistoryCell { at, row: N_CLIENTS, status: OpStatus::Ok, value: String::new(), label: word, sentence })
+        Some(HistoryCell { at, row: N_CLIENTS, status: OpStatus::Ok, value: String::new(), label, sentence })
     });
     let mut cells: Vec<HistoryCell> = operations.chain(faults).collect();
     cells.sort_by_key(|cell| cell.at);
@@ -123,7 +123,7 @@ fn operation_cell(operation: &Operation, is_anomaly: bool, is_counter: bool, end
         _ => seen(),
     };
     let is_done = matches!(outcome, Outcome::Done(_));
-    let (status, word, sentence) = match (action.is_write(), is_done) {
+    let (status, label, sentence) = match (action.is_write(), is_done) {
         (true, true) if is_anomaly => {
             (OpStatus::Anomaly, "gone", format!("{client_name}’s {value} was saved, and is gone."))
         }
@@ -144,7 +144,7 @@ fn operation_cell(operation: &Operation, is_anomaly: bool, is_counter: bool, end
         (false, false) => (OpStatus::Failed, "no answer", format!("{client_name} gets no answer.")),
     };
     let value = if !is_done && !action.is_write() { "✕".to_owned() } else { value };
-    HistoryCell { at: returned.unwrap_or(end).min(end), row: *client, status, value, label: word.to_owned(), sentence }
+    HistoryCell { at: returned.unwrap_or(end).min(end), row: *client, status, value, label: label.to_owned(), sentence }
 }
 
 /// Describes a fault as a label and a sentence. Returns `None` for client requests.
@@ -176,9 +176,9 @@ mod tests {
     /// Asserts that the table has the `expected` cells at time `at`, when a challenge's starter program runs its known
     /// counterexample.
     fn check(challenge: &str, at: Tick, expected: &[(OpStatus, &str)]) {
-        let challenge = by_name(challenge).expect("a challenge");
+        let challenge = by_name(challenge).expect("the challenge exists");
         let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 0 };
-        let cluster = challenge.servers(challenge.starter).expect("a program");
+        let cluster = challenge.servers(challenge.starter).expect("the starter program parses");
         let cells = history_cells(&Transcript::record(challenge, &cluster, &scenario), at);
         for (status, sentence) in expected {
             let is_present = cells.iter().any(|cell| cell.status == *status && cell.sentence == *sentence);

@@ -178,13 +178,13 @@ pub fn ProtocolEditorPage() -> Html {
         let (params, saved, change) = (params.clone(), saved.clone(), change.clone());
         Callback::from(move |program: String| {
             let task = &params.task;
-            let is_own =
+            let is_user_written =
                 ![task.starter(), task.challenge.solution, program.as_str()].contains(&params.program.as_str());
-            let before = if is_own { Some(params.program.clone()) } else { saved.previous.clone() };
+            let previous = if is_user_written { Some(params.program.clone()) } else { saved.previous.clone() };
             // The textarea fires its own input event, whose handler does not know about the backup. So save last.
             editor::replace_text(&program);
             change.emit(program.clone());
-            save(SavedProgram { program: Some(program), previous: before, ..(*saved).clone() });
+            save(SavedProgram { program: Some(program), previous, ..(*saved).clone() });
         })
     };
     let on_steps = {
@@ -206,18 +206,18 @@ pub fn ProtocolEditorPage() -> Html {
             let (setter, params, on_run) = (search.setter(), params.clone(), on_run.clone());
             let request =
                 encode_request(&params.task.challenge, &params.program, &Request::Search(params.task.run.clone()));
-            let on_answer = Callback::from(move |answer: Option<Response>| match answer {
+            let on_response = Callback::from(move |response: Option<Response>| match response {
                 Some(Response::Running(permille)) => setter.set(SearchState::Running(permille)),
                 Some(Response::SearchDone(result)) => {
-                    if let Some(find) = &result.found {
+                    if let Some(counterexample) = &result.found {
                         on_run.emit(());
-                        params.set(EditorParams { scenario: find.scenario.clone(), ..(*params).clone() });
+                        params.set(EditorParams { scenario: counterexample.scenario.clone(), ..(*params).clone() });
                     }
                     setter.set(SearchState::Finished(result.into()));
                 }
                 _ => setter.set(SearchState::Idle),
             });
-            worker.request(&request, true, on_answer);
+            worker.request(&request, true, on_response);
         })
     };
     let on_reset = {
@@ -330,9 +330,9 @@ fn use_run(
         let is_typing = before.as_ref().is_some_and(|before| before.scenario == params.scenario);
         let is_new = before.is_none_or(|before| before.task != params.task);
         let request = encode_request(&params.task.challenge, &params.program, &Request::Play(params.scenario.clone()));
-        let on_answer = Callback::from(move |answer: Option<Response>| {
-            worker_state.is_available.set(answer.is_some());
-            match answer {
+        let on_response = Callback::from(move |response: Option<Response>| {
+            worker_state.is_available.set(response.is_some());
+            match response {
                 Some(Response::Run(transcript)) => {
                     if is_new {
                         at.set(transcript.last_answer());
@@ -344,8 +344,8 @@ fn use_run(
                 _ => {}
             }
         });
-        let ask = move || worker.request(&request, false, on_answer);
-        let timer = Timeout::new(if is_typing { DEBOUNCE_MS } else { 0 }, ask);
+        let send = move || worker.request(&request, false, on_response);
+        let timer = Timeout::new(if is_typing { DEBOUNCE_MS } else { 0 }, send);
         move || drop(timer)
     });
 }

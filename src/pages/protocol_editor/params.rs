@@ -113,21 +113,21 @@ impl EditorParams {
 
     /// Parses a query. Invalid values become warnings.
     pub fn from_query(query: &str) -> (EditorParams, Vec<QueryWarning>) {
-        let mut fields = QueryParams::parse(query);
-        let task = read_task(&mut fields);
+        let mut query_params = QueryParams::parse(query);
+        let task = read_task(&mut query_params);
         let mut params = EditorParams::new(task);
-        if let Some(program) = program(&mut fields, "p") {
+        if let Some(program) = program(&mut query_params, "p") {
             params.program = program;
         }
-        params.scenario.seed = fields.take("seed", 0, |text| {
+        params.scenario.seed = query_params.take("seed", 0, |text| {
             text.parse::<u32>()
                 .map(u64::from)
                 .map_err(|_| format!("a seed is a whole number such as 7, not `{}`", truncate(text)))
         });
-        if let Some(steps) = steps(&mut fields, "do") {
+        if let Some(steps) = steps(&mut query_params, "do") {
             params.scenario.steps = steps;
         }
-        (params, fields.finish(&KEYS))
+        (params, query_params.finish(&KEYS))
     }
 
     /// Serialises the parameters, omitting defaults.
@@ -148,15 +148,15 @@ impl EditorParams {
     }
 }
 
-fn read_task(fields: &mut QueryParams) -> Task {
+fn read_task(query_params: &mut QueryParams) -> Task {
     let unknown = |name: &str| format!("there is no challenge `{name}`; this is the first one");
-    let from_element = fields.take_known(ELEMENT_KEY, by_name, unknown);
-    let chosen = fields.take_known(KEYS[0], by_name, unknown).or(from_element);
+    let from_element = query_params.take_known(ELEMENT_KEY, by_name, unknown);
+    let chosen = query_params.take_known(KEYS[0], by_name, unknown).or(from_element);
     let mut task = Task::new(chosen.unwrap_or(&CHALLENGES[0]));
-    let question = fields.take_text("say").filter(|question| !question.trim().is_empty());
+    let question = query_params.take_text("say").filter(|question| !question.trim().is_empty());
     task.question = question.map(|question| question.chars().take(QUESTION_MAX).collect());
-    task.starter = program(fields, "starter").filter(|starter| *starter != task.challenge.starter);
-    if let Some(slug) = fields.take_text("promise") {
+    task.starter = program(query_params, "starter").filter(|starter| *starter != task.challenge.starter);
+    if let Some(slug) = query_params.take_text("promise") {
         let is_supported = |guarantee| task.challenge.supports_guarantee(guarantee);
         match GUARANTEES.iter().find(|(known, guarantee, _)| *known == slug && is_supported(*guarantee)) {
             Some((_, guarantee, _)) => task.challenge = task.challenge.with_guarantee(*guarantee),
@@ -167,33 +167,34 @@ fn read_task(fields: &mut QueryParams) -> Task {
                     .map(|(slug, ..)| *slug)
                     .collect();
                 let (slug, known) = (truncate(&slug), known.join(", "));
-                fields.warn("promise", format!("this challenge cannot be judged by `{slug}`; it can be by {known}"));
+                query_params
+                    .warn("promise", format!("this challenge cannot be judged by `{slug}`; it can be by {known}"));
             }
         }
     }
-    task.run = steps(fields, "run").unwrap_or_default();
+    task.run = steps(query_params, "run").unwrap_or_default();
     task
 }
 
 /// Consumes a program parameter. One that is too long is ignored with a warning.
-fn program(fields: &mut QueryParams, key: &str) -> Option<String> {
-    let program = fields.take_text(key)?;
+fn program(query_params: &mut QueryParams, key: &str) -> Option<String> {
+    let program = query_params.take_text(key)?;
     if program.len() > LENGTH_MAX {
-        fields.warn(key, format!("the program is longer than {LENGTH_MAX} letters; used the first one instead"));
+        query_params.warn(key, format!("the program is longer than {LENGTH_MAX} letters; used the first one instead"));
         return None;
     }
     Some(program)
 }
 
 /// Consumes a list of steps. Invalid steps are dropped with a warning.
-fn steps(fields: &mut QueryParams, key: &str) -> Option<Vec<Step>> {
-    let text = fields.take_text(key)?;
+fn steps(query_params: &mut QueryParams, key: &str) -> Option<Vec<Step>> {
+    let text = query_params.take_text(key)?;
     let (mut steps, bad) = parse_steps(&text);
-    bad.iter().for_each(|bad| fields.warn(key, step_error_message(bad)));
+    bad.iter().for_each(|bad| query_params.warn(key, step_error_message(bad)));
     steps.retain(|step| {
         let exists = step.unknown_replica(N_SERVERS).is_none();
         if !exists {
-            fields.warn(key, format!("`{step}` names a server that is not there; ignored"));
+            query_params.warn(key, format!("`{step}` names a server that is not there; ignored"));
         }
         exists
     });

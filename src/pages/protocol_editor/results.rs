@@ -39,13 +39,15 @@ impl Results<'_> {
     /// Renders the three checks and the next step.
     pub fn view(&self) -> Html {
         let Results { task, transcript, .. } = self;
-        let unanswered =
-            transcript.happy_path_failure.as_deref().map(|unanswered| strings::failure_message(0, unanswered));
+        let liveness_failure = transcript
+            .happy_path_failure
+            .as_deref()
+            .map(|liveness_failure| strings::failure_message(0, liveness_failure));
         let violation = transcript.failure.as_ref().map(|(line, text)| strings::failure_message(*line, text));
         html! {
             <section class="results" aria-label={strings::RESULTS}>
                 <ul>
-                    { check_item(strings::ANSWERS, Some(unanswered.is_none()), unanswered.unwrap_or_default()) }
+                    { check_item(strings::ANSWERS, Some(liveness_failure.is_none()), liveness_failure.unwrap_or_default()) }
                     { check_item(task.challenge.goal, Some(violation.is_none()), violation.unwrap_or_default()) }
                     { check_item(strings::SEARCHED, self.search_passed(), String::new()) }
                 </ul>
@@ -138,8 +140,8 @@ pub fn challenge_nav(task: &Task, saved_programs: &[SavedProgram]) -> Html {
         let current = is_current(challenge.name).then_some("step");
         let saved = saved_programs.get(index);
         let is_solved = saved.is_some_and(|saved| saved.is_solved);
-        let is_begun = saved.is_some_and(|saved| saved.program.as_deref().is_some_and(|it| it != challenge.starter));
-        let (class, mark, progress) = match (is_solved, is_begun) {
+        let is_started = saved.is_some_and(|saved| saved.program.as_deref().is_some_and(|it| it != challenge.starter));
+        let (class, mark, progress) = match (is_solved, is_started) {
             (true, _) => ("done", "✓".to_owned(), strings::SOLVED),
             (false, true) => ("begun", (index + 1).to_string(), strings::BEGUN),
             _ => ("open", (index + 1).to_string(), ""),

@@ -69,7 +69,7 @@ impl RunView<'_> {
         let stored_at =
             |server: u8| transcript.state_at(server, playhead.at).map(|state| state.card.clone()).unwrap_or_default();
         let holdings: Vec<Vec<String>> = (0..transcript.n_replicas()).map(stored_at).collect();
-        let picture = ClusterView {
+        let view = ClusterView {
             index: trace_index,
             styles: KINDS,
             holdings: &holdings,
@@ -82,17 +82,17 @@ impl RunView<'_> {
         let on_action = self.on_action();
         let menu = match (controls.partition(), controls.selected()) {
             (None, None) => placeholder(),
-            (cut, chosen) => {
+            (partition, selected) => {
                 // Keep the menu out of the way while the user draws a partition.
-                let chosen = chosen.filter(|_| cut.is_none());
-                let place = chosen.map(|chosen| selection_position(&picture, chosen, playhead.at));
-                let offers = MenuOptions { operations: &client_ops(&self.challenge), slow: SLOW, skew_us: None };
-                html! { <Menu {controls} position={place}>{ action_controls(trace_index, playhead, &self.controls(), &offers, &on_action) }</Menu> }
+                let selected = selected.filter(|_| partition.is_none());
+                let position = selected.map(|selected| selection_position(&view, selected, playhead.at));
+                let options = MenuOptions { operations: &client_ops(&self.challenge), slow: SLOW, skew_us: None };
+                html! { <Menu {controls} {position}>{ action_controls(trace_index, playhead, &self.controls(), &options, &on_action) }</Menu> }
             }
         };
         html! {
             <section class="stage" aria-label={strings::RUN_VIEW}>
-                <div class="with-menu">{ cluster(&picture, playhead, &self.controls()) }{ menu }</div>
+                <div class="with-menu">{ cluster(&view, playhead, &self.controls()) }{ menu }</div>
                 { caption(playhead, trace_index) }
                 { history_table(transcript, playhead) }
                 <div class="under-picture">
@@ -143,12 +143,12 @@ impl RunView<'_> {
         if transcript.failure.is_none() {
             return placeholder();
         }
-        let late = transcript.steps().iter().filter_map(|step| match &step.deed {
+        let delayed = transcript.steps().iter().filter_map(|step| match &step.deed {
             Action::Hold(HoldTarget::Message(message)) => transcript.journeys().get(message.0 as usize),
             _ => None,
         });
-        let late: Vec<(Endpoint, Endpoint)> = late.map(|record| (record.from, record.to)).collect();
-        let lines = run_sentences(transcript.steps(), transcript.operations(), &late);
+        let delayed: Vec<(Endpoint, Endpoint)> = delayed.map(|record| (record.from, record.to)).collect();
+        let lines = run_sentences(transcript.steps(), transcript.operations(), &delayed);
         html! {
             <section aria-label={strings::NARRATION}>
                 <ol>{ for lines.into_iter().map(|line| html! { <li>{ dynamic_text(line) }</li> }) }</ol>
@@ -181,10 +181,10 @@ impl RunView<'_> {
 
 /// Returns the client operations available in a challenge.
 fn client_ops(challenge: &Challenge) -> Vec<ClientOpButton> {
-    let offer = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
+    let op_button = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
     if challenge.has_likes() {
-        let like = offer(strings::LIKE, "likes", Some(Command::Increment(1)));
-        return vec![like, offer(strings::READ, "likes", Some(Command::Read))];
+        let like = op_button(strings::LIKE, "likes", Some(Command::Increment(1)));
+        return vec![like, op_button(strings::READ, "likes", Some(Command::Read))];
     }
-    vec![offer(strings::WRITE, "x", None), offer(strings::READ, "x", Some(Command::Read))]
+    vec![op_button(strings::WRITE, "x", None), op_button(strings::READ, "x", Some(Command::Read))]
 }

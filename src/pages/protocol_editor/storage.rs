@@ -107,8 +107,8 @@ mod tests {
     use super::*;
     use crate::study::progress::fault_tests::FakeStorage;
 
-    fn saved(program: &str, before: Option<&str>, is_solved: bool) -> SavedProgram {
-        SavedProgram { program: Some(program.to_owned()), previous: before.map(str::to_owned), is_solved }
+    fn saved(program: &str, previous: Option<&str>, is_solved: bool) -> SavedProgram {
+        SavedProgram { program: Some(program.to_owned()), previous: previous.map(str::to_owned), is_solved }
     }
 
     #[test]

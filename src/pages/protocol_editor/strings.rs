@@ -108,19 +108,19 @@ pub fn failure_message(line: u16, text: &str) -> String {
 /// Describes the result of a counterexample search.
 pub fn search_result(SearchResult { found, n_runs, n_steps }: &SearchResult) -> String {
     let runs = format!("{} run{}", format_thousands((*n_runs).into()), if *n_runs == 1 { "" } else { "s" });
-    let Some(find) = found else {
+    let Some(counterexample) = found else {
         let all = match n_steps {
             0 => String::new(),
             n => format!(" Among them were all runs of up to {n} steps, with a late message or none."),
         };
         return format!("Your program held in {runs}.{all} This is no proof: a longer run may still break it.");
     };
-    let failure = match &find.trouble {
+    let failure = match &counterexample.trouble {
         Failure::Program(error) => failure_message(error.line, &error.text),
         Failure::Storm => Failure::Storm.to_string(),
         Failure::Broken(sentence) => failure_message(0, sentence),
     };
-    let method = match find.how {
+    let method = match counterexample.how {
         SearchMethod::Shortest => format!("This is the shortest run that breaks it. We tried {runs}."),
         SearchMethod::ByLuck => {
             format!("We tried {runs}, most of them at random, and made this one as short as we could.")

@@ -243,12 +243,12 @@ mod tests {
 
     /// Describes a query's top result and any corrections.
     fn first(index: &Index, typed: &str) -> String {
-        let found = index.find(typed);
+        let results = index.find(typed);
         let entry =
-            found.entries.first().map_or("nothing".to_owned(), |entry| format!("{}: {}", entry.kind, entry.title));
+            results.entries.first().map_or("nothing".to_owned(), |entry| format!("{}: {}", entry.kind, entry.title));
         let corrections =
-            found.corrections.iter().map(|(_, corrected)| format!(", read as {corrected}")).collect::<String>();
-        format!("{entry}{corrections}{}", if found.matches_all { "" } else { ", not every word" })
+            results.corrections.iter().map(|(_, corrected)| format!(", read as {corrected}")).collect::<String>();
+        format!("{entry}{corrections}{}", if results.matches_all { "" } else { ", not every word" })
     }
 
     #[test]
@@ -275,7 +275,7 @@ mod tests {
     #[test]
     fn an_unrelated_word_finds_nothing() {
         let index = Index::new();
-        let found = index.find("xylophone");
-        assert!(found.entries.is_empty() && found.corrections.is_empty());
+        let results = index.find("xylophone");
+        assert!(results.entries.is_empty() && results.corrections.is_empty());
     }
 }

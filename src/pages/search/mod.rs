@@ -60,14 +60,17 @@ pub fn Search() -> Html {
 }
 
 /// Reports the number of results and any spelling corrections.
-fn hits_sentence(results: &SearchResults, typed: &str) -> String {
+fn hits_sentence(results: &SearchResults, query_text: &str) -> String {
     let count = match results.entries.len() {
-        0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", query::truncate(typed)),
+        0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", query::truncate(query_text)),
         1 => "1 entry".to_owned(),
         n => format!("{n} entries"),
     };
-    let corrections: Vec<String> =
-        results.corrections.iter().map(|(typed, corrected)| format!("“{corrected}”, not “{typed}”")).collect();
+    let corrections: Vec<String> = results
+        .corrections
+        .iter()
+        .map(|(query_text, corrected)| format!("“{corrected}”, not “{query_text}”"))
+        .collect();
     let corrections =
         if corrections.is_empty() { String::new() } else { format!(" for {}", corrections.join(" and ")) };
     let partial_note = if results.matches_all { "" } else { ". None has all of your words. These have the most." };

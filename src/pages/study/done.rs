@@ -100,13 +100,13 @@ struct LayersProps {
 /// The animation of rock layers realigning across a fault.
 #[component]
 fn Layers(props: &LayersProps) -> Html {
-    let stage = use_state(|| 0_usize);
+    let phase = use_state(|| 0_usize);
     {
-        let stage = stage.clone();
-        use_effect_with(*stage, move |now| {
+        let phase = phase.clone();
+        use_effect_with(*phase, move |now| {
             let now = *now;
             let wait = ANIMATION_DELAYS_MS.get(now).map(|ms| if browser::prefers_reduced_motion() { 0 } else { *ms });
-            let timer = wait.map(|ms| Timeout::new(ms, move || stage.set(now + 1)));
+            let timer = wait.map(|ms| Timeout::new(ms, move || phase.set(now + 1)));
             move || drop(timer)
         });
     }
@@ -116,23 +116,23 @@ fn Layers(props: &LayersProps) -> Html {
     let gap = (196 / n).min(14);
     let y = |nth: usize| 112 + nth * gap;
     let x = |y: usize| 352 - (y - 112) * 3 / 14;
-    let expression = if *stage == ANIMATION_DELAYS_MS.len() { Expression::Good } else { Expression::Calm };
-    let side = |class: &'static str, person: u8, at: usize, edge: usize| {
+    let expression = if *phase == ANIMATION_DELAYS_MS.len() { Expression::Good } else { Expression::Calm };
+    let side = |class: &'static str, client: u8, at: usize, edge: usize| {
         let layer = |nth: usize| {
             let class = classes!("layer", is_missed(nth).then_some("again"));
             html! { <path key={nth} {class} d={format!("M{} {}H{edge}", x(y(nth)), y(nth))} /> }
         };
         html! {
             <g class={classes!("side", class)}>
-                <g class={classes!("person", expression.class(), (person == 1).then_some("ben"))} transform={format!("translate({at} 59) scale(1.1)")}>
-                    { face(person, expression) }
+                <g class={classes!("person", expression.class(), (client == 1).then_some("ben"))} transform={format!("translate({at} 59) scale(1.1)")}>
+                    { face(client, expression) }
                 </g>
                 { for (0..n).map(layer) }
             </g>
         }
     };
     html! {
-        <svg class={classes!("layers", (*stage > 0).then_some("meet"))} viewBox="0 0 684 330" role="img"
+        <svg class={classes!("layers", (*phase > 0).then_some("meet"))} viewBox="0 0 684 330" role="img"
             aria-label={format!("Ana and Ben stand on {} that a fault has broken. The layers move until they meet.", pluralise(n, "layer"))}>
             { side("near", 0, 262, 24) }
             { side("far", 1, 442, 660) }

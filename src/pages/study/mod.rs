@@ -107,7 +107,7 @@ pub fn StudyPage() -> Html {
         html! {
             <>
                 <div class="study-head">
-                    { choose_topic(&site, topic, &all_topics) }
+                    { topic_select(&site, topic, &all_topics) }
                     { controller.progress_view(plan.as_ref().as_ref()) }
                 </div>
                 <div class="session">{ controller.view(plan.as_ref().as_ref(), &loading) }</div>
@@ -140,13 +140,13 @@ pub fn StudyPage() -> Html {
 
 /// Returns the topic named by the query, and any query warnings.
 fn topic_from_query(query: &str, all_topics: &[&'static Topic]) -> (Option<&'static Topic>, Vec<QueryWarning>) {
-    let mut fields = QueryParams::parse(query);
+    let mut params = QueryParams::parse(query);
     let find = |id: &str| all_topics.iter().copied().find(|topic| topic.id == id);
-    let topic = fields.take_known("topic", find, |id| format!("there is no topic `{id}`; these are the cards of all"));
-    (topic, fields.finish(&["topic"]))
+    let topic = params.take_known("topic", find, |id| format!("there is no topic `{id}`; these are the cards of all"));
+    (topic, params.finish(&["topic"]))
 }
 
-fn choose_topic(site: &Site, topic: Option<&'static Topic>, all_topics: &[&'static Topic]) -> Html {
+fn topic_select(site: &Site, topic: Option<&'static Topic>, all_topics: &[&'static Topic]) -> Html {
     let all = std::iter::once((String::new(), "All topics".to_owned()));
     let options = all.chain(all_topics.iter().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
     let write_query = site.replace_query.clone();
@@ -227,7 +227,7 @@ impl SessionController {
         let n = self.state.as_ref().map_or(0, |state| state.n);
         let mut undo_stack = self.undo_stack();
         // Re-rating the same question replaces the earlier review.
-        undo_stack.pop_if(|(state, _)| *state == n);
+        undo_stack.pop_if(|(question_n, _)| *question_n == n);
         undo_stack.push((n, review.clone()));
         match (review.mode, &*self.state) {
             (AnswerMode::Choice | AnswerMode::Number | AnswerMode::Order | AnswerMode::Prediction, Some(state)) => {
@@ -302,11 +302,11 @@ impl SessionController {
     fn card_view(&self, state: &SessionState, plan: &DailyPlan<'static>, loading: &LoadState) -> Html {
         let Some(id) = state.card else { return self.done(plan, state) };
         let Some(card) = content::card(id) else { return loading.view() };
-        let place = content::topic_of_card(id).map_or("", |topic| topic.title);
+        let topic_title = content::topic_of_card(id).map_or("", |topic| topic.title);
         let (for_review, for_next) = (self.clone(), self.clone());
         let on_review = Callback::from(move |review| for_review.on_review(review));
         let on_next = Callback::from(move |()| for_next.next());
-        html! { <Flashcard key={state.n} {card} position={place} {on_review} {on_next} /> }
+        html! { <Flashcard key={state.n} {card} position={topic_title} {on_review} {on_next} /> }
     }
 
     /// Renders the end-of-day screen, with the next due date and options for extra study.
@@ -314,7 +314,7 @@ impl SessionController {
         let mut mistakes = plan.missed.clone();
         mistakes.reverse();
         let (n_more, n_missed) = (plan.n_extra(), mistakes.len());
-        let offer = |name: String, extra: ExtraStudy| {
+        let extra_button = |name: String, extra: ExtraStudy| {
             let controller = self.clone();
             let onclick = Callback::from(move |_: MouseEvent| {
                 controller.advance(&controller.handle.progress, controller.undo_stack(), extra.clone())
@@ -325,10 +325,10 @@ impl SessionController {
         let extra = html! {
             <>
                 if n_more > 0 {
-                    { offer(format!("{n_more} more new cards"), ExtraStudy { new, ..ExtraStudy::default() }) }
+                    { extra_button(format!("{n_more} more new cards"), ExtraStudy { new, ..ExtraStudy::default() }) }
                 }
                 if n_missed > 0 {
-                    { offer(format!("Today’s mistakes again ({n_missed})"), ExtraStudy { mistakes, ..state.extra.clone() }) }
+                    { extra_button(format!("Today’s mistakes again ({n_missed})"), ExtraStudy { mistakes, ..state.extra.clone() }) }
                 }
             </>
         };

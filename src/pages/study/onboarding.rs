@@ -24,14 +24,14 @@ pub struct OnboardingProps {
 #[component]
 pub fn Onboarding(props: &OnboardingProps) -> Html {
     let handle = use_progress();
-    let chosen = use_state(Vec::<&'static Topic>::new);
+    let selected = use_state(Vec::<&'static Topic>::new);
     let typed = use_state(String::new);
     let exam = Day::parse(&typed).filter(|day| *day > props.today);
     let start = |exam: Option<Day>| {
-        let (handle, chosen) = (handle.clone(), chosen.clone());
+        let (handle, selected) = (handle.clone(), selected.clone());
         move || {
             update_settings(&handle, |settings| settings.exam = exam);
-            handle.set_selected_topics(chosen.iter().map(|topic| topic.id.to_owned()).collect());
+            handle.set_selected_topics(selected.iter().map(|topic| topic.id.to_owned()).collect());
         }
     };
     let (start_with_exam, start_without_exam) = (start(exam), start(None));
@@ -47,16 +47,16 @@ pub fn Onboarding(props: &OnboardingProps) -> Html {
         })
     };
     let topic = |topic: &&'static Topic| {
-        let (topic, all_topics, chosen) = (*topic, props.all_topics.clone(), chosen.clone());
-        let is_on = chosen.contains(&topic);
-        let onchange = Callback::from(move |_: Event| chosen.set(toggled(&all_topics, &chosen, topic, !is_on)));
+        let (topic, all_topics, selected) = (*topic, props.all_topics.clone(), selected.clone());
+        let is_on = selected.contains(&topic);
+        let onchange = Callback::from(move |_: Event| selected.set(toggled(&all_topics, &selected, topic, !is_on)));
         html! {
             <label key={topic.id} class="chip">
                 <input type="checkbox" checked={is_on} {onchange} /><span>{ topic.title }</span>
             </label>
         }
     };
-    let no_exam = if chosen.is_empty() { "No exam, just start" } else { "No exam, just these topics" };
+    let no_exam = if selected.is_empty() { "No exam, just start" } else { "No exam, just these topics" };
     html! {
         <form class="first" {onsubmit}>
             <h2 class="prompt" tabindex="-1">{ "When is your exam, and on which topics?" }</h2>
@@ -72,25 +72,25 @@ pub fn Onboarding(props: &OnboardingProps) -> Html {
                 <button type="submit" class="primary" disabled={exam.is_none()}>{ "Start" }</button>
                 <button type="button" onclick={move |_: MouseEvent| start_without_exam()}>{ no_exam }</button>
             </p>
-            <p class="meta" role="status">{ workload_sentence(&chosen, &props.all_topics, &typed, exam, props.today) }</p>
+            <p class="meta" role="status">{ workload_sentence(&selected, &props.all_topics, &typed, exam, props.today) }</p>
         </form>
     }
 }
 
 /// Describes the daily workload for the chosen topics and exam date.
 fn workload_sentence(
-    chosen: &[&'static Topic],
+    selected: &[&'static Topic],
     all_topics: &[&'static Topic],
     typed: &str,
     exam: Option<Day>,
     today: Day,
 ) -> String {
     const LATER: &str = "You can change this later under Progress.";
-    let topics = if chosen.is_empty() { all_topics } else { chosen };
+    let topics = if selected.is_empty() { all_topics } else { selected };
     let n_cards = topics.iter().map(|topic| content::card_ids(topic.id).len()).sum();
     let cards = pluralise(n_cards, "card");
     let Some(exam) = exam else {
-        return match (typed.is_empty(), chosen.is_empty()) {
+        return match (typed.is_empty(), selected.is_empty()) {
             (false, _) => "Choose a day after today.".to_owned(),
             (true, true) => LATER.to_owned(),
             (true, false) => format!("{cards}. {LATER}"),
@@ -121,10 +121,10 @@ mod tests {
         let all_topics: Vec<&Topic> = content::published_topics().collect();
         let topics_by_id =
             |ids: &[&str]| all_topics.iter().copied().filter(|topic| ids.contains(&topic.id)).collect::<Vec<_>>();
-        let check = |chosen: &[&str], typed: &str, expected: &str| {
+        let check = |selected: &[&str], typed: &str, expected: &str| {
             let today = Day::parse("2026-11-21").expect("a date");
             let exam = Day::parse(typed).filter(|day| *day > today);
-            let sentence = workload_sentence(&topics_by_id(chosen), &all_topics, typed, exam, today);
+            let sentence = workload_sentence(&topics_by_id(selected), &all_topics, typed, exam, today);
             assert!(sentence.contains(expected), "{sentence}");
         };
         check(&[], "", "You can change this later");

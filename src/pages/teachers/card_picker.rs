@@ -34,7 +34,7 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
     let CardPickerProps { selection, all_topics, on_toggle_cards } = props;
     let is_open = use_state(|| false);
     let search_text = use_state(String::new);
-    let n_shown = use_state(|| PAGE_SIZE);
+    let n_visible = use_state(|| PAGE_SIZE);
     let loading = use_text_bundles(if *is_open {
         all_topics.iter().copied().map(TextBundle::Cards).collect()
     } else {
@@ -47,29 +47,29 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
     let list = || {
         let results = matching_cards(&search_text, selection, all_topics);
         let n = results.len();
-        let all = |name: String, is_on: bool| {
+        let toggle_all = |name: String, is_on: bool| {
             let (on_toggle_cards, results) = (on_toggle_cards.clone(), results.clone());
             let onclick = Callback::from(move |_: MouseEvent| on_toggle_cards.emit((results.clone(), is_on)));
             html! { <button type="button" {onclick}>{ name }</button> }
         };
         let more = {
-            let (n_shown, n) = (n_shown.setter(), *n_shown + PAGE_SIZE);
-            Callback::from(move |_| n_shown.set(n))
+            let (n_visible, n) = (n_visible.setter(), *n_visible + PAGE_SIZE);
+            Callback::from(move |_| n_visible.set(n))
         };
         let is_loaded = all_topics.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
         html! {
             <div>
                 <label class="field">
                     <span>{ "Find cards that mention" }</span>
-                    <input type="search" oninput={on_search_input(&search_text.setter(), &n_shown.setter())} />
+                    <input type="search" oninput={on_search_input(&search_text.setter(), &n_visible.setter())} />
                 </label>
                 <p role="status">{ if n == 1 { "1 card found.".to_owned() } else { format!("{n} cards found.") } }</p>
                 <p class="transfer" hidden={n < 2}>
-                    { all(format!("Tick all {n}"), true) }
-                    { all(format!("Untick all {n}"), false) }
+                    { toggle_all(format!("Tick all {n}"), true) }
+                    { toggle_all(format!("Untick all {n}"), false) }
                 </p>
-                <ul>{ for results.iter().take(*n_shown).map(|entry| card_row(entry, selection.contains(entry), on_toggle_cards)) }</ul>
-                { if n > *n_shown { button("Show more cards", more) } else { placeholder() } }
+                <ul>{ for results.iter().take(*n_visible).map(|entry| card_row(entry, selection.contains(entry), on_toggle_cards)) }</ul>
+                { if n > *n_visible { button("Show more cards", more) } else { placeholder() } }
                 { if is_loaded { placeholder() } else { loading.view() } }
             </div>
         }
@@ -82,12 +82,12 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
     }
 }
 
-fn on_search_input(search_text: &UseStateSetter<String>, n_shown: &UseStateSetter<usize>) -> Callback<InputEvent> {
-    let (search_text, n_shown) = (search_text.clone(), n_shown.clone());
+fn on_search_input(search_text: &UseStateSetter<String>, n_visible: &UseStateSetter<usize>) -> Callback<InputEvent> {
+    let (search_text, n_visible) = (search_text.clone(), n_visible.clone());
     Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         search_text.set(field.value());
-        n_shown.set(PAGE_SIZE);
+        n_visible.set(PAGE_SIZE);
     })
 }
 

@@ -191,8 +191,7 @@ fn selection_form(
         let options = [("all", "All"), ("choices", "With choices"), ("recall", "Without choices")];
         let options = options.map(|(word, name)| (word.to_owned(), name.to_owned())).to_vec();
         let on_select = Callback::from(move |word: String| {
-            let chosen =
-                KINDS.iter().find(|(all_topics, _)| *all_topics == word).map_or(KindFilter::All, |(_, kinds)| *kinds);
+            let chosen = KINDS.iter().find(|(known, _)| *known == word).map_or(KindFilter::All, |(_, kinds)| *kinds);
             change(&|selection| selection.kinds = chosen);
         });
         select("Cards", options, choice_name(selection.kinds, KINDS), on_select)

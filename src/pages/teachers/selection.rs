@@ -46,16 +46,16 @@ pub struct Selection {
 impl Selection {
     /// Parses a query, which may refer to any of `all_topics`.
     pub fn from_query(query: &str, all_topics: &[&'static Topic]) -> (Selection, Vec<QueryWarning>) {
-        let mut fields = QueryParams::parse(query);
+        let mut params = QueryParams::parse(query);
         let built_in: Vec<&'static Topic> = content::published_topics().collect();
         let selection = Selection {
-            topics: take_topics(&mut fields, all_topics, &built_in),
-            cards: take_cards(&mut fields, "cards", all_topics),
-            excluded: take_cards(&mut fields, "without", all_topics),
-            kinds: take_choice(&mut fields, "kinds", KindFilter::All, KINDS),
-            has_answers: take_choice(&mut fields, "answers", false, &[("no", false), ("yes", true)]),
+            topics: take_topics(&mut params, all_topics, &built_in),
+            cards: take_cards(&mut params, "cards", all_topics),
+            excluded: take_cards(&mut params, "without", all_topics),
+            kinds: take_choice(&mut params, "kinds", KindFilter::All, KINDS),
+            has_answers: take_choice(&mut params, "answers", false, &[("no", false), ("yes", true)]),
         };
-        (selection, fields.finish(&["topics", "cards", "without", "kinds", "answers"]))
+        (selection, params.finish(&["topics", "cards", "without", "kinds", "answers"]))
     }
 
     pub fn to_query(&self) -> String {
@@ -143,15 +143,15 @@ pub fn entries(topics: &[&'static Topic]) -> Vec<Entry> {
 }
 
 /// Consumes a list of card ids. Unknown ids become warnings.
-fn take_cards(fields: &mut QueryParams, key: &str, all_topics: &[&'static Topic]) -> Vec<&'static str> {
-    let text = fields.take_text(key).unwrap_or_default();
+fn take_cards(params: &mut QueryParams, key: &str, all_topics: &[&'static Topic]) -> Vec<&'static str> {
+    let text = params.take_text(key).unwrap_or_default();
     let mut found = Vec::new();
     for id in text.split(',').filter(|id| !id.is_empty()) {
         let mut all = all_topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied();
         match all.find(|known| *known == id) {
             Some(id) if found.contains(&id) => {}
             Some(id) => found.push(id),
-            None => fields.warn(key, format!("there is no card `{}`; it was left out", truncate(id))),
+            None => params.warn(key, format!("there is no card `{}`; it was left out", truncate(id))),
         }
     }
     found
@@ -251,7 +251,7 @@ mod tests {
         let mut selection = read("topics=").0;
         selection.set_cards(&entries(&known).into_iter().step_by(2).collect::<Vec<_>>(), true, &known);
         let query = selection.to_query();
-        assert!(query.len() < 8_000, "{} characters: hosts refuse more", query.len());
+        assert!(query.len() < 8_000, "{} characters: web servers reject longer URLs", query.len());
         assert_eq!(read(&query), (selection, Vec::new()));
     }
 

@@ -53,12 +53,12 @@ impl<'a> Rows<'a> {
 
     fn row(&mut self) -> Result<Row, ImportError> {
         let (start, first_line) = (self.rest, self.line);
-        let mut reader = Cursor { rest: start, position: Position { line: first_line, column: 1 } };
+        let mut cursor = Cursor { rest: start, position: Position { line: first_line, column: 1 } };
         let dialect = CsvDialect { separator: self.separator as u8, is_spaced: true };
         let mut row = Vec::new();
         loop {
-            let position = reader.position;
-            match reader.cell(dialect) {
+            let position = cursor.position;
+            match cursor.cell(dialect) {
                 Ok(text) => row.push((text, position)),
                 Err(error) => {
                     // Recover at the next line.
@@ -67,12 +67,12 @@ impl<'a> Rows<'a> {
                     return Err(ImportError { position, message: error.to_string() });
                 }
             }
-            if !reader.skip(self.separator) {
+            if !cursor.skip(self.separator) {
                 break;
             }
         }
-        reader.end_line();
-        (self.rest, self.line) = (reader.rest, reader.position.line);
+        cursor.end_line();
+        (self.rest, self.line) = (cursor.rest, cursor.position.line);
         Ok(row)
     }
 }
@@ -189,7 +189,7 @@ pub fn normalise_backup(text: String) -> Result<String, ImportBlocked> {
         let mut columns: Vec<Option<usize>> = Vec::new();
         for mut row in rows {
             if row.iter().any(|cell| cell.contains("e+")) {
-                return Err(ImportBlocked::Invalid(ROUNDED));
+                return Err(ImportBlocked::Invalid(ROUNDED_ERROR));
             }
             if row.iter().any(|cell| cell == "card") {
                 let known =
@@ -216,5 +216,5 @@ pub fn normalise_backup(text: String) -> Result<String, ImportBlocked> {
 /// The columns of the current backup format and of version 1.
 const BACKUP_COLUMNS: [&str; 6] = ["card", "at", "rating", "how", "misconception", "zone"];
 const BACKUP_V1_COLUMNS: [&str; 4] = ["card", "at", "correct", "misconception"];
-const ROUNDED: &str = "A spreadsheet has rounded the times in this file (1.76E+12), so the answers have lost their days. \
+const ROUNDED_ERROR: &str = "A spreadsheet has rounded the times in this file (1.76E+12), so the answers have lost their days. \
                        Import the file as it was saved here.";

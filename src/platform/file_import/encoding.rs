@@ -33,13 +33,13 @@ const SAMPLE_CHARS: usize = 40;
 
 /// The magic number of a ZIP archive, and so of an `.xlsx` workbook.
 pub const ZIP_MAGIC: &[u8] = b"PK\x03\x04";
-pub const WORKBOOK: &str = "This is a workbook or another packed file. Open it in your spreadsheet, choose “Save as” or \
+pub const WORKBOOK_ERROR: &str = "This is a workbook or another packed file. Open it in your spreadsheet, choose “Save as” or \
                         “Download”, then CSV, and open the new file here.";
 /// A file name found in every Anki package.
 const ANKI_MARKER: &[u8] = b"collection.anki";
-const ANKI: &str = "This is a package of Anki. In Anki, choose File, Export, then “Notes in Plain Text”, and open that file \
+const ANKI_ERROR: &str = "This is a package of Anki. In Anki, choose File, Export, then “Notes in Plain Text”, and open that file \
                     here.";
-pub const NO_TEXT: &str = "This is no text file. Save your table as CSV, and open that file here.";
+pub const BINARY_FILE_ERROR: &str = "This is no text file. Save your table as CSV, and open that file here.";
 
 /// Decodes a file and normalises its line endings to LF.
 ///
@@ -64,7 +64,7 @@ pub fn detect_encoding(bytes: &[u8], options: ImportOptions) -> Result<&'static 
     }
     if [ZIP_MAGIC, b"\xd0\xcf\x11\xe0"].iter().any(|start| bytes.starts_with(start)) {
         let is_anki = bytes.windows(ANKI_MARKER.len()).any(|name| name == ANKI_MARKER);
-        return Err(ImportBlocked::Invalid(if is_anki { ANKI } else { WORKBOOK }));
+        return Err(ImportBlocked::Invalid(if is_anki { ANKI_ERROR } else { WORKBOOK_ERROR }));
     }
     match bytes {
         [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => return Ok("utf-16le"),
@@ -74,7 +74,7 @@ pub fn detect_encoding(bytes: &[u8], options: ImportOptions) -> Result<&'static 
     // Allow form feeds, which end pages and start sheets.
     let is_control = |byte: &&u8| **byte < b' ' && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c');
     if bytes.iter().filter(is_control).count() * 32 > bytes.len() {
-        return Err(ImportBlocked::Invalid(NO_TEXT));
+        return Err(ImportBlocked::Invalid(BINARY_FILE_ERROR));
     }
     match std::str::from_utf8(bytes) {
         Ok(_) => Ok("utf-8"),

@@ -154,7 +154,7 @@ mod tests {
     fn any_encoding_is_accepted_and_binary_files_are_not() {
         check(b"\xff\xfea\0n\0n\0\n\0b\0", None, "ann b");
         check(b"J\xfcrgen\nZo\xeb\n", None, "J\u{fc}rgen Zo\u{eb}");
-        check(b"PK\x03\x04\0\0", None, encoding::WORKBOOK);
-        check(b"\x89PNG\0\0\0\r", None, encoding::NO_TEXT);
+        check(b"PK\x03\x04\0\0", None, encoding::WORKBOOK_ERROR);
+        check(b"\x89PNG\0\0\0\r", None, encoding::BINARY_FILE_ERROR);
     }
 }

@@ -13,7 +13,7 @@ fn encode(text: &str, encoding: &str) -> Vec<u8> {
 /// Returns a deck's first question, or the error, or the candidates offered.
 fn first_question(bytes: &[u8], options: ImportOptions) -> String {
     match read_deck("quiz.csv", bytes, options) {
-        Ok(read) => read.cards.first().map_or_else(String::new, |card| card.prompt.clone()),
+        Ok(deck) => deck.cards.first().map_or_else(String::new, |card| card.prompt.clone()),
         Err(ImportBlocked::Invalid(message)) => message.to_owned(),
         Err(ImportBlocked::Ambiguous(ambiguity)) => {
             ambiguity.candidates.iter().map(|(label, _)| label.as_str()).collect::<Vec<_>>().join(" | ")
@@ -61,13 +61,13 @@ fn a_table_is_extracted_from_a_markdown_code_block() {
     for text in
         [table.to_owned(), format!("```csv\n{table}```"), format!("Here you are:\n\n```csv\n{table}```\nMore?\n")]
     {
-        let read = read_deck("", text.as_bytes(), ImportOptions::default()).expect("unambiguous");
-        assert_eq!((read.cards.len(), read.errors), (1, Vec::new()), "{text}");
-        assert!(read.cards[0].prompt.ends_with("```\nprint(1)\n```"), "{text}");
+        let deck = read_deck("", text.as_bytes(), ImportOptions::default()).expect("unambiguous");
+        assert_eq!((deck.cards.len(), deck.errors), (1, Vec::new()), "{text}");
+        assert!(deck.cards[0].prompt.ends_with("```\nprint(1)\n```"), "{text}");
     }
-    let read =
+    let deck =
         read_deck("", b"Cards:\n```\nquestion,answer\nWhy?\n```\n", ImportOptions::default()).expect("unambiguous");
-    assert_eq!(read.errors[0].position.line, 4);
+    assert_eq!(deck.errors[0].position.line, 4);
 }
 
 #[test]

@@ -459,14 +459,14 @@ mod tests {
     fn progress_renders_are_throttled_and_end_with_the_job() {
         let (mut runner, clock) = (Runner::default(), clock(2.0));
         runner.start(key(1), count(1_000_000), &clock);
-        let shown = |runner: &Runner| (runner.is_slow, runner.job.is_some());
-        assert_eq!(shown(&runner), (false, true), "{} ms", clock());
+        let state = |runner: &Runner| (runner.is_slow, runner.job.is_some());
+        assert_eq!(state(&runner), (false, true), "{} ms", clock());
         let mut n_renders = 0;
         while runner.is_running() {
             n_renders += u32::from(runner.tick(&clock));
         }
         assert!(clock() > 1_000.0 && (15..25).contains(&n_renders), "{n_renders} renders in {} ms", clock());
-        assert_eq!(shown(&runner), (false, false));
+        assert_eq!(state(&runner), (false, false));
     }
 
     /// Fake workers that report one status per poll.

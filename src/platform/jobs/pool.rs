@@ -125,9 +125,9 @@ impl WorkerPort for PoolWorker {
 }
 
 /// Spawns a worker, and passes it the compiled module if another worker has already provided it.
-fn spawn(number: u32) -> Option<PoolWorker> {
+fn spawn(id: u32) -> Option<PoolWorker> {
     let folder = web_worker::assets_url().filter(|folder| !folder.is_empty() && !browser::saves_data())?;
-    let worker = WebWorker::spawn(&(folder + SCRIPT), Rc::new(move |message| on_message(number, message)))?;
+    let worker = WebWorker::spawn(&(folder + SCRIPT), Rc::new(move |message| on_message(id, message)))?;
     worker.post(&MODULE.with_borrow(Clone::clone).unwrap_or(JsValue::NULL)).then_some(PoolWorker(worker))
 }
 

@@ -73,7 +73,7 @@ pub const FIELD_NAMES: [&str; 14] = [
     "kind",
 ];
 
-const N_WRONG_MAX: usize = 8;
+const N_DISTRACTORS_MAX: usize = 8;
 const N_STEPS: std::ops::RangeInclusive<usize> = 3..=7;
 
 /// Parses a column name into a field name and index: `wrong 2` becomes (`wrong #`, 2).
@@ -84,7 +84,7 @@ pub fn parse_field_name(name: &str) -> Option<(&'static str, usize)> {
         return (!known.ends_with('#')).then_some((*known, 0));
     }
     let (start, number) = name.rsplit_once(' ')?;
-    let n = number.parse().ok().filter(|n| (1..=N_WRONG_MAX).contains(n))?;
+    let n = number.parse().ok().filter(|n| (1..=N_DISTRACTORS_MAX).contains(n))?;
     let known = FIELD_NAMES
         .iter()
         .find(|known| known.strip_suffix(" #").is_some_and(|known| known.eq_ignore_ascii_case(start)));
@@ -171,7 +171,7 @@ fn normalise_lines(text: &str) -> String {
 
 /// Normalises white space, enforces the length limit and drops empty fields.
 fn normalise_fields(fields: &[Field]) -> Result<Vec<Field>, ImportError> {
-    let tidy = |field: &Field| {
+    let normalised = |field: &Field| {
         let text = normalise_lines(&field.text);
         let n = text.chars().count();
         if n > TEXT_MAX {
@@ -180,8 +180,8 @@ fn normalise_fields(fields: &[Field]) -> Result<Vec<Field>, ImportError> {
         }
         Ok(Field { text, ..field.clone() })
     };
-    let tidy = fields.iter().map(tidy).collect::<Result<Vec<_>, _>>()?;
-    Ok(tidy.into_iter().filter(|field| !field.text.is_empty()).collect())
+    let normalised = fields.iter().map(normalised).collect::<Result<Vec<_>, _>>()?;
+    Ok(normalised.into_iter().filter(|field| !field.text.is_empty()).collect())
 }
 
 /// Lookup and validation over one card's fields.
@@ -208,12 +208,12 @@ impl<'a> CardFields<'a> {
     }
 
     fn kind(&self) -> Result<DraftKind, ImportError> {
-        let wrong = self.distractors()?;
-        let steps: Vec<&Field> = (1..=N_WRONG_MAX).filter_map(|n| self.numbered("step #", n)).collect();
+        let distractors = self.distractors()?;
+        let steps: Vec<&Field> = (1..=N_DISTRACTORS_MAX).filter_map(|n| self.numbered("step #", n)).collect();
         let unit = self.field("unit").or(self.field("tolerance"));
-        match (wrong.is_empty(), steps.first(), unit) {
+        match (distractors.is_empty(), steps.first(), unit) {
             (true, None, None) => Ok(DraftKind::Recall),
-            (false, None, None) => Ok(DraftKind::Choice(wrong)),
+            (false, None, None) => Ok(DraftKind::Choice(distractors)),
             (true, None, Some(field)) => self.number(field.position),
             (true, Some(_), None) => order(&steps),
             _ => Err(self.error(
@@ -223,21 +223,21 @@ impl<'a> CardFields<'a> {
     }
 
     fn distractors(&self) -> Result<Vec<DraftDistractor>, ImportError> {
-        let mut wrong: Vec<DraftDistractor> = Vec::new();
-        for n in 1..=N_WRONG_MAX {
-            let [why, belief] = ["why wrong #", "belief #"].map(|name| self.numbered(name, n));
+        let mut distractors: Vec<DraftDistractor> = Vec::new();
+        for n in 1..=N_DISTRACTORS_MAX {
+            let [explanation, misconception] = ["why wrong #", "belief #"].map(|name| self.numbered(name, n));
             let text_of = |field: Option<&Field>| field.map_or_else(String::new, |field| field.text.clone());
-            match (self.numbered("wrong #", n), why.or(belief)) {
+            match (self.numbered("wrong #", n), explanation.or(misconception)) {
                 (Some(field), _) => {
-                    let is_known = wrong.iter().any(|known| known.text == field.text);
+                    let is_known = distractors.iter().any(|known| known.text == field.text);
                     if is_known || self.text("answer") == Some(&field.text) {
                         let message = "this wrong answer is the same as another answer; change it".to_owned();
                         return Err(ImportError { position: field.position, message });
                     }
-                    wrong.push(DraftDistractor {
+                    distractors.push(DraftDistractor {
                         text: field.text.clone(),
-                        misconception: text_of(belief),
-                        because: text_of(why),
+                        misconception: text_of(misconception),
+                        because: text_of(explanation),
                     });
                 }
                 (None, Some(field)) => {
@@ -248,7 +248,7 @@ impl<'a> CardFields<'a> {
                 (None, None) => {}
             }
         }
-        Ok(wrong)
+        Ok(distractors)
     }
 
     fn number(&self, position: Position) -> Result<DraftKind, ImportError> {

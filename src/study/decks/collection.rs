@@ -127,10 +127,10 @@ fn deck_sections(text: &str) -> impl Iterator<Item = &str> {
 /// Parses one deck and counts its corrupt lines.
 fn parse_deck(section: &str) -> Option<(UserDeck, usize)> {
     let (header, cards) = section.split_once('\n')?;
-    let mut words = header.strip_prefix(DECK_HEADER)?.splitn(3, ' ');
-    let id = words.next().filter(|id| slug(id, DECK_ID_MAX) == *id)?.to_owned();
-    let at = words.next()?.parse().ok()?;
-    let title = words.next()?.trim().chars().take(TITLE_MAX).collect();
+    let mut tokens = header.strip_prefix(DECK_HEADER)?.splitn(3, ' ');
+    let id = tokens.next().filter(|id| slug(id, DECK_ID_MAX) == *id)?.to_owned();
+    let at = tokens.next()?.parse().ok()?;
+    let title = tokens.next()?.trim().chars().take(TITLE_MAX).collect();
     let parsed = csv::parse_stored(cards);
     Some((UserDeck { id, at, title, cards: parsed.cards }, parsed.n_errors))
 }
@@ -172,10 +172,10 @@ mod tests {
     #[test]
     fn every_released_format_version_loads() {
         let (collection, corrupt) =
-            DeckCollection::parse(include_str!("../../../tests/saved/decks-1.txt")).expect("a release wrote it");
+            DeckCollection::parse(include_str!("../../../tests/saved/decks-1.txt")).expect("a released format parses");
         let n_cards: Vec<usize> = collection.decks().iter().map(|deck| deck.cards.len()).collect();
         assert_eq!((n_cards.as_slice(), corrupt.as_str()), ([5, 3, 6].as_slice(), ""));
-        let quoted = &collection.deck("week-3-mixed").expect("it is there").cards[0];
+        let quoted = &collection.deck("week-3-mixed").expect("the deck exists").cards[0];
         assert_eq!((quoted.id.as_str(), quoted.prompt.as_str()), ("quoted", "Is \"it\", or not?"));
     }
 
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn the_later_deck_of_an_id_replaces_the_other() {
+    fn the_later_deck_wins_when_ids_collide() {
         let mut collection = sample();
         collection.put(a_deck("a", 0, "question,answer\nold,1\n"));
         assert_eq!(collection.deck("a").map(|deck| deck.at), Some(1));
@@ -236,7 +236,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic(text in "(#deck |a |[0-9]|,|\"|\n|question|answer|\\PC){0,60}") {
+        fn arbitrary_text_never_panics_and_round_trips(text in "(#deck |a |[0-9]|,|\"|\n|question|answer|\\PC){0,60}") {
             let _ = DeckCollection::parse(&text);
             if let Ok((collection, _)) = DeckCollection::parse(&format!("faultline-decks,1\n{text}")) {
                 prop_assert_eq!(DeckCollection::parse(&collection.to_text()), Ok((collection, String::new())));

@@ -146,7 +146,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic(text in "(\"|,|;|\t|\r|\n|question|answer|wrong 1|ö|=|'|\\\\|\\*|[a-z#]| ){0,60}") {
+        fn arbitrary_text_never_panics_and_round_trips(text in "(\"|,|;|\t|\r|\n|question|answer|wrong 1|ö|=|'|\\\\|\\*|[a-z#]| ){0,60}") {
             for header in ["", "id,question,answer,wrong 1,step 1\n"] {
                 let cards = cards(&format!("{header}{text}"));
                 prop_assert_eq!(&parse_stored(&write(&cards)).cards, &cards);

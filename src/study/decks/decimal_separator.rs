@@ -55,10 +55,10 @@ impl DecimalSeparator {
                 DecimalSeparator::Point => number.contains('.'),
                 DecimalSeparator::Comma => number.contains(','),
                 DecimalSeparator::AssumedPoint | DecimalSeparator::Ambiguous => {
-                    let (quoted, part) = (truncate(&number), thousandths.trim_end_matches('0'));
-                    let part = if part.is_empty() { "0" } else { part };
+                    let (quoted, fraction) = (truncate(&number), thousandths.trim_end_matches('0'));
+                    let fraction = if fraction.is_empty() { "0" } else { fraction };
                     let message =
-                        format!("`{quoted}` can be {whole}.{part} or {whole}{thousandths}; write the one you mean");
+                        format!("`{quoted}` can be {whole}.{fraction} or {whole}{thousandths}; write the one you mean");
                     return Err(ImportError { position: field.position, message });
                 }
             };

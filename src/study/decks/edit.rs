@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_card_keeps_its_id_and_all_that_was_not_changed() {
+    fn a_rewritten_card_keeps_its_id_and_other_fields() {
         let mut deck = deck();
         let edit = Edit::Rewrite(deck.cards[0].clone(), texts(" Is it\nso? ", "Yes"));
         assert_eq!(edit.apply(&mut deck), Ok(SAVED));
@@ -169,10 +169,10 @@ mod tests {
         check(&[rewrite(2, "Why?", "")], "it has no answer; write one", all);
         check(&[rewrite(0, "Is it?", "No")], "this wrong answer is the same as another answer; change it", all);
         let mut deck = deck();
-        let error = rewrite(1, "How many?", "many").apply(&mut deck).expect_err("no number");
+        let error = rewrite(1, "How many?", "many").apply(&mut deck).expect_err("the answer is not numeric");
         assert!(error.starts_with("the answer is no number of that unit"), "{error}");
         deck.cards = (0..N_CARDS_MAX).map(|n| CardDraft { id: format!("x{n}"), ..cards[2].clone() }).collect();
-        let error = Edit::Add(texts("New?", "Yes")).apply(&mut deck).expect_err("too many");
+        let error = Edit::Add(texts("New?", "Yes")).apply(&mut deck).expect_err("the deck is full");
         assert!(error.contains("at most 2000 cards"), "{error}");
     }
 

@@ -199,7 +199,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic(text in "(\\*|`|\\[|\\]\\(|\\)|https://|\\\\|ö|a| ){0,40}") {
+        fn parse_never_panics(text in "(\\*|`|\\[|\\]\\(|\\)|https://|\\\\|ö|a| ){0,40}") {
             let _ = parse(&text);
         }
 

@@ -141,7 +141,7 @@ impl DecksState {
         // Removing the last deck leaves an empty collection, so a missing key means that site data was cleared.
         let is_cleared = self.status.is_persisted() && texts.as_ref().is_ok_and(Vec::is_empty);
         let mut collection = DeckCollection::default();
-        let found = DECKS.load(texts.as_ref().unwrap_or(&self.texts), &mut |text| match DeckCollection::parse(text) {
+        let report = DECKS.load(texts.as_ref().unwrap_or(&self.texts), &mut |text| match DeckCollection::parse(text) {
             Ok((parsed, corrupt)) => {
                 collection.merge(&parsed);
                 Ok(corrupt)
@@ -158,10 +158,10 @@ impl DecksState {
         change.into_iter().for_each(|change| change(&mut collection));
         let written = match texts {
             Err(error) => Err(error),
-            Ok(_) if skip_write || collection == stored && !found.needs_cleanup() => Ok(()),
-            Ok(_) => DECKS.save(storage, &found, &collection.to_text()),
+            Ok(_) if skip_write || collection == stored && !report.needs_cleanup() => Ok(()),
+            Ok(_) => DECKS.save(storage, &report, &collection.to_text()),
         };
-        let (status, texts) = (found.status(written), DECKS.read_all(storage).unwrap_or_default());
+        let (status, texts) = (report.status(written), DECKS.read_all(storage).unwrap_or_default());
         let collection = Rc::new(collection);
         let (topics, topics_source) = if is_change || collection == self.topics_source {
             (self.topics.clone(), self.topics_source.clone())
@@ -199,11 +199,11 @@ mod tests {
     use crate::study::progress::fault_tests::FakeStorage;
     use expect_test::expect;
 
-    const HEAD: &str = "faultline-decks,1\n";
+    const HEADER: &str = "faultline-decks,1\n";
     const DECK: &str = "#deck a 1 A\nid,question,answer\nx,Is it?,Yes\n";
 
     fn put(state: &DecksState, storage: &dyn Storage) -> DecksState {
-        let text = format!("{HEAD}#deck b 2 B\nid,question,answer\ny,Why?,So\n");
+        let text = format!("{HEADER}#deck b 2 B\nid,question,answer\ny,Why?,So\n");
         let (added, _) = DeckCollection::parse(&text).expect("the header is valid");
         state.sync(storage, Some(&mut |collection| collection.merge(&added)))
     }
@@ -214,7 +214,7 @@ mod tests {
 
     #[test]
     fn a_corrupt_deck_is_quarantined_and_its_valid_cards_kept() {
-        let disk = FakeStorage::with(&[(DECKS.key, &format!("{HEAD}{DECK}z,\"What?,No\n"))]);
+        let disk = FakeStorage::with(&[(DECKS.key, &format!("{HEADER}{DECK}z,\"What?,No\n"))]);
         let view = disk.view();
         let state = put(&DecksState::unloaded().sync(&view, None), &view);
         assert_eq!((ids(&state), state.status), (vec!["a", "b"], StorageStatus::Persisted));
@@ -238,7 +238,7 @@ mod tests {
 
     #[test]
     fn topics_are_rebuilt_on_refresh_and_not_on_each_change() {
-        let disk = FakeStorage::with(&[(DECKS.key, &format!("{HEAD}{DECK}"))]);
+        let disk = FakeStorage::with(&[(DECKS.key, &format!("{HEADER}{DECK}"))]);
         let titles = |state: &DecksState| state.topics.iter().map(|topic| topic.title).collect::<Vec<_>>();
         let state = DecksState::unloaded().sync(&disk.view(), None);
         let changed = put(&state, &disk.view());
@@ -254,7 +254,7 @@ mod tests {
         assert_eq!(ids(&DecksState::unloaded().sync(&newer.view(), None)), ["b"]);
         assert_eq!(newer.texts.borrow()[DECKS.key], "faultline-decks,2\nwho knows\n");
 
-        let disk = FakeStorage::with(&[(DECKS.key, &format!("{HEAD}{DECK}"))]);
+        let disk = FakeStorage::with(&[(DECKS.key, &format!("{HEADER}{DECK}"))]);
         disk.bytes_max.replace(Some(0));
         let state = put(&DecksState::unloaded(), &disk.view());
         assert_eq!((ids(&state), state.status), (vec!["a", "b"], StorageStatus::MemoryOnly(StorageError::Full)));

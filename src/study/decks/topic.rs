@@ -30,7 +30,7 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
             });
         }
     }
-    let run = |(lab, scenario): &(String, String)| Evidence {
+    let to_evidence = |(lab, scenario): &(String, String)| Evidence {
         lab: lab.clone(),
         scenario: scenario.clone(),
         shows: Vec::new(),
@@ -49,7 +49,7 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
             content::CardKind::Order(steps.iter().map(|step| inline_markdown::parse(step)).collect())
         }
     };
-    let evidence = draft.lab.as_ref().map(run);
+    let evidence = draft.lab.as_ref().map(to_evidence);
     Card { id, syllabus: Vec::new(), kind, prompt, answer, why, distractors, evidence }
 }
 
@@ -61,19 +61,19 @@ pub fn topic_to_deck(topic: &Topic, texts: &Texts) -> UserDeck {
 
 /// Converts a card to its source form. Returns `None` for numeric templates, which a deck file cannot express.
 fn card_to_draft(card: &Card) -> Option<CardDraft> {
-    let wrong = |distractor: &Distractor| {
-        let note = feedback_for(distractor);
+    let to_draft = |distractor: &Distractor| {
+        let feedback = feedback_for(distractor);
         DraftDistractor {
             text: inline_markdown::write(&distractor.text),
-            misconception: note.map_or_else(String::new, |note| note.misconception.to_owned()),
-            because: note.map_or_else(String::new, |note| inline_markdown::write(note.because)),
+            misconception: feedback.map_or_else(String::new, |feedback| feedback.misconception.to_owned()),
+            because: feedback.map_or_else(String::new, |feedback| inline_markdown::write(feedback.because)),
         }
     };
     let kind = match &card.kind {
         content::CardKind::Recall => DraftKind::Recall,
         // A prediction also works as a multiple-choice card without its run.
         content::CardKind::Choice | content::CardKind::Predict(_) => {
-            DraftKind::Choice(card.distractors.iter().map(wrong).collect())
+            DraftKind::Choice(card.distractors.iter().map(to_draft).collect())
         }
         content::CardKind::Order(steps) => {
             DraftKind::Order(steps.iter().map(|step| inline_markdown::write(step)).collect())

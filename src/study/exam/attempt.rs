@@ -173,7 +173,7 @@ mod tests {
     }
 
     /// Returns a valid response to the second question.
-    fn an_answer() -> Response {
+    fn valid_response() -> Response {
         match &question_set(QUERY).items[1].kind {
             QuestionKind::Choice(_) => Response::Choice(1),
             QuestionKind::Order(order) => Response::Order(order.clone()),
@@ -184,7 +184,7 @@ mod tests {
     fn sample_attempt() -> Attempt {
         let mut attempt = Attempt::begin(&question_set(QUERY), QUERY.to_owned(), 1_764_000_000_000);
         attempt.clock = attempt.clock.tick(1_764_000_065_000);
-        attempt.answers[1].response = Some(an_answer());
+        attempt.answers[1].response = Some(valid_response());
         attempt.answers[2].is_flagged = true;
         attempt.at = 2;
         attempt
@@ -221,7 +221,7 @@ mod tests {
             (include_str!("../../../tests/saved/exam-1.txt"), 20, false),
             (include_str!("../../../tests/saved/exam-1-handed-in.txt"), 10, true),
         ] {
-            let attempt = Attempt::parse(text).expect("a release wrote it");
+            let attempt = Attempt::parse(text).expect("a released format parses");
             assert_eq!((attempt.answers.len(), attempt.submitted_at.is_some()), (n, is_submitted));
             assert_eq!(attempt.to_text(), text);
         }
@@ -234,7 +234,8 @@ mod tests {
         for at in 3..text.lines().count() {
             let lines = text.lines().enumerate().map(|(n, line)| if n == at { "card,?" } else { line });
             let corrupt = lines.collect::<Vec<_>>().join("\n");
-            let parsed = Attempt::parse(&corrupt).expect("an exam").aligned_to(&question_set(QUERY));
+            let parsed =
+                Attempt::parse(&corrupt).expect("the required lines are intact").aligned_to(&question_set(QUERY));
             assert_eq!((parsed.clock, parsed.answers.len()), (intact.clock, 3), "line {}", at + 1);
             let n_lost = parsed.answers.iter().zip(&intact.answers).filter(|(parsed, intact)| parsed != intact).count();
             assert!(n_lost <= 1, "line {}", at + 1);
@@ -268,7 +269,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic(
+        fn arbitrary_text_never_panics_and_round_trips(
             text in "(card,|flag,|choice |at,|handed,|exam,|clock,|[0-9a-z,=&\n]|\\PC){0,60}",
         ) {
             for head in ["", "faultline-exam,1\n", "faultline-exam,1\nexam,a,b\nclock,1,2,3\n"] {

@@ -13,7 +13,7 @@ pub const NAME_PREFIX: &str = "Name:";
 /// Prefixes of the lines that describe an answer.
 const ANSWERED: &str = "answered: ";
 const RIGHT: &str = "right: ";
-const BELIEF: &str = "belief: ";
+const MISCONCEPTION: &str = "belief: ";
 const RUN: &str = "run: ";
 
 /// One student's parsed report.
@@ -150,7 +150,8 @@ fn is_start(line: &str) -> bool {
 
 /// Returns whether a line starts a question or one of its answer fields.
 fn is_answer_line(line: &str) -> bool {
-    [ANSWERED, RIGHT, BELIEF, RUN].iter().any(|start| line.starts_with(start.trim_end())) || question(line).is_some()
+    [ANSWERED, RIGHT, MISCONCEPTION, RUN].iter().any(|start| line.starts_with(start.trim_end()))
+        || question(line).is_some()
 }
 
 /// Returns the text after a leading question number.
@@ -185,7 +186,7 @@ fn parse_line(report: &mut Submission, line: &str) {
             answer.given = given.to_owned();
         } else if let Some(right) = line.strip_prefix(RIGHT) {
             answer.right = right.to_owned();
-        } else if let Some(misconception) = line.strip_prefix(BELIEF) {
+        } else if let Some(misconception) = line.strip_prefix(MISCONCEPTION) {
             answer.misconception = misconception.to_owned();
         } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
             let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
@@ -305,9 +306,9 @@ mod tests {
         let [class] = classes.as_slice() else { panic!("{classes:?}") };
         assert_eq!((class.submissions.len(), class.average()), (3, 10));
         assert_eq!(class.questions(), [("Ben reads x. What does he get?", 1), ("Which server is asked?", 2)]);
-        let [mistake] = class.mistakes().try_into().expect("one is common");
+        let [mistake] = class.mistakes().try_into().expect("there is one common mistake");
         assert_eq!((mistake.n, mistake.answer.misconception.as_str()), (2, "Copies catch up first"));
-        let run = mistake.answer.run.expect("the report names it");
+        let run = mistake.answer.run.expect("the report includes a run");
         assert_eq!((run.lab.as_str(), run.scenario.as_str()), ("quorum", "r=1&do=0 read c0 x"));
         let table = "\u{feff}Name,Right,Questions,Time,Question 1,Question 2\r\nAna,1,2,3 min,0,1\r\n\
                      Ben,0,2,3 min,0,\r\nCleo,2,2,3 min,1,1\r\n";

@@ -51,14 +51,14 @@ mod tests {
     }
 
     #[test]
-    fn time_goes_on_while_the_page_is_closed() {
+    fn time_elapses_while_the_page_is_closed() {
         check(&[], 0);
         check(&[1_500, 2_000], 1_000);
         check(&[2_000, 900_000], 899_000);
     }
 
     #[test]
-    fn a_clock_that_is_set_back_gives_no_time_back() {
+    fn setting_the_clock_back_gains_no_time() {
         check(&[2_000, 500], 1_000);
         check(&[2_000, 500, 800], 1_300);
         // Set back, then advanced to its earlier value: both intervals really passed.

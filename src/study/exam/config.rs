@@ -40,16 +40,16 @@ impl ExamConfig {
 
     /// Parses a query, which may refer to any of `all_topics`.
     pub fn from_query(query: &str, all_topics: &[&'static Topic]) -> (ExamConfig, Vec<QueryWarning>) {
-        let mut fields = QueryParams::parse(query);
+        let mut params = QueryParams::parse(query);
         let default = ExamConfig::default();
         let config = ExamConfig {
-            seed: fields.take("seed", default.seed, parse_seed),
-            n: fields.take("n", default.n, |text| parse_count(text, 1, ExamConfig::N_MAX)),
-            minutes: fields.take("minutes", default.minutes, |text| parse_count(text, 1, ExamConfig::MINUTES_MAX)),
-            topics: take_topics(&mut fields, all_topics, &default.topics),
-            kinds: take_choice(&mut fields, "kinds", default.kinds, KINDS),
+            seed: params.take("seed", default.seed, parse_seed),
+            n: params.take("n", default.n, |text| parse_count(text, 1, ExamConfig::N_MAX)),
+            minutes: params.take("minutes", default.minutes, |text| parse_count(text, 1, ExamConfig::MINUTES_MAX)),
+            topics: take_topics(&mut params, all_topics, &default.topics),
+            kinds: take_choice(&mut params, "kinds", default.kinds, KINDS),
         };
-        (config, fields.finish(&ExamConfig::KEYS))
+        (config, params.finish(&ExamConfig::KEYS))
     }
 
     /// Serialises the config. Seed, size and time are written even if they equal the defaults, because defaults may
@@ -101,14 +101,14 @@ impl Default for ExamConfig {
 
 /// Consumes the `topics` parameter and returns the topics in the order of `all_topics`, or `default` if it is absent.
 pub fn take_topics(
-    fields: &mut QueryParams,
+    params: &mut QueryParams,
     all_topics: &[&'static Topic],
     default: &[&'static Topic],
 ) -> Vec<&'static Topic> {
-    let Some(text) = fields.take_text("topics") else { return default.to_vec() };
+    let Some(text) = params.take_text("topics") else { return default.to_vec() };
     let ids: Vec<&str> = text.split(',').filter(|id| !id.is_empty()).collect();
     for id in ids.iter().filter(|id| !all_topics.iter().any(|topic| topic.id == **id)) {
-        fields.warn("topics", format!("there is no topic `{}`; it was left out", truncate(id)));
+        params.warn("topics", format!("there is no topic `{}`; it was left out", truncate(id)));
     }
     all_topics.iter().copied().filter(|topic| ids.contains(&topic.id)).collect()
 }

@@ -280,7 +280,7 @@ mod tests {
             let question = ExamQuestion {
                 topic: all.items[0].topic,
                 card,
-                kind: QuestionKind::from_card(card, seed).expect("an order"),
+                kind: QuestionKind::from_card(card, seed).expect("an ordering card is gradable"),
             };
             check_item(&question);
             let QuestionKind::Order(order) = &question.kind else { panic!("{question:?}") };
@@ -300,27 +300,27 @@ mod tests {
             );
             assert_eq!(Response::parse(&response.to_string()), Some(response));
         };
-        let refuse = |given: Response| {
+        let assert_rejected = |given: Response| {
             assert!(!question.accepts(&given) && question.grade(Some(&given)) == question.grade(None), "{id}")
         };
         match &question.kind {
             QuestionKind::Choice(order) => {
                 order.iter().for_each(|at| check(Response::Choice(*at), *at == 0));
-                refuse(Response::Choice(order.len()));
-                refuse(Response::Order(vec![0]));
+                assert_rejected(Response::Choice(order.len()));
+                assert_rejected(Response::Order(vec![0]));
             }
             QuestionKind::Order(order) => {
                 let right: Vec<usize> = (0..order.len()).collect();
                 check(Response::Order(right.iter().rev().copied().collect()), false);
                 check(Response::Order(right), true);
-                refuse(Response::Order(vec![0; order.len()]));
-                refuse(Response::Order(vec![]));
-                refuse(Response::Choice(0));
+                assert_rejected(Response::Order(vec![0; order.len()]));
+                assert_rejected(Response::Order(vec![]));
+                assert_rejected(Response::Choice(0));
             }
             QuestionKind::Number(numeric) => {
                 check(Response::Text(numeric.answer_text()), true);
                 check(Response::Text("no number at all".into()), false);
-                refuse(Response::Choice(0));
+                assert_rejected(Response::Choice(0));
                 assert!(!plain(&question.text(&question.card.prompt)).contains('{'), "{id}");
             }
         }

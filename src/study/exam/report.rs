@@ -58,7 +58,7 @@ impl<'a> Report<'a> {
 
     /// Converts the answers to reviews. Unanswered questions are skipped, since they may not have been read. The result
     /// is deterministic, so recording it twice has no effect.
-    pub fn reviews(&self, zone_min: i16) -> Vec<Review> {
+    pub fn reviews(&self, utc_offset_min: i16) -> Vec<Review> {
         let Some(submitted_at) = self.attempt.submitted_at else { return Vec::new() };
         let review = |(item, grade): (&ExamQuestion, &Grade)| {
             grade.given.as_ref()?;
@@ -69,7 +69,7 @@ impl<'a> Report<'a> {
                 rating: Some(rating),
                 mode: item.kind.answer_mode(),
                 misconception: grade.distractor.and_then(Distractor::misconception_id).map(str::to_owned),
-                zone_min: Some(zone_min),
+                utc_offset_min: Some(utc_offset_min),
             })
         };
         self.items().filter_map(review).collect()

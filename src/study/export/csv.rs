@@ -10,13 +10,14 @@ use crate::platform::file_import::delimited::{BOM, format_row};
 pub const COLUMNS: [&str; 5] = ["id", "topic", "question", "answer", "why"];
 
 pub fn write(export: &Export) -> String {
-    let most = |count: fn(&Card) -> usize| export.cards.iter().map(|(_, card)| count(card)).max().unwrap_or_default();
-    let (n_wrong, n_steps) = (most(|card| card.distractors.len()), most(|card| steps(card).len()));
+    let max_count =
+        |count: fn(&Card) -> usize| export.cards.iter().map(|(_, card)| count(card)).max().unwrap_or_default();
+    let (n_wrong, n_steps) = (max_count(|card| card.distractors.len()), max_count(|card| steps(card).len()));
     let pairs = (1..=n_wrong).flat_map(|at| [format!("wrong {at}"), format!("why wrong {at}")]);
     let steps = (1..=n_steps).map(|at| format!("step {at}"));
-    let head: Vec<String> = COLUMNS.map(str::to_owned).into_iter().chain(pairs).chain(steps).collect();
+    let header: Vec<String> = COLUMNS.map(str::to_owned).into_iter().chain(pairs).chain(steps).collect();
     let rows = export.cards.iter().map(|(topic, card)| row(topic, card, n_wrong));
-    std::iter::once(head).chain(rows).fold(String::from(BOM), |text, row| text + &format_row(row))
+    std::iter::once(header).chain(rows).fold(String::from(BOM), |text, row| text + &format_row(row))
 }
 
 fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String> {

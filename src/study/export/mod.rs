@@ -125,7 +125,7 @@ const COLLECTION: &str = "Faultline";
 
 /// Returns a numeric card's answer, tolerance and unit phrase.
 fn number(card: &'static Card) -> Option<(String, String, &'static str)> {
-    NumericQuestion::from_card(card, SEED).map(|asked| asked.number())
+    NumericQuestion::from_card(card, SEED).map(|question| question.number())
 }
 
 /// Returns an ordering card's steps, shuffled as on the site, each with its 1-based correct position. Empty for other

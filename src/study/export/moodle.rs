@@ -14,14 +14,14 @@ pub fn write(export: &Export) -> String {
     for (topic, card) in &export.cards {
         if category != topic.id {
             category = topic.id;
-            xml += &in_category(topic);
+            xml += &category_question(topic);
         }
         xml += &question(export, topic, card);
     }
     xml + "</quiz>\n"
 }
 
-fn in_category(topic: &Topic) -> String {
+fn category_question(topic: &Topic) -> String {
     let path = format!("$course$/top/{COLLECTION}/{}", topic.title.replace('/', "//"));
     format!("<question type=\"category\">{}</question>\n", element("category", &text_element(&path)))
 }
@@ -78,9 +78,9 @@ fn multiple_choice(export: &Export, choices: &[Choice]) -> String {
                  <answernumbering>ABCD</answernumbering>\n";
     let answer = |choice: &Choice| {
         let fraction = if choice.is_right { 100 } else { 0 };
-        let why = choice.feedback(&export.root).map_or_else(String::new, |text| format!("<p>{text}</p>"));
+        let feedback_html = choice.feedback(&export.root).map_or_else(String::new, |text| format!("<p>{text}</p>"));
         let text = html::html(choice.text, &export.root);
-        let (text, feedback) = (text_element(&text), html_element("feedback", &why));
+        let (text, feedback) = (text_element(&text), html_element("feedback", &feedback_html));
         format!("<answer fraction=\"{fraction}\" format=\"html\">\n{text}{feedback}</answer>\n")
     };
     settings.to_owned() + &choices.iter().map(answer).collect::<String>()

@@ -7,7 +7,8 @@
 //!
 //! The same card and seed give the same question everywhere: the values come from a dedicated RNG stream, and the
 //! answer from the model crate. Times are integer microseconds, counts are integer millionths, and probabilities carry
-//! their complement ([`Chance`]), so display and comparison add no rounding error.
+//! their complement ([`Probability`](faultline_model::maths::probability::Probability)), so display and comparison add
+//! no rounding error.
 //!
 //! Not supported: interval answers, and questions whose answer is "it cannot be known".
 
@@ -77,7 +78,7 @@ impl NumericQuestion {
     /// Returns the answer and tolerance as plain numbers, and a phrase naming their unit.
     pub fn number(&self) -> (String, String, &'static str) {
         let Numeric { unit, tolerance, .. } = self.numeric;
-        let (number, margin) = self.answer.number(*unit, *tolerance);
+        let (number, tolerance_text) = self.answer.number(*unit, *tolerance);
         let unit_phrase = match unit {
             Unit::Duration => "in seconds",
             Unit::Percent => "in percent",
@@ -85,7 +86,7 @@ impl NumericQuestion {
             Unit::Share => "as a part of 1",
             Unit::Ms => "in milliseconds",
         };
-        (number, margin, unit_phrase)
+        (number, tolerance_text, unit_phrase)
     }
 
     /// Returns a copy of the card with the values substituted, for exports. The copy is leaked.

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::content::{self, TextBundle, Unit, plain};
-use faultline_content::formulas::{Dimension, FORMULAS as NAMED};
+use faultline_content::formulas::{Dimension, FORMULAS as SIGNATURES};
 
 /// Returns all built-in numeric cards.
 fn templates() -> Vec<&'static Card> {
@@ -34,12 +34,12 @@ fn check(formula: &str, unit: Unit, values: &[(&str, &str)], expect: &str) {
 fn the_content_checker_and_the_app_list_the_same_formulas() {
     // `given` is only for cards in user decks.
     let known: Vec<&str> =
-        formulas::FORMULAS.iter().map(|model| model.name).filter(|name| *name != FIXED_VALUE).collect();
-    assert_eq!(known, NAMED.iter().map(|model| model.name).collect::<Vec<_>>());
-    for named in NAMED {
-        let working = find_formula(named.name).expect("it is known").working;
+        formulas::FORMULAS.iter().map(|formula| formula.name).filter(|name| *name != FIXED_VALUE).collect();
+    assert_eq!(known, SIGNATURES.iter().map(|signature| signature.name).collect::<Vec<_>>());
+    for signature in SIGNATURES {
+        let working = find_formula(signature.name).expect("the formula exists").working;
         for name in working.split('{').skip(1).filter_map(|part| part.split_once('}')).map(|(name, _)| name) {
-            assert!(named.parameters.contains(&name), "{} works with {name}", named.name);
+            assert!(signature.parameters.contains(&name), "{} uses the unknown parameter {name}", signature.name);
         }
     }
 }
@@ -118,21 +118,21 @@ fn retry_rate_limit_and_durability_formulas() {
 fn the_seed_determines_the_question() {
     let draw: [(&str, &[&str]); 2] =
         [("n", &["3", "4", "5", "6", "7"]), ("quorum", &["1", "2", "3", "4", "5", "6", "7"])];
-    let for_seed = |seed| instantiate("crashes_survived", &draw, Unit::Count, seed).expect("some values fit");
+    let for_seed = |seed| instantiate("crashes_survived", &draw, Unit::Count, seed).expect("some values are valid");
     let texts: std::collections::BTreeSet<String> = (0..200).map(|seed| for_seed(seed).working().to_owned()).collect();
     assert!(texts.len() > 15, "{texts:?}");
     assert_eq!(for_seed(7), for_seed(7));
     assert_eq!(
         instantiate("crashes_survived", &[("n", &["3"]), ("quorum", &["4"])], Unit::Count, 1),
         None,
-        "nothing fits"
+        "no values are valid"
     );
 }
 
 #[test]
 fn placeholders_are_substituted_and_units_do_not_wrap() {
     let draw: [(&str, &[&str]); 2] = [("availability", &["99.9"]), ("period", &["week"])];
-    let question = instantiate("downtime", &draw, Unit::Duration, 1).expect("it fits");
+    let question = instantiate("downtime", &draw, Unit::Duration, 1).expect("the values are valid");
     let text = |text: &str| plain(&question.text(&[Inline::Strong(vec![Inline::Text(text.to_owned())])]));
     assert_eq!(text("Up {availability} % of a {period}: {answer}"), "Up 99.9\u{a0}% of a week: 10\u{a0}min 4.8\u{a0}s");
     assert_eq!(text("{unknown} and { a brace"), "{unknown} and { a brace");
@@ -160,7 +160,7 @@ fn every_template_accepts_its_own_answer_under_1000_seeds() {
 fn each_answer_has_the_dimension_of_its_unit() {
     let cards = templates();
     for card in cards {
-        let question = NumericQuestion::from_card(card, 1).expect("it has an answer");
+        let question = NumericQuestion::from_card(card, 1).expect("the template has an answer");
         let dimension = match question.answer {
             Value::Time(_) => Dimension::Time,
             Value::Share(_) => Dimension::Fraction,

@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_is_compared_on_its_smaller_side() {
+    fn a_probability_is_compared_on_the_smaller_of_p_and_1_minus_p() {
         let one = Tolerance::Relative(10_000);
         assert_eq!(grade(share(0.9999), share(0.999), one), Verdict::Wrong);
         assert_eq!(grade(share(0.99901), share(0.999), one), Verdict::Right);

@@ -21,7 +21,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_backup_is_due_a_week_after_the_first_answer_that_it_lacks() {
+    fn a_backup_is_due_a_week_after_the_first_unsaved_review() {
         const DAY_MS: u64 = WEEK_MS / 7;
         let text = format!("faultline-progress,2\na,{},good,,,\nb,{},good,,,\n", DAY_MS, 5 * DAY_MS);
         let (progress, _) = Progress::parse(&text).expect("the text is valid");

@@ -122,7 +122,7 @@ enum Event {
     Corrupt(usize),
 }
 
-fn an_event() -> impl Strategy<Value = Event> {
+fn any_event() -> impl Strategy<Value = Event> {
     prop_oneof![
         12 => (0..2_usize, any::<bool>()).prop_map(|(tab, notify)| Event::Answer { tab, notify }),
         3 => (-30_i64..60).prop_map(Event::Clock),
@@ -142,7 +142,7 @@ fn sync_tabs(tabs: &mut [Tab]) {
 
 proptest! {
     #[test]
-    fn a_month_loses_no_answer(events in prop::collection::vec(an_event(), 0..150)) {
+    fn a_month_loses_no_answer(events in prop::collection::vec(any_event(), 0..150)) {
         const HOUR_MS: i64 = 3_600_000;
         let disk = FakeStorage::default();
         let mut tabs = [Tab::open(&disk), Tab::open(&disk)];
@@ -194,7 +194,7 @@ proptest! {
         sync_tabs(&mut tabs);
         let after = Tab::open(&disk);
         for line in &answered {
-            prop_assert!(after.knows(line), "{line} is lost with the tabs");
+            prop_assert!(after.knows(line), "{line} was lost when the tabs closed");
         }
         prop_assert_eq!(&*after.state.status, &StorageStatus::Persisted);
     }
@@ -222,7 +222,7 @@ fn corrupt_lines_are_quarantined_and_included_in_backups() {
     // A backup carries the quarantined lines to another browser.
     let file = tab.state.to_backup();
     assert!(file.ends_with("c,3,good,,,\nb,2,godo,,,\n"));
-    let (parsed, corrupt) = Progress::parse(&file).expect("a backup");
+    let (parsed, corrupt) = Progress::parse(&file).expect("the backup parses");
     let other = FakeStorage::default();
     let mut other_tab = Tab::open(&other);
     other_tab.state = other_tab.state.sync(&other_tab.view, &parsed, &corrupt);

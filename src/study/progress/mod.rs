@@ -15,10 +15,11 @@
 //! Merging is commutative, associative and idempotent, and each tab reads storage before it writes. So two tabs, a
 //! backup and a browser that cleared its data all converge on the same reviews.
 //!
-//! `review_log` defines the format and the merge. `storage` has the keys, and the rules for corrupt and newer data that
-//! decks and exams share. `tab_sync` reconciles a tab with storage, `provider` shares the result with components, and
-//! `backup_reminder` guards against eviction. `fault_tests` simulates a month of storage failures. `tests/saved/` has a
-//! file in every released format, and all of them must keep loading.
+//! `review` defines one log entry, and `review_log` the text format and the merge. `settings` and `selected_topics`
+//! hold the study preferences. `storage` has the keys, and the rules for corrupt and newer data that decks and exams
+//! share. `tab_sync` reconciles a tab with storage, `provider` shares the result with components, and `backup_reminder`
+//! guards against eviction. `fault_tests` simulates a month of storage failures. `tests/saved/` has a file in every
+//! released format, and all of them must keep loading.
 
 mod backup_reminder;
 #[cfg(test)]

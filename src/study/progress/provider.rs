@@ -120,8 +120,8 @@ impl ProgressHandle {
     }
 
     /// Deletes a document's quarantined data.
-    pub fn discard(&self, text: &'static StoredDocument) {
-        self.state.dispatch(Action::Discard(text));
+    pub fn discard(&self, document: &'static StoredDocument) {
+        self.state.dispatch(Action::Discard(document));
     }
 
     /// Deletes all reviews and the study settings.
@@ -182,7 +182,7 @@ impl Reducible for State {
                 }
             }
             Action::Join(progress, lines) => (added, corrupt) = (progress, lines),
-            Action::Discard(text) => drop(storage::remove(&text.quarantine_key())),
+            Action::Discard(document) => drop(storage::remove(&document.quarantine_key())),
             Action::DeleteAll => {
                 let tab = next.tab.delete_all(&LocalStorage, browser::local_time().at);
                 next = State { tab, is_backup_due: None, selected_topics: Rc::default() };

@@ -47,7 +47,7 @@ pub struct Review {
     /// The misconception behind a wrong choice.
     pub misconception: Option<String>,
     /// The UTC offset in minutes, which determines the local day. Not recorded by format version 1.
-    pub zone_min: Option<i16>,
+    pub utc_offset_min: Option<i16>,
 }
 
 const RATINGS: [(Rating, &str); 4] =
@@ -64,7 +64,7 @@ const ANSWER_MODES: [(AnswerMode, &str); 6] = [
 
 const ID_MAX: usize = 120;
 /// Bound on a valid UTC offset. Real ones are at most 14 hours.
-const ZONE_MIN_MAX: i16 = 24 * 60;
+const UTC_OFFSET_MIN_MAX: i16 = 24 * 60;
 
 impl Rating {
     /// All ratings, worst first.
@@ -97,9 +97,9 @@ impl Review {
     /// Parses a CSV line.
     pub fn parse(line: &str) -> Option<Review> {
         let [card, at, rating, mode, misconception, zone] = cells(line)?;
-        let zone_min = match zone {
+        let utc_offset_min = match zone {
             "" => None,
-            text => Some(text.parse().ok().filter(|min| (-ZONE_MIN_MAX..=ZONE_MIN_MAX).contains(min))?),
+            text => Some(text.parse().ok().filter(|min| (-UTC_OFFSET_MIN_MAX..=UTC_OFFSET_MIN_MAX).contains(min))?),
         };
         Some(Review {
             card: id(card)?,
@@ -107,7 +107,7 @@ impl Review {
             rating: Rating::parse(rating)?,
             mode: ANSWER_MODES.iter().find(|(_, name)| *name == mode)?.0,
             misconception: optional_id(misconception)?,
-            zone_min,
+            utc_offset_min,
         })
     }
 
@@ -127,7 +127,7 @@ impl Review {
             rating: Some(rating),
             mode,
             misconception,
-            zone_min: None,
+            utc_offset_min: None,
         })
     }
 
@@ -140,7 +140,7 @@ impl Review {
     /// same one. A tombstone always wins.
     pub(super) fn wins_over(&self, other: &Review) -> bool {
         fn rank(review: &Review) -> impl Ord + '_ {
-            (review.rating.is_none(), review.rating, review.mode, &review.misconception, review.zone_min)
+            (review.rating.is_none(), review.rating, review.mode, &review.misconception, review.utc_offset_min)
         }
         rank(self) > rank(other)
     }
@@ -151,7 +151,7 @@ impl fmt::Display for Review {
         let rating = RATINGS.iter().find(|(rating, _)| Some(*rating) == self.rating).map_or(UNDONE, |(_, name)| name);
         let mode = ANSWER_MODES.iter().find(|(mode, _)| *mode == self.mode).map_or("", |(_, name)| name);
         write!(f, "{},{},{rating},{mode},{},", self.card, self.at, self.misconception.as_deref().unwrap_or_default())?;
-        self.zone_min.map_or(Ok(()), |min| write!(f, "{min}"))
+        self.utc_offset_min.map_or(Ok(()), |min| write!(f, "{min}"))
     }
 }
 
@@ -182,7 +182,7 @@ const CLOCK_SKEW_MS_MAX: u64 = DAY_MS as u64;
 impl LocalTime {
     /// Returns a review's local day, using the current UTC offset if it recorded none.
     pub fn day_of(self, review: &Review) -> Day {
-        LocalTime { at: review.at, utc_offset_min: review.zone_min.unwrap_or(self.utc_offset_min) }.day()
+        LocalTime { at: review.at, utc_offset_min: review.utc_offset_min.unwrap_or(self.utc_offset_min) }.day()
     }
 
     /// Returns whether a review is so far in the future that the clock was wrong, then or now. It is ignored until its
@@ -198,8 +198,8 @@ mod tests {
 
     #[test]
     fn name_tables_match_the_enum_order() {
-        assert!(RATINGS.iter().all(|(rating, word)| rating.name() == *word));
-        assert!(ANSWER_MODES.iter().all(|(mode, word)| mode.name() == *word));
+        assert!(RATINGS.iter().all(|(rating, name)| rating.name() == *name));
+        assert!(ANSWER_MODES.iter().all(|(mode, name)| mode.name() == *name));
     }
 
     #[test]

@@ -67,7 +67,7 @@ pub struct MergeStats {
 }
 
 impl Progress {
-    /// Creates a progress with these settings and no reviews.
+    /// Creates an empty review log with these settings.
     pub fn from_settings(settings: StudySettings) -> Progress {
         Progress { settings, ..Progress::default() }
     }
@@ -132,7 +132,7 @@ impl Progress {
         MergeStats { n_added, n_known: reviews.len() - n_added }
     }
 
-    /// Merges in another progress: its reviews and its settings.
+    /// Merges in another copy's reviews and settings.
     pub fn join(&mut self, other: &Progress) -> MergeStats {
         self.settings = self.settings.max(other.settings);
         self.merge(&other.reviews)
@@ -285,9 +285,9 @@ mod tests {
     }
 
     #[test]
-    fn a_text_of_version_1_is_read_and_written_as_version_2() {
+    fn version_1_is_migrated_to_version_2() {
         let old = "faultline-progress,1\ncard,at,correct,misconception\nb,7,no,majority-suffices\na,5,yes,";
-        let (progress, corrupt) = Progress::parse(old).expect("a text of version 1");
+        let (progress, corrupt) = Progress::parse(old).expect("version 1 parses");
         expect![[r#"
             faultline-progress,2
             card,at,rating,how,misconception,zone
@@ -303,15 +303,15 @@ mod tests {
             (include_str!("../../../tests/saved/progress-1.csv"), 48),
             (include_str!("../../../tests/saved/progress-2.csv"), 51),
         ] {
-            let (progress, corrupt) = Progress::parse(text).expect("it was written by a release");
+            let (progress, corrupt) = Progress::parse(text).expect("a released format parses");
             assert_eq!((progress.reviews().len(), corrupt.as_str()), (n, ""));
         }
         let text = include_str!("../../../tests/saved/progress-2.csv");
-        assert_eq!(Progress::parse(text).expect("of this version").0.to_text(), text);
+        assert_eq!(Progress::parse(text).expect("the current format parses").0.to_text(), text);
     }
 
     #[test]
-    fn the_same_reviews_twice_count_once() {
+    fn duplicate_reviews_count_once() {
         let mut progress = Progress::default();
         progress.merge(&[review("a,1,again,,,"), review("b,2,good,,,")]);
         let again = progress.merge(&[review("b,2,good,,,"), review("a,3,hard,,,")]);
@@ -352,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn the_oldest_reviews_go_first() {
+    fn the_oldest_reviews_are_dropped_at_the_limit() {
         let mut progress = Progress::default();
         let many: Vec<Review> = (0..REVIEWS_MAX + 5).map(|at| review(&format!("a,{at},good,,,"))).collect();
         progress.merge(&many);
@@ -396,7 +396,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic(
+        fn parse_never_panics(
             text in ".*",
             lines in "(card|at|settings|retention=|new=|good|again|undone|choice|[0-9,=\n-]){0,60}",
         ) {

@@ -57,14 +57,14 @@ mod tests {
         let disk = FakeStorage::default();
         let selected_ids = vec!["cap".to_owned(), "quorums".to_owned()];
         assert_eq!(load(&disk.view()), Ok(SelectedTopics::new()));
-        save(&disk.view(), &selected_ids).expect("there is room");
+        save(&disk.view(), &selected_ids).expect("storage has no quota");
         assert_eq!(load(&disk.view()), Ok(selected_ids.clone()));
         let file = Progress::default().to_text() + &to_line(&selected_ids);
         assert_eq!(from_backup(&file), Some(selected_ids));
         // A release that does not know the line skips it as a header.
         let (progress, corrupt) = Progress::parse(&file).expect("the text is a progress file");
         assert_eq!((progress, corrupt.as_str()), (Progress::default(), ""));
-        save(&disk.view(), &SelectedTopics::new()).expect("nothing is to be written");
+        save(&disk.view(), &SelectedTopics::new()).expect("removing the key succeeds");
         assert_eq!(load(&disk.view()), Ok(SelectedTopics::new()));
     }
 

@@ -63,11 +63,12 @@ mod tests {
 
     #[test]
     fn a_break_is_five_days_without_an_answer() {
-        let back = |days: &[i64], today| return_day(days.iter().map(|day| Day(*day)), Day(today)).map(|day| day.0);
-        assert_eq!(back(&[], 10), None);
-        assert_eq!(back(&[1, 2, 3], 8), None, "four days without one");
-        assert_eq!(back(&[1, 2, 3], 9), Some(9));
-        assert_eq!(back(&[1, 2, 9, 9, 10], 11), Some(9));
-        assert_eq!(back(&[1, 9, 10, 20], 22), Some(20), "the last one counts");
+        let returned_on =
+            |days: &[i64], today| return_day(days.iter().map(|day| Day(*day)), Day(today)).map(|day| day.0);
+        assert_eq!(returned_on(&[], 10), None);
+        assert_eq!(returned_on(&[1, 2, 3], 8), None, "four days without a review");
+        assert_eq!(returned_on(&[1, 2, 3], 9), Some(9));
+        assert_eq!(returned_on(&[1, 2, 9, 9, 10], 11), Some(9));
+        assert_eq!(returned_on(&[1, 9, 10, 20], 22), Some(20), "the latest break counts");
     }
 }

@@ -141,7 +141,7 @@ mod tests {
         }
     }
 
-    /// `specs/fsrs.spec.js` checks the same table against `ts-fsrs`.
+    /// `tests/e2e/unit/fsrs.test.js` checks the same table against `ts-fsrs`.
     #[test]
     fn memory_states_and_intervals_match_ts_fsrs() {
         let is_near = |ours: f32, theirs: f32| (ours - theirs).abs() <= 2e-4 * theirs.abs() + 1e-5;
@@ -170,7 +170,8 @@ mod tests {
                 for elapsed in [0, 1, 20] {
                     let previewed = scheduler.intervals(Some(&before), before.last.plus(elapsed));
                     for (rating, previewed) in ["again", "hard", "good", "easy"].iter().zip(previewed) {
-                        let after = scheduler.replay(&steps(&format!("{history}, {rating} {elapsed}"))).expect("some");
+                        let after =
+                            scheduler.replay(&steps(&format!("{history}, {rating} {elapsed}"))).expect("some reviews");
                         assert_eq!(scheduler.due(&after).since(after.last), previewed, "{history}, {rating} {elapsed}");
                     }
                 }

@@ -157,7 +157,7 @@ impl<'a> Schedule<'a> {
                 }
                 Some(memory) => match self.scheduler.due(memory) {
                     due_on if due_on <= self.today => insert_ranked(&mut due, due_on, id),
-                    due_on => plan.next = Some(sooner(plan.next, due_on.since(self.today))),
+                    due_on => plan.next = Some(merge_next_due(plan.next, due_on.since(self.today))),
                 },
             }
         }
@@ -217,7 +217,8 @@ fn insert_ranked<'a, R: PartialOrd>(list: &mut Vec<(R, &'a str)>, rank: R, id: &
     list.insert(index, (rank, id));
 }
 
-fn sooner(next: Option<(u32, usize)>, days: u32) -> (u32, usize) {
+/// Updates the earliest (days until due, number of cards) with a card that is due in `days`.
+fn merge_next_due(next: Option<(u32, usize)>, days: u32) -> (u32, usize) {
     match next {
         Some((known, n)) if known < days => (known, n),
         Some((known, n)) if known == days => (known, n + 1),
@@ -243,7 +244,7 @@ pub(super) mod tests {
         LocalTime { at: day * DAY_MS + 12 * HOUR_MS, utc_offset_min: 0 }
     }
 
-    /// Builds a progress from reviews written as `card day.hour rating`.
+    /// Builds a review log from reviews written as `card day.hour rating`.
     pub fn progress(reviews: &str) -> Progress {
         let mut progress = Progress::default();
         progress.settings.new_per_day = 2;
@@ -302,16 +303,16 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_review_from_the_future_waits_for_its_day() {
-        let by_a_wrong_clock = "f 100.9 good, f 4000.9 easy";
-        check(by_a_wrong_clock, 101, expect!["e d · 0 due, 2 new · 1 in 1 days"]);
-        check(by_a_wrong_clock, 103, expect!["f e d · 1 due, 2 new · 0 in 1 days"]);
+    fn a_future_dated_review_is_ignored_until_its_time() {
+        let future_dated = "f 100.9 good, f 4000.9 easy";
+        check(future_dated, 101, expect!["e d · 0 due, 2 new · 1 in 1 days"]);
+        check(future_dated, 103, expect!["f e d · 1 due, 2 new · 0 in 1 days"]);
         // A clock that is an hour fast is tolerated.
         check("f 100.13 good", 100, expect!["e · 0 due, 1 new · 0 in 1 days"]);
     }
 
     #[test]
-    fn reviews_past_midnight_belong_to_the_evening() {
+    fn reviews_before_4_am_count_for_the_previous_day() {
         check("f 101.2 good, e 101.3 good", 101, expect!["d c · 0 due, 2 new · 2 in 1 days"]);
         check("f 101.2 good, e 101.3 good", 102, expect!["f e d c · 2 due, 2 new · 0 in 1 days"]);
     }

@@ -35,7 +35,7 @@ fn card_ms(progress: &Progress) -> u64 {
 mod tests {
     use super::*;
 
-    /// Builds a progress whose answers are these numbers of seconds apart.
+    /// Builds a review log whose answers are these numbers of seconds apart.
     fn answers(seconds: impl Iterator<Item = u64>) -> Progress {
         let mut at = 1_764_000_000_000;
         let line = |(nth, seconds): (usize, u64)| {
@@ -43,14 +43,14 @@ mod tests {
             format!("card-{nth},{at},good,choice,,0\n")
         };
         let text: String = seconds.enumerate().map(line).collect();
-        Progress::parse(&format!("faultline-progress,2\n{text}")).expect("answers").0
+        Progress::parse(&format!("faultline-progress,2\n{text}")).expect("the text is a progress file").0
     }
 
     #[test]
     fn the_students_own_time_is_used_once_there_are_enough_samples() {
         assert_eq!(estimate_minutes(&Progress::default(), 14), 6);
         assert_eq!(estimate_minutes(&Progress::default(), 1), 1);
-        assert_eq!(estimate_minutes(&answers([12; 40].into_iter()), 14), 6, "too few to tell");
+        assert_eq!(estimate_minutes(&answers([12; 40].into_iter()), 14), 6, "too few samples");
         assert_eq!(estimate_minutes(&answers([12; 60].into_iter()), 14), 3);
         // Pauses and imported answers are ignored.
         let mixed = (0..180).map(|nth| [12, 0, 9_000][nth % 3]);

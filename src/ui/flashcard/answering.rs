@@ -155,7 +155,7 @@ impl CardController {
             review = Review { rating: Some(rating), at: review.at.max(previous.at + 1), ..previous.clone() };
         }
         if revealed.response == Response::Recalled {
-            // marked answers have already been reported
+            // Marked answers have already been reported.
             self.post_answer(&revealed.response, rating, AnswerMode::Recall);
         }
         self.commit(Revealed { review: Some(review), ..revealed.clone() });
@@ -191,8 +191,8 @@ impl CardController {
 
     fn review(&self, rating: Rating, mode: AnswerMode, misconception: Option<String>) -> Review {
         let now = browser::local_time();
-        let (card, rating, zone_min) = (self.card.id.clone(), Some(rating), Some(now.utc_offset_min));
-        Review { card, at: now.at, rating, mode, misconception, zone_min }
+        let (card, rating, utc_offset_min) = (self.card.id.clone(), Some(rating), Some(now.utc_offset_min));
+        Review { card, at: now.at, rating, mode, misconception, utc_offset_min: utc_offset_min }
     }
 
     fn intervals(&self) -> [u32; 4] {

@@ -65,7 +65,7 @@ pub fn Flashcard(props: &FlashcardProps) -> Html {
     let typed = use_state(String::new);
     let error = use_state(String::new);
     let arrangement = use_state(|| Arrangement::for_attempt(steps_of(card).len(), &card.id, seed));
-    let answering = CardController {
+    let controller = CardController {
         card,
         order: shuffled_for_attempt(card.distractors.len() + 1, &card.id, seed),
         numeric,
@@ -83,20 +83,20 @@ pub fn Flashcard(props: &FlashcardProps) -> Html {
         let listener = EventListener::new(&document, "click", |_| browser::focus_if_idle(".prompt"));
         move || drop(listener)
     });
-    let (for_rating, for_key) = (answering.clone(), answering.clone());
+    let (for_rating, for_key) = (controller.clone(), controller.clone());
     let on_rate = Callback::from(move |rating| for_rating.rate(rating));
     let onkeydown = Callback::from(move |event: KeyboardEvent| for_key.on_key(&event));
     let prompt =
-        (*answering.numeric).as_ref().map_or_else(|| card.prompt.clone(), |numeric| numeric.text(&card.prompt));
+        (*controller.numeric).as_ref().map_or_else(|| card.prompt.clone(), |numeric| numeric.text(&card.prompt));
     html! {
         <article class="card" aria-label={format!("Card {}", props.position)} {onkeydown}>
             <div>
                 <p class="card-place">{ &props.position }</p>
                 <h2 class="prompt" tabindex="-1">{ rich_text(&prompt) }</h2>
-                { answering.view() }
-                { answering.feedback_view(&on_rate) }
+                { controller.view() }
+                { controller.feedback_view(&on_rate) }
             </div>
-            { answering.run_view() }
+            { controller.run_view() }
             { definitions(texts_of(card)) }
         </article>
     }
@@ -115,8 +115,8 @@ fn texts_of(card: &'static Card) -> impl Iterator<Item = &'static [Inline]> {
         .distractors
         .iter()
         .flat_map(|distractor| [Some(distractor.text.as_slice()), feedback_for(distractor).map(|note| note.because)]);
-    let own = [&card.prompt, &card.answer, &card.why].into_iter().chain(steps_of(card));
-    own.map(Vec::as_slice).chain(wrong.flatten())
+    let main_texts = [&card.prompt, &card.answer, &card.why].into_iter().chain(steps_of(card));
+    main_texts.map(Vec::as_slice).chain(wrong.flatten())
 }
 
 /// Returns a choice's text by its index in the card; 0 is the correct answer.

@@ -30,22 +30,22 @@ impl CardController {
                     typed.set(text);
                     error.set(String::new());
                 });
-                let (answering, question, unit) = (self.clone(), question.clone(), numeric.unit);
-                let on_check = Callback::from(move |()| answering.check_number(&question, unit));
+                let (controller, question, unit) = (self.clone(), question.clone(), numeric.unit);
+                let on_check = Callback::from(move |()| controller.check_number(&question, unit));
                 number_field(&self.typed, &self.error, unit, on_type, &on_check)
             }
             (CardKind::Order(steps), CardStage::Revealed(Revealed { response: Response::Order(order), .. }), _) => {
                 ordering_result(steps, order)
             }
             (CardKind::Order(steps), ..) => {
-                let answering = self.clone();
-                let on_check = Callback::from(move |_: MouseEvent| answering.check_order());
+                let controller = self.clone();
+                let on_check = Callback::from(move |_: MouseEvent| controller.check_order());
                 ordering_question(steps, &self.arrangement, &self.arrangement.setter(), &on_check)
             }
             (CardKind::Choice | CardKind::Predict(_), ..) => self.choices_view(),
             (CardKind::Recall | CardKind::Numeric(_), stage, _) => {
-                let answering = self.clone();
-                recall_view(self.card, stage, Callback::from(move |_| answering.reveal()))
+                let controller = self.clone();
+                recall_view(self.card, stage, Callback::from(move |_| controller.reveal()))
             }
         }
     }
@@ -53,22 +53,22 @@ impl CardController {
     /// Renders the choices and, for a prediction, the run's outcome.
     fn choices_view(&self) -> Html {
         let chosen = match &*self.stage {
-            CardStage::Revealed(shown) => shown.response.choice(),
+            CardStage::Revealed(revealed) => revealed.response.choice(),
             CardStage::Thinking | CardStage::Running(_) => None,
         };
         let outcome = match &*self.stage {
             CardStage::Revealed(Revealed { response: Response::Predicted(_, outcome), .. }) => Some(*outcome),
             _ => None,
         };
-        let happened = outcome.map_or(0, |outcome| outcome.choice);
+        let actual = outcome.map_or(0, |outcome| outcome.choice);
         let texts = self.order.iter().map(|at| rich_text(choice_text(self.card, *at))).collect();
-        let correct = self.order.iter().position(|at| *at == happened).unwrap_or_default();
-        let answering = self.clone();
-        let on_choose = Callback::from(move |shown| answering.choose(shown));
-        let offered = Choices { label: "Choices", texts, correct, chosen };
+        let correct = self.order.iter().position(|at| *at == actual).unwrap_or_default();
+        let controller = self.clone();
+        let on_choose = Callback::from(move |index| controller.choose(index));
+        let question = Choices { label: "Choices", texts, correct, chosen };
         let list = match &*self.stage {
-            CardStage::Running(predicted) => predicted_view(&offered, *predicted),
-            _ => choices(&offered, &on_choose),
+            CardStage::Running(predicted) => predicted_view(&question, *predicted),
+            _ => choices(&question, &on_choose),
         };
         let wrong = chosen.filter(|chosen| *chosen != correct).and_then(|chosen| self.distractor(chosen));
         html! {
@@ -88,11 +88,11 @@ impl CardController {
             return None;
         };
         let text = |at: usize| plain(choice_text(self.card, at));
-        let happened = text(outcome.choice);
+        let actual = text(outcome.choice);
         let by = if outcome.is_observed { "The run shows" } else { "The lab did not come in time; such a run shows" };
         Some(match self.order[*predicted] == outcome.choice {
-            true => format!("{by} what you predicted: {happened}."),
-            false => format!("{by}: {happened}. You predicted: {}.", text(self.order[*predicted])),
+            true => format!("{by} what you predicted: {actual}."),
+            false => format!("{by}: {actual}. You predicted: {}.", text(self.order[*predicted])),
         })
     }
 
@@ -100,30 +100,30 @@ impl CardController {
     pub fn run_view(&self) -> Html {
         let CardKind::Predict(predict) = &self.card.kind else { return placeholder() };
         let predicted = match &*self.stage {
-            CardStage::Running(shown)
-            | CardStage::Revealed(Revealed { response: Response::Predicted(shown, _), .. }) => *shown,
+            CardStage::Running(index)
+            | CardStage::Revealed(Revealed { response: Response::Predicted(index, _), .. }) => *index,
             _ => return html! { <p class="run-place squared">{ "Choose first. Then the run plays here." }</p> },
         };
-        let answering = self.clone();
-        let on_outcome = Callback::from(move |outcome| answering.finish_prediction(predicted, outcome));
+        let controller = self.clone();
+        let on_outcome = Callback::from(move |outcome| controller.finish_prediction(predicted, outcome));
         html! { <PredictionIframe {predict} {on_outcome} /> }
     }
 
     /// Renders the explanation, the evidence links and the rating buttons.
     pub fn feedback_view(&self, on_rate: &Callback<Rating>) -> Html {
-        let CardStage::Revealed(shown) = &*self.stage else { return html! { <div hidden=true></div> } };
+        let CardStage::Revealed(revealed) = &*self.stage else { return html! { <div hidden=true></div> } };
         let card = self.card;
         let question = (*self.numeric).as_ref();
-        let why = question.map_or_else(|| card.why.clone(), |question| question.text(&card.why));
+        let explanation = question.map_or_else(|| card.why.clone(), |question| question.text(&card.why));
         let evidence = question.zip(card.evidence.as_ref()).map(|(question, evidence)| question.evidence(evidence));
         let evidence =
             evidence.as_ref().or(card.evidence.as_ref()).filter(|_| !matches!(card.kind, CardKind::Predict(_)));
-        let wrong = shown.response.choice().and_then(|shown| self.order[shown].checked_sub(1));
+        let wrong = revealed.response.choice().and_then(|index| self.order[index].checked_sub(1));
         let refuted = wrong.and_then(|at| card.distractors[at].refuted.as_ref());
         html! {
             <div class="after">
-                if !why.is_empty() {
-                    <p>{ rich_text(&why) }</p>
+                if !explanation.is_empty() {
+                    <p>{ rich_text(&explanation) }</p>
                 } else {
                     <p hidden=true></p>
                 }
@@ -131,8 +131,8 @@ impl CardController {
                 { evidence_link(evidence) }
                 if self.is_practice {
                     <p hidden=true></p>
-                } else if self.can_rate(shown) {
-                    { ratings(shown, on_rate) }
+                } else if self.can_rate(revealed) {
+                    { ratings(revealed, on_rate) }
                 } else {
                     <p class="self-mark">{ "Not known yet. You’ll see it again today." }</p>
                 }
@@ -142,7 +142,7 @@ impl CardController {
 }
 
 /// Renders the disabled choices while the run is in progress, with the prediction marked.
-fn predicted_view(offered: &Choices, predicted: usize) -> Html {
+fn predicted_view(question: &Choices, predicted: usize) -> Html {
     let choice = |(at, text): (usize, &Html)| {
         let mark = if at == predicted { "Your prediction: " } else { "" };
         html! {
@@ -153,7 +153,7 @@ fn predicted_view(offered: &Choices, predicted: usize) -> Html {
             </li>
         }
     };
-    html! { <ul class="choices" aria-label={offered.label}>{ for offered.texts.iter().enumerate().map(choice) }</ul> }
+    html! { <ul class="choices" aria-label={question.label}>{ for question.texts.iter().enumerate().map(choice) }</ul> }
 }
 
 /// Renders a recall card's answer, or the button that reveals it.

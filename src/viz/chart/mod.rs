@@ -297,7 +297,7 @@ fn data_table(chart: &Chart) -> Html {
             _ => value,
         }
     };
-    let shown = (0..n_rows)
+    let sampled = (0..n_rows)
         .map(nth)
         .map(|x| row(fixed(x, chart.x.decimals), chart.series.iter().map(|series| value(series, x)).collect()));
     let published = chart.markers.iter().map(|marker| {
@@ -306,7 +306,7 @@ fn data_table(chart: &Chart) -> Html {
     });
     let names = chart.series.iter().map(|series| series.name.clone());
     let head: Vec<Html> = std::iter::once(chart.x.label.clone()).chain(names).map(text).collect();
-    table(&chart.y.label, &head, shown.chain(published).collect())
+    table(&chart.y.label, &head, sampled.chain(published).collect())
 }
 
 #[cfg(test)]

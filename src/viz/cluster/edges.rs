@@ -10,7 +10,7 @@ use super::state::ClusterState;
 use crate::viz::playback::trace_index::TraceIndex;
 
 /// With more endpoints than this, links are too close together to click.
-const CLICKED_MAX: usize = 18;
+const CLICKABLE_MAX: usize = 18;
 
 /// SVG path data.
 #[derive(Default)]
@@ -22,28 +22,28 @@ struct Paths {
 }
 
 /// Renders all links that are in use.
-pub fn links(film: &TraceIndex, layout: &Layout, state: &ClusterState, desk: &ClusterControls) -> Html {
+pub fn links(index: &TraceIndex, layout: &Layout, state: &ClusterState, controls: &ClusterControls) -> Html {
     let mut paths = Paths::default();
     let mut hits = Vec::new();
     for (i, from) in layout.nodes.iter().enumerate() {
-        let used = layout.nodes[i + 1..].iter().filter(|to| is_used(film, layout, from.endpoint, to.endpoint));
+        let used = layout.nodes[i + 1..].iter().filter(|to| is_used(index, layout, from.endpoint, to.endpoint));
         for to in used {
             paths.add(layout, state, (*from, *to));
-            if layout.nodes.len() <= CLICKED_MAX {
+            if layout.nodes.len() <= CLICKABLE_MAX {
                 let pick = Selection::Link(from.endpoint, to.endpoint).name();
                 hits.push(html! { <path key={pick.clone()} class="hit" data-pick={pick} d={line(*from, *to)} /> });
             }
         }
     }
-    let preview = desk.partition().map_or_else(String::new, |cut| preview(film, layout, cut));
-    let drawn = desk.partition().and_then(|cut| cut.line);
+    let preview = controls.partition().map_or_else(String::new, |draft| preview(index, layout, draft));
+    let drawn = controls.partition().and_then(|draft| draft.line);
     let drawn = drawn.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
-    let chosen = match desk.selected() {
+    let chosen = match controls.selected() {
         Some(Selection::Link(a, b)) => line(layout.node(a), layout.node(b)),
         _ => String::new(),
     };
     html! {
-        <g class={if layout.nodes.len() > CLICKED_MAX { "links dense" } else { "links" }}>
+        <g class={if layout.nodes.len() > CLICKABLE_MAX { "links dense" } else { "links" }}>
             <path class="free" d={paths.free} />
             <path class="cut" d={paths.cut} />
             <path class="preview" d={preview} />
@@ -78,12 +78,12 @@ impl Paths {
 }
 
 /// Returns the links that the partition being drawn would cut.
-fn preview(film: &TraceIndex, layout: &Layout, cut: PartitionDraft) -> String {
+fn preview(index: &TraceIndex, layout: &Layout, draft: PartitionDraft) -> String {
     let mut lines = String::new();
     for (i, from) in layout.nodes.iter().enumerate() {
         for to in &layout.nodes[i + 1..] {
-            let is_across = cut.side_of(from.endpoint) != cut.side_of(to.endpoint);
-            if is_across && is_used(film, layout, from.endpoint, to.endpoint) {
+            let is_across = draft.side_of(from.endpoint) != draft.side_of(to.endpoint);
+            if is_across && is_used(index, layout, from.endpoint, to.endpoint) {
                 lines.push_str(&line(*from, *to));
             }
         }
@@ -93,14 +93,14 @@ fn preview(film: &TraceIndex, layout: &Layout, cut: PartitionDraft) -> String {
 
 /// Returns whether to draw a link: between replicas at one site, between a client and its default replica, and wherever
 /// this run sends a message.
-fn is_used(film: &TraceIndex, layout: &Layout, a: Endpoint, b: Endpoint) -> bool {
+fn is_used(index: &TraceIndex, layout: &Layout, a: Endpoint, b: Endpoint) -> bool {
     let is_usual = match (a, b) {
         (Endpoint::Replica(_), Endpoint::Replica(_)) => layout.sites.is_empty(),
         (Endpoint::Replica(replica), Endpoint::Client(client))
         | (Endpoint::Client(client), Endpoint::Replica(replica)) => layout.is_beside(client, replica),
         (Endpoint::Client(_), Endpoint::Client(_)) => false,
     };
-    is_usual || film.has_message_between(a, b)
+    is_usual || index.has_message_between(a, b)
 }
 
 /// Returns path data for a line between two nodes.
@@ -138,7 +138,7 @@ fn cut_mark(layout: &Layout, from: Endpoint, to: Endpoint, quarters: i32) -> Str
 
 /// Returns two short bars near the receiver.
 fn held_mark(layout: &Layout, from: Endpoint, to: Endpoint) -> String {
-    let (x, y) = layout.on_the_way(from, to, 3_500);
+    let (x, y) = layout.point_on_path(from, to, 3_500);
     let ((ax, ay), (nx, ny)) = axes(layout.node(from).joint(), layout.node(to).joint(), 6);
     let bar = |sign: i32| {
         let (x, y) = (x / 10 + sign * ax / 2, y / 10 + sign * ay / 2);

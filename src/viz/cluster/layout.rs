@@ -85,7 +85,7 @@ impl NodeBox {
     }
 
     /// Returns whether the node is drawn as an avatar with a speech bubble.
-    pub fn is_person(&self) -> bool {
+    pub fn is_avatar(&self) -> bool {
         self.port != 0
     }
 }
@@ -110,27 +110,27 @@ pub struct SiteBox {
 }
 /// Margin around the view.
 const MARGIN: i32 = 6;
-/// Between a client and its replica.
+/// Gap between a client and its replica.
 const GAP: i32 = 22;
-/// The same on a low picture, where clients stand to the left and to the right.
+/// The same in a low view, where clients are on the left and right.
 const LOW_GAP: i32 = 48;
 /// Half the size of a client's card.
 const CLIENT: (i32, i32) = (60, 20);
-/// The same on a low picture, and beside many replicas.
+/// The same in a low view, or next to many replicas.
 const SMALL_CLIENT: (i32, i32) = (50, 18);
 /// With more replicas, clients do not fit next to them.
 const RING_MAX: u8 = 9;
 /// Half the size of an avatar with its speech bubble.
-const PERSON: (i32, i32) = (62, 74);
+const AVATAR: (i32, i32) = (62, 74);
 /// Distance of avatars from the top or bottom edge.
-const PERSON_Y: i32 = 86;
+const AVATAR_Y: i32 = 86;
 /// Space for avatars on either side, and for the label above a replica.
-const PEOPLE_ROOM: (i32, i32) = (162, 20);
+const AVATAR_SPACE: (i32, i32) = (162, 20);
 /// The most clients that fit as avatars, and the most replicas that fit between them.
-const PEOPLE_MAX: u8 = 4;
+const AVATARS_MAX: u8 = 4;
 const BETWEEN_MAX: u8 = 5;
 /// Height of a site's name.
-const FRAME_HEAD: i32 = 22;
+const SITE_HEAD: i32 = 22;
 /// A full turn, in tenths of a degree.
 pub const TURN: i32 = 3_600;
 
@@ -139,8 +139,8 @@ impl Layout {
     pub fn new(n_replicas: u8, n_clients: u8, size: Size) -> Layout {
         let ring: Vec<i32> = (0..n_replicas).map(|replica| angle(replica, n_replicas)).collect();
         let is_wide = !size.is_narrow() && !size.is_low();
-        if is_wide && n_replicas <= BETWEEN_MAX && n_clients <= PEOPLE_MAX {
-            return Layout::with_people(&ring, n_clients, size);
+        if is_wide && n_replicas <= BETWEEN_MAX && n_clients <= AVATARS_MAX {
+            return Layout::with_avatars(&ring, n_clients, size);
         }
         let half = replica_half(n_replicas, size);
         let clients: Vec<i32> = (0..n_clients).map(|client| client_angle(client, n_replicas, n_clients)).collect();
@@ -153,42 +153,42 @@ impl Layout {
         let inset_x = if has_rows { MARGIN + half.0 } else { MARGIN + 2 * client_x + gap_x + half.0 };
         let outside: &[i32] = if has_rows { &[] } else { &clients };
         let all: Vec<i32> = ring.iter().chain(outside).copied().collect();
-        let mut places: Vec<NodeBox> = spread(&ring, (&all, n_replicas), size, (inset_x, inset_y))
+        let mut nodes: Vec<NodeBox> = spread(&ring, (&all, n_replicas), size, (inset_x, inset_y))
             .into_iter()
             .zip(0..)
-            .map(|((x, y), replica)| place(Endpoint::Replica(replica), (x, y), half))
+            .map(|((x, y), replica)| node_box(Endpoint::Replica(replica), (x, y), half))
             .collect();
-        if let [alone] = places.as_mut_slice() {
+        if let [alone] = nodes.as_mut_slice() {
             (alone.x, alone.y) = (size.width / 2, size.height / 2);
         }
         if has_rows {
-            places.extend(rows(&clients, size));
+            nodes.extend(rows(&clients, size));
         } else {
             let outer = spread(&clients, (&all, n_replicas), size, (MARGIN + client_x, MARGIN + client_y));
-            let place = |((x, y), nth)| place(Endpoint::Client(nth), (x, y), client);
-            places.extend(outer.into_iter().zip(0..).map(place));
+            let place = |((x, y), nth)| node_box(Endpoint::Client(nth), (x, y), client);
+            nodes.extend(outer.into_iter().zip(0..).map(place));
         }
-        Layout { size, nodes: places, n_replicas, sites: Vec::new() }
+        Layout { size, nodes, n_replicas, sites: Vec::new() }
     }
 
     /// Lays out clients as avatars on both sides. Adding a client does not move the others.
-    fn with_people(ring: &[i32], n_clients: u8, size: Size) -> Layout {
+    fn with_avatars(ring: &[i32], n_clients: u8, size: Size) -> Layout {
         let n_replicas = ring.len() as u8;
         let half = if n_replicas <= 3 { (66, 40) } else { (56, 34) };
-        let inset = (PEOPLE_ROOM.0 + half.0, PEOPLE_ROOM.1 + half.1);
+        let inset = (AVATAR_SPACE.0 + half.0, AVATAR_SPACE.1 + half.1);
         let replicas = spread(ring, (ring, n_replicas), size, inset);
         let replicas = replicas.into_iter().zip(0..).map(|((x, y), replica)| match n_replicas {
-            1 => place(Endpoint::Replica(replica), (size.width / 2, size.height / 2), half),
-            _ => place(Endpoint::Replica(replica), (x, y), half),
+            1 => node_box(Endpoint::Replica(replica), (size.width / 2, size.height / 2), half),
+            _ => node_box(Endpoint::Replica(replica), (x, y), half),
         });
         let clients = (0..n_clients).map(|client| {
             // Each near the replica that it uses by default: Ana above on the left, Ben below on the right.
             let (is_right, is_below) = (client % 2 == 1, client == 1 || client == 2);
-            let x = MARGIN + PERSON.0;
-            let port = PERSON.0 - 6;
+            let x = MARGIN + AVATAR.0;
+            let port = AVATAR.0 - 6;
             let (x, port) = if is_right { (size.width - x, -port) } else { (x, port) };
-            let y = if is_below { size.height - PERSON_Y } else { PERSON_Y };
-            NodeBox { port, ..place(Endpoint::Client(client), (x, y), PERSON) }
+            let y = if is_below { size.height - AVATAR_Y } else { AVATAR_Y };
+            NodeBox { port, ..node_box(Endpoint::Client(client), (x, y), AVATAR) }
         });
         Layout { size, nodes: replicas.chain(clients).collect(), n_replicas, sites: Vec::new() }
     }
@@ -210,10 +210,10 @@ impl Layout {
             let n_sharing = i32::from((n_clients - client % sites.n).div_ceil(sites.n));
             let half = CLIENT.0.min((width - 8) / (2 * n_sharing) - 2);
             let at = x + width * (2 * i32::from(client / sites.n) + 1) / (2 * n_sharing);
-            place(Endpoint::Client(client), (at, y + FRAME_HEAD + CLIENT.1), (half, CLIENT.1))
+            node_box(Endpoint::Client(client), (at, y + SITE_HEAD + CLIENT.1), (half, CLIENT.1))
         });
-        let places = replicas.chain(clients).collect();
-        Layout { size, nodes: places, n_replicas, sites: frames }
+        let nodes = replicas.chain(clients).collect();
+        Layout { size, nodes, n_replicas, sites: frames }
     }
 
     /// Returns whether a client is placed next to this replica.
@@ -231,7 +231,7 @@ impl Layout {
             Endpoint::Replica(replica) => usize::from(replica),
             Endpoint::Client(client) => usize::from(self.n_replicas) + usize::from(client),
         };
-        let nowhere = place(endpoint, (0, 0), (0, 0));
+        let nowhere = node_box(endpoint, (0, 0), (0, 0));
         self.nodes.get(at).or(self.nodes.first()).copied().unwrap_or(nowhere)
     }
 }
@@ -260,16 +260,16 @@ fn replica_at(replica: u8, sites: Sites, frame: SiteBox, size: Size) -> NodeBox 
     // Leave space for the links between sites.
     let half_width = ((frame.width - 12) / (2 * n_in_row) - 2).min((frame.width / 4).max(38));
     let half = (half_width, half_height);
-    let top = frame.y + FRAME_HEAD + 2 * CLIENT.1 + 10 + half.1;
+    let top = frame.y + SITE_HEAD + 2 * CLIENT.1 + 10 + half.1;
     let bottom = frame.y + frame.height - 10 - half.1;
     let x = match is_first {
         true => frame.x + frame.width / 2,
         false => frame.x + frame.width * (2 * nth - 1) / (2 * n_below),
     };
-    place(Endpoint::Replica(replica), (x, top + (bottom - top) * share / 100), half)
+    node_box(Endpoint::Replica(replica), (x, top + (bottom - top) * share / 100), half)
 }
 
-fn place(endpoint: Endpoint, (x, y): (i32, i32), (half_width, half_height): (i32, i32)) -> NodeBox {
+fn node_box(endpoint: Endpoint, (x, y): (i32, i32), (half_width, half_height): (i32, i32)) -> NodeBox {
     NodeBox { endpoint, x, y, half_width, half_height, port: 0 }
 }
 
@@ -302,11 +302,11 @@ fn angle(replica: u8, n_replicas: u8) -> i32 {
 /// Returns a client's angle. Clients of the same replica share its sector.
 fn client_angle(client: u8, n_replicas: u8, n_clients: u8) -> i32 {
     let n_replicas = n_replicas.max(1);
-    let own = client % n_replicas;
-    let n_sharing = i32::from((n_clients - own).div_ceil(n_replicas));
+    let replica = client % n_replicas;
+    let n_sharing = i32::from((n_clients - replica).div_ceil(n_replicas));
     let nth = i32::from(client / n_replicas);
-    let part = TURN / i32::from(n_replicas);
-    angle(own, n_replicas) + (2 * nth + 1 - n_sharing) * part / (2 * n_sharing)
+    let sector = TURN / i32::from(n_replicas);
+    angle(replica, n_replicas) + (2 * nth + 1 - n_sharing) * sector / (2 * n_sharing)
 }
 
 /// Places `angles` on an ellipse, scaled so that `all` angles fill the view up to the inset.
@@ -316,8 +316,8 @@ fn spread(angles: &[i32], (all, n_replicas): (&[i32], u8), size: Size, inset: (i
         let whole = if n_replicas < 3 { &[-1_000, 1_000] } else { &[] as &[i32] };
         let ends = || all.iter().map(|angle| unit(*angle)).chain(whole.iter().copied());
         let (low, high) = (ends().min().unwrap_or_default(), ends().max().unwrap_or_default());
-        let (range, room) = ((high - low).max(1), (length - 2 * inset).max(0));
-        angles.iter().map(|angle| inset + (unit(*angle) - low) * room / range).collect::<Vec<i32>>()
+        let (range, extent) = ((high - low).max(1), (length - 2 * inset).max(0));
+        angles.iter().map(|angle| inset + (unit(*angle) - low) * extent / range).collect::<Vec<i32>>()
     };
     let cosine = |angle| sine(angle + TURN / 4);
     fit(cosine, inset.0, size.width).into_iter().zip(fit(sine, inset.1, size.height)).collect()
@@ -337,7 +337,7 @@ fn rows(angles: &[i32], size: Size) -> Vec<NodeBox> {
         let half = CLIENT.0.min((size.width - 2 * MARGIN) / (2 * n) - 2);
         let x = MARGIN + (size.width - 2 * MARGIN) * (2 * nth + 1) / (2 * n);
         let y = if is_upper(*angle) { MARGIN + CLIENT.1 } else { size.height - MARGIN - CLIENT.1 };
-        place(Endpoint::Client(client as u8), (x, y), (half, CLIENT.1))
+        node_box(Endpoint::Client(client as u8), (x, y), (half, CLIENT.1))
     };
     angles.iter().enumerate().map(place_of).collect()
 }
@@ -389,25 +389,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_card_is_within_the_picture_and_on_no_other() {
+    fn cards_stay_in_bounds_and_do_not_overlap() {
         for layout in every_layout() {
             let Size { width, height } = layout.size;
-            for (i, place) in layout.nodes.iter().enumerate() {
-                let NodeBox { x, y, half_width, half_height, .. } = *place;
+            for (i, node) in layout.nodes.iter().enumerate() {
+                let NodeBox { x, y, half_width, half_height, .. } = *node;
                 let is_within =
                     x >= half_width && x + half_width <= width && y >= half_height && y + half_height <= height;
-                assert!(is_within, "{place:?} in {layout:?}");
+                assert!(is_within, "{node:?} in {layout:?}");
                 for other in &layout.nodes[..i] {
                     let is_apart = (x - other.x).abs() >= half_width + other.half_width
                         || (y - other.y).abs() >= half_height + other.half_height;
-                    assert!(is_apart, "{place:?} on {other:?} of {:?}", layout.size);
+                    assert!(is_apart, "{node:?} on {other:?} of {:?}", layout.size);
                 }
             }
         }
     }
 
     #[test]
-    fn one_or_two_replicas_stand_in_the_middle() {
+    fn one_or_two_replicas_are_centred() {
         for size in [Size::WIDE, Size::SMALL, Size::LOW, Size::BESIDE, Size::LOW_BESIDE] {
             let middle = |replicas| Layout::new(replicas, 2, size).node(Endpoint::Replica(0)).y - size.height / 2;
             assert_eq!((middle(1), middle(2)), (0, 0), "{size:?}");
@@ -415,13 +415,13 @@ mod tests {
     }
 
     #[test]
-    fn an_endpoint_that_is_not_there_is_no_panic() {
+    fn a_missing_endpoint_falls_back_to_the_first_node() {
         let layout = Layout::new(1, 0, Size::SMALL);
         assert_eq!(layout.node(Endpoint::Client(5)).endpoint, Endpoint::Replica(0));
     }
 
     #[test]
-    fn the_sine_is_good_enough_for_a_picture() {
+    fn sine_is_accurate_enough_for_drawing() {
         for angle in -7_200..7_200 {
             let exact = (f64::from(angle) / 10.0).to_radians().sin() * 1_000.0;
             assert!((f64::from(sine(angle)) - exact).abs() < 2.7, "{angle}");

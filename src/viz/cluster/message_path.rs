@@ -38,32 +38,32 @@ pub struct MessagePath {
 }
 
 /// Fixed-point scale of a whole path: fine enough for pixels, and far from overflow.
-const WAY: i32 = 4_096;
+const PATH_SCALE: i32 = 4_096;
 /// Messages keep to the right of their link, so that opposing messages do not overlap.
 const LANE: i32 = 7;
 /// Gap between a card and a message at the end of its path.
-const DOOR: i32 = 11;
+const CARD_GAP: i32 = 11;
 
 impl Layout {
     /// Returns a message's path.
-    pub fn message_path(&self, film: &TraceIndex, message: MessageId) -> MessagePath {
-        let journey = film.recording().journey(message);
+    pub fn message_path(&self, index: &TraceIndex, message: MessageId) -> MessagePath {
+        let record = index.recording().journey(message);
         MessagePath {
             message,
-            lane: self.lane(journey.from, journey.to),
-            sent: journey.sent,
-            due: journey.due,
-            lost: lost_from(journey),
+            lane: self.lane(record.from, record.to),
+            sent: record.sent,
+            due: record.due,
+            lost: lost_from(record),
         }
     }
 
-    /// Returns the glyph in an animation slot. `is_still` (reduced motion) pins moving messages to the midpoint.
-    pub fn glyph(&self, film: &TraceIndex, slot: usize, at: Tick, is_still: bool) -> Option<Glyph> {
-        film.message_in_slot(slot, at).map(|message| self.message_path(film, message).glyph(at, is_still))
+    /// Returns the glyph in an animation slot. Under reduced motion, moving messages are pinned to the midpoint.
+    pub fn glyph(&self, index: &TraceIndex, slot: usize, at: Tick, is_reduced_motion: bool) -> Option<Glyph> {
+        index.message_in_slot(slot, at).map(|message| self.message_path(index, message).glyph(at, is_reduced_motion))
     }
 
     /// Returns the point at `share`/4096 of the path, in tenths.
-    pub fn on_the_way(&self, from: Endpoint, to: Endpoint, share: i32) -> (i32, i32) {
+    pub fn point_on_path(&self, from: Endpoint, to: Endpoint, share: i32) -> (i32, i32) {
         along(self.lane(from, to), share)
     }
 
@@ -73,11 +73,11 @@ impl Layout {
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let length = (dx * dx + dy * dy).isqrt().max(1);
         let (side_x, side_y) = (-dy * LANE * 10 / length, dx * LANE * 10 / length);
-        let door = |place: NodeBox, (dx, dy): (i32, i32)| {
-            let (x, y) = border(place, (dx, dy), length);
+        let endpoint_of = |node: NodeBox, (dx, dy): (i32, i32)| {
+            let (x, y) = border(node, (dx, dy), length);
             (x + side_x, y + side_y)
         };
-        let (start, end) = (door(from, (dx, dy)), door(to, (-dx, -dy)));
+        let (start, end) = (endpoint_of(from, (dx, dy)), endpoint_of(to, (-dx, -dy)));
         // If the cards nearly touch, collapse the path to its midpoint.
         let is_turned = (end.0 - start.0) * dx + (end.1 - start.1) * dy < 0;
         let middle = (start.0.midpoint(end.0), start.1.midpoint(end.1));
@@ -87,7 +87,7 @@ impl Layout {
 
 impl MessagePath {
     /// Returns the trail from the start of the path to a point on it, shifted onto the link, in tenths.
-    pub fn behind(&self, (x, y): (i32, i32)) -> [(i32, i32); 2] {
+    pub fn trail(&self, (x, y): (i32, i32)) -> [(i32, i32); 2] {
         let [(x0, y0), (x1, y1)] = self.lane;
         let (dx, dy) = (x1 - x0, y1 - y0);
         let length = (dx * dx + dy * dy).isqrt().max(1);
@@ -95,8 +95,8 @@ impl MessagePath {
         [(x0 + aside_x, y0 + aside_y), (x + aside_x, y + aside_y)]
     }
 
-    /// Returns the message's glyph at `at`. `is_still` (reduced motion) pins a moving message to the midpoint.
-    pub fn glyph(&self, at: Tick, is_still: bool) -> Glyph {
+    /// Returns the message's glyph at `at`. Under reduced motion, a moving message is pinned to the midpoint.
+    pub fn glyph(&self, at: Tick, is_reduced_motion: bool) -> Glyph {
         let lost = self.lost.filter(|lost| *lost <= at);
         let (phase, until) = match lost {
             Some(lost) => (Phase::Lost, lost),
@@ -104,10 +104,10 @@ impl MessagePath {
             None => (Phase::Moving, at),
         };
         let (done, whole) = (until.0.min(self.due.0) - self.sent.0, (self.due.0 - self.sent.0).max(1));
-        let share = match (phase, is_still) {
-            (Phase::Held, _) => WAY,
-            (Phase::Moving, true) => WAY / 2,
-            _ => i32::try_from(done * WAY as u64 / whole).unwrap_or(WAY),
+        let share = match (phase, is_reduced_motion) {
+            (Phase::Held, _) => PATH_SCALE,
+            (Phase::Moving, true) => PATH_SCALE / 2,
+            _ => i32::try_from(done * PATH_SCALE as u64 / whole).unwrap_or(PATH_SCALE),
         };
         let (x, y) = along(self.lane, share);
         Glyph { message: self.message, x, y, phase }
@@ -116,16 +116,16 @@ impl MessagePath {
 
 /// Returns the point at `share`/4096 of a line.
 fn along([(x0, y0), (x1, y1)]: [(i32, i32); 2], share: i32) -> (i32, i32) {
-    (x0 + (x1 - x0) * share / WAY, y0 + (y1 - y0) * share / WAY)
+    (x0 + (x1 - x0) * share / PATH_SCALE, y0 + (y1 - y0) * share / PATH_SCALE)
 }
 
 /// Returns where a ray from the centre leaves the card, in tenths.
-fn border(place: NodeBox, (dx, dy): (i32, i32), length: i32) -> (i32, i32) {
-    let (half_width, half_height) = (place.half_width + DOOR, place.half_height + DOOR);
+fn border(node: NodeBox, (dx, dy): (i32, i32), length: i32) -> (i32, i32) {
+    let (half_width, half_height) = (node.half_width + CARD_GAP, node.half_height + CARD_GAP);
     // The nearer of the two sides that the line crosses, as a length along the line in tenths.
     let along = |half: i32, d: i32| if d == 0 { i32::MAX } else { half * 10 * length / d.abs() };
     let reach = along(half_width, dx).min(along(half_height, dy));
-    (place.x * 10 + dx * reach / length, place.y * 10 + dy * reach / length)
+    (node.x * 10 + dx * reach / length, node.y * 10 + dy * reach / length)
 }
 
 #[cfg(test)]
@@ -136,14 +136,14 @@ mod tests {
     use crate::viz::test_trace::{ms, small_run};
 
     #[test]
-    fn a_message_stays_within_the_picture_and_off_the_cards_of_its_ends() {
+    fn messages_stay_in_bounds_and_clear_of_their_endpoints() {
         for layout in every_layout() {
             for (from, to) in layout.nodes.iter().flat_map(|from| layout.nodes.iter().map(move |to| (from, to))) {
                 if from == to {
                     continue;
                 }
-                for share in [0, WAY / 3, WAY] {
-                    let (x, y) = layout.on_the_way(from.endpoint, to.endpoint, share);
+                for share in [0, PATH_SCALE / 3, PATH_SCALE] {
+                    let (x, y) = layout.point_on_path(from.endpoint, to.endpoint, share);
                     let is_within =
                         (0..=layout.size.width * 10).contains(&x) && (0..=layout.size.height * 10).contains(&y);
                     assert!(is_within, "{x} {y} from {from:?} to {to:?}");
@@ -152,43 +152,46 @@ mod tests {
         }
         let layout = Layout::new(3, 3, Size::WIDE);
         let (from, to) = (Endpoint::Replica(0), Endpoint::Replica(1));
-        let [(x0, y0), (x1, y1)] = [0, WAY].map(|share| layout.on_the_way(from, to, share));
-        for (place, (x, y)) in [(layout.node(from), (x0, y0)), (layout.node(to), (x1, y1))] {
+        let [(x0, y0), (x1, y1)] = [0, PATH_SCALE].map(|share| layout.point_on_path(from, to, share));
+        for (node, (x, y)) in [(layout.node(from), (x0, y0)), (layout.node(to), (x1, y1))] {
             let is_off =
-                (x - place.x * 10).abs() > place.half_width * 10 || (y - place.y * 10).abs() > place.half_height * 10;
-            assert!(is_off, "{x} {y} at {place:?}");
+                (x - node.x * 10).abs() > node.half_width * 10 || (y - node.y * 10).abs() > node.half_height * 10;
+            assert!(is_off, "{x} {y} at {node:?}");
         }
     }
 
     #[test]
-    fn messages_that_meet_pass_each_other_on_two_lanes() {
+    fn opposing_messages_use_separate_lanes() {
         let layout = Layout::new(3, 1, Size::WIDE);
         let (a, b) = (Endpoint::Replica(1), Endpoint::Replica(2));
-        let (there, back) = (layout.on_the_way(a, b, WAY / 2), layout.on_the_way(b, a, WAY / 2));
+        let (there, back) = (layout.point_on_path(a, b, PATH_SCALE / 2), layout.point_on_path(b, a, PATH_SCALE / 2));
         assert!((there.0 - back.0).abs() + (there.1 - back.1).abs() >= 2 * LANE * 10 - 10, "{there:?} {back:?}");
     }
 
     #[test]
-    fn a_message_moves_evenly_waits_at_the_door_and_lies_where_it_was_lost() {
-        let film = small_run().index();
+    fn a_message_moves_linearly_and_stops_when_held_or_lost() {
+        let index = small_run().index();
         let layout = Layout::new(3, 2, Size::WIDE);
-        let at = |message: u32, at: Tick| layout.message_path(&film, MessageId(message)).glyph(at, false);
+        let at = |message: u32, at: Tick| layout.message_path(&index, MessageId(message)).glyph(at, false);
         let (r0, r1) = (Endpoint::Replica(0), Endpoint::Replica(1));
-        let place = |glyph: Glyph| (glyph.x, glyph.y);
-        assert_eq!(place(at(1, Tick(2_500))), layout.on_the_way(r0, r1, WAY / 2));
+        let position = |glyph: Glyph| (glyph.x, glyph.y);
+        assert_eq!(position(at(1, Tick(2_500))), layout.point_on_path(r0, r1, PATH_SCALE / 2));
         assert_eq!(at(1, Tick(2_500)).phase, Phase::Moving);
         let waiting = at(3, ms(8));
-        assert_eq!((waiting.phase, place(waiting)), (Phase::Held, layout.on_the_way(r1, r0, WAY)));
+        assert_eq!((waiting.phase, position(waiting)), (Phase::Held, layout.point_on_path(r1, r0, PATH_SCALE)));
         let lost = at(2, ms(5));
-        assert_eq!((lost.phase, place(lost)), (Phase::Lost, layout.on_the_way(r0, Endpoint::Replica(2), WAY / 2)));
+        assert_eq!(
+            (lost.phase, position(lost)),
+            (Phase::Lost, layout.point_on_path(r0, Endpoint::Replica(2), PATH_SCALE / 2))
+        );
         assert_eq!(at(4, ms(8)).phase, Phase::Lost, "its receiver is down");
     }
 
     #[test]
-    fn where_nothing_may_glide_a_message_stands_in_the_middle_of_its_way() {
-        let film = small_run().index();
-        let flight = Layout::new(3, 2, Size::WIDE).message_path(&film, MessageId(1));
-        let places: Vec<Glyph> = [1_000, 2_000, 3_999].map(|us| flight.glyph(Tick(us), true)).to_vec();
-        assert!(places.iter().all(|glyph| *glyph == places[0]), "{places:?}");
+    fn reduced_motion_pins_a_message_to_the_midpoint() {
+        let index = small_run().index();
+        let path = Layout::new(3, 2, Size::WIDE).message_path(&index, MessageId(1));
+        let glyphs: Vec<Glyph> = [1_000, 2_000, 3_999].map(|us| path.glyph(Tick(us), true)).to_vec();
+        assert!(glyphs.iter().all(|glyph| *glyph == glyphs[0]), "{glyphs:?}");
     }
 }

@@ -25,9 +25,9 @@ use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::TraceIndex;
 
 /// CSS classes of the mark styles, in paint order.
-const LOOKS: [&str; 9] = ["way", "way write", "word", "value old", "value", "lost", "crack", "held", "ring"];
-const WAY: usize = 0;
-const WAY_WRITE: usize = 1;
+const CLASSES: [&str; 9] = ["way", "way write", "word", "value old", "value", "lost", "crack", "held", "ring"];
+const TRAIL: usize = 0;
+const TRAIL_WRITE: usize = 1;
 const WORD: usize = 2;
 const OLD: usize = 3;
 const NEW: usize = 4;
@@ -39,9 +39,9 @@ const RING: usize = 8;
 /// With more messages than this at once, marks are small.
 const TEXTS_MAX: usize = 6;
 /// Width of a character, in tenths.
-const LETTER: i32 = 72;
+const CHAR_WIDTH: i32 = 72;
 /// Hit radius of a mark.
-const REACH: i32 = 14;
+const HIT_RADIUS: i32 = 14;
 
 /// The style and text of a message's mark.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -52,45 +52,45 @@ struct Sign {
 }
 
 impl Sign {
-    fn of(recording: &dyn Recording, message: MessageId, is_answer: bool) -> Sign {
+    fn new(recording: &dyn Recording, message: MessageId, is_reply: bool) -> Sign {
         let label = recording.label(message);
-        let journey = recording.journey(message);
+        let record = recording.journey(message);
         let carried = label.split(' ').find(|word| word.contains('=')).map(str::to_owned);
         // A read response has no key in its label.
-        let read = match journey.to {
+        let read = match record.to {
             Endpoint::Client(client) if label != "done" && !label.contains(':') => {
-                let asked =
-                    recording.operations().iter().rev().find(|op| op.client == client && op.invoked <= journey.sent);
-                asked.map(|operation| format!("{}={label}", operation.key))
+                let request =
+                    recording.operations().iter().rev().find(|op| op.client == client && op.invoked <= record.sent);
+                request.map(|operation| format!("{}={label}", operation.key))
             }
             _ => None,
         };
         match carried.or(read) {
             Some(value) => {
-                let look = if is_overwritten(recording, &value, journey.sent) { OLD } else { NEW };
+                let look = if is_overwritten(recording, &value, record.sent) { OLD } else { NEW };
                 Sign { look, text: shorten_after(&value, "=", 7) }
             }
             None if label.contains(':') => Sign { look: WORD, text: "!".to_owned() },
             None if label.ends_with(" no") || label == "Refused" => Sign { look: WORD, text: "no".to_owned() },
-            None => Sign { look: WORD, text: if is_answer { "" } else { "?" }.to_owned() },
+            None => Sign { look: WORD, text: if is_reply { "" } else { "?" }.to_owned() },
         }
     }
 
     /// Returns half the width, in tenths.
     fn half_width(&self) -> i32 {
-        if self.look == WORD { 95 } else { (self.text.chars().count() as i32 * LETTER + 100).max(220) / 2 }
+        if self.look == WORD { 95 } else { (self.text.chars().count() as i32 * CHAR_WIDTH + 100).max(220) / 2 }
     }
 }
 
 /// The message marks at one time.
 struct Marks {
-    film: Rc<TraceIndex>,
-    kinds: &'static [MessageStyle],
+    index: Rc<TraceIndex>,
+    styles: &'static [MessageStyle],
     layout: Layout,
     /// Per slot, the cached path and sign of the message last shown.
-    known: Vec<Option<(MessagePath, Sign)>>,
+    cache: Vec<Option<(MessagePath, Sign)>>,
     /// SVG path data for each style.
-    paths: [String; LOOKS.len()],
+    paths: [String; CLASSES.len()],
     texts: Vec<Text>,
 }
 
@@ -100,51 +100,51 @@ struct Text {
     message: MessageId,
     class: &'static str,
     /// In tenths.
-    place: (i32, i32),
+    position: (i32, i32),
     text: String,
 }
 
 impl Marks {
-    fn new(film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout) -> Marks {
+    fn new(index: &Rc<TraceIndex>, styles: &'static [MessageStyle], layout: &Layout) -> Marks {
         Marks {
-            film: film.clone(),
-            kinds,
+            index: index.clone(),
+            styles,
             layout: layout.clone(),
-            known: vec![None; film.n_slots()],
+            cache: vec![None; index.n_slots()],
             paths: Default::default(),
             texts: Vec::new(),
         }
     }
 
-    /// Computes the marks at `at`. `is_still` (reduced motion) pins moving messages to the midpoint.
-    fn draw(&mut self, at: Tick, is_still: bool, chosen: Option<MessageId>) {
+    /// Computes the marks at `at`. Under reduced motion, moving messages are pinned to the midpoint.
+    fn draw(&mut self, at: Tick, is_reduced_motion: bool, selected: Option<MessageId>) {
         self.paths.iter_mut().for_each(String::clear);
         self.texts.clear();
         let seen: Vec<_> =
-            (0..self.known.len()).filter_map(|slot| Some((slot, self.film.message_in_slot(slot, at)?))).collect();
+            (0..self.cache.len()).filter_map(|slot| Some((slot, self.index.message_in_slot(slot, at)?))).collect();
         for (slot, message) in &seen {
-            let (flight, sign) = self.look_up(*slot, *message);
-            let glyph = flight.glyph(at, is_still);
-            let is_small = seen.len() > TEXTS_MAX && chosen != Some(*message);
-            self.mark(&flight, &sign, glyph, is_small);
-            if chosen == Some(*message) {
+            let (path, sign) = self.look_up(*slot, *message);
+            let glyph = path.glyph(at, is_reduced_motion);
+            let is_small = seen.len() > TEXTS_MAX && selected != Some(*message);
+            self.mark(&path, &sign, glyph, is_small);
+            if selected == Some(*message) {
                 circle(&mut self.paths[RING], (glyph.x, glyph.y), 160);
             }
         }
     }
 
     fn look_up(&mut self, slot: usize, message: MessageId) -> (MessagePath, Sign) {
-        if let Some(known) = self.known[slot].as_ref().filter(|(flight, _)| flight.message == message) {
+        if let Some(known) = self.cache[slot].as_ref().filter(|(path, _)| path.message == message) {
             return known.clone();
         }
-        let is_answer = style_of(&self.film, self.kinds, message).is_reply;
-        let sign = Sign::of(self.film.recording(), message, is_answer);
-        let known = (self.layout.message_path(&self.film, message), sign);
-        self.known[slot] = Some(known.clone());
+        let is_reply = style_of(&self.index, self.styles, message).is_reply;
+        let sign = Sign::new(self.index.recording(), message, is_reply);
+        let known = (self.layout.message_path(&self.index, message), sign);
+        self.cache[slot] = Some(known.clone());
         known
     }
 
-    fn mark(&mut self, flight: &MessagePath, sign: &Sign, glyph: Glyph, is_small: bool) {
+    fn mark(&mut self, path: &MessagePath, sign: &Sign, glyph: Glyph, is_small: bool) {
         let Glyph { x, y, phase, message } = glyph;
         let is_lost = phase == Phase::Lost;
         let (half, height) = if is_small { (60, 60) } else { (sign.half_width(), 100) };
@@ -166,8 +166,8 @@ impl Marks {
                 self.paths[HELD].push_str("v10m4-10v10");
             }
             Phase::Moving if !is_small => {
-                let [(from_x, from_y), (x, y)] = flight.behind((x, y));
-                let way = if sign.look == NEW { WAY_WRITE } else { WAY };
+                let [(from_x, from_y), (x, y)] = path.trail((x, y));
+                let way = if sign.look == NEW { TRAIL_WRITE } else { TRAIL };
                 push(&mut self.paths[way], &[('M', from_x), (' ', from_y), ('L', x), (' ', y)]);
             }
             Phase::Moving => {}
@@ -180,8 +180,8 @@ impl Marks {
             push(outline, &[('M', x - 40), (' ', y + 5)]);
             outline.push_str("l3 3l5.5-6");
         }
-        let class = if is_lost { LOOKS[LOST] } else { LOOKS[sign.look] };
-        self.texts.push(Text { message, class, place: (x, y + 45), text: sign.text.clone() });
+        let class = if is_lost { CLASSES[LOST] } else { CLASSES[sign.look] };
+        self.texts.push(Text { message, class, position: (x, y + 45), text: sign.text.clone() });
     }
 }
 
@@ -204,39 +204,40 @@ fn circle(data: &mut String, (x, y): (i32, i32), radius: i32) {
 }
 
 /// Renders the marks at `at` without animation.
-pub fn static_marks(film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout, at: Tick) -> Html {
-    let mut marks = Marks::new(film, kinds, layout);
+pub fn static_marks(index: &Rc<TraceIndex>, styles: &'static [MessageStyle], layout: &Layout, at: Tick) -> Html {
+    let mut marks = Marks::new(index, styles, layout);
     marks.draw(at, false, None);
     let path =
         |(class, data): (&&'static str, &String)| html! { <path key={*class} class={*class} d={data.clone()} /> };
-    let paths = LOOKS.iter().zip(&marks.paths).filter(|(_, data)| !data.is_empty());
+    let paths = CLASSES.iter().zip(&marks.paths).filter(|(_, data)| !data.is_empty());
     let text = |text: &Text| {
-        let ((x, y), class) = (text.place, text.class);
+        let ((x, y), class) = (text.position, text.class);
         html! { <text key={text.message.0} {class} x={format_tenths(x)} y={format_tenths(y)}>{ text.text.clone() }</text> }
     };
     html! { <g class="flying">{ for paths.map(path) }{ for marks.texts.iter().map(text) }</g> }
 }
 
 /// Renders the animated marks in a layer above the cluster.
-pub fn moving_marks(cluster: &ClusterView, layout: &Layout, playhead: &Playhead, desk: &ClusterControls) -> Html {
-    let ClusterView { index: film, styles: kinds, label, .. } = *cluster;
-    let chosen = match desk.selected() {
+pub fn moving_marks(cluster: &ClusterView, layout: &Layout, playhead: &Playhead, controls: &ClusterControls) -> Html {
+    let ClusterView { index, styles, label, .. } = *cluster;
+    let selected = match controls.selected() {
         Some(Selection::Message(message)) => Some(message),
         _ => None,
     };
     let layer = NodeRef::default();
     let size = layout.size;
     // The layer's state persists across renders, which never touch its elements.
-    let layers = playhead.cached(format!("marks {label}"), || RefCell::new(Layer::of(film, kinds, layout)));
-    layers.borrow_mut().turn_to(film, kinds, layout);
+    let layers = playhead.cached(format!("marks {label}"), || RefCell::new(Layer::new(index, styles, layout)));
+    layers.borrow_mut().switch_to(index, styles, layout);
     {
         let layer = layer.clone();
-        playhead.on_frame(move |at, is_still| layers.borrow_mut().show(&layer, at, is_still, chosen));
+        playhead
+            .on_frame(move |at, is_reduced_motion| layers.borrow_mut().show(&layer, at, is_reduced_motion, selected));
     }
     html! {
         <svg class="cluster-picture above" aria-hidden="true" viewBox={format!("0 0 {} {}", size.width, size.height)}>
             <g class="flying" ref={layer}>
-                { for LOOKS.iter().map(|class| html! { <path key={*class} class={*class} /> }) }
+                { for CLASSES.iter().map(|class| html! { <path key={*class} class={*class} /> }) }
                 { for (0..=TEXTS_MAX).map(|at| html! { <text key={at}></text> }) }
             </g>
         </svg>
@@ -249,37 +250,37 @@ struct Layer {
     layer: Option<Element>,
     elements: Vec<Element>,
     /// Whether each path has data.
-    is_drawn: [bool; LOOKS.len()],
+    is_drawn: [bool; CLASSES.len()],
     /// The message and class of each text element.
-    shown: Vec<Option<(MessageId, &'static str)>>,
+    text_keys: Vec<Option<(MessageId, &'static str)>>,
 }
 
 impl Layer {
-    fn of(film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout) -> Layer {
-        let shown = vec![None; TEXTS_MAX + 1];
-        let marks = Marks::new(film, kinds, layout);
-        Layer { marks, layer: None, elements: Vec::new(), is_drawn: [true; LOOKS.len()], shown }
+    fn new(index: &Rc<TraceIndex>, styles: &'static [MessageStyle], layout: &Layout) -> Layer {
+        let text_keys = vec![None; TEXTS_MAX + 1];
+        let marks = Marks::new(index, styles, layout);
+        Layer { marks, layer: None, elements: Vec::new(), is_drawn: [true; CLASSES.len()], text_keys }
     }
 
     /// Switches to another run or layout.
-    fn turn_to(&mut self, film: &Rc<TraceIndex>, kinds: &'static [MessageStyle], layout: &Layout) {
-        if !Rc::ptr_eq(&self.marks.film, film) || self.marks.layout != *layout {
-            self.marks = Marks::new(film, kinds, layout);
+    fn switch_to(&mut self, index: &Rc<TraceIndex>, styles: &'static [MessageStyle], layout: &Layout) {
+        if !Rc::ptr_eq(&self.marks.index, index) || self.marks.layout != *layout {
+            self.marks = Marks::new(index, styles, layout);
             // Invalidate the texts, which belong to the old run.
-            self.shown.fill(Some((MessageId(u32::MAX), "")));
+            self.text_keys.fill(Some((MessageId(u32::MAX), "")));
         }
     }
 
-    fn show(&mut self, layer: &NodeRef, at: Tick, is_still: bool, chosen: Option<MessageId>) {
+    fn show(&mut self, layer: &NodeRef, at: Tick, is_reduced_motion: bool, selected: Option<MessageId>) {
         let Some(layer) = layer.cast::<Element>() else { return };
         if self.layer.as_ref() != Some(&layer) {
             self.elements = children(&layer);
             self.layer = Some(layer);
-            self.is_drawn = [true; LOOKS.len()];
-            self.shown.fill(Some((MessageId(u32::MAX), "")));
+            self.is_drawn = [true; CLASSES.len()];
+            self.text_keys.fill(Some((MessageId(u32::MAX), "")));
         }
-        self.marks.draw(at, is_still, chosen);
-        let (paths, texts) = self.elements.split_at(LOOKS.len().min(self.elements.len()));
+        self.marks.draw(at, is_reduced_motion, selected);
+        let (paths, texts) = self.elements.split_at(CLASSES.len().min(self.elements.len()));
         for ((data, is_drawn), element) in self.marks.paths.iter().zip(&mut self.is_drawn).zip(paths) {
             if !data.is_empty() || *is_drawn {
                 set(element, "d", data);
@@ -287,21 +288,21 @@ impl Layer {
             *is_drawn = !data.is_empty();
         }
         let mut new_texts = self.marks.texts.iter();
-        for (shown, element) in self.shown.iter_mut().zip(texts) {
-            write(element, shown, new_texts.next());
+        for (text_keys, element) in self.text_keys.iter_mut().zip(texts) {
+            write(element, text_keys, new_texts.next());
         }
     }
 }
 
 /// Updates or clears a text element.
-fn write(element: &Element, shown: &mut Option<(MessageId, &'static str)>, text: Option<&Text>) {
+fn write(element: &Element, text_keys: &mut Option<(MessageId, &'static str)>, text: Option<&Text>) {
     if let Some(text) = text {
-        set(element, "x", &format_tenths(text.place.0));
-        set(element, "y", &format_tenths(text.place.1));
+        set(element, "x", &format_tenths(text.position.0));
+        set(element, "y", &format_tenths(text.position.1));
     }
     let next = text.map(|text| (text.message, text.class));
-    if *shown != next {
-        *shown = next;
+    if *text_keys != next {
+        *text_keys = next;
         set(element, "class", text.map_or("", |text| text.class));
         element.set_text_content(text.map(|text| text.text.as_str()));
     }
@@ -323,13 +324,13 @@ fn set(element: &Element, name: &str, value: &str) {
 }
 
 /// Returns the message whose mark is at a position, if any.
-pub fn message_at(film: &TraceIndex, layout: &Layout, at: Tick, (x, y): (i32, i32)) -> Option<MessageId> {
-    let glyphs = (0..film.n_slots()).filter_map(|slot| layout.glyph(film, slot, at, false));
+pub fn message_at(index: &TraceIndex, layout: &Layout, at: Tick, (x, y): (i32, i32)) -> Option<MessageId> {
+    let glyphs = (0..index.n_slots()).filter_map(|slot| layout.glyph(index, slot, at, false));
     let distance = |glyph: &Glyph| {
         let (dx, dy) = (glyph.x / 10 - x, glyph.y / 10 - y);
         dx * dx + dy * dy
     };
-    glyphs.filter(|glyph| distance(glyph) <= REACH * REACH).min_by_key(distance).map(|glyph| glyph.message)
+    glyphs.filter(|glyph| distance(glyph) <= HIT_RADIUS * HIT_RADIUS).min_by_key(distance).map(|glyph| glyph.message)
 }
 
 #[cfg(test)]
@@ -339,47 +340,50 @@ mod tests {
     use crate::viz::message_style::Shape;
     use crate::viz::test_trace::{ms, small_run};
 
-    const KINDS: &[MessageStyle] = &[MessageStyle { label: "Fetched", shape: Shape::Diamond, is_reply: true }];
+    const STYLES: &[MessageStyle] = &[MessageStyle { label: "Fetched", shape: Shape::Diamond, is_reply: true }];
 
-    fn drawn(at: Tick, chosen: Option<MessageId>) -> Marks {
-        let film = small_run().index();
-        let mut marks = Marks::new(&film, KINDS, &Layout::new(3, 2, Size::WIDE));
-        marks.draw(at, false, chosen);
+    fn marks_at(at: Tick, selected: Option<MessageId>) -> Marks {
+        let index = small_run().index();
+        let mut marks = Marks::new(&index, STYLES, &Layout::new(3, 2, Size::WIDE));
+        marks.draw(at, false, selected);
         marks
     }
 
     /// Counts the marks of each class.
     fn count(marks: &Marks) -> Vec<(&'static str, usize)> {
-        let counts = LOOKS.iter().zip(&marks.paths).map(|(class, data)| (*class, data.matches('M').count()));
+        let counts = CLASSES.iter().zip(&marks.paths).map(|(class, data)| (*class, data.matches('M').count()));
         counts.filter(|(_, n)| *n > 0).collect()
     }
 
     #[test]
-    fn messages_of_a_look_are_one_path_and_say_in_a_word_what_they_are() {
-        let marks = drawn(ms(3), None);
+    fn marks_of_one_style_share_a_path_and_have_labels() {
+        let marks = marks_at(ms(3), None);
         assert_eq!(count(&marks), [("way", 2), ("word", 2)]);
         let texts: Vec<(&str, &str)> = marks.texts.iter().map(|text| (text.class, text.text.as_str())).collect();
         assert_eq!(texts, [("word", "?"), ("word", "?")]);
-        let marks = drawn(Tick(4_100), None);
+        let marks = marks_at(Tick(4_100), None);
         assert!(count(&marks).contains(&("lost", 1)) && count(&marks).contains(&("crack", 1)), "{:?}", count(&marks));
     }
 
     #[test]
-    fn what_waits_and_what_is_chosen_is_marked() {
-        let marks = drawn(ms(8), Some(MessageId(3)));
+    fn held_and_selected_messages_are_marked() {
+        let marks = marks_at(ms(8), Some(MessageId(3)));
         let counts = count(&marks);
         assert!(counts.contains(&("held", 1)) && counts.contains(&("ring", 1)), "{counts:?}");
-        assert!(marks.texts.iter().any(|text| text.text == "x=7" && text.class == "value"), "data are a card");
+        assert!(
+            marks.texts.iter().any(|text| text.text == "x=7" && text.class == "value"),
+            "a value is drawn as a card"
+        );
     }
 
     #[test]
     fn a_message_is_found_where_its_mark_is() {
-        let film = small_run().index();
+        let index = small_run().index();
         let layout = Layout::new(3, 2, Size::WIDE);
-        let glyph = layout.message_path(&film, MessageId(1)).glyph(ms(2), false);
+        let glyph = layout.message_path(&index, MessageId(1)).glyph(ms(2), false);
         let (x, y) = (glyph.x / 10, glyph.y / 10);
-        assert_eq!(message_at(&film, &layout, ms(2), (x + 5, y - 5)), Some(MessageId(1)));
-        assert_eq!(message_at(&film, &layout, ms(2), (x + 40, y)), None);
-        assert_eq!(message_at(&film, &layout, ms(13), (x, y)), None);
+        assert_eq!(message_at(&index, &layout, ms(2), (x + 5, y - 5)), Some(MessageId(1)));
+        assert_eq!(message_at(&index, &layout, ms(2), (x + 40, y)), None);
+        assert_eq!(message_at(&index, &layout, ms(13), (x, y)), None);
     }
 }

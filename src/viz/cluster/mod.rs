@@ -62,8 +62,8 @@ pub fn cluster(cluster: &ClusterView, playhead: &Playhead, controls: &ClusterCon
         true => Html::default(),
         false => static_marks(cluster.index, cluster.styles, &layout, playhead.at),
     };
-    let picture = drawing(cluster, &layout, playhead.at, controls, marks);
-    animated(cluster, &layout, playhead, controls, picture)
+    let svg = drawing(cluster, &layout, playhead.at, controls, marks);
+    animated(cluster, &layout, playhead, controls, svg)
 }
 
 /// Adds the animated message layer and pointer handling to a drawing: a click selects, and a drag draws a partition.
@@ -72,7 +72,7 @@ pub fn animated(
     layout: &Layout,
     playhead: &Playhead,
     controls: &ClusterControls,
-    picture: Html,
+    svg: Html,
 ) -> Html {
     let stroke = playhead.cached(format!("stroke {}", cluster.label), Stroke::default);
     let onclick = {
@@ -83,19 +83,19 @@ pub fn animated(
             if stroke.is_line.take() {
                 return;
             }
-            let place = place_of(&event, layout.size).filter(|_| controls.partition().is_none());
-            let message = place.and_then(|place| message_at(&index, &layout, playhead.now(), place));
-            if let Some(selected) = message.map(Selection::Message).or_else(|| picked(&event)) {
+            let point = pointer_position(&event, layout.size).filter(|_| controls.partition().is_none());
+            let message = point.and_then(|point| message_at(&index, &layout, playhead.now(), point));
+            if let Some(selected) = message.map(Selection::Message).or_else(|| clicked_selection(&event)) {
                 controls.select(selected);
             }
         })
     };
-    let draws = partition_drag_handler(&stroke, layout, controls);
+    let on_drag = partition_drag_handler(&stroke, layout, controls);
     let above = if IS_BROWSER { moving_marks(cluster, layout, playhead, controls) } else { Html::default() };
     html! {
         <div class="cluster" role="group" tabindex="0" aria-label={strings::CLUSTER} onkeydown={playhead.on_key()}
-            {onclick} onpointerdown={draws.clone()} onpointermove={draws.clone()} onpointerup={draws}>
-            { picture }
+            {onclick} onpointerdown={on_drag.clone()} onpointermove={on_drag.clone()} onpointerup={on_drag}>
+            { svg }
             { above }
         </div>
     }
@@ -116,7 +116,7 @@ const LINE_MIN: i32 = 20;
 fn partition_drag_handler(stroke: &Rc<Stroke>, layout: &Layout, controls: &ClusterControls) -> Callback<PointerEvent> {
     let (stroke, layout, controls) = (stroke.clone(), layout.clone(), controls.clone());
     Callback::from(move |event: PointerEvent| {
-        let (Some(cut), Some((x, y))) = (controls.partition(), place_of(&event, layout.size)) else { return };
+        let (Some(draft), Some((x, y))) = (controls.partition(), pointer_position(&event, layout.size)) else { return };
         match (event.type_().as_str(), stroke.from.get()) {
             ("pointerdown", _) => {
                 stroke.from.set(Some((x, y)));
@@ -124,7 +124,7 @@ fn partition_drag_handler(stroke: &Rc<Stroke>, layout: &Layout, controls: &Clust
             }
             ("pointermove", Some((x0, y0))) if (x - x0).abs() + (y - y0).abs() >= LINE_MIN => {
                 stroke.is_line.set(true);
-                controls.set_partition(Some(cut.split_by_line([(x0, y0), (x, y)], &layout.nodes)));
+                controls.set_partition(Some(draft.split_by_line([(x0, y0), (x, y)], &layout.nodes)));
             }
             ("pointerup", _) => stroke.from.set(None),
             _ => {}
@@ -133,13 +133,13 @@ fn partition_drag_handler(stroke: &Rc<Stroke>, layout: &Layout, controls: &Clust
 }
 
 /// Converts a pointer position to SVG units.
-fn place_of(event: &MouseEvent, size: Size) -> Option<(i32, i32)> {
+fn pointer_position(event: &MouseEvent, size: Size) -> Option<(i32, i32)> {
     let target = event.target_dyn_into::<Element>()?;
-    let picture = target.closest(".cluster").ok()??.first_element_child()?.get_bounding_client_rect();
+    let bounds = target.closest(".cluster").ok()??.first_element_child()?.get_bounding_client_rect();
     let (width, height) = (f64::from(size.width), f64::from(size.height));
-    let scale = (picture.width() / width).min(picture.height() / height);
-    let x = (f64::from(event.client_x()) - picture.left() - picture.width() / 2.0) / scale + width / 2.0;
-    let y = (f64::from(event.client_y()) - picture.top() - picture.height() / 2.0) / scale + height / 2.0;
+    let scale = (bounds.width() / width).min(bounds.height() / height);
+    let x = (f64::from(event.client_x()) - bounds.left() - bounds.width() / 2.0) / scale + width / 2.0;
+    let y = (f64::from(event.client_y()) - bounds.top() - bounds.height() / 2.0) / scale + height / 2.0;
     Some((x as i32, y as i32))
 }
 
@@ -151,17 +151,17 @@ pub fn static_cluster(cluster: &ClusterView, at: Tick) -> Html {
 }
 
 /// Returns the selection's position, in percent of the view's width and height.
-pub fn selection_position(cluster: &ClusterView, chosen: Selection, at: Tick) -> (i32, i32) {
-    selection_position_in(&layout_of(cluster), cluster.index, chosen, at)
+pub fn selection_position(cluster: &ClusterView, selection: Selection, at: Tick) -> (i32, i32) {
+    selection_position_in(&layout_of(cluster), cluster.index, selection, at)
 }
 
 /// Like [`selection_position`], for any layout.
-pub fn selection_position_in(layout: &Layout, index: &TraceIndex, chosen: Selection, at: Tick) -> (i32, i32) {
+pub fn selection_position_in(layout: &Layout, index: &TraceIndex, selection: Selection, at: Tick) -> (i32, i32) {
     let middle = |endpoint| {
-        let place = layout.node(endpoint);
-        (place.x, place.y)
+        let node = layout.node(endpoint);
+        (node.x, node.y)
     };
-    let (x, y) = match chosen {
+    let (x, y) = match selection {
         Selection::Replica(replica) => middle(Endpoint::Replica(replica)),
         Selection::Client(client) => middle(Endpoint::Client(client)),
         Selection::Link(from, to) => {
@@ -198,21 +198,21 @@ fn drawing(cluster: &ClusterView, layout: &Layout, at: Tick, controls: &ClusterC
     let Size { width, height } = layout.size;
     let state = ClusterState::from_index(cluster.index, at);
     let summary = with_display_names(&strings::summary(cluster.index, &state, at));
-    let old = stale_lines(cluster.index.recording(), cluster.holdings, at);
+    let stale = stale_lines(cluster.index.recording(), cluster.holdings, at);
     html! {
         <svg class={classes!("cluster-picture", controls.partition().is_some().then_some("cutting"))} role="img"
             aria-label={format!("{}. {summary}", cluster.label)} viewBox={format!("0 0 {width} {height}")}>
             { by_key(layout.sites.iter().enumerate().map(site)) }
             { links(cluster.index, layout, &state, controls) }
-            { by_key(layout.nodes.iter().map(|place| card(place, cluster, &old, &state, at, controls))) }
+            { by_key(layout.nodes.iter().map(|node| card(node, cluster, &stale, &state, at, controls))) }
             { marks }
         </svg>
     }
 }
 
 /// Renders a site's box and name.
-fn site((at, frame): (usize, &SiteBox)) -> Html {
-    let SiteBox { x, y, width, height } = *frame;
+fn site((at, site_box): (usize, &SiteBox)) -> Html {
+    let SiteBox { x, y, width, height } = *site_box;
     html! {
         <g key={at} class="site">
             <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="10" />
@@ -222,7 +222,7 @@ fn site((at, frame): (usize, &SiteBox)) -> Html {
 }
 
 /// Returns the element that was clicked.
-fn picked(event: &MouseEvent) -> Option<Selection> {
+fn clicked_selection(event: &MouseEvent) -> Option<Selection> {
     let hit = event.target_dyn_into::<Element>()?.closest("[data-pick]").ok()??;
     Selection::from_name(&hit.get_attribute("data-pick")?)
 }
@@ -233,7 +233,7 @@ mod tests {
     use crate::ssg::render;
     use crate::viz::test_trace::{ms, small_run};
 
-    const KINDS: &[MessageStyle] = &[MessageStyle { label: "Fetch", shape: Shape::Diamond, is_reply: false }];
+    const STYLES: &[MessageStyle] = &[MessageStyle { label: "Fetch", shape: Shape::Diamond, is_reply: false }];
 
     #[derive(Properties, PartialEq)]
     struct PageProps {
@@ -244,16 +244,16 @@ mod tests {
     fn Page(props: &PageProps) -> Html {
         let index = small_run().index();
         let holdings = vec![vec!["x=7".to_owned()], ["a=1", "b=2", "c=3", "d=4", "e=5"].map(str::to_owned).to_vec()];
-        let picture = ClusterView {
+        let view = ClusterView {
             index: &index,
-            styles: KINDS,
+            styles: STYLES,
             holdings: &holdings,
             size: Size::WIDE,
             violating: &[],
             sites: None,
             label: "Cluster",
         };
-        cluster(&picture, &Playhead::paused(std::slice::from_ref(&index), props.at), &ClusterControls::default())
+        cluster(&view, &Playhead::paused(std::slice::from_ref(&index), props.at), &ClusterControls::default())
     }
 
     fn page(at: Tick) -> String {
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn the_picture_is_also_a_sentence() {
+    fn the_view_has_a_text_alternative() {
         let html = page(ms(8));
         let sentence = "Cluster. At 8 ms: A, B up; C down; some links are cut; some messages are held back; \
                         2 messages in flight: B → A Fetched x=7, C → B Gossip.";
@@ -281,20 +281,20 @@ mod tests {
             !html[..end].ends_with("d=\"")
         };
         assert!(is_marked(&html, "cut-mark") && is_marked(&html, "held-mark"), "{html}");
-        let sound = page(ms(12));
-        assert!(!is_marked(&sound, "cut-mark") && !sound.contains("card down"), "{sound}");
+        let healed = page(ms(12));
+        assert!(!is_marked(&healed, "cut-mark") && !healed.contains("card down"), "{healed}");
     }
 
     #[test]
-    fn clients_show_what_they_wait_for_and_then_what_they_got() {
+    fn clients_show_their_request_and_then_its_result() {
         assert!(page(ms(8)).contains(">What is x?</text>"));
         assert!(page(ms(12)).contains(">Got 7</text>"));
     }
 
     #[test]
-    fn what_does_not_fit_on_a_card_is_counted() {
+    fn lines_that_overflow_a_card_are_counted() {
         let html = page(ms(3));
         assert!(html.contains(">a=1</text>") && html.contains(">+ 2 more</text>"), "{html}");
-        assert!(html.contains("B, up: a=1, b=2, c=3, d=4, e=5"), "all of it in the title: {html}");
+        assert!(html.contains("B, up: a=1, b=2, c=3, d=4, e=5"), "the title lists every value: {html}");
     }
 }

@@ -17,7 +17,7 @@ use crate::viz::avatar::{Expression, face};
 use crate::viz::strings;
 
 /// Width of a character on a card.
-const LETTER: i32 = 7;
+const CHAR_WIDTH: i32 = 7;
 const LINE: i32 = 15;
 
 /// Returns the lines on replicas' cards that are older than another replica's value for the same key.
@@ -28,17 +28,17 @@ pub fn stale_lines(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick
     let key = |line: &str| line.split_once('=').map(|(key, _)| key.to_owned());
     let operations = recording.operations();
     let written = |line: &str| {
-        let is_it = |operation: &&Operation| match &operation.action {
+        let is_match = |operation: &&Operation| match &operation.action {
             Command::Write(value) => operation.invoked <= at && format!("{}={value}", operation.key) == line,
             _ => false,
         };
-        operations.iter().rev().take(WRITES_MAX).find(is_it).map(|operation| operation.invoked)
+        operations.iter().rev().take(WRITES_MAX).find(is_match).map(|operation| operation.invoked)
     };
-    let mut old = Vec::new();
+    let mut stale = Vec::new();
     for same_key in lines.chunk_by(|one, other| key(one) == key(other)).filter(|lines| lines.len() > 1) {
         let ages: Vec<_> = same_key.iter().map(|line| written(line)).collect();
         let newest = ages.iter().max().copied().flatten();
-        old.extend(
+        stale.extend(
             same_key
                 .iter()
                 .zip(&ages)
@@ -46,7 +46,7 @@ pub fn stale_lines(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick
                 .map(|(line, _)| (*line).clone()),
         );
     }
-    old
+    stale
 }
 
 /// How many recent operations are searched for a value's age.
@@ -64,24 +64,24 @@ pub fn is_overwritten(recording: &dyn Recording, line: &str, at: Tick) -> bool {
 }
 
 pub fn card(
-    place: &NodeBox,
+    node: &NodeBox,
     cluster: &ClusterView,
-    old: &[String],
+    stale: &[String],
     state: &ClusterState,
     at: Tick,
-    desk: &ClusterControls,
+    controls: &ClusterControls,
 ) -> Html {
-    let (name, class, side) = desk.node_attributes(place.endpoint);
-    let transform = format!("translate({} {})", place.x, place.y);
-    let content = match place.endpoint {
-        Endpoint::Replica(replica) => replica_card(place, replica, cluster, old, state),
-        Endpoint::Client(client) => client_card(place, client, cluster, state, at),
+    let (name, class, side) = controls.node_attributes(node.endpoint);
+    let transform = format!("translate({} {})", node.x, node.y);
+    let content = match node.endpoint {
+        Endpoint::Replica(replica) => replica_card(node, replica, cluster, stale, state),
+        Endpoint::Client(client) => client_card(node, client, cluster, state, at),
     };
     html! {
         <g key={name.clone()} {class} data-pick={name} {transform}>
             { content }
             if !side.is_empty() {
-                <text class="side" x={(14 - place.half_width).to_string()} y="5">{ side }</text>
+                <text class="side" x={(14 - node.half_width).to_string()} y="5">{ side }</text>
             } else {
                 <g></g>
             }
@@ -89,8 +89,8 @@ pub fn card(
     }
 }
 
-fn frame(class: &'static str, place: &NodeBox, radius: i32) -> Html {
-    let (width, height) = (place.half_width, place.half_height);
+fn frame(class: &'static str, node: &NodeBox, radius: i32) -> Html {
+    let (width, height) = (node.half_width, node.half_height);
     html! {
         <rect {class} x={(-width).to_string()} y={(-height).to_string()} width={(2 * width).to_string()}
             height={(2 * height).to_string()} rx={radius.to_string()} />
@@ -102,37 +102,38 @@ fn text_at(class: &'static str, x: i32, y: i32, text: String) -> Html {
 }
 
 /// Returns how many characters fit on a card.
-fn n_letters(place: &NodeBox) -> usize {
-    ((2 * place.half_width - 8) / LETTER).max(2) as usize
+fn n_chars(node: &NodeBox) -> usize {
+    ((2 * node.half_width - 8) / CHAR_WIDTH).max(2) as usize
 }
 
 /// CSS class of a stored value.
-const HELD: &str = "held";
+const STORED_CLASS: &str = "held";
 /// Width of a character in a large value.
-const LARGE_LETTER: i32 = 11;
+const LARGE_CHAR_WIDTH: i32 = 11;
 
 /// Renders a value card centred on a point: solid if it is the latest, dashed if stale.
-fn value((x, y): (i32, i32), text: &str, is_old: bool, is_large: bool, room: i32) -> Html {
-    let (letter, padding, height, drop) = if is_large { (LARGE_LETTER, 18, 42, 7) } else { (LETTER, 8, 14, 4) };
-    let text = shorten_after(text, "=", ((room - padding) / letter).max(2) as usize);
-    let width = text.chars().count() as i32 * letter + padding;
+fn value((x, y): (i32, i32), text: &str, is_old: bool, is_large: bool, width_max: i32) -> Html {
+    let (char_width, padding, height, drop) =
+        if is_large { (LARGE_CHAR_WIDTH, 18, 42, 7) } else { (CHAR_WIDTH, 8, 14, 4) };
+    let text = shorten_after(text, "=", ((width_max - padding) / char_width).max(2) as usize);
+    let width = text.chars().count() as i32 * char_width + padding;
     let class = classes!("value", is_old.then_some("old"), is_large.then_some("large"));
     html! {
         <g key={y} {class}>
             <rect x={(x - width / 2).to_string()} y={(y - height / 2).to_string()} width={width.to_string()}
                 height={height.to_string()} rx="3" />
-            { text_at(HELD, x, y + drop, text) }
+            { text_at(STORED_CLASS, x, y + drop, text) }
         </g>
     }
 }
 
-fn replica_card(place: &NodeBox, replica: u8, cluster: &ClusterView, old: &[String], state: &ClusterState) -> Html {
-    let Some(own) = state.replicas.get(usize::from(replica)) else { return Html::default() };
-    let held: &[String] = cluster.holdings.get(usize::from(replica)).map_or(&[], Vec::as_slice);
+fn replica_card(node: &NodeBox, replica: u8, cluster: &ClusterView, stale: &[String], state: &ClusterState) -> Html {
+    let Some(replica_state) = state.replicas.get(usize::from(replica)) else { return Html::default() };
+    let stored: &[String] = cluster.holdings.get(usize::from(replica)).map_or(&[], Vec::as_slice);
     let name = strings::display_name(Endpoint::Replica(replica));
-    let title = format!("{name}, {}: {}", strings::replica_state(own), strings::list(held.iter().cloned()));
-    let (width, height) = (place.half_width, place.half_height);
-    let class = match (own.is_up, own.term) {
+    let title = format!("{name}, {}: {}", strings::replica_state(replica_state), strings::list(stored.iter().cloned()));
+    let (width, height) = (node.half_width, node.half_height);
+    let class = match (replica_state.is_up, replica_state.term) {
         (true, None) => "card",
         (true, Some(_)) => "card leads",
         (false, _) => "card down",
@@ -140,51 +141,52 @@ fn replica_card(place: &NodeBox, replica: u8, cluster: &ClusterView, old: &[Stri
     let cross = format!("M{} {}L{width} {height}M{width} {}L{} {height}", -width, -height, -height, -width);
     // The edges overshoot the corners for a hand-drawn look.
     let edge = format!("M{} {height}H{}M{width} {}V{}", -width - 3, width + 3, -height - 3, height + 3);
-    let is_roomy = width >= ROOMY;
+    let is_wide = width >= WIDE_CARD_MIN;
     html! {
         <>
             <title>{ title }</title>
-            { frame(class, place, if is_roomy { 1 } else { 5 }) }
-            <path class="edge" d={if own.is_up && is_roomy { edge } else { String::new() }} />
-            <path class="cross" d={if own.is_up { String::new() } else { cross }} />
-            if is_roomy {
-                { roomy(place, replica, own, held, old) }
+            { frame(class, node, if is_wide { 1 } else { 5 }) }
+            <path class="edge" d={if replica_state.is_up && is_wide { edge } else { String::new() }} />
+            <path class="cross" d={if replica_state.is_up { String::new() } else { cross }} />
+            if is_wide {
+                { wide_card(node, replica, replica_state, stored, stale) }
             } else {
-                { compact(place, replica, own, held, old) }
+                { compact_card(node, replica, replica_state, stored, stale) }
             }
         </>
     }
 }
 
 /// Minimum half width that fits the name next to the values.
-const ROOMY: i32 = 55;
+const WIDE_CARD_MIN: i32 = 55;
 
 /// Renders the name on the left, the values on the right and the status above.
-fn roomy(place: &NodeBox, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
-    let (width, height) = (place.half_width, place.half_height);
-    let role = own.term.map(|_| strings::LEADER.to_owned());
-    let troubles = strings::fault_labels(own).into_iter();
-    let above = if own.is_up { strings::list(role.into_iter().chain(troubles)) } else { strings::DOWN.to_owned() };
-    let above_class = if own.is_up && own.term.is_some() { "role" } else { "trouble" };
+fn wide_card(node: &NodeBox, replica: u8, replica_state: &ReplicaState, stored: &[String], stale: &[String]) -> Html {
+    let (width, height) = (node.half_width, node.half_height);
+    let role = replica_state.term.map(|_| strings::LEADER.to_owned());
+    let faults = strings::fault_labels(replica_state).into_iter();
+    let above =
+        if replica_state.is_up { strings::list(role.into_iter().chain(faults)) } else { strings::DOWN.to_owned() };
+    let above_class = if replica_state.is_up && replica_state.term.is_some() { "role" } else { "trouble" };
     let n_max = (2 * height / LINE - 1).max(1) as usize;
-    let mut lines: Vec<String> = if own.is_up { held.to_vec() } else { Vec::new() };
+    let mut lines: Vec<String> = if replica_state.is_up { stored.to_vec() } else { Vec::new() };
     if lines.len() > n_max {
         let more = strings::more(lines.len() + 1 - n_max);
         lines.truncate(n_max - 1);
         lines.push(more);
     }
-    let room = 2 * width - 48;
-    let middle = width - 6 - room / 2;
+    let width_max = 2 * width - 48;
+    let middle = width - 6 - width_max / 2;
     // Enlarge a single value so that it is legible from a distance.
     let is_large = matches!(lines.as_slice(), [text] if shorten_after(text, "=", 9).len() <= 9);
     let top = -(lines.len() as i32 - 1) * LINE / 2;
     let line = |(at, text): (i32, &String)| match text.contains('=') {
-        true => value((middle, top + at * LINE), text, old.contains(text), is_large, room),
-        false => text_at(HELD, middle, top + at * LINE + 4, shorten(text, (room / LETTER) as usize)),
+        true => value((middle, top + at * LINE), text, stale.contains(text), is_large, width_max),
+        false => text_at(STORED_CLASS, middle, top + at * LINE + 4, shorten(text, (width_max / CHAR_WIDTH) as usize)),
     };
     html! {
         <>
-            { text_at(if own.is_up { above_class } else { "down-word" }, 0, -height - 7, above) }
+            { text_at(if replica_state.is_up { above_class } else { "down-word" }, 0, -height - 7, above) }
             { text_at("letter", 24 - width, 6, strings::display_name(Endpoint::Replica(replica))) }
             { text_at("id", 24 - width, 22, Endpoint::Replica(replica).to_string()) }
             <g>{ for (0..).zip(&lines).map(line) }</g>
@@ -193,15 +195,23 @@ fn roomy(place: &NodeBox, replica: u8, own: &ReplicaState, held: &[String], old:
 }
 
 /// Renders everything as stacked lines.
-fn compact(place: &NodeBox, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
-    let n_lines = usize::try_from((2 * place.half_height - 8) / LINE - 1).unwrap_or_default();
-    let (role, lines) = card_lines(own, held, n_lines);
+fn compact_card(
+    node: &NodeBox,
+    replica: u8,
+    replica_state: &ReplicaState,
+    stored: &[String],
+    stale: &[String],
+) -> Html {
+    let n_lines = usize::try_from((2 * node.half_height - 8) / LINE - 1).unwrap_or_default();
+    let (role, lines) = card_lines(replica_state, stored, n_lines);
     let top = 5 - lines.len() as i32 * LINE / 2;
     let line = |(at, (class, text)): (i32, &(&'static str, String))| {
         let y = top + LINE * (at + 1);
         match *class {
-            HELD if text.contains('=') => value((0, y - 4), text, old.contains(text), false, 2 * place.half_width - 4),
-            class => text_at(class, 0, y, shorten(text, n_letters(place))),
+            STORED_CLASS if text.contains('=') => {
+                value((0, y - 4), text, stale.contains(text), false, 2 * node.half_width - 4)
+            }
+            class => text_at(class, 0, y, shorten(text, n_chars(node))),
         }
     };
     html! { <>{ name_line(Endpoint::Replica(replica), 0, top, &role) }<g>{ for (0..).zip(&lines).map(line) }</g></> }
@@ -217,18 +227,18 @@ fn name_line(endpoint: Endpoint, x: i32, y: i32, role: &str) -> Html {
 }
 
 /// Returns the text next to the name, and the lines below it with their classes: status, role, faults and values.
-fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec<(&'static str, String)>) {
+fn card_lines(replica_state: &ReplicaState, stored: &[String], n_max: usize) -> (String, Vec<(&'static str, String)>) {
     let (mut beside_name, mut lines) = (String::new(), Vec::new());
-    match own.is_up {
+    match replica_state.is_up {
         false => lines.push(("down-word", strings::DOWN.to_owned())),
         true => {
             // The card fits only the number; the tooltip has the full text.
-            let short = |trouble: String| trouble.strip_prefix("clock ").map_or_else(|| trouble.clone(), str::to_owned);
-            let troubles = strings::fault_labels(own).into_iter().map(short);
-            let troubles = strings::list(troubles);
-            lines.extend((!troubles.is_empty()).then_some(("trouble", troubles)));
-            lines.extend(held.iter().map(|line| (HELD, line.clone())));
-            if own.term.is_some() {
+            let short = |fault: String| fault.strip_prefix("clock ").map_or_else(|| fault.clone(), str::to_owned);
+            let faults = strings::fault_labels(replica_state).into_iter().map(short);
+            let faults = strings::list(faults);
+            lines.extend((!faults.is_empty()).then_some(("trouble", faults)));
+            lines.extend(stored.iter().map(|line| (STORED_CLASS, line.clone())));
+            if replica_state.term.is_some() {
                 match lines.len() < n_max {
                     true => lines.insert(0, ("role", strings::LEADER.to_owned())),
                     false => beside_name = format!(" {}", strings::LEADS),
@@ -239,7 +249,7 @@ fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec
     if lines.len() > n_max && n_max > 1 {
         let more = strings::more(lines.len() + 1 - n_max);
         lines.truncate(n_max - 1);
-        lines.push((HELD, more));
+        lines.push((STORED_CLASS, more));
     }
     lines.truncate(n_max);
     (beside_name, lines)
@@ -248,7 +258,7 @@ fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec
 /// Width of the face on a client's card.
 const FACE: i32 = 30;
 
-fn client_card(place: &NodeBox, client: u8, cluster: &ClusterView, state: &ClusterState, at: Tick) -> Html {
+fn client_card(node: &NodeBox, client: u8, cluster: &ClusterView, state: &ClusterState, at: Tick) -> Html {
     let name = strings::display_name(Endpoint::Client(client));
     let newest = state.clients.get(usize::from(client)).copied().flatten();
     let operation = newest.and_then(|op| cluster.index.recording().operations().get(op.0 as usize));
@@ -259,31 +269,31 @@ fn client_card(place: &NodeBox, client: u8, cluster: &ClusterView, state: &Clust
         (None, Some(operation)) => speech(operation, is_answered),
         (None, None) => String::new(),
     };
-    let whole = operation.map_or(String::new(), |operation| match is_answered {
+    let description = operation.map_or(String::new(), |operation| match is_answered {
         true => format!("{name}: {}, {}", operation.action.describe(operation.key), strings::answer(operation)),
         false => format!("{name}: {} …", operation.action.describe(operation.key)),
     });
-    let is_robbed = lost.is_some();
+    let has_lost_write = lost.is_some();
     let is_write = operation.is_some_and(|operation| matches!(operation.action, Command::Write(_)));
     let is_wrong = !is_write && cluster.violating.iter().any(|(op, seen)| Some(*op) == newest && *seen <= at);
-    let mood = match operation {
-        Some(_) if is_wrong || is_robbed => Expression::Bad,
+    let expression = match operation {
+        Some(_) if is_wrong || has_lost_write => Expression::Bad,
         Some(operation) if is_answered && operation.outcome.is_answer() => Expression::Good,
         Some(_) if is_answered => Expression::Bad,
         _ => Expression::Calm,
     };
-    let title = if whole.is_empty() { name } else { whole };
-    let look = classes!("person", mood.class(), (client % 2 == 1).then_some("ben"));
-    if place.is_person() {
+    let title = if description.is_empty() { name } else { description };
+    let class = classes!("person", expression.class(), (client % 2 == 1).then_some("ben"));
+    if node.is_avatar() {
         let (bubble, tail) = bubble(&utterance);
         return html! {
             <>
                 <title>{ title }</title>
                 <rect class="whole" x="-62" y="-74" width="124" height="148" />
-                <g class={look} transform="translate(0 4) scale(.85)">{ face(client, mood) }</g>
+                <g {class} transform="translate(0 4) scale(.85)">{ face(client, expression) }</g>
                 { name_line(Endpoint::Client(client), 0, 61, "") }
-                <circle class="port" cx={place.port.to_string()} r="4" />
-                <g class={if mood == Expression::Bad { "bubble wrong" } else { "bubble" }}>
+                <circle class="port" cx={node.port.to_string()} r="4" />
+                <g class={if expression == Expression::Bad { "bubble wrong" } else { "bubble" }}>
                     <path d={bubble} /><path d={tail} />
                     { text_at("said", 0, -53, utterance) }
                 </g>
@@ -291,16 +301,16 @@ fn client_card(place: &NodeBox, client: u8, cluster: &ClusterView, state: &Clust
         };
     }
     // A narrow card has no space for a face.
-    let x = if place.half_width >= 50 { FACE / 2 } else { 0 };
-    let middle = NodeBox { half_width: place.half_width - x, ..*place };
-    let transform = format!("translate({} 1) scale(.36)", x - place.half_width);
+    let x = if node.half_width >= 50 { FACE / 2 } else { 0 };
+    let middle = NodeBox { half_width: node.half_width - x, ..*node };
+    let transform = format!("translate({} 1) scale(.36)", x - node.half_width);
     html! {
         <>
             <title>{ title }</title>
-            { frame(if mood == Expression::Bad { "card client wrong" } else { "card client" }, place, 6) }
-            <g class={look} {transform}>{ if x > 0 { face(client, mood) } else { Html::default() } }</g>
+            { frame(if expression == Expression::Bad { "card client wrong" } else { "card client" }, node, 6) }
+            <g {class} {transform}>{ if x > 0 { face(client, expression) } else { Html::default() } }</g>
             { name_line(Endpoint::Client(client), x, if utterance.is_empty() { 5 } else { -3 }, "") }
-            { text_at("said", x, 13, shorten_speech(&utterance, n_letters(&middle))) }
+            { text_at("said", x, 13, shorten_speech(&utterance, n_chars(&middle))) }
         </>
     }
 }
@@ -310,19 +320,20 @@ fn client_card(place: &NodeBox, client: u8, cluster: &ClusterView, state: &Clust
 fn lost_write(client: u8, cluster: &ClusterView, state: &ClusterState, at: Tick) -> Option<String> {
     let operations = cluster.index.recording().operations();
     let wrong = cluster.violating.iter().filter(|(_, seen)| *seen <= at);
-    let own = wrong.filter_map(|(op, _)| operations.get(op.0 as usize)).filter(|operation| operation.client == client);
-    let is_replaced = |by_now: &Operation| {
-        let later = operations.iter().filter(|operation| operation.id > by_now.id && operation.invoked <= at);
-        later.filter(|later| later.action.is_write()).any(|later| (later.client, &later.key) == (client, &by_now.key))
+    let client_ops =
+        wrong.filter_map(|(op, _)| operations.get(op.0 as usize)).filter(|operation| operation.client == client);
+    let is_replaced = |write: &Operation| {
+        let later = operations.iter().filter(|operation| operation.id > write.id && operation.invoked <= at);
+        later.filter(|later| later.action.is_write()).any(|later| (later.client, &later.key) == (client, &write.key))
     };
     // A refused write is a violation too, but its client knows that nothing was stored.
-    let missed = own.filter(|operation| operation.outcome.is_answer() && !is_replaced(operation));
+    let missed = client_ops.filter(|operation| operation.outcome.is_answer() && !is_replaced(operation));
     let mut written = missed.filter_map(|operation| match &operation.action {
         Command::Write(value) => Some(format!("{}={value}", operation.key)),
         _ => None,
     });
     let up = || cluster.holdings.iter().zip(&state.replicas).filter(|(_, replica)| replica.is_up);
-    let is_held = |written: &String| up().flat_map(|(held, _)| held).any(|held| held == written);
+    let is_held = |written: &String| up().flat_map(|(stored, _)| stored).any(|stored| stored == written);
     written.rfind(|written| !is_held(written))
 }
 

@@ -57,7 +57,7 @@ pub struct ClusterState {
     pub clients: Vec<Option<OpId>>,
     cut: LinkSet,
     held: LinkSet,
-    held_alone: Vec<MessageId>,
+    held_messages: Vec<MessageId>,
 }
 
 impl LinkSet {
@@ -130,7 +130,7 @@ impl ClusterState {
             clients: vec![None; recording.n_clients().into()],
             cut: LinkSet::NONE,
             held: LinkSet::NONE,
-            held_alone: Vec::new(),
+            held_messages: Vec::new(),
         }
     }
 
@@ -173,17 +173,17 @@ impl ClusterState {
             Action::Partition(links) => self.cut.add(links),
             Action::Heal(links) => self.cut.remove(links.as_ref()),
             Action::Hold(HoldTarget::Links(links)) => self.held.add(links),
-            Action::Hold(HoldTarget::Message(message)) => self.held_alone.push(*message),
+            Action::Hold(HoldTarget::Message(message)) => self.held_messages.push(*message),
             Action::Release(None) => {
                 self.held.remove(None);
-                self.held_alone.clear();
+                self.held_messages.clear();
             }
-            Action::Release(Some(HoldTarget::Message(message))) => self.held_alone.retain(|held| held != message),
+            Action::Release(Some(HoldTarget::Message(message))) => self.held_messages.retain(|held| held != message),
             Action::Release(Some(HoldTarget::Links(links))) => {
                 self.held.remove(Some(links));
                 // Releasing a link also releases the messages held individually on it.
                 for_each_link(links, &mut |from, to| {
-                    self.held_alone.retain(|held| {
+                    self.held_messages.retain(|held| {
                         recording.journeys().get(held.0 as usize).is_none_or(|it| (it.from, it.to) != (from, to))
                     });
                 });
@@ -214,8 +214,8 @@ impl ClusterState {
     }
 
     /// Returns whether this message is held individually, now or on arrival.
-    pub fn is_held_alone(&self, message: MessageId) -> bool {
-        self.held_alone.contains(&message)
+    pub fn is_message_held(&self, message: MessageId) -> bool {
+        self.held_messages.contains(&message)
     }
 
     /// Returns whether any link is partitioned.
@@ -225,7 +225,7 @@ impl ClusterState {
 
     /// Returns whether any link or message is held.
     pub fn has_hold(&self) -> bool {
-        self.held != LinkSet::NONE || !self.held_alone.is_empty()
+        self.held != LinkSet::NONE || !self.held_messages.is_empty()
     }
 }
 
@@ -244,17 +244,17 @@ mod tests {
         let state = ClusterState::from_index(&index, index.end());
         assert_eq!(state, ClusterState::at(index.recording(), index.end()), "{steps}");
         let ends = ["r0", "r1", "r2", "c0"];
-        let links = |is_so: &dyn Fn(Endpoint, Endpoint) -> bool| {
+        let links = |predicate: &dyn Fn(Endpoint, Endpoint) -> bool| {
             let all = ends.iter().flat_map(|from| ends.iter().map(move |to| (from, to)));
-            let those = all.filter(|(from, to)| is_so(end(from), end(to)));
-            those.map(|(from, to)| format!("{from}>{to}")).collect::<Vec<_>>().join(" ")
+            let matching = all.filter(|(from, to)| predicate(end(from), end(to)));
+            matching.map(|(from, to)| format!("{from}>{to}")).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(links(&|from, to| state.is_cut(from, to)), cut, "{steps}");
         assert_eq!(links(&|from, to| state.is_held(from, to)), held, "{steps}");
     }
 
     #[test]
-    fn links_are_as_the_steps_left_them() {
+    fn link_state_follows_the_steps() {
         check("0 partition r0 | r1 c0", "r0>r1 r0>c0 r1>r0 c0>r0", "");
         check("0 partition r0 > r1 r2", "r0>r1 r0>r2", "");
         check("0 partition r0 | r1;1 heal r0 > r1", "r1>r0", "");
@@ -270,7 +270,7 @@ mod tests {
             let index = index
                 .message("r0 > r1", "Store", (0, 9), faultline_model::trace::DeliveryStatus::Underway, None)
                 .index();
-            ClusterState::from_index(&index, ms(9)).is_held_alone(MessageId(0))
+            ClusterState::from_index(&index, ms(9)).is_message_held(MessageId(0))
         };
         assert!(is_held("1 hold m0"));
         assert!(is_held("1 hold m0;2 release r1 > r0"));
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn replicas_are_as_the_steps_left_them() {
+    fn replica_state_follows_the_steps() {
         let index = TestTrace::new(3, 1, "1 crash r2;2 slow r1 30;3 skew r0 -50;4 restart r2;5 crash r9").index();
         let state = ClusterState::from_index(&index, ms(3));
         assert_eq!([0, 1, 2].map(|replica| state.replicas[replica].is_up), [true, true, false]);
@@ -289,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn a_client_is_known_by_its_newest_operation() {
+    fn each_client_has_its_latest_operation() {
         let index = small_run().read(0, 13, None).index();
         let ops = |at| ClusterState::from_index(&index, at).clients;
         assert_eq!(ops(ms(2)), [Some(OpId(0)), None]);

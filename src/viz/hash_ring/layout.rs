@@ -236,12 +236,12 @@ mod tests {
     #[test]
     fn positions_go_clockwise_from_the_top() {
         let at = |position| point(position, 100.0);
-        let of = |x: &str, y: &str| (x.to_owned(), y.to_owned());
-        assert_eq!(at(0), of("210.0", "110.0"));
-        assert_eq!(at(QUARTER), of("310.0", "210.0"));
-        assert_eq!(at(2 * QUARTER), of("210.0", "310.0"));
-        assert_eq!(at(3 * QUARTER), of("110.0", "210.0"));
-        assert_eq!(at(QUARTER / 2), of("280.7", "139.3"));
+        let expected = |x: &str, y: &str| (x.to_owned(), y.to_owned());
+        assert_eq!(at(0), expected("210.0", "110.0"));
+        assert_eq!(at(QUARTER), expected("310.0", "210.0"));
+        assert_eq!(at(2 * QUARTER), expected("210.0", "310.0"));
+        assert_eq!(at(3 * QUARTER), expected("110.0", "210.0"));
+        assert_eq!(at(QUARTER / 2), expected("280.7", "139.3"));
     }
 
     #[test]

@@ -21,14 +21,14 @@ const REDRAW_SHARE: f64 = 10.0;
 /// Cap on the time between two frames, in milliseconds, so that playback does not jump after the page was hidden.
 const FRAME_MS_MAX: f64 = 100.0;
 /// How long each event is shown under reduced motion, in milliseconds.
-const STILL_MS: f64 = 500.0;
+const REDUCED_MOTION_STEP_MS: f64 = 500.0;
 /// Delay before measuring layout, in milliseconds, which covers deferred views. Measuring earlier would force an extra
 /// layout.
-const LOOK_MS: u32 = 60;
+const MEASURE_DELAY_MS: u32 = 60;
 /// How long the playhead must rest before `on_rest` is called, in milliseconds.
 const REST_MS: u32 = 300;
 /// Time allowed for a requested run to arrive, in milliseconds.
-const SOON_MS: u32 = 60;
+const REPLAY_DELAY_MS: u32 = 60;
 
 /// The `requestAnimationFrame` callback.
 type OnFrame = Closure<dyn FnMut(f64)>;
@@ -55,23 +55,23 @@ pub type FrameCallback = Box<dyn Fn(Tick, bool)>;
 pub struct PlaybackClock {
     pub at: Cell<Tick>,
     /// The position last given by or reported to the caller.
-    agreed: Cell<Option<Tick>>,
+    synced_at: Cell<Option<Tick>>,
     pub is_playing: Cell<bool>,
-    is_still: Cell<bool>,
+    is_reduced_motion: Cell<bool>,
     /// The speed that the user chose, in simulated microseconds per second.
     pub speed: Cell<Option<u64>>,
-    films: RefCell<Vec<Rc<TraceIndex>>>,
-    pub movers: RefCell<Vec<FrameCallback>>,
-    pub lookers: RefCell<Vec<Box<dyn Fn()>>>,
-    look: RefCell<Option<Timeout>>,
-    kept: RefCell<Vec<CacheEntry>>,
+    indexes: RefCell<Vec<Rc<TraceIndex>>>,
+    pub frame_callbacks: RefCell<Vec<FrameCallback>>,
+    pub paint_callbacks: RefCell<Vec<Box<dyn Fn()>>>,
+    paint_timer: RefCell<Option<Timeout>>,
+    cache: RefCell<Vec<CacheEntry>>,
     pub update: RefCell<Option<UseForceUpdateHandle>>,
     /// The segment to play on the next render.
-    asked: Cell<Option<PlaySegment>>,
+    requested: Cell<Option<PlaySegment>>,
     /// The end and speed of the segment being played.
-    part: Cell<Option<(Tick, u64)>>,
+    segment: Cell<Option<(Tick, u64)>>,
     on_rest: RefCell<Callback<Tick>>,
-    rest: RefCell<Option<Timeout>>,
+    rest_timer: RefCell<Option<Timeout>>,
     frame: Cell<Option<i32>>,
     on_frame: RefCell<Option<OnFrame>>,
     /// Times of the last frame and the last render.
@@ -83,35 +83,35 @@ pub struct PlaybackClock {
     /// The position at the last render.
     drawn_at: Cell<Tick>,
     /// Elapsed time that has not moved the playhead yet, in simulated microseconds or wall-clock milliseconds.
-    rest_us: Cell<f64>,
-    still_ms: Cell<f64>,
+    remainder_us: Cell<f64>,
+    waited_ms: Cell<f64>,
 }
 
 impl PlaybackClock {
     /// Creates a paused clock for tests.
     #[cfg(test)]
-    pub fn paused(films: &[Rc<TraceIndex>], at: Tick) -> PlaybackClock {
+    pub fn paused(indexes: &[Rc<TraceIndex>], at: Tick) -> PlaybackClock {
         let clock = PlaybackClock::default();
-        *clock.films.borrow_mut() = films.to_vec();
+        *clock.indexes.borrow_mut() = indexes.to_vec();
         clock.at.set(at.min(clock.end()));
         clock
     }
 
     /// Updates the clock for a new render, and seeks if `at` has changed.
-    pub fn begin_rendering(self: &Rc<Self>, films: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tick>) {
-        *self.films.borrow_mut() = films.to_vec();
+    pub fn begin_rendering(self: &Rc<Self>, indexes: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tick>) {
+        *self.indexes.borrow_mut() = indexes.to_vec();
         self.on_rest.borrow_mut().clone_from(on_rest);
-        self.movers.borrow_mut().clear();
-        self.lookers.borrow_mut().clear();
+        self.frame_callbacks.borrow_mut().clear();
+        self.paint_callbacks.borrow_mut().clear();
         // Evict the entries that the last render did not use.
-        self.kept.borrow_mut().retain_mut(|(_, _, is_used)| std::mem::take(is_used));
-        if self.agreed.replace(Some(at)) != Some(at) {
+        self.cache.borrow_mut().retain_mut(|(_, _, is_used)| std::mem::take(is_used));
+        if self.synced_at.replace(Some(at)) != Some(at) {
             self.is_playing.set(false);
             self.at.set(at);
         }
         self.at.set(self.at.get().min(self.end()));
-        match self.asked.take() {
-            Some(part) => self.play_segment(part),
+        match self.requested.take() {
+            Some(segment) => self.play_segment(segment),
             None => self.drawn_at.set(self.at.get()),
         }
     }
@@ -127,32 +127,32 @@ impl PlaybackClock {
             self.at.set(from);
             let pace = lasts_ms.map_or_else(|| default_speed(end), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
             // A longer run may arrive later.
-            self.part.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
+            self.segment.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
             self.play();
         }
         self.drawn_at.set(self.at.get());
     }
 
     /// See [`super::Playhead::request_segment`].
-    pub fn request_segment(&self, part: PlaySegment) {
+    pub fn request_segment(&self, segment: PlaySegment) {
         if IS_BROWSER {
-            self.asked.set(Some(part));
+            self.requested.set(Some(segment));
             self.redraw();
         }
     }
 
     /// See [`super::Playhead::cached`].
     pub fn cached<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
-        let mut kept = self.kept.borrow_mut();
-        if let Some((_, thing, is_used)) = kept.iter_mut().find(|(other, _, _)| *other == name)
-            && let Ok(thing) = thing.clone().downcast()
+        let mut cache = self.cache.borrow_mut();
+        if let Some((_, value, is_used)) = cache.iter_mut().find(|(other, _, _)| *other == name)
+            && let Ok(value) = value.clone().downcast()
         {
             *is_used = true;
-            return thing;
+            return value;
         }
-        let thing = Rc::new(make());
-        kept.push((name, thing.clone(), true));
-        thing
+        let value = Rc::new(make());
+        cache.push((name, value.clone(), true));
+        value
     }
 
     /// Replays from the start after a short delay, by which a requested run has arrived. Does nothing under reduced
@@ -167,11 +167,11 @@ impl PlaybackClock {
                 clock.redraw();
             }
         };
-        *self.rest.borrow_mut() = Some(Timeout::new(SOON_MS, replay));
+        *self.rest_timer.borrow_mut() = Some(Timeout::new(REPLAY_DELAY_MS, replay));
     }
 
     pub fn end(&self) -> Tick {
-        self.films.borrow().iter().map(|film| film.end()).max().unwrap_or_default()
+        self.indexes.borrow().iter().map(|index| index.end()).max().unwrap_or_default()
     }
 
     pub fn speed(&self) -> u64 {
@@ -180,16 +180,16 @@ impl PlaybackClock {
 
     /// Returns the playback speed in simulated microseconds per second.
     fn pace(&self) -> u64 {
-        let of_part = self.part.get().map(|(_, pace)| pace);
-        self.speed.get().or(of_part).unwrap_or_else(|| self.speed())
+        let segment_speed = self.segment.get().map(|(_, pace)| pace);
+        self.speed.get().or(segment_speed).unwrap_or_else(|| self.speed())
     }
 
     pub fn stop_after(&self, at: Tick) -> Option<Tick> {
-        self.films.borrow().iter().filter_map(|film| film.stop_after(at)).min()
+        self.indexes.borrow().iter().filter_map(|index| index.stop_after(at)).min()
     }
 
     pub fn stop_before(&self, at: Tick) -> Option<Tick> {
-        self.films.borrow().iter().filter_map(|film| film.stop_before(at)).max()
+        self.indexes.borrow().iter().filter_map(|index| index.stop_before(at)).max()
     }
 
     /// Returns whether an event lies in `(after, until]`.
@@ -199,27 +199,27 @@ impl PlaybackClock {
 
     pub fn seek(&self, at: Tick) {
         self.at.set(at.min(self.end()));
-        self.move_all();
+        self.run_frame_callbacks();
         self.redraw();
         if !self.is_playing.get() {
             self.settle();
         }
     }
 
-    pub fn move_all(&self) {
-        let is_still = self.is_still.get() && self.is_playing.get();
-        self.movers.borrow().iter().for_each(|mover| mover(self.at.get(), is_still));
+    pub fn run_frame_callbacks(&self) {
+        let is_reduced_motion = self.is_reduced_motion.get() && self.is_playing.get();
+        self.frame_callbacks.borrow().iter().for_each(|callback| callback(self.at.get(), is_reduced_motion));
     }
 
-    pub fn look_soon(self: &Rc<Self>) {
+    pub fn schedule_paint_callbacks(self: &Rc<Self>) {
         let clock = Rc::downgrade(self);
-        let look = move || {
+        let callback = move || {
             if let Some(clock) = clock.upgrade() {
-                clock.lookers.borrow().iter().for_each(|look| look());
+                clock.paint_callbacks.borrow().iter().for_each(|callback| callback());
             }
         };
-        let is_asked_for = !self.lookers.borrow().is_empty();
-        *self.look.borrow_mut() = is_asked_for.then(|| Timeout::new(LOOK_MS, look));
+        let is_needed = !self.paint_callbacks.borrow().is_empty();
+        *self.paint_timer.borrow_mut() = is_needed.then(|| Timeout::new(MEASURE_DELAY_MS, callback));
     }
 
     pub fn redraw(&self) {
@@ -230,40 +230,40 @@ impl PlaybackClock {
 
     pub fn pause(&self) {
         self.is_playing.set(false);
-        self.part.set(None);
-        self.end_frames();
+        self.segment.set(None);
+        self.cancel_frame();
     }
 
     /// Reports the position to the caller, unless the playhead moves again soon.
     pub fn settle(&self) {
         let (at, on_rest) = (self.at.get(), self.on_rest.borrow().clone());
-        if !IS_BROWSER || self.agreed.get() == Some(at) {
+        if !IS_BROWSER || self.synced_at.get() == Some(at) {
             return;
         }
-        *self.rest.borrow_mut() = Some(Timeout::new(REST_MS, move || on_rest.emit(at)));
+        *self.rest_timer.borrow_mut() = Some(Timeout::new(REST_MS, move || on_rest.emit(at)));
     }
 
-    pub fn end_frames(&self) {
+    pub fn cancel_frame(&self) {
         if let Some(frame) = self.frame.take()
             && let Some(window) = web_sys::window()
         {
             // Cannot fail for a valid frame id.
             let _ = window.cancel_animation_frame(frame);
         }
-        *self.rest.borrow_mut() = None;
+        *self.rest_timer.borrow_mut() = None;
     }
 
     pub fn play(self: &Rc<Self>) {
         if self.at.get() >= self.end() {
             self.at.set(Tick::ZERO);
         }
-        *self.rest.borrow_mut() = None;
+        *self.rest_timer.borrow_mut() = None;
         self.is_playing.set(true);
-        self.is_still.set(browser::prefers_reduced_motion());
+        self.is_reduced_motion.set(browser::prefers_reduced_motion());
         self.framed_ms.set(f64::NAN);
-        self.rest_us.set(0.0);
+        self.remainder_us.set(0.0);
         // Show the first event without delay.
-        self.still_ms.set(STILL_MS);
+        self.waited_ms.set(REDUCED_MOTION_STEP_MS);
         if self.on_frame.borrow().is_none() {
             let clock = Rc::downgrade(self);
             let on_frame = Closure::new(move |now_ms| {
@@ -273,10 +273,10 @@ impl PlaybackClock {
             });
             *self.on_frame.borrow_mut() = Some(on_frame);
         }
-        self.ask_for_frame();
+        self.request_frame();
     }
 
-    fn ask_for_frame(&self) {
+    fn request_frame(&self) {
         let Some(window) = web_sys::window() else { return };
         if let Some(on_frame) = &*self.on_frame.borrow() {
             self.frame.set(window.request_animation_frame(on_frame.as_ref().unchecked_ref()).ok());
@@ -290,16 +290,19 @@ impl PlaybackClock {
         }
         let before_ms = self.framed_ms.replace(now_ms);
         let passed_ms = if before_ms.is_nan() { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
-        let (at, end) = (self.at.get(), self.part.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end())));
-        let next = if self.is_still.get() { self.next_still(at, passed_ms) } else { self.next(at, passed_ms) }.min(end);
+        let (at, end) =
+            (self.at.get(), self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end())));
+        let next =
+            if self.is_reduced_motion.get() { self.next_discrete(at, passed_ms) } else { self.next(at, passed_ms) }
+                .min(end);
         self.at.set(next);
-        self.move_all();
+        self.run_frame_callbacks();
         if next >= end {
             self.pause();
             self.redraw();
             return self.settle();
         }
-        self.ask_for_frame();
+        self.request_frame();
         // The frame after a render is late by the render's duration.
         if self.is_drawn.take() {
             self.pause_ms.set((passed_ms * REDRAW_SHARE).clamp(REDRAW_MS.0, REDRAW_MS.1));
@@ -314,22 +317,26 @@ impl PlaybackClock {
 
     /// Returns the position after `passed_ms` more milliseconds.
     fn next(&self, at: Tick, passed_ms: f64) -> Tick {
-        let us = self.rest_us.get() + passed_ms * self.pace() as f64 / 1_000.0;
+        let us = self.remainder_us.get() + passed_ms * self.pace() as f64 / 1_000.0;
         let whole = us as u64;
-        self.rest_us.set(us - whole as f64);
+        self.remainder_us.set(us - whole as f64);
         at + Tick(whole)
     }
 
     /// Like [`Self::next`] under reduced motion, which jumps from event to event.
-    fn next_still(&self, at: Tick, passed_ms: f64) -> Tick {
-        let waited_ms = self.still_ms.get() + passed_ms;
-        if waited_ms < STILL_MS {
-            self.still_ms.set(waited_ms);
+    fn next_discrete(&self, at: Tick, passed_ms: f64) -> Tick {
+        let waited_ms = self.waited_ms.get() + passed_ms;
+        if waited_ms < REDUCED_MOTION_STEP_MS {
+            self.waited_ms.set(waited_ms);
             return at;
         }
-        self.still_ms.set(0.0);
+        self.waited_ms.set(0.0);
         // The default speed shows every event; only faster speeds skip some.
-        let ahead = if self.speed() > default_speed(self.end()) { self.speed() * STILL_MS as u64 / 1_000 } else { 0 };
+        let ahead = if self.speed() > default_speed(self.end()) {
+            self.speed() * REDUCED_MOTION_STEP_MS as u64 / 1_000
+        } else {
+            0
+        };
         let reached = self.stop_before(at + Tick(ahead + 1)).filter(|stop| *stop > at);
         reached.or_else(|| self.stop_after(at)).unwrap_or(self.end())
     }
@@ -342,7 +349,7 @@ mod tests {
 
     fn clock(at: Tick) -> PlaybackClock {
         let clock = PlaybackClock::default();
-        clock.films.borrow_mut().push(small_run().index());
+        clock.indexes.borrow_mut().push(small_run().index());
         clock.at.set(at);
         clock
     }
@@ -356,12 +363,12 @@ mod tests {
     }
 
     #[test]
-    fn where_nothing_glides_it_goes_from_event_to_event() {
+    fn reduced_motion_jumps_from_event_to_event() {
         let clock = clock(Tick::ZERO);
         let mut at = Tick::ZERO;
         let mut stops = Vec::new();
         for _ in 0..200 {
-            let next = clock.next_still(at, 100.0);
+            let next = clock.next_discrete(at, 100.0);
             if next != at {
                 stops.push(next);
             }

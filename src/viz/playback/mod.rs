@@ -46,15 +46,15 @@ pub fn use_playhead(indexes: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tic
     *clock.update.borrow_mut() = Some(use_force_update());
     {
         let clock = clock.clone();
-        use_effect_with((), move |()| move || clock.end_frames());
+        use_effect_with((), move |()| move || clock.cancel_frame());
     }
     clock.begin_rendering(indexes, at, on_rest);
     {
         // Rendering resets animated nodes, so move them back into position.
         let clock = clock.clone();
         use_effect(move || {
-            clock.move_all();
-            clock.look_soon();
+            clock.run_frame_callbacks();
+            clock.schedule_paint_callbacks();
         });
     }
     Playhead::from_clock(&clock)
@@ -80,14 +80,14 @@ impl Playhead {
     /// Calls `callback` after this render, and on every animation frame until the next one.
     pub fn on_frame(&self, callback: impl Fn(Tick, bool) + 'static) {
         if IS_BROWSER {
-            self.clock.movers.borrow_mut().push(Box::new(callback));
+            self.clock.frame_callbacks.borrow_mut().push(Box::new(callback));
         }
     }
 
     /// Calls the function soon after this render has been painted, when it is safe to measure layout.
-    pub fn after_paint(&self, look: impl Fn() + 'static) {
+    pub fn after_paint(&self, callback: impl Fn() + 'static) {
         if IS_BROWSER {
-            self.clock.lookers.borrow_mut().push(Box::new(look));
+            self.clock.paint_callbacks.borrow_mut().push(Box::new(callback));
         }
     }
 
@@ -145,14 +145,14 @@ impl Playhead {
     }
 
     /// Requests a render, and then plays a segment of whichever run is current. For use in event handlers.
-    pub fn request_segment(&self, part: PlaySegment) {
-        self.clock.request_segment(part);
+    pub fn request_segment(&self, segment: PlaySegment) {
+        self.clock.request_segment(segment);
     }
 
     /// Starts playing a segment before anything is drawn. For use during a render.
-    pub fn playing(self, part: PlaySegment) -> Playhead {
+    pub fn playing(self, segment: PlaySegment) -> Playhead {
         if IS_BROWSER {
-            self.clock.play_segment(part);
+            self.clock.play_segment(segment);
         }
         Playhead::from_clock(&self.clock)
     }
@@ -200,7 +200,7 @@ mod tests {
     use crate::viz::test_trace::{ms, small_run};
 
     #[test]
-    fn steps_go_to_the_next_and_to_the_previous_event_and_stay_within_the_run() {
+    fn stepping_moves_between_events_within_the_run() {
         let playhead = Playhead::paused(&[small_run().index()], Tick(5_500));
         let after = |key: &str| {
             assert!(playhead.handle_key(key), "{key}");
@@ -216,19 +216,19 @@ mod tests {
     }
 
     #[test]
-    fn a_few_moves_lead_back_to_where_a_part_began() {
+    fn going_back_stops_at_the_start_of_the_segment() {
         let playhead = Playhead::paused(&[small_run().index()], ms(12));
-        let places: Vec<Tick> = (0..4)
+        let positions: Vec<Tick> = (0..4)
             .map(|_| {
                 playhead.go_back(ms(3), Tick(2_500));
                 playhead.now()
             })
             .collect();
-        assert_eq!(places, [ms(9), ms(5), Tick(2_500), Tick(2_500)]);
+        assert_eq!(positions, [ms(9), ms(5), Tick(2_500), Tick(2_500)]);
     }
 
     #[test]
-    fn what_is_kept_is_made_once() {
+    fn a_cached_value_is_computed_once() {
         let playhead = Playhead::paused(&[], Tick::ZERO);
         let first = playhead.cached("a".to_owned(), || 1);
         assert_eq!((*first, *playhead.cached("a".to_owned(), || 2), *playhead.cached("b".to_owned(), || 3)), (1, 1, 3));

@@ -8,8 +8,8 @@ const SECONDS: u64 = 8;
 /// Returns the selectable speeds in simulated microseconds per second: 1, 2 and 5 times the powers of ten around the
 /// default.
 pub fn speeds(end: Tick) -> Vec<u64> {
-    let own = default_speed(end);
-    round_speeds().filter(|speed| *speed * 10 >= own && *speed <= own * 5).collect()
+    let default = default_speed(end);
+    round_speeds().filter(|speed| *speed * 10 >= default && *speed <= default * 5).collect()
 }
 
 /// Returns the speed at which a run lasts about [`SECONDS`].
@@ -29,7 +29,7 @@ mod tests {
     use crate::viz::test_trace::ms;
 
     #[test]
-    fn a_run_lasts_some_eight_seconds_at_its_own_speed() {
+    fn a_run_lasts_about_eight_seconds_at_its_default_speed() {
         for end_us in [100, 12_000, 83_000, 1_000_000, 60_000_000, 30 * Tick::DAY.0] {
             let speed = default_speed(Tick(end_us));
             let seconds = end_us as f64 / speed as f64;
@@ -39,7 +39,7 @@ mod tests {
     }
 
     #[test]
-    fn speeds_to_choose_from_are_round_and_few() {
+    fn selectable_speeds_are_round_and_few() {
         assert_eq!(speeds(ms(80)), [1_000, 2_000, 5_000, 10_000, 20_000, 50_000]);
     }
 }

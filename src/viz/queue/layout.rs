@@ -127,14 +127,14 @@ pub fn queue_view_model(
     };
     for queue in 0..n_shown {
         let lane = Lane { layout, middle: middle(queue), height, now, latency_target };
-        let of_queue = |request: &&&Request| request.queue == queue;
+        let is_in_queue = |request: &&&Request| request.queue == queue;
         let waiting: Vec<&Request> =
-            present.iter().filter(of_queue).filter(|request| request.began > now).copied().collect();
+            present.iter().filter(is_in_queue).filter(|request| request.began > now).copied().collect();
         vm.overflow.extend(lane.queue(&waiting, &mut vm.cards).map(|n| (lane.middle, n)));
         for server in 0..setup.n_servers {
             let rect = lane.server(server, setup.n_servers);
             let served =
-                present.iter().filter(of_queue).find(|request| request.began <= now && request.server == server);
+                present.iter().filter(is_in_queue).find(|request| request.began <= now && request.server == server);
             vm.cards.extend(served.map(|request| lane.inside(request, &rect)));
             vm.servers.push(rect);
         }

@@ -173,10 +173,10 @@ fn fault_bands(layout: &SpaceTimeLayout) -> impl Iterator<Item = Html> {
 fn fault_band(at: usize, band: &FaultBand, layout: &SpaceTimeLayout) -> Html {
     let (x, width) = (format_tenths(band.x), format_tenths(band.width));
     let half = layout.lane_height / 2;
-    let of_lane = |replica: u8| (layout.lane(Endpoint::Replica(replica)) - half + 1, 2 * half - 2);
+    let lane_extent = |replica: u8| (layout.lane(Endpoint::Replica(replica)) - half + 1, 2 * half - 2);
     let (class, name, (y, height)) = match band.fault {
-        FaultKind::Down(replica) => ("down", strings::DOWN, of_lane(replica)),
-        FaultKind::Slow(replica) => ("slow", strings::SLOW, of_lane(replica)),
+        FaultKind::Down(replica) => ("down", strings::DOWN, lane_extent(replica)),
+        FaultKind::Slow(replica) => ("slow", strings::SLOW, lane_extent(replica)),
         FaultKind::Partition => ("cut", strings::CUT, (0, layout.height - FOOT)),
         FaultKind::Held => ("held", strings::HELD, (0, HEAD)),
     };

@@ -129,12 +129,12 @@ impl Settings {
             return None;
         }
         let (tenths, failing) = (u128::from(rule.rate_tenths * self.allowed_ppm), 10 * u128::from(ppm));
-        let burnt = u128::from(rule.long.0) * tenths / failing;
-        let failed = u128::from(self.n_failed_min) * u128::from(Tick::HOUR.0) * 1_000_000
+        let time_to_burn = u128::from(rule.long.0) * tenths / failing;
+        let time_to_min_failures = u128::from(self.n_failed_min) * u128::from(Tick::HOUR.0) * 1_000_000
             / (u128::from(self.per_hour) * u128::from(ppm));
-        let after = Tick(burnt.max(failed) as u64);
+        let after = Tick(time_to_burn.max(time_to_min_failures) as u64);
         let lasts = until == self.end || after < until - from;
-        let is_reached = tenths < failing && lasts && failed <= u128::from(rule.long.0);
+        let is_reached = tenths < failing && lasts && time_to_min_failures <= u128::from(rule.long.0);
         Some(if is_reached { ClosedForm::After(after) } else { ClosedForm::Never })
     }
 }

@@ -90,7 +90,11 @@ fn requiring_two_failures_reduces_false_positives() {
 #[test]
 fn closed_form_needs_a_constant_error_rate() {
     let one_percent = shop(10_000, Tick(12 * Tick::HOUR.0));
-    assert_eq!(one_percent.closed_form(&RULES[0]), Some(ClosedForm::Never), "14.4 times the allowed share is 1.44 %");
+    assert_eq!(
+        one_percent.closed_form(&RULES[0]),
+        Some(ClosedForm::Never),
+        "14.4 times the allowed error rate is 1.44 %"
+    );
     let mut short = shop(1_000_000, Tick::HOUR);
     short.curve.push(ErrorSegment { from: Tick(10 * MINUTE + 30_000_000), failing_ppm: 0 });
     assert_eq!(short.closed_form(&RULES[0]), Some(ClosedForm::Never), "it is over after 30 s");
@@ -104,13 +108,13 @@ fn closed_form_needs_a_constant_error_rate() {
 #[test]
 fn result_is_independent_of_slicing() {
     let settings = shop(10_000, Tick::HOUR);
-    let whole = job::run(AlertJob::new(&settings));
+    let unsliced = job::run(AlertJob::new(&settings));
     let mut run = AlertJob::new(&settings);
-    let pieces = loop {
+    let sliced = loop {
         if let Some(outcome) = run.advance(7) {
             break outcome;
         }
     };
-    assert_eq!(whole, pieces);
-    assert_eq!(whole.counts.within(Tick::HOUR, Tick::HOUR)[1], 100_000);
+    assert_eq!(unsliced, sliced);
+    assert_eq!(unsliced.counts.within(Tick::HOUR, Tick::HOUR)[1], 100_000);
 }

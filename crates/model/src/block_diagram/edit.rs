@@ -257,8 +257,8 @@ fn new_leaf(specs: &mut Specs, component: &ComponentRef) -> EditResult<Node> {
 
 fn add_beside(root: &mut Node, path: &BlockPath, component: Node) -> EditResult<()> {
     // Adding beside a k-of-n group, or beside one of its members, adds a member to that group.
-    let own_is_k = matches!(root.at(path)?.shape, Shape::Group(Kind::KOfN(_), _));
-    if let (false, Some((parent, i))) = (own_is_k, path.parent())
+    let is_k_of_n = matches!(root.at(path)?.shape, Shape::Group(Kind::KOfN(_), _));
+    if let (false, Some((parent, i))) = (is_k_of_n, path.parent())
         && let Shape::Group(Kind::KOfN(_), members) = &mut root.at(&parent)?.shape
     {
         members.insert(i + 1, component);
@@ -315,8 +315,8 @@ fn unwrap(root: &mut Node, path: &BlockPath) -> EditResult<()> {
             *node = Node { is_selected: true, shape: Shape::Group(Kind::Series, members) };
             Ok(())
         }
-        Shape::Replicas(_, _, of) => {
-            *node = Node { is_selected: true, shape: of.shape };
+        Shape::Replicas(_, _, inner) => {
+            *node = Node { is_selected: true, shape: inner.shape };
             Ok(())
         }
     }
@@ -426,7 +426,7 @@ impl Node {
         match &mut self.shape {
             Shape::Component(_) => &mut [],
             Shape::Group(_, members) => members,
-            Shape::Replicas(_, _, of) => std::slice::from_mut(of),
+            Shape::Replicas(_, _, inner) => std::slice::from_mut(inner),
         }
     }
 
@@ -456,7 +456,7 @@ impl Node {
         let children: &[Node] = match &self.shape {
             Shape::Component(_) => &[],
             Shape::Group(_, members) => members,
-            Shape::Replicas(_, _, of) => std::slice::from_ref(of),
+            Shape::Replicas(_, _, inner) => std::slice::from_ref(inner),
         };
         children.iter().enumerate().find_map(|(i, child)| {
             let mut steps = vec![u8::try_from(i).ok()?];
@@ -471,7 +471,7 @@ impl Node {
         let node = match self.shape {
             Shape::Component(_) => self,
             Shape::Group(kind, members) => normalise_group(kind, members)?,
-            Shape::Replicas(k, n, of) => normalise_replicas(k, n, *of)?,
+            Shape::Replicas(k, n, inner) => normalise_replicas(k, n, *inner)?,
         };
         Ok(Node { is_selected: is_selected || node.is_selected, ..node })
     }

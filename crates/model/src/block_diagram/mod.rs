@@ -30,6 +30,7 @@ pub use structure::{Instance, Structure};
 /// Maximum number of component instances, counting every replica.
 pub const COMPONENTS_MAX: u64 = 64;
 /// Maximum number of component occurrences in the tree, counting every replica.
+#[doc(alias = "occurrences_max")]
 pub const MENTIONS_MAX: u64 = 256;
 /// Maximum nesting depth of groups.
 pub const DEPTH_MAX: usize = 16;
@@ -202,7 +203,7 @@ impl Diagram {
 
     /// Expands the diagram into instances and a flat structure over them.
     pub fn structure(&self) -> Structure {
-        structure::unfold(self)
+        structure::expand(self)
     }
 
     /// Returns an unused name: `stem` itself, or `stem` with the first free number from 2.

@@ -1,5 +1,6 @@
-//! Recursive-descent parser and printer for the one-line text notation of block diagrams: `lb 99.99% > 2 of 3 app
-//! 99.9% > (db1 99.95% | db2 99.95%)`.
+//! Recursive-descent parser and printer for the one-line text notation of block diagrams.
+//!
+//! Example: `lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)`.
 //!
 //! ```text
 //! parallel = series { "|" series }            at least one is up

@@ -155,20 +155,20 @@ fn check_depth(block: &Block, depth_max: usize) -> Result<(), DiagramError> {
 }
 
 /// Expands a diagram into its structure.
-pub(super) fn unfold(diagram: &Diagram) -> Structure {
-    let mut unfolding = Unfolding::default();
-    unfolding.block(diagram.root(), &mut Vec::new());
-    let groups = groups(diagram, &unfolding.instances);
-    Structure { instances: unfolding.instances, ops: unfolding.ops, groups }
+pub(super) fn expand(diagram: &Diagram) -> Structure {
+    let mut expander = Expander::default();
+    expander.block(diagram.root(), &mut Vec::new());
+    let groups = groups(diagram, &expander.instances);
+    Structure { instances: expander.instances, ops: expander.ops, groups }
 }
 
 #[derive(Default)]
-struct Unfolding {
+struct Expander {
     instances: Vec<Instance>,
     ops: Vec<Op>,
 }
 
-impl Unfolding {
+impl Expander {
     fn block(&mut self, block: &Block, copy: &mut Vec<u8>) {
         let all = |members: &[Block]| members.len() as u16;
         match block {

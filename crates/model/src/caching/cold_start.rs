@@ -18,6 +18,7 @@ pub use crate::deprecated::in_caching_cold_start::*;
 use crate::job::Job;
 
 /// Time at which the cache is flushed, in seconds.
+#[doc(alias = "flush_time")]
 pub const EMPTIED_S: u32 = 30;
 /// End of the run in seconds: four minutes after the flush.
 pub const END_S: u32 = 270;
@@ -35,14 +36,17 @@ const N_WARM_UP: u32 = 400_000;
 pub struct ColdStartConfig {
     pub workload: Workload,
     /// Eviction policy. Must not be Bélády's, which would need to know when responses arrive.
+    #[doc(alias = "policy")]
     pub rule: EvictionPolicy,
     /// Cache capacity, in keys.
+    #[doc(alias = "cache_capacity")]
     pub room: u32,
     /// Database throughput in queries per second, at least 1.
     pub capacity: u32,
     /// Database utilisation while the cache is warm, in percent.
     pub busy_percent: u8,
     /// Mitigations that are enabled.
+    #[doc(alias = "mitigations")]
     pub cures: Mitigations,
 }
 
@@ -64,6 +68,7 @@ pub struct Mitigations {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SecondStats {
     /// Number of requests.
+    #[doc(alias = "requests")]
     pub asked: u32,
     /// Cache hits.
     pub hits: u32,

@@ -18,8 +18,10 @@ const WARM_UP: usize = 2;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HitCounts {
     /// Eviction policy.
+    #[doc(alias = "policy")]
     pub rule: EvictionPolicy,
     /// Cache capacity, in keys.
+    #[doc(alias = "capacity")]
     pub room: u32,
     /// Hits in each batch.
     pub hits: [u32; N_BATCHES],

@@ -12,6 +12,7 @@ pub struct CacheStep {
     #[doc(alias = "evicted")]
     pub thrown_out: Option<u32>,
     /// Contents of each cache slot after the request.
+    #[doc(alias = "slots")]
     pub places: Vec<Option<u32>>,
 }
 

@@ -26,11 +26,11 @@ struct ReferenceCache {
 /// Returns whether each request hits the reference cache.
 fn reference_hits(policy: EvictionPolicy, capacity: usize, requests: &[u32]) -> Vec<bool> {
     let mut reference = ReferenceCache::default();
-    let ask = |(at, key): (usize, &u32)| match policy {
+    let access = |(at, key): (usize, &u32)| match policy {
         EvictionPolicy::S3Fifo => reference.access_s3(*key, capacity),
         _ => reference.access(policy, *key, capacity, &requests[..at], &requests[at + 1..]),
     };
-    requests.iter().enumerate().map(ask).collect()
+    requests.iter().enumerate().map(access).collect()
 }
 
 impl ReferenceCache {
@@ -156,27 +156,27 @@ fn workload(pattern: AccessPattern, seed: u64) -> Workload {
 fn hit_ratios(pattern: AccessPattern) -> Vec<(EvictionPolicy, Mean)> {
     let caches = || EvictionPolicy::ALL.map(|policy| (policy, 1_000)).to_vec();
     let runs: Vec<_> = (0..4).map(|seed| job::run(count(workload(pattern, seed), 1_000_000, caches()))).collect();
-    let share = |(at, policy): (usize, EvictionPolicy)| {
-        let shares = runs.iter().map(|counted| measured_hit_ratio(&counted[at]).value * 100.0);
-        (policy, Mean::from_samples(shares).expect("there are four"))
+    let mean_ratio = |(at, policy): (usize, EvictionPolicy)| {
+        let ratios = runs.iter().map(|counted| measured_hit_ratio(&counted[at]).value * 100.0);
+        (policy, Mean::from_samples(ratios).expect("four samples"))
     };
-    EvictionPolicy::ALL.into_iter().enumerate().map(share).collect()
+    EvictionPolicy::ALL.into_iter().enumerate().map(mean_ratio).collect()
 }
 
 #[test]
 fn hit_ratios_match_an_independent_simulation() {
     // Each with its 95 % interval.
-    let stays = [(63.1, 0.05), (67.5, 0.05), (68.6, 0.05), (75.1, 0.05), (73.9, 0.05), (76.4, 0.05), (81.7, 0.05)];
-    let changes = [(67.1, 0.05), (71.8, 0.1), (72.5, 0.05), (45.8, 0.2)];
-    let of_changing = |(policy, _): &(EvictionPolicy, Mean)| {
+    let stable = [(63.1, 0.05), (67.5, 0.05), (68.6, 0.05), (75.1, 0.05), (73.9, 0.05), (76.4, 0.05), (81.7, 0.05)];
+    let shifting = [(67.1, 0.05), (71.8, 0.1), (72.5, 0.05), (45.8, 0.2)];
+    let has_shifting_figure = |(policy, _): &(EvictionPolicy, Mean)| {
         matches!(policy, EvictionPolicy::Lru | EvictionPolicy::Sieve | EvictionPolicy::S3Fifo | EvictionPolicy::Lfu)
     };
-    let counted = hit_ratios(AccessPattern::Stay).into_iter().zip(stays);
-    let counted = counted.chain(hit_ratios(AccessPattern::Change).into_iter().filter(of_changing).zip(changes));
-    for ((policy, share), (expect, half)) in counted {
+    let cases = hit_ratios(AccessPattern::Stay).into_iter().zip(stable);
+    let cases = cases.chain(hit_ratios(AccessPattern::Change).into_iter().filter(has_shifting_figure).zip(shifting));
+    for ((policy, ratio), (expect, half)) in cases {
         // Both are rounded to a tenth.
-        let tolerance = half + share.half + 0.05;
-        assert!((share.value - expect).abs() <= tolerance, "{policy:?}: {share:?} against {expect} ± {half}");
+        let tolerance = half + ratio.half + 0.05;
+        assert!((ratio.value - expect).abs() <= tolerance, "{policy:?}: {ratio:?} against {expect} ± {half}");
     }
 }
 
@@ -187,9 +187,9 @@ fn hit_ratios_match_the_closed_forms() {
         let counted =
             job::run(count(workload, 400_000, vec![(EvictionPolicy::Fifo, capacity), (EvictionPolicy::Lru, capacity)]));
         for counted in counted {
-            let predicted = hit_ratio(counted.rule, capacity, 10_000, zipf).expect("it has a formula");
-            let share = measured_hit_ratio(&counted);
-            assert!((share.value - predicted).abs() < 2.0 * share.half + 0.001, "{zipf} {counted:?}: {predicted}");
+            let predicted = hit_ratio(counted.rule, capacity, 10_000, zipf).expect("the policy has a closed form");
+            let ratio = measured_hit_ratio(&counted);
+            assert!((ratio.value - predicted).abs() < 2.0 * ratio.half + 0.001, "{zipf} {counted:?}: {predicted}");
         }
     }
 }
@@ -226,7 +226,7 @@ fn cold_start_recovery_matches_an_independent_simulation() {
     for (capacity, mitigations, warm, expect, half) in table {
         let runs: Vec<ColdStartOutcome> = (0..6).map(|seed| run_cold_start(capacity, mitigations, seed)).collect();
         let in_time = |run: &ColdStartOutcome| {
-            let last = run.seconds.last().expect("it lasts for minutes");
+            let last = run.seconds.last().expect("the run is not empty");
             last.in_time * 1_000 / last.asked
         };
         let permille = runs.iter().map(in_time).sum::<u32>() / 6;

@@ -9,6 +9,7 @@ use crate::prng::{self, SimRng};
 /// Number of requests between popularity shifts or scans.
 pub const PERIOD: u32 = 20_000;
 /// Number of most popular keys that a shift replaces.
+#[doc(alias = "hot_keys")]
 pub const FAVOURITES: u32 = 100;
 /// Requests per period that belong to a sequential scan. Each scan continues where the last one ended.
 pub const SCAN: u32 = 4_000;
@@ -32,6 +33,7 @@ pub struct Workload {
     /// The exponent of Zipf's law in hundredths.
     pub zipf: u16,
     /// Access pattern.
+    #[doc(alias = "access_pattern")]
     pub habit: AccessPattern,
     pub seed: u64,
 }

@@ -35,7 +35,7 @@ struct Session {
 /// Checks every read by a client that has seen an effect of writes to that key. The witnesses are the earlier read and
 /// the newest of those writes that the read missed.
 pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
-    let mut n_judged = 0;
+    let mut n_checked = 0;
     let mut found = Vec::new();
     let mut sessions: Vec<Session> = Vec::new();
     // The causes of each write, indexed by operation.
@@ -57,11 +57,11 @@ pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
         causes.push(own_causes);
         if has_read(operation) {
             let causes = session.causes(write_order, operation);
-            n_judged += usize::from(!causes.is_empty());
+            n_checked += usize::from(!causes.is_empty());
             found.extend(session.violation(write_order, operation, &causes));
         }
     }
-    Verdict::new(Property::ConsistentPrefix, n_judged, found)
+    Verdict::new(Property::ConsistentPrefix, n_checked, found)
 }
 
 impl Session {

@@ -67,8 +67,8 @@ pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
             Search::GaveUp => has_given_up = true,
         }
     }
-    let n_judged = write_order.operations.iter().filter(|operation| operation.outcome.is_answer()).count();
-    let mut verdict = Verdict::new(Property::Linearizable, n_judged, found);
+    let n_checked = write_order.operations.iter().filter(|operation| operation.outcome.is_answer()).count();
+    let mut verdict = Verdict::new(Property::Linearizable, n_checked, found);
     if has_given_up && verdict.holds() {
         verdict.finding = Finding::Undecided;
     }
@@ -215,8 +215,8 @@ impl<'a> RegisterSearch<'a> {
         for at in open {
             let end = |at: usize| self.completed[config.base + at].returned;
             let later = |choice: &Choice| matches!(choice, Choice::Completed(other) if end(*other) > end(at));
-            let place = n_indeterminate + choices[n_indeterminate..].iter().take_while(|choice| later(choice)).count();
-            choices.insert(place, Choice::Completed(at));
+            let index = n_indeterminate + choices[n_indeterminate..].iter().take_while(|choice| later(choice)).count();
+            choices.insert(index, Choice::Completed(at));
         }
         frames.push(StackFrame { config, n_ordered: self.order.len(), choices });
     }

@@ -117,8 +117,8 @@ fn with_dependencies(history: &[Operation]) -> Vec<Operation> {
     for at in 0..history.len() {
         let (earlier, rest) = history.split_at_mut(at);
         let write = &mut rest[0];
-        let own = earlier.iter().filter(|it| it.client == write.client && it.key == write.key);
-        let known = own.flat_map(|it| {
+        let own_ops = earlier.iter().filter(|it| it.client == write.client && it.key == write.key);
+        let known = own_ops.flat_map(|it| {
             let made = (it.action.is_write() && it.outcome.is_done()).then_some(it.id);
             it.outcome.seen().iter().map(|seen| seen.write).chain(made)
         });
@@ -167,13 +167,13 @@ fn explore_and_compare<P>(
 where
     P: Protocol<Replica: Debug, Message: Debug, Timer: Debug + Clone>,
 {
-    let ask = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.deed) {
-        Ok(Action::Ask(ask)) => ask,
+    let parse_request = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.deed) {
+        Ok(Action::Ask(request)) => request,
         other => panic!("{text}: {other:?}"),
     };
     let scope = Scope {
         n_replicas: 3,
-        scripts: scripts.lines().map(|line| line.split(',').map(ask).collect()).collect(),
+        scripts: scripts.lines().map(|line| line.split(',').map(parse_request).collect()).collect(),
         faults: Faults { n_losses, n_timers, n_crashes },
         has_instant_replies: true,
         n_states_max: 600_000,

@@ -216,7 +216,7 @@ impl ViolationKind {
         second: Option<&Operation>,
         third: Option<&Operation>,
     ) -> fmt::Result {
-        let saw = first.map(|first| format_seen(first.outcome.seen())).unwrap_or_default();
+        let seen_text = first.map(|first| format_seen(first.outcome.seen())).unwrap_or_default();
         let missed = second.map(|write| format!("{write} was done at {}", return_time(write))).unwrap_or_default();
         let earlier = second.map(|read| format!("{read} at {} saw", ms(read.invoked))).unwrap_or_default();
         let other = second.map(|read| self::format_seen(read.outcome.seen())).unwrap_or_default();
@@ -224,9 +224,9 @@ impl ViolationKind {
             ViolationKind::AckedWriteLost { held } => {
                 write!(text, " was done, and is lost: the replicas that are up hold {}", join_and(held.iter()))
             }
-            ViolationKind::StaleRead => write!(text, " saw {saw}, though {missed}"),
-            ViolationKind::ReadYourWrites => write!(text, " saw {saw}, though its own {missed}"),
-            ViolationKind::MonotonicReads => write!(text, " saw {saw}, though {earlier} {other}, which is newer"),
+            ViolationKind::StaleRead => write!(text, " saw {seen_text}, though {missed}"),
+            ViolationKind::ReadYourWrites => write!(text, " saw {seen_text}, though its own {missed}"),
+            ViolationKind::MonotonicReads => write!(text, " saw {seen_text}, though {earlier} {other}, which is newer"),
             ViolationKind::Diverged { key, left, right } => {
                 let (left_values, right_values) = (join_and(left.values.iter()), join_and(right.values.iter()));
                 let (left, right) = (left.replica, right.replica);
@@ -238,7 +238,7 @@ impl ViolationKind {
             }
             ViolationKind::ConsistentPrefix => {
                 let cause = third.map(Operation::to_string).unwrap_or_default();
-                write!(text, " saw {saw}, though {earlier} {other}, which came after {cause}")
+                write!(text, " saw {seen_text}, though {earlier} {other}, which came after {cause}")
             }
             ViolationKind::TwoLeaders { left, right } => {
                 let other = second.map(|write| format!("{write} at {}", ms(write.invoked))).unwrap_or_default();
@@ -246,15 +246,17 @@ impl ViolationKind {
             }
             ViolationKind::NotLinearizable(explanation) => match explanation.reason {
                 Reason::Siblings if first.is_some_and(|first| is_merged(first.outcome.seen())) => {
-                    write!(text, " saw {saw}, merged from several writes, where one copy has the last one")
+                    write!(text, " saw {seen_text}, merged from several writes, where one copy has the last one")
                 }
-                Reason::Siblings => write!(text, " saw {saw}, and one copy has one value"),
-                Reason::OldAfterWrite => write!(text, " saw {saw}, though {missed}"),
-                Reason::OldAfterNew => write!(text, " saw {saw}, though {earlier} {other} before, which is newer"),
-                Reason::SameBefore => write!(text, " saw {saw}, which {earlier} too, and both changed it"),
+                Reason::Siblings => write!(text, " saw {seen_text}, and one copy has one value"),
+                Reason::OldAfterWrite => write!(text, " saw {seen_text}, though {missed}"),
+                Reason::OldAfterNew => {
+                    write!(text, " saw {seen_text}, though {earlier} {other} before, which is newer")
+                }
+                Reason::SameBefore => write!(text, " saw {seen_text}, which {earlier} too, and both changed it"),
                 Reason::NoPlace => {
                     let holds = explanation.could_hold.iter().map(|value| value.as_ref());
-                    write!(text, " saw {saw}, where one copy would hold {}", join_or(holds))
+                    write!(text, " saw {seen_text}, where one copy would hold {}", join_or(holds))
                 }
             },
         }

@@ -15,19 +15,19 @@ use crate::history::{Operation, ReadValue};
 /// Checks every read by a client that has read the key before. The witness is the earlier read with the newest value.
 pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
     let reads: Vec<&Operation> = write_order.operations.iter().filter(|operation| has_read(operation)).collect();
-    let mut n_judged = 0;
+    let mut n_checked = 0;
     let mut found = Vec::new();
     for (i, read) in reads.iter().enumerate() {
         let is_earlier =
             |other: &&Operation| other.client == read.client && other.key == read.key && is_before(other, read);
         let earlier: Vec<&Operation> = reads[..i].iter().copied().filter(is_earlier).collect();
-        n_judged += usize::from(!earlier.is_empty());
+        n_checked += usize::from(!earlier.is_empty());
         if let Some(witness) = newer_read(write_order, read, &earlier).or_else(|| intervening_read(read, &earlier)) {
             let at = read.returned.unwrap_or(read.invoked);
             found.push(Violation { at, operations: vec![read.id, witness.id], kind: ViolationKind::MonotonicReads });
         }
     }
-    Verdict::new(Property::MonotonicReads, n_judged, found)
+    Verdict::new(Property::MonotonicReads, n_checked, found)
 }
 
 /// Returns the last earlier read that returned the newest write that `read` missed.

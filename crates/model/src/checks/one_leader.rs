@@ -42,8 +42,8 @@ pub fn check(recording: &dyn Recording) -> Verdict {
             }
         }
     }
-    let n_judged = acks.iter().filter(|ack| intervals.iter().any(|interval| is_during(ack, interval))).count();
-    Verdict::new(Property::OneLeader, n_judged, found)
+    let n_checked = acks.iter().filter(|ack| intervals.iter().any(|interval| is_during(ack, interval))).count();
+    Verdict::new(Property::OneLeader, n_checked, found)
 }
 
 /// Returns the acknowledged writes in response order. The delivery that completes an operation immediately precedes its

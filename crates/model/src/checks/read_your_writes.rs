@@ -12,19 +12,19 @@ use crate::history::Operation;
 /// Checks every read by a client that has written the key. The witness is the newest of its writes that the read
 /// missed.
 pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
-    let mut n_judged = 0;
+    let mut n_checked = 0;
     let mut found = Vec::new();
     for read in write_order.operations.iter().filter(|operation| has_read(operation)) {
         let is_own =
             |write: &&Operation| write.client == read.client && write.outcome.is_done() && is_before(write, read);
-        let own: Vec<&Operation> = write_order.writes_to(read).filter(is_own).collect();
-        n_judged += usize::from(!own.is_empty());
-        if let Some(missed) = write_order.missed(read.outcome.seen(), &own) {
+        let own_writes: Vec<&Operation> = write_order.writes_to(read).filter(is_own).collect();
+        n_checked += usize::from(!own_writes.is_empty());
+        if let Some(missed) = write_order.missed(read.outcome.seen(), &own_writes) {
             let at = read.returned.unwrap_or(read.invoked);
             found.push(Violation { at, operations: vec![read.id, missed.id], kind: ViolationKind::ReadYourWrites });
         }
     }
-    Verdict::new(Property::ReadYourWrites, n_judged, found)
+    Verdict::new(Property::ReadYourWrites, n_checked, found)
 }
 
 #[cfg(test)]

@@ -104,9 +104,9 @@ fn parse_outcome(history: &[Operation], key: ShortStr, answer: &str) -> Outcome 
 fn parse_read_value(history: &[Operation], key: ShortStr, text: &str) -> ReadValue {
     let (text, write) = text.split_once(':').map_or((text, None), |(text, write)| (text, Some(&write[1..])));
     let value = match (text.strip_prefix('{').and_then(|text| text.strip_suffix('}')), text.parse()) {
-        (Some(words), _) => {
-            let words: Vec<ShortStr> = words.split(',').map(|word| word.parse().expect(text)).collect();
-            Value::union(&[], &words)
+        (Some(elements), _) => {
+            let elements: Vec<ShortStr> = elements.split(',').map(|word| word.parse().expect(text)).collect();
+            Value::union(&[], &elements)
         }
         (None, Ok(number)) => Value::Number(number),
         (None, Err(_)) => Value::Word(text.parse().expect(text)),
@@ -123,8 +123,8 @@ fn dependencies(history: &[Operation], operation: &Operation) -> Vec<OpId> {
         |other: &&Operation| other.id < operation.id && other.client == operation.client && other.key == operation.key;
     let mut after = Vec::new();
     for other in history.iter().filter(is_earlier).filter(|_| operation.action.is_write()) {
-        let own = (other.action.is_write() && other.outcome.is_done()).then_some(other.id);
-        after.extend(other.outcome.seen().iter().map(|seen| seen.write).chain(own));
+        let own_write = (other.action.is_write() && other.outcome.is_done()).then_some(other.id);
+        after.extend(other.outcome.seen().iter().map(|seen| seen.write).chain(own_write));
     }
     after
 }

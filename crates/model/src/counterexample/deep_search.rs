@@ -83,7 +83,7 @@ impl<P: Protocol> Debug for DeepSearch<P> {
 impl<P: Protocol> SearchSpec<P> {
     /// Starts the deep search, if it is enabled and in scope.
     pub fn deep_search(&self) -> Option<Box<dyn DeepSearchJob<P>>> {
-        self.long.as_ref().filter(|_| self.scope.n_long > 0).map(|long| (long.start)(self, long.heartbeat))
+        self.long.as_ref().filter(|_| self.scope.n_long > 0).map(|deep| (deep.start)(self, deep.heartbeat))
     }
 }
 
@@ -168,8 +168,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchJob<P> for DeepSearchS
         if self.visited.len() > STATES_MAX || self.n_unreproduced > UNREPRODUCED_MAX {
             return ControlFlow::Break(Err(self.n_steps - 1));
         }
-        let cluster =
-            QuiescentCluster { question: spec, beat: self.heartbeat, scratch: std::mem::take(&mut self.scratch) };
+        let cluster = QuiescentCluster { spec, heartbeat: self.heartbeat, scratch: std::mem::take(&mut self.scratch) };
         let from = self.next as u32;
         self.next += 1;
         self.walk(&cluster, from);

@@ -14,7 +14,7 @@ pub fn length(recording: &dyn Recording) -> (usize, usize) {
     });
     let counted = |action: &&Action| !matches!(action, Action::Hold(_) | Action::Release(_));
     let n_steps = happened.filter(counted).skip_while(|action| matches!(action, Action::Heal(_))).count();
-    (n_steps, recording.journeys().iter().filter(|journey| journey.was_held).count())
+    (n_steps, recording.journeys().iter().filter(|record| record.was_held).count())
 }
 
 impl Counterexample {

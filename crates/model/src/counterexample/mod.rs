@@ -145,7 +145,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
 
     /// Returns the number of schedules run and the number still queued.
     fn n_runs(&self) -> (u32, u32) {
-        let (n_long, n_queued) = self.deep.as_ref().map_or((0, self.n_queued), |long| long.n_runs());
+        let (n_long, n_queued) = self.deep.as_ref().map_or((0, self.n_queued), |deep| deep.n_runs());
         (self.n_runs + n_long, n_queued)
     }
 
@@ -250,7 +250,7 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
                 self.visited = VisitedSet::default();
                 self.deep = self.spec.deep_search();
             }
-            match self.deep.as_mut().map(|long| long.go_on(&self.spec)) {
+            match self.deep.as_mut().map(|deep| deep.go_on(&self.spec)) {
                 None => return Some(self.result(None, 0)),
                 Some(ControlFlow::Continue(())) => {}
                 Some(ControlFlow::Break(Ok(found))) => {

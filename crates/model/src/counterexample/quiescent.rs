@@ -40,11 +40,11 @@ const ELECTIONS_MAX: u8 = 2;
 
 /// The transition function over quiescent states, for one search.
 pub struct QuiescentCluster<'a, P: Protocol> {
-    #[doc(alias = "spec")]
-    pub question: &'a SearchSpec<P>,
+    /// The search's protocol, property and scope.
+    pub spec: &'a SearchSpec<P>,
     /// Timers of at most this duration, such as heartbeats, fire after each step. Longer ones never fire.
-    #[doc(alias = "heartbeat")]
-    pub beat: Tick,
+    /// This is the protocol's heartbeat interval.
+    pub heartbeat: Tick,
     pub scratch: Scratch<P>,
 }
 
@@ -113,15 +113,15 @@ type Envelope<P> = (u8, u8, <P as Protocol>::Message);
 
 impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
     pub fn new(spec: &'a SearchSpec<P>, heartbeat: Tick) -> QuiescentCluster<'a, P> {
-        QuiescentCluster { question: spec, beat: heartbeat, scratch: Scratch::default() }
+        QuiescentCluster { spec, heartbeat, scratch: Scratch::default() }
     }
 
     /// Returns the initial state.
     pub fn start(&self) -> QuiescentState<P> {
-        let n = self.question.setup.n_replicas;
+        let n = self.spec.setup.n_replicas;
         let revision = self.next_revision();
-        let server = |id| Server::new(self.question.protocol.replica(id), revision);
-        let env = Environment { revision, touched: self.question.scope.special, ..Environment::new(self.beat) };
+        let server = |id| Server::new(self.spec.protocol.replica(id), revision);
+        let env = Environment { revision, touched: self.spec.scope.special, ..Environment::new(self.heartbeat) };
         let mut state = QuiescentState::new((0..n).map(server).collect(), env);
         (0..n).for_each(|id| self.handle(&mut state.servers, &mut state.env, id, P::on_start));
         self.quiesce(&mut state);
@@ -130,7 +130,7 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
 
     /// Returns the moves that are enabled in a state.
     pub fn moves(&self, QuiescentState { env, .. }: &QuiescentState<P>) -> Vec<Move> {
-        let SearchSpec { setup, n_homes, property, .. } = self.question;
+        let SearchSpec { setup, n_homes, property, .. } = self.spec;
         let client = env.operations.len() as u8;
         // Reads cannot affect durability, and are pointless before the first write.
         let has_reads = *property != Property::NoAckedWriteLost && client > 0;
@@ -164,7 +164,7 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
         let spare = self.scratch.spare.borrow_mut().pop();
         let mut next = spare.unwrap_or_else(|| {
             let server = |it: &Server<P>| Server::new(it.state.clone(), it.revision);
-            Box::new(QuiescentState::new(state.servers.iter().map(server).collect(), Environment::new(self.beat)))
+            Box::new(QuiescentState::new(state.servers.iter().map(server).collect(), Environment::new(self.heartbeat)))
         });
         next.copy_from(state);
         self.step(&mut next, next_move);
@@ -244,7 +244,7 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
         (server.revision, server.hash, server.stored_writes) = (env.revision, Cell::new(None), Cell::new(None));
         let rng = &mut self.scratch.rng.clone();
         let mut out = Outbox { me: id, n_replicas, clock: env.now, rng, effects: env };
-        call(&self.question.protocol, &mut server.state, &mut out);
+        call(&self.spec.protocol, &mut server.state, &mut out);
     }
 
     fn next_revision(&self) -> u64 {
@@ -273,7 +273,7 @@ impl<P: Protocol> EffectSink<P> for Environment<P> {
 impl<P: Protocol<Replica: Debug, Timer: Clone>> QuiescentCluster<'_, P> {
     /// Returns whether the property is violated if, with no further steps, the network heals and timeouts fire.
     pub fn is_violated(&self, state: &QuiescentState<P>) -> bool {
-        match self.question.property {
+        match self.spec.property {
             Property::NoAckedWriteLost => self.can_lose_write(state, ELECTIONS_MAX),
             property => {
                 let Environment { operations, now, .. } = &state.env;
@@ -285,15 +285,15 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> QuiescentCluster<'_, P> {
 
     /// Returns whether an acknowledged write can end up on no live server.
     fn can_lose_write(&self, state: &QuiescentState<P>, n_elections: u8) -> bool {
-        let Environment { acked: done, down, partition, leaders, .. } = state.env;
-        let up = || (0..self.question.setup.n_replicas).filter(|id| down >> id & 1 == 0);
+        let Environment { acked, down, partition, leaders, .. } = state.env;
+        let up = || (0..self.spec.setup.n_replicas).filter(|id| down >> id & 1 == 0);
         let stored = up().map(|id| self.stored_writes(&state.servers[usize::from(id)]));
         let (by_any, by_all) = stored.fold((0, u32::MAX), |(any, all), it| (any | it, all & it));
-        if done & !by_any != 0 {
+        if acked & !by_any != 0 {
             return true;
         }
         // A write that every server stores survives any election.
-        if done & !by_all == 0 {
+        if acked & !by_all == 0 {
             return false;
         }
         let loses_after = |next_move: Move, n_elections: u8| {
@@ -311,7 +311,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> QuiescentCluster<'_, P> {
     /// Returns a bitmask of the writes that a server stores, or that precede one of those in its log.
     fn stored_writes(&self, server: &Server<P>) -> u32 {
         let compute = || {
-            let protocol = &self.question.protocol;
+            let protocol = &self.spec.protocol;
             let stored = protocol.holdings(&server.state).iter().fold(0, |all, it| all | 1 << it.write.0);
             let with = |all: u32, it: &OpId| all | 1 << it.0;
             protocol.origins(&server.state).iter().rev().fold(stored, |all, origin| {
@@ -361,7 +361,7 @@ impl<P: Protocol<Timer: Clone>> QuiescentState<P> {
 
 impl<P: Protocol> Environment<P> {
     fn new(heartbeat: Tick) -> Environment<P> {
-        let (in_flight, timers, operations, revisions, revision, done, touched, down, partition, leaders, now) =
+        let (in_flight, timers, operations, revisions, revision, acked, touched, down, partition, leaders, now) =
             Default::default();
         Environment {
             in_flight,
@@ -369,7 +369,7 @@ impl<P: Protocol> Environment<P> {
             operations,
             revisions,
             revision,
-            acked: done,
+            acked,
             touched,
             down,
             partition,

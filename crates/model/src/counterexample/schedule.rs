@@ -170,7 +170,7 @@ impl Schedule {
     }
 
     fn n_missing(&self, property: Property) -> u8 {
-        let count = |is: fn(&Move) -> bool| self.moves.iter().filter(|(_, it)| is(it)).count() as u8;
+        let count = |predicate: fn(&Move) -> bool| self.moves.iter().filter(|(_, it)| predicate(it)).count() as u8;
         let (n_writes, n_reads) = n_needed(property);
         n_writes.saturating_sub(count(|it| matches!(it, Move::Write { .. })))
             + n_reads.saturating_sub(count(|it| matches!(it, Move::Read { .. })))
@@ -253,9 +253,9 @@ impl<P: Protocol> Successors<'_, P> {
     pub fn add_phases(&mut self, points: &[(Tick, u32)]) {
         let (scope, last) = (self.spec.scope, self.schedule.moves.last().copied());
         // Message ids follow sending order, so a new step must not come before a delayed message was sent.
-        let has_kept_numbers =
+        let preserves_ids =
             |(_, n_messages): &&(Tick, u32)| self.schedule.n_late == 0 || self.schedule.delay_from <= *n_messages;
-        for (at, n_messages) in points.iter().filter(has_kept_numbers).map(|(at, n)| (next_ms(*at), *n)) {
+        for (at, n_messages) in points.iter().filter(preserves_ids).map(|(at, n)| (next_ms(*at), *n)) {
             if self.schedule.has_delayed {
                 self.push(at, Move::Release, n_messages);
             }

@@ -103,15 +103,16 @@ impl<P: Protocol> BruteForce<'_, P> {
 
     fn violates_after(&mut self, schedule: &mut Vec<Step>, step: Step, left: (u8, u8), from: u32) -> bool {
         schedule.push(step);
-        let breaks = self.violates(schedule, left, from);
+        let is_violated = self.violates(schedule, left, from);
         schedule.pop();
-        breaks
+        is_violated
     }
 
     /// Returns every possible next step, including no-ops.
     fn next_actions(&self, schedule: &[Step]) -> Vec<Action> {
         let n_requests = schedule.iter().filter(|step| matches!(step.deed, Action::Ask(_))).count() as u8;
-        let is_write = |step: &&Step| matches!(&step.deed, Action::Ask(ask) if ask.action != Some(Command::Read));
+        let is_write =
+            |step: &&Step| matches!(&step.deed, Action::Ask(request) if request.action != Some(Command::Read));
         let value = schedule.iter().filter(is_write).count() + 1;
         let text = |r: u8| {
             let others: Vec<String> = (0..3).filter(|it| *it != r).map(|it| format!("r{it}")).collect();
@@ -120,7 +121,7 @@ impl<P: Protocol> BruteForce<'_, P> {
         };
         let steps = (0..3).flat_map(|r| parse_steps(&text(r)).0).map(|step| step.deed);
         // At most one of the three replicas may be down.
-        let n = |is: fn(&Action) -> bool| schedule.iter().filter(|step| is(&step.deed)).count();
+        let n = |predicate: fn(&Action) -> bool| schedule.iter().filter(|step| predicate(&step.deed)).count();
         let is_one_down = n(|it| matches!(it, Action::Crash(_))) > n(|it| matches!(it, Action::Restart(_)));
         let is_enabled = |it: &Action| !is_one_down || !matches!(it, Action::Crash(_));
         steps.chain([Action::Heal(None)]).filter(is_enabled).collect()
@@ -236,11 +237,12 @@ fn can_violate(
     if n_left == 0 {
         return cluster.is_violated(state);
     }
-    let count = |is: fn(&Move) -> bool| schedule.iter().filter(|it| is(it)).count();
+    let count = |predicate: fn(&Move) -> bool| schedule.iter().filter(|it| predicate(it)).count();
     let client = count(|it| matches!(it, Move::Write { .. } | Move::Read { .. })) as u8;
     let is_one_down = count(|it| matches!(it, Move::Crash(_))) > count(|it| matches!(it, Move::Restart(_)));
     let is_partitioned = count(|it| matches!(it, Move::Partition(_))) > count(|it| matches!(it, Move::Heal));
-    let last_crash = schedule.iter().rev().find_map(|it| if let Move::Crash(of) = it { Some(*of) } else { None });
+    let last_crash =
+        schedule.iter().rev().find_map(|it| if let Move::Crash(replica) = it { Some(*replica) } else { None });
     let is_down = |replica: u8| is_one_down && last_crash == Some(replica);
     let moves = (0..3).flat_map(|replica| {
         let requests = [Move::Write { client, replica, key: 0 }, Move::Read { client, replica, key: 0 }];
@@ -256,9 +258,9 @@ fn can_violate(
     });
     moves.chain(is_partitioned.then_some(Move::Heal)).collect::<Vec<_>>().into_iter().any(|next_move| {
         schedule.push(next_move);
-        let breaks = can_violate(cluster, &cluster.successor(state, next_move), schedule, n_left - 1);
+        let is_violated = can_violate(cluster, &cluster.successor(state, next_move), schedule, n_left - 1);
         schedule.pop();
-        breaks
+        is_violated
     })
 }
 

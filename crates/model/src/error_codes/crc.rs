@@ -143,8 +143,8 @@ mod tests {
 
     #[test]
     fn shortest_undetected_error_preserves_the_checksum() {
-        let positions = undetected_error(IEEE, 4).expect("there is one");
-        let last = positions.last().expect("there are four");
+        let positions = undetected_error(IEEE, 4).expect("an undetected error exists");
+        let last = positions.last().expect("four positions");
         let mut bytes = vec![0_u8; 376];
         let before = checksum(&bytes);
         for position in &positions {

@@ -8,24 +8,27 @@
 use super::{Block, DecodeResult, N_BITS};
 
 /// The highest bit position.
+#[doc(alias = "positions")]
 pub const PLACES: u32 = 71;
 /// Mask of the overall parity bit. The other check bits are the XOR of the positions.
 const PARITY: u8 = 1 << 7;
 
 /// Returns the positions of the message bits, most significant first.
+#[doc(alias = "positions")]
 pub fn places() -> impl Iterator<Item = u8> {
-    (1..=PLACES as u8).filter(|place| !place.is_power_of_two())
+    (1..=PLACES as u8).filter(|position| !position.is_power_of_two())
 }
 
 /// Computes the check bits of a message.
 pub fn check(message: u64) -> u8 {
     let ones = places().enumerate().filter(|(at, _)| message << at >> (N_BITS - 1) == 1);
-    let sum = ones.fold(0, |sum, (_, place)| sum ^ place);
+    let sum = ones.fold(0, |sum, (_, position)| sum ^ position);
     let parity = (message.count_ones() + sum.count_ones()) % 2;
     sum | if parity == 1 { PARITY } else { 0 }
 }
 
 /// Decodes a block, correcting one flipped bit or detecting two.
+#[doc(alias = "decode")]
 pub fn read(Block { message, check: received }: Block) -> DecodeResult {
     let is_odd = (message.count_ones() + received.count_ones()) % 2 == 1;
     let syndrome = (check(message) ^ received as u8) & !PARITY;

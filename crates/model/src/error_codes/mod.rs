@@ -24,6 +24,7 @@ pub mod reed_solomon;
 /// Message length in bits.
 pub const N_BITS: u32 = 64;
 /// Message length in bytes.
+#[doc(alias = "n_bytes")]
 pub const N_CHARACTERS: u32 = 8;
 
 /// An error-detecting or error-correcting code.
@@ -52,10 +53,13 @@ pub struct Block {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DecodeResult {
     /// The check bits match.
+    #[doc(alias = "valid")]
     Fine,
     /// An error was detected and not corrected.
+    #[doc(alias = "detected")]
     Wrong,
     /// An error was corrected; contains the corrected message.
+    #[doc(alias = "corrected")]
     Repaired(u64),
 }
 
@@ -67,10 +71,13 @@ pub enum CheckOutcome {
     /// The error was corrected.
     Repaired,
     /// The error was detected, so the receiver can request a retransmission.
+    #[doc(alias = "detected")]
     Noticed,
     /// The error was not detected, and the receiver accepts a wrong message.
+    #[doc(alias = "undetected")]
     Unnoticed,
     /// The decoder miscorrected, and the receiver accepts a wrong message.
+    #[doc(alias = "miscorrected")]
     Misrepaired,
 }
 

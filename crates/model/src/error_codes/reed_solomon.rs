@@ -98,30 +98,31 @@ fn locate_errors(syndromes: Syndromes<N_CHECK>, possible: &[usize], n_max: usize
 fn repair<const N: usize>(block: &mut [u8], positions: &[usize]) {
     let (n, syndromes) = (block.len(), Syndromes::<N>::new(block));
     for position in positions {
-        let own = root(*position, n);
+        let locator = root(*position, n);
         let others = || positions.iter().filter(|other| *other != position).map(|other| root(*other, n));
         // Eliminating another position also multiplies this position's error by the sum of the two roots.
         let left = others().fold(syndromes, Syndromes::without).sums[0];
-        let factor = others().fold(1, |factor, other| multiply(factor, own ^ other));
+        let factor = others().fold(1, |factor, other| multiply(factor, locator ^ other));
         block[*position] ^= multiply(left, inverse(factor));
     }
 }
 
 /// Computes the check bytes of a message.
 pub fn check(message: u64) -> u32 {
-    let mut all = to_bytes(Block { message, check: 0 });
-    repair::<N_CHECK>(&mut all, &[8, 9, 10, 11]);
-    from_bytes(all).check
+    let mut bytes = to_bytes(Block { message, check: 0 });
+    repair::<N_CHECK>(&mut bytes, &[8, 9, 10, 11]);
+    from_bytes(bytes).check
 }
 
 /// Decodes a block in which the last `n_lost` message bytes are erased.
+#[doc(alias = "decode")]
 pub fn read(received: Block, n_lost: u32) -> DecodeResult {
     let n_lost = n_lost as usize;
     if n_lost > N_CHECK {
         return DecodeResult::Wrong;
     }
-    let mut all = to_bytes(received);
-    let syndromes = Syndromes::<N_CHECK>::new(&all);
+    let mut bytes = to_bytes(received);
+    let syndromes = Syndromes::<N_CHECK>::new(&bytes);
     if n_lost == 0 && syndromes.are_zero() {
         return DecodeResult::Fine;
     }
@@ -131,23 +132,23 @@ pub fn read(received: Block, n_lost: u32) -> DecodeResult {
     let left = lost.iter().fold(syndromes, |left, position| left.without(root(*position, BLOCK_LEN)));
     match locate_errors(left, &others, left.n / 2) {
         Some(positions) => {
-            repair::<N_CHECK>(&mut all, &[positions, lost].concat());
-            DecodeResult::Repaired(from_bytes(all).message)
+            repair::<N_CHECK>(&mut bytes, &[positions, lost].concat());
+            DecodeResult::Repaired(from_bytes(bytes).message)
         }
         None => DecodeResult::Wrong,
     }
 }
 
 fn to_bytes(Block { message, check }: Block) -> [u8; BLOCK_LEN] {
-    let mut all = [0; BLOCK_LEN];
-    all[..8].copy_from_slice(&message.to_be_bytes());
-    all[8..].copy_from_slice(&check.to_be_bytes());
-    all
+    let mut bytes = [0; BLOCK_LEN];
+    bytes[..8].copy_from_slice(&message.to_be_bytes());
+    bytes[8..].copy_from_slice(&check.to_be_bytes());
+    bytes
 }
 
-fn from_bytes(all: [u8; BLOCK_LEN]) -> Block {
+fn from_bytes(bytes: [u8; BLOCK_LEN]) -> Block {
     let number = |bytes: &[u8]| bytes.iter().fold(0, |number, byte| number << 8 | u64::from(*byte));
-    Block { message: number(&all[..8]), check: number(&all[8..]) as u32 }
+    Block { message: number(&bytes[..8]), check: number(&bytes[8..]) as u32 }
 }
 
 #[cfg(test)]

@@ -9,66 +9,44 @@ use crate::placement::ring::node_label;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at_s: u32,
+    #[doc(alias = "kind")]
     pub what: EventKind,
 }
 
 /// The kind of an event; `n` is the number of pods affected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    Trouble {
-        trouble: Incident,
-        version: Version,
-        node: u8,
-        times: u8,
-    },
+    #[doc(alias = "incident")]
+    Trouble { trouble: Incident, version: Version, node: u8, times: u8 },
     /// The database has recovered.
+    #[doc(alias = "database_recovered")]
     DatabaseWell,
     /// A node is marked not ready.
-    Noticed {
-        node: u8,
-    },
+    #[doc(alias = "not_ready")]
+    Noticed { node: u8 },
     /// The pods of a not-ready node are evicted.
-    Deleted {
-        node: u8,
-        n: u8,
-    },
+    #[doc(alias = "evicted")]
+    Deleted { node: u8, n: u8 },
     /// The autoscaler scales up. `busy_percent` is the CPU utilisation, in percent of the request.
-    Scaled {
-        from: u8,
-        to: u8,
-        busy_percent: u16,
-    },
+    Scaled { from: u8, to: u8, busy_percent: u16 },
     /// Pods are created.
-    Made {
-        n: u8,
-    },
+    #[doc(alias = "created")]
+    Made { n: u8 },
     /// Pods have finished starting.
-    Started {
-        n: u8,
-    },
+    Started { n: u8 },
     /// The rolling update deletes pods with the old version.
-    Replaced {
-        n: u8,
-    },
+    Replaced { n: u8 },
     /// The rolling update is complete.
     Updated,
     /// The rolling update has exceeded its progress deadline.
-    Stuck {
-        n: u8,
-    },
+    Stuck { n: u8 },
     /// Containers are killed because their liveness probes failed.
-    Killed {
-        n: u8,
-    },
+    Killed { n: u8 },
     /// Containers crash.
-    Crashed {
-        n: u8,
-    },
+    Crashed { n: u8 },
     /// Containers will be restarted after a backoff of `pause_s` seconds, which may be 0.
-    Pausing {
-        n: u8,
-        pause_s: u16,
-    },
+    #[doc(alias = "backoff")]
+    Pausing { n: u8, pause_s: u16 },
 }
 
 /// Formats a pod count, such as "3 new pods".
@@ -80,7 +58,7 @@ fn pods(n: u8, kind: &str) -> String {
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            EventKind::Trouble { trouble, version, node, times } => match (trouble, version) {
+            EventKind::Trouble { trouble: incident, version, node, times } => match (incident, version) {
                 (Incident::Silent, _) => write!(f, "node {} falls silent", node_label(node.into())),
                 (Incident::Load, _) => write!(f, "{times} times as many requests come"),
                 (Incident::Update, Version::Good) => write!(f, "a new version is rolled out"),

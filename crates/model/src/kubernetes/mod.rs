@@ -54,6 +54,7 @@ pub const DEADLINE_S: u32 = 600;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Incident {
     /// The last node becomes permanently unreachable.
+    #[doc(alias = "node_failure")]
     Silent,
     /// The request rate grows by a factor of `load_times`.
     Load,
@@ -162,6 +163,7 @@ pub enum PodPhase {
     Starting,
     Working,
     /// CrashLoopBackOff: the container crashed or was killed, and is waiting to be restarted.
+    #[doc(alias = "CrashLoopBackOff")]
     Paused,
     /// The pod's node is unreachable.
     Unreachable,
@@ -173,6 +175,7 @@ pub struct PodSnapshot {
     /// Unique within a run.
     pub id: u16,
     pub node: u8,
+    #[doc(alias = "phase")]
     pub stage: PodPhase,
     /// Whether the pod is ready, and so receives requests.
     #[doc(alias = "is_ready")]
@@ -187,6 +190,7 @@ pub struct PodSnapshot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
     /// Offered load, in units of work.
+    #[doc(alias = "offered_load")]
     pub asked: u32,
     /// Work of the requests that failed.
     pub failed: u32,
@@ -212,6 +216,7 @@ impl Snapshot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KubernetesOutcome {
     /// One snapshot per second.
+    #[doc(alias = "snapshots")]
     pub moments: Vec<Snapshot>,
     pub events: Vec<Event>,
 }

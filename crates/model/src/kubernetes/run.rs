@@ -141,7 +141,7 @@ impl<'a> Cluster<'a> {
                     n_working += 1;
                 }
                 State::BackingOff(until) if until <= second => {
-                    let before = pod.backoff.map_or(BACKOFF_S, |(pause, _)| pause);
+                    let before = pod.backoff.map_or(BACKOFF_S, |(backoff_s, _)| backoff_s);
                     pod.backoff = Some(((2 * before).min(BACKOFF_MAX_S), second));
                     pod.state = State::Starting(Some(started_s));
                 }
@@ -245,24 +245,31 @@ impl<'a> Cluster<'a> {
         let n_ready = self.pods.iter().filter(|pod| self.is_ready(pod)).count() as u32;
         let (mut answered, mut nth) = (0, 0);
         let pods = self.pods.iter().map(|pod| {
-            let stage = match pod.state {
+            let phase = match pod.state {
                 _ if self.is_unreachable(pod) => PodPhase::Unreachable,
                 State::Starting(_) => PodPhase::Starting,
                 State::Working(_) => PodPhase::Working,
                 State::BackingOff(_) => PodPhase::Paused,
             };
-            let (is_asked, capacity) = (self.is_ready(pod), self.capacity(pod));
+            let (is_ready, capacity) = (self.is_ready(pod), self.capacity(pod));
             let mut share = 0;
-            if is_asked {
+            if is_ready {
                 // The first pods take the remainder.
                 share = load / n_ready + u32::from(nth < load % n_ready);
                 nth += 1;
             }
-            if stage == PodPhase::Working {
+            if phase == PodPhase::Working {
                 answered += share.min(capacity);
             }
             let load_percent = (share * 100 / capacity) as u16;
-            PodSnapshot { id: pod.id, node: pod.node, stage, is_asked, is_new: pod.is_new, load_percent }
+            PodSnapshot {
+                id: pod.id,
+                node: pod.node,
+                stage: phase,
+                is_asked: is_ready,
+                is_new: pod.is_new,
+                load_percent,
+            }
         });
         let pods: Vec<PodSnapshot> = pods.collect();
         self.snapshots.push(Snapshot { asked: load, failed: load - answered, n_wanted: self.n_wanted as u8, pods });
@@ -276,19 +283,19 @@ impl<'a> Cluster<'a> {
         }
         let limit = u32::from(self.settings.limit) * 100;
         let Some(snapshot) = self.snapshots.last() else { return };
-        let counts = |pod: &Pod| matches!(pod.state, State::Working(since) if since + SCALE_S <= self.second);
-        let seen =
-            self.pods.iter().zip(&snapshot.pods).filter(|(pod, now)| counts(pod) && now.stage == PodPhase::Working);
+        let is_counted = |pod: &Pod| matches!(pod.state, State::Working(since) if since + SCALE_S <= self.second);
+        let counted =
+            self.pods.iter().zip(&snapshot.pods).filter(|(pod, now)| is_counted(pod) && now.stage == PodPhase::Working);
         // In percent of a CPU.
-        let used: Vec<u32> = seen.map(|(_, now)| u32::from(now.load_percent).min(100) * limit / 100).collect();
+        let used: Vec<u32> = counted.map(|(_, now)| u32::from(now.load_percent).min(100) * limit / 100).collect();
         let sum: u32 = used.iter().sum();
         // The autoscaler tolerates 10 % above the target.
         if sum * 10 <= self.pods.len() as u32 * target * 11 {
             return;
         }
         let from = self.n_wanted;
-        let most = (2 * from).max(from + 4).min(PODS_MAX);
-        let to = sum.div_ceil(target).min(most);
+        let max_replicas = (2 * from).max(from + 4).min(PODS_MAX);
+        let to = sum.div_ceil(target).min(max_replicas);
         if to > from {
             self.n_wanted = to;
             let busy_percent = (sum / used.len().max(1) as u32) as u16;

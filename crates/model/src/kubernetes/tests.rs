@@ -7,7 +7,7 @@ use super::closed_form::{detection_s, recovery_s, replaced_s, rollout_limits, sc
 use super::*;
 
 /// Nine pods on three nodes, one of which fails.
-const SILENT: Settings = Settings { n_pods: 9, ..Settings::DEFAULT };
+const NODE_FAILURE: Settings = Settings { n_pods: 9, ..Settings::DEFAULT };
 /// The load grows from two CPUs to twenty.
 const GROWTH: Settings =
     Settings { trouble: Incident::Load, n_pods: 3, busy_permille: 667, target_percent: Some(80), ..Settings::DEFAULT };
@@ -26,16 +26,16 @@ fn first(outcome: &KubernetesOutcome, predicate: fn(&EventKind) -> bool) -> Opti
 
 #[test]
 fn failed_node_is_detected_in_40_to_55_s_and_evicted_300_s_later() {
-    for (phase_s, noticed_s, deleted_s) in [(0, 55, 355), (15, 40, 340)] {
-        let outcome = run(&Settings { luck_s: phase_s, ..SILENT });
-        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. })), Some(noticed_s));
-        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Deleted { .. })), Some(deleted_s));
-        assert_eq!(outcome.errors_end_after_s(), Some(noticed_s), "a third of the requests fail until then");
-        assert_eq!(outcome.converged_after_s(), Some(deleted_s + 30));
-        assert_eq!(outcome.equivalent_downtime_ms() / 100, noticed_s * 10 / 3);
+    for (phase_s, detected_s, evicted_s) in [(0, 55, 355), (15, 40, 340)] {
+        let outcome = run(&Settings { luck_s: phase_s, ..NODE_FAILURE });
+        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. })), Some(detected_s));
+        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Deleted { .. })), Some(evicted_s));
+        assert_eq!(outcome.errors_end_after_s(), Some(detected_s), "a third of the requests fail until then");
+        assert_eq!(outcome.converged_after_s(), Some(evicted_s + 30));
+        assert_eq!(outcome.equivalent_downtime_ms() / 100, detected_s * 10 / 3);
     }
     check(
-        &SILENT,
+        &NODE_FAILURE,
         expect![[r#"
             60 s: node C falls silent
             115 s: node C is “not ready”, and gets no more requests
@@ -47,7 +47,7 @@ fn failed_node_is_detected_in_40_to_55_s_and_evicted_300_s_later() {
 
 #[test]
 fn two_busy_nodes_are_overloaded_until_pods_are_replaced() {
-    let outcome = run(&Settings { busy_permille: 800, ..SILENT });
+    let outcome = run(&Settings { busy_permille: 800, ..NODE_FAILURE });
     assert_eq!(outcome.errors_end_after_s(), Some(385));
     let at = |second: u32| &outcome.moments[(INCIDENT_S + second) as usize];
     assert_eq!([at(54), at(55), at(384)].map(Snapshot::failed_permille), [333, 166, 166]);
@@ -57,11 +57,11 @@ fn two_busy_nodes_are_overloaded_until_pods_are_replaced() {
 #[test]
 fn tenfold_load_takes_345_s_to_scale_and_less_with_headroom() {
     let outcome = run(&GROWTH);
-    let asked = outcome.events.iter().filter_map(|event| match event.what {
+    let replica_counts = outcome.events.iter().filter_map(|event| match event.what {
         EventKind::Scaled { to, .. } => Some(to),
         _ => None,
     });
-    assert_eq!(asked.collect::<Vec<_>>(), [4, 5, 7, 9, 12, 15, 19, 24]);
+    assert_eq!(replica_counts.collect::<Vec<_>>(), [4, 5, 7, 9, 12, 15, 19, 24]);
     assert_eq!((outcome.errors_end_after_s(), outcome.equivalent_downtime_ms().div_ceil(1_000)), (Some(345), 181));
     assert_eq!(run(&Settings { limit: 2, ..GROWTH }).errors_end_after_s(), Some(75));
     assert_eq!(run(&Settings { target_percent: Some(50), ..GROWTH }).errors_end_after_s(), Some(120));
@@ -134,7 +134,7 @@ fn crash_loop_backs_off_from_10_to_300_s() {
     });
     let backoffs: Vec<u16> = backoffs.collect();
     assert_eq!(backoffs[..8], [0, 10, 20, 40, 80, 160, 300, 300]);
-    assert!(backoffs[8..].iter().all(|pause| *pause == 300) && outcome.errors_end_after_s().is_none());
+    assert!(backoffs[8..].iter().all(|backoff| *backoff == 300) && outcome.errors_end_after_s().is_none());
 }
 
 #[test]
@@ -238,13 +238,13 @@ proptest! {
         let settings = Settings { trouble: Incident::Silent, target_percent: None, end_s: 1_800, ..settings };
         prop_assume!(settings.n_nodes > 1 && settings.n_pods >= settings.n_nodes);
         let outcome = run(&settings);
-        let noticed = first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. }));
-        let [least, most] = detection_s(&settings);
-        prop_assert!(noticed.is_some_and(|noticed| (least..=most).contains(&noticed)));
-        let [least, most] = recovery_s(&settings);
-        prop_assert!(outcome.errors_end_after_s().is_some_and(|answered| (least..=most).contains(&answered)));
-        let [least, most] = replaced_s(&settings);
-        prop_assert!(outcome.converged_after_s().is_some_and(|whole| (least..=most).contains(&whole)));
+        let detected = first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. }));
+        let [min, max] = detection_s(&settings);
+        prop_assert!(detected.is_some_and(|detected| (min..=max).contains(&detected)));
+        let [min, max] = recovery_s(&settings);
+        prop_assert!(outcome.errors_end_after_s().is_some_and(|recovered| (min..=max).contains(&recovered)));
+        let [min, max] = replaced_s(&settings);
+        prop_assert!(outcome.converged_after_s().is_some_and(|converged| (min..=max).contains(&converged)));
     }
 
     #[test]

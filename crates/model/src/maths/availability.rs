@@ -57,6 +57,7 @@ pub struct ComponentResult {
     /// The component's name.
     pub name: Name,
     /// Availability of a single instance.
+    #[doc(alias = "availability")]
     pub own: Probability,
     /// Number of replicas.
     pub n_instances: usize,
@@ -136,6 +137,7 @@ impl Evaluation {
     }
 
     /// Returns the number of common-cause groups that the β-factor was applied to; 0 if β is 0.
+    #[doc(alias = "common_cause_groups")]
     pub fn n_groups_struck(&self) -> usize {
         self.processes.iter().filter(|(process, _)| process.is_shared).count()
     }
@@ -144,16 +146,21 @@ impl Evaluation {
 /// Finds how many replicas, of which `k` must be up, reach a target availability.
 ///
 /// The β-factor applies only to two or more replicas. `k` is clamped to between 1 and [`REPLICAS_MAX`].
-pub fn replicas_for_target(own: Probability, k: u8, common_cause: CommonCause, target: Probability) -> ReplicasAnswer {
+pub fn replicas_for_target(
+    replica: Probability,
+    k: u8,
+    common_cause: CommonCause,
+    target: Probability,
+) -> ReplicasAnswer {
     let k = k.clamp(1, REPLICAS_MAX);
-    let available = |n: u8| replicated(own, k, n, common_cause);
+    let available = |n: u8| replicated(replica, k, n, common_cause);
     // Three replicas at 99 % give 99.9999 %; rounding error must not demand a fourth.
     let reaches = |probability: Probability| probability.down <= target.down * (1.0 + 1e-12);
     let table = (k..=REPLICAS_MAX).take(7).map(|n| (n, available(n))).collect();
-    let shared = common_cause.shared_part(own);
+    let shared = common_cause.common_cause_part(replica);
     let needed = match (k..=REPLICAS_MAX).find(|&n| reaches(available(n))) {
         Some(n) => ReplicasNeeded::Enough(n),
-        None if own.up <= 0.0 => ReplicasNeeded::Never { ceiling: Probability::DOWN },
+        None if replica.up <= 0.0 => ReplicasNeeded::Never { ceiling: Probability::DOWN },
         // The ceiling itself is approached but never reached.
         None if shared.down >= target.down => ReplicasNeeded::Never { ceiling: shared },
         None => ReplicasNeeded::TooMany,
@@ -162,12 +169,12 @@ pub fn replicas_for_target(own: Probability, k: u8, common_cause: CommonCause, t
 }
 
 /// Returns the availability of `k` of `n` replicas.
-fn replicated(own: Probability, k: u8, n: u8, common_cause: CommonCause) -> Probability {
+fn replicated(replica: Probability, k: u8, n: u8, common_cause: CommonCause) -> Probability {
     if n == 1 || common_cause == CommonCause::NONE {
-        return Probability::at_least(k.into(), &vec![own; n.into()]);
+        return Probability::at_least(k.into(), &vec![replica; n.into()]);
     }
-    let independent = Probability::at_least(k.into(), &vec![common_cause.own_part(own); n.into()]);
-    Probability::series([common_cause.shared_part(own), independent])
+    let independent = Probability::at_least(k.into(), &vec![common_cause.independent_part(replica); n.into()]);
+    Probability::series([common_cause.common_cause_part(replica), independent])
 }
 
 impl CommonCause {
@@ -196,13 +203,13 @@ impl CommonCause {
     }
 
     /// Returns the independent part of a group member's availability: U = (1 − β)q, A = p + βq.
-    pub(super) fn own_part(self, own: Probability) -> Probability {
+    pub(super) fn independent_part(self, member: Probability) -> Probability {
         let beta = self.share();
-        Probability { up: (own.up + beta.up * own.down).min(1.0), down: beta.down * own.down }
+        Probability { up: (member.up + beta.up * member.down).min(1.0), down: beta.down * member.down }
     }
 
     /// Returns the common-cause part for a group with this mean availability: U = βq, A = (1 − β) + βp.
-    pub(super) fn shared_part(self, mean: Probability) -> Probability {
+    pub(super) fn common_cause_part(self, mean: Probability) -> Probability {
         let beta = self.share();
         Probability { up: (beta.down + beta.up * mean.up).min(1.0), down: beta.up * mean.down }
     }
@@ -301,11 +308,11 @@ impl Evaluator<'_> {
 /// Assigns ranks: 1 plus the number of components that are better by more than rounding error.
 fn rank(components: &mut [ComponentResult]) {
     let rank_by = |components: &[ComponentResult], value: fn(&ComponentResult) -> f64| -> Vec<usize> {
-        let better = |than: f64| components.iter().filter(|one| value(one) > than * (1.0 + 1e-9)).count();
-        components.iter().map(|one| 1 + better(value(one))).collect()
+        let better = |than: f64| components.iter().filter(|result| value(result) > than * (1.0 + 1e-9)).count();
+        components.iter().map(|result| 1 + better(value(result))).collect()
     };
-    let by_importance = rank_by(components, |one| one.importance);
-    let by_gain = rank_by(components, |one| one.gain);
+    let by_importance = rank_by(components, |result| result.importance);
+    let by_gain = rank_by(components, |result| result.gain);
     for (i, component) in components.iter_mut().enumerate() {
         (component.importance_rank, component.gain_rank) = (by_importance[i], by_gain[i]);
     }

@@ -97,8 +97,9 @@ impl Bdd {
     /// # Errors
     /// Fails if the store would grow beyond [`NODES_MAX`].
     pub fn at_least(&mut self, k: usize, members: &[Ref]) -> Result<Ref, TooLarge> {
-        // row[j] means "at least j of the members from the i-th on are up". At most i earlier members are up, so only j
-        // ≥ k − i is needed.
+        // `row[j]` means "at least j of the members from the i-th on are up".
+        //
+        // At most i earlier members are up, so only j ≥ k − i is needed.
         let mut row = vec![DOWN; k + 1];
         row[0] = UP;
         for (i, &member) in members.iter().enumerate().rev() {
@@ -148,10 +149,10 @@ impl Bdd {
                 continue;
             }
             let Node { variable, if_down, if_up } = self.nodes[i];
-            let own = variables[variable as usize];
+            let probability = variables[variable as usize];
             importances[variable as usize] += reached[i] * gains.gain(if_up, if_down)?;
-            reached[if_up.0 as usize] += reached[i] * own.up;
-            reached[if_down.0 as usize] += reached[i] * own.down;
+            reached[if_up.0 as usize] += reached[i] * probability.up;
+            reached[if_down.0 as usize] += reached[i] * probability.down;
         }
         Ok(importances)
     }
@@ -173,11 +174,11 @@ impl Bdd {
         let n = (root.0 as usize + 1).max(2);
         let mut probabilities = vec![Probability::DOWN, Probability::UP];
         for node in &self.nodes[2..n] {
-            let own = variables[node.variable as usize];
+            let probability = variables[node.variable as usize];
             let (low, high) = (probabilities[node.if_down.0 as usize], probabilities[node.if_up.0 as usize]);
             probabilities.push(Probability {
-                up: (own.down * low.up + own.up * high.up).min(1.0),
-                down: (own.down * low.down + own.up * high.down).min(1.0),
+                up: (probability.down * low.up + probability.up * high.up).min(1.0),
+                down: (probability.down * low.down + probability.up * high.down).min(1.0),
             });
         }
         probabilities
@@ -260,8 +261,9 @@ impl Gains<'_> {
         let (better_down, better_up) = self.bdd.cofactors(better, top);
         let (worse_down, worse_up) = self.bdd.cofactors(worse, top);
         let better_down = if self.is_perfect[top as usize] { better_up } else { better_down };
-        let own = self.variables[top as usize];
-        let gain = own.down * self.gain(better_down, worse_down)? + own.up * self.gain(better_up, worse_up)?;
+        let probability = self.variables[top as usize];
+        let gain =
+            probability.down * self.gain(better_down, worse_down)? + probability.up * self.gain(better_up, worse_up)?;
         if self.results.len() >= 4 * NODES_MAX {
             return Err(TooLarge);
         }

@@ -65,7 +65,7 @@ pub fn capacity_for(hits_percent: u8, n_keys: u32, zipf: u16) -> u32 {
     let (mut low, mut high) = (0, n_keys.max(1));
     while high - low > 1 {
         let middle = low + (high - low) / 2;
-        let is_enough = hit_ratio(EvictionPolicy::Lru, middle, n_keys, zipf).is_some_and(|share| share >= wanted);
+        let is_enough = hit_ratio(EvictionPolicy::Lru, middle, n_keys, zipf).is_some_and(|ratio| ratio >= wanted);
         if is_enough { high = middle } else { low = middle }
     }
     high
@@ -73,8 +73,8 @@ pub fn capacity_for(hits_percent: u8, n_keys: u32, zipf: u16) -> u32 {
 
 /// Returns the measured hit ratio, with a confidence interval from its batch means.
 pub fn measured_hit_ratio(counts: &HitCounts) -> Mean {
-    let shares = counts.hits.iter().map(|hits| f64::from(*hits) / f64::from(counts.batch));
-    Mean::from_samples(shares).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
+    let ratios = counts.hits.iter().map(|hits| f64::from(*hits) / f64::from(counts.batch));
+    Mean::from_samples(ratios).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
 }
 
 /// Returns λT/(1 + λT): the hit ratio of a key with Poisson reads of mean interval `every`, cached for `time_to_live`
@@ -100,8 +100,8 @@ pub fn sample_ttl_hit_ratio(every: Tick, time_to_live: Tick, seed: u64) -> Mean 
         }
         f64::from(n_hits) / f64::from(N_READS / N_BATCHES)
     };
-    let shares: Vec<f64> = (0..N_BATCHES).map(|_| batch()).collect();
-    Mean::from_samples(shares.into_iter()).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
+    let ratios: Vec<f64> = (0..N_BATCHES).map(|_| batch()).collect();
+    Mean::from_samples(ratios.into_iter()).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
 }
 
 #[cfg(test)]
@@ -109,12 +109,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn formulae_give_the_computed_figures() {
+    fn hit_ratios_match_independently_computed_values() {
         // 10,000 keys, Zipf 1.0, capacity 1,000; computed independently.
         let table = [(EvictionPolicy::Lru, 0.6756), (EvictionPolicy::Fifo, 0.6309), (EvictionPolicy::Lfu, 0.7648)];
         for (policy, expect) in table {
-            let share = hit_ratio(policy, 1_000, 10_000, 100).expect("it has a formula");
-            assert!((share - expect).abs() < 6e-5, "{policy:?}: {share} against {expect}");
+            let ratio = hit_ratio(policy, 1_000, 10_000, 100).expect("the policy has a closed form");
+            assert!((ratio - expect).abs() < 6e-5, "{policy:?}: {ratio} against {expect}");
         }
         assert_eq!(hit_ratio(EvictionPolicy::Sieve, 1_000, 10_000, 100), None);
     }
@@ -123,12 +123,12 @@ mod tests {
     fn capacity_for_returns_the_smallest_sufficient_capacity() {
         for (hits_percent, zipf) in [(1, 100), (50, 100), (90, 100), (90, 0), (99, 150)] {
             let capacity = capacity_for(hits_percent, 10_000, zipf);
-            let share =
-                |capacity| hit_ratio(EvictionPolicy::Lru, capacity, 10_000, zipf).expect("it has a formula") * 100.0;
-            let (has, wanted) = (share(capacity), f64::from(hits_percent));
+            let ratio =
+                |capacity| hit_ratio(EvictionPolicy::Lru, capacity, 10_000, zipf).expect("a closed form") * 100.0;
+            let (achieved, wanted) = (ratio(capacity), f64::from(hits_percent));
             assert!(
-                has >= wanted && (capacity == 1 || share(capacity - 1) < wanted),
-                "{hits_percent} %: {capacity}, {has}"
+                achieved >= wanted && (capacity == 1 || ratio(capacity - 1) < wanted),
+                "{hits_percent} %: {capacity}, {achieved}"
             );
         }
         assert_eq!((capacity_for(100, 1_000, 100), capacity_for(0, 1_000, 100)), (1_000, 1));
@@ -138,11 +138,11 @@ mod tests {
     fn formulae_hold_at_the_extremes() {
         for policy in [EvictionPolicy::Lru, EvictionPolicy::Fifo, EvictionPolicy::Lfu] {
             for zipf in [0, 100, 150] {
-                let share = |capacity| hit_ratio(policy, capacity, 1_000, zipf).expect("it has a formula");
-                assert!((share(1_000) - 1.0).abs() < 1e-9 && share(1) > 0.0, "{policy:?}, {zipf}");
-                assert!((1..10).all(|part| share(part * 100) < share(part * 100 + 100)), "{policy:?}, {zipf}");
+                let ratio = |capacity| hit_ratio(policy, capacity, 1_000, zipf).expect("a closed form");
+                assert!((ratio(1_000) - 1.0).abs() < 1e-9 && ratio(1) > 0.0, "{policy:?}, {zipf}");
+                assert!((1..10).all(|tenth| ratio(tenth * 100) < ratio(tenth * 100 + 100)), "{policy:?}, {zipf}");
             }
-            let uniform = hit_ratio(policy, 250, 1_000, 0).expect("it has a formula");
+            let uniform = hit_ratio(policy, 250, 1_000, 0).expect("a closed form");
             assert!((uniform - 0.25).abs() < 1e-6, "{policy:?} with equal keys: {uniform}");
         }
     }

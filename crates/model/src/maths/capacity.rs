@@ -35,6 +35,7 @@ pub struct Service {
     /// At least 1.
     pub servers: u32,
     /// Mean service time of a request; must be positive.
+    #[doc(alias = "service_time")]
     pub work: Tick,
     /// Client timeout.
     pub timeout: Tick,
@@ -176,6 +177,7 @@ impl Service {
 }
 
 /// Returns the time to recover after the outage, or `None` if the service does not recover within the run.
+#[doc(alias = "recovery_time")]
 pub fn down_for(recovery: Recovery) -> Option<Tick> {
     match recovery {
         Recovery::NeverDown => Some(Tick::ZERO),

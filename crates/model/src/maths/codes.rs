@@ -25,10 +25,13 @@ pub enum Fraction {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct OutcomeRates {
     /// The error is corrected.
+    #[doc(alias = "corrected")]
     pub repaired: Fraction,
     /// The error is detected but not corrected.
+    #[doc(alias = "detected")]
     pub noticed: Fraction,
     /// Silent corruption: the receiver accepts a wrong message.
+    #[doc(alias = "silent_corruption")]
     pub fooled: Fraction,
 }
 

@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_second_crash_leaves_a_transaction_in_doubt() {
+    fn half_of_crashes_leave_a_transaction_in_doubt() {
         let span = span(Tick::MILLISECOND, Tick(5 * Tick::MILLISECOND.0));
         assert!((in_doubt(100, span) - 0.70).abs() < 1e-12);
         assert!((any_in_doubt(100, span) - 0.503).abs() < 5e-4);

@@ -40,6 +40,7 @@ pub enum Interval {
 pub struct Mean {
     pub value: f64,
     /// Half-width of the interval.
+    #[doc(alias = "half_width")]
     pub half: f64,
     /// The size of the sample.
     pub n: u32,
@@ -176,10 +177,10 @@ mod tests {
     }
 
     #[test]
-    fn interval_of_two_years_is_that_of_the_formula() {
+    fn interval_of_two_years_matches_the_formula() {
         let years = [Tick(Tick::YEAR.0 / 100), Tick(Tick::YEAR.0 / 100 * 3)];
         let Interval::Student { low, high } = Interval::from_downtimes(&years, 5) else {
-            panic!("two years have a spread")
+            panic!("two years give a Student interval")
         };
         assert!((low.down - (0.02 + 12.706_204_736 * 0.01)).abs() < 1e-9);
         assert_eq!(high, Probability::UP);
@@ -188,7 +189,7 @@ mod tests {
     #[test]
     fn no_outage_gives_a_bound_and_one_year_no_interval() {
         let Interval::NoOutageSeen { rate_max_per_year } = Interval::from_downtimes(&[Tick::ZERO; 100], 0) else {
-            panic!("nothing was seen")
+            panic!("expected `NoOutageSeen`")
         };
         assert!((rate_max_per_year - 0.02996).abs() < 1e-5);
         assert_eq!(Interval::from_downtimes(&[Tick::HOUR], 1), Interval::OneYearOnly);

@@ -24,8 +24,9 @@ pub fn redelivery_probability(visibility_timeout: Tick, work: Tick) -> f64 {
     if work == Tick::ZERO { 0.0 } else { libm::exp(-(visibility_timeout.0 as f64) / work.0 as f64) }
 }
 
-/// Simulates the deliveries per message. Deliveries and acknowledgements are lost with the same probability, below 100
-/// %. Returns `None` for fewer than two messages.
+/// Simulates the deliveries per message. Returns `None` for fewer than two messages.
+///
+/// Deliveries and acknowledgements are lost with the same probability, which must be below 100 %.
 pub fn sample_deliveries(loss_percent: u8, n_messages: u32, seed: u64) -> Option<Mean> {
     let mut losses = stream(seed, "delivery", "loss");
     let mut is_lost = || uniform_53(&mut losses) as f64 <= UNIT * f64::from(loss_percent) / 100.0;

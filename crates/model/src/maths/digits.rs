@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn digits_are_those_of_the_standard_library() {
+    fn digits_match_the_standard_library() {
         let mut rng = prng::stream(1, "test", "digits");
         for _ in 0..5_000 {
             let share = prng::uniform_53(&mut rng) as f64 / (1u64 << 53) as f64;
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn ties_go_to_the_even_digit_and_carries_into_the_next() {
+    fn rounding_is_half_to_even_and_carries() {
         let round = [1.0, 0.5, 0.015_625, 0.007_812_5, 0.046_875, 0.031_25, 0.999_95, 0.999_949_999, 0.099_995];
         let tiny = [f64::MIN_POSITIVE, f64::from_bits(1), 1e-300, 9.999_5e-5, 1e-18, 2.5e-40];
         round.into_iter().chain(tiny).for_each(check);

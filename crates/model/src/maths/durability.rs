@@ -12,6 +12,7 @@ use crate::prng::stream;
 use crate::tick::Tick;
 
 /// Returns the durable writes per second with group commit, or `None` if writes never wait for an fsync.
+#[doc(alias = "durable_writes_per_second")]
 pub fn saved_per_second(group_size: u32, fsync: Tick, n_fsyncs: u32) -> Option<u64> {
     (u64::from(group_size) * Tick::SECOND.0).checked_div(fsync.0 * u64::from(n_fsyncs))
 }

@@ -75,8 +75,9 @@ pub fn gossip_rounds(n: u32) -> f64 {
     libm::log2(n) + libm::log(n)
 }
 
-/// Error budget, U·r: how many of `requests` may fail at the given availability target (Beyer and others 2016, chapter
-/// 3).
+/// Error budget, U·r: how many of `requests` may fail at the given availability target.
+///
+/// Source: Beyer and others 2016, chapter 3.
 pub fn failures_allowed(availability: Probability, requests: f64) -> f64 {
     availability.down * requests
 }
@@ -87,7 +88,7 @@ mod tests {
     use crate::prng;
     use rand_xoshiro::rand_core::Rng;
 
-    fn close(value: f64, expect: f64) {
+    fn assert_close(value: f64, expect: f64) {
         assert!((value - expect).abs() < 1e-9 * expect.abs().max(1.0), "{value} against {expect}");
     }
 
@@ -101,7 +102,7 @@ mod tests {
         );
         // Beyer and others: three layers of four attempts each are 64.
         assert_eq!(retries_in_layers(4, 3), Some(64));
-        close(in_flight(200.0, Tick(50_000)), 10.0);
+        assert_close(in_flight(200.0, Tick(50_000)), 10.0);
         assert_eq!(response_time(Tick::SECOND, Probability::from_up(0.75)), Some(Tick(4_000_000)));
         assert_eq!(response_time(Tick::SECOND, Probability::UP), None);
         assert_eq!(cached_time(Probability::from_up(0.5), Tick(1_000), Tick(9_000)), Tick(5_000));
@@ -109,11 +110,11 @@ mod tests {
         assert_eq!(drain_time(600.0, 100.0, 100.0), None);
         assert_eq!(backoff(Tick(100), 4), Some(Tick(100 + 200 + 400 + 800)));
         assert_eq!((backoff(Tick(1), 63), retries_in_layers(10, 30)), (None, None));
-        close(admitted(10.0, 50.0, Tick(3_000_000)), 80.0);
-        close(storage_overhead(10, 4).expect("there are data"), 1.4);
+        assert_close(admitted(10.0, 50.0, Tick(3_000_000)), 80.0);
+        assert_close(storage_overhead(10, 4).expect("k is positive"), 1.4);
         assert_eq!(checkpoint_interval(Tick(50), Tick(10_000)), Tick(1_000));
-        close(gossip_rounds(1_024), 10.0 + libm::log(1024.0));
-        close(failures_allowed(Probability::from_parts(999, 1), 1e6), 1_000.0);
+        assert_close(gossip_rounds(1_024), 10.0 + libm::log(1024.0));
+        assert_close(failures_allowed(Probability::from_parts(999, 1), 1e6), 1_000.0);
     }
 
     #[test]

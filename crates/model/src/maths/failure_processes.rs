@@ -71,7 +71,7 @@ impl Processes {
             }
             processes.own.push(processes.all.len());
             processes.all.push(match group {
-                Some(_) => Process { probability: common_cause.own_part(probability), ..process },
+                Some(_) => Process { probability: common_cause.independent_part(probability), ..process },
                 None => process,
             });
         }
@@ -94,7 +94,7 @@ fn common_cause_process(
 ) -> Process {
     let (probabilities, mttrs): (Vec<Probability>, _) =
         group.iter().map(|&i| instance_parameters(diagram, structure, i)).unzip();
-    let probability = common_cause.shared_part(geometric_mean(&probabilities));
+    let probability = common_cause.common_cause_part(geometric_mean(&probabilities));
     Process { id: structure.instances[group[0]].id.clone(), is_shared: true, probability, mttrs }
 }
 
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn geometric_mean_of_unlike_members() {
+    fn geometric_mean_of_different_members() {
         let mean = geometric_mean(&[Probability::from_down(1e-2), Probability::from_down(1e-4)]);
         assert!((mean.down / 1e-3 - 1.0).abs() < 1e-14, "{mean:?}");
         assert_eq!(geometric_mean(&[Probability::UP, Probability::from_down(0.1)]), Probability::UP);
@@ -129,7 +129,7 @@ mod tests {
     #[test]
     fn a_common_cause_comes_before_its_members() {
         let diagram: Diagram = "lb 99% > 2 of 3 app 90%".parse().expect("a diagram");
-        let beta = CommonCause::new(10.into()).expect("a share");
+        let beta = CommonCause::new(10.into()).expect("a valid β");
         let processes = Processes::new(&diagram, &diagram.structure(), beta);
         let ids: Vec<(&str, bool)> = processes.all.iter().map(|p| (p.id.as_str(), p.is_shared)).collect();
         assert_eq!(ids, [("lb", false), ("app#1", true), ("app#1", false), ("app#2", false), ("app#3", false)]);

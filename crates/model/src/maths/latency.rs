@@ -86,6 +86,7 @@ pub enum LatencyError {
 pub const LATENCY_MAX: Tick = Tick::MINUTE;
 
 /// Cap on a sampled latency, however heavy the tail.
+#[doc(alias = "sample_max")]
 pub const DRAWN_MAX: Tick = Tick::HOUR;
 
 /// Extra latency of `wan` on each leg to or from a remote replica, in milliseconds.
@@ -277,7 +278,7 @@ mod tests {
     fn check(input: &str, latency: Latency, canonical: &str) {
         assert_eq!(input.parse(), Ok(latency), "{input}");
         assert_eq!(latency.to_string(), canonical, "{input}");
-        assert_eq!(canonical.parse(), Ok(latency), "{canonical} reads back");
+        assert_eq!(canonical.parse(), Ok(latency), "{canonical} round-trips");
     }
 
     fn check_error(input: &str, expect: &str) {
@@ -331,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn every_draw_takes_one_word() {
+    fn every_sample_consumes_one_rng_word() {
         for latency in samples() {
             let (mut sampled, mut reference) = (prng::stream(1, "test", "words"), prng::stream(1, "test", "words"));
             for leg in LEGS.into_iter().cycle().take(1000) {

@@ -49,7 +49,7 @@ mod tests {
     }
 
     #[test]
-    fn closed_form_agrees_with_the_published_shape() {
+    fn closed_form_matches_known_values() {
         assert_eq!(hashed_cv_ppm(1_000_000, 10), 3000);
         assert_eq!(hashed_cv_ppm(900, 10), 100_000);
         assert_eq!(hashed_cv_ppm(0, 0), 0);

@@ -5,8 +5,8 @@
 //! its whole group (the β-factor model of [`CommonCause`]). Each year starts afresh in the steady state (down with
 //! probability U; the exponential is memoryless), so the yearly downtimes are independent and unbiased.
 //!
-//! The confidence interval is Student's t over the years. If the system never went down, the result is the bound −ln
-//! 0.05 / years on the outage rate instead of an empty interval (see [`Interval`]).
+//! The confidence interval is Student's t over the years. If the system never went down, the result is an upper bound
+//! on the outage rate, −ln 0.05 / years, instead of an empty interval (see [`Interval`]).
 //!
 //! Each process has its own RNG stream, named by the instance's id, so adding or changing another component does not
 //! affect its outages. Times are whole microseconds, and the fingerprint is a hash of this integer trace.
@@ -111,12 +111,12 @@ pub fn simulate(diagram: &Diagram, settings: &Settings) -> Result<Simulation, Si
     let mut totals = OutageTotals::default();
     let mut year = Year::default();
     for i in 0..n_years {
-        year.draw(&mut sources);
+        year.sample(&mut sources);
         if i == 0 {
             totals.first_year = instance_timelines(&structure, &processes, &year);
         }
         year.merge();
-        totals.play(&network, &year);
+        totals.add_year(&network, &year);
     }
     Ok(totals.finish())
 }
@@ -157,6 +157,7 @@ impl Simulation {
 
 impl OutageTimeline {
     /// Returns the number of outages whose intervals were not stored.
+    #[doc(alias = "n_omitted")]
     pub fn n_not_kept(&self) -> u64 {
         self.n_outages - self.down.len() as u64
     }
@@ -270,7 +271,7 @@ struct Year {
 }
 
 impl Year {
-    fn draw(&mut self, sources: &mut [EventSource]) {
+    fn sample(&mut self, sources: &mut [EventSource]) {
         self.events.clear();
         self.starts_up.clear();
         self.ends.clear();
@@ -422,7 +423,7 @@ impl OutageRecorder {
 }
 
 /// Returns whether the next event has the same tick. Simultaneous events count as one change.
-fn is_followed(events: &[Event], i: usize) -> bool {
+fn is_next_simultaneous(events: &[Event], i: usize) -> bool {
     events.get(i + 1).is_some_and(|next| next.tick() == events[i].tick())
 }
 
@@ -439,7 +440,7 @@ struct OutageTotals {
 
 impl OutageTotals {
     /// Processes one year's events.
-    fn play(&mut self, network: &CounterNetwork, year: &Year) {
+    fn add_year(&mut self, network: &CounterNetwork, year: &Year) {
         let mut counters = network.nodes.clone();
         let downs = year.starts_up.iter().enumerate().filter(|(_, up)| !**up);
         downs.for_each(|(process, _)| network.set_process(&mut counters, process, false));
@@ -450,7 +451,7 @@ impl OutageTotals {
             let goes_up = !counters[process].is_up();
             network.set_process(&mut counters, process, goes_up);
             self.hash.word(event.0);
-            if !is_followed(&year.events, i) {
+            if !is_next_simultaneous(&year.events, i) {
                 recorder.observe(event.tick(), counters[network.root].is_up());
             }
         }
@@ -490,7 +491,7 @@ fn instance_timelines(structure: &Structure, processes: &Processes, year: &Year)
         for (i, event) in events.iter().enumerate() {
             let state = if event.process() == own { &mut own_up } else { &mut shared_up };
             *state = !*state;
-            if !is_followed(&events, i) {
+            if !is_next_simultaneous(&events, i) {
                 recorder.observe(event.tick(), own_up && shared_up);
             }
         }

@@ -108,12 +108,16 @@ pub fn fixed_moved(shards: u32, n_before: u32) -> f64 {
 pub fn closed_form(scheme: Scheme, before: &[Node], after: &[Node], change: Change, n_keys: u32) -> ClosedForm {
     let moved = match change {
         Change::Grow { .. } | Change::Shrink { .. } => (!matches!(scheme, Scheme::Dynamic { .. })).then_some(0.0),
-        _ => closed_moved(scheme, before, after),
+        _ => closed_form_moved(scheme, before, after),
     };
-    ClosedForm { moved, cv_before: closed_cv(scheme, before, n_keys), cv_after: closed_cv(scheme, after, n_keys) }
+    ClosedForm {
+        moved,
+        cv_before: closed_form_cv(scheme, before, n_keys),
+        cv_after: closed_form_cv(scheme, after, n_keys),
+    }
 }
 
-fn closed_moved(scheme: Scheme, before: &[Node], after: &[Node]) -> Option<f64> {
+fn closed_form_moved(scheme: Scheme, before: &[Node], after: &[Node]) -> Option<f64> {
     let units = |nodes: &[Node]| nodes.iter().map(|node| u32::from(node.weight)).sum::<u32>();
     let slots = |nodes: &[Node]| -> Vec<u16> {
         nodes.iter().flat_map(|node| std::iter::repeat_n(node.id, node.weight.into())).collect()
@@ -131,7 +135,7 @@ fn closed_moved(scheme: Scheme, before: &[Node], after: &[Node]) -> Option<f64> 
     }
 }
 
-fn closed_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
+fn closed_form_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
     let (n, keys) = (nodes.len() as u32, f64::from(n_keys.max(1)));
     let is_equal = nodes.iter().all(|node| node.weight == nodes[0].weight);
     let key_cv = hash_cv(n, n_keys);
@@ -183,7 +187,7 @@ impl Job for SamplingJob {
         let moved = outcome.stages.first().map_or(0, |stage| stage.moved_ppm());
         self.samples.push([moved, cv(0), cv(outcome.states.len() - 1)]);
         if self.samples.len() as u32 == self.n_seeds {
-            return Some(self.sampled());
+            return Some(self.statistics());
         }
         self.setup.seed = self.setup.seed.wrapping_add(1);
         self.setup.first_key = self.setup.first_key.wrapping_add(self.setup.n_keys) % 50_000_000;
@@ -199,8 +203,8 @@ impl Job for SamplingJob {
 }
 
 impl SamplingJob {
-    fn sampled(&self) -> PlacementSample {
-        let column = |at: usize| self.samples.iter().map(move |found| f64::from(found[at]) / 1e6);
+    fn statistics(&self) -> PlacementSample {
+        let column = |at: usize| self.samples.iter().map(move |sample| f64::from(sample[at]) / 1e6);
         let mean = |at: usize| Mean::from_samples(column(at)).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
         let rms = |at: usize| {
             let squares =
@@ -240,7 +244,7 @@ mod tests {
     }
 
     /// The paper's floating-point algorithm.
-    fn slot_by_floats(mut key: u64, n: u32) -> u32 {
+    fn reference_jump_hash(mut key: u64, n: u32) -> u32 {
         let (mut slot, mut next) = (-1.0, 0.0);
         while next < f64::from(n) {
             slot = next;
@@ -254,13 +258,13 @@ mod tests {
     fn integer_jump_hash_matches_the_paper() {
         for key in (0..50_000).map(|i| crate::placement::hash::hash_number("test", i)) {
             for n in [1, 2, 3, 10, 1_000, 8_000] {
-                assert_eq!(crate::placement::jump::slot(key, n), slot_by_floats(key, n), "{key:x} of {n}");
+                assert_eq!(crate::placement::jump::slot(key, n), reference_jump_hash(key, n), "{key:x} of {n}");
             }
         }
     }
 
     /// Asserts agreement within twice the half-width of the 95 % interval. Seeds are fixed, so this cannot be flaky.
-    fn agrees(mean: f64, half: f64, expect: f64, label: &str) {
+    fn assert_agrees(mean: f64, half: f64, expect: f64, label: &str) {
         assert!((mean - expect).abs() <= 2.0 * half, "{label}: {mean} ± {half} against {expect}");
     }
 
@@ -270,10 +274,10 @@ mod tests {
             let setup = Setup { scheme: text.parse().expect("a scheme"), n_keys: 5_000, ..Setup::default() };
             let sampled = job::run(SamplingJob::new(&setup, 200).expect("a plan"));
             let predicted = closed_form(setup.scheme, &setup.nodes, &equal_nodes(11), setup.changes[0], setup.n_keys);
-            agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), text);
+            assert_agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), text);
             let cases = [(sampled.cv_before_rms, predicted.cv_before), (sampled.cv_after_rms, predicted.cv_after)];
             for ((cv, low, high), expect) in cases {
-                agrees(cv, (high - low) / 2.0, expect.expect("a formula"), text);
+                assert_agrees(cv, (high - low) / 2.0, expect.expect("a formula"), text);
             }
         }
     }
@@ -300,7 +304,7 @@ mod tests {
             let after = job::run(plan(&setup).expect("a plan")).states.remove(1).nodes;
             let after: Vec<Node> = after.into_iter().map(|(node, _)| node).collect();
             let predicted = closed_form(setup.scheme, &setup.nodes, &after, setup.changes[0], setup.n_keys);
-            agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), change);
+            assert_agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), change);
         }
     }
 
@@ -313,28 +317,25 @@ mod tests {
         for n in [2, 5, 10, 50] {
             let largest =
                 Mean::from_samples((0..2_000).map(|seed| share(n, seed).fold(0.0, f64::max))).expect("a sample");
-            agrees(largest.value, largest.half, ring_max_share(n.into()), "the largest share");
+            assert_agrees(largest.value, largest.half, ring_max_share(n.into()), "the largest share");
             let fair = 1.0 / f64::from(n);
-            let square = |seed| share(n, seed).map(|one| (one / fair - 1.0) * (one / fair - 1.0)).sum::<f64>() * fair;
+            let square = |seed| {
+                share(n, seed).map(|fraction| (fraction / fair - 1.0) * (fraction / fair - 1.0)).sum::<f64>() * fair
+            };
             let squares = Mean::from_samples((0..2_000).map(square)).expect("a sample");
-            agrees(
-                squares.value,
-                squares.half,
-                ring_cv(n.into(), 1) * ring_cv(n.into(), 1),
-                "the coefficient's square",
-            );
+            assert_agrees(squares.value, squares.half, ring_cv(n.into(), 1) * ring_cv(n.into(), 1), "the squared CV");
         }
     }
 
     #[test]
-    fn mean_coefficients_are_those_of_the_published_figures() {
+    fn mean_cv_matches_independently_computed_values() {
         // Computed independently for ring shares; the loads of 10,000 keys add sampling noise.
         for (vnodes, expect) in [(1, 0.868), (100, 0.092)] {
             let setup = Setup { scheme: Scheme::Ring { vnodes }, n_keys: 10_000, ..Setup::default() };
             let sampled = job::run(SamplingJob::new(&setup, 400).expect("a plan"));
             let noise = hash_cv(10, 10_000);
-            let of_shares = (sampled.cv_before.value * sampled.cv_before.value - noise * noise).sqrt();
-            agrees(of_shares, sampled.cv_before.half, expect, "mean");
+            let share_cv = (sampled.cv_before.value * sampled.cv_before.value - noise * noise).sqrt();
+            assert_agrees(share_cv, sampled.cv_before.half, expect, "mean");
         }
     }
 }

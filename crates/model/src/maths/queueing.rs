@@ -66,14 +66,18 @@ enum Queue {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoClosedForm {
     /// A queue is unstable: its load exceeds its servers' capacity.
+    #[doc(alias = "unstable")]
     Grows,
     /// Servers of different speeds share a queue.
+    #[doc(alias = "heterogeneous_servers")]
     UnlikeServers,
     /// M/G/c: several servers per queue, with non-exponential service times.
     SeveralServers,
     /// GI/G/1: round-robin arrivals, with non-exponential service times.
+    #[doc(alias = "round_robin")]
     ByTurns,
     /// Routing depends on the state of the queues.
+    #[doc(alias = "load_aware")]
     Informed,
 }
 
@@ -81,8 +85,8 @@ pub enum NoClosedForm {
 /// number.
 pub fn erlang_c(servers: u16, load: f64) -> f64 {
     let blocked = (1..=servers).fold(1.0, |blocked, n| load * blocked / (f64::from(n) + load * blocked));
-    let busy = load / f64::from(servers);
-    blocked / (1.0 - busy * (1.0 - blocked))
+    let utilisation = load / f64::from(servers);
+    blocked / (1.0 - utilisation * (1.0 - blocked))
 }
 
 /// Computes the closed form for a setup.
@@ -168,14 +172,14 @@ impl Queue {
         }
     }
 
-    fn waits(self) -> f64 {
+    fn wait_probability(self) -> f64 {
         match self {
             Queue::Erlang { waits, .. } | Queue::Exponential { waits, .. } | Queue::General { waits, .. } => waits,
         }
     }
 
     /// Returns the share of requests that take longer than `us`.
-    fn slower(self, us: f64) -> Option<f64> {
+    fn tail_probability(self, us: f64) -> Option<f64> {
         match self {
             Queue::Erlang { service, waits, free } => {
                 let (t, more) = (us / service, free - 1.0);
@@ -201,18 +205,21 @@ impl ClosedForm {
     }
 
     /// Returns the share of requests that have to wait.
+    #[doc(alias = "wait_probability")]
     pub fn waits(&self) -> f64 {
-        self.sum(Queue::waits)
+        self.sum(Queue::wait_probability)
     }
 
     /// Returns the mean number of requests in the system, by Little's law.
+    #[doc(alias = "mean_in_system")]
     pub fn present(&self) -> f64 {
         self.rate * self.mean_us()
     }
 
     /// Returns the share of requests that take longer than `time`, or `None` if only the mean has a formula.
+    #[doc(alias = "tail_probability")]
     pub fn slower(&self, time: Tick) -> Option<f64> {
-        self.queues.iter().map(|(share, queue)| Some(share * queue.slower(time.0 as f64)?)).sum()
+        self.queues.iter().map(|(share, queue)| Some(share * queue.tail_probability(time.0 as f64)?)).sum()
     }
 
     /// Returns a quantile of the response time, given in parts per million, or `None` if only the mean has a formula.

@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_beyond_n_are_taken_as_n() {
+    fn quorums_larger_than_n_are_clamped() {
         assert_eq!((min_overlap(3, 200, 200), min_overlap(0, 1, 1), min_overlap(255, 255, 255)), (3, 0, 255));
         assert_eq!((n_crashes_survived(3, 2), n_crashes_survived(3, 3), n_crashes_survived(3, 4)), (1, 0, 0));
     }

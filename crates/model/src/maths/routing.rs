@@ -18,8 +18,9 @@ pub fn steady_state_hops(route: Route, n_nodes: u16) -> f64 {
 /// `n_shards` move to a random other node, and the table is refreshed only every `refresh_s`.
 ///
 /// A shard that moves at rate μ is elsewhere after a time a with probability (1 − 1/N)(1 − e^(−μaN/(N − 1))), allowing
-/// for moves back. The table's age is uniform between 0 and T. Averaging over the age, with x = μTN/(N − 1), gives (1 −
-/// 1/N)(1 − (1 − e^(−x))/x).
+/// for moves back. The table's age is uniform between 0 and T.
+///
+/// Averaging over the age, with x = μTN/(N − 1), gives (1 − 1/N)(1 − (1 − e^(−x))/x).
 pub fn stale_share(moves_per_min: u16, n_shards: u16, refresh_s: u16, n_nodes: u16) -> f64 {
     let n_moves = f64::from(moves_per_min) / 60.0 / f64::from(n_shards) * f64::from(refresh_s);
     let n_nodes = f64::from(n_nodes);

@@ -30,7 +30,7 @@ pub fn binomial(n: u8, k: u8) -> u128 {
 
 /// Returns, as `up`, the probability that a read quorum intersects the last write's quorum: 1 − C(N−W, R)/C(N, R).
 ///
-/// Requires 1 ≤ r, w ≤ n ≤ [`super::sample_quorum::N_MAX`]. The result is 1 if the quorums always overlap.
+/// Requires 1 ≤ r, w ≤ n ≤ [`super::quorum::N_MAX`]. The result is 1 if the quorums always overlap.
 pub fn is_current(n: u8, r: u8, w: u8) -> Probability {
     let (missing, all) = (binomial(n.saturating_sub(w), r), binomial(n, r));
     Probability::from_parts(all - missing, missing)
@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn binomials_are_those_of_pascals_triangle() {
+    fn binomials_match_pascals_triangle() {
         let mut row = vec![1u128];
         for n in 0..=124 {
             for (k, &ways) in row.iter().enumerate() {
@@ -107,7 +107,7 @@ mod tests {
         ];
         for ((n, r, w, k), expect) in table {
             let probability = within_k(n, r, w, k);
-            assert!((probability.up - expect).abs() < 5.1e-7, "({n},{r},{w}) {k}: {probability:?}");
+            assert!((probability.up - expect).abs() < 5.1e-7, "({n},{r},{w}) k={k}: {probability:?}");
             assert!((probability.up + probability.down - 1.0).abs() < 1e-15);
         }
     }
@@ -118,8 +118,8 @@ mod tests {
         for n in 1..=7 {
             for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
                 let pairs = || sets(n, r).flat_map(|read| sets(n, w).map(move |written| read & written));
-                let n_met = pairs().filter(|&shared| shared != 0).count() as u128;
-                let counted = Probability::from_parts(n_met, pairs().count() as u128 - n_met);
+                let n_overlapping = pairs().filter(|&shared| shared != 0).count() as u128;
+                let counted = Probability::from_parts(n_overlapping, pairs().count() as u128 - n_overlapping);
                 let probability = is_current(n, r, w);
                 assert!((probability.down - counted.down).abs() < 1e-15, "N={n} R={r} W={w}");
                 assert_eq!(probability.down <= 0.0, r + w > n);
@@ -143,7 +143,7 @@ mod tests {
             }
             let error = (exact.up * exact.down / f64::from(all.trials)).sqrt();
             let deviation = (all.value().up - exact.up).abs();
-            assert!(deviation < 4.0 * error, "({n},{r},{w}) {k}: off by {deviation}, one error is {error}");
+            assert!(deviation < 4.0 * error, "({n},{r},{w}) k={k}: off by {deviation}, the standard error is {error}");
         }
         // 5 % of the 240 intervals are expected to miss: 12, with a deviation of 3.4.
         assert!((2..=24).contains(&n_missed), "{n_missed} of 240 intervals miss");

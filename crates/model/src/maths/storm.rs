@@ -18,6 +18,7 @@ pub enum ClosedForm {
     /// The outage is too short to cause a retry storm.
     Harmless,
     /// The service recovers this long after the outage ends.
+    #[doc(alias = "recovers")]
     Back(Tick),
     /// The service never recovers while the load continues.
     Never,
@@ -25,8 +26,8 @@ pub enum ClosedForm {
 
 /// Returns T·μ/λ: the shortest outage whose backlog makes every request time out.
 pub fn tipping_outage(settings: &Settings) -> Tick {
-    let busy = settings.timeout.0 as f64 * f64::from(settings.capacity_per_s) / f64::from(settings.asked_per_s);
-    Tick(libm::round(busy) as u64)
+    let outage_us = settings.timeout.0 as f64 * f64::from(settings.capacity_per_s) / f64::from(settings.asked_per_s);
+    Tick(libm::round(outage_us) as u64)
 }
 
 /// Returns the request rate while all requests fail: λk, or at most λ(1 + b) with a retry budget of b.
@@ -96,8 +97,8 @@ fn retries_in_outage(settings: &Settings) -> f64 {
 /// Returns (1 − pⁿ)/((1 − p)·pⁿ): the mean number of calls until `n` consecutive failures, if each fails with
 /// probability p (Feller, An Introduction to Probability Theory I, XIII.7).
 pub fn calls_until_consecutive_failures(failing: f64, n: u32) -> f64 {
-    let row = libm::pow(failing, f64::from(n));
-    (1.0 - row) / ((1.0 - failing) * row)
+    let streak = libm::pow(failing, f64::from(n));
+    (1.0 - streak) / ((1.0 - failing) * streak)
 }
 
 #[cfg(test)]
@@ -164,10 +165,10 @@ mod tests {
     #[test]
     fn outage_tips_the_service_once_its_backlog_exceeds_the_timeout() {
         assert_eq!(tipping_outage(&Settings::DEFAULT), Tick(1_071_429));
-        for (outage_ms, n_others) in [(900, 4), (1_000, 17), (1_100, 20)] {
+        for (outage_ms, n_reference) in [(900, 4), (1_000, 17), (1_100, 20)] {
             let settings = Settings { trouble_for: Tick(outage_ms * 1_000), ..LONG };
             let n_down = N_RUNS as usize - recovery_times(&settings, N_RUNS).len();
-            let (low, high) = wilson(n_others, N_RUNS as u32);
+            let (low, high) = wilson(n_reference, N_RUNS as u32);
             let share = n_down as f64 / N_RUNS as f64;
             assert!(low.up <= share && share <= high.up, "{outage_ms} ms: {n_down} stay down");
             let is_harmless = closed_form(&settings) == Some(ClosedForm::Harmless);
@@ -187,14 +188,14 @@ mod tests {
             (Settings { breaker: Some(Breaker::Polly), ..LONG }, 3.0),
             (Settings { drops_expired: true, ..LONG }, 10.0),
         ];
-        for (settings, theirs) in table {
+        for (settings, reference_s) in table {
             let after = recovery_times(&settings, N_RUNS);
             assert_eq!((after.len() as u64, closed_form(&settings)), (N_RUNS, None), "{settings:?}");
             let mean = Mean::from_samples(after.into_iter()).expect("several runs");
-            assert!((mean.value - theirs).abs() < mean.half + 1.0, "{theirs} s: {mean:?}");
+            assert!((mean.value - reference_s).abs() < mean.half + 1.0, "{reference_s} s: {mean:?}");
         }
         let polly = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..LONG }));
-        let opened = polly.events.iter().find(|event| event.what == EventKind::Opened).expect("it opens");
+        let opened = polly.events.iter().find(|event| event.what == EventKind::Opened).expect("the breaker opens");
         assert!((22_300_000..22_900_000).contains(&opened.at.0), "{opened:?}");
     }
 
@@ -208,7 +209,7 @@ mod tests {
         let mean = Mean::from_samples(recovery_times(&budget(5), 10).into_iter()).expect("several runs");
         assert!((mean.value - 468.0).abs() < mean.half, "{mean:?}");
         let Some(ClosedForm::Back(predicted)) = closed_form(&budget(5)) else {
-            panic!("294 a second are fewer than 300")
+            panic!("294 requests a second are within the capacity of 300")
         };
         assert!(mean.contains(predicted.0 as f64 / 1e6), "{predicted:?} against {mean:?}");
     }
@@ -218,7 +219,7 @@ mod tests {
     /// its 95 % interval. The seconds are rounded to a tenth.
     #[test]
     fn jitter_more_than_halves_the_writes_under_contention() {
-        const N_CROWDS: u64 = 400;
+        const N_SEEDS: u64 = 400;
         let table = [
             (BackoffStrategy::None, [2_424.0, 2.0], [2.0, 0.003]),
             (BackoffStrategy::Doubling, [1_852.0, 4.0], [63.2, 0.2]),
@@ -226,9 +227,11 @@ mod tests {
             (BackoffStrategy::Decorrelated, [1_001.0, 2.0], [4.6, 0.04]),
         ];
         let writes = table.map(|(backoff, [writes, writes_half], [seconds, seconds_half])| {
-            let efforts: Vec<Effort> = (0..N_CROWDS).map(|seed| update(100, backoff, seed)).collect();
-            let n_writes = Mean::from_samples(efforts.iter().map(|effort| f64::from(effort.n_writes))).expect("many");
-            let until = Mean::from_samples(efforts.iter().map(|effort| effort.until.0 as f64 / 1e6)).expect("many");
+            let efforts: Vec<Effort> = (0..N_SEEDS).map(|seed| update(100, backoff, seed)).collect();
+            let n_writes =
+                Mean::from_samples(efforts.iter().map(|effort| f64::from(effort.n_writes))).expect("enough samples");
+            let until =
+                Mean::from_samples(efforts.iter().map(|effort| effort.until.0 as f64 / 1e6)).expect("enough samples");
             assert!((n_writes.value - writes).abs() < n_writes.half + writes_half, "{backoff:?}: {n_writes:?}");
             assert!((until.value - seconds).abs() < until.half + seconds_half + 0.05, "{backoff:?}: {until:?}");
             n_writes.value
@@ -247,10 +250,10 @@ mod tests {
                 breaker.record(Tick(*nth), 0, fails);
                 breaker.state == State::Open
             });
-            opened.expect("it opens in the end") as f64
+            opened.expect("the breaker eventually opens") as f64
         };
         let counted: Vec<f64> = (0..2_000).map(|_| calls()).collect();
-        let mean = Mean::from_samples(counted.into_iter()).expect("many");
+        let mean = Mean::from_samples(counted.into_iter()).expect("enough samples");
         assert!(
             mean.contains(calls_until_consecutive_failures(0.5, 6)),
             "{mean:?} against {}",

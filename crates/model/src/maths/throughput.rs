@@ -38,8 +38,8 @@ pub fn scaled(n: u32, serial: Decimal, coherency: Decimal) -> f64 {
 
 /// Returns the number of machines, up to `max`, that maximises [`scaled`].
 pub fn best_number(serial: Decimal, coherency: Decimal, max: u32) -> u32 {
-    let work = |n: &u32| scaled(*n, serial, coherency);
-    (1..=max).reduce(|best, n| if work(&n) > work(&best) { n } else { best }).unwrap_or(1)
+    let throughput = |n: &u32| scaled(*n, serial, coherency);
+    (1..=max).reduce(|best, n| if throughput(&n) > throughput(&best) { n } else { best }).unwrap_or(1)
 }
 
 #[cfg(test)]
@@ -58,7 +58,7 @@ mod tests {
     #[test]
     fn more_replicas_always_help_and_never_reach_the_limit() {
         let writes: Decimal = "5".parse().expect("a number");
-        let limit = speedup_limit(writes).expect("something is written");
+        let limit = speedup_limit(writes).expect("the write share is positive");
         assert!((limit - 20.0).abs() < 1e-12);
         for n in 1..1_000 {
             assert!(speedup(n, writes) < speedup(n + 1, writes) && speedup(n, writes) < limit);
@@ -69,8 +69,8 @@ mod tests {
     fn coordination_cost_gives_an_optimal_cluster_size() {
         let [serial, coherency]: [Decimal; 2] = ["5", "0.1"].map(|text| text.parse().expect("a number"));
         for (n, expect) in [(1, 1.0), (10, 6.49), (31, 9.04), (100, 6.31)] {
-            let work = scaled(n, serial, coherency);
-            assert!((work - expect).abs() < 0.006, "{n} machines: {work}");
+            let throughput = scaled(n, serial, coherency);
+            assert!((throughput - expect).abs() < 0.006, "{n} machines: {throughput}");
         }
         assert_eq!(best_number(serial, coherency, 1_000), 31);
         // Without a coherency cost this is Amdahl's law, and more machines always help.

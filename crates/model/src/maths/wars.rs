@@ -123,6 +123,7 @@ impl Samples {
     }
 
     /// Returns whether these samples belong to the given distribution and seed.
+    #[doc(alias = "matches")]
     pub fn is_of(&self, latency: Latency, seed: u64) -> bool {
         (self.latency, self.seed) == (latency, seed)
     }
@@ -198,6 +199,7 @@ impl Samples {
 impl Samples {
     /// Evaluates the same trials for a reader in the data centre of r1, where r0 and all other replicas are remote.
     /// Returns `None` unless the latency is [`Latency::Wan`] and there are at least two replicas.
+    #[doc(alias = "remote_reader")]
     pub fn evaluate_apart(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
         let mut remote = Samples { replicas: self.replicas.iter().take(n.into()).cloned().collect(), ..*self };
         let [writers, readers, ..] = &mut remote.replicas[..] else { return None };
@@ -316,8 +318,7 @@ impl Evaluated {
         self.thresholds.up_to(self.n_trials, t_ms.max(0.0))
     }
 
-    /// Returns the t-visibility: the time after a write at which `per_mille` of the reads are consistent, which may be
-    /// 0.
+    /// Returns the t-visibility: the time after a write (possibly 0) at which `per_mille` of the reads are consistent.
     pub fn t_visible(&self, per_mille: u16) -> Quantile {
         self.thresholds.quantile(self.n_trials, per_mille)
     }
@@ -457,13 +458,13 @@ mod tests {
         for (latency, percent, t, [below, above]) in COMPUTED {
             let result = evaluate(latency, 2, TRIALS_MAX, (3, 1, 1));
             let share = result.consistent_at(0.0).value().up * 100.0;
-            let printed = published(latency, 3, 1, 1).expect("they are known");
+            let paper = published(latency, 3, 1, 1).expect("the paper has this configuration");
             assert!((share - percent).abs() < 0.15, "{latency}: {share} %");
-            assert!((share - f64(printed.consistent_at_0_percent)).abs() < 0.3, "{latency}: {share} %");
+            assert!((share - f64(paper.consistent_at_0_percent)).abs() < 0.3, "{latency}: {share} %");
             let visible = result.t_visible(999);
             assert!(visible.low_ms <= above && below <= visible.high_ms, "{latency}: {visible:?}");
             assert!((visible.value_ms / t - 1.0).abs() < 0.04, "{latency}: {visible:?}");
-            assert!(f64(printed.t_999_ms) < visible.low_ms, "{latency}: {visible:?}");
+            assert!(f64(paper.t_999_ms) < visible.low_ms, "{latency}: {visible:?}");
         }
     }
 

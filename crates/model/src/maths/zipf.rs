@@ -19,7 +19,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn weights_follow_the_law() {
+    fn weights_follow_zipfs_law() {
         let table = [
             (1, 0, WEIGHT_MAX),
             (1_000_000, 0, WEIGHT_MAX),
@@ -36,7 +36,7 @@ mod tests {
     }
 
     #[test]
-    fn their_sum_is_the_harmonic_number() {
+    fn weights_sum_to_the_harmonic_number() {
         let sum: u64 = (1..=10_000).map(|rank| u64::from(weight(rank, 100))).sum();
         // H(10,000) = 9.787606036.
         assert!((sum as f64 / f64::from(WEIGHT_MAX) - 9.787_606_036).abs() < 1e-6);

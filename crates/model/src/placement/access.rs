@@ -60,6 +60,7 @@ pub struct Traffic {
 }
 
 /// Returns the part of a key before its first `/`, or the whole key. This is the partition key of a compound key.
+#[doc(alias = "partition_key")]
 pub fn first_part(key: &[u8]) -> &[u8] {
     key.iter().position(|&byte| byte == b'/').map_or(key, |end| &key[..end])
 }

@@ -236,9 +236,9 @@ impl NameGenerator {
 
         let mut key = [0; 32];
         let mut length = 0;
-        let mut add = |interval_start: &[u8]| {
-            key[length..length + interval_start.len()].copy_from_slice(interval_start);
-            length += interval_start.len();
+        let mut add = |bytes: &[u8]| {
+            key[length..length + bytes.len()].copy_from_slice(bytes);
+            length += bytes.len();
         };
         add(&[b'a' + first as u8, VOWELS[vowel].0]);
         add(MIDDLES[middle].as_bytes());

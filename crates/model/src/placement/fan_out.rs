@@ -44,6 +44,7 @@ pub struct FanOut {
     /// The strategy.
     pub strategy: Strategy,
     /// The queried shards, which are contiguous.
+    #[doc(alias = "queried")]
     pub asked: Range<u32>,
     /// Number of keys read by each shard, including those not queried.
     pub read: Vec<u32>,
@@ -104,8 +105,8 @@ impl FanOut {
     /// Returns the number of nodes queried.
     pub fn n_nodes(&self, nodes: &Nodes) -> usize {
         let is_queried = |node: &usize| {
-            let own = nodes.shards_of(*node, self.read.len() as u32);
-            own.start.max(self.asked.start) < own.end.min(self.asked.end)
+            let shards = nodes.shards_of(*node, self.read.len() as u32);
+            shards.start.max(self.asked.start) < shards.end.min(self.asked.end)
         };
         (0..nodes.n()).filter(is_queried).count()
     }
@@ -182,7 +183,7 @@ impl FanOutJob {
         let shard_of = |key: &[u8]| self.placer.shard_of(strategy, 0, key);
         let is_range = matches!(strategy, Strategy::RangeFixed | Strategy::RangeAdapted);
         let has_known_shard = is_range || strategy == Strategy::Compound && self.request.has_one_partition_key();
-        let asked = match &self.request {
+        let queried = match &self.request {
             Request::Point(key) if strategy != Strategy::Random => shard_of(key)..shard_of(key) + 1,
             Request::Range(from, to) if is_range => self.between(strategy, from, to),
             Request::Range(from, _) if has_known_shard => shard_of(from)..shard_of(from) + 1,
@@ -203,7 +204,7 @@ impl FanOutJob {
             Request::Next(..) => self.first.len() as u32,
             _ => self.n_found,
         };
-        FanOut { strategy, asked, read, n_returned }
+        FanOut { strategy, asked: queried, read, n_returned }
     }
 
     /// Returns the shards that overlap a range. Even an empty range queries one.
@@ -229,9 +230,9 @@ mod tests {
         let placer = Rc::new(placer(&keys, Some(kind), 64, 1));
         let nodes = Nodes::equal(8);
         let line = |fan_out: &FanOut| {
-            let asked = format!("{} shards on {} nodes", fan_out.asked.len(), fan_out.n_nodes(&nodes));
-            let found = (fan_out.n_shards_with(), fan_out.n_read(), fan_out.n_returned);
-            format!("{:?}: {asked}, {} have {}, {} returned\n", fan_out.strategy, found.0, found.1, found.2)
+            let queried = format!("{} shards on {} nodes", fan_out.asked.len(), fan_out.n_nodes(&nodes));
+            let counts = (fan_out.n_shards_with(), fan_out.n_read(), fan_out.n_returned);
+            format!("{:?}: {queried}, {} have {}, {} returned\n", fan_out.strategy, counts.0, counts.1, counts.2)
         };
         run(measure(request, keys, placer)).iter().map(line).collect()
     }

@@ -81,6 +81,7 @@ pub struct BadRow {
     /// The start of the row's text.
     pub text: String,
     /// The error.
+    #[doc(alias = "error")]
     pub fault: RowError,
 }
 
@@ -262,13 +263,13 @@ impl Reader {
         self.imported
     }
 
-    fn feed_byte(&mut self, feed_byte: u8) {
-        let is_line_end = matches!(feed_byte, b'\n' | b'\r');
-        if std::mem::take(&mut self.is_after_cr) && feed_byte == b'\n' {
+    fn feed_byte(&mut self, byte: u8) {
+        let is_line_end = matches!(byte, b'\n' | b'\r');
+        if std::mem::take(&mut self.is_after_cr) && byte == b'\n' {
             return;
         }
         if is_line_end && self.state != CsvState::Quoted {
-            (self.is_after_cr, self.line) = (feed_byte == b'\r', self.line + 1);
+            (self.is_after_cr, self.line) = (byte == b'\r', self.line + 1);
             return self.end_row();
         }
         if self.is_skipping {
@@ -276,12 +277,12 @@ impl Reader {
         }
         if self.row.len() == ROW_BYTES_MAX {
             self.recover();
-            return self.feed_byte(feed_byte);
+            return self.feed_byte(byte);
         }
-        let is_second = feed_byte == b'\n' && self.row.last() == Some(&b'\r');
-        self.line += u32::from(is_line_end && !is_second);
-        self.row.push(feed_byte);
-        self.state = self.next_state(self.state, feed_byte);
+        let is_lf_of_crlf = byte == b'\n' && self.row.last() == Some(&b'\r');
+        self.line += u32::from(is_line_end && !is_lf_of_crlf);
+        self.row.push(byte);
+        self.state = self.next_state(self.state, byte);
         if self.n_bytes == 3 && self.row == b"\xef\xbb\xbf" {
             self.row.clear();
             self.state = CsvState::Start;
@@ -315,8 +316,8 @@ impl Reader {
             if matches!(byte, b'\n' | b'\r') {
                 self.parse_row(&text[start..at]);
                 start = at + 1;
-                let is_first = byte == b'\r' && text.get(start) == Some(&b'\n');
-                self.row_line += u32::from(!is_first);
+                let is_cr_of_crlf = byte == b'\r' && text.get(start) == Some(&b'\n');
+                self.row_line += u32::from(!is_cr_of_crlf);
             }
         }
         self.is_after_cr = text.last() == Some(&b'\r');
@@ -354,7 +355,7 @@ impl Reader {
         }
     }
 
-    fn record_error(&mut self, line: u32, row: &[u8], record_error: RowError) {
+    fn record_error(&mut self, line: u32, row: &[u8], error: RowError) {
         self.imported.n_rows += 1;
         self.imported.n_bad += 1;
         if self.imported.bad.len() < N_EXPLAINED_MAX {
@@ -363,7 +364,7 @@ impl Reader {
             if text.len() < row.len() {
                 text.push('…');
             }
-            self.imported.bad.push(BadRow { line, text, fault: record_error });
+            self.imported.bad.push(BadRow { line, text, fault: error });
         }
     }
 
@@ -380,7 +381,7 @@ impl Reader {
                 if found == layout.key {
                     unquote(field, layout.dialect(), &mut self.key);
                 }
-                if let Some(which) = layout.numbers.iter().position(|&column| column == Some(found)) {
+                if let Some(column_index) = layout.numbers.iter().position(|&column| column == Some(found)) {
                     // Most numbers have no quotes, and need no copy.
                     let mut text = Vec::new();
                     if field.starts_with(b"\"") {
@@ -388,8 +389,8 @@ impl Reader {
                     }
                     let text = if text.is_empty() { field } else { &text };
                     match parse_number(text, layout.comma) {
-                        Some(number) => numbers[which] = number,
-                        None => bad = bad.or(Some((NUMBERS[which], text.to_vec()))),
+                        Some(number) => numbers[column_index] = number,
+                        None => bad = bad.or(Some((NUMBERS[column_index], text.to_vec()))),
                     }
                 }
                 found += 1;
@@ -419,10 +420,10 @@ impl Reader {
         let columns = [&mut imported.reads, &mut imported.writes, &mut imported.bytes];
         if let Some(at) = self.index.find_or_insert(key, &imported.keys)? {
             imported.n_duplicates += 1;
-            for (which, (column, number)) in columns.into_iter().zip(numbers).enumerate() {
+            for (column_index, (column, number)) in columns.into_iter().zip(numbers).enumerate() {
                 if let Some(column) = column {
                     let before = column[at];
-                    column[at] = if which == 2 { before.max(number) } else { before.saturating_add(number) };
+                    column[at] = if column_index == 2 { before.max(number) } else { before.saturating_add(number) };
                 }
             }
             return Ok(());
@@ -539,8 +540,8 @@ fn parse_number(text: &[u8], separator: u8) -> Option<u32> {
     let text = text.trim_ascii();
     parse_digits(text).or_else(|| {
         let text = std::str::from_utf8(text).ok()?;
-        let of_table = if separator == b';' { '.' } else { char::from(separator) };
-        let grouping = [of_table, ' ', '\u{a0}', '\u{202f}', '\'', '’'];
+        let thousands_separator = if separator == b';' { '.' } else { char::from(separator) };
+        let grouping = [thousands_separator, ' ', '\u{a0}', '\u{202f}', '\'', '’'];
         let (first, rest) = text.split_once(grouping)?;
         let is_grouped = (1..=3).contains(&first.len()) && rest.split(grouping).all(|group| group.len() == 3);
         parse_digits(text.replace(grouping, "").as_bytes()).filter(|_| is_grouped)

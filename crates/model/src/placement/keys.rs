@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn too_long_a_key_is_refused_and_changes_nothing() {
+    fn overlong_key_is_rejected() {
         let mut keys: Keys = ["a"].into_iter().collect();
         assert!(!keys.push(&[b'x'; KEY_BYTES_MAX + 1]));
         assert!(keys.push(&[b'x'; KEY_BYTES_MAX]));

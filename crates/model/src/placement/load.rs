@@ -40,8 +40,10 @@ pub struct NodeLoad {
     /// The load of the node's own shards.
     pub own: Load,
     /// Reads that the node receives: those for its own keys, or all of them under random placement.
+    #[doc(alias = "reads_received")]
     pub reads_asked: u64,
     /// Writes that the node receives.
+    #[doc(alias = "writes_received")]
     pub writes_asked: u64,
 }
 
@@ -254,8 +256,8 @@ mod tests {
                     let is_random = loads.strategy == Strategy::Random;
                     let expect = if is_random { READS_A_DAY } else { load.own.reads };
                     assert_eq!(load.reads_asked, expect);
-                    let is_asked = is_random && !kind.is_appended();
-                    assert_eq!(load.writes_asked, if is_asked { WRITES_A_DAY } else { load.own.writes });
+                    let is_broadcast = is_random && !kind.is_appended();
+                    assert_eq!(load.writes_asked, if is_broadcast { WRITES_A_DAY } else { load.own.writes });
                 }
             }
         }

@@ -143,15 +143,15 @@ impl Ring {
 
     /// Returns the preference list: the first `n` distinct nodes clockwise from a hash, starting with the owner.
     pub fn preference_list(&self, hash: u64, n: usize) -> Vec<u16> {
-        let mut found = Vec::with_capacity(n);
+        let mut nodes = Vec::with_capacity(n);
         let first = self.successor(hash);
         for i in 0..self.n_tokens() {
             let node = self.nodes[(first + i) % self.n_tokens()];
-            if found.len() < n && !found.contains(&node) {
-                found.push(node);
+            if nodes.len() < n && !nodes.contains(&node) {
+                nodes.push(node);
             }
         }
-        found
+        nodes
     }
 
     /// Returns the number of tokens.
@@ -209,14 +209,14 @@ impl Ring {
 
     /// Returns at most `n_max` arcs whose owner is different on the `other` ring.
     pub fn handovers(&self, other: &Ring, n_max: usize) -> Vec<Handover> {
-        let (mut pieces, mut mine, mut theirs) = (Vec::new(), 0, 0);
-        while mine < self.n_tokens() || theirs < other.n_tokens() {
-            let end = self.tokens[mine].min(other.tokens[theirs]);
-            let (from, to) = (self.nodes[mine], other.nodes[theirs]);
+        let (mut pieces, mut i, mut j) = (Vec::new(), 0, 0);
+        while i < self.n_tokens() || j < other.n_tokens() {
+            let end = self.tokens[i].min(other.tokens[j]);
+            let (from, to) = (self.nodes[i], other.nodes[j]);
             let label = if from == to { UNCHANGED } else { u32::from(from) << 16 | u32::from(to) };
             pieces.push(LabelledArc { end, label });
-            mine += usize::from(mine < self.n_tokens() && self.tokens[mine] == end);
-            theirs += usize::from(theirs < other.n_tokens() && other.tokens[theirs] == end);
+            i += usize::from(i < self.n_tokens() && self.tokens[i] == end);
+            j += usize::from(j < other.n_tokens() && other.tokens[j] == end);
         }
         let segments = simplify(pieces, n_max).into_iter().filter(|(_, _, label, _)| *label != UNCHANGED);
         let handover = |(start, end, label, permille): Segment| {
@@ -283,7 +283,7 @@ fn simplify(pieces: Vec<LabelledArc>, n_max: usize) -> Vec<Segment> {
 /// Divides the ring into `n` equal sectors, omitting those with nothing to draw.
 fn sectors(pieces: &[LabelledArc], n: u64) -> Vec<Segment> {
     let bound = |i: u64| ((u128::from(i) << 64) / u128::from(n)) as u64;
-    let (mut found, mut at) = (Vec::new(), 0);
+    let (mut segments, mut at) = (Vec::new(), 0);
     let mut widths = LabelWidths { all: Vec::new(), index_cache: vec![0; 1 << 16] };
     for i in 0..n {
         let (start, end) = (bound(i), bound(i + 1).wrapping_sub(1));
@@ -303,10 +303,10 @@ fn sectors(pieces: &[LabelledArc], n: u64) -> Vec<Segment> {
         let widest = widths.all.iter().copied().reduce(|best, next| if next.1 > best.1 { next } else { best });
         if let Some((label, width)) = widest {
             let permille = u128::from(width) * 1_000 / u128::from((end - start).max(1));
-            found.push((start.wrapping_sub(1), end, label, permille as u16));
+            segments.push((start.wrapping_sub(1), end, label, permille as u16));
         }
     }
-    found
+    segments
 }
 
 /// Total width of each label within a sector.
@@ -323,8 +323,8 @@ impl LabelWidths {
             return;
         }
         let cached = &mut self.index_cache[(label.wrapping_mul(0x9e37_79b1) >> 16) as usize];
-        let is_there = self.all.get(*cached as usize).is_some_and(|(other, _)| *other == label);
-        if !is_there {
+        let is_hit = self.all.get(*cached as usize).is_some_and(|(other, _)| *other == label);
+        if !is_hit {
             let at = self.all.iter().position(|(other, _)| *other == label).unwrap_or(self.all.len());
             *cached = at as u32;
             if at == self.all.len() {
@@ -377,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lone_token_has_the_whole_circle() {
+    fn single_token_owns_the_whole_ring() {
         let ring = Ring::from_tokens(&[(5, 0)]);
         assert_eq!(ring.shares(), [1 << 64]);
         assert_eq!(ring.arcs(9), [Arc { start: 5, end: 5, node: 0, permille: 1_000 }]);
@@ -409,7 +409,7 @@ mod tests {
         assert_eq!(arcs.len(), 64);
         assert!(arcs.iter().all(|arc| (100..=1_000).contains(&arc.permille)), "some node owns a tenth of each");
         let handovers = ten.handovers(&eleven, 64);
-        assert!(handovers.len() <= 64 && handovers.iter().all(|part| part.to == 10 && part.from < 10));
+        assert!(handovers.len() <= 64 && handovers.iter().all(|handover| handover.to == 10 && handover.from < 10));
         assert_eq!(ten.handovers(&ten, 64), []);
     }
 
@@ -451,13 +451,13 @@ mod tests {
         fn handovers_are_where_owners_differ(n in 1u16..9, vnodes in 1u16..9, seed: u64) {
             let ring = |n| Ring::new(&equal_nodes(n), vnodes, seed);
             let (before, after) = (ring(n), ring(n + 1));
-            let parts = before.handovers(&after, 1_000);
+            let handovers = before.handovers(&after, 1_000);
             for hash in hashes(300) {
                 let beyond = |start: u64| hash.wrapping_sub(start).wrapping_sub(1);
-                let is_in = |part: &&Handover| beyond(part.start) < part.end.wrapping_sub(part.start);
-                let part = parts.iter().find(is_in).map(|part| (part.from, part.to));
+                let is_in = |handover: &&Handover| beyond(handover.start) < handover.end.wrapping_sub(handover.start);
+                let handover = handovers.iter().find(is_in).map(|handover| (handover.from, handover.to));
                 let owners = (before.owner(hash), after.owner(hash));
-                prop_assert_eq!(part, Some(owners).filter(|(from, to)| from != to));
+                prop_assert_eq!(handover, Some(owners).filter(|(from, to)| from != to));
             }
         }
     }

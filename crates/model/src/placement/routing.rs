@@ -104,6 +104,7 @@ pub struct RoutingStats {
     /// Total hops of the successful requests.
     pub n_hops: u32,
     /// Requests that were first sent to a former owner.
+    #[doc(alias = "misrouted")]
     pub n_wrong: u32,
     pub n_failed: u32,
 }

@@ -42,6 +42,7 @@ pub struct Salting {
     /// Number of sub-names per name, from 2 to [`M_MAX`].
     pub m: u16,
     /// Position of the salt.
+    #[doc(alias = "position")]
     pub side: SaltPosition,
 }
 
@@ -75,11 +76,11 @@ pub struct Salted {
 }
 
 /// Returns `key` with its leading `name` replaced by the sub-name with this number.
-pub fn sub_key(key: &[u8], name: &[u8], number: u16, side: SaltPosition) -> Vec<u8> {
+pub fn sub_key(key: &[u8], name: &[u8], number: u16, position: SaltPosition) -> Vec<u8> {
     let mut sub_key = Vec::with_capacity(key.len() + 3);
     let mut digits = [0; 2];
     write_digits(&mut digits, number.into());
-    match side {
+    match position {
         SaltPosition::InFront => {
             [&digits, b"#".as_slice(), key].iter().for_each(|part| sub_key.extend_from_slice(part))
         }
@@ -161,7 +162,7 @@ impl Grouping {
         }
     }
 
-    fn number(self, at: u32, key: &[u8]) -> u32 {
+    fn name_index(self, at: u32, key: &[u8]) -> u32 {
         match self {
             Grouping::Keys => at,
             Grouping::Timestamps => at / N_SENSORS,
@@ -203,13 +204,13 @@ impl Job for SaltJob {
 }
 
 impl SaltJob {
-    fn number(&self, at: u32) -> u32 {
-        self.grouping.number(at, self.data.keys.get(at as usize))
+    fn name_index(&self, at: u32) -> u32 {
+        self.grouping.name_index(at, self.data.keys.get(at as usize))
     }
 
     fn count_requests(&mut self, at: u32) -> u32 {
         let load = self.data.load(at);
-        let number = self.number(at);
+        let number = self.name_index(at);
         let requests = load.reads + load.writes;
         match self.grouping {
             Grouping::Keys => self.offer(requests, number),
@@ -263,7 +264,7 @@ impl SaltJob {
 
     /// Moves a record of a hot name to its sub-names. Returns the units of work used.
     fn spread(&mut self, at: u32) -> u32 {
-        let rank = self.ranks[self.number(at) as usize];
+        let rank = self.ranks[self.name_index(at) as usize];
         if rank == COLD {
             return 1;
         }
@@ -328,13 +329,13 @@ mod tests {
 
     const CELEBRITY: Access = Access::Celebrity { percent: 40 };
 
-    fn most(loads: &[ShardLoads], strategy: Strategy, load_of: fn(&Load) -> u64) -> u64 {
+    fn max_shard_load(loads: &[ShardLoads], strategy: Strategy, load_of: fn(&Load) -> u64) -> u64 {
         let loads = loads.iter().find(|loads| loads.strategy == strategy).expect("all strategies");
         loads.shards.iter().map(load_of).max().expect("shards")
     }
 
     #[test]
-    fn writes_and_bytes_stay_and_reads_are_multiplied() {
+    fn salting_preserves_writes_and_bytes_and_multiplies_reads() {
         for kind in DataKind::ALL {
             for (n_hot, m) in [(1, 2), (1, 100), (7, 10), (100, 3)] {
                 let (before, after) = salted(kind, CELEBRITY, Salting { n_hot, m, side: SaltPosition::Behind });
@@ -357,7 +358,8 @@ mod tests {
         let (before, after) =
             salted(DataKind::Users, CELEBRITY, Salting { n_hot: 1, m: 100, side: SaltPosition::Behind });
         let writes = |load: &Load| load.writes;
-        let (hot, cool) = (most(&before, Strategy::Hash, writes), most(&after.loads, Strategy::Hash, writes));
+        let (hot, cool) =
+            (max_shard_load(&before, Strategy::Hash, writes), max_shard_load(&after.loads, Strategy::Hash, writes));
         assert!(hot > 40_000_000 && cool < 4_000_000, "{hot} and {cool}");
         assert_eq!((after.hot.len(), after.hot[0].load.writes), (1, 40_000_000));
     }
@@ -367,7 +369,7 @@ mod tests {
         for side in [SaltPosition::Behind, SaltPosition::InFront] {
             let (_, after) = salted(DataKind::Names, CELEBRITY, Salting { n_hot: 1, m: 100, side });
             for strategy in [Strategy::RangeFixed, Strategy::RangeAdapted] {
-                let writes = most(&after.loads, strategy, |load| load.writes);
+                let writes = max_shard_load(&after.loads, strategy, |load| load.writes);
                 assert!(writes > 40_000_000, "{side:?}, {strategy:?}: {writes}");
             }
         }
@@ -378,13 +380,16 @@ mod tests {
         let (before, after) =
             salted(DataKind::Posts, CELEBRITY, Salting { n_hot: 1, m: 50, side: SaltPosition::Behind });
         let writes = |load: &Load| load.writes;
-        let (hot, cool) = (most(&before, Strategy::Compound, writes), most(&after.loads, Strategy::Compound, writes));
+        let (hot, cool) = (
+            max_shard_load(&before, Strategy::Compound, writes),
+            max_shard_load(&after.loads, Strategy::Compound, writes),
+        );
         assert!(hot > 40_000_000 && cool < 10_000_000, "{hot} and {cool}");
         assert!(after.hot[0].name.starts_with(b"user-") && after.hot[0].name.len() == 9);
     }
 
     #[test]
-    fn the_hottest_are_those_with_most_requests() {
+    fn hottest_names_have_the_most_requests() {
         let access = Access::Zipf { exponent_hundredths: 100 };
         let (data, placer, loads) = data(DataKind::Users, access);
         let after = run(salt(&data, placer, Salting { n_hot: 20, m: 2, side: SaltPosition::Behind }, loads));

@@ -58,7 +58,7 @@ mod tests {
         for n in [1, 2, 3, 4, 5, 16, 17, 1000, 65_536, 65_537] {
             let mut seen = vec![false; n as usize];
             Shuffle::new(n, 7, "test").iter().for_each(|number| {
-                assert!(!std::mem::replace(&mut seen[number as usize], true), "{number} of {n} comes twice");
+                assert!(!std::mem::replace(&mut seen[number as usize], true), "{number} of {n} appears twice");
             });
             assert!(seen.iter().all(|&is_seen| is_seen), "all of {n}");
         }

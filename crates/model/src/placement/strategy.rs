@@ -94,16 +94,16 @@ impl KeySpace {
             timestamps::write_digits(&mut key[text.len() - n_digits..], (size * part / all) as u32);
             key
         };
-        let spelled = |first: u8, n_letters: u64, length: u32| {
-            let number = n_letters.pow(length) * part / all;
-            (0..length).rev().map(|place| first + (number / n_letters.pow(place) % n_letters) as u8).collect()
+        let from_alphabet = |first: u8, radix: u64, length: u32| {
+            let number = radix.pow(length) * part / all;
+            (0..length).rev().map(|place| first + (number / radix.pow(place) % radix) as u8).collect()
         };
         match self {
             KeySpace::UserIds => numbered(b"user-00000000", 8, 100_000_000),
             KeySpace::Posters => numbered(b"user-0000", 4, N_POSTERS_MAX.into()),
             KeySpace::Year => timestamps::text((u64::from(YEAR_S) * part / all) as u32).to_vec(),
-            KeySpace::Letters => spelled(b'a', 26, 3),
-            KeySpace::Printable => spelled(b' ', 95, 2),
+            KeySpace::Letters => from_alphabet(b'a', 26, 3),
+            KeySpace::Printable => from_alphabet(b' ', 95, 2),
         }
     }
 }
@@ -221,8 +221,8 @@ impl Boundaries {
 /// Returns the length of the keys' common prefix. The keys need not be sorted.
 fn common_prefix_len(keys: &Keys) -> usize {
     let Some(first) = (!keys.is_empty()).then(|| keys.get(0)) else { return 0 };
-    let n_alike = |key: &[u8]| first.iter().zip(key).take_while(|(left, right)| left == right).count();
-    keys.iter().map(n_alike).min().unwrap_or(0)
+    let prefix_len = |key: &[u8]| first.iter().zip(key).take_while(|(left, right)| left == right).count();
+    keys.iter().map(prefix_len).min().unwrap_or(0)
 }
 
 /// Returns the eight bytes at `from` as a big-endian integer, padded with zeros.
@@ -390,7 +390,7 @@ mod tests {
     }
 
     #[test]
-    fn fixed_boundaries_do_not_look_at_the_data() {
+    fn fixed_boundaries_are_independent_of_the_data() {
         let (_, some) = keys_and_placer(DataKind::Names, 10, 64);
         let (_, others) = keys_and_placer(DataKind::Names, 5000, 64);
         assert_eq!(some.boundaries(Strategy::RangeFixed), others.boundaries(Strategy::RangeFixed));
@@ -455,8 +455,8 @@ mod tests {
                 keys.iter().filter(|key| placer.shard_of(Strategy::RangeAdapted, 0, key) == shard).count()
             };
             assert!((0..16).all(|shard| n_in(&keys, &placer, shard) == 625), "{kind:?}");
-            // With 10,000 sampled keys, a shard's share has a standard deviation of √(1/16·15/16/10,000), or 3.9 % of
-            // it.
+            // With 10,000 sampled keys, a shard's share has a standard deviation of √(1/16·15/16/10,000), which is 3.9
+            // % of its expected share.
             let (keys, placer) = keys_and_placer(kind, 64_000, 16);
             assert!((0..16).all(|shard| n_in(&keys, &placer, shard).abs_diff(4000) < 640), "{kind:?}");
         }

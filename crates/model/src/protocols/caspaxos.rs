@@ -113,6 +113,8 @@ pub enum Note {
         n_accepted: u8,
         n_replicas: u8,
     },
+    /// The attempt was preempted by a higher ballot.
+    #[doc(alias = "Preempted")]
     Outbid {
         key: ShortStr,
         by: Ballot,
@@ -346,9 +348,9 @@ impl CasPaxos {
 
     /// Sends to all acceptors. The local one votes first, so that its vote is durable before any message leaves.
     fn broadcast(&self, replica: &mut Replica, message: Message, out: &mut Outbox<Self>) {
-        let own = replica.vote(&message);
+        let local_vote = replica.vote(&message);
         out.peers().for_each(|peer| out.send(peer, message.clone()));
-        self.on_message(replica, out.me, &own, out);
+        self.on_message(replica, out.me, &local_vote, out);
     }
 
     /// Responds to the client once the value is chosen.

@@ -134,8 +134,8 @@ pub fn context(versions: &[Version]) -> VersionVector {
 pub fn merged(versions: &[Version]) -> Option<Value> {
     let mut all = Value::Set(Rc::from([]));
     for version in versions {
-        let (Value::Set(old), Value::Set(words)) = (&all, &version.value) else { return None };
-        all = Value::union(old, words);
+        let (Value::Set(old), Value::Set(elements)) = (&all, &version.value) else { return None };
+        all = Value::union(old, elements);
     }
     (versions.len() > 1).then_some(all)
 }

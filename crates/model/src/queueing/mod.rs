@@ -1,5 +1,4 @@
-//! Queueing and load-balancing simulation: Poisson arrivals, one or more FIFO queues, and a policy that picks the
-//! queue.
+//! Queueing and load-balancing simulation: Poisson arrivals, FIFO queues, and a policy that picks the queue.
 //!
 //! There are no retries or timeouts, so no arrival depends on a response and no event queue is needed. Each request
 //! joins a queue, starts when the first of that queue's servers is free, and finishes after its service time. The
@@ -38,6 +37,7 @@ pub const SERVERS_MAX: u16 = 100;
 /// Number of batches for the batch-means confidence interval.
 pub const N_BATCHES: usize = 10;
 /// Number of samples of the number of requests in the system.
+#[doc(alias = "n_samples")]
 pub const N_MOMENTS: usize = 240;
 /// Number of clients, all with the same request rate.
 pub const N_CLIENTS: u64 = 100;
@@ -48,10 +48,13 @@ pub const WINDOW_SERVICES: u64 = 100;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServiceTimeDist {
     /// Deterministic.
+    #[doc(alias = "deterministic")]
     Even,
     /// Exponential: the squared coefficient of variation is 1.
+    #[doc(alias = "exponential")]
     Random,
     /// Hyperexponential with balanced means: the squared coefficient of variation is 4.
+    #[doc(alias = "hyperexponential")]
     Uneven,
 }
 
@@ -86,11 +89,13 @@ pub struct Setup {
     /// Servers per queue, 1 to [`SERVERS_MAX`].
     pub n_servers: u16,
     /// Load-balancing policy.
+    #[doc(alias = "policy")]
     pub rule: BalancingPolicy,
     /// Utilisation, in percent of the servers' total capacity; at least 1.
     #[doc(alias = "utilisation")]
     pub busy_percent: u16,
     /// Distribution of service times.
+    #[doc(alias = "service_time_distribution")]
     pub work: ServiceTimeDist,
     /// Mean service time on a normal server.
     pub service: Tick,
@@ -148,6 +153,7 @@ pub struct QueueOutcome {
     /// Sum over the counted requests of the number already in the system on arrival.
     pub n_found: u64,
     /// Samples over the whole run: the time, and the number of requests in the system.
+    #[doc(alias = "samples")]
     pub moments: Vec<(Tick, u32)>,
     /// End of the warm-up, and start of `window`.
     pub counted_from: Tick,
@@ -196,8 +202,10 @@ impl Setup {
         let others = u64::from(self.n_servers) * slowness;
         let queue_capacity = |queue: usize| if queue == 0 { others - slowness + 1 } else { others };
         let n = usize::from(self.n_queues);
-        // Whether a queue can serve the fraction `part / of` of the load.
-        let is_enough = |queue: usize, part: u64, of: u64| load * part < unit * queue_capacity(queue) * of;
+        // Whether a queue can serve the fraction `numerator / denominator` of the load.
+        let is_enough = |queue: usize, numerator: u64, denominator: u64| {
+            load * numerator < unit * queue_capacity(queue) * denominator
+        };
         match self.rule {
             BalancingPolicy::Turns | BalancingPolicy::Random => is_enough(0, 1, n as u64),
             // These policies send less to a slower queue, so only the total matters.

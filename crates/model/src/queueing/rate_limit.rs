@@ -41,10 +41,10 @@ pub fn admitted(limiter: Limiter, limit: u32) -> Vec<u32> {
             Limiter::FixedWindow => since(minute) < limit as usize,
             Limiter::SlidingLog => since((now + 1).saturating_sub(MINUTE_MS)) < limit as usize,
             Limiter::SlidingCounter => {
-                let present = since(minute);
-                let before = since(minute.saturating_sub(MINUTE_MS)) - present;
-                let weighed = before as u64 * u64::from(MINUTE_MS - (now - minute));
-                weighed + (present as u64 + 1) * token <= u64::from(limit) * token
+                let current = since(minute);
+                let previous = since(minute.saturating_sub(MINUTE_MS)) - current;
+                let weighted = previous as u64 * u64::from(MINUTE_MS - (now - minute));
+                weighted + (current as u64 + 1) * token <= u64::from(limit) * token
             }
             Limiter::TokenBucket { size: full } => {
                 if now > FIRST_MS {

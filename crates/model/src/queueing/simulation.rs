@@ -23,9 +23,9 @@ struct QueueStats {
 }
 
 impl QueueStats {
-    /// Returns the statistics after a response that took `took`.
-    fn answered(self, took: Tick) -> QueueStats {
-        let recent = if self.recent == Tick::ZERO { took } else { Tick((7 * self.recent.0 + took.0) / 8) };
+    /// Returns the statistics after a response with the given latency.
+    fn after_response(self, latency: Tick) -> QueueStats {
+        let recent = if self.recent == Tick::ZERO { latency } else { Tick((7 * self.recent.0 + latency.0) / 8) };
         QueueStats { n_present: self.n_present - 1, recent }
     }
 }
@@ -97,7 +97,7 @@ impl Simulation {
         while self.in_flight.peek().is_some_and(|Reverse(next)| next.done <= arrived) {
             if let Some(Reverse(Request { done, arrived, queue, .. })) = self.in_flight.pop() {
                 let queue = &mut self.queues[usize::from(queue)];
-                *queue = queue.answered(done - arrived);
+                *queue = queue.after_response(done - arrived);
             }
         }
         if arrived - self.observed_at >= self.setup.news {
@@ -109,12 +109,12 @@ impl Simulation {
         let Some(mut first) = self.free[usize::from(queue)].peek_mut() else { return };
         let Reverse((free, server)) = *first;
         let began = free.max(arrived);
-        let took = match (queue, server) {
+        let service_time = match (queue, server) {
             (0, _) if self.setup.is_failing => Tick((self.setup.service.0 / FAIL_FAST_SPEEDUP).max(1)),
             (0, 0) => Tick(work.0 * u64::from(self.setup.slowness)),
             _ => work,
         };
-        let done = began + took;
+        let done = began + service_time;
         *first = Reverse((done, server));
         drop(first);
         let request = Request { done, arrived, began, queue, server };
@@ -150,9 +150,9 @@ impl Simulation {
     /// Returns the queue with the lowest metric, breaking ties at random.
     fn least(&mut self, metric: impl Fn(&QueueStats) -> u64) -> u16 {
         let least = self.observed.iter().map(&metric).min().unwrap_or_default();
-        let equals = || self.observed.iter().enumerate().filter(|(_, stats)| metric(stats) == least);
-        let nth = random_below(equals().count() as u16, &mut self.choices);
-        equals().nth(nth.into()).map_or(0, |(queue, _)| queue as u16)
+        let tied = || self.observed.iter().enumerate().filter(|(_, stats)| metric(stats) == least);
+        let nth = random_below(tied().count() as u16, &mut self.choices);
+        tied().nth(nth.into()).map_or(0, |(queue, _)| queue as u16)
     }
 
     /// Records a request's statistics. It must not be in `in_flight` yet.

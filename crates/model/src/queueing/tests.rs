@@ -18,12 +18,12 @@ const SETUP: Setup = Setup {
 
 #[test]
 fn result_is_independent_of_slicing() {
-    let whole = run(&SETUP);
+    let unsliced = run(&SETUP);
     let mut job = Simulation::new(&SETUP);
-    let sliced = (1..).find_map(|units| job.advance(units)).expect("it ends");
-    assert_eq!(sliced, whole);
+    let sliced = (1..).find_map(|units| job.advance(units)).expect("the job finishes");
+    assert_eq!(sliced, unsliced);
     assert_eq!(job.done_permille(), 1_000);
-    assert_ne!(run(&Setup { seed: 8, ..SETUP }).fingerprint, whole.fingerprint);
+    assert_ne!(run(&Setup { seed: 8, ..SETUP }).fingerprint, unsliced.fingerprint);
 }
 
 #[test]
@@ -32,11 +32,11 @@ fn servers_serve_one_request_at_a_time_in_fifo_order() {
     assert!(window.len() > 400, "{}", window.len());
     window.sort_by_key(|request| request.began);
     for queue in 0..SETUP.n_queues {
-        let of_queue: Vec<&Request> = window.iter().filter(|request| request.queue == queue).collect();
-        assert!(of_queue.is_sorted_by_key(|request| request.arrived), "queue {queue}");
+        let in_queue: Vec<&Request> = window.iter().filter(|request| request.queue == queue).collect();
+        assert!(in_queue.is_sorted_by_key(|request| request.arrived), "queue {queue}");
         for server in 0..SETUP.n_servers {
-            let of_server: Vec<&&Request> = of_queue.iter().filter(|request| request.server == server).collect();
-            assert!(of_server.windows(2).all(|pair| pair[0].done <= pair[1].began), "queue {queue}, server {server}");
+            let on_server: Vec<&&Request> = in_queue.iter().filter(|request| request.server == server).collect();
+            assert!(on_server.windows(2).all(|pair| pair[0].done <= pair[1].began), "queue {queue}, server {server}");
         }
     }
     assert!(window.iter().all(|request| request.arrived <= request.began && request.began < request.done));
@@ -47,7 +47,7 @@ fn utilisation_matches_the_setup() {
     for (n_queues, n_servers, slowness, busy) in [(1, 1, 1, 80), (1, 10, 1, 95), (1, 10, 3, 50), (4, 1, 1, 30)] {
         let setup = Setup { n_queues, n_servers, slowness, busy_percent: busy, work: ServiceTimeDist::Even, ..SETUP };
         let outcome = run(&setup);
-        let (last, _) = *outcome.moments.last().expect("moments");
+        let (last, _) = *outcome.moments.last().expect("samples");
         let capacity = u64::from(n_queues * n_servers - 1) * u64::from(slowness) + 1;
         // The number of requests that the servers could have completed by then.
         let possible = last.0 * capacity / u64::from(slowness) / setup.service.0;

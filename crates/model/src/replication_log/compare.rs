@@ -66,17 +66,19 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
     let is_format = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
     let default_cause = if is_format { Cause::Format } else { Cause::Order };
     let explained = |cell: &Mismatch| {
-        let agrees = |left: &Vec<Mismatch>| !left.iter().any(|u| (u.row, u.column) == (cell.row, cell.column));
+        let agrees = |left: &Vec<Mismatch>| {
+            !left.iter().any(|mismatch| (mismatch.row, mismatch.column) == (cell.row, cell.column))
+        };
         let causes = SUBSETS.iter().zip(&remaining).find(|(_, left)| agrees(left)).map(|(causes, _)| causes.to_vec());
         causes.unwrap_or_else(|| vec![default_cause])
     };
-    let difference = |u: &Mismatch| Difference {
+    let difference = |mismatch: &Mismatch| Difference {
         replica,
-        row: u.row,
-        column: u.column,
-        leader: u.leader,
-        follower: u.follower,
-        causes: explained(u),
+        row: mismatch.row,
+        column: mismatch.column,
+        leader: mismatch.leader,
+        follower: mismatch.follower,
+        causes: explained(mismatch),
     };
     mismatches.iter().map(difference).collect()
 }

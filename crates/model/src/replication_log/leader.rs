@@ -74,9 +74,9 @@ pub(super) fn execute(script: &Script, seed: u64) -> Execution {
     for (i, line) in script.lines().iter().enumerate() {
         leader.execute_line(i, line);
     }
-    let left = leader.open.iter().filter(|open| !open.is_aborted);
-    let left = left.map(|open| Remark::LeftOpen { transaction: open.number });
-    leader.execution.remarks.extend(left);
+    let still_open = leader.open.iter().filter(|open| !open.is_aborted);
+    let still_open = still_open.map(|open| Remark::LeftOpen { transaction: open.number });
+    leader.execution.remarks.extend(still_open);
     leader.execution
 }
 
@@ -87,21 +87,21 @@ struct Leader {
 }
 
 impl Leader {
-    fn execute_line(&mut self, execute_line: usize, text: &Line) {
+    fn execute_line(&mut self, index: usize, text: &Line) {
         match text {
             Line::Alone(statement) => {
-                if let Some(executed) = self.try_execute(execute_line, None, statement, self.execution.table.clone()) {
-                    self.commit(execute_line, None, vec![executed]);
+                if let Some(executed) = self.try_execute(index, None, statement, self.execution.table.clone()) {
+                    self.commit(index, None, vec![executed]);
                 }
             }
-            Line::Within(number, statement) => self.execute_in_transaction(execute_line, *number, statement),
+            Line::Within(number, statement) => self.execute_in_transaction(index, *number, statement),
             Line::Commit(number) | Line::Rollback(number) => {
                 let Some(at) = self.open.iter().position(|open| open.number == *number) else { return };
                 let open = self.open.remove(at);
                 if open.is_aborted {
-                    self.execution.remarks.push(Remark::Skipped { line: execute_line, transaction: *number });
+                    self.execution.remarks.push(Remark::Skipped { line: index, transaction: *number });
                 } else if matches!(text, Line::Commit(_)) {
-                    self.commit(execute_line, Some(*number), open.statements);
+                    self.commit(index, Some(*number), open.statements);
                 }
             }
         }

@@ -193,10 +193,10 @@ fn encode(row: &Row) -> Vec<u8> {
 
 /// Decodes a slot. Returns `None` if it is free or has another storage version.
 fn decode(bytes: &[u8], version: u8) -> Option<Row> {
-    let (&[found, id], rest) = bytes.split_first_chunk()?;
+    let (&[stored_version, id], rest) = bytes.split_first_chunk()?;
     let (likes, rest) = rest.split_first_chunk()?;
     let (at, author) = rest.split_first_chunk()?;
     let author = std::str::from_utf8(author).ok()?.parse().ok()?;
     let row = Row { id, author, likes: i32::from_be_bytes(*likes), at: i32::from_be_bytes(*at) };
-    (found == version).then_some(row)
+    (stored_version == version).then_some(row)
 }

@@ -27,6 +27,7 @@ pub struct Script(Vec<Line>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
     /// An autocommit statement.
+    #[doc(alias = "autocommit")]
     Alone(Statement),
     Within(u8, Statement),
     Commit(u8),

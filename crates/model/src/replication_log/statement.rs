@@ -29,6 +29,7 @@ pub enum Statement {
 }
 
 /// An assignment to a column.
+#[doc(alias = "assignment")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Set {
     pub column: Column,

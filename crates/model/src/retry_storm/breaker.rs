@@ -36,6 +36,7 @@ pub enum Window {
     /// All calls within this time.
     Time(Tick),
     /// Consecutive failures: the calls since the last success.
+    #[doc(alias = "consecutive")]
     Row,
 }
 

@@ -76,6 +76,7 @@ pub enum Incident {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// Arrival rate of new clients per second, at least 1.
+    #[doc(alias = "arrival_rate")]
     pub asked_per_s: u32,
     /// Whether arrivals are Poisson; otherwise they are evenly spaced.
     pub is_random: bool,
@@ -97,6 +98,7 @@ pub struct Settings {
     /// Maximum queue length; `None` for unbounded.
     pub queue_max: Option<u32>,
     /// Queue discipline.
+    #[doc(alias = "queue_discipline")]
     pub order: QueueDiscipline,
     /// Whether servers skip requests that have already timed out (deadline propagation).
     pub drops_expired: bool,
@@ -105,8 +107,10 @@ pub struct Settings {
     #[doc(alias = "incident")]
     pub trouble: Incident,
     /// Start of the incident.
+    #[doc(alias = "incident_start")]
     pub trouble_at: Tick,
     /// Duration of the incident.
+    #[doc(alias = "incident_duration")]
     pub trouble_for: Tick,
     /// Length of the run.
     pub end: Tick,

@@ -17,6 +17,7 @@ pub const SLOTS_IN_SECOND: usize = (Tick::SECOND.0 / SLOT.0) as usize;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Slot {
     /// New clients.
+    #[doc(alias = "arrivals")]
     pub n_asked: u32,
     /// Attempts sent, including retries.
     pub n_sent: u32,
@@ -25,6 +26,7 @@ pub struct Slot {
     /// Attempts that the servers rejected.
     pub n_refused: u32,
     /// Attempts that the circuit breaker rejected without sending them.
+    #[doc(alias = "short_circuited")]
     pub n_cut_off: u32,
     /// Clients that gave up, counted at the time of their last attempt.
     pub n_failed: u32,
@@ -42,13 +44,16 @@ pub struct Slot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Tick,
+    #[doc(alias = "kind")]
     pub what: EventKind,
 }
 
 /// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
+    #[doc(alias = "incident")]
     Trouble(Incident),
+    #[doc(alias = "incident_over")]
     TroubleOver,
     /// The first client exhausts its retries.
     FirstFailure,

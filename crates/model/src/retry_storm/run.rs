@@ -74,7 +74,8 @@ pub struct ServiceJob {
 impl ServiceJob {
     pub fn new(settings: &Settings) -> ServiceJob {
         let mean = |per_s: u32| Tick(Tick::SECOND.0 / u64::from(per_s));
-        let spread = |is_random, mean| if is_random { Latency::Exponential { mean } } else { Latency::Constant(mean) };
+        let distribution =
+            |is_random, mean| if is_random { Latency::Exponential { mean } } else { Latency::Constant(mean) };
         let work = Tick(mean(settings.capacity_per_s).0 * u64::from(settings.n_servers));
         let mut run = ServiceJob {
             settings: *settings,
@@ -89,8 +90,11 @@ impl ServiceJob {
             retries: BinaryHeap::new(),
             budget: 0,
             breaker: settings.breaker.map(CircuitBreaker::new),
-            arrivals: (spread(settings.is_random, mean(settings.asked_per_s)), stream(settings.seed, "callers", "")),
-            service_times: (spread(settings.is_work_random, work), stream(settings.seed, "work", "")),
+            arrivals: (
+                distribution(settings.is_random, mean(settings.asked_per_s)),
+                stream(settings.seed, "callers", ""),
+            ),
+            service_times: (distribution(settings.is_work_random, work), stream(settings.seed, "work", "")),
             rng: stream(settings.seed, "luck", ""),
             has_failure: false,
             outcome: ServiceOutcome::new(settings),

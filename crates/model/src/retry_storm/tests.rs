@@ -39,14 +39,17 @@ fn samples() -> Vec<Settings> {
 fn every_client_is_answered_failed_or_waiting() {
     for settings in samples() {
         let outcome = job::run(ServiceJob::new(&settings));
-        let (asked, sent) = (outcome.sum(|slot| slot.n_asked), outcome.sum(|slot| slot.n_sent));
+        let (arrivals, sent) = (outcome.sum(|slot| slot.n_asked), outcome.sum(|slot| slot.n_sent));
         let (answered, failed) = (outcome.sum(|slot| slot.n_answered), outcome.sum(|slot| slot.n_failed));
-        let waiting = asked - answered - failed;
+        let waiting = arrivals - answered - failed;
         // Recent clients may still be waiting, for up to one timeout and backoff per attempt.
         let longest = u64::from(settings.n_tries) * (settings.timeout.0 + (BASE_BACKOFF.0 << settings.n_tries));
         assert!(waiting <= u64::from(settings.asked_per_s) * 2 * longest / Tick::SECOND.0, "{settings:?}: {waiting}");
-        let refused = outcome.sum(|slot| slot.n_cut_off);
-        assert!(sent + refused >= asked && sent <= asked * u64::from(settings.n_tries), "{settings:?}: {sent}");
+        let short_circuited = outcome.sum(|slot| slot.n_cut_off);
+        assert!(
+            sent + short_circuited >= arrivals && sent <= arrivals * u64::from(settings.n_tries),
+            "{settings:?}: {sent}"
+        );
         assert!(outcome.slots.iter().all(|slot| slot.n_alive <= slot.n_waiting && slot.wasted <= slot.worked));
     }
 }
@@ -54,13 +57,13 @@ fn every_client_is_answered_failed_or_waiting() {
 #[test]
 fn result_is_independent_of_slicing() {
     for settings in samples() {
-        let whole = job::run(ServiceJob::new(&settings));
+        let unsliced = job::run(ServiceJob::new(&settings));
         let mut run = ServiceJob::new(&settings);
         let mut sliced = None;
         while sliced.is_none() {
             sliced = run.advance(997);
         }
-        assert_eq!(sliced, Some(whole));
+        assert_eq!(sliced, Some(unsliced));
     }
 }
 
@@ -86,7 +89,7 @@ fn events_are_in_chronological_order() {
 fn opens_after(breaker: Breaker, gap: Tick, n_calls: u64, mut fails: impl FnMut() -> bool) -> Option<Tick> {
     let mut circuit = CircuitBreaker::new(breaker);
     (1..=n_calls).map(|nth| Tick(gap.0 * nth)).find(|now| {
-        let generation = circuit.allows(*now).expect("it is closed");
+        let generation = circuit.allows(*now).expect("the breaker is closed");
         circuit.record(*now, generation, fails());
         circuit.state == State::Open
     })
@@ -109,7 +112,7 @@ fn one_broken_shard_in_ten_opens_polly_and_no_other() {
         opens_after(breaker, gap, n_calls, || rng.next_u64().is_multiple_of(10))
     };
     const N: u64 = 400;
-    let polly: u64 = (0..N).map(|seed| after(Breaker::Polly, 360_000, seed).expect("it opens").0).sum();
+    let polly: u64 = (0..N).map(|seed| after(Breaker::Polly, 360_000, seed).expect("the breaker opens").0).sum();
     assert!((3_200_000..=6_200_000).contains(&(polly / N)), "{} µs", polly / N);
     for breaker in [Breaker::Resilience4j, Breaker::Hystrix] {
         assert_eq!(after(breaker, 360_000, 1), None, "{breaker:?}");

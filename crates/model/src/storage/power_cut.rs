@@ -28,6 +28,7 @@ pub enum Step {
     /// Writes the new pages to the log, followed by an end marker (the commit record).
     Log,
     /// Fsyncs the log.
+    #[doc(alias = "fsync_log")]
     ForceLog,
     /// Acknowledges the update to the client.
     #[doc(alias = "ack")]
@@ -35,6 +36,7 @@ pub enum Step {
     /// Writes the new pages in place.
     Pages,
     /// Fsyncs the pages.
+    #[doc(alias = "fsync_pages")]
     ForcePages,
     /// Removes the end marker from the log, so that recovery ignores the entry.
     Clear,
@@ -100,6 +102,7 @@ pub enum RecoveryResult {
     /// The update is complete.
     New,
     /// A torn update: the pages are inconsistent.
+    #[doc(alias = "torn")]
     Half,
     /// The update is absent, although it was acknowledged.
     Lost,
@@ -175,6 +178,7 @@ enum State {
 }
 
 /// Returns the possible disk states for a power cut after each step.
+#[doc(alias = "crash_points")]
 pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
     let mut writes: Vec<Write> = Vec::new();
     let (mut is_acked, mut will_fail) = (false, plan.force == FsyncMode::FailsOnce);
@@ -302,11 +306,11 @@ mod tests {
             let is_before = |first, then| position(then).is_none_or(|then| position(first).is_some_and(|at| at < then));
             let is_in_log = |then| is_before(Log, ForceLog) && is_before(ForceLog, then);
             let is_in_place = is_before(Pages, ForcePages);
-            let [_, n_half, n_lost] = count(&plan(steps));
+            let [_, n_torn, n_lost] = count(&plan(steps));
             // Write pages only once the log is durable, and clear the log only once the pages are.
             let is_cleared_late = is_in_place && is_before(ForcePages, Clear);
             if is_in_log(Pages) && is_in_log(Tell) && is_cleared_late {
-                assert_eq!((n_half, n_lost), (0, 0), "{steps:?}");
+                assert_eq!((n_torn, n_lost), (0, 0), "{steps:?}");
                 n_safe += 1;
             }
             if position(Tell)

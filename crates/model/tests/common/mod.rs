@@ -17,12 +17,12 @@ pub fn specs() -> impl Strategy<Value = Spec> {
     let mttr = || proptest::option::of((1u64..100_000_000_000).prop_map(Tick));
     let decimal =
         |most: u64, scale: u8| (0..=most).prop_map(move |digits| Decimal::new(digits, scale).expect("few digits"));
-    let share = (prop_oneof![decimal(100_000_000, 6), decimal(1_000, 1)], mttr());
+    let percent = (prop_oneof![decimal(100_000_000, 6), decimal(1_000, 1)], mttr());
     let nines = (decimal(18_000, 3), mttr());
     let down = (0..=1_000_000u64, proptest::sample::select(&Period::ALL[..]), mttr());
     let mtbf = (1u64..1_000_000_000_000_000, 1u64..1_000_000_000_000);
     prop_oneof![
-        share.prop_map(|(up, mttr)| Spec::Percent { up, mttr }),
+        percent.prop_map(|(up, mttr)| Spec::Percent { up, mttr }),
         nines.prop_map(|(nines, mttr)| Spec::Nines { nines, mttr }),
         down.prop_map(|(millionths, per, mttr)| {
             let down = Tick(per.length().0 / 1_000_000 * millionths);
@@ -69,7 +69,7 @@ pub fn diagrams(specs: impl Strategy<Value = Spec>) -> impl Strategy<Value = Dia
 /// Gives the components inside each replicated block unique names, as the notation requires.
 fn make_replica_names_unique(block: &mut Block, n_replicas: &mut u32, scope: u32) {
     match block {
-        Block::Component(own) if scope > 0 => *own = name(&format!("{own}-{scope}")),
+        Block::Component(component) if scope > 0 => *component = name(&format!("{component}-{scope}")),
         Block::Component(_) => {}
         Block::Series(members) | Block::Parallel(members) | Block::KOfN { members, .. } => {
             members.iter_mut().for_each(|member| make_replica_names_unique(member, n_replicas, scope));

@@ -241,26 +241,26 @@ impl<'a> Params<'a> {
             "lww" => "lastwritewins".to_owned(),
             _ => text.replace('-', ""),
         };
-        let is_wanted = |one: &&T| {
-            let known = format!("{one:?}").to_lowercase();
+        let is_wanted = |choice: &&T| {
+            let known = format!("{choice:?}").to_lowercase();
             known == wanted || text == "off" && known == "false"
         };
         *all.iter().find(is_wanted).unwrap_or_else(|| panic!("{name} is one of {all:?}, not `{text}`"))
     }
 
     fn assert_all_used(self) {
-        assert!(self.0.is_empty(), "not understood: {:?}", self.0);
+        assert!(self.0.is_empty(), "unknown parameters: {:?}", self.0);
     }
 }
 
 impl AnyProtocol {
-    pub fn run_with<A: Runner>(&self, setup: &Setup, run_with: &A) -> A::Output {
+    pub fn run_with<A: Runner>(&self, setup: &Setup, runner: &A) -> A::Output {
         match self {
-            AnyProtocol::CasPaxos(protocol) => run_with.run_protocol(protocol, setup),
-            AnyProtocol::Leaderless(protocol) => run_with.run_protocol(protocol, setup),
-            AnyProtocol::MultiLeader(protocol) => run_with.run_protocol(protocol, setup),
-            AnyProtocol::Raft(protocol) => run_with.run_protocol(protocol, setup),
-            AnyProtocol::SingleLeader(protocol) => run_with.run_protocol(protocol, setup),
+            AnyProtocol::CasPaxos(protocol) => runner.run_protocol(protocol, setup),
+            AnyProtocol::Leaderless(protocol) => runner.run_protocol(protocol, setup),
+            AnyProtocol::MultiLeader(protocol) => runner.run_protocol(protocol, setup),
+            AnyProtocol::Raft(protocol) => runner.run_protocol(protocol, setup),
+            AnyProtocol::SingleLeader(protocol) => runner.run_protocol(protocol, setup),
         }
     }
 }

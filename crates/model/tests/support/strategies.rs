@@ -56,13 +56,13 @@ pub fn consensus() -> BoxedStrategy<String> {
 }
 
 pub fn leaderless() -> BoxedStrategy<String> {
-    let words = |words: &'static [&'static str]| select(words);
+    let one_of = |one_of: &'static [&'static str]| select(one_of);
     let quorums = (1u8..=5).prop_flat_map(|n| (Just(n), 1..=n, 1..=n, 0u8..=2));
     let options = (
-        words(&["off", "async", "write-back"]),
-        words(&["lww", "siblings", "merge"]),
-        words(&["off", "on"]),
-        words(&["0", "10", "40"]),
+        one_of(&["off", "async", "write-back"]),
+        one_of(&["lww", "siblings", "merge"]),
+        one_of(&["off", "on"]),
+        one_of(&["0", "10", "40"]),
     );
     let join = |((n, r, w, spares), (repair, conflicts, hints, sync))| {
         format!(
@@ -74,13 +74,13 @@ pub fn leaderless() -> BoxedStrategy<String> {
 }
 
 pub fn multi_leader() -> BoxedStrategy<String> {
-    let words = |words: &'static [&'static str]| select(words);
+    let one_of = |one_of: &'static [&'static str]| select(one_of);
     let parts = (
         2u8..=3,
         0u8..=1,
-        words(&["all-to-all", "ring", "star"]),
-        words(&["lww", "siblings", "merge"]),
-        words(&["20", "60"]),
+        one_of(&["all-to-all", "ring", "star"]),
+        one_of(&["lww", "siblings", "merge"]),
+        one_of(&["20", "60"]),
     );
     let join = |(sites, followers, topology, conflicts, retry)| {
         format!(
@@ -106,15 +106,15 @@ fn raft_without_a_rule() -> BoxedStrategy<String> {
 }
 
 pub fn single_leader() -> BoxedStrategy<String> {
-    let words = |words: &'static [&'static str]| select(words);
+    let one_of = |one_of: &'static [&'static str]| select(one_of);
     let log = (
         (2u8..=5).prop_flat_map(|n| (Just(n), 0..n)),
-        words(&["0ms", "10ms", "1ms..30ms"]),
-        words(&["in-order", "per-key"]),
-        words(&["any", "leader", "own-from-leader", "wait-for-version"]),
-        words(&["0", "2"]),
+        one_of(&["0ms", "10ms", "1ms..30ms"]),
+        one_of(&["in-order", "per-key"]),
+        one_of(&["any", "leader", "own-from-leader", "wait-for-version"]),
+        one_of(&["0", "2"]),
     );
-    let failover = (words(&["off", "on"]), words(&["off", "on"]), words(&["off", "on"]), words(&["0", "15"]));
+    let failover = (one_of(&["off", "on"]), one_of(&["off", "on"]), one_of(&["off", "on"]), one_of(&["0", "15"]));
     let join = |(((n, acks), lag, apply, reads, service), (failover, majority, fencing, startup))| {
         format!(
             "single-leader n={n} acks={acks} lag={lag} apply={apply} reads={reads} service={service} retry=10 \
@@ -127,7 +127,9 @@ pub fn single_leader() -> BoxedStrategy<String> {
 /// Generates a network that may lose and duplicate messages.
 pub fn network() -> BoxedStrategy<String> {
     let faults = (select(&[0u8, 10, 50][..]), select(&[0u8, 20, 100][..]));
-    (reliable_network(), faults).prop_map(|(reliable, (loss, dup))| format!("{reliable} {loss}% {dup}%")).boxed()
+    (reliable_network(), faults)
+        .prop_map(|(reliable, (loss, dup))| format!("{reliable} loss={loss}% dup={dup}%"))
+        .boxed()
 }
 
 /// Generates a network without loss or duplication.
@@ -136,7 +138,9 @@ pub fn reliable_network() -> BoxedStrategy<String> {
     let times = (select(&[3, 30, 200][..]), select(&[0, 60][..]), select(&[0, 12][..]));
     let parts = (latency, select(&["on", "off"][..]), 0u64..1000, times);
     let join = |(latency, fifo, seed, (client_timeout, settle, between))| {
-        format!("latency={latency} {fifo} {seed} clients=3 patience={client_timeout} {settle} {between}")
+        format!(
+            "latency={latency} fifo={fifo} seed={seed} clients=3 patience={client_timeout} settle={settle} between={between}"
+        )
     };
     parts.prop_map(join).boxed()
 }

@@ -19,7 +19,7 @@ use crate::kit::{Copy, found, saved, written};
 pub struct Mine;
 
 /// The interval at which a server sends its values to its peers.
-const EVERY: Tick = Tick(20_000);
+const GOSSIP_INTERVAL: Tick = Tick(20_000);
 
 #[derive(Clone, Debug, Default)]
 pub struct Server {
@@ -37,14 +37,14 @@ impl Protocol for Mine {
     }
 
     fn on_start(&self, _: &mut Server, out: &mut Outbox<Self>) {
-        out.background(EVERY, ());
+        out.background(GOSSIP_INTERVAL, ());
     }
 
     fn on_timer(&self, server: &mut Server, (): (), out: &mut Outbox<Self>) {
         for copy in server.disk.values() {
             out.peers().for_each(|peer| out.send(peer, copy.clone()));
         }
-        out.background(EVERY, ());
+        out.background(GOSSIP_INTERVAL, ());
     }
 
     fn on_request(&self, server: &mut Server, request: &Request, out: &mut Outbox<Self>) {

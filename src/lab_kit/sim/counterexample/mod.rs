@@ -89,10 +89,10 @@ fn Searchable<C: SimConfig + 'static>(SearchableProps { page, search, view }: &S
     let active = use_state(|| None::<ActiveSearch>);
     let settings = settings_key(page.config());
     let search_button = |system: usize, property: Property| {
-        let own = violating_length(&page.systems[system], property);
+        let user_run = violating_length(&page.systems[system], property);
         let matches = |it: &&ActiveSearch| (it.system, it.property, &it.settings) == (system, property, &settings);
         let current = active.as_ref().filter(matches);
-        let wants_shorter = current.map_or(own.is_some(), |active| active.wants_shorter);
+        let wants_shorter = current.map_or(user_run.is_some(), |active| active.wants_shorter);
         let (setter, settings, is_open) = (active.setter(), settings.clone(), current.is_some());
         let onclick = Callback::from(move |_: MouseEvent| {
             let settings = settings.clone();
@@ -101,7 +101,7 @@ fn Searchable<C: SimConfig + 'static>(SearchableProps { page, search, view }: &S
         let name = if page.systems.len() > 1 { page.systems[system].name } else { "" };
         html! {
             <>
-                { find_button(name, property, own.map(strings::own_run).unwrap_or_default(), (wants_shorter, is_open), onclick) }
+                { find_button(name, property, user_run.map(strings::own_run).unwrap_or_default(), (wants_shorter, is_open), onclick) }
                 if is_open {
                     <LazySearch<C> page={page.clone()} {search} {system} {property} />
                 }
@@ -121,7 +121,7 @@ fn violating_length(system: &System, property: Property) -> Option<(usize, usize
 fn find_button(
     system: &str,
     property: Property,
-    own: String,
+    user_run: String,
     (wants_shorter, is_open): (bool, bool),
     onclick: Callback<MouseEvent>,
 ) -> Html {
@@ -129,7 +129,7 @@ fn find_button(
     let name = strings::accessible_name(&text, property, system);
     html! {
         <div class="breaking">
-            { dynamic_text(own) }{ " " }
+            { dynamic_text(user_run) }{ " " }
             <button type="button" class="find" {onclick} aria-label={name} aria-expanded={is_open.to_string()}>
                 { text }
             </button>
@@ -194,12 +194,12 @@ pub mod testing {
         let is_violated = |property: &Property| {
             let Some(found) = job::run(Search::new(spec(&config, *property))).found else { return false };
             let mut config = config.without_playhead();
-            let counted = found.length();
+            let reported_length = found.length();
             config.scenario_mut().steps = found.steps;
             let replay_query = config.to_query();
             let experiment = experiment(&C::from_query(&replay_query).0);
             assert!(experiment.violates(*property), "{property}: {replay_query}");
-            assert_eq!(length(&*experiment.recording), counted, "{property}: {replay_query}");
+            assert_eq!(length(&*experiment.recording), reported_length, "{property}: {replay_query}");
             true
         };
         properties.into_iter().filter(is_violated).collect()
@@ -216,11 +216,11 @@ pub mod testing {
     ) {
         let content = faultline_content::load(&Path::new(env!("CARGO_MANIFEST_DIR")).join("content"));
         let catalog = content.expect("valid content").catalog();
-        let of_lab = catalog.cards().filter_map(|(_, card)| Some((card, card.evidence.as_ref()?)));
-        let of_lab =
-            of_lab.filter(|(card, run)| run.lab == C::LAB && plain(&card.prompt).contains(SHORTEST_RUN_PROMPT));
+        let lab_cards = catalog.cards().filter_map(|(_, card)| Some((card, card.evidence.as_ref()?)));
+        let lab_cards =
+            lab_cards.filter(|(card, run)| run.lab == C::LAB && plain(&card.prompt).contains(SHORTEST_RUN_PROMPT));
         let mut checked = Vec::new();
-        for (card, run) in of_lab {
+        for (card, run) in lab_cards {
             let named = cards.iter().find(|(id, _)| *id == card.id);
             let (id, property) = named.unwrap_or_else(|| panic!("`{}` has no property in this list", card.id));
             let config = C::from_query(&encode_query(&run.scenario)).0;

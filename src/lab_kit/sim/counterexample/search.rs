@@ -9,7 +9,7 @@ use faultline_model::protocol::Protocol;
 use yew::prelude::*;
 
 use super::{SearchRequest, strings, violating_length};
-use crate::lab_kit::predictions::PICTURE_ID;
+use crate::lab_kit::predictions::STAGE_ID;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::browser;
 use crate::platform::jobs::{self, use_job};
@@ -27,42 +27,42 @@ where
     let SearchRequest { page, system, property } = request;
     let (session, on_run) = (page.session.clone(), page.playhead.on_run());
     // With several systems, the verdicts are below the visualisations.
-    let is_far = page.layout.viewport.is_narrow || page.systems.len() > 1;
+    let needs_scroll = page.layout.viewport.is_narrow || page.systems.len() > 1;
     let on_found = Callback::from(move |found: Rc<Counterexample>| {
         on_run.emit(());
         session.change(false, move |config| {
             let scenario = config.scenario_mut();
             (scenario.steps, scenario.at) = (found.steps.clone(), None);
         });
-        if is_far {
-            browser::scroll_to(PICTURE_ID);
+        if needs_scroll {
+            browser::scroll_to(STAGE_ID);
         }
     });
     let others = page.systems.iter().enumerate().filter(|(at, _)| at != system);
     let other_systems: String =
         others.map(|(_, it)| strings::other_system(it.name, it.experiment.violates(*property))).collect();
-    let own = violating_length(&page.systems[*system], *property);
-    html! { <SearchView<P> {spec} {own} {other_systems} {on_found} /> }
+    let user_run = violating_length(&page.systems[*system], *property);
+    html! { <SearchView<P> {spec} {user_run} {other_systems} {on_found} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct SearchViewProps<P: Protocol + PartialEq + 'static> {
     spec: SearchSpec<P>,
     /// Length of the current run, if it violates the property.
-    own: Option<(usize, usize)>,
+    user_run: Option<(usize, usize)>,
     /// Sentences on whether the other systems violate it too.
     other_systems: String,
     on_found: Callback<Rc<Counterexample>>,
 }
 
 #[component]
-fn SearchView<P>(SearchViewProps { spec, own, other_systems, on_found }: &SearchViewProps<P>) -> Html
+fn SearchView<P>(SearchViewProps { spec, user_run, other_systems, on_found }: &SearchViewProps<P>) -> Html
 where
     P: Searchable + Clone + PartialEq,
 {
     let n_steps = use_state(|| spec.scope.n_steps);
     // A user who has already violated the property may want to find a shorter run unaided, so hide the result.
-    let is_revealed = use_state(|| own.is_none());
+    let is_revealed = use_state(|| user_run.is_none());
     let property = spec.property;
     let spec = SearchSpec { scope: Scope { n_steps: *n_steps, ..spec.scope }, ..spec.clone() };
     let search_job = use_job(spec.clone(), || Some(Search::new(spec.clone())));
@@ -112,13 +112,14 @@ where
         }
         None => html! {},
     };
-    let conclusion = answer.map(|answer| answer_sentence(property, &answer, *own, *is_revealed)).unwrap_or_default();
-    let other_systems = if *is_revealed && own.is_some() { other_systems.clone() } else { String::new() };
+    let conclusion =
+        answer.map(|answer| answer_sentence(property, &answer, *user_run, *is_revealed)).unwrap_or_default();
+    let other_systems = if *is_revealed && user_run.is_some() { other_systems.clone() } else { String::new() };
     html! {
         <section class="found-run" aria-label={strings::SHORTEST}>
             <div role="status">{ paragraph(conclusion) }{ paragraph(other_systems) }</div>
             { more }
-            { jobs::progress_bar(&search_job.progress, &strings::WORK) }
+            { jobs::progress_bar(&search_job.progress, &strings::PROGRESS) }
         </section>
     }
 }
@@ -127,20 +128,20 @@ where
 fn answer_sentence(
     property: Property,
     answer: &SearchResult,
-    own: Option<(usize, usize)>,
+    user_run: Option<(usize, usize)>,
     is_revealed: bool,
 ) -> String {
-    let own = own.filter(|_| !is_revealed);
+    let user_run = user_run.filter(|_| !is_revealed);
     match &answer.found {
         Some(found) => {
             let summary = strings::found(property, found, answer);
-            match own {
-                Some(own) => [strings::comparison(own, found.length()), &summary, strings::COUNTED].concat(),
+            match user_run {
+                Some(user_run) => [strings::comparison(user_run, found.length()), &summary, strings::COUNTED].concat(),
                 None => summary,
             }
         }
         None => {
-            let is_left_out = own.is_some_and(|(n_steps, _)| n_steps <= answer.scope.n_steps.into());
+            let is_left_out = user_run.is_some_and(|(n_steps, _)| n_steps <= answer.scope.n_steps.into());
             let compared = if is_left_out { strings::LEFT_OUT } else { "" };
             [compared, &strings::none_found(property, answer)].concat()
         }

@@ -16,7 +16,7 @@ pub const SHORTEST: &str = "The shortest run";
 pub const PLAY: &str = "Play the shortest run";
 pub const AGAIN: &str = "Play it again";
 pub const LONGER: &str = "Try longer runs";
-pub const WORK: ProgressStrings = ProgressStrings {
+pub const PROGRESS: ProgressStrings = ProgressStrings {
     running: "Trying runs …",
     stopped: "Stopped before all runs were tried.",
     stop: "Stop",
@@ -32,16 +32,16 @@ pub fn find(system: &str) -> String {
 }
 
 /// Returns the button's accessible name, which includes the property.
-pub fn accessible_name(text: &str, sought: Property, system: &str) -> String {
+pub fn accessible_name(text: &str, target: Property, system: &str) -> String {
     let gap = if system.is_empty() { "" } else { ", " };
-    format!("{text} ({}{gap}{system})", property(sought))
+    format!("{text} ({}{gap}{system})", property(target))
 }
 
 pub const SETTINGS_STAY: &str = "The settings stay as they are at the start";
 
 /// Returns the text of a challenge's `breaks` condition.
-pub fn goal(broken: Property) -> String {
-    format!("Broken: {}", property(broken))
+pub fn goal(violated: Property) -> String {
+    format!("Broken: {}", property(violated))
 }
 
 /// Describes the length of the user's own run.
@@ -50,17 +50,17 @@ pub fn own_run(length: (usize, usize)) -> String {
 }
 
 /// Describes a counterexample. The deep search has no late messages, so it gets a caveat.
-pub fn found(sought: Property, found: &Counterexample, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
+pub fn found(target: Property, found: &Counterexample, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
     let (steps, tried) = (length_text(found.length()), runs(*n_runs));
     let on_time = if scope.n_long > 0 { " With late messages, fewer steps might be enough." } else { "" };
-    format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(sought))
+    format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(target))
 }
 
 /// Compares the length of the user's run with the counterexample's. Fewer late messages alone are down to chance.
-pub fn comparison(own: (usize, usize), found: (usize, usize)) -> &'static str {
+pub fn comparison(user_run: (usize, usize), found: (usize, usize)) -> &'static str {
     match found {
-        found if found < own => "Yes. ",
-        (n_steps, _) if n_steps == own.0 => "No, yours is one of the shortest. ",
+        found if found < user_run => "Yes. ",
+        (n_steps, _) if n_steps == user_run.0 => "No, yours is one of the shortest. ",
         _ => LEFT_OUT,
     }
 }
@@ -73,15 +73,15 @@ pub const LEFT_OUT: &str = "We left out runs like yours: requests that just over
     stays cut, lost messages or a wrong clock. ";
 
 /// Says whether another system violates the property in the same run.
-pub fn other_system(system: &str, breaks: bool) -> String {
-    match breaks {
+pub fn other_system(system: &str, is_violated: bool) -> String {
+    match is_violated {
         true => format!("In the same run, {system} breaks this promise, too. "),
         false => format!("In the same run, {system} does not break this promise. "),
     }
 }
 
 /// Describes the scope of a search that found nothing.
-pub fn none_found(sought: Property, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
+pub fn none_found(target: Property, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
     let long = match scope.n_long {
         0 => String::new(),
         n => format!(" With all messages on time, no run with up to {n} steps does."),
@@ -91,7 +91,7 @@ pub fn none_found(sought: Property, SearchResult { scope, n_runs, .. }: &SearchR
          We tried {}. A longer run still might.",
         pluralise(scope.n_steps.into(), "step"),
         pluralise(scope.n_late.into(), "late message"),
-        property(sought),
+        property(target),
         runs(*n_runs),
     )
 }
@@ -148,24 +148,24 @@ fn names(group: &[Endpoint]) -> String {
 
 /// Describes a client operation and its outcome.
 fn describe_operation(operation: &Operation) -> String {
-    let (who, key) = (display_name(Endpoint::Client(operation.client)), operation.key);
-    let through = server(operation.replica);
+    let (client, key) = (display_name(Endpoint::Client(operation.client)), operation.key);
+    let coordinator = server(operation.replica);
     match (&operation.action, &operation.outcome) {
         (Command::Read, Outcome::Done(seen)) => {
             let values: Vec<String> = seen.iter().map(|seen| seen.value.to_string()).collect();
             let values = if values.is_empty() { "nothing".to_owned() } else { values.join(" and ") };
-            format!("{who} reads {key} through server {through} and gets {values}.")
+            format!("{client} reads {key} through server {coordinator} and gets {values}.")
         }
-        (Command::Read, _) => format!("{who} reads {key} through server {through} and gets no answer."),
+        (Command::Read, _) => format!("{client} reads {key} through server {coordinator} and gets no answer."),
         (Command::Write(value), outcome) => {
             let ending = match outcome {
                 Outcome::Done(_) => "is told: done",
                 Outcome::Failed { .. } => "is told that it failed",
                 _ => "gets no answer",
             };
-            format!("{who} writes {key} = {value} through server {through} and {ending}.")
+            format!("{client} writes {key} = {value} through server {coordinator} and {ending}.")
         }
-        (action, _) => format!("{who} asks server {through}: {}.", action.describe(key)),
+        (action, _) => format!("{client} asks server {coordinator}: {}.", action.describe(key)),
     }
 }
 

@@ -68,18 +68,18 @@ pub struct ReplayPage<C: SimConfig> {
 #[hook]
 pub fn use_replay_page<C: SimConfig>(session: &Session<C>, systems: Rc<Vec<System>>) -> ReplayPage<C> {
     let selection = use_state_eq(ControlsState::default);
-    let on_rest = {
+    let on_pause = {
         let session = session.clone();
         Callback::from(move |at| session.update_view_state(move |config| config.scenario_mut().at = Some(at)))
     };
     let shows_routine = use_state(|| false);
     let systems = use_routine_filter(systems, *shows_routine);
     let indexes = trace_indexes(&systems);
-    let playhead = use_playhead(&indexes, session.config.initial_playhead(end(&indexes)), &on_rest);
-    let frame = use_layout(C::LAB).with_on_run(playhead.on_run());
+    let playhead = use_playhead(&indexes, session.config.initial_playhead(end(&indexes)), &on_pause);
+    let layout = use_layout(C::LAB).with_on_run(playhead.on_run());
     let story = use_story(session);
     let playhead = use_autoplay(&story, session, playhead);
-    ReplayPage { session: session.clone(), systems, playhead, layout: frame, selection, story, shows_routine }
+    ReplayPage { session: session.clone(), systems, playhead, layout, selection, story, shows_routine }
 }
 
 // Free functions rather than generic methods, so that they are not monomorphised into every lab's chunk.
@@ -91,26 +91,30 @@ fn cluster_with_caption(
     (holdings, size): (&[Vec<String>], Size),
     menu: Html,
 ) -> Html {
-    let System { index, styles: kinds, sites, name, .. } = system;
+    let System { index, styles, sites, name, .. } = system;
     let violating = system.experiment.violating_ops();
-    let picture =
-        ClusterView { index, styles: kinds, holdings, size, violating: &violating, sites: *sites, label: name };
+    let view = ClusterView { index, styles, holdings, size, violating: &violating, sites: *sites, label: name };
     html! {
         <>
-            <div class="with-menu">{ cluster(&picture, playhead, controls) }{ menu }</div>
+            <div class="with-menu">{ cluster(&view, playhead, controls) }{ menu }</div>
             { caption(playhead, index) }
         </>
     }
 }
 
-fn stage_layout([pictures, under]: [Html; 2], timeline: Html, on_break: Callback<()>, tools: Html) -> Html {
+fn stage_layout(
+    [visualisations, under]: [Html; 2],
+    timeline: Html,
+    on_inject_fault: Callback<()>,
+    tools: Html,
+) -> Html {
     html! {
         <>
-            { pictures }
+            { visualisations }
             <div class="under-picture">
                 { timeline }
                 <p class="deeds-of-lab">
-                    <button type="button" onclick={on_break.reform(|_| ())}>{ strings::ACTIONS }</button>
+                    <button type="button" onclick={on_inject_fault.reform(|_| ())}>{ strings::ACTIONS }</button>
                 </p>
                 { tools }
             </div>
@@ -195,17 +199,21 @@ impl<C: SimConfig> ReplayPage<C> {
     }
 
     /// Renders the action menu next to the selection in the first cluster view, which has the given size.
-    pub fn action_menu(&self, offers: &MenuOptions, size: Size, hint: Html) -> Html {
+    pub fn action_menu(&self, options: &MenuOptions, size: Size, hint: Html) -> Html {
         let Some(system) = self.systems.first() else { return placeholder() };
-        let System { index, styles: kinds, sites, name, .. } = system;
-        let picture =
-            ClusterView { index, styles: kinds, holdings: &[], size, violating: &[], sites: *sites, label: name };
-        self.action_menu_at(offers, &|chosen| selection_position(&picture, chosen, self.playhead.at), hint)
+        let System { index, styles, sites, name, .. } = system;
+        let view = ClusterView { index, styles, holdings: &[], size, violating: &[], sites: *sites, label: name };
+        self.action_menu_at(options, &|chosen| selection_position(&view, chosen, self.playhead.at), hint)
     }
 
-    /// Like [`Self::action_menu`], for a lab's own visualisation. `place` returns the selection's position in percent
-    /// of its width and height.
-    pub fn action_menu_at(&self, offers: &MenuOptions, place: &dyn Fn(Selection) -> (i32, i32), hint: Html) -> Html {
+    /// Like [`Self::action_menu`], for a lab's own visualisation. `position_of` returns the selection's position in
+    /// percent of its width and height.
+    pub fn action_menu_at(
+        &self,
+        options: &MenuOptions,
+        position_of: &dyn Fn(Selection) -> (i32, i32),
+        hint: Html,
+    ) -> Html {
         let Some(system) = self.systems.first() else { return placeholder() };
         let controls = self.controls(system);
         if controls.partition().is_none() && controls.selected().is_none() {
@@ -223,11 +231,11 @@ impl<C: SimConfig> ReplayPage<C> {
             });
         });
         let choices =
-            html! { <>{ action_controls(&system.index, &self.playhead, &controls, offers, &on_action) }{ hint }</> };
+            html! { <>{ action_controls(&system.index, &self.playhead, &controls, options, &on_action) }{ hint }</> };
         // The menu must not cover the cluster while the user draws a partition.
         let chosen = controls.selected().filter(|_| controls.partition().is_none());
-        let place = chosen.map(place);
-        html! { <Menu {controls} position={place}>{ choices }</Menu> }
+        let position_of = chosen.map(position_of);
+        html! { <Menu {controls} position={position_of}>{ choices }</Menu> }
     }
 
     /// Renders undo, redo and reset, hidden until the first change.
@@ -239,8 +247,8 @@ impl<C: SimConfig> ReplayPage<C> {
     /// Memoises a view that depends on the runs but not on the playhead.
     pub fn memo(&self, name: &str, view: impl Fn(&ReplayPage<C>) -> Html + 'static) -> Html {
         let (has_lessons, is_narrow) = (content::exercises(C::LAB).is_some(), self.layout.viewport.is_narrow);
-        let stamp = format!("{name}?{} {has_lessons} {is_narrow}", self.session.memo_key());
-        let scene = self.clone();
-        html! { <Memo memo_key={stamp} view={Callback::from(move |()| view(&scene))} /> }
+        let memo_key = format!("{name}?{} {has_lessons} {is_narrow}", self.session.memo_key());
+        let page = self.clone();
+        html! { <Memo {memo_key} view={Callback::from(move |()| view(&page))} /> }
     }
 }

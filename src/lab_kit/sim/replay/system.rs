@@ -49,10 +49,10 @@ impl System {
         name: &'static str,
         experiment: Experiment,
         styles: &'static [MessageStyle],
-        held_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
+        stored_at: Rc<dyn Fn(Tick) -> ReplicaStates>,
     ) -> System {
         let index = TraceIndex::new(experiment.recording.clone());
-        System { name, experiment, index, styles, sites: None, stored_at: held_at }
+        System { name, experiment, index, styles, sites: None, stored_at }
     }
 
     /// Assigns the replicas to data centres for drawing.
@@ -111,11 +111,11 @@ pub fn static_clusters(
     let above = if systems.len() > 1 { NAME_HEIGHT } else { 0 };
     let names: Vec<&str> = systems.iter().map(|system| system.name).collect();
     let label = format!("{title}: {}", names.join(", "));
-    let one = |(n, (system, holdings)): (i32, (&System, &Vec<Vec<String>>))| {
+    let render_system = |(n, (system, holdings)): (i32, (&System, &Vec<Vec<String>>))| {
         let System { index, styles, sites, name, .. } = system;
         system.experiment.verdicts();
         let violating = system.experiment.violating_ops();
-        let picture = ClusterView { index, styles, holdings, size, violating: &violating, sites: *sites, label: name };
+        let view = ClusterView { index, styles, holdings, size, violating: &violating, sites: *sites, label: name };
         let (x, y) = (n % columns * size.width, n / columns * (above + size.height));
         let (width, height) = (size.width.to_string(), size.height.to_string());
         html! {
@@ -124,7 +124,7 @@ pub fn static_clusters(
                     { if above > 0 { *name } else { "" } }
                 </text>
                 <svg x={x.to_string()} y={(y + above).to_string()} {width} {height}>
-                    { static_cluster(&picture, at) }
+                    { static_cluster(&view, at) }
                 </svg>
             </g>
         }
@@ -132,7 +132,7 @@ pub fn static_clusters(
     let (width, height) = (size.width * columns, (above + size.height) * rows);
     html! {
         <svg role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
-            { for (0..).zip(systems.iter().zip(holdings)).map(one) }
+            { for (0..).zip(systems.iter().zip(holdings)).map(render_system) }
         </svg>
     }
 }

@@ -82,9 +82,9 @@ impl<C: SimConfig> ReplayPage<C> {
 
     /// Renders each system's message legend.
     fn legends(&self) -> Html {
-        let of_system =
+        let system_legend =
             |system: &System| html! { <div key={system.name}><h3>{ system.name }</h3>{ legend(system.styles) }</div> };
-        let legends = self.systems.iter().map(of_system);
+        let legends = self.systems.iter().map(system_legend);
         html! { <details class="legends"><summary>{ strings::LEGEND }</summary>{ for legends }</details> }
     }
 
@@ -92,8 +92,8 @@ impl<C: SimConfig> ReplayPage<C> {
     fn logs(&self) -> Html {
         let log = |system: &System, id| {
             let name = if self.systems.len() > 1 { system.name } else { "" };
-            let (film, playhead) = (&system.index, &self.playhead);
-            html! { <>{ summary(film, playhead.at) }{ event_log(id, name, film, playhead) }</> }
+            let (index, playhead) = (&system.index, &self.playhead);
+            html! { <>{ summary(index, playhead.at) }{ event_log(id, name, index, playhead) }</> }
         };
         panel(
             "log-panel",

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use self::lanes::{LANE, LEFT, Mark, NodeState, baseline};
 use super::settings::RebalancingConfig;
-use super::strings::overload as words;
+use super::strings::overload as strings;
 use crate::lab_kit::controls::{field, fields};
 use crate::lab_kit::session::Session;
 use crate::ui::table::{head, row, table};
@@ -40,21 +40,21 @@ pub fn overload_panel(session: &Session<RebalancingConfig>, runs: &OverloadRuns,
     let render_run = |(decider, outcome): (&Decider, &OverloadOutcome)| run_timeline(*decider, outcome, is_narrow);
     panel(
         "overload whole",
-        words::TITLE,
+        strings::TITLE,
         vec![
-            hint(words::INTRO),
+            hint(strings::INTRO),
             html! {
                 <div class="overload-parts">
                     <div>{ settings(session) }</div>
                     <div>
-                        { status(words::description(runs)) }
+                        { status(strings::description(runs)) }
                         { totals_table(runs) }
                         { failure_chart(runs, is_narrow) }
                     </div>
                 </div>
             },
             html! { <div class="overload-sides">{ for DECIDERS.iter().zip(&runs.0).map(render_run) }</div> },
-            hint(words::LANES_HINT),
+            hint(strings::LANES_HINT),
         ],
     )
 }
@@ -64,7 +64,7 @@ fn settings(session: &Session<RebalancingConfig>) -> Html {
         <div class="fields">
             { for ["o", "ol", "ox", "oh", "ot", "oa", "oo"].map(|key| field(session, key)) }
             <details>
-                <summary>{ words::MORE }</summary>
+                <summary>{ strings::MORE }</summary>
                 { fields(session, "", &["on", "om", "os"]) }
             </details>
         </div>
@@ -74,9 +74,9 @@ fn settings(session: &Session<RebalancingConfig>) -> Html {
 /// Renders the totals of both runs.
 fn totals_table(runs: &OverloadRuns) -> Html {
     let totals_row =
-        |(decider, outcome): (&Decider, &OverloadOutcome)| row(words::decider(*decider), words::totals(outcome));
+        |(decider, outcome): (&Decider, &OverloadOutcome)| row(strings::decider(*decider), strings::totals(outcome));
     let rows = DECIDERS.iter().zip(&runs.0).map(totals_row).collect();
-    table(words::TOTALS, &head(&words::TOTALS_HEAD), rows)
+    table(strings::TOTALS, &head(&strings::TOTALS_HEAD), rows)
 }
 
 /// Renders the share of failed requests over time.
@@ -84,20 +84,20 @@ fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Html {
     let series = DECIDERS.iter().zip(&runs.0).map(|(decider, outcome)| {
         let points = outcome.moments.chunks(POINT_S).zip(outcome.failed.chunks(POINT_S)).enumerate();
         let points = points.map(|(at, (samples, failed))| {
-            let n_asked: u32 = samples.iter().flatten().map(|sample| sample.asked).sum();
-            let percent = f64::from(failed.iter().sum::<u32>()) * 100.0 / f64::from(n_asked.max(1));
+            let n_requests: u32 = samples.iter().flatten().map(|sample| sample.asked).sum();
+            let percent = f64::from(failed.iter().sum::<u32>()) * 100.0 / f64::from(n_requests.max(1));
             ((at * POINT_S) as f64 / 60.0, percent)
         });
-        Series { name: words::decider(*decider).to_owned(), points: points.collect(), band: Vec::new() }
+        Series { name: strings::decider(*decider).to_owned(), points: points.collect(), band: Vec::new() }
     });
     let series: Vec<Series> = series.collect();
     let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |most: f64, (_, y)| most.max(*y));
     let to = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0].into_iter().find(|to| *to >= highest).unwrap_or(100.0);
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     chart(&Chart {
-        description: words::description(runs),
-        x: axis(words::TIME, f64::from(DURATION_S) / 60.0, 1),
-        y: axis(words::FAILING, to, 1),
+        description: strings::description(runs),
+        x: axis(strings::TIME, f64::from(DURATION_S) / 60.0, 1),
+        y: axis(strings::FAILING, to, 1),
         series,
         markers: Vec::new(),
         cursor: None,
@@ -118,18 +118,18 @@ fn run_timeline(decider: Decider, outcome: &OverloadOutcome, is_narrow: bool) ->
     let line_x = geometry.incident_x.to_string();
     let line_end = (geometry.height - 16).to_string();
     html! {
-        <figure key={words::decider(decider)} class="lanes">
-            <figcaption>{ words::decider(decider) }</figcaption>
-            <svg role="img" aria-label={words::lanes(decider, outcome)} viewBox={view_box}>
+        <figure key={strings::decider(decider)} class="lanes">
+            <figcaption>{ strings::decider(decider) }</figcaption>
+            <svg role="img" aria-label={strings::lanes(decider, outcome)} viewBox={view_box}>
                 { for geometry.lanes.iter().enumerate().map(lane) }
                 <line class="trouble" x1={line_x.clone()} x2={line_x} y1="2" y2={line_end} />
                 { for geometry.ticks.iter().map(tick) }
             </svg>
             <details>
-                <summary>{ words::events(outcome.events.len()) }</summary>
+                <summary>{ strings::events(outcome.events.len()) }</summary>
                 <ol class="events">{ for outcome.events.iter().take(EVENTS_MAX).enumerate().map(event) }</ol>
                 if n_more > 0 {
-                    <p class="hint">{ words::more_events(n_more) }</p>
+                    <p class="hint">{ strings::more_events(n_more) }</p>
                 }
             </details>
         </figure>

@@ -27,7 +27,7 @@ const NO_CARDS: &str = "there are no cards in it; begin a table with a line of n
 /// Parses a table without a header row.
 ///
 /// # Errors
-/// Returns a [`Doubt`] if the layout is ambiguous.
+/// Returns [`ImportBlocked::Ambiguous`] if the layout is ambiguous.
 pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     if let Some(table) = notes_to_table(text) {
         return parse(&table, options);
@@ -165,13 +165,13 @@ fn notes_to_table(text: &str) -> Option<String> {
 
 /// Builds the prompt that asks which row and which columns hold the first card.
 fn first_card_prompt(sample: &[&Row], filled: &[usize], options: ImportOptions) -> Ambiguity {
-    let mut answers = Vec::new();
+    let mut candidates = Vec::new();
     for (line, row) in sample.iter().take(2).enumerate() {
         for (pair, at) in filled.windows(2).take(3).enumerate() {
             let [question, answer] = [at[0], at[1]].map(|at| truncate(row[at].0.trim()));
             let options = ImportOptions { selection: Some(line * HEADER_SEARCH_ROWS + pair), ..options };
-            answers.push((format!("{question} → {answer}"), options));
+            candidates.push((format!("{question} → {answer}"), options));
         }
     }
-    Ambiguity { question: "No column is named “question”. Which of these is the first card?", candidates: answers }
+    Ambiguity { question: "No column is named “question”. Which of these is the first card?", candidates }
 }

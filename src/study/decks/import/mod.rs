@@ -1,5 +1,5 @@
-//! Deck importers, one module per file format. Each turns its input into card drafts, which the parent module
-//! validates.
+//! Deck importers: one module per file format, and the helpers that they share for column names and answer keys. Each
+//! importer turns its input into named fields, which `card_draft` validates.
 
 mod anki;
 mod choice_columns;

@@ -97,14 +97,14 @@ impl QuizFormat {
     }
 
     /// Splits a line into the field that it starts, if any, and its text.
-    fn parse_line<'a>(self, parse_line: &'a str, card: &[Field]) -> (Column, &'a str) {
+    fn parse_line<'a>(self, line: &'a str, card: &[Field]) -> (Column, &'a str) {
         let found = match self {
-            QuizFormat::Labelled => labelled_line(parse_line, card),
+            QuizFormat::Labelled => labelled_line(line, card),
             QuizFormat::Aiken => {
-                option_line(parse_line).or_else(|| labelled_line(parse_line, card).filter(|(it, _)| it.0 == "answer"))
+                option_line(line).or_else(|| labelled_line(line, card).filter(|(it, _)| it.0 == "answer"))
             }
         };
-        found.map_or((None, parse_line), |(column, text)| (Some(column), text))
+        found.map_or((None, line), |(column, text)| (Some(column), text))
     }
 }
 
@@ -135,7 +135,7 @@ mod tests {
     use expect_test::{Expect, expect};
 
     fn check(text: &str, expect: Expect) {
-        let parsed = parse(text).expect("these are questions");
+        let parsed = parse(text).expect("the text is a plain-text quiz");
         let mut report = csv::write(&parsed.cards);
         parsed.errors.iter().for_each(|error| report += &format!("{error}\n"));
         expect.assert_eq(&report);

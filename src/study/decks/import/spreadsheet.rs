@@ -27,7 +27,7 @@ pub const HEADER_SEARCH_ROWS: usize = 10;
 /// Detects a file's format and parses it. An invalid card is skipped with an error.
 ///
 /// # Errors
-/// Returns a [`Ambiguous`](crate::files::Ambiguous) if the file is ambiguous.
+/// Returns [`ImportBlocked::Ambiguous`] if the user has to choose an interpretation.
 pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     if text.len() > BYTES_MAX {
         return Ok(ParsedDeck::too_long(text.len()));
@@ -110,23 +110,24 @@ impl Table<'_> {
         None
     }
 
-    fn parse_into(self, parse_into: &mut ParsedDeck) {
+    fn parse_into(self, parsed: &mut ParsedDeck) {
         let is_own_export = self.columns.starts_with(&[Some(("id", 0)), Some(("question", 0))]);
         let cleaner = CellCleaner { is_html: self.file_header.is_html, ..CellCleaner::default() };
         let decode = |cell| {
             let cell = unescape_formula(cell);
             escape_backslashes(if self.file_header.is_anki { cleaner.clean(&cell) } else { cell }, is_own_export)
         };
-        parse_rows(&mut skip_delimiter_row(self.rows), &self.columns, self.separator, &decode, parse_into);
-        parse_into.notes.extend(self.ignored_note.into_iter().chain(cleaner.note()));
+        parse_rows(&mut skip_delimiter_row(self.rows), &self.columns, self.separator, &decode, parsed);
+        parsed.notes.extend(self.ignored_note.into_iter().chain(cleaner.note()));
     }
 }
 
 /// Skips the delimiter row that follows the header in a Markdown table.
 fn skip_delimiter_row(rows: Rows) -> Rows {
     let mut below = rows.clone();
-    let is_ruler = |row: Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|c| c == '-'));
-    if below.next().and_then(Result::ok).is_some_and(is_ruler) { below } else { rows }
+    let is_delimiter_row =
+        |row: Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|c| c == '-'));
+    if below.next().and_then(Result::ok).is_some_and(is_delimiter_row) { below } else { rows }
 }
 
 /// Parses rows into cards and adds them to `parsed`.
@@ -397,8 +398,8 @@ mod tests {
 
     #[test]
     fn the_users_choice_selects_the_first_card() {
-        for (part, n) in [(0, 2), (HEADER_SEARCH_ROWS, 1)] {
-            let options = ImportOptions { encoding: None, selection: Some(part) };
+        for (selection, n) in [(0, 2), (HEADER_SEARCH_ROWS, 1)] {
+            let options = ImportOptions { encoding: None, selection: Some(selection) };
             let parsed =
                 super::parse("Vopros;Otvet\nPochemu;Potomu", options).expect("the choice resolves the ambiguity");
             assert_eq!(parsed.cards.len(), n);

@@ -147,8 +147,8 @@ impl Section<'_> {
         }
         match name {
             "distractors" => {
-                for (at, wrong) in self.array(value, "distractors = [{ text = \"…\" }]")?.iter().enumerate() {
-                    self.nested(&DISTRACTOR_SCHEMA, at + 1, wrong, fields)?;
+                for (at, distractor) in self.array(value, "distractors = [{ text = \"…\" }]")?.iter().enumerate() {
+                    self.nested(&DISTRACTOR_SCHEMA, at + 1, distractor, fields)?;
                 }
                 Ok(())
             }
@@ -198,14 +198,15 @@ impl Section<'_> {
         name: &'static str,
         n: usize,
         value: &Spanned<DeValue>,
-        to: &mut Vec<Field>,
+        fields: &mut Vec<Field>,
     ) -> Result<(), ImportError> {
         let mut text = self.text_of(value)?;
-        // Three quotes wrap a long text; a line break within single ones is meant.
+        // Line breaks in a multi-line string only wrap the text, so they are collapsed. In a single-line string, `\n`
+        // is deliberate.
         if self.text.get(value.span()).is_some_and(|raw| raw.starts_with("\"\"\"") || raw.starts_with("'''")) {
             text = card_draft::one_line(&text);
         }
-        to.push(Field { name, n, text, position: self.position(value.span()) });
+        fields.push(Field { name, n, text, position: self.position(value.span()) });
         Ok(())
     }
 
@@ -522,7 +523,7 @@ answer = "y"
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(512))]
         #[test]
-        fn any_text_is_read_without_a_panic(
+        fn arbitrary_text_never_panics_and_round_trips(
             text in "(\\[\\[cards\\]\\]\n|prompt|answer|order|distractors|numeric| = |\"\"\"|\"|\\{|\\}|\\[|\\]|,|\n|#|ö|1|\\\\|\\PC){0,50}",
         ) {
             for head in ["", "[[cards]]\nprompt = \"a\"\nanswer = \"b\"\n"] {

@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn shares_are_read_as_percentages_parts_ratios_and_nines() {
+    fn percentages_fractions_ratios_and_nines_are_parsed() {
         for text in [
             "99.9%",
             "99.9 %",
@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_are_read_with_their_thousands() {
+    fn counts_are_parsed_with_thousands_separators() {
         check("7", Unit::Count, "7");
         check("7 replicas", Unit::Count, "7");
         check("2.5", Unit::Count, "2.5");
@@ -450,7 +450,7 @@ mod tests {
             let time = Tick(us);
             let formatted = Value::Time(time).format(Unit::Duration);
             let Ok(Value::Time(parsed)) = parse(&formatted, Unit::Duration) else { panic!("{formatted}") };
-            // A day within years, a minute within days, a twentieth of a second below.
+            // The formatted text is precise to 50 ms below a day, to 30 s below two years, and to a day above that.
             let max_error = if us < Tick::DAY.0 { 50_001 } else if us < 2 * Tick::YEAR.0 { 30_000_001 } else { Tick::DAY.0 };
             prop_assert!(parsed.0.abs_diff(us) <= max_error, "{} is read as {}", formatted, parsed);
         }

@@ -7,7 +7,7 @@ const DIGITS_MAX: usize = 18;
 /// Maximum magnitude of the exponent.
 const EXPONENT_MAX: i32 = 24;
 
-/// digits · 10^exponent
+/// A decimal number with the value `digits` · 10^`exponent`.
 #[derive(Clone, Copy)]
 pub struct Number {
     pub digits: u64,

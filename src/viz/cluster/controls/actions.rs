@@ -133,17 +133,17 @@ fn replica_choices(
     (n_replicas, n_clients): (u8, u8),
     menu_options: &MenuOptions,
 ) -> Vec<MenuItem> {
-    let Some(own) = state.replicas.get(usize::from(replica)) else { return Vec::new() };
+    let Some(replica_state) = state.replicas.get(usize::from(replica)) else { return Vec::new() };
     let mut choices = Vec::new();
-    match own.is_up {
+    match replica_state.is_up {
         true => choices.push((strings::CRASH.to_owned(), Action::Crash(replica))),
         false => choices.push((strings::RESTART.to_owned(), Action::Restart(replica))),
     }
-    match own.slow {
+    match replica_state.slow {
         Tick::ZERO => choices.push((strings::slow_down(menu_options.slow), Action::Slow(replica, menu_options.slow))),
         _ => choices.push((strings::SPEED_UP.to_owned(), Action::Slow(replica, Tick::ZERO))),
     }
-    match (own.skew_us, menu_options.skew_us) {
+    match (replica_state.skew_us, menu_options.skew_us) {
         (0, Some(skew_us)) => choices.push((strings::set_clock(skew_us), Action::Skew(replica, skew_us))),
         (0, None) => {}
         _ => choices.push((strings::RIGHT_CLOCK.to_owned(), Action::Skew(replica, 0))),
@@ -178,10 +178,10 @@ fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState) -> Vec<MenuI
         choices.push((strings::HEAL.to_owned(), Action::Heal(Some(both))));
     }
     for (from, to) in [(from, to), (to, from)] {
-        let wait = HoldTarget::Links(one_way(from, to));
+        let target = HoldTarget::Links(one_way(from, to));
         match state.is_held(from, to) {
-            false => choices.push((strings::hold_one_way(from, to), Action::Hold(wait))),
-            true => choices.push((strings::release_one_way(from, to), Action::Release(Some(wait)))),
+            false => choices.push((strings::hold_one_way(from, to), Action::Hold(target))),
+            true => choices.push((strings::release_one_way(from, to), Action::Release(Some(target)))),
         }
     }
     choices
@@ -192,10 +192,10 @@ fn link_fields(index: &TraceIndex, from: Endpoint, to: Endpoint, controls: &Clus
     let (n_replicas, n_clients) = (recording.n_replicas(), recording.n_clients());
     let ends = |other: Endpoint| {
         // Clients talk to replicas only.
-        let is_fit = move |end: &Endpoint| {
+        let is_valid = move |end: &Endpoint| {
             *end != other && (matches!(end, Endpoint::Replica(_)) || matches!(other, Endpoint::Replica(_)))
         };
-        let ends = endpoints(n_replicas, n_clients).filter(is_fit);
+        let ends = endpoints(n_replicas, n_clients).filter(is_valid);
         ends.map(|end| (end.to_string(), strings::endpoint(end))).collect()
     };
     let set = |link: fn(Endpoint, Endpoint) -> Selection, fixed: Endpoint| {
@@ -218,12 +218,12 @@ fn message_choices(index: &TraceIndex, message: MessageId, state: &ClusterState,
     if !index.in_flight(at).contains(&message) {
         return Vec::new();
     }
-    let wait = match state.is_held_alone(message) {
+    let hold = match state.is_message_held(message) {
         true => (strings::RELEASE.to_owned(), Action::Release(Some(HoldTarget::Message(message)))),
         false => (strings::HOLD.to_owned(), Action::Hold(HoldTarget::Message(message))),
     };
     let drop = (strings::DROP.to_owned(), Action::Drop(message));
-    vec![wait, drop, (strings::DUPLICATE.to_owned(), Action::Duplicate(message))]
+    vec![hold, drop, (strings::DUPLICATE.to_owned(), Action::Duplicate(message))]
 }
 
 /// Maximum number of messages in the drop-down.

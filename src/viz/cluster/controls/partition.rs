@@ -36,11 +36,11 @@ impl PartitionDraft {
         let is_apart = |replica: u8| replica >= n_replicas - n_apart;
         let mut partition = PartitionDraft { on_b: 0, is_one_way: false, line: None };
         for endpoint in endpoints(n_replicas, n_clients) {
-            let own = match endpoint {
+            let replica_id = match endpoint {
                 Endpoint::Replica(replica) => replica,
                 Endpoint::Client(client) => client % n_replicas.max(1),
             };
-            if is_apart(own) {
+            if is_apart(replica_id) {
                 partition = partition.toggled(endpoint);
             }
         }
@@ -106,7 +106,7 @@ pub fn partition_editor(
     let is_one_way = partition.is_one_way.to_string();
     let links = partition.links(n_replicas, n_clients);
     let is_disabled = links.is_none().to_string();
-    let go = {
+    let apply = {
         let (controls, on_action) = (controls.clone(), on_action.clone());
         Callback::from(move |_| {
             if let Some(links) = links.clone() {
@@ -121,7 +121,7 @@ pub fn partition_editor(
             <ul class="sides">{ for sides }</ul>
             <div class="deeds">
                 <button type="button" onclick={one_way} aria-pressed={is_one_way}>{ strings::ONE_WAY }</button>
-                <button type="button" class="primary" onclick={go} aria-disabled={is_disabled}>
+                <button type="button" class="primary" onclick={apply} aria-disabled={is_disabled}>
                     { strings::CUT_HERE }
                 </button>
                 <button type="button" onclick={set(None)}>{ strings::CANCEL }</button>

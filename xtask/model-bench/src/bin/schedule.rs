@@ -6,7 +6,7 @@ use std::hint::black_box;
 use std::sync::OnceLock;
 
 use faultline::study::progress::Progress;
-use faultline::study::scheduler::{Moment, Schedule};
+use faultline::study::scheduler::{LocalTime, Schedule};
 
 const N_CARDS: u64 = 2_000;
 const N_REVIEWS: u64 = 20;
@@ -19,7 +19,7 @@ fn main() {
     // The app parses the progress from localStorage once, but reschedules after every answer.
     let progress = PROGRESS.get_or_init(progress);
     let ids: Vec<String> = (0..N_CARDS).map(id).collect();
-    let now = Moment { at: START + (N_REVIEWS * 9 + 3) * DAY_MS, zone_min: 60 };
+    let now = LocalTime { at: START + (N_REVIEWS * 9 + 3) * DAY_MS, utc_offset_min: 60 };
     model_bench::measure(|| {
         let schedule = Schedule::new(ids.iter().map(String::as_str), black_box(progress), now);
         assert!(black_box(schedule.plan(|_| true)).n_due > 0);

@@ -42,7 +42,7 @@ fn recommended_size_gives_75_percent_utilisation() {
 }
 
 #[test]
-fn response_times_are_those_of_a_simulated_queue() {
+fn response_times_match_a_simulated_queue() {
     let setup = Setup {
         n_queues: 1,
         n_servers: 16,
@@ -57,7 +57,7 @@ fn response_times_are_those_of_a_simulated_queue() {
         seed: 7,
     };
     let simulated = job::run(Simulation::new(&setup)).times.quantile(990_000).0;
-    let calculated = EXAMPLE.p99().expect("it is stable").0;
+    let calculated = EXAMPLE.p99().expect("the queue is stable").0;
     assert!(calculated.abs_diff(simulated) * 50 < simulated, "{calculated} calculated, {simulated} simulated");
 }
 
@@ -77,8 +77,8 @@ fn services() -> impl Iterator<Item = Service> {
         let work = Tick(any(2, 400) * 1_000);
         let load = any(5, 2_000) as u32;
         let servers = any(1, 100) as u32;
-        let [timeout_works, tries] = [any(4, 40), any(1, 4)];
-        let timeout = Tick((work.0 * timeout_works).clamp(10_000, 30_000_000));
+        let [timeout_multiple, tries] = [any(4, 40), any(1, 4)];
+        let timeout = Tick((work.0 * timeout_multiple).clamp(10_000, 30_000_000));
         let (hits_percent, database) = (any(0, 99) as u8, any(10, 4_000) as u32);
         Service { load, servers, work, timeout, tries: tries as u8, hits_percent, database }.stabilised()
     })
@@ -105,7 +105,7 @@ fn random_services_match_simulated_response_times() {
             ..Setup::DEFAULT
         };
         let simulated = job::run(Simulation::paced(&Paced { setup, per_s: Some(service.load) }));
-        let responses = service.responses().expect("it is stable");
+        let responses = service.responses().expect("the queue is stable");
         let needed = f64::from(service.load) * service.work.0 as f64 / 1e6;
         assert!((responses.waits() - erlang_c_by_definition(service.servers, needed)).abs() < 1e-9, "{service:?}");
         let mean = mean_response(&simulated).expect("ten batches");
@@ -115,10 +115,10 @@ fn random_services_match_simulated_response_times() {
             !is_well_below_capacity || (mean.value - responses.mean_us()).abs() < 2.5 * mean.half,
             "{service:?}: {mean:?}"
         );
-        let slower = simulated.times.slower_ppm(service.p99().expect("it is stable"));
+        let slower = simulated.times.slower_ppm(service.p99().expect("the queue is stable"));
         assert!(!is_well_below_capacity || (5_000..20_000).contains(&slower), "{service:?}: {slower} ppm took longer");
         let late = simulated.times.slower_ppm(service.timeout) / 1_000;
-        let calculated = service.late_permille().expect("it is stable");
+        let calculated = service.late_permille().expect("the queue is stable");
         assert!(
             !is_well_below_capacity || late.abs_diff(calculated) <= 3 + calculated / 3,
             "{service:?}: {late} ‰ instead of {calculated}"
@@ -128,7 +128,7 @@ fn random_services_match_simulated_response_times() {
 
 #[test]
 fn random_services_recover_as_predicted() {
-    let (mut n_compared, mut wrong) = (0, Vec::new());
+    let (mut n_compared, mut mismatches) = (0, Vec::new());
     for service in services() {
         let run = service.outage(false);
         let headroom = f64::from(run.capacity_per_s) / storm::load_in_storm(&run);
@@ -150,10 +150,10 @@ fn random_services_recover_as_predicted() {
         };
         n_compared += 1;
         if !is_as_predicted {
-            wrong.push((service, found, storm::closed_form(&run)));
+            mismatches.push((service, found, storm::closed_form(&run)));
         }
     }
-    assert!(wrong.is_empty() && n_compared > 50, "of {n_compared} services, these are wrong: {wrong:#?}");
+    assert!(mismatches.is_empty() && n_compared > 50, "of {n_compared} services, these are wrong: {mismatches:#?}");
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn random_services_alert_at_the_predicted_threshold() {
             seed: 1,
         };
         let outcome = job::run(alerting::AlertJob::new(&settings));
-        let [fired_at, _] = outcome.rings[0].first().expect("it fires");
+        let [fired_at, _] = outcome.rings[0].first().expect("the alert fires");
         let [failed, _] = outcome.counts.within(*fired_at, Tick::HOUR);
         assert!(
             failed.abs_diff(service.alert_threshold()) <= 1 + service.alert_threshold() / 100,
@@ -210,7 +210,7 @@ proptest! {
         let stable = service.stabilised();
         prop_assert!(stable.is_stable() && stable.busy_percent() <= 100);
         if stable.servers <= u32::from(u16::MAX) {
-            let p99 = stable.p99().expect("it is stable");
+            let p99 = stable.p99().expect("the queue is stable");
             // The service time alone has a 99th percentile of 4.6 means.
             prop_assert!(p99.0 as f64 >= 4.6 * service.work.0 as f64, "{p99:?}");
         }

@@ -11,7 +11,7 @@ fn in_service_times(us: f64) -> f64 {
 }
 
 #[track_caller]
-fn close(value: f64, expect: f64, tolerance: f64) {
+fn assert_close(value: f64, expect: f64, tolerance: f64) {
     assert!((value / expect - 1.0).abs() < tolerance, "{value} against {expect}");
 }
 
@@ -26,23 +26,23 @@ fn mmc_mean_and_percentiles_match_erlang() {
     for (n_servers, busy_percent, [mean, quantiles @ ..]) in table {
         let setup = Setup { n_servers, busy_percent, ..ONE };
         let (predicted, outcome) = (closed_form(&setup).expect("Erlang"), run(&setup));
-        close(in_service_times(predicted.mean_us()), mean, 0.001);
+        assert_close(in_service_times(predicted.mean_us()), mean, 0.001);
         let simulated = mean_response(&outcome).expect("ten batches");
-        close(in_service_times(simulated.value), mean, 0.03);
+        assert_close(in_service_times(simulated.value), mean, 0.03);
         for (ppm, expect) in [500_000, 950_000, 990_000, 999_000].into_iter().zip(quantiles) {
             let quantile = predicted.quantile(ppm).expect("Erlang").0 as f64;
-            close(in_service_times(quantile), expect, 0.008);
-            close(in_service_times(outcome.times.quantile(ppm).0 as f64), expect, 0.08);
+            assert_close(in_service_times(quantile), expect, 0.008);
+            assert_close(in_service_times(outcome.times.quantile(ppm).0 as f64), expect, 0.08);
         }
     }
 }
 
 #[test]
 fn one_fast_server_beats_a_shared_queue_beats_separate_queues() {
-    let mean = |setup: &Setup| closed_form(setup).expect("random work").mean_us() / 1_000.0;
-    close(mean(&Setup { n_queues: 10, ..ONE }), 500.0, 1e-6);
-    close(mean(&Setup { n_servers: 10, ..ONE }), 120.5, 1e-3);
-    close(mean(&Setup { service: Tick(10_000), ..ONE }), 50.0, 1e-6);
+    let mean = |setup: &Setup| closed_form(setup).expect("exponential service").mean_us() / 1_000.0;
+    assert_close(mean(&Setup { n_queues: 10, ..ONE }), 500.0, 1e-6);
+    assert_close(mean(&Setup { n_servers: 10, ..ONE }), 120.5, 1e-3);
+    assert_close(mean(&Setup { service: Tick(10_000), ..ONE }), 50.0, 1e-6);
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn mg1_mean_matches_pollaczek_khinchine() {
         [(ServiceTimeDist::Even, 3.0, 0.06), (ServiceTimeDist::Random, 5.0, 0.15), (ServiceTimeDist::Uneven, 11.0, 0.6)]
     {
         let setup = Setup { work, n_requests: 1_000_000, ..ONE };
-        close(in_service_times(closed_form(&setup).expect("one server").mean_us()), mean, 1e-6);
+        assert_close(in_service_times(closed_form(&setup).expect("one server").mean_us()), mean, 1e-6);
         let simulated = in_service_times(mean_response(&run(&setup)).expect("ten batches").value);
         assert!((simulated - mean).abs() < tolerance, "{work:?}: {simulated}");
     }
@@ -62,15 +62,15 @@ fn mg1_mean_matches_pollaczek_khinchine() {
 fn round_robin_matches_the_gi_m_1_formula() {
     for (n_queues, slowness, busy_percent) in [(2, 1, 50), (10, 1, 50), (10, 2, 35)] {
         let setup = Setup { n_queues, slowness, rule: BalancingPolicy::Turns, busy_percent, ..ONE };
-        let (predicted, outcome) = (closed_form(&setup).expect("random work"), run(&setup));
+        let (predicted, outcome) = (closed_form(&setup).expect("exponential service"), run(&setup));
         let simulated = mean_response(&outcome).expect("ten batches");
-        close(simulated.value, predicted.mean_us(), 0.02);
-        close(
+        assert_close(simulated.value, predicted.mean_us(), 0.02);
+        assert_close(
             outcome.times.quantile(990_000).0 as f64,
             predicted.quantile(990_000).expect("exponential").0 as f64,
             0.05,
         );
-        close(f64::from(outcome.n_waited) / f64::from(outcome.n_counted()), predicted.waits(), 0.03);
+        assert_close(f64::from(outcome.n_waited) / f64::from(outcome.n_counted()), predicted.waits(), 0.03);
     }
 }
 
@@ -92,7 +92,7 @@ fn arrivals_see_the_population_given_by_littles_law() {
     for setup in [ONE, Setup { n_servers: 10, ..ONE }, Setup { n_queues: 5, busy_percent: 60, ..ONE }] {
         let outcome = run(&setup);
         let found = outcome.n_found as f64 / f64::from(outcome.n_counted());
-        close(found, closed_form(&setup).expect("random work").present(), 0.04);
+        assert_close(found, closed_form(&setup).expect("exponential service").present(), 0.04);
     }
 }
 
@@ -123,7 +123,7 @@ const MANY: Setup = Setup { n_queues: 100, busy_percent: 90, n_requests: 1_000_0
 #[test]
 fn two_choices_remove_most_of_the_waiting() {
     for (choices, expect) in [(1, 10.0), (2, 2.61), (3, 2.03)] {
-        close(choices_response(0.9, choices), expect, 0.003);
+        assert_close(choices_response(0.9, choices), expect, 0.003);
     }
     // The tolerance is twice the half-width of each published interval.
     let table = [

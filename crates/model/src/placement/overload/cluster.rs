@@ -324,8 +324,8 @@ impl<'a> Cluster<'a> {
 
     /// Changes one shard's owner: instantly if the new owner has its copy, otherwise by a transfer.
     fn hand_over(&mut self, from: usize, to: usize) {
-        let own = || (0..self.shards.len()).filter(|at| self.shards[*at].owner == from);
-        let (with_copy, first) = (own().find(|at| self.shards[*at].copy == Some(to)), own().next());
+        let owned = || (0..self.shards.len()).filter(|at| self.shards[*at].owner == from);
+        let (with_copy, first) = (owned().find(|at| self.shards[*at].copy == Some(to)), owned().next());
         match (with_copy, first) {
             (Some(at), _) => (self.shards[at].owner, self.shards[at].copy) = (to, Some(from)),
             (None, Some(at)) if self.is_free(from) && self.is_free(to) => self.start_transfer(at, to, true),
@@ -334,8 +334,8 @@ impl<'a> Cluster<'a> {
     }
 
     fn start_transfer(&mut self, shard: usize, to: usize, is_handing_over: bool) {
-        let mb_100s = u32::from(self.settings.shard_mb) * 100;
-        let left_s = mb_100s.div_ceil(BANDWIDTH_MB * u32::from(self.settings.throttle_percent));
+        let mb_times_100 = u32::from(self.settings.shard_mb) * 100;
+        let left_s = mb_times_100.div_ceil(BANDWIDTH_MB * u32::from(self.settings.throttle_percent));
         self.transfers.push(Transfer { shard, to, is_handing_over, left_s });
     }
 

@@ -9,45 +9,34 @@ use crate::placement::ring::node_label;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at_s: u32,
+    #[doc(alias = "kind")]
     pub what: EventKind,
 }
 
 /// The kind of an event, with the node that it concerns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
+    #[doc(alias = "incident")]
     Trouble(Incident),
     /// The extra load has ended.
+    #[doc(alias = "incident_over")]
     TroubleOver,
     /// The failure detector suspects a node.
-    Suspected {
-        node: u8,
-        is_down: bool,
-        decider: Decider,
-    },
+    Suspected { node: u8, is_down: bool, decider: Decider },
     /// A suspected node responds in time again.
-    Trusted {
-        node: u8,
-    },
+    Trusted { node: u8 },
     /// Failover: `n_shards` moved to their copies, and `n_stranded` had no copy.
     #[doc(alias = "failover")]
-    TookOver {
-        node: u8,
-        n_shards: u8,
-        n_stranded: u8,
-    },
+    TookOver { node: u8, n_shards: u8, n_stranded: u8 },
     /// All copies are restored and shard counts are balanced.
     Settled,
     /// The operator responds to the alert.
+    #[doc(alias = "operator_responds")]
     Looks,
     /// The operator finds that a node is slow, and takes an action.
-    Orders {
-        node: u8,
-        order: OperatorAction,
-    },
+    Orders { node: u8, order: OperatorAction },
     /// The operator finds that a node is down.
-    FindsDown {
-        node: u8,
-    },
+    FindsDown { node: u8 },
     /// The operator finds that all nodes respond in time.
     FindsNothing,
 }
@@ -84,8 +73,8 @@ impl fmt::Display for EventKind {
             }
             EventKind::Settled => write!(f, "every shard has its copy again, and the shards are spread evenly"),
             EventKind::Looks => write!(f, "the human looks"),
-            EventKind::Orders { node, order } => {
-                let action = match order {
+            EventKind::Orders { node, order: operator_action } => {
+                let action = match operator_action {
                     OperatorAction::Wait => "leaves it alone",
                     OperatorAction::Shed => "makes it refuse extra requests",
                     OperatorAction::AddNode => "adds a server",

@@ -68,6 +68,7 @@ pub enum Incident {
 }
 
 /// Rebalancing mode: automatic (the cluster) or manual (a human operator).
+#[doc(alias = "mode")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decider {
     Cluster,
@@ -109,6 +110,7 @@ pub struct Overload {
     /// Minutes from the first alert until the operator responds; up to 40.
     pub after_min: u8,
     /// The operator's action for a slow node.
+    #[doc(alias = "action")]
     pub order: OperatorAction,
     pub seed: u64,
 }
@@ -135,6 +137,7 @@ impl Overload {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeSnapshot {
     /// Requests received in this second.
+    #[doc(alias = "requests")]
     pub asked: u32,
     /// Queueing delay of a request that arrives now, in milliseconds; `None` if the node is down.
     pub wait_ms: Option<u32>,
@@ -150,6 +153,7 @@ pub struct NodeSnapshot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OverloadOutcome {
     /// Snapshots by second and node. An added node appears only once it has been added.
+    #[doc(alias = "snapshots")]
     pub moments: Vec<Vec<NodeSnapshot>>,
     /// Requests that failed, by second.
     pub failed: Vec<u32>,
@@ -162,6 +166,7 @@ pub struct OverloadOutcome {
     /// Answered requests that waited longer than [`LATE_MS`].
     pub n_late: u64,
     /// False positives: suspicions of a node that was alive.
+    #[doc(alias = "false_positives")]
     pub n_false_alarms: u32,
     /// Largest number of nodes suspected at the same time.
     pub n_suspected_max: u8,

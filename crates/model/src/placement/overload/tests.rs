@@ -5,7 +5,7 @@ use proptest::prelude::*;
 
 use super::*;
 
-const HUMAN: Overload = Overload { decider: Decider::Human, ..Overload::DEFAULT };
+const MANUAL: Overload = Overload { decider: Decider::Human, ..Overload::DEFAULT };
 const CRASH: Overload = Overload { trouble: Incident::Crash, load_percent: 50, ..Overload::DEFAULT };
 
 fn check(settings: Overload, expect: Expect) {
@@ -23,7 +23,7 @@ fn automatic_rebalancing_of_a_hot_spot_cascades() {
 #[test]
 fn nothing_moves_until_the_operator_responds() {
     check(
-        HUMAN,
+        MANUAL,
         expect![[r#"
             2:00 the keys of server A become popular
             2:33 server A does not answer in time (it is slow, not dead): an alarm is raised
@@ -33,9 +33,9 @@ fn nothing_moves_until_the_operator_responds() {
             22:33 all servers answer in time: there is nothing to do
         "#]],
     );
-    let (cluster, human) = (run(&Overload::DEFAULT), run(&HUMAN));
-    assert!(human.n_failed * 4 < cluster.n_failed, "{} and {}", human.n_failed, cluster.n_failed);
-    assert_eq!((human.n_transfers, human.n_suspected_max), (0, 1));
+    let (automatic, manual) = (run(&Overload::DEFAULT), run(&MANUAL));
+    assert!(manual.n_failed * 4 < automatic.n_failed, "{} and {}", manual.n_failed, automatic.n_failed);
+    assert_eq!((manual.n_transfers, manual.n_suspected_max), (0, 1));
 }
 
 #[test]
@@ -59,15 +59,15 @@ fn automation_replaces_a_crashed_node_faster_than_an_operator() {
             22:05 other servers take over 10 shards of server A
         "#]],
     );
-    let (cluster, human) = (run(&CRASH), run(&Overload { decider: Decider::Human, ..CRASH }));
-    assert!(cluster.failed_permille() == 0 && human.failed_permille() > 50);
+    let (automatic, manual) = (run(&CRASH), run(&Overload { decider: Decider::Human, ..CRASH }));
+    assert!(automatic.failed_permille() == 0 && manual.failed_permille() > 50);
 }
 
 #[test]
 fn throttled_transfers_make_automation_the_better_choice() {
-    let gentle = Overload { throttle_percent: 10, ..Overload::DEFAULT };
+    let throttled = Overload { throttle_percent: 10, ..Overload::DEFAULT };
     check(
-        gentle,
+        throttled,
         expect![[r#"
             2:00 the keys of server A become popular
             2:33 server A does not answer in time (it is slow, not dead): the cluster declares it dead
@@ -77,8 +77,8 @@ fn throttled_transfers_make_automation_the_better_choice() {
             24:17 every shard has its copy again, and the shards are spread evenly
         "#]],
     );
-    assert_eq!(run(&gentle).n_failed, 0);
-    assert!(run(&Overload { decider: Decider::Human, ..gentle }).n_failed > 0);
+    assert_eq!(run(&throttled).n_failed, 0);
+    assert!(run(&Overload { decider: Decider::Human, ..throttled }).n_failed > 0);
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn long_detector_timeout_prevents_the_cascade() {
 
 #[test]
 fn operator_can_add_a_node_or_shed_load() {
-    let soon = Overload { after_min: 2, ..HUMAN };
+    let soon = Overload { after_min: 2, ..MANUAL };
     check(
         Overload { order: OperatorAction::AddNode, ..soon },
         expect![[r#"
@@ -111,9 +111,9 @@ fn operator_can_add_a_node_or_shed_load() {
 fn alert_time_follows_from_queue_growth() {
     // With arrival rate a and capacity c, the queueing delay grows by (a − c)/c seconds per second.
     for (extra_percent, timeout_s) in [(100, 5), (80, 5), (150, 2), (120, 8)] {
-        let outcome = run(&Overload { extra_percent, timeout_s, ..HUMAN });
-        let more = outcome.moments[INCIDENT_S as usize][0].asked - CAPACITY;
-        let seconds = (u32::from(timeout_s) * CAPACITY).div_ceil(more);
+        let outcome = run(&Overload { extra_percent, timeout_s, ..MANUAL });
+        let excess = outcome.moments[INCIDENT_S as usize][0].asked - CAPACITY;
+        let seconds = (u32::from(timeout_s) * CAPACITY).div_ceil(excess);
         let alert = outcome.events.iter().find(|event| matches!(event.what, EventKind::Suspected { .. }));
         let expected = INCIDENT_S + seconds + u32::from(timeout_s);
         assert!(alert.is_some_and(|alert| alert.at_s.abs_diff(expected) <= 1), "{expected}: {outcome}");

@@ -114,6 +114,7 @@ impl Dynamic {
     }
 
     /// Replaces the set of nodes. Each shard of a departed node moves to the least loaded node.
+    #[doc(alias = "set_nodes")]
     pub fn on_nodes(&mut self, nodes: &[Node]) {
         let (indices, old) = (NodeIndices::new(nodes), std::mem::replace(&mut self.nodes, nodes.to_vec()));
         let new_index: Vec<Option<usize>> =
@@ -134,9 +135,10 @@ impl Dynamic {
 
     /// Moves up to `n_max` shards from the most to the least loaded node while that improves their balance. Returns
     /// whether no further move helps.
+    #[doc(alias = "rebalance")]
     pub fn even_out(&mut self, n_max: u32) -> bool {
         let mut held: Vec<Vec<u16>> = vec![Vec::new(); self.nodes.len()];
-        self.shards.iter().enumerate().for_each(|(shard, held_shard)| held[held_shard.node_index].push(shard as u16));
+        self.shards.iter().enumerate().for_each(|(shard, state)| held[state.node_index].push(shard as u16));
         for _ in 0..n_max {
             let (from, to) = (self.most_loaded(), self.least_loaded());
             let n_keys = |shard: u16| self.shards[usize::from(shard)].n_keys;

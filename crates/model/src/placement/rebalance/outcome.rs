@@ -15,6 +15,7 @@ pub struct RebalanceOutcome {
     /// The data moved by each change.
     pub stages: Vec<Stage>,
     /// A sample of keys, with their owner in each state.
+    #[doc(alias = "tracked")]
     pub followed: Vec<TrackedKey>,
 }
 
@@ -37,6 +38,7 @@ pub struct State {
 }
 
 /// Load balance, measured against each node's fair share, which is proportional to its weight.
+#[doc(alias = "balance")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Evenness {
@@ -68,6 +70,7 @@ pub struct Stage {
     /// Total number of node pairs between which keys move.
     pub n_flows: u32,
     /// Migration source: the node that serves keys while they move.
+    #[doc(alias = "migration_source")]
     pub meanwhile: MigrationSource,
     /// Time until the busiest inbound or outbound link finishes, at the setup's bandwidth.
     pub duration: Tick,
@@ -130,6 +133,7 @@ pub const FLOWS_MAX: usize = 24;
 /// Maximum number of arcs in a [`State`], and of handovers in a [`Stage`].
 pub const ARCS_MAX: usize = 720;
 /// Number of keys, from the first, that each get a [`TrackedKey`].
+#[doc(alias = "tracked_max")]
 pub const FOLLOWED_MAX: u32 = 200;
 
 impl Evenness {
@@ -141,10 +145,10 @@ impl Evenness {
             return Evenness { cv_ppm: 0, max_permille: 1_000, min_permille: 1_000 };
         }
         let counts: Vec<u64> = loads.iter().map(|(_, n)| u64::from(*n)).collect();
-        let each: Vec<u16> = loads.iter().map(|(node, _)| node.weight).collect();
+        let node_weights: Vec<u16> = loads.iter().map(|(node, _)| node.weight).collect();
         let relative = loads.iter().map(|(node, n)| u64::from(*n) * weights * 1_000 / (total * u64::from(node.weight)));
         Evenness {
-            cv_ppm: cv_ppm(&counts, &each),
+            cv_ppm: cv_ppm(&counts, &node_weights),
             max_permille: relative.clone().max().unwrap_or_default() as u32,
             min_permille: relative.min().unwrap_or_default() as u32,
         }
@@ -178,15 +182,15 @@ impl RebalanceOutcome {
     /// Returns a short hash of all states and stages.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
-        let mut take = |words: &[u32]| words.iter().for_each(|word| hash.word(u64::from(*word)));
+        let mut hash_words = |words: &[u32]| words.iter().for_each(|word| hash.word(u64::from(*word)));
         for state in &self.states {
-            take(&[state.n_keys, state.n_shards, state.evenness.cv_ppm]);
-            state.nodes.iter().for_each(|(node, n)| take(&[node.id.into(), node.weight.into(), *n]));
+            hash_words(&[state.n_keys, state.n_shards, state.evenness.cv_ppm]);
+            state.nodes.iter().for_each(|(node, n)| hash_words(&[node.id.into(), node.weight.into(), *n]));
         }
         for stage in &self.stages {
-            take(&[stage.n_kept, stage.n_moved, stage.n_moved_min, stage.n_flows]);
-            take(&[stage.duration.0 as u32, (stage.duration.0 >> 32) as u32]);
-            stage.loads.iter().for_each(|load| take(&[load.n_sent, load.n_received]));
+            hash_words(&[stage.n_kept, stage.n_moved, stage.n_moved_min, stage.n_flows]);
+            hash_words(&[stage.duration.0 as u32, (stage.duration.0 >> 32) as u32]);
+            stage.loads.iter().for_each(|load| hash_words(&[load.n_sent, load.n_received]));
         }
         base32_id(hash.finalize())
     }

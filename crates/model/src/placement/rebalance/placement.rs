@@ -50,6 +50,7 @@ impl Placement {
     ///
     /// # Panics
     /// Panics if `nodes` is empty.
+    #[doc(alias = "set_nodes")]
     pub fn on_nodes(&mut self, scheme: Scheme, nodes: &[Node], seed: u64) {
         match (self, scheme) {
             (Placement::Fixed { owners }, _) => assign_shards(owners, nodes),
@@ -144,8 +145,8 @@ fn assign_shards(owners: &mut [u16], nodes: &[Node]) {
 /// theirs most.
 fn quotas(n_shards: u32, nodes: &[Node], n_held: &[u32]) -> Vec<u32> {
     let total: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
-    let part = |node: &Node| (u64::from(n_shards) * u64::from(node.weight) / total) as u32;
-    let mut quotas: Vec<u32> = nodes.iter().map(part).collect();
+    let fair_share = |node: &Node| (u64::from(n_shards) * u64::from(node.weight) / total) as u32;
+    let mut quotas: Vec<u32> = nodes.iter().map(fair_share).collect();
     let n_left = n_shards - quotas.iter().sum::<u32>();
     let mut has_extra = vec![false; nodes.len()];
     for _ in 0..n_left {

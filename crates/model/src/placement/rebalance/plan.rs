@@ -106,21 +106,21 @@ enum Phase {
     /// Applies the epoch's membership change.
     Nodes,
     /// Resets the counters.
-    Count,
+    ResetCounters,
     /// Inserts or deletes keys in dynamic shards.
     Fill,
     /// Merges dynamic shards after keys were deleted.
     Merge,
     /// Rebalances dynamic shards.
-    Even,
+    Rebalance,
     /// Finds each key's owner and compares it with the previous one.
     Place,
     /// Records the state and stage.
-    Sum,
+    Record,
     /// Computes the ring's arcs.
-    Draw,
+    Arcs,
     /// Computes the ring's handovers.
-    Compare,
+    Handovers,
 }
 
 impl Default for Setup {
@@ -189,13 +189,13 @@ impl Setup {
 
 /// Returns the nodes after these changes. Removing an absent node has no effect.
 pub fn nodes_after(nodes: &[Node], changes: &[Change]) -> Vec<Node> {
-    let (mut nodes, mut next_id) = (nodes.to_vec(), first_free(nodes));
+    let (mut nodes, mut next_id) = (nodes.to_vec(), next_node_id(nodes));
     changes.iter().for_each(|change| join_or_leave(&mut nodes, *change, &mut next_id));
     nodes
 }
 
 /// Returns the id of the next node to join.
-fn first_free(nodes: &[Node]) -> u32 {
+fn next_node_id(nodes: &[Node]) -> u32 {
     nodes.iter().map(|node| u32::from(node.id) + 1).max().unwrap_or_default()
 }
 
@@ -220,7 +220,7 @@ fn epochs(setup: &Setup) -> Result<Vec<Epoch>, PlanError> {
         return Err(PlanError { at: None, kind: PlanErrorKind::Changes });
     }
     let mut epochs = vec![first];
-    let mut next_id = first_free(&setup.nodes);
+    let mut next_id = next_node_id(&setup.nodes);
     for (at, change) in setup.changes.iter().enumerate() {
         let epoch = epochs[at].after(*change, setup.scheme, &mut next_id).map_err(error_at(Some(at)))?;
         epoch.check(setup.scheme).map_err(error_at(Some(at)))?;
@@ -340,35 +340,35 @@ impl Plan {
 
     /// Starts the next phase, running it at once if it has no per-key work. Returns whether the plan is complete.
     fn next_phase(&mut self) -> bool {
-        if self.phase == Phase::Even && !self.rebalance_slice() {
+        if self.phase == Phase::Rebalance && !self.rebalance_slice() {
             return false;
         }
         self.phase = match self.phase {
             Phase::Hash => Phase::Nodes,
-            Phase::Compare if self.epoch + 1 == self.epochs.len() => return true,
-            Phase::Compare => {
+            Phase::Handovers if self.epoch + 1 == self.epochs.len() => return true,
+            Phase::Handovers => {
                 self.epoch += 1;
                 Phase::Nodes
             }
-            Phase::Nodes => Phase::Count,
-            Phase::Count => Phase::Fill,
+            Phase::Nodes => Phase::ResetCounters,
+            Phase::ResetCounters => Phase::Fill,
             Phase::Fill => Phase::Merge,
-            Phase::Merge => Phase::Even,
-            Phase::Even => Phase::Place,
-            Phase::Place => Phase::Sum,
-            Phase::Sum => Phase::Draw,
-            Phase::Draw => Phase::Compare,
+            Phase::Merge => Phase::Rebalance,
+            Phase::Rebalance => Phase::Place,
+            Phase::Place => Phase::Record,
+            Phase::Record => Phase::Arcs,
+            Phase::Arcs => Phase::Handovers,
         };
         match self.phase {
-            Phase::Hash | Phase::Even => {}
+            Phase::Hash | Phase::Rebalance => {}
             Phase::Nodes => self.change_nodes(),
-            Phase::Count => self.begin_count(),
+            Phase::ResetCounters => self.reset_counters(),
             Phase::Fill => self.keys = self.key_delta().0,
             Phase::Merge => self.merge(),
             Phase::Place => self.keys = 0..self.epochs[self.epoch].n_keys,
-            Phase::Sum => self.record_epoch(),
-            Phase::Draw => self.draw(),
-            Phase::Compare => self.compare(),
+            Phase::Record => self.record_epoch(),
+            Phase::Arcs => self.compute_arcs(),
+            Phase::Handovers => self.compute_handovers(),
         }
         false
     }
@@ -386,7 +386,7 @@ impl Plan {
         self.owners.truncate(after.n_keys as usize);
     }
 
-    fn begin_count(&mut self) {
+    fn reset_counters(&mut self) {
         let before: &[Node] = self.epoch.checked_sub(1).map_or(&[], |before| &self.epochs[before].nodes);
         let failed = if let Some(Change::Fail(node)) = self.change() { Some(node) } else { None };
         self.tally = Tally::new(before, &self.epochs[self.epoch].nodes, failed);
@@ -431,7 +431,7 @@ impl Plan {
     }
 
     /// Computes the arcs of the current ring.
-    fn draw(&mut self) {
+    fn compute_arcs(&mut self) {
         self.ring_before = self.ring.take();
         self.ring = self.placement.as_ring().map(Cow::into_owned);
         if let Some((state, ring)) = self.outcome.states.last_mut().zip(self.ring.as_ref()) {
@@ -440,7 +440,7 @@ impl Plan {
     }
 
     /// Computes the arcs that changed owner.
-    fn compare(&mut self) {
+    fn compute_handovers(&mut self) {
         let both = self.ring_before.take().zip(self.ring.as_ref());
         if let Some((stage, (before, after))) = self.outcome.stages.last_mut().zip(both) {
             stage.handovers = before.handovers(after, ARCS_MAX);

@@ -66,7 +66,7 @@ impl Tally {
         self.n_kept[from] += 1;
         self.n_after[to] += 1;
         if from != to {
-            let sender = if self.failed == Some(from) { self.holder_of_copy(hash, to) } else { from };
+            let sender = if self.failed == Some(from) { self.replica_sender(hash, to) } else { from };
             self.n_sent[sender] += 1;
             self.n_received[to] += 1;
             self.flows[sender * self.nodes.len() + to] += 1;
@@ -115,7 +115,7 @@ impl Tally {
 
     /// Chooses the sender of a failed node's key: uniformly among the nodes other than the receiver, or the backup if
     /// there are none.
-    fn holder_of_copy(&self, hash: u64, to: usize) -> usize {
+    fn replica_sender(&self, hash: u64, to: usize) -> usize {
         let n_others = self.after.len() as u64 - 1;
         if n_others == 0 {
             return self.nodes.len();

@@ -64,12 +64,12 @@ fn misrouting_costs_one_hop_two_hops_or_the_request() {
 
 #[test]
 fn redirects_correct_a_table_but_forwarding_does_not() {
-    let wrong = |on_wrong_node| {
+    let n_misrouted = |on_wrong_node| {
         run(&Routing { route: Route::Tier, on_wrong_node, requests_per_s: 500, ..Routing::DEFAULT }).total.n_wrong
     };
-    assert!(wrong(OnWrongNode::Redirect) * 10 < wrong(OnWrongNode::Forward));
+    assert!(n_misrouted(OnWrongNode::Redirect) * 10 < n_misrouted(OnWrongNode::Forward));
     assert!(
-        wrong(OnWrongNode::Error) * 10 < wrong(OnWrongNode::Forward),
+        n_misrouted(OnWrongNode::Error) * 10 < n_misrouted(OnWrongNode::Forward),
         "reloading after an error also corrects the table"
     );
 }
@@ -77,15 +77,15 @@ fn redirects_correct_a_table_but_forwarding_does_not() {
 #[test]
 fn notified_tables_are_almost_never_stale() {
     let notified = run(&Routing { refresh_s: 0, ..Routing::DEFAULT });
-    let reads = run(&Routing { refresh_s: 30, ..Routing::DEFAULT });
-    assert!(notified.total.n_wrong * 50 < reads.total.n_wrong, "{:?} {:?}", notified.total, reads.total);
-    assert_eq!(notified.n_table_reads, 60 * 50, "each of fifty clients hears of each of sixty moves");
+    let polled = run(&Routing { refresh_s: 30, ..Routing::DEFAULT });
+    assert!(notified.total.n_wrong * 50 < polled.total.n_wrong, "{:?} {:?}", notified.total, polled.total);
+    assert_eq!(notified.n_table_reads, 60 * 50, "each of fifty clients is notified of each of sixty moves");
 }
 
 #[test]
 fn fewer_tables_cause_fewer_reads() {
     let run = |route| run(&Routing { route, ..Routing::DEFAULT }).n_table_reads;
-    assert_eq!([Route::Tier, Route::AnyNode, Route::Client].map(run), [10, 50, 250], "five a table");
+    assert_eq!([Route::Tier, Route::AnyNode, Route::Client].map(run), [10, 50, 250], "five reads per table");
 }
 
 fn any_settings() -> impl Strategy<Value = Routing> {

@@ -72,8 +72,8 @@ impl Leaderless {
             out.send(peer, Message::Fetch { task: op, key });
         }
         if self.is_preferred(replica.id) {
-            let own = replica.versions(key);
-            self.on_fetched(replica, op, replica.id, &own, out);
+            let local = replica.versions(key);
+            self.on_fetched(replica, op, replica.id, &local, out);
         }
     }
 
@@ -174,11 +174,11 @@ impl Leaderless {
         let version = Version { value, op, dot, past: task.context, stamp, tally: None };
         task.context.insert(dot);
         task.phase = Phase::Storing;
-        let held = replica.versions(key);
+        let previous = replica.versions(key);
         replica.absorb(key, &[version], self.conflicts, out);
         // Replicate the whole set, including siblings.
         let versions = replica.versions(key);
-        let replaced = || held.iter().filter(|old| !versions.contains(old)).map(|old| old.op).collect();
+        let replaced = || previous.iter().filter(|old| !versions.contains(old)).map(|old| old.op).collect();
         replica.origins.push(Origin::new(op, built_on.unwrap_or_else(replaced)));
         if versions.len() > 1 {
             out.note(Note::KeepsSiblings { key, values: versions.clone() });
@@ -285,8 +285,8 @@ impl Leaderless {
                 out.send(spare, Message::Fetch { task: op, key });
             }
             if !self.is_preferred(me) {
-                let own = self.hinted(replica, key);
-                self.on_fetched(replica, op, me, &own, out);
+                let local = self.hinted(replica, key);
+                self.on_fetched(replica, op, me, &local, out);
             }
             return;
         }
@@ -323,13 +323,13 @@ impl Leaderless {
 impl PendingOp {
     /// Returns the value that this operation writes, if it is a write and has reached the store phase.
     fn written(&self) -> Option<Value> {
-        let own = self.stored.iter().find(|version| version.op == self.request.op);
-        let lost = || match &self.request.action {
+        let stored = self.stored.iter().find(|version| version.op == self.request.op);
+        let superseded = || match &self.request.action {
             // The coordinator already stored a version with a later timestamp.
             Command::Write(value) if self.phase != Phase::Fetching => Some(value.clone()),
             _ => None,
         };
-        own.map(|version| version.value.clone()).or_else(lost)
+        stored.map(|version| version.value.clone()).or_else(superseded)
     }
 }
 

@@ -42,6 +42,7 @@ pub enum Message {
         key: ShortStr,
         versions: Versions,
     },
+    /// Acknowledges a hinted write.
     Kept {
         task: OpId,
         owner: u8,
@@ -112,10 +113,14 @@ pub enum Note {
         values: Versions,
         w: u8,
     },
+    /// The coordinator stores a hint for `owner` itself.
+    #[doc(alias = "StoresHint")]
     StandsIn {
         owner: u8,
         key: ShortStr,
     },
+    /// The coordinator asks the fallback replica `by` to store a hint for `owner`.
+    #[doc(alias = "UsesFallback")]
     AsksStandIn {
         owner: u8,
         by: u8,

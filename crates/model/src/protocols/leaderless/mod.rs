@@ -95,6 +95,7 @@ pub enum Timer {
     /// The coordinator's quorum timeout.
     GiveUp(OpId),
     /// Sloppy quorum: time to contact fallback replicas.
+    #[doc(alias = "SloppyQuorum")]
     StandIns(OpId),
     /// Time to attempt hinted handoff.
     HandOff,

@@ -125,9 +125,9 @@ impl Membership {
         };
         let receivers = sample(out.peers().filter(is_target).collect(), swim.n_told.into(), out);
         for peer in receivers {
-            let news = self.piggyback(replica);
-            if !news.is_empty() {
-                out.send(peer, Message::Gossip(news));
+            let updates = self.piggyback(replica);
+            if !updates.is_empty() {
+                out.send(peer, Message::Gossip(updates));
             }
         }
     }
@@ -136,23 +136,23 @@ impl Membership {
     /// so that it can refute it. In memberlist it would learn that from full state synchronisation.
     pub(super) fn piggyback_for(&self, replica: &mut Replica, to: u8) -> Rc<[MembershipUpdate]> {
         let Member { state, incarnation, .. } = replica.members[usize::from(to)];
-        let news = self.piggyback(replica);
+        let updates = self.piggyback(replica);
         if state == State::Alive {
-            return news;
+            return updates;
         }
-        let own = MembershipUpdate { about: to, state, incarnation, from: replica.id };
-        news.iter().copied().chain([own]).collect()
+        let status = MembershipUpdate { about: to, state, incarnation, from: replica.id };
+        updates.iter().copied().chain([status]).collect()
     }
 
     /// Returns the updates to piggyback on the next message, and drops those that reach the retransmit limit.
     pub(super) fn piggyback(&self, replica: &mut Replica) -> Rc<[MembershipUpdate]> {
-        let news = replica.broadcasts.iter().map(|broadcast| broadcast.update).collect();
+        let updates = replica.broadcasts.iter().map(|broadcast| broadcast.update).collect();
         let n_transmits_max = RETRANSMIT_MULT * if self.n < 10 { 1 } else { 2 };
         replica.broadcasts.retain_mut(|broadcast| {
             broadcast.n_transmits += 1;
             broadcast.n_transmits < n_transmits_max
         });
-        news
+        updates
     }
 }
 

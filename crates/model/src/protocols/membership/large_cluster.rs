@@ -103,8 +103,8 @@ impl Job for CrashTrials {
             if self.runs.len() as u32 == self.n_runs() {
                 break;
             }
-            let play = |is_synchronised| CrashRun::new(self, self.runs.len() as u64, is_synchronised).run();
-            let ([suspected, declared, known], [.., known_synchronised]) = (play(false), play(true));
+            let run_trial = |is_synchronised| CrashRun::new(self, self.runs.len() as u64, is_synchronised).run();
+            let ([suspected, declared, known], [.., known_synchronised]) = (run_trial(false), run_trial(true));
             self.runs.push([suspected, declared, known, known_synchronised]);
         }
         (self.runs.len() as u32 == self.n_runs()).then(|| std::mem::take(&mut self.runs))

@@ -46,8 +46,10 @@ pub struct MembershipUpdate {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     /// Indirect probe: the direct probe timed out, so the helpers were asked.
+    #[doc(alias = "IndirectProbe")]
     AsksHelpers { about: u8, helpers: Vec<u8> },
     /// State change in the node's view. `source` is the update's originator, or `None` for the node itself.
+    #[doc(alias = "StateChanged")]
     Believes { about: u8, state: State, source: Option<u8> },
     /// Refutation: the node learnt that it is considered suspect or dead, and announces that it is alive.
     #[doc(alias = "Refutes")]
@@ -77,7 +79,7 @@ impl fmt::Display for Message {
                 f.write_str("News")?;
                 news.iter()
                     .enumerate()
-                    .try_for_each(|(nth, news)| write!(f, "{} {news}", if nth == 0 { "" } else { "," }))
+                    .try_for_each(|(nth, update)| write!(f, "{} {update}", if nth == 0 { "" } else { "," }))
             }
         }
     }

@@ -52,6 +52,7 @@ pub struct Membership {
 pub enum Detector {
     Swim(Swim),
     /// All-to-all heartbeats. A node is declared dead after this much silence.
+    #[doc(alias = "Timeout")]
     TimeOut(Tick),
     /// All-to-all heartbeats. A node is declared dead when φ reaches this threshold.
     Accrual {
@@ -138,6 +139,7 @@ pub enum Timer {
     Gossip,
     /// Suspicion or heartbeat timeout for the node `about`. It is ignored if `alarm` is no longer that member's timer
     /// epoch.
+    #[doc(alias = "SuspicionTimeout")]
     Verdict { about: u8, alarm: u32 },
     /// Time to send heartbeats.
     #[doc(alias = "Heartbeat")]
@@ -220,7 +222,7 @@ impl Protocol for Membership {
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         let Detector::Swim(swim) = &self.detector else { return self.on_heartbeat(replica, from, out) };
-        message.updates().iter().for_each(|news| self.apply_update(replica, swim, *news, out));
+        message.updates().iter().for_each(|update| self.apply_update(replica, swim, *update, out));
         match message {
             Message::Ping { number, .. } => {
                 let news = self.piggyback_for(replica, from);

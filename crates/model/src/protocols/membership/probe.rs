@@ -78,8 +78,8 @@ impl Membership {
 
     /// Requests indirect probes from a few helpers, in case a message was lost.
     pub(super) fn probe_indirectly(&self, replica: &mut Replica, swim: &Swim, number: u32, out: &mut Outbox<Self>) {
-        let late = replica.probe.filter(|probe| probe.seq == number && !probe.is_answered);
-        let Some(Probe { target: about, .. }) = late else { return };
+        let timed_out = replica.probe.filter(|probe| probe.seq == number && !probe.is_answered);
+        let Some(Probe { target: about, .. }) = timed_out else { return };
         let is_eligible = |peer: &u8| *peer != about && replica.members[usize::from(*peer)].state == State::Alive;
         let helpers = sample(out.peers().filter(is_eligible).collect(), swim.n_helpers.into(), out);
         if helpers.is_empty() {

@@ -50,6 +50,7 @@ pub struct MembershipViews {
     pub n: u8,
     /// All state changes in time order.
     pub changes: Vec<StateChange>,
+    #[doc(alias = "crashes")]
     pub deaths: Vec<CrashDetection>,
     /// The first false positive for each node.
     #[doc(alias = "false_positives")]
@@ -129,8 +130,8 @@ impl ViewTracker {
     fn restart(&mut self, replica: u8, views: &mut MembershipViews) {
         if let Some(is_up) = self.is_up.get_mut(usize::from(replica)) {
             *is_up = true;
-            let own = views.deaths.iter_mut().filter(|crash| crash.replica == replica);
-            own.for_each(|crash| crash.is_over = true);
+            let crashes = views.deaths.iter_mut().filter(|crash| crash.replica == replica);
+            crashes.for_each(|crash| crash.is_over = true);
         }
     }
 
@@ -150,7 +151,7 @@ impl ViewTracker {
             let dead = usize::from(crash.replica);
             let states = || (0..self.n).filter(|it| self.is_up[*it]).map(|it| self.matrix[it * self.n + dead]);
             let (most, least) = (states().max(), states().min());
-            let reach = |when: &mut Option<Tick>, is_reached: bool| *when = when.or(is_reached.then_some(at));
+            let reach = |time: &mut Option<Tick>, is_reached: bool| *time = time.or(is_reached.then_some(at));
             reach(&mut crash.suspected, most > Some(State::Alive));
             reach(&mut crash.declared, most == Some(State::Dead));
             reach(&mut crash.known, least == Some(State::Dead));

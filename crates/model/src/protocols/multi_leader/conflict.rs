@@ -124,8 +124,8 @@ impl MultiLeader {
             versions::absorb(&mut item.versions, std::slice::from_ref(&entry.version), self.conflicts, &mut |_, _| {});
             return;
         }
-        for held in item.versions.iter() {
-            out.note(Note::Compares { key: entry.key, new: entry.version.clone(), held: held.clone() });
+        for stored in item.versions.iter() {
+            out.note(Note::Compares { key: entry.key, new: entry.version.clone(), held: stored.clone() });
         }
         self.absorb(item, &entry.version, out);
     }
@@ -136,8 +136,10 @@ impl MultiLeader {
         let new = std::slice::from_ref(version);
         let is_changed = versions::absorb(&mut item.versions, new, self.conflicts, &mut |_, _| {});
         if self.conflicts == Conflicts::LastWriteWins {
-            let held = before.first().filter(|held| held.dot != version.dot);
-            let Some((kept, lost)) = held.map(|held| if is_changed { (version, held) } else { (held, version) }) else {
+            let stored = before.first().filter(|stored| stored.dot != version.dot);
+            let Some((kept, lost)) =
+                stored.map(|stored| if is_changed { (version, stored) } else { (stored, version) })
+            else {
                 return;
             };
             if !kept.replaces(lost) {
@@ -156,7 +158,7 @@ impl MultiLeader {
         if self.conflicts != Conflicts::Merge || versions.len() < 2 {
             return None;
         }
-        let sum = || merged_counter(versions).map(|tally| Value::Number(tally.value()));
+        let sum = || merged_counter(versions).map(|counter| Value::Number(counter.value()));
         sum().or_else(|| union(versions))
     }
 }

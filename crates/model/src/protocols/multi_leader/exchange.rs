@@ -142,8 +142,8 @@ impl Replica {
 }
 
 impl Outbound {
-    pub(super) fn new(new: u8) -> Outbound {
-        Outbound { to: new, n_acked: 0, unacked: Vec::new(), n_overdue: 0 }
+    pub(super) fn new(to: u8) -> Outbound {
+        Outbound { to, n_acked: 0, unacked: Vec::new(), n_overdue: 0 }
     }
 }
 

@@ -17,6 +17,7 @@ pub struct Loss {
     pub at: Tick,
     pub lost: OpId,
     /// The write that won.
+    #[doc(alias = "winner")]
     pub kept: OpId,
 }
 

@@ -28,6 +28,7 @@ pub enum HopKind {
     /// From the leader that accepted the write to another leader.
     Leader,
     /// Forwarded by an intermediate leader.
+    #[doc(alias = "Forwarded")]
     Onwards,
 }
 
@@ -35,6 +36,7 @@ pub enum HopKind {
 #[derive(Clone, Debug)]
 pub enum Note {
     /// The leader accepted a local write, with this version metadata.
+    #[doc(alias = "Accepts")]
     Takes {
         key: ShortStr,
         version: Version,
@@ -90,8 +92,8 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Takes { key, version, conflicts } => {
-                let how = if *conflicts == Conflicts::LastWriteWins { "stamped" } else { "as" };
-                write!(f, "takes {key}={} {how} {}", version.value, version.metadata(*conflicts))
+                let verb = if *conflicts == Conflicts::LastWriteWins { "stamped" } else { "as" };
+                write!(f, "takes {key}={} {verb} {}", version.value, version.metadata(*conflicts))
             }
             Note::Waits { key, value, from } => {
                 write!(f, "keeps {key}={value} until it has what r{from} sent before")

@@ -15,6 +15,7 @@ pub struct Entry {
     pub op: OpId,
     pub client: u8,
     /// The leader that accepted the request, and that responds to the client.
+    #[doc(alias = "accepted_by")]
     pub taken_by: u8,
     pub key: ShortStr,
     pub is_read: bool,

@@ -39,6 +39,7 @@ pub enum Message {
 pub enum AppendResult {
     Stored,
     /// Heartbeat acknowledged: there were no entries.
+    #[doc(alias = "Heartbeat")]
     Heard,
     /// Rejected: the term is stale, or the consistency check failed.
     Refused,
@@ -48,10 +49,12 @@ pub enum AppendResult {
 #[derive(Clone, Debug)]
 pub enum Note {
     /// The server started a PreVote round.
+    #[doc(alias = "PreVote")]
     Wonders {
         term: u16,
     },
     /// The server became a candidate.
+    #[doc(alias = "BecomesCandidate")]
     Stands {
         term: u16,
     },
@@ -64,6 +67,7 @@ pub enum Note {
         why: VoteRejection,
     },
     /// The leader appended an entry.
+    #[doc(alias = "Appends")]
     Takes {
         entry: Entry,
         index: u32,

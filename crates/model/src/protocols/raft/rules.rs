@@ -7,14 +7,18 @@ pub use crate::deprecated::in_protocols_raft_rules::*;
 pub enum SafetyRule {
     /// Election restriction: a server votes only for a candidate whose log is at least as up to date as its own
     /// (§5.4.1).
+    #[doc(alias = "ElectionRestriction")]
     NewestLog,
     /// A client gets a response only after its entry is committed (§5.3).
     CommitFirst,
     /// The log is persistent (Figure 2).
+    #[doc(alias = "PersistLog")]
     KeepLog,
     /// The current term and the vote are persistent (Figure 2).
+    #[doc(alias = "PersistVote")]
     KeepVote,
     /// Consistency check: a follower appends only after an entry that matches the leader's (§5.3).
+    #[doc(alias = "LogMatching")]
     Matching,
     /// Elections and commits require a majority (§5.2).
     Majority,

@@ -131,9 +131,9 @@ mod tests {
     fn read_after_crash(pause: Tick) -> String {
         let (steps, _) = parse_steps("0 write c0 r0 x=1;7 crash r0;60 read c1 r1 x");
         let setup = Setup { n_clients: 2, steps, ..Setup::default() };
-        let done = run(&Batched { inner: SingleLeader::new(3), pause }, &setup);
-        assert!(done.trace.operations[0].outcome.is_done());
-        done.trace.operations[1].outcome.to_string()
+        let result = run(&Batched { inner: SingleLeader::new(3), pause }, &setup);
+        assert!(result.trace.operations[0].outcome.is_done());
+        result.trace.operations[1].outcome.to_string()
     }
 
     #[test]

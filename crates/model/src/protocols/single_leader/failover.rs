@@ -169,7 +169,7 @@ impl SingleLeader {
             return out.note(Note::HearsLeader { leader, from });
         }
         // Of two concurrent elections, the one run by the lower id continues.
-        if majority && replica.election.is_some_and(|own| own.term >= number && replica.id < from) {
+        if majority && replica.election.is_some_and(|election| election.term >= number && replica.id < from) {
             return;
         }
         replica.promised = promised.max(number);
@@ -179,7 +179,8 @@ impl SingleLeader {
             out.note(Note::StepsDown { number, leader: None });
             self.step_down(replica, out);
         }
-        let continues = |own: &Election| own.term > number || !majority && (!fencing || own.term == number);
+        let continues =
+            |election: &Election| election.term > number || !majority && (!fencing || election.term == number);
         replica.election = replica.election.filter(continues);
         let (last, len) = (replica.log.last_term(), replica.log.len());
         out.send(from, Message::Position { number, last, len });
@@ -362,7 +363,7 @@ impl SingleLeader {
             out.note(Note::StepsDown { number: term.number, leader: None });
             self.step_down(replica, out);
         }
-        if replica.election.is_some_and(|own| own.term < term.number) {
+        if replica.election.is_some_and(|election| election.term < term.number) {
             self.back_off(replica, out);
         }
     }

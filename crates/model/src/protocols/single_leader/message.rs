@@ -40,6 +40,7 @@ pub enum Message {
         number: u32,
     },
     /// Election request: asks for the receiver's log position, for the term with this number.
+    #[doc(alias = "RequestPosition")]
     Canvass {
         number: u16,
     },
@@ -73,6 +74,7 @@ pub enum Note {
         entry: Entry,
         index: u32,
     },
+    /// Enough followers have acknowledged a write.
     IsHeld {
         key: ShortStr,
         value: Option<Value>,
@@ -106,6 +108,7 @@ pub enum Note {
     Suspects {
         leader: u8,
     },
+    /// The replica started an election by asking all others for their log positions.
     AsksAll,
     NoMajority {
         n_answers: u8,
@@ -131,6 +134,7 @@ pub enum Note {
     Follows {
         term: Term,
     },
+    /// Split brain: the replica stays leader although it has heard from another leader.
     GoesOn {
         leader: u8,
     },
@@ -213,8 +217,8 @@ impl fmt::Display for Note {
             }
             Note::Writes { entry, index } => write!(f, "writes {entry} as entry {index}"),
             Note::IsHeld { key, value, n_followers } => {
-                let who = if *n_followers == 1 { "follower holds" } else { "followers hold" };
-                write!(f, "hears that {n_followers} {who} {}", KeyValue(*key, value.as_ref()))
+                let subject = if *n_followers == 1 { "follower holds" } else { "followers hold" };
+                write!(f, "hears that {n_followers} {subject} {}", KeyValue(*key, value.as_ref()))
             }
             Note::Applies { entry, is_early: false, .. } => write!(f, "applies {entry}"),
             Note::Applies { entry, index, .. } => write!(f, "applies {entry}, entry {index}, before an earlier one"),

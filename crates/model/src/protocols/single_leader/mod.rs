@@ -116,8 +116,10 @@ pub enum Timer {
     /// Time to ping the leader.
     Ping,
     /// Timeout of the ping with this sequence number.
+    #[doc(alias = "PingTimeout")]
     Unanswered(u32),
     /// Time to count the replies to the election for this term.
+    #[doc(alias = "ElectionTimeout")]
     Count(u16),
     /// The backoff after a failed election has elapsed. Holds the number of pings sent before it.
     TryAgain(u32),

@@ -46,12 +46,12 @@ impl SingleLeader {
     }
 
     fn is_for_leader(&self, request: &Request) -> bool {
-        let is_read_there = match self.reads {
+        let reads_from_leader = match self.reads {
             Reads::Any | Reads::WaitForVersion => false,
             Reads::Leader => true,
             Reads::OwnFromLeader => request.has_written,
         };
-        is_read_there || request.action.is_write()
+        reads_from_leader || request.action.is_write()
     }
 
     /// Serves a read from the applied state, or queues it until the client's session guarantee can be met.

@@ -50,7 +50,7 @@ pub fn ReplicationLogLab() -> Html {
     };
     let page = PageSlots {
         class: "replication-log",
-        aria_labels: [strings::STAGE, strings::SETTINGS],
+        aria_labels: [strings::VISUALISATION, strings::SETTINGS],
         story: story.view(&session, None, layout.open_tab_callback(PREDICTIONS_TAB)),
         fingerprint: Some(&|| run::fingerprint(&outcome)),
         stage,
@@ -70,7 +70,7 @@ fn text_view(outcome: &ReplayOutcome) -> Html {
                 { log(outcome) }
                 <div class="tables">
                     { replica_table(strings::LEADER, 0, &outcome.leader, outcome) }
-                    { for (1..).zip(&outcome.followers).map(|(n, own)| replica_table(&strings::follower(n), n, own, outcome)) }
+                    { for (1..).zip(&outcome.followers).map(|(n, data)| replica_table(&strings::follower(n), n, data, outcome)) }
                 </div>
             </div>
         </section>
@@ -79,7 +79,7 @@ fn text_view(outcome: &ReplayOutcome) -> Html {
 
 fn settings(session: &Session<LogConfig>) -> Html {
     let on_input = on_statements(session);
-    let read: Validator =
+    let validate: Validator =
         Rc::new(|text| text.parse().map(|script| format_script(&script)).map_err(error_sentence::<BadLine>));
     html! {
         <div>
@@ -89,7 +89,7 @@ fn settings(session: &Session<LogConfig>) -> Html {
                 { field(session, "followers") }
             </div>
             <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
-                value={format_script(&session.config.statements)} validate={read} {on_input} is_multiline=true chars_max=2000 />
+                value={format_script(&session.config.statements)} {validate} {on_input} is_multiline=true chars_max=2000 />
             { field(session, "seed") }
         </div>
     }

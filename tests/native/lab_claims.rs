@@ -3,7 +3,8 @@
 //! A browser test should check that a control reaches the model and that the result reaches the page. What the model
 //! computes for further inputs belongs here. `faultline report <LAB> <QUERY>` prints the report of a new row.
 
-use faultline::{labs, link};
+use faultline::labs;
+use faultline::platform::query::encode_query;
 
 use crate::reports;
 
@@ -66,9 +67,9 @@ const CLAIMS: &[Claim] = &[
 #[test]
 fn reports_support_every_claim() {
     for Claim { statement, lab, query, lines } in CLAIMS {
-        let exhibit = labs::exhibit(lab).unwrap_or_else(|| panic!("unknown lab `{lab}`"));
-        let report = reports::report(exhibit, &link::from_readable(query));
-        assert!(report.notes.is_empty(), "{statement}: the {lab} lab rejects part of `{query}`");
+        let descriptor = labs::descriptor(lab).unwrap_or_else(|| panic!("unknown lab `{lab}`"));
+        let report = reports::report(descriptor, &encode_query(query));
+        assert!(report.warnings.is_empty(), "{statement}: the {lab} lab rejects part of `{query}`");
         for line in *lines {
             assert!(report.text.contains(line), "{statement}: `{line}` is missing from the report:\n{}", report.text);
         }

@@ -64,7 +64,7 @@ async function fetchesLivingAhead(page) {
   // Requests are told in their order.
   await page.evaluate(() => (new Image().src = "../../icons/icon-touch-180.png?last"));
   await expect.poll(() => asked).toContain("icon-touch-180.png?last");
-  return asked.includes("quorum_living.bin");
+  return asked.includes("quorum_live.bin");
 }
 
 test("whoever saves data gets no living picture before asking for it", async ({ page }) => {
@@ -96,7 +96,7 @@ test("a part of the program that does not come is missed in words, and fetched w
 }) => {
   complaints.allow(/ERR_FAILED|\.bin|Failed to fetch/);
   // What the lab needs and its lesson does not.
-  const lesson = ["opening", "reading", "once_picture"].flatMap(filesOf);
+  const lesson = ["opening", "reading", "once_static"].flatMap(filesOf);
   const own = filesOf("once").filter((file) => !lesson.includes(file));
   expect(own).not.toEqual([]);
   const isOwn = (url) => own.some((file) => url.pathname.endsWith(`/${file}`));

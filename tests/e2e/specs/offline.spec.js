@@ -34,7 +34,7 @@ const TAKE_OVER_MS = 3_000;
 const LAB = "labs/quorum/?r=1&do=0+write+c0+x%3D1%3B3+read+c1+x";
 
 /** What comes after a story waits for the second visit. */
-const LATER = /later_\d+\.bin|_living\.bin|__wasm_split/;
+const LATER = /later_\d+\.bin|_live\.bin|__wasm_split/;
 
 async function visit(page, address) {
   await page.goto(address);

@@ -1,6 +1,6 @@
 //! Evaluation of the Raft lab's challenge conditions.
 
-use faultline_model::protocols::raft::{SafetyRule, SafetyRules};
+use faultline_model::protocols::raft::SafetyRules;
 
 use super::run::ElectionStats;
 use super::settings::RaftConfig;
@@ -42,7 +42,27 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
 
 /// Evaluates the condition that exactly this safety rule is disabled.
 fn only_rule_disabled(key: &str, config: &RaftConfig) -> Option<Condition> {
-    // The safety rules come first in the settings, in the same order.
-    let (row, rule) = RaftConfig::SETTINGS.iter().zip(SafetyRule::ALL).find(|(row, _)| row.key == key)?;
-    Some(Condition { text: strings::goal_missing(row.label), is_met: config.rules == SafetyRules::without(rule) })
+    let row = RaftConfig::SETTINGS.iter().find(|row| row.key == key)?;
+    let expected = RaftConfig::from_query(&format!("{key}=off")).0.rules;
+    let is_rule = expected != SafetyRules::ALL;
+    is_rule.then(|| Condition { text: strings::goal_missing(row.label), is_met: config.rules == expected })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn missing_is_met_only_if_exactly_that_rule_is_disabled() {
+        let is_met = |key, query: &str| only_rule_disabled(key, &RaftConfig::from_query(query).0).map(|it| it.is_met);
+        let keys = ["newest", "first", "log", "vote", "match", "majority", "own"];
+        for key in keys {
+            for disabled in keys {
+                assert_eq!(is_met(key, &format!("{disabled}=off")), Some(key == disabled), "{key}, {disabled}=off");
+            }
+            assert_eq!(is_met(key, ""), Some(false));
+            assert_eq!(is_met(key, "log=off&vote=off"), Some(false));
+        }
+        assert_eq!(["live", "prevote", "no-such-key"].map(|key| is_met(key, "")), [None; 3]);
+    }
 }

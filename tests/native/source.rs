@@ -44,9 +44,16 @@ pub fn referenced_paths(module: &str, code: &str) -> Vec<(usize, String)> {
     let mut paths = Vec::new();
     for at in starts {
         let line = code[..at].matches('\n').count() + 1;
-        paths.extend(expand(&mut &code[at..]).iter().map(|path| (line, resolve(module, path))));
+        let module = inline_module(&code[..at]).map_or(module.to_owned(), |name| format!("{module}::{name}"));
+        paths.extend(expand(&mut &code[at..]).iter().map(|path| (line, resolve(&module, path))));
     }
     paths
+}
+
+/// Returns the name of the top-level `mod name { … }` that is still open at the end of formatted `code`.
+fn inline_module(code: &str) -> Option<&str> {
+    let last_item = code.lines().rfind(|line| !line.is_empty() && !line.starts_with(' '))?;
+    Some(last_item.strip_suffix(" {")?.split_once("mod ")?.1)
 }
 
 /// Consumes one path such as `a::{b, c::d}`, and returns its leaves: `a::b` and `a::c::d`.
@@ -133,4 +140,6 @@ fn paths_are_expanded_and_resolved() {
     let paths: Vec<String> =
         referenced_paths("ui::chart", code).iter().map(|(line, path)| format!("{line} {path}")).collect();
     assert_eq!(paths, ["1 a", "1 a::B", "1 a::d", "1 e", "5 f::g", "5 ui::H"]);
+    let inline = "mod inner {\n    use super::A;\n}\nuse super::B;";
+    assert_eq!(referenced_paths("ui::chart", inline), [(2, "ui::chart::A".to_owned()), (4, "ui::B".to_owned())]);
 }

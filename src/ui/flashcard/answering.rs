@@ -192,7 +192,7 @@ impl CardController {
     fn review(&self, rating: Rating, mode: AnswerMode, misconception: Option<String>) -> Review {
         let now = browser::local_time();
         let (card, rating, utc_offset_min) = (self.card.id.clone(), Some(rating), Some(now.utc_offset_min));
-        Review { card, at: now.at, rating, mode, misconception, utc_offset_min: utc_offset_min }
+        Review { card, at: now.at, rating, mode, misconception, utc_offset_min }
     }
 
     fn intervals(&self) -> [u32; 4] {

@@ -4,9 +4,9 @@
 //! depends only on an 8-bit sum (`counts`). CRC-32 and Reed–Solomon are exact up to their guaranteed number of bits.
 //! Beyond that, random patterns are sampled, with a confidence interval.
 
-pub use crate::deprecated::in_maths_codes::*;
 use crate::error_codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
 use crate::maths::confidence::Share;
+pub use crate::maths::deprecated::in_maths_codes::*;
 use crate::prng::stream;
 use rand_xoshiro::rand_core::Rng;
 

@@ -5,8 +5,8 @@
 //! the processing time is exponential with mean m, it exceeds the visibility timeout v with probability e^(−v/m), and a
 //! second server gets the message. Each formula has a simulation as an independent check.
 
-pub use crate::deprecated::in_maths_delivery::*;
 use crate::maths::confidence::{Mean, Share};
+pub use crate::maths::deprecated::in_maths_delivery::*;
 use crate::maths::service_time::exponential_f64;
 use crate::prng::{stream, uniform_53};
 use crate::tick::Tick;

@@ -12,6 +12,7 @@ pub mod codes;
 pub mod commit;
 pub mod confidence;
 pub mod delivery;
+mod deprecated;
 mod digits;
 pub mod durability;
 pub mod election;
@@ -35,4 +36,4 @@ pub mod throughput;
 pub mod wars;
 pub mod zipf;
 
-pub use crate::deprecated::in_maths::*;
+pub use crate::maths::deprecated::in_maths::*;

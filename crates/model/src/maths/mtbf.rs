@@ -6,7 +6,7 @@
 //! failure.
 
 use super::probability::Probability;
-pub use crate::deprecated::in_maths_mtbf::*;
+pub use crate::maths::deprecated::in_maths_mtbf::*;
 use crate::tick::Tick;
 
 /// Mean time between failures and mean time to repair.

@@ -21,7 +21,7 @@ use super::failure_processes::{Process, Processes};
 use super::probability::Probability;
 use crate::block_diagram::structure::Op;
 use crate::block_diagram::{Diagram, Instance, Structure};
-pub use crate::deprecated::in_maths_outages::*;
+pub use crate::maths::deprecated::in_maths_outages::*;
 use crate::prng::{self, Fnv1a, SimRng};
 use crate::tick::Tick;
 

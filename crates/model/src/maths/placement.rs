@@ -13,9 +13,9 @@
 //! node gives up its own (Karger and others, 1997). For hash mod N the share is exact by the Chinese remainder theorem,
 //! since for lists of a and b slots all remainders modulo lcm(a, b) are equally frequent.
 
-pub use crate::deprecated::in_maths_placement::*;
 use crate::job::Job;
 use crate::maths::confidence::Mean;
+pub use crate::maths::deprecated::in_maths_placement::*;
 use crate::placement::rebalance::{Change, Plan, PlanError, Scheme, Setup, plan};
 use crate::placement::ring::Node;
 use crate::prng::{Fnv1a, base32_id};

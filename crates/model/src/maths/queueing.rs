@@ -19,7 +19,7 @@ use std::fmt;
 
 use super::confidence::Mean;
 use super::service_time::variation;
-pub use crate::deprecated::in_maths_queueing::*;
+pub use crate::maths::deprecated::in_maths_queueing::*;
 use crate::queueing::{BalancingPolicy, Paced, QueueOutcome, ServiceTimeDist, Setup};
 use crate::tick::Tick;
 

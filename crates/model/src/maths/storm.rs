@@ -8,7 +8,7 @@
 //! This is a fluid model of means. Near its thresholds randomness decides the outcome, as the simulation shows.
 
 use super::estimates::{drain_time, in_flight};
-pub use crate::deprecated::in_maths_storm::*;
+pub use crate::maths::deprecated::in_maths_storm::*;
 use crate::retry_storm::{BASE_BACKOFF, BUDGET_WINDOW, Incident, QueueDiscipline, RetryBackoff, Settings};
 use crate::tick::Tick;
 

@@ -1,7 +1,7 @@
 //! Interactive figure in a lesson: a lab's visualisation with playback controls, at most one setting, and a caption.
 //!
 //! Each lab's renderer is a separate chunk, lazy-loaded after the lesson text is displayed. Until then the figure
-//! reuses its prerendered DOM node (see [`save_prerendered_svgs`](browser::save_prerendered_svgs)).
+//! reuses its prerendered DOM node (see `save_prerendered_svgs`).
 
 use faultline_model::tick::{Tick, parse_duration};
 use web_sys::HtmlInputElement;

@@ -263,9 +263,8 @@ thread_local! {
 #[cfg(target_arch = "wasm32")]
 pub fn save_prerendered_svgs() {
     let is_first_run = path_and_query().is_some_and(|(_, query)| query.is_empty());
-    let picture =
-        document().filter(|_| is_first_run).and_then(|it| it.query_selector(PRERENDERED_VIEW_SELECTOR).ok()?);
-    PRERENDERED_VIEW.set(picture.map(Node::from));
+    let view = document().filter(|_| is_first_run).and_then(|it| it.query_selector(PRERENDERED_VIEW_SELECTOR).ok()?);
+    PRERENDERED_VIEW.set(view.map(Node::from));
     let found = document().and_then(|document| document.query_selector_all(".run-figure .squared > svg").ok());
     let frames = found.map(|found| (0..found.length()).map(|nth| found.item(nth)).collect());
     PRERENDERED_FIGURES.set(frames.unwrap_or_default());

@@ -305,7 +305,7 @@ impl Challenge {
         let Some(Counterexample { scenario: Scenario { steps, seed }, trouble: failure, .. }) = found else {
             return Ok(n_runs);
         };
-        let seed_note = if seed > 0 { format!(" (with the luck of seed {seed})") } else { String::new() };
+        let seed_note = if seed > 0 { format!(" (with seed {seed})") } else { String::new() };
         Err(CheckError(format!("{}{seed_note}\n{failure}", write_steps(&steps))))
     }
 }

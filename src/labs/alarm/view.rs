@@ -49,11 +49,11 @@ pub fn AlarmLab() -> Html {
     let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
     let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
-    let picture = prepared.renderer.render(playhead.at, Some(playhead), |layout| curve_editor(&session, layout));
+    let visualisation = prepared.renderer.render(playhead.at, Some(playhead), |layout| curve_editor(&session, layout));
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
     let props = AlarmTabProps { run, page: page.clone() };
     let slots = TimelineSlots {
-        visualisation: picture,
+        visualisation,
         progress_bar: placeholder(),
         is_settled: true,
         guarantees: guarantees.render(&props),

@@ -40,7 +40,7 @@ impl DeckCollection {
     /// loaded.
     ///
     /// # Errors
-    /// Returns a [`CollectionError`] if the header is missing or from a newer version.
+    /// Returns a `CollectionError` if the header is missing or from a newer version.
     pub fn parse(text: &str) -> Result<(DeckCollection, String), CollectionError> {
         let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
         let version = first.strip_prefix(FORMAT).and_then(|rest| rest.strip_prefix(',')?.trim().parse::<u32>().ok());

@@ -38,7 +38,7 @@ impl Edit {
     /// Applies the edit to `deck`.
     ///
     /// # Errors
-    /// See [`EditResult`].
+    /// See `EditResult`.
     pub fn apply(&self, deck: &mut UserDeck) -> EditResult {
         match self {
             Edit::Rewrite(before, texts) => rewrite(deck, before, texts),

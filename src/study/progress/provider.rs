@@ -89,7 +89,7 @@ impl ProgressHandle {
     /// Merges in a backup file. Unreadable lines are quarantined.
     ///
     /// # Errors
-    /// Returns a [`ProgressError`] and changes nothing if the file is not a usable backup.
+    /// Returns a `ProgressError` and changes nothing if the file is not a usable backup.
     pub fn import(&self, text: &str) -> Result<MergeStats, ProgressError> {
         let (imported, corrupt) = Progress::parse(text)?;
         let result = (*self.progress).clone().join(&imported);

@@ -77,7 +77,7 @@ impl Progress {
     /// Each line is self-describing, so a corrupt line affects no other, even if it is the first.
     ///
     /// # Errors
-    /// Returns a [`ProgressError`], in which case none of the text is used.
+    /// Returns a `ProgressError`, in which case none of the text is used.
     pub fn parse(text: &str) -> Result<(Progress, String), ProgressError> {
         if text.len() > TEXT_MAX {
             return Err(ProgressError::TooLong(text.len()));

@@ -23,19 +23,19 @@ pub trait Storage {
     /// Reads the value of a key.
     ///
     /// # Errors
-    /// [`StorageError::Blocked`]
+    /// `StorageError::Blocked`
     fn read(&self, key: &str) -> Result<Option<String>, StorageError>;
 
     /// Writes the value of a key.
     ///
     /// # Errors
-    /// [`StorageError`]
+    /// `StorageError`
     fn write(&self, key: &str, text: &str) -> Result<(), StorageError>;
 
     /// Removes a key.
     ///
     /// # Errors
-    /// [`StorageError::Blocked`]
+    /// `StorageError::Blocked`
     fn remove(&self, key: &str) -> Result<(), StorageError>;
 }
 
@@ -126,7 +126,7 @@ impl StoredDocument {
     /// Reads the document's main, fallback and legacy keys.
     ///
     /// # Errors
-    /// [`StorageError::Blocked`]
+    /// `StorageError::Blocked`
     pub fn read_all(&self, storage: &dyn Storage) -> Result<StoredTexts, StorageError> {
         let mut texts = StoredTexts::new();
         let numbered = (2..=9).map(|n| format!("{}.damaged.{n}", self.key));
@@ -166,7 +166,7 @@ impl StoredDocument {
     /// Quarantines the corrupt data, writes `text` and removes obsolete keys.
     ///
     /// # Errors
-    /// Returns a [`StorageError`]. No stored data is lost in that case.
+    /// Returns a `StorageError`. No stored data is lost in that case.
     pub fn save(&self, storage: &dyn Storage, report: &LoadReport, text: &str) -> Result<(), StorageError> {
         self.quarantine(storage, &report.corrupt)?;
         storage.write(if report.newer_version.is_some() { self.fallback_key } else { self.key }, text)?;

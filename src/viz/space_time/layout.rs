@@ -94,7 +94,7 @@ impl Window {
         Window { from: Tick::ZERO, to: index.end().max(Tick(1)) }
     }
 
-    /// Returns a window around `at` with about [`MESSAGES_EASY`] messages. Short runs are shown whole.
+    /// Returns a window around `at` with about `MESSAGES_EASY` messages. Short runs are shown whole.
     pub fn near(index: &TraceIndex, at: Tick) -> Window {
         let records = index.recording().journeys();
         let n_messages = records.len() as u64;

@@ -96,7 +96,7 @@ impl Protocol for Replication {
         let mut hash = Fnv1a::default();
         hash.word(stored.len() as u64);
         stored.iter().chain(pending.iter().map(|(write, _)| write)).for_each(|write| hash.word(write.0.into()));
-        Some(hash.mixed())
+        Some(hash.finalize())
     }
 
     fn holdings(&self, server: &Server) -> Vec<StoredValue> {

@@ -7,7 +7,7 @@
 //! ```
 //!
 //! The header row is the first that names a question and an answer, with any supported separator. Text without one is
-//! tried as [`gift`], as [`plain_text`] and as a [`headerless`] table. All sheets of a workbook that have a header row
+//! tried as `gift`, as `plain_text` and as a `headerless` table. All sheets of a workbook that have a header row
 //! form one deck.
 
 use super::anki::{self, CellCleaner, FileHeader};
@@ -27,7 +27,7 @@ pub const HEADER_SEARCH_ROWS: usize = 10;
 /// Detects a file's format and parses it. An invalid card is skipped with an error.
 ///
 /// # Errors
-/// Returns [`ImportBlocked::Ambiguous`] if the user has to choose an interpretation.
+/// Returns `ImportBlocked::Ambiguous` if the user has to choose an interpretation.
 pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     if text.len() > BYTES_MAX {
         return Ok(ParsedDeck::too_long(text.len()));

@@ -15,7 +15,7 @@ fn main() {
     model_bench::measure(|| {
         FIXTURE.with(|made| {
             let (ring, keys) = made.get_or_init(|| (model_bench::ring(1), model_bench::users()));
-            black_box(keys.iter().map(|key| u64::from(ring.owner(hash::of(key)))).sum::<u64>());
+            black_box(keys.iter().map(|key| u64::from(ring.owner(hash::hash_key(key)))).sum::<u64>());
             keys.len()
         })
     });

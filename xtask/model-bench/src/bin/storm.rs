@@ -17,7 +17,7 @@ fn main() {
             let outcome = job::run(ServiceJob::new(&Settings { seed, ..settings }));
             outcome.sum(|slot| slot.n_waiting) as f64 / outcome.slots.len() as f64
         });
-        let mean = faultline_model::maths::confidence::Mean::of(waiting).expect("there are several runs");
+        let mean = faultline_model::maths::confidence::Mean::from_samples(waiting).expect("there are several runs");
         println!("seconds {END_S}\nmean {}\nhalf {}", mean.value, mean.half);
     }
     model_bench::measure(|| {

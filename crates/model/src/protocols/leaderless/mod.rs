@@ -10,7 +10,7 @@
 //! replicas this makes the quorum *sloppy*) and anti-entropy (`anti_entropy.rs`).
 //!
 //! Concurrent writes are resolved by last-write-wins, or kept as siblings until a client that has read both writes
-//! again ([`versions`](super::versions)).
+//! again ([`versions`]).
 //!
 //! Not modelled: the hash ring and membership (all keys share one preference list), Merkle trees (digests are compared
 //! key by key), failure detectors (a replica counts as down when it times out) and deletion.

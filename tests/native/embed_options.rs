@@ -1,10 +1,10 @@
-//! Checks each lab's embed options (`lock=` and `hide=`) against the query keys and the elements that it really has.
+//! Checks the names of each lab's embed options (`lock=` and `hide=`).
+//!
+//! `tests/e2e/specs/every-lab.spec.js` checks that each option has an element on the rendered page.
 
 use std::collections::BTreeSet;
 
 use faultline::labs::{DESCRIPTORS, EMBED_OPTIONS, EmbedOption, LabDescriptor};
-
-use crate::project;
 
 /// Query keys that are not settings, and so cannot be locked: the playhead, the fingerprint of imported keys, the
 /// progress and setting changes of live mode, the selected row and the trace fingerprint.
@@ -27,30 +27,6 @@ fn every_setting_can_be_locked() {
         let missing: Vec<_> = known.difference(&lockable).filter(|key| !NOT_LOCKABLE.contains(&key.as_str())).collect();
         assert!(unknown.is_empty() && missing.is_empty(), "{}: {unknown:?}, {missing:?}", descriptor.lab.id);
     }
-}
-
-/// Searches the source, because most panels are rendered only in a browser.
-#[test]
-fn every_hideable_class_belongs_to_an_element() {
-    let files = project::files();
-    for descriptor in DESCRIPTORS {
-        let lab = descriptor.lab.id;
-        let folders = [&format!("src/labs/{lab}/"), "src/lab_kit/", "src/viz/", "src/ui/"];
-        let sources = || files.iter().filter(|file| folders.iter().any(|folder| file.path.starts_with(folder)));
-        for (class, _) in descriptor.hideable {
-            assert!(sources().any(|file| has_element(&file.text, class)), "{lab}: no element has the class `{class}`");
-        }
-    }
-}
-
-/// Returns whether `class` appears in a string that follows `class=` or `panel(` in `source`.
-fn has_element(source: &str, class: &str) -> bool {
-    ["class=\"", "panel(\"", "panel(\n"].into_iter().any(|start| {
-        source.split(start).skip(1).any(|rest| {
-            let rest = rest.trim_start().trim_start_matches('"');
-            rest.split('"').next().is_some_and(|classes| classes.split(' ').any(|word| word == class))
-        })
-    })
 }
 
 #[test]

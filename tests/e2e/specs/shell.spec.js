@@ -156,7 +156,7 @@ test("a page with another part of the program starts at its top, and Back return
   expect(y).toBeGreaterThan(500);
   await follow(page, cards, "**/cards/reliability/");
   await expect(page).toHaveTitle("Cards: Reliability and availability · Faultline");
-  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
 
   await page.goBack();
   await expect(page).toHaveTitle("Reliability and availability · Faultline");

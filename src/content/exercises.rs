@@ -31,6 +31,10 @@ pub struct Challenge {
     pub goal: &'static str,
     /// The starting configuration, as a query string.
     pub start: &'static str,
+    /// A nudge towards the solution, or empty.
+    pub hint: &'static str,
+    /// A configuration that meets every condition, as a query string, or empty.
+    pub solution: &'static str,
     /// Lab-specific success conditions, as name and value.
     pub conditions: Vec<(&'static str, &'static str)>,
 }
@@ -49,10 +53,15 @@ impl Exercises {
         let mut parsed = Exercises { lab, presets: Vec::new(), challenges: Vec::new() };
         for line in lines.lines() {
             let mut fields = line.split('\t');
-            let is_preset = fields.next() == Some("preset");
+            let kind = fields.next();
             let mut next = || fields.next().unwrap_or_default();
-            match is_preset {
-                true => parsed.presets.push(Preset {
+            match kind {
+                Some("hint") => {
+                    if let Some(challenge) = parsed.challenges.last_mut() {
+                        (challenge.hint, challenge.solution) = (next(), next());
+                    }
+                }
+                Some("preset") => parsed.presets.push(Preset {
                     id: next(),
                     lab,
                     title: next(),
@@ -63,12 +72,14 @@ impl Exercises {
                     scenario: next(),
                     choices: fields.collect(),
                 }),
-                false => parsed.challenges.push(Challenge {
+                _ => parsed.challenges.push(Challenge {
                     id: next(),
                     lab,
                     title: next(),
                     goal: next(),
                     start: next(),
+                    hint: "",
+                    solution: "",
                     conditions: fields.filter_map(|field| field.split_once('=')).collect(),
                 }),
             }

@@ -11,6 +11,7 @@ mod user_topics;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+pub use faultline_content::term_links::{split_terms, strip_terms};
 pub use faultline_content::types::{
     Block, Card, CardKind, Distractor, Draw, Evidence, Figure, FigureControl, Inline, InterviewQuestion, ListEntry,
     Misconception, Myth, Numeric, Predict, Target, Term, Texts, Tolerance, Unit, plain, quoted,
@@ -20,7 +21,7 @@ pub use self::bundles::{
     Feedback, TextBundle, card, feedback_for, misconception_names, prompts, search_keywords, term, terms,
 };
 pub use self::exercises::{Challenge, Preset, challenges_of, exercises, presets_of, register_exercises};
-pub use self::stories::{Step, preset_story, register_story, story};
+pub use self::stories::{Step, preset_story, register_story, story, story_steps};
 use self::user_topics::USER_TOPICS;
 pub use self::user_topics::{UserTopic, is_user_topic, register_user_topics};
 

@@ -60,11 +60,22 @@ impl Step {
     }
 }
 
-static LOADED_STORIES: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());
+/// A lab's story, with the text of Play mode.
+#[derive(Debug)]
+pub struct Story {
+    lab: &'static str,
+    /// What to try in Play mode.
+    pub play: &'static str,
+    /// The sentences of the summary after the last step.
+    pub learned: Vec<&'static str>,
+    pub steps: Vec<Step>,
+}
+
+static LOADED_STORIES: Mutex<Vec<&Story>> = Mutex::new(Vec::new());
 
 /// Returns a lab's story if it is loaded. In native builds it always is.
-pub fn story(lab: &str) -> Option<&'static [Step]> {
-    let find = || lock(&LOADED_STORIES).iter().find(|(id, _)| *id == lab).map(|(_, steps)| *steps);
+pub fn story(lab: &str) -> Option<&'static Story> {
+    let find = || lock(&LOADED_STORIES).iter().copied().find(|story| story.lab == lab);
     #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
     if find().is_none() {
         let (lab, lines) = STORIES.iter().find(|(id, _)| *id == lab)?;
@@ -73,10 +84,19 @@ pub fn story(lab: &str) -> Option<&'static [Step]> {
     find()
 }
 
-/// Parses a lab's story, one step per line, and registers it as loaded.
+/// Returns the steps of a lab's story, or nothing if it is not loaded.
+pub fn story_steps(lab: &str) -> &'static [Step] {
+    story(lab).map_or(&[], |story| &story.steps)
+}
+
+/// Parses the lines of a lab's story, and registers it as loaded.
 pub fn register_story(lab: &'static str, lines: &'static str) {
+    let mut lines = lines.lines();
+    let mut notes = lines.next().unwrap_or_default().split('\t');
+    let play = notes.next().unwrap_or_default();
+    let story = Story { lab, play, learned: notes.collect(), steps: lines.map(Step::parse).collect() };
     // Leaked: it is needed for the lifetime of the page.
-    lock(&LOADED_STORIES).push((lab, lines.lines().map(Step::parse).collect::<Vec<_>>().leak()));
+    lock(&LOADED_STORIES).push(Box::leak(Box::new(story)));
 }
 
 static PRESET_STORIES: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());

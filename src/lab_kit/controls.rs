@@ -6,7 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::session::Session;
-use super::setting::{Config, Control, Setting, SettingValue};
+use super::setting::{Config, Control, Setting};
 use crate::platform::browser;
 use crate::ui::format::format_thousands;
 use crate::ui::slider::{Drag, Slider, slider};
@@ -27,30 +27,7 @@ pub fn fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str
 /// # Panics
 /// If the lab has no such setting.
 pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
-    let (session_ref, session) = (session, session.clone());
-    let (config, drag) = (session.config.clone(), session.drag.clone());
-    let on_input =
-        Callback::from(move |(value, InputValue { text, is_gesture }): (&'static dyn SettingValue<C>, InputValue)| {
-            session.change(is_gesture, move |config| {
-                // The control has already validated the text.
-                let _ = value.read(config, &text);
-            });
-        });
-    let control = field_for_config(&config, key, &drag, on_input);
-    html! { <div key={key.to_owned()} class={wrapper_classes(session_ref, key)}>{ control }</div> }
-}
-
-/// Like [`field`], for a configuration other than the session's. `on_input` receives the setting's parser and the new
-/// text.
-///
-/// # Panics
-/// If the lab has no such setting.
-pub fn field_for_config<C: Config>(
-    config: &C,
-    key: &str,
-    drag: &Drag,
-    on_input: Callback<(&'static dyn SettingValue<C>, InputValue)>,
-) -> Html {
+    let config = &session.config;
     let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
     let Setting { key, label, hint, value } = setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
     let parse = {
@@ -60,10 +37,14 @@ pub fn field_for_config<C: Config>(
             value.read(&mut config, text).map(|()| value.write(&config)).map_err(error_sentence)
         }
     };
-    let on_input = on_input.reform(move |input| (*value, input));
+    let on_input = {
+        let session = session.clone();
+        Callback::from(move |input| session.set(key, input))
+    };
     let text = value.write(config);
     let field = Field { key, label, hint, text, parse: Rc::new(parse), on_input };
-    field.render(value.control(config), drag)
+    let control = field.render(value.control(config), &session.drag);
+    html! { <div key={*key} class={wrapper_classes(session, key)}>{ control }</div> }
 }
 
 /// Returns the classes for a control's wrapper, which is highlighted while the story refers to the setting.

@@ -2,44 +2,68 @@
 //!
 //! ```text
 //! warnings about the query string
-//! ┌ stage ─────────────┐ ┌ sidebar ─────────────┐
-//! │ visualisation      │ │ story                │
-//! │                    │ │ main controls        │
-//! └────────────────────┘ └──────────────────────┘
-//! Predict first · the lab's own tabs · Share
+//! ┌ stage ─────────────┐ ┌ Story │ Play │ Challenges ┐
+//! │ picture            │ │ the text of that mode     │
+//! │ caption, history   │ │ main controls             │
+//! └────────────────────┘ └───────────────────────────┘
+//! Theory · This run · Settings · Share
 //! ```
 //!
-//! A lab fills the slots in [`PageSlots`] and declares its [`tabs`](super::tabs) in a table.
+//! A lab fills the slots in [`PageSlots`] and declares the sections of its [`tabs`](super::tabs) in a table. Switching
+//! the [`Mode`] changes only the text beside the picture.
 
-use gloo::timers::callback::Timeout;
 use web_sys::Node;
 use yew::prelude::*;
 
 use super::controls::undo_keys;
 use super::session::Session;
 use super::setting::Config;
-use super::tabs::PREDICTIONS_TAB;
-use crate::lab_kit::predictions::STAGE_ID;
+use super::story::StoryPanel;
+use super::tabs::Tab;
+use crate::content;
 use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
 use crate::platform::loader::use_exercises;
-use crate::platform::navigation::{Site, use_site};
+use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::route::Route;
 use crate::platform::{browser, embed};
+use crate::ui::icon::{self, icon};
 use crate::ui::notice::query_warnings;
+use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
+use crate::ui::widgets::placeholder;
+
+/// DOM id of a lab's picture.
+pub const STAGE_ID: &str = "picture";
+
+/// What the text beside the picture is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mode {
+    Story,
+    Play,
+    Challenges {
+        /// Whether the selected challenge replaces the run at once. It does not if the user has a run of their own.
+        starts: bool,
+    },
+}
 
 /// A lab page's UI state, apart from its settings.
 #[derive(Clone)]
 pub struct LabLayout {
     pub lab: &'static str,
     pub viewport: Viewport,
-    /// The id of the open tab, if any.
-    pub open_tab: UseStateHandle<Option<&'static str>>,
+    /// The open tab, if any.
+    pub open_tab: UseStateHandle<Option<Tab>>,
+    /// The mode that the user chose. Until then, the URL decides between the story and Play.
+    pub mode: UseStateHandle<Option<Mode>>,
     /// Called to play the run that answers a prediction question.
     pub on_run: Callback<()>,
     /// Placeholder text shown while the exercises load.
     pub(super) loading_text: AttrValue,
     pub(super) site: Site,
     pub(super) copied: UseStateHandle<CopyStatus>,
+    /// The elements into which the tabs' lazily loaded chunk renders the challenges and the number solved.
+    pub(super) challenge_host: NodeRef,
+    pub(super) score_host: NodeRef,
 }
 
 /// The content that a lab supplies to the layout.
@@ -56,7 +80,11 @@ pub struct PageSlots<'a> {
     /// A notice shown above the stage.
     pub notice: Html,
     pub stage: Html,
-    pub story: Html,
+    pub story: StoryPanel,
+    /// Shown in Play mode, below the lab's sentence.
+    pub play: Html,
+    /// Called when the user switches to Play mode.
+    pub on_play: Callback<()>,
     pub controls: Html,
     /// Content directly under the stage.
     pub under: Html,
@@ -64,17 +92,20 @@ pub struct PageSlots<'a> {
     pub below: Html,
 }
 
-/// Creates a lab's layout state. All tabs start closed, except in an embed of a single prediction question.
+/// Creates a lab's layout state. All tabs start closed, so that they cost nothing until they are wanted.
 #[hook]
 pub fn use_layout(lab: &'static str) -> LabLayout {
     LabLayout {
         lab,
         viewport: use_viewport(),
-        open_tab: use_state(|| embed::preset().map(|_| PREDICTIONS_TAB)),
+        open_tab: use_state(|| None),
+        mode: use_state(|| embed::preset().map(|_| Mode::Challenges { starts: false })),
         on_run: Callback::noop(),
         loading_text: use_exercises(lab),
         site: use_site(),
         copied: use_state(CopyStatus::default),
+        challenge_host: use_node_ref(),
+        score_host: use_node_ref(),
     }
 }
 
@@ -84,20 +115,20 @@ impl LabLayout {
         LabLayout { on_run, ..self }
     }
 
-    /// Returns whether the tab `id` is open.
-    pub fn is_open(&self, id: &str) -> bool {
-        *self.open_tab == Some(id)
+    /// Returns whether a tab is open.
+    pub fn is_open(&self, tab: Tab) -> bool {
+        *self.open_tab == Some(tab)
     }
 
-    /// Returns a callback that opens a tab and moves the focus to it, since the button that was pressed may be gone by
-    /// then.
-    pub fn open_tab_callback(&self, id: &'static str) -> Callback<()> {
-        let open = self.open_tab.clone();
-        Callback::from(move |()| {
-            open.set(Some(id));
-            // Wait until it has rendered.
-            Timeout::new(0, move || browser::focus_and_reveal(&format!("[aria-controls={id}]"))).forget();
-        })
+    /// Returns whether the page is in Challenges mode.
+    pub fn shows_challenges(&self) -> bool {
+        matches!(*self.mode, Some(Mode::Challenges { .. }))
+    }
+
+    /// Returns a click handler that switches to `mode`.
+    pub fn switch_to(&self, mode: Mode) -> Callback<MouseEvent> {
+        let setter = self.mode.setter();
+        Callback::from(move |_| setter.set(Some(mode)))
     }
 
     /// Renders the page.
@@ -120,20 +151,78 @@ impl LabLayout {
     ) -> Html {
         let [stage, sidebar] = page.aria_labels;
         let fingerprint = page.fingerprint.filter(|_| !page.is_stale);
+        let mode = match *self.mode {
+            _ if page.story.is_presented => Mode::Story,
+            Some(mode) => mode,
+            None if page.story.has_started => Mode::Story,
+            None => Mode::Play,
+        };
+        let modes = self.mode_switch(mode, &page.story, &page.on_play);
+        let (name, guide) = match mode {
+            Mode::Story => ("story", page.story.html),
+            Mode::Play => ("play", self.play_panel(page.play)),
+            Mode::Challenges { .. } => ("challenges", placeholder()),
+        };
         html! {
-            <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} {onkeydown}>
+            <div class={classes!(page.class, self.open_tab.map(|_| "with-drawer"))} data-mode={name} {onkeydown}>
                 { warnings }
                 { fingerprint_notice(fingerprint.and(expected), || fingerprint.map(|compute| compute()).unwrap_or_default()) }
                 { page.notice }
                 <div class="bench">
+                    <section class="beside" aria-label={sidebar}>
+                        { modes }
+                        { guide }
+                        <div class="challenge-host" ref={&self.challenge_host}></div>
+                        <div class="controls">{ page.controls }</div>
+                    </section>
                     <section id={STAGE_ID} class="stage" aria-label={stage}>{ page.stage }</section>
-                    <section class="beside" aria-label={sidebar}>{ page.story }{ page.controls }</section>
-                    { page.under }
+                    <div class="under">{ page.under }</div>
                 </div>
                 { page.below }
             </div>
         }
     }
+
+    fn mode_switch(&self, mode: Mode, story: &StoryPanel, on_play: &Callback<()>) -> Html {
+        let button = |name: &'static str, to: Mode, is_offered: bool, on_enter: Callback<()>, more: Html| {
+            let (setter, is_current) =
+                (self.mode.setter(), std::mem::discriminant(&to) == std::mem::discriminant(&mode));
+            let onclick = Callback::from(move |_| {
+                if !is_current {
+                    setter.set(Some(to));
+                    on_enter.emit(());
+                }
+            });
+            html! {
+                <button type="button" aria-pressed={is_current.to_string()} hidden={!is_offered} {onclick}>{ name }{ more }</button>
+            }
+        };
+        let has_challenges = !(embed::hides("panels") || embed::hides("challenges") && embed::hides("predictions"));
+        let score = html! { <small ref={&self.score_host}></small> };
+        html! {
+            <div class="modes" role="group" aria-label="Mode">
+                { button("Story", Mode::Story, story.is_available, story.on_resume.clone(), Html::default()) }
+                { button("Play", Mode::Play, true, on_play.clone(), Html::default()) }
+                { button("Challenges", Mode::Challenges { starts: story.is_active }, has_challenges, Callback::noop(), score) }
+            </div>
+        }
+    }
+
+    fn play_panel(&self, more: Html) -> Html {
+        let text = content::story(self.lab).map_or("", |story| story.play);
+        html! { <section class="guide play" aria-label="Play"><p class="say">{ with_terms(text) }</p>{ more }</section> }
+    }
+}
+
+/// Renders the link to the next lab of the course, or to the cards after the last lab.
+pub fn next_link(lab: &str) -> Html {
+    let next = content::LABS.iter().skip_while(|other| other.id != lab).nth(1);
+    let (to, name) = match (next, content::topic_of_lab(lab)) {
+        (Some(next), _) => (Route::Lab(next), next.title),
+        (None, Some(topic)) => (Route::TopicCards(topic), "the cards"),
+        (None, None) => return placeholder(),
+    };
+    html! { <Link {to} class="button primary">{ format!("Next: {name}") }{ icon(icon::ARROW) }</Link> }
 }
 
 /// Returns the prerendered visualisation, if this page was the entry page and still shows the same scenario.

@@ -5,20 +5,20 @@
 //! - [`descriptor`]: a lab's interface to the rest of the app
 //! - [`setting`], [`controls`], [`service_inputs`], [`session`]: declarative settings, their controls, and undo
 //! - [`layout`], [`tabs`]: the page layout and the tabs below the visualisation
-//! - [`predictions`], [`challenges`], [`share`]: the tabs that every lab has
+//! - [`challenges`], [`share`]: Challenges mode and the Share tab, which every lab has
 //! - [`story`], [`presenter`]: the guided opening, and presenter mode
-//! - `sim`, `live`: replay mode and live mode for the labs that run the simulator
+//! - `sim`, `live`, `cluster_page`: finite scenarios, live runs and their page, for the labs that run the simulator
 //! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
 pub mod challenges;
+pub(crate) mod cluster_page;
 pub mod controls;
 pub mod descriptor;
 pub mod key_import_field;
 pub mod last_result;
 pub mod layout;
 pub(crate) mod live;
-pub mod predictions;
 pub mod presenter;
 pub mod prometheus_rules;
 pub mod queue_page;

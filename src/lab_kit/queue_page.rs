@@ -13,7 +13,6 @@ use super::service_inputs::sidebar_controls;
 use super::session::{Session, use_session};
 use super::setting::Config;
 use super::story::use_story;
-use super::tabs::CHALLENGES_TAB;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
 use crate::ui::widgets::{client_only, dynamic_text, panel};
 use crate::viz::playback::player::Player;
@@ -72,7 +71,7 @@ pub fn use_queue_page<C: Config, R: 'static>(
     tabs: &'static LazyView<QueueTabProps<C, R>>,
 ) -> QueuePage<C, R> {
     let (session, layout) = (use_session::<C>(), use_layout(C::LAB));
-    let story = use_story(&session).view(&session, None, layout.open_tab_callback(CHALLENGES_TAB));
+    let story = use_story(&session).view(&session, None, &layout);
     let (guarantees, tabs, prerendered) = (use_lazy_idle(guarantees), use_lazy_idle(tabs), use_prerendered_view());
     // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());

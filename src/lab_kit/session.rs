@@ -17,6 +17,7 @@ use crate::platform::navigation::use_site;
 use crate::platform::query::{self, QueryWarning};
 use crate::ui::presenter_link;
 use crate::ui::slider::Drag;
+use crate::ui::text_field::InputValue;
 
 /// Maximum depth of the undo stack.
 pub const UNDO_MAX: usize = 200;
@@ -53,7 +54,7 @@ impl<C: Config> UndoHistory<C> {
     /// Creates a history from a query string. An empty query opens the lab's story. An embed with locks or a preset has
     /// no story, so its run starts at time zero.
     fn from_query(query: &str) -> Self {
-        let story = content::story(C::LAB).and_then(<[_]>::first).filter(|_| query.is_empty() && embed::allows_story());
+        let story = content::story_steps(C::LAB).first().filter(|_| query.is_empty() && embed::allows_story());
         let (present, warnings) = match story {
             Some(step) => C::from_query(&query::encode_query(step.scenario)),
             None if query.is_empty() && embed::is_embedded() => (rewound(C::default()), Vec::new()),
@@ -109,7 +110,7 @@ fn resolve_query<C: Config>(query: &str) -> String {
     let step_number = slide
         .and_then(|slide| slide.parse::<usize>().ok())
         .filter(|step_number| *step_number > 1 && lab_query.is_empty());
-    match step_number.and_then(|step_number| content::story(C::LAB)?.get(step_number - 1)) {
+    match step_number.and_then(|step_number| content::story_steps(C::LAB).get(step_number - 1)) {
         Some(step) => query::encode_query(step.scenario),
         None => lab_query,
     }
@@ -195,6 +196,8 @@ pub struct Session<C: Config> {
     pub highlighted: Rc<Cell<[&'static str; 2]>>,
     /// The value of `present=`, if presenter mode is on.
     pub slide: Option<Rc<str>>,
+    /// In a live run, the keys of the settings whose change applies from the playhead on, and its handler.
+    timed: Option<(&'static [&'static str], Callback<(&'static str, InputValue)>)>,
     history: UseReducerDispatcher<UndoHistory<C>>,
     /// The settings as a query string, cached because several views ask for the memo key.
     settings_query: Rc<OnceCell<String>>,
@@ -208,6 +211,7 @@ impl<C: Config> Clone for Session<C> {
             drag: self.drag.clone(),
             highlighted: self.highlighted.clone(),
             slide: self.slide.clone(),
+            timed: self.timed.clone(),
             history: self.history.clone(),
             settings_query: self.settings_query.clone(),
             ..*self
@@ -236,6 +240,30 @@ impl<C: Config> Session<C> {
             config.to_query()
         });
         format!("{settings} {} {} {}", self.can_undo, self.can_redo, self.highlighted.get().join(" "))
+    }
+
+    /// Returns the session as the controls of a live run see it: `current` has the values at the playhead, and
+    /// [`Self::set`] passes changes of the settings `keys` to `on_set`.
+    pub fn at_playhead(
+        &self,
+        current: C,
+        keys: &'static [&'static str],
+        on_set: Callback<(&'static str, InputValue)>,
+    ) -> Self {
+        Session { config: current, timed: Some((keys, on_set)), settings_query: Rc::default(), ..self.clone() }
+    }
+
+    /// Sets the setting `key` to a value in its URL form. An invalid value changes nothing.
+    pub fn set(&self, key: &'static str, input: InputValue) {
+        match &self.timed {
+            Some((keys, on_set)) if keys.contains(&key) => on_set.emit((key, input)),
+            _ => self.change(input.is_gesture, move |config| {
+                if let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) {
+                    // The control has already validated the text.
+                    let _ = setting.value.read(config, &input.text);
+                }
+            }),
+        }
     }
 
     /// Replaces the configuration. Undoable.
@@ -312,6 +340,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         drag,
         highlighted,
         slide,
+        timed: None,
         history: history.dispatcher(),
         settings_query: Rc::default(),
     }

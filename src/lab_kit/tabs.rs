@@ -1,65 +1,88 @@
-//! The tabs below a lab's visualisation. Each lab declares its own in a table, and at most one is open.
+//! The four tabs below a lab's picture. Each lab declares its sections in a table, and at most one tab is open.
 //!
 //! The open tab re-renders on every change. Closed tabs re-render only when the page is idle, so that they never slow
 //! down a slider. They stay in the DOM, hidden, because the print script and embed hosts that ask for the result read
 //! them there.
+//!
+//! The challenges are declared in the same table and loaded in the same chunk, but appear beside the picture.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::challenges::{LiveGoals, challenge_panel};
 use super::layout::LabLayout;
 use crate::content;
-use crate::lab_kit::challenges::CHALLENGES;
-use crate::lab_kit::predictions::{PREDICT_FIRST, Predictions};
-use crate::lab_kit::share::{SHARE, share_panel};
+use crate::lab_kit::share::share_panel;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::{Deferred, Memo};
-use crate::ui::widgets::client_only;
 
-/// Id of the predictions tab, which every lab has.
-pub const PREDICTIONS_TAB: &str = "drawer-predict";
-/// Id of the challenges tab, which most labs have.
-pub const CHALLENGES_TAB: &str = "drawer-challenges";
-/// Id of the tab with the less common settings.
-pub const SETTINGS_TAB: &str = "drawer-settings";
+/// A tab below the picture.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Tab {
+    /// What is true of any run.
+    Theory,
+    /// The details of the run in the picture.
+    Run,
+    /// The settings that are not beside the picture.
+    Settings,
+    Share,
+}
 
-/// A lab's tabs, rendered from props `V`. The predictions tab is added before them and the share tab after.
+/// Each tab with its DOM id and its name.
+const TABS: [(Tab, &str, &str); 4] = [
+    (Tab::Theory, "tab-theory", "Theory"),
+    (Tab::Run, "tab-run", "This run"),
+    (Tab::Settings, "tab-settings", "Settings"),
+    (Tab::Share, "tab-share", "Share"),
+];
+const SHARE_SUMMARY: &str = "Link, present, embed, print";
+
+/// A lab's sections, rendered from props `V`. The share buttons are added to them.
 pub struct TabSet<V: 'static> {
-    pub tabs: &'static [Tab<V>],
+    pub sections: &'static [Section<V>],
     /// Describes the run as text, for copying.
     pub report: fn(&V) -> String,
 }
 
-/// One tab in a [`TabSet`].
-pub struct Tab<V> {
-    id: &'static str,
-    name: &'static str,
+/// A section of a tab, or the lab's challenges.
+pub struct Section<V> {
+    /// `None` for the challenges.
+    pub tab: Option<Tab>,
+    summary: &'static str,
     view: RenderFn<V>,
     is_dynamic: bool,
 }
 
-/// Creates a tab that depends only on the settings and the run, and is memoised on them. `id` must be unique on the
-/// page.
-pub const fn tab<V>(id: &'static str, name: &'static str, view: RenderFn<V>) -> Tab<V> {
-    Tab { id, name, view, is_dynamic: false }
+/// Creates a section that depends only on the settings and the run, and is memoised on them. `summary` is a word or two
+/// for the tab's second line, or empty; `view` renders the section with its heading.
+pub const fn section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
+    Section { tab: Some(tab), summary, view, is_dynamic: false }
 }
 
-/// Creates the challenges tab.
-pub const fn challenges_tab<V>(view: RenderFn<V>) -> Tab<V> {
-    tab(CHALLENGES_TAB, CHALLENGES, view)
+/// Creates a section that is not memoised, because it also depends on the playhead or a running job.
+pub const fn dynamic_section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
+    Section { tab: Some(tab), summary, view, is_dynamic: true }
 }
 
-/// Creates a tab that is not memoised, because it also depends on the playhead or a running job.
-pub const fn dynamic_tab<V>(id: &'static str, name: &'static str, view: RenderFn<V>) -> Tab<V> {
-    Tab { id, name, view, is_dynamic: true }
+/// Creates the section with the checklists of the lab's challenges.
+pub const fn challenges_section<V>(view: RenderFn<V>) -> Section<V> {
+    Section { tab: None, summary: "", view, is_dynamic: false }
 }
 
-/// A tab with its rendered content.
-pub struct RenderedTab {
-    pub id: &'static str,
-    name: &'static str,
+/// A section with its rendered content.
+pub struct RenderedSection {
+    tab: Option<Tab>,
+    summary: &'static str,
     content: Html,
+}
+
+/// The text behind the share buttons, computed on demand.
+pub struct Shared {
+    /// Returns the permalink's query string.
+    pub permalink: Box<dyn Fn() -> String>,
+    /// Describes the run as text.
+    pub report: Box<dyn Fn() -> String>,
 }
 
 impl LabLayout {
@@ -72,62 +95,70 @@ impl LabLayout {
         permalink: fn(&V) -> String,
     ) -> Html {
         let (props, report) = (Rc::new(props.clone()), tab_set.report);
-        let (lab_tabs, link_props) = (self.render_contents(&props, tab_set.tabs, memo_key), props.clone());
-        self.tab_bar(lab_tabs, Box::new(move || permalink(&link_props)), Box::new(move || report(&props)))
+        let (sections, link_props) = (self.render_sections(&props, tab_set.sections, memo_key), props.clone());
+        let shared =
+            Shared { permalink: Box::new(move || permalink(&link_props)), report: Box::new(move || report(&props)) };
+        self.tab_bar(sections, shared, LiveGoals::default())
     }
 
-    /// Renders the content of each tab.
-    pub fn render_contents<V: 'static>(&self, props: &Rc<V>, tabs: &[Tab<V>], memo_key: &str) -> Vec<RenderedTab> {
-        let render = |&Tab { id, name, view, is_dynamic }: &Tab<V>| {
+    /// Renders the content of each section.
+    pub fn render_sections<'a, V: 'static>(
+        &self,
+        props: &Rc<V>,
+        sections: impl IntoIterator<Item = &'a Section<V>>,
+        memo_key: &str,
+    ) -> Vec<RenderedSection> {
+        let render = |&Section { tab, summary, view, is_dynamic }: &Section<V>| {
             let props = props.clone();
-            let content = self.content(id, (!is_dynamic).then_some(memo_key), Callback::from(move |()| view(&props)));
-            RenderedTab { id, name, content }
+            let content = self.content(tab, (!is_dynamic).then_some(memo_key), Callback::from(move |()| view(&props)));
+            RenderedSection { tab, summary, content }
         };
-        tabs.iter().map(render).collect()
+        sections.into_iter().map(render).collect()
     }
 
-    fn content(&self, id: &str, memo_key: Option<&str>, view: Callback<(), Html>) -> Html {
-        let (is_open, has_exercises) = (self.is_open(id), content::exercises(self.lab).is_some());
+    fn content(&self, tab: Option<Tab>, memo_key: Option<&str>, view: Callback<(), Html>) -> Html {
+        let is_open = tab.map_or(self.shows_challenges(), |tab| self.is_open(tab));
+        let has_exercises = content::exercises(self.lab).is_some();
         let memo_key =
             memo_key.map(|memo_key| format!("{memo_key} {is_open} {has_exercises} {}", self.viewport.is_narrow));
         let deferred = (!is_open).then_some(Deferred { selector: ".drawer:not(.open)", is_playing: false });
         html! { <Memo {memo_key} {view} {deferred} /> }
     }
 
-    /// Renders the tab bar and the tab panels.
-    pub fn tab_bar(
-        &self,
-        lab_tabs: Vec<RenderedTab>,
-        permalink: Box<dyn Fn() -> String>,
-        report: Box<dyn Fn() -> String>,
-    ) -> Html {
-        let (lab, on_run, loading_text) = (self.lab, self.on_run.clone(), self.loading_text.clone());
-        let predictions = client_only(|| html! { <Predictions {lab} {on_run} {loading_text} /> });
-        let mut all = vec![RenderedTab { id: PREDICTIONS_TAB, name: PREDICT_FIRST, content: predictions }];
-        all.extend(lab_tabs);
-        all.push(RenderedTab {
-            id: "drawer-share",
-            name: SHARE,
-            content: share_panel(lab, permalink, report, &self.site, &self.copied),
-        });
+    /// Renders the tab bar, the tab panels and the challenges. A tab without sections is left out.
+    pub fn tab_bar(&self, mut sections: Vec<RenderedSection>, shared: Shared, goals: LiveGoals) -> Html {
+        let content = share_panel(self.lab, shared.permalink, shared.report, &self.site, &self.copied);
+        sections.insert(0, RenderedSection { tab: Some(Tab::Share), summary: SHARE_SUMMARY, content });
+        let sections_of = |tab: Option<Tab>| sections.iter().filter(move |section| section.tab == tab);
+        let contents = |tab| {
+            // Keyed by summary, because a live run and a finite scenario have different sections.
+            let content = |(nth, section): (usize, &RenderedSection)| {
+                html! { <div key={format!("{nth} {}", section.summary)} class="section">{ section.content.clone() }</div> }
+            };
+            sections_of(tab).enumerate().map(content).collect::<Html>()
+        };
+        let tabs = || TABS.into_iter().filter(|(tab, ..)| sections_of(Some(*tab)).next().is_some());
+        let button = |(tab, id, name): (Tab, &'static str, &'static str)| {
+            let (open, is_open) = (self.open_tab.setter(), self.is_open(tab));
+            let onclick = Callback::from(move |_| open.set((!is_open).then_some(tab)));
+            let summaries = sections_of(Some(tab)).map(|section| section.summary).filter(|summary| !summary.is_empty());
+            html! {
+                <li key={id}>
+                    <button type="button" {onclick} aria-expanded={is_open.to_string()} aria-controls={id}>
+                        { name }{ " " }<small>{ summaries.collect::<Vec<_>>().join(" · ") }</small>
+                    </button>
+                </li>
+            }
+        };
+        let panel = |(tab, id, _): (Tab, &'static str, &'static str)| {
+            html! { <div key={id} {id} class={classes!("drawer", self.is_open(tab).then_some("open"))}>{ contents(Some(tab)) }</div> }
+        };
         html! {
-            <section class="drawers" aria-label="More about this run">
-                <ul class="drawer-names">{ for all.iter().map(|tab| self.tab_button(tab)) }</ul>
-                { for all.into_iter().map(|RenderedTab { id, content, .. }| {
-                    let class = classes!("drawer", self.is_open(id).then_some("open"));
-                    html! { <div key={id} {id} {class}>{ content }</div> }
-                }) }
+            <section class="drawers" aria-label="More about this lab">
+                <ul class="drawer-names">{ for tabs().map(button) }</ul>
+                <div>{ for tabs().map(panel) }</div>
+                { challenge_panel(self, goals, contents(None)) }
             </section>
-        }
-    }
-
-    fn tab_button(&self, &RenderedTab { id, name, .. }: &RenderedTab) -> Html {
-        let (open, is_open) = (self.open_tab.clone(), self.is_open(id));
-        let onclick = Callback::from(move |_| open.set((!is_open).then_some(id)));
-        html! {
-            <li key={id}>
-                <button type="button" {onclick} aria-expanded={is_open.to_string()} aria-controls={id}>{ name }</button>
-            </li>
         }
     }
 }

@@ -11,7 +11,7 @@ use super::layout::{LabLayout, PageSlots, use_layout};
 use super::service_inputs::sidebar_controls;
 use super::session::Session;
 use super::setting::{Config, Lens};
-use super::story::{use_autoplay, use_story};
+use super::story::{StoryPanel, use_autoplay, use_story};
 use super::tabs::TabSet;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::Memo;
@@ -39,8 +39,6 @@ pub struct TimelinePageSpec<C: 'static> {
     pub at: Lens<C, Tick>,
     /// The keys of the settings in the sidebar.
     pub sidebar_keys: &'static [&'static str],
-    /// The tab that opens when the story ends.
-    pub end_tab: &'static str,
 }
 
 /// The page host's state.
@@ -49,7 +47,7 @@ pub struct TimelinePage {
     pub layout: LabLayout,
     pub playhead: Playhead,
     trace_index: Rc<TraceIndex>,
-    story: Html,
+    story: StoryPanel,
     /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
     /// playback.
     memo_key: Rc<str>,
@@ -89,7 +87,7 @@ pub fn use_timeline_page<C: Config>(
         (spec.at.set)(&mut config, playhead.at);
         Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
-    let story = story.view(session, Some(&playhead), layout.open_tab_callback(spec.end_tab));
+    let story = story.view(session, Some(&playhead), &layout);
     let memo_key = format!("{} {}", trace_index.id(), session.memo_key()).into();
     TimelinePage { layout, playhead, trace_index: trace_index.clone(), story, memo_key, permalink }
 }

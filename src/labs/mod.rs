@@ -29,9 +29,9 @@ use crate::content;
 pub use crate::lab_kit::descriptor::{EmbedOption, LabDescriptor, Report, StaticViewProps};
 use crate::ui::lazy::LazyView;
 
-/// The predictions tab, which every lab has.
-pub const PREDICTIONS: EmbedOption = ("predictions", crate::lab_kit::predictions::PREDICT_FIRST);
-/// The challenges tab, which every lab has.
+/// The predictions, which every lab has.
+pub const PREDICTIONS: EmbedOption = ("predictions", crate::lab_kit::challenges::PREDICT_FIRST);
+/// The challenges, which every lab has.
 pub const CHALLENGES: EmbedOption = ("challenges", crate::lab_kit::challenges::CHALLENGES);
 /// The share tab, which every lab has.
 pub const SHARE: EmbedOption = ("take", crate::lab_kit::share::SHARE);

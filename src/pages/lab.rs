@@ -1,43 +1,34 @@
-//! The page around a lab: its heading, the lab's view and links to its lesson and cards.
+//! The page around a lab: its heading with links to its lesson and cards, and the lab's view.
 
 use yew::prelude::*;
 
-use crate::content::{self, Lab};
+use crate::content::{self, Lab, Topic};
 use crate::lab_kit::presenter::PresenterMode;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
+use crate::ui::term::Definitions;
 
 /// Renders `view` inside the lab's page.
 pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
     html! {
         <div class="page lab">
             <header class="lab-head">
-                <h1 tabindex="-1"><span class="name">{ lab.title }</span>{ " " }{ lab.question }</h1>
-                if let Some(topic) = content::topic_of_lab(lab.id) {
-                    <p><Link to={Route::Topic(topic)}>{ "Read the lesson" }</Link></p>
-                } else {
-                    <p hidden=true></p>
-                }
+                <h1 tabindex="-1">{ lab.title }</h1>
+                <p>{ lab.question }</p>
+                { for content::topic_of_lab(lab.id).map(topic_links) }
             </header>
             { view() }
-            { topic_links(lab) }
+            <Definitions />
             <PresenterMode />
         </div>
     }
 }
 
-/// Renders links to the cards and lesson of the lab's topic.
-fn topic_links(lab: &Lab) -> Html {
-    match content::topic_of_lab(lab.id) {
-        Some(topic) => html! {
-            <p class="onward">
-                { "Now put it into words: " }
-                <Link to={Route::TopicCards(topic)}>{ format!("{} cards", topic.n_cards) }</Link>
-                { " on " }
-                <Link to={Route::Topic(topic)}>{ topic.title }</Link>
-                { "." }
-            </p>
-        },
-        None => html! { <p hidden=true></p> },
+fn topic_links(topic: &'static Topic) -> Html {
+    html! {
+        <nav aria-label="This topic">
+            <Link to={Route::Topic(topic)}>{ "Lesson" }</Link>
+            <Link to={Route::TopicCards(topic)}>{ format!("{} cards", topic.n_cards) }</Link>
+        </nav>
     }
 }

@@ -58,6 +58,21 @@ pub fn allows_story() -> bool {
     !is_embedded() || !["lock", "goal", PRESET].into_iter().any(|key| option(key).is_some())
 }
 
+/// Returns whether the host has hidden this section with `hide=`.
+pub fn hides(section: &str) -> bool {
+    lists("hide", section)
+}
+
+/// Returns whether the host has locked this setting with `lock=`.
+pub fn locks(key: &str) -> bool {
+    lists("lock", key)
+}
+
+/// Returns whether the comma-separated option `key` contains `name`.
+fn lists(key: &str, name: &str) -> bool {
+    option(key).is_some_and(|names| names.split(',').any(|other| other == name))
+}
+
 /// Returns whether persistence is off, which is the default in an embed unless `store=1`.
 pub fn is_storage_disabled() -> bool {
     option("embed").is_some() && option("store").as_deref() != Some("1")

@@ -137,9 +137,6 @@ fn request_file(name: &str) -> Result<JsFuture, String> {
     Ok(window.fetch_with_str(&format!("{folder}{name}")).into())
 }
 
-/// The name of the live mode style sheet, which several labs share.
-pub const LIVE_STYLES: &str = "living";
-
 /// The name of the protocol editor's style sheet.
 pub const EDITOR_STYLES: &str = "write";
 

@@ -24,7 +24,7 @@ use crate::app::{App, AppProps};
 use crate::content::{self, BUNDLES, Block, EXERCISES, LABS, STORIES, TextBundle};
 use crate::labs::EMBED_OPTIONS;
 use crate::pages::embed_snippet::markup::oembed_url;
-use crate::platform::loader::{EDITOR_STYLES, LIVE_STYLES, story_file, stylesheet_file};
+use crate::platform::loader::{EDITOR_STYLES, story_file, stylesheet_file};
 use crate::platform::navigation::{BaseUrl, Location};
 use crate::platform::route::Route;
 
@@ -79,7 +79,7 @@ fn read_stylesheets(folder: &Path) -> Result<Stylesheets, String> {
         let path = folder.join(format!("{name}.css"));
         Ok((stylesheet_file(name), fs::read(&path).map_err(|error| io_error(&path, &error))?))
     };
-    LABS.iter().map(|lab| lab.id).chain([LIVE_STYLES, EDITOR_STYLES]).map(read).collect()
+    LABS.iter().map(|lab| lab.id).chain([EDITOR_STYLES]).map(read).collect()
 }
 
 /// Returns the labs whose style sheets a page needs.

@@ -5,7 +5,7 @@
 //! is idle.
 //!
 //! ```text
-//! lazy_view! { static LAZY_TABS: ReplayPage<QuorumConfig> = quorum_tabs::quorum_tabs(tabs::render_tabs); }
+//! lazy_view! { static LAZY_TABS: SimPage<QuorumConfig> = quorum_tabs::quorum_tabs(tabs::render_tabs); }
 //! …
 //! let tabs = use_lazy_idle(&LAZY_TABS);   and then   { tabs.render(&page) }
 //! ```
@@ -26,15 +26,15 @@ use crate::platform::loader::{FetchFuture, LoadState, use_fetch};
 use crate::ui::widgets::placeholder;
 
 /// A render function for props `T`.
-pub type RenderFn<T> = fn(&T) -> Html;
+pub type RenderFn<T, R = Html> = fn(&T) -> R;
 
-/// A view whose code is lazy-loaded. Declared with `lazy_view!`.
-pub struct LazyView<T: 'static> {
+/// A view, or another function with result `R`, whose code is lazy-loaded. Declared with `lazy_view!`.
+pub struct LazyView<T: 'static, R: 'static = Html> {
     #[cfg(not(feature = "split"))]
-    pub view: RenderFn<T>,
+    pub view: RenderFn<T, R>,
     /// The render function, once its chunk has loaded.
     #[cfg(feature = "split")]
-    pub loaded: OnceLock<RenderFn<T>>,
+    pub loaded: OnceLock<RenderFn<T, R>>,
     #[cfg(feature = "split")]
     pub fetch: fn() -> FetchFuture,
 }
@@ -42,18 +42,21 @@ pub struct LazyView<T: 'static> {
 /// Declares a [`LazyView`] in a wasm chunk. In `chunk::name`, the name must be unique within the chunk.
 macro_rules! lazy_view {
     ($vis:vis static $lazy:ident: $props:ty = $chunk:ident::$name:ident($view:path);) => {
+        $crate::ui::lazy::lazy_view! { $vis static $lazy: $props => yew::Html = $chunk::$name($view); }
+    };
+    ($vis:vis static $lazy:ident: $props:ty => $result:ty = $chunk:ident::$name:ident($view:path);) => {
         #[cfg(not(feature = "split"))]
-        $vis static $lazy: $crate::ui::lazy::LazyView<$props> =
+        $vis static $lazy: $crate::ui::lazy::LazyView<$props, $result> =
             $crate::ui::lazy::LazyView { view: $view };
 
         #[cfg(feature = "split")]
         #[wasm_split_helpers::wasm_split($chunk, fallible)]
-        fn $name() -> Result<$crate::ui::lazy::RenderFn<$props>, wasm_split_helpers::SplitLoaderError> {
+        fn $name() -> Result<$crate::ui::lazy::RenderFn<$props, $result>, wasm_split_helpers::SplitLoaderError> {
             Ok($view)
         }
 
         #[cfg(feature = "split")]
-        $vis static $lazy: $crate::ui::lazy::LazyView<$props> = $crate::ui::lazy::LazyView {
+        $vis static $lazy: $crate::ui::lazy::LazyView<$props, $result> = $crate::ui::lazy::LazyView {
             loaded: std::sync::OnceLock::new(),
             fetch: || {
                 Box::pin(async {
@@ -100,15 +103,6 @@ impl<T> LazyHandle<T> {
             #[cfg(not(feature = "split"))]
             None => placeholder(),
         }
-    }
-
-    /// Like `render`, but shows a loading message, for views that the user is waiting for.
-    pub fn render_or_spinner(&self, props: &T) -> Html {
-        #[cfg(feature = "split")]
-        if self.view.is_none() {
-            return self.loading.view();
-        }
-        self.render(props)
     }
 }
 
@@ -162,26 +156,26 @@ pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
     LazyHandle { view: lazy.loaded.get().copied(), loading }
 }
 
-/// Unsplit build: the view is always available.
+/// Unsplit build: the function is always available.
 #[cfg(not(feature = "split"))]
 #[hook]
-pub fn use_lazy_prefetch<T: 'static>(lazy: &'static LazyView<T>, _is_needed: bool) -> LazyHandle<T> {
-    use_lazy_idle(lazy)
+pub fn use_lazy_fn<T: 'static, R: 'static>(
+    lazy: &'static LazyView<T, R>,
+    _is_urgent: bool,
+) -> Result<RenderFn<T, R>, Html> {
+    Ok(lazy.view)
 }
 
-/// Fetches a view's chunk when it is needed, and prefetches it after a short delay unless Save-Data is on.
+/// Fetches a function's chunk, at once if `is_urgent` and otherwise when the browser is idle. Returns the function, or
+/// a loading or error message.
 #[cfg(feature = "split")]
 #[hook]
-pub fn use_lazy_prefetch<T: 'static>(lazy: &'static LazyView<T>, is_needed: bool) -> LazyHandle<T> {
-    /// Gives the rest of the page time to load and its story time to start.
-    const PREFETCH_DELAY_MS: u32 = 2_000;
-    use_effect_with((), move |()| {
-        // A failed prefetch is retried when the view is needed.
-        let fetch = move || yew::platform::spawn_local(async { drop((lazy.fetch)().await) });
-        let timer = (!crate::platform::browser::saves_data())
-            .then(|| gloo::timers::callback::Timeout::new(PREFETCH_DELAY_MS, fetch));
-        move || drop(timer)
-    });
-    let loading = use_fetch(is_needed, !is_needed || lazy.loaded.get().is_some(), lazy.fetch);
-    LazyHandle { view: lazy.loaded.get().copied(), loading }
+pub fn use_lazy_fn<T: 'static, R: 'static>(
+    lazy: &'static LazyView<T, R>,
+    is_urgent: bool,
+) -> Result<RenderFn<T, R>, Html> {
+    let fetch = lazy.fetch;
+    let loading =
+        use_fetch(is_urgent, lazy.loaded.get().is_some(), move || if is_urgent { fetch() } else { when_idle(fetch) });
+    lazy.loaded.get().copied().ok_or_else(|| loading.view())
 }

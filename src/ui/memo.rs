@@ -112,3 +112,14 @@ impl PartialEq for MemoByValueProps {
 fn MemoByValue(props: &MemoByValueProps) -> Html {
     props.view.emit(())
 }
+
+/// Returns a callback that never changes and forwards to the latest `callback`, so that a memoised view may capture it.
+#[hook]
+pub fn use_stable_callback<T: 'static>(callback: Callback<T>) -> Callback<T> {
+    let latest = use_mut_ref(Callback::noop);
+    latest.replace(callback);
+    use_callback((), move |value, ()| {
+        let callback = latest.borrow().clone();
+        callback.emit(value);
+    })
+}

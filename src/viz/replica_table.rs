@@ -3,7 +3,7 @@
 use faultline_model::ids::Endpoint;
 use yew::prelude::*;
 
-use super::cluster::state::ClusterState;
+use super::fault_state::ClusterState;
 use super::strings;
 use crate::ui::table::{Row, head, table, text};
 

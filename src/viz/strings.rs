@@ -8,7 +8,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord};
 
 use super::captions::event_caption;
-use super::cluster::state::{ClusterState, ReplicaState};
+use super::fault_state::{ClusterState, ReplicaState};
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{ArrowEnd, SpaceTimeLayout};
 

@@ -122,7 +122,7 @@ fn a_story_question_must_come_between_two_runs() {
         &format!("{STORY}{question}"),
         expect![[r#"
         content/reliability/stories.toml:2: `availability` asks a question in step 2, which needs a run before and after it
-        content/reliability/stories.toml:2: `availability` asks a question in step 2: it may only have `say` and `choices`
+        content/reliability/stories.toml:2: `availability` asks a question in step 2: remove `then`, `next`, `control` and `enough`
         content/reliability/stories.toml:2: `availability` has 1 choices in step 2; a question has two to four
     "#]],
     );

@@ -28,16 +28,17 @@ const ICONS_DIR: &str = "icons/";
 /// Extensions of the cacheable files in `assets/`.
 const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".txt", ".woff2"];
 
-/// Name prefixes of the precached chunks: the students' pages, shared code and presenter mode. The others, such as the
+/// Name prefixes of the precached chunks: the students' pages, shared code, presenter mode and definitions. The others, such as the
 /// teachers' pages, custom decks and exams, are deferred.
-const PRECACHED_CHUNKS: [&str; 7] = ["opening", "reading", "studying", "tonight", "progress", "shared_", "presenter"];
+const PRECACHED_CHUNKS: [&str; 8] =
+    ["opening", "reading", "studying", "tonight", "progress", "shared_", "presenter", "definition"];
 /// The labs that `content/labs.toml` marks for precaching. The content build reports any errors in that file.
 static PRECACHED_LABS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let labs_toml = fs::read_to_string(crate::root().join("content/labs.toml"));
     labs_toml.ok().and_then(|text| parse_precached_labs(&text)).unwrap_or_default()
 });
-/// Name suffixes of the chunks that are deferred in every lab: the counterexample search and live mode.
-const DEFERRED_SUFFIXES: [&str; 2] = ["_search", "_live"];
+/// Name suffixes of the chunks that are deferred in every lab: the counterexample search.
+const DEFERRED_SUFFIXES: [&str; 1] = ["_search"];
 /// Name prefixes of lazy-loaded scripts: the XLSX reader and the QR code generator.
 const DEFERRED_SCRIPTS: [&str; 4] = ["workbook-", "fflate-", "numfmt-", "qr-"];
 /// The name prefix of a file that only deferred chunks share.

@@ -11,6 +11,7 @@ use crate::diagnostic::{Diagnostics, line_at};
 use crate::load::{Content, TopicContent};
 use crate::markdown::parse_inline;
 use crate::schema::*;
+use crate::term_links::split_terms;
 use crate::types::{Block, Evidence, Inline, Target};
 
 /// Runs all checks that deserialisation cannot make, and records their errors.
@@ -173,6 +174,10 @@ impl<'a> Checker<'a, '_> {
             if !(1..=6).contains(&story.steps.len()) {
                 self.error(&at, "needs one to six steps");
             }
+            let step_texts = story.steps.iter().flat_map(|step| [&step.say, &step.then]);
+            for text in step_texts.chain(&story.learned).chain([&story.play]) {
+                self.term_links(&at, text);
+            }
             for (nth, step) in (1..).zip(&story.steps) {
                 if !step.choices.is_empty() {
                     self.question(&at, nth, story);
@@ -191,7 +196,14 @@ impl<'a> Checker<'a, '_> {
         }
     }
 
-    /// Checks a question step. It must come between two runs and have none of its own.
+    /// Checks that each `[words](term:id)` in a lab's text names a glossary term.
+    fn term_links(&mut self, at: &SourceSpan, text: &str) {
+        for id in split_terms(text).filter_map(|(_, term)| term) {
+            self.reference(at, "term", id, |known| &known.terms);
+        }
+    }
+
+    /// Checks a question step. It must come between two runs, and its own run must not state an outcome.
     fn question(&mut self, at: &SourceSpan, nth: usize, story: &Story) {
         let step = &story.steps[nth - 1];
         if !(2..=4).contains(&step.choices.len()) {
@@ -200,11 +212,13 @@ impl<'a> Checker<'a, '_> {
         if nth == 1 || story.steps.get(nth).is_none_or(|answer| !answer.choices.is_empty()) {
             self.error(at, format!("asks a question in step {nth}, which needs a run before and after it"));
         }
-        let lists = [&step.enough, &step.shows, &step.never_shows];
         let texts = [&step.then, &step.next, &step.control];
-        let has_extra_fields = lists.iter().any(|list| !list.is_empty()) || texts.iter().any(|text| !text.is_empty());
-        if has_extra_fields || step.scenario.is_some() || step.from_ms > 0 {
-            self.error(at, format!("asks a question in step {nth}: it may only have `say` and `choices`"));
+        if !step.enough.is_empty() || texts.iter().any(|text| !text.is_empty()) {
+            self.error(at, format!("asks a question in step {nth}: remove `then`, `next`, `control` and `enough`"));
+        }
+        let has_assertions = !step.shows.is_empty() || !step.never_shows.is_empty();
+        if step.scenario.is_some() != has_assertions || step.scenario.is_none() && step.from_ms > 0 {
+            self.error(at, format!("asks a question in step {nth}: give both `scenario` and `shows`, or neither"));
         }
     }
 

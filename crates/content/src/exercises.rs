@@ -3,6 +3,7 @@
 //! ```text
 //! preset     id  title  claim  question  correct  belief  scenario  choice  choice …
 //! challenge  id  title  goal   start     name=value  name=value …
+//! hint       text  solution          (belongs to the challenge before it)
 //! ```
 //!
 //! Fields are tab-separated. A lab parses this with a few splits, whereas the postcard decoder would add ten kilobytes
@@ -11,9 +12,10 @@
 use crate::load::{Content, TopicContent};
 use crate::schema::{Challenge, Preset, Story, StoryStep};
 
-/// Serialises every lab's story, as the lab id and one line per step.
+/// Serialises every lab's story, as the lab id and its lines: one for the whole story, then one per step.
 ///
 /// ```text
+/// play  learned  learned …
 /// say  then  next  control  enough (space-separated)  from (ms)  scenario  choice  choice …
 /// ```
 pub fn stories(content: &Content) -> Vec<(String, String)> {
@@ -21,14 +23,16 @@ pub fn stories(content: &Content) -> Vec<(String, String)> {
     all.map(|story| (story.lab.get_ref().clone(), story_lines(story))).collect()
 }
 
-/// Serialises a story. A question inherits the previous step's scenario.
+/// Serialises a story. A question without a scenario inherits the previous step's scenario.
 fn story_lines<'a>(story: &'a Story) -> String {
+    let notes: Vec<String> = std::iter::once(&story.play).chain(&story.learned).cloned().collect();
+    let notes = line(&notes).replace(" = ", EQUALS);
     let mut scenario = "";
     let line = |step: &'a StoryStep| {
         scenario = step.scenario.as_deref().unwrap_or(scenario);
         step_line(step, scenario)
     };
-    story.steps.iter().map(line).collect()
+    std::iter::once(notes).chain(story.steps.iter().map(line)).collect()
 }
 
 /// An equals sign between non-breaking spaces, which keeps an equation on one line.
@@ -57,6 +61,8 @@ fn lab_exercises(lab: &str, content: &Content) -> String {
         }
         for challenge in entry.challenges.iter().filter(|challenge| is_for_lab(&challenge.lab, entry)) {
             lines += &line(&challenge_fields(challenge));
+            lines +=
+                &line(&["hint".to_owned(), challenge.hint.clone(), challenge.solution.clone().unwrap_or_default()]);
         }
     }
     lines

@@ -17,6 +17,7 @@
 
 #![warn(missing_docs)]
 
+pub mod term_links;
 pub mod types;
 
 #[cfg(feature = "compile")]

@@ -56,6 +56,9 @@ pub struct Lab {
     pub title: String,
     /// The question that the lab answers.
     pub question: String,
+    /// The key terms that its story must name, as they appear in the text.
+    #[serde(default)]
+    pub terms: Vec<String>,
     /// Whether the service worker precaches the lab on a first visit.
     #[serde(default)]
     pub is_kept_at_once: bool,
@@ -104,6 +107,12 @@ pub struct Stories {
 pub struct Story {
     /// The lab's id.
     pub lab: Spanned<String>,
+    /// What to try in Play mode, in a sentence or two.
+    #[serde(default)]
+    pub play: String,
+    /// The summary after the last step: two or three sentences fit for an exam.
+    #[serde(default)]
+    pub learned: Vec<String>,
     /// The steps, in order.
     pub steps: Vec<StoryStep>,
 }
@@ -120,8 +129,8 @@ pub struct StoryStep {
     /// The label of the "next" button. A question has none, because its choices advance.
     #[serde(default)]
     pub next: String,
-    /// The lab's query string, unencoded. Playback ends at its `at`. A question has none and shows the previous step's
-    /// run.
+    /// The lab's query string, unencoded. Playback ends at its `at`, or at its `live` in a live run. A question
+    /// without one shows the previous step's run.
     pub scenario: Option<String>,
     /// The time at which playback starts, in milliseconds.
     #[serde(default)]
@@ -453,6 +462,11 @@ pub struct Challenge {
     pub goal: String,
     /// The starting configuration, as a query string.
     pub start: String,
+    /// A nudge towards the solution.
+    #[serde(default)]
+    pub hint: String,
+    /// A configuration that meets every condition, as a query string. "Show me" loads it.
+    pub solution: Option<String>,
     /// Lab-specific success conditions, such as `availability_min = "99.99"`.
     #[serde(flatten)]
     pub conditions: std::collections::BTreeMap<String, toml::Value>,

@@ -1,16 +1,26 @@
 //! The [`LiveLab`] trait, through which a lab supplies the simulation, layout, settings and UI strings of its live
 //! mode.
 
-use faultline_model::scenario::{Action, Links, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
-use super::clients::summarise_recent_ops;
-use super::goals::Goal;
-use super::hit_targets::TargetId;
-use super::layout::ClusterLayout;
-use super::view_model::{ClientResult, LiveViewModel};
+use crate::lab_kit::challenges::Goal;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::platform::query::QueryWarning;
+use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::clients::summarise_ops;
+use crate::viz::cluster::layout::ClusterLayout;
+use crate::viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
+use yew::Html;
+
+/// A guarantee's name, which may link a glossary term, and whether a result is known to violate it at a time.
+pub type Guarantee = (&'static str, fn(&ClientResult, Tick) -> bool);
+
+/// The guarantees of a store whose clients write and read.
+pub const READ_WRITE_GUARANTEES: &[Guarantee] = &[
+    ("No [stale reads](term:stale-read)", |result, _| result.status == OpStatus::Anomaly),
+    ("No [lost writes](term:lost-write)", |result, now| result.lost_at.is_some_and(|lost_at| lost_at <= now)),
+    ("[Availability](term:availability): every request succeeds", |result, _| result.status == OpStatus::Failed),
+];
 
 /// A lab's fixed UI strings and display options for live mode.
 pub struct LiveStrings {
@@ -20,10 +30,8 @@ pub struct LiveStrings {
     pub label: &'static str,
     /// The caption before the first user action.
     pub hint: &'static str,
-    /// Text shown once all goals are solved.
-    pub done_text: &'static str,
-    /// The target that the user should try first, and the prompt shown next to it.
-    pub first_prompt: (TargetId, &'static str),
+    /// The guarantees that the "This run" tab checks.
+    pub guarantees: &'static [Guarantee],
     /// Whether the marks of the history chart show amounts of money.
     pub has_wide_marks: bool,
     /// Whether the caption explains every result, not only anomalies and failures.
@@ -35,7 +43,7 @@ pub struct LiveStrings {
 /// A lab with a live mode. The initial configuration is [`SimConfig::LIVE_QUERY`].
 pub trait LiveLab: SimConfig {
     const STRINGS: &'static LiveStrings;
-    /// Keys of the settings shown next to the cluster view.
+    /// Keys of the settings whose change applies from the playhead on. Changing any other one restarts the simulation.
     const SETTING_KEYS: &'static [&'static str];
     const GOALS: &'static [Goal];
 
@@ -51,9 +59,9 @@ pub trait LiveLab: SimConfig {
     /// Describes a setting change as a sentence and as a short label for the history chart.
     fn describe_change(key: &str, value: &str) -> (String, String);
 
-    /// Returns the links between the two sides, for a lab whose network can only be partitioned as a whole.
-    fn partition_links() -> Option<Links> {
-        None
+    /// Draws the lab's own elements into the picture, such as the corners of the CAP triangle.
+    fn overlay(_: &OverlayContext) -> Html {
+        Html::default()
     }
 
     /// Returns (value, label) options for a setting that should be a drop-down instead of a text field.
@@ -68,19 +76,20 @@ pub trait LiveLab: SimConfig {
             _ => None,
         });
         match is_slow {
-            Some(true) => vec![("Make it quick again", Action::Slow(server, Tick::ZERO))],
+            Some(true) => vec![("Back to normal speed", Action::Slow(server, Tick::ZERO))],
             _ => vec![("Slow it down", Action::Slow(server, Tick(5_000)))],
         }
     }
 
-    /// Summarises recent results as sentence fragments, each flagged if it reports an anomaly.
+    /// Summarises the results so far as short fragments, each flagged if it reports an anomaly.
     fn summarise_results(results: &[ClientResult], now: Tick) -> Vec<(String, bool)> {
-        summarise_recent_ops(results, now)
+        summarise_ops(results, now)
     }
 }
 
 /// Returns the initial live configuration with the actions of a goal's solution applied.
-pub fn config_from_solution<C: SimConfig>(solution: &str) -> (C, Vec<QueryWarning>) {
-    let query = format!("{}&{solution}", C::LIVE_QUERY.replace("&do=", ""));
+#[cfg(test)]
+pub fn config_from_solution<C: SimConfig>(solution: &str) -> (C, Vec<crate::platform::query::QueryWarning>) {
+    let query = crate::lab_kit::challenges::live_query(C::LIVE_QUERY, solution);
     C::from_query(&crate::platform::query::encode_query(&query))
 }

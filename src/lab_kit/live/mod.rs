@@ -1,7 +1,7 @@
 //! Live mode: an open-ended run in which clients keep writing and reading, so that every injected fault has a visible
 //! effect on them.
 //!
-//! It follows a lab's story. Ana writes 1, 2, 3 and so on, and Ben reads after each write, for as long as the page is
+//! A lab's story, its Play mode and its goals are all live runs. Ana writes 1, 2, 3 and so on, and Ben reads after each write, for as long as the page is
 //! open.
 //!
 //! ```text
@@ -16,46 +16,28 @@
 //! from its URL. Each user action recomputes the run from the start; `run_cache` hides that latency.
 //!
 //! A lab implements [`LiveLab`], which supplies the [`LiveViewModel`], the [`ClusterLayout`] and the [`Goal`]s.
-//!
-//! Red is reserved for anomalies that clients see: a stale read or a lost acknowledged write. Faults are drawn in the
-//! text colour.
 
-mod actions;
-mod canvas;
-mod clients;
-mod clock;
-mod dispatch;
-mod draw;
-mod goal_panel;
-mod goals;
-mod history_chart;
-mod hit_targets;
+#[cfg(test)]
+mod goal_checks;
 mod lab;
-mod layout;
-mod main_panel;
-mod messages;
-mod page;
 mod replica_logs;
 mod report;
 mod run_cache;
 mod side_by_side;
-mod snapshot;
-mod ui_state;
-mod view_model;
 
-pub use actions::{UserActionKind, server_list};
-pub use clients::{ClientHistory, CompletedOp, client_history, with_clients};
-pub use draw::participant_name;
-pub use goals::{Goal, GoalContext, streak};
-pub use hit_targets::TargetId;
-pub use lab::{LiveLab, LiveStrings};
-pub use layout::{Bubble, ClientSlot, ClusterLayout, Rect};
-pub use messages::{labelled_hops, lost_at, message_hops};
-pub use page::page;
+pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
-pub use report::{live_report, render_static};
+pub use report::{fingerprint, live_report, render_static, report_text};
+pub use run_cache::{use_live_run, user_actions};
 pub use side_by_side::{combined_fingerprint, single_value_server};
-pub use view_model::{
+
+pub use super::challenges::{Goal, GoalContext, streak};
+pub use crate::viz::cluster::actions::{UserActionKind, server_list};
+pub use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history, with_clients};
+pub use crate::viz::cluster::draw::participant_name;
+pub use crate::viz::cluster::hops::{labelled_hops, lost_at, message_hops};
+pub use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Rect};
+pub use crate::viz::cluster::view_model::{
     Band, ClientResult, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, ServerView,
     Speech, SpeechBuilder, TimeSeries, ValueCard, ValueStyle,
 };
@@ -63,6 +45,6 @@ pub use view_model::{
 /// Checks shared by the tests of every live lab.
 #[cfg(test)]
 pub mod testing {
-    pub use super::goals::testing::check_goals;
+    pub use super::goal_checks::check_goals;
     pub use super::run_cache::testing::check_run_cache;
 }

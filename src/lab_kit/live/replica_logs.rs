@@ -13,12 +13,12 @@ use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Recording, Trace};
 
-use super::clients::{ClientHistory, CompletedOp, client_history};
-use super::messages::message_hops;
-use super::view_model::{
+use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history};
+use crate::viz::cluster::hops::message_hops;
+use crate::viz::cluster::view_model::{
     ClientResult, LiveViewModel, MessageGlyph, Panel, ServerView, TimeSeries, ValueCard, ValueStyle,
 };
-use crate::platform::query_values::parse_builtin;
 
 /// How many of the newest log entries are kept for display.
 const ENTRIES_MAX: usize = 8;

@@ -5,14 +5,13 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::actions::{UserAction, UserActionKind, describe_action, user_actions};
-use super::draw;
 use super::lab::LiveLab;
-use super::run_cache::NEVER;
-use super::snapshot::ClusterSnapshot;
-use super::view_model::{LiveViewModel, Panel};
+use super::run_cache::user_actions;
 use crate::lab_kit::descriptor::{Report, StaticViewProps};
 use crate::lab_kit::sim::live_params::{config_at, phases};
+use crate::viz::cluster::actions::{UserAction, UserActionKind, describe_action};
+use crate::viz::cluster::canvas::Canvas;
+use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
 
 /// Returns the report of the live run in `query`, or `None` if the query is not in live mode.
 pub fn live_report<C: LiveLab>(query: &str) -> Option<Report> {
@@ -30,24 +29,16 @@ pub fn render_static<C: LiveLab>(props: &StaticViewProps) -> Option<Html> {
     let (until, is_narrow) = (scenario.live.until?, props.viewport.is_narrow);
     let at = scenario.at.unwrap_or(until).min(until);
     let model = C::simulate(&phases(&config), until);
-    let (current, actions) = (config_at(&config, at), user_actions(&config));
-    let render_panel = |(index, panel): (usize, &Panel)| {
-        let layout = Rc::new(current.layout(&model, index, at, is_narrow));
-        let snapshot = ClusterSnapshot::at(panel, &layout, &actions, at, NEVER);
-        let (width, height) = layout.size;
-        let id = format!("still-{index}");
-        html! {
-            <svg key={index} class="people-picture" role="img" aria-label={C::STRINGS.label} viewBox={format!("0 0 {width} {height}")}>
-                { draw::cluster(panel, &layout, &snapshot, at, &id) }
-            </svg>
-        }
-    };
-    Some(html! { <>{ for model.panels.iter().enumerate().map(render_panel) }</> })
+    let current = config_at(&config, at);
+    let layouts = (0..model.panels.len()).map(|panel| Rc::new(current.layout(&model, panel, at, is_narrow))).collect();
+    let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(&config)), stale_from: NEVER };
+    let canvas = Canvas { run, layouts, label: C::STRINGS.label, overlay: C::overlay, input: None };
+    Some(html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.svg(panel, at)) }</> })
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.
 pub fn report_text<C: LiveLab>(model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
-    let mut text = format!("A run that goes on, up to {}\n", now.compact());
+    let mut text = format!("Live run, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(C::STRINGS.rows) {
         let results = model.results[..model.n_results(now)].iter().filter(|result| result.row == row);
         let sentences: Vec<&str> = results.map(|result| result.caption.as_str()).collect();
@@ -63,4 +54,12 @@ pub fn report_text<C: LiveLab>(model: &LiveViewModel, actions: &[UserAction], no
         text.push_str(&format!("{}: {sentence}\n", entry.at.compact()));
     }
     text
+}
+
+/// Returns the fingerprint for a live run's permalink. It covers the run up to a fixed time after `until`, which must
+/// not change because old permalinks depend on it.
+pub fn fingerprint<C: LiveLab>(config: &C) -> String {
+    let until = config.scenario().live.until.unwrap_or_default();
+    let step = 1_000_000 * C::STRINGS.time_scale;
+    (C::simulate(&phases(config), Tick((until.0 / step + 1) * step + step / 2)).fingerprint)()
 }

@@ -11,12 +11,11 @@ use faultline_model::tick::Tick;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::actions::{UserAction, user_actions};
-use super::clock::LiveClock;
 use super::lab::LiveLab;
-use super::view_model::LiveViewModel;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::SimConfig;
+use crate::viz::cluster::actions::{UserAction, UserActionKind};
+use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
 
 /// Delay before recomputing, in milliseconds: one frame, so that the browser can paint the action.
 const PAINT_MS: u32 = 20;
@@ -24,17 +23,6 @@ const PAINT_MS: u32 = 20;
 const LOOKAHEAD: Tick = Tick(300_000);
 /// The run is recomputed when less than this remains ahead of the playhead.
 const LOOKAHEAD_MIN: Tick = Tick(60_000);
-/// Later than any run.
-pub const NEVER: Tick = Tick(u64::MAX);
-
-/// The run to display, which may not reflect the latest user actions yet.
-#[derive(Clone)]
-pub struct LiveRun {
-    pub model: Rc<LiveViewModel>,
-    pub actions: Rc<Vec<UserAction>>,
-    /// The time from which `model` lacks user actions; [`NEVER`] if it is up to date.
-    pub stale_from: Tick,
-}
 
 /// The current configuration and the most recently simulated run.
 struct RunCache<C> {
@@ -54,7 +42,7 @@ impl<C: LiveLab> RunCache<C> {
     }
 
     /// Returns the run for `config`. With `allow_stale`, reuses the cached run if only the user actions differ.
-    fn update(&mut self, config: &C, now: Tick, allow_stale: bool) -> LiveRun {
+    fn update(&mut self, config: &C, now: Tick, allow_stale: bool) -> ClusterRun {
         let config = cache_key(config);
         if config != self.config {
             (self.actions, self.config) = (Rc::new(user_actions(&config)), config);
@@ -63,38 +51,50 @@ impl<C: LiveLab> RunCache<C> {
         let is_far_enough = self.until >= now + Tick(LOOKAHEAD_MIN.0 * C::STRINGS.time_scale);
         match stale_from {
             Some(stale_from) if is_far_enough && (allow_stale || stale_from == NEVER) => {
-                LiveRun { model: self.model.clone(), actions: self.actions.clone(), stale_from }
+                ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from }
             }
             _ => {
                 *self = RunCache::new(&self.config, now);
-                LiveRun { model: self.model.clone(), actions: self.actions.clone(), stale_from: NEVER }
+                ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from: NEVER }
             }
         }
     }
 }
 
-/// Returns the run for `config`, simulated to a little beyond the clock's time.
+/// Returns the run for `config`, simulated to a little beyond `now`, or `None` if `config` is a finite scenario. With
+/// `allow_stale`, a new user action is painted before the run is recomputed.
 #[hook]
-pub fn use_live_run<C: LiveLab>(config: &C, clock: &LiveClock) -> LiveRun {
+pub fn use_live_run<C: LiveLab>(config: &C, now: Tick, allow_stale: bool) -> Option<ClusterRun> {
     let run = use_mut_ref(|| None::<RunCache<C>>);
     let has_painted = use_memo((), |()| Cell::new(false));
     let timer = use_mut_ref(|| None::<Timeout>);
-    let live_run = run.borrow_mut().get_or_insert_with(|| RunCache::new(config, clock.now)).update(
-        config,
-        clock.now,
-        !has_painted.replace(false),
-    );
+    let update = use_force_update();
+    config.scenario().live.until?;
+    let allow_stale = !has_painted.replace(false) && allow_stale;
+    let live_run = run.borrow_mut().get_or_insert_with(|| RunCache::new(config, now)).update(config, now, allow_stale);
     let mut timer = timer.borrow_mut();
     if live_run.stale_from == NEVER {
         *timer = None;
     } else if timer.is_none() {
-        let (clock, has_painted) = (clock.clone(), has_painted.clone());
         *timer = Some(Timeout::new(PAINT_MS, move || {
             has_painted.set(true);
-            clock.redraw();
+            update.force_update();
         }));
     }
-    live_run
+    Some(live_run)
+}
+
+/// Returns the user actions in a configuration, sorted by time.
+pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
+    let scenario = config.scenario();
+    let steps =
+        scenario.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.deed.clone()) });
+    let changes = scenario.live.changes.iter();
+    let changes =
+        changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });
+    let mut actions: Vec<UserAction> = steps.chain(changes).collect();
+    actions.sort_by_key(|action| action.at);
+    actions
 }
 
 /// Strips the playhead and the current time, leaving only what determines the run.
@@ -134,8 +134,8 @@ fn first_difference<T: PartialEq>(one: &[T], other: &[T], at: fn(&T) -> Tick) ->
 pub mod testing {
     use super::*;
     use crate::lab_kit::live::lab::config_from_solution;
-    use crate::lab_kit::live::view_model::ClientResult;
     use crate::lab_kit::sim::live_params::initial_config;
+    use crate::viz::cluster::view_model::ClientResult;
 
     /// Serialises what is visible before a time: client results, delivered messages and stored values.
     fn visible_state(model: &LiveViewModel, before: Tick) -> String {

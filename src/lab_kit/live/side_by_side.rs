@@ -7,7 +7,7 @@ use faultline_model::history::Value;
 use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::protocol::Protocol;
 
-use super::view_model::{ServerView, ValueCard, ValueStyle};
+use crate::viz::cluster::view_model::{ServerView, ValueCard, ValueStyle};
 
 /// Returns the view of a server that stores a single value, drawn in `style`.
 pub fn single_value_server<P: Protocol>(protocol: &P, snapshot: &ReplicaSnapshot<P>, style: ValueStyle) -> ServerView {

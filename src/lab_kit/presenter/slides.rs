@@ -16,6 +16,7 @@ use crate::content::{self, Step};
 use crate::platform::navigation::Site;
 use crate::platform::query;
 use crate::ui::presenter_link;
+use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};
 use crate::viz::playback::{PlaySegment, Playhead};
 
@@ -54,8 +55,6 @@ pub struct Presentation {
     pub segment: Option<PlaySegment>,
     /// Opens a step.
     pub on_go: Callback<usize>,
-    /// Called after the last step. If `None`, the next preset follows instead.
-    pub on_end: Option<Callback<()>>,
 }
 
 /// The playback state of the slide's run.
@@ -113,7 +112,7 @@ impl Presentation {
             RunState::Playing => Some((SKIP, self.skip_to_end())),
             RunState::Paused => Some((GO_ON, self.resume())),
             RunState::Finished if at + 1 < self.steps.len() => Some((step.next, self.open_step(at + 1))),
-            RunState::Finished => self.next_after_last(step),
+            RunState::Finished => self.next_after_last(),
         };
         SlideContent {
             headline: headline(text),
@@ -175,11 +174,8 @@ impl Presentation {
         ballot.view()
     }
 
-    /// Returns the "next" button after the last step: the story's own ending if it has one, otherwise the next preset.
-    fn next_after_last(&self, step: &'static Step) -> Option<(&'static str, Callback<MouseEvent>)> {
-        if let Some(on_end) = &self.on_end {
-            return Some((step.next, on_end.reform(|_| ())));
-        }
+    /// Returns the "next" button after the last step, which opens the next preset.
+    fn next_after_last(&self) -> Option<(&'static str, Callback<MouseEvent>)> {
         let presets = content::presets_of(self.lab);
         let slide = presenter_link::current_slide(&self.site);
         let next = presets.iter().position(|preset| Some(preset.id) == slide.as_deref()).map_or(0, |at| at + 1);
@@ -296,7 +292,7 @@ impl Presentation {
 }
 
 fn headline(text: &'static str) -> Html {
-    html! { <p class={size_class(text)}>{ dynamic_text(text) }</p> }
+    html! { <p class={size_class(text)}>{ with_terms(text) }</p> }
 }
 
 /// Returns the font size class for a headline: the longer, the smaller.

@@ -6,7 +6,6 @@
 //! set=453.9ms r=2;520ms w=3         R becomes 2 at 453.9 ms, and W becomes 3 at 520 ms
 //! ```
 
-use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
 use super::scenario::SimConfig;
@@ -17,7 +16,7 @@ use crate::platform::query_values::parse_duration_in;
 /// The end of a live run: the latest time that a step may have.
 const END: Tick = faultline_model::scenario::AT_MAX;
 /// Maximum number of setting changes.
-const CHANGES_MAX: usize = faultline_model::scenario::STEPS_MAX;
+pub const CHANGES_MAX: usize = faultline_model::scenario::STEPS_MAX;
 
 /// The live-mode part of a scenario.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -143,14 +142,4 @@ fn apply<C: SimConfig>(config: &mut C, change: &SettingChange) {
 /// Returns the lab's initial live configuration.
 pub fn initial_config<C: SimConfig>() -> C {
     C::from_query(&crate::platform::query::encode_query(C::LIVE_QUERY)).0
-}
-
-/// Returns the initial live configuration with a first user action applied.
-pub fn initial_config_with<C: SimConfig>(action: Action) -> C {
-    let mut config: C = initial_config();
-    let scenario = config.scenario_mut();
-    let at = scenario.live.until.unwrap_or_default() + Tick(100);
-    scenario.steps.push(Step::once(at, action));
-    scenario.live.until = Some(at);
-    config
 }

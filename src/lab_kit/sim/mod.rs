@@ -1,4 +1,4 @@
-//! Shared code for labs that run on the simulator: scenarios, replay mode, result panels and the counterexample search.
+//! Shared code for labs that run on the simulator: finite scenarios, result panels and the counterexample search.
 //!
 //! [`Experiment`] is a finished run with lazily computed verdicts.
 
@@ -6,13 +6,15 @@ pub mod client_stats;
 pub mod comparison;
 pub mod conflicts;
 pub mod counterexample;
+pub mod finite;
 pub mod live_params;
 pub mod message_styles;
+pub mod page;
 pub mod panels;
-pub mod replay;
 pub mod scenario;
 pub mod step_editor;
 pub mod strings;
+pub mod system;
 
 use std::cell::OnceCell;
 use std::rc::Rc;

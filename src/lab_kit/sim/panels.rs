@@ -4,11 +4,11 @@ use faultline_model::checks::availability::{RequestCounts, request_counts};
 use faultline_model::checks::{Finding, Property, Verdict};
 use faultline_model::protocol::StoredValue;
 use faultline_model::scenario::{Action, Step};
+use faultline_model::tick::Tick;
 
 use super::{Experiment, strings};
 use crate::lab_kit::sim::step_editor::fork;
 use crate::viz::captions::with_display_names;
-use crate::viz::playback::Playhead;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 /// Returns the verdicts in display order: violated first, untested last.
@@ -79,7 +79,7 @@ pub fn stored_details(replicas: &[(Vec<StoredValue>, bool)]) -> Vec<Vec<String>>
     replicas.iter().map(|(stored, _)| stored.iter().map(detail).collect()).collect()
 }
 
-/// Forks the steps with an action at the playhead. Returns them unchanged if that would exceed a limit.
-pub fn forked(steps: &[Step], playhead: &Playhead, action: Action) -> Vec<Step> {
-    fork(steps, playhead.at, action).unwrap_or_else(|_| steps.to_vec())
+/// Forks the steps with an action at `at`. Returns them unchanged if that would exceed a limit.
+pub fn forked(steps: &[Step], at: Tick, action: Action) -> Vec<Step> {
+    fork(steps, at, action).unwrap_or_else(|_| steps.to_vec())
 }

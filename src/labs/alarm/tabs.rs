@@ -14,14 +14,12 @@ use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::prometheus_rules;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{RESULTS, SETTINGS, TimelineTabProps};
 use crate::platform::browser;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel, paragraph, placeholder};
 use crate::viz::verdicts::collapsible_verdicts;
-
-const FALSE_ALERTS_TAB: &str = "drawer-quiet";
 
 /// A run together with the session that produced it.
 #[derive(Clone)]
@@ -40,16 +38,16 @@ pub fn guarantees(props: &AlarmTabProps) -> Html {
 }
 
 static TABS: TabSet<AlarmTabProps> = TabSet {
-    tabs: &[
-        tab(FALSE_ALERTS_TAB, strings::FALSE_ALERTS, false_alerts_tab),
-        challenges_tab(render_challenges),
-        tab("drawer-results", RESULTS, results_tab),
-        tab(
-            "drawer-export",
+    sections: &[
+        section(Tab::Theory, strings::FALSE_ALERTS, false_alerts_tab),
+        challenges_section(render_challenges),
+        section(Tab::Run, RESULTS, results_tab),
+        section(
+            Tab::Share,
             strings::EXPORT,
             |props| html! { <RuleFile settings={props.run.session.config.run.clone()} /> },
         ),
-        tab(SETTINGS_TAB, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
     report: |AlarmTabProps { run, .. }| {
         let settings = &run.session.config.run;
@@ -62,7 +60,7 @@ pub fn render_tabs(props: &AlarmTabProps) -> Html {
 }
 
 fn false_alerts_tab(AlarmTabProps { run, page }: &AlarmTabProps) -> Html {
-    let is_open = page.layout.is_open(FALSE_ALERTS_TAB);
+    let is_open = page.layout.is_open(Tab::Theory);
     client_only(|| html! { <FalseAlerts settings={run.session.config.run.clone()} {is_open} /> })
 }
 

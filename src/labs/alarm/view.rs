@@ -11,19 +11,14 @@ use super::settings::{AT, AlarmConfig};
 use super::svg::AlertRenderer;
 use super::tabs::{self, AlarmRun, AlarmTabProps};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::ui::widgets::placeholder;
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<AlarmConfig> = TimelinePageSpec {
-    class: "simulated alarm",
-    at: AT,
-    sidebar_keys: &["errors", "load", "short"],
-    end_tab: CHALLENGES_TAB,
-};
+static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
+    TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["errors", "load", "short"] };
 
 lazy_view! { static GUARANTEES: AlarmTabProps = alarm_tabs::alarm_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }

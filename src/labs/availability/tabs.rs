@@ -13,7 +13,7 @@ use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{TabSet, challenges_tab, dynamic_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 
 /// Inputs of the tabs.
 #[derive(Clone)]
@@ -24,23 +24,23 @@ pub struct AvailabilityTabProps {
 }
 
 static TABS: TabSet<AvailabilityTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(|props| {
+    sections: &[
+        challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.context.session.config, &props.run))
         }),
-        dynamic_tab("drawer-improve", strings::IMPROVE, |props| improve(&props.context, &props.run)),
-        tab(
-            "drawer-year",
+        dynamic_section(Tab::Theory, strings::IMPROVE, |props| improve(&props.context, &props.run)),
+        section(
+            Tab::Run,
             strings::YEAR,
             |props| html! { <div class="panels">{ simulated_year(&props.context, &props.run) }</div> },
         ),
-        dynamic_tab(
-            "drawer-replicas",
+        dynamic_section(
+            Tab::Theory,
             strings::REPLICAS,
             |props| html! { <div class="panels">{ replicas(&props.context) }</div> },
         ),
-        tab(
-            "drawer-nines",
+        section(
+            Tab::Theory,
             strings::NINES,
             |props| html! { <div class="panels">{ reliability_panel(&props.run) }{ nines(&props.run) }</div> },
         ),

@@ -22,7 +22,6 @@ use super::view_model::Direction;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::platform::browser;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::hint;
@@ -81,7 +80,6 @@ pub fn AvailabilityLab() -> Html {
     let weakest = if weakest.len() < n_components { weakest } else { Vec::new() };
     let context =
         EditorContext { session: session.clone(), selection: selected.clone(), direction, on_select, on_edit };
-    let on_end = layout.open_tab_callback(CHALLENGES_TAB);
     // The story has its own buttons. Selecting a block switches to editing.
     let is_editing = is_chosen || insert_point.is_some() || !story.is_active();
     let on_add = is_editing.then(|| {
@@ -117,7 +115,7 @@ pub fn AvailabilityLab() -> Html {
     let page = PageSlots {
         class: "availability",
         aria_labels: [strings::DIAGRAM_LABEL, strings::SIDE_PANEL],
-        story: story.view(&session, None, on_end),
+        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| run.fingerprint()),
         stage,
         controls,

@@ -11,7 +11,7 @@ use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::queue_page::QueueTabProps;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, status};
 use crate::viz::verdicts::collapsible_verdicts;
@@ -25,12 +25,12 @@ pub fn guarantees(props: &BalancingTabProps) -> Html {
 }
 
 static TABS: TabSet<BalancingTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(|props| {
+    sections: &[
+        challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
         }),
-        tab("drawer-limits", strings::LIMITS, rate_limits_tab),
-        tab(SETTINGS_TAB, strings::SETTINGS, |props| {
+        section(Tab::Theory, strings::LIMITS, rate_limits_tab),
+        section(Tab::Settings, strings::SETTINGS, |props| {
             props.settings(
                 strings::SETTINGS,
                 &["n", "workers", "work", "s", "timeout", "requests", "seed"],

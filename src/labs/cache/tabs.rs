@@ -9,12 +9,11 @@ use super::panels::{by_size, expiry, metrics, more};
 use super::run::{CacheRun, FinishedRun};
 use super::settings::CacheConfig;
 use super::strings;
-use super::view::SIZES_TAB;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, dynamic_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 use crate::platform::jobs::Progress;
 use crate::ui::widgets::client_only;
 
@@ -34,12 +33,12 @@ pub struct CacheTabProps {
 }
 
 static TABS: TabSet<CacheTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        dynamic_tab(SIZES_TAB, strings::BY_SIZE, |props| client_only(|| by_size(props))),
-        tab("drawer-figures", strings::METRICS, metrics),
-        tab("drawer-expiry", strings::EXPIRY, expiry),
-        tab(SETTINGS_TAB, strings::MORE, |props| client_only(|| more(&props.session))),
+    sections: &[
+        challenges_section(render_challenges),
+        dynamic_section(Tab::Theory, strings::BY_SIZE, |props| client_only(|| by_size(props))),
+        section(Tab::Run, strings::METRICS, metrics),
+        section(Tab::Theory, strings::EXPIRY, expiry),
+        section(Tab::Settings, strings::MORE, |props| client_only(|| more(&props.session))),
     ],
     report: |props| strings::report(&props.session.config, &complete_run(props)),
 };

@@ -18,7 +18,7 @@ use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerender
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::{use_autoplay, use_story};
-use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::lab_kit::tabs::Tab;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
@@ -38,8 +38,6 @@ pub const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
 const N_PREVIEW_REQUESTS: u32 = 60_000;
 /// Step of the Zipf slider, in hundredths.
 const ZIPF_STEP: u16 = 10;
-/// Id of the tab with the size sweep. The sweep is expensive, so it only runs once the tab is opened.
-pub const SIZES_TAB: &str = "drawer-sizes";
 
 type CacheSession = Session<CacheConfig>;
 
@@ -54,7 +52,7 @@ pub fn CacheLab() -> Html {
     let is_comparison = config.view == View::Policies;
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
-    let is_sweep_open = layout.is_open(SIZES_TAB);
+    let is_sweep_open = layout.is_open(Tab::Theory);
     let sweep =
         use_job((config.workload(), config.rule, is_sweep_open), || is_sweep_open.then(|| size_sweep_job(config)));
     let indexes = use_memo((), |()| [trace_index()]);
@@ -68,7 +66,7 @@ pub fn CacheLab() -> Html {
     let use_preview = !job.is_settled && preview.is_settled && is_comparison;
     let output = if use_preview { preview.output } else { job.output.clone() };
     let prerendered = use_prerendered_view();
-    let story = story.view(&session, Some(&playhead), layout.open_tab_callback(CHALLENGES_TAB));
+    let story = story.view(&session, Some(&playhead), &layout);
     let page = PageSlots {
         class: "cache",
         aria_labels: [strings::VISUALISATION, strings::BESIDE],

@@ -12,7 +12,7 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
-use crate::viz::cluster::state::ClusterState;
+use crate::viz::fault_state::ClusterState;
 
 /// Evaluates one condition, or returns `None` if it is unknown.
 pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) -> Option<Condition> {

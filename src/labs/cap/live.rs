@@ -11,7 +11,7 @@ use faultline_model::closed_loop::{Phase, Round, play};
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocol::Protocol;
-use faultline_model::scenario::{Action, Links, Step, ms, parse_steps, write_steps};
+use faultline_model::scenario::{Action, Step, ms, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::Setup;
@@ -19,8 +19,8 @@ use faultline_model::world::Setup;
 use super::settings::{CapConfig, Side};
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Expression, Goal, LiveLab, LiveStrings, LiveViewModel, MessageHop, OpStatus, Panel,
-    Participant, ServerView, Speech, SpeechBuilder, TargetId, TimeSeries, ValueStyle, combined_fingerprint,
-    labelled_hops, single_value_server, streak,
+    Participant, READ_WRITE_GUARANTEES, ServerView, Speech, SpeechBuilder, TimeSeries, ValueStyle,
+    combined_fingerprint, labelled_hops, single_value_server, streak,
 };
 
 /// Simulated duration of a month.
@@ -42,8 +42,7 @@ impl LiveLab for CapConfig {
         rows: &["Careful", "Eager", "You"],
         label: "A bank with three servers",
         hint: "Press the dotted line to cut the network of both banks.",
-        done_text: "Refuse somebody, or risk a wrong answer: a cut network leaves no third way.",
-        first_prompt: (TargetId::Partition, "Press to cut"),
+        guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: true,
         explains_every_result: false,
         time_scale: 1,
@@ -51,17 +50,21 @@ impl LiveLab for CapConfig {
     const SETTING_KEYS: &'static [&'static str] = &["each"];
     const GOALS: &'static [Goal] = &[
         Goal {
+            title: "",
             text: "Make a bank pay out more than the account holds.",
             hint: "Cut the network, and wait for Ben.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly)),
             solution: "do=180 partition r0 c0 | r1 r2 c1",
         },
         Goal {
+            title: "",
             text: "Keep the network cut, and save the eager bank from losses for 2 months.",
             hint: "Cash machines do it with a limit: let Ana and Ben take less.",
-            key: "each",
+            why: "",
+            start: "",
             n_needed: 2,
             n_reached: |context| {
                 let eager = context.results().filter(|result| result.row == 1);
@@ -74,9 +77,11 @@ impl LiveLab for CapConfig {
             solution: "set=170ms each=50&do=180 partition r0 c0 | r1 r2 c1",
         },
         Goal {
+            title: "",
             text: "Can the eager bank turn people away, too? Find out how.",
             hint: "Crash the server that Ana asks.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |context| u32::from(context.results().any(|result| result.row == 1 && result.has_refusal)),
             solution: "do=180 crash r0",
@@ -117,13 +122,6 @@ impl LiveLab for CapConfig {
 
     fn describe_change(_: &str, value: &str) -> (String, String) {
         (format!("From next month on Ana and Ben want {value} each."), format!("{value} each"))
-    }
-
-    fn partition_links() -> Option<Links> {
-        match parse_steps("0 partition r0 c0 | r1 r2 c1").0.pop()?.deed {
-            Action::Partition(links) => Some(links),
-            _ => None,
-        }
     }
 
     fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
@@ -361,6 +359,10 @@ impl MonthsBuilder {
 /// Returns one bank's layout. The partition line separates A from the others.
 fn bank_layout(is_narrow: bool) -> ClusterLayout {
     ClusterLayout {
+        partition_links: match parse_steps("0 partition r0 c0 | r1 r2 c1").0.pop().map(|step| step.deed) {
+            Some(Action::Partition(links)) => Some(links),
+            _ => None,
+        },
         partition_y: Some(if is_narrow { 137.0 } else { 158.0 }),
         ..ClusterLayout::three_servers(is_narrow, false)
     }

@@ -15,6 +15,7 @@ mod view;
 
 use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
@@ -30,7 +31,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
     lockable: &lockable::<_, { n_lockable(CapConfig::SETTINGS) }>(CapConfig::SETTINGS),
     hideable: HIDEABLE,
-    view: || html! { <view::CapLab /> },
+    view: || html! { <ClusterPage<CapConfig> spec={&view::PAGE} /> },
     report,
     canonical: |query| CapConfig::from_query(query).0.to_query(),
     static_view: render_static,

@@ -16,13 +16,13 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table_with};
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable};
-use crate::lab_kit::sim::replay::ReplayPage;
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{hint, placeholder};
-use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
+use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 use crate::viz::playback::Playhead;
 
 lazy_view! { static SEARCH: SearchRequest<CapConfig> = cap_search::cap_search(search_view); }
@@ -39,12 +39,12 @@ fn search_view(request: &SearchRequest<CapConfig>) -> Html {
 /// Inputs of the tabs.
 #[derive(Clone)]
 pub struct CapTabProps {
-    pub page: ReplayPage<CapConfig>,
+    pub page: SimPage<CapConfig>,
     pub run: Rc<CapRun>,
 }
 
 impl CapTabProps {
-    fn new(page: &ReplayPage<CapConfig>) -> CapTabProps {
+    fn new(page: &SimPage<CapConfig>) -> CapTabProps {
         let config = CapConfig { show: page.config().show, ..page.config().run_key() };
         CapTabProps { page: page.clone(), run: DISPLAYED_RUN.with(|cache| cache.get_or_compute(&config, CapRun::new)) }
     }
@@ -74,13 +74,10 @@ thread_local! {
 }
 
 /// Renders a one-line summary below each system, except during the story.
-pub fn scores(page: &ReplayPage<CapConfig>) -> Html {
+pub fn scores(page: &SimPage<CapConfig>) -> Html {
     // Compute the verdicts, so that the cluster views can mark violations.
     for system in page.systems.iter() {
         system.experiment.verdicts();
-    }
-    if page.is_in_story() {
-        return placeholder();
     }
     let props = CapTabProps::new(page);
     let score = |side: &SideRun| html! { <p class="score">{ strings::score(page.config(), side) }</p> };
@@ -88,20 +85,20 @@ pub fn scores(page: &ReplayPage<CapConfig>) -> Html {
 }
 
 static TABS: TabSet<CapTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        tab("drawer-seen", labels::RESULTS, results_tab),
-        tab("drawer-promises", labels::VERDICTS, guarantees),
-        tab("drawer-levels", strings::LEVELS, levels_tab),
-        tab("drawer-delay", strings::DELAY, delay_tab),
-        tab("drawer-definitions", strings::DEFINITIONS, definitions_tab),
-        tab(SETTINGS_TAB, labels::SETTINGS, settings),
+    sections: &[
+        challenges_section(render_challenges),
+        section(Tab::Run, labels::RESULTS, results_tab),
+        section(Tab::Run, labels::VERDICTS, guarantees),
+        section(Tab::Theory, strings::LEVELS, levels_tab),
+        section(Tab::Theory, strings::DELAY, delay_tab),
+        section(Tab::Theory, strings::DEFINITIONS, definitions_tab),
+        section(Tab::Settings, labels::SETTINGS, settings),
     ],
     report: |props| strings::report(props.page.config(), &props.run),
 };
 
 /// Renders the tabs.
-pub fn render_tabs(page: &ReplayPage<CapConfig>) -> Html {
+pub fn render_tabs(page: &SimPage<CapConfig>) -> Html {
     page.tabs(CapTabProps::new(page), &TABS)
 }
 
@@ -135,10 +132,10 @@ fn render_challenges(props: &CapTabProps) -> Html {
 }
 
 /// Renders the action menu. An action applies to all systems at the playhead.
-pub fn action_menu(page: &ReplayPage<CapConfig>) -> Html {
+pub fn action_menu(page: &SimPage<CapConfig>) -> Html {
     let buttons = client_ops(page.config().story);
     let options = MenuOptions { operations: &buttons, slow: Tick(60_000), skew_us: None };
-    page.action_menu(&options, page.layout.viewport.shared_size(page.config().nodes), hint(strings::FORK_HINT))
+    page.action_menu(&options, hint(strings::FORK_HINT))
 }
 
 /// Returns the client operations that the menu offers in each story.

@@ -11,12 +11,11 @@ use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, placeholder};
 
-const BLOCKING_TAB: &str = "drawer-chances";
 /// Number of crashes in the Monte Carlo estimate.
 const N_CRASHES: u32 = 20_000;
 /// Cap on simulated transactions. At high rates each crash costs more, and fewer are needed for the same precision.
@@ -30,11 +29,15 @@ pub struct CommitTabProps {
 }
 
 static TABS: TabSet<CommitTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(|props| challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))),
-        tab("drawer-rules", strings::RULES, |props| policies_tab(&props.session.config)),
-        tab(BLOCKING_TAB, strings::BLOCKING, |props| blocking_tab(&props.session, props.layout.is_open(BLOCKING_TAB))),
-        tab(SETTINGS_TAB, strings::SETTINGS, |props| settings_tab(&props.session)),
+    sections: &[
+        challenges_section(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
+        }),
+        section(Tab::Theory, strings::RULES, |props| policies_tab(&props.session.config)),
+        section(Tab::Theory, strings::BLOCKING, |props| {
+            blocking_tab(&props.session, props.layout.is_open(Tab::Theory))
+        }),
+        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
     report: |props| strings::report(&props.session.config, &runs(&props.session.config)),
 };

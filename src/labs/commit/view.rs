@@ -11,7 +11,6 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::viz::primitives::guarantee_list;
 
@@ -44,7 +43,7 @@ pub fn CommitLab() -> Html {
     let page = PageSlots {
         class: "commit simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
+        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,
         controls,

@@ -15,8 +15,8 @@ use super::settings::FamiliesConfig;
 use super::strings;
 use crate::lab_kit::live::{
     ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, OpStatus,
-    Panel, ServerView, TargetId, TimeSeries, ValueStyle, client_history, combined_fingerprint, labelled_hops,
-    single_value_server,
+    Panel, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueStyle, client_history, combined_fingerprint,
+    labelled_hops, single_value_server,
 };
 use crate::platform::query_values::parse_builtin;
 
@@ -25,8 +25,7 @@ impl LiveLab for FamiliesConfig {
         rows: &["One leader", "Several", "None", "You"],
         label: "Three data centres",
         hint: "The longer a mark, the longer Ana waited. Press a server to crash it in all three.",
-        done_text: "A database that waits for others is slower. One that doesn’t can be wrong.",
-        first_prompt: (TargetId::Server(0), "Press to crash"),
+        guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
@@ -34,9 +33,11 @@ impl LiveLab for FamiliesConfig {
     const SETTING_KEYS: &'static [&'static str] = &["acks", "w", "r"];
     const GOALS: &'static [Goal] = &[
         Goal {
+            title: "",
             text: "Make Ben read an old value from the store with one leader.",
             hint: "Let the leader wait for no follower.",
-            key: "acks",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 u32::from(attempt.results().any(|result| result.row == 0 && result.status == OpStatus::Anomaly))
@@ -44,9 +45,11 @@ impl LiveLab for FamiliesConfig {
             solution: "set=410ms acks=0&do=",
         },
         Goal {
+            title: "",
             text: "Crash a server that only one of the three stores cannot do without.",
             hint: "Crash C, and see who goes on. Then start it, and crash A.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 let is_available = |row| {

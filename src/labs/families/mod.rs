@@ -21,6 +21,7 @@ use yew::prelude::*;
 
 use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
@@ -35,7 +36,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
     lockable: &lockable::<_, { n_lockable(FamiliesConfig::SETTINGS) }>(FamiliesConfig::SETTINGS),
     hideable: HIDEABLE,
-    view: || html! { <view::FamiliesLab /> },
+    view: || html! { <ClusterPage<FamiliesConfig> spec={&view::PAGE} /> },
     report,
     canonical: |query| FamiliesConfig::from_query(query).0.to_query(),
     static_view: render_static,

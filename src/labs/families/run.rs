@@ -12,9 +12,9 @@ use super::strings;
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::conflicts::CausalProtocol;
 use crate::lab_kit::sim::message_styles::{LEADERLESS, MULTI_LEADER, SINGLE_LEADER};
-use crate::lab_kit::sim::replay::System;
+use crate::lab_kit::sim::system::System;
 use crate::lab_kit::sim::{Experiment, fingerprint, stored_at};
-use crate::viz::cluster::MessageStyle;
+use crate::viz::replay_cluster::MessageStyle;
 
 /// A replication strategy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

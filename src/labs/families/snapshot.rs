@@ -9,9 +9,9 @@ use faultline_model::tick::Tick;
 use super::settings::SITES;
 use super::strings;
 use crate::lab_kit::sim::panels::stored_lines;
-use crate::lab_kit::sim::replay::System;
-use crate::viz::cluster::state::ClusterState;
-use crate::viz::cluster::{speech, stale_lines};
+use crate::lab_kit::sim::system::System;
+use crate::viz::fault_state::ClusterState;
+use crate::viz::replay_cluster::{speech, stale_lines};
 
 /// State of all data centres at one instant.
 #[derive(Debug, Clone, PartialEq, Eq)]

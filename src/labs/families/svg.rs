@@ -12,14 +12,14 @@ use yew::prelude::*;
 use super::settings::SITES;
 use super::snapshot::{RequestStatus, RequestView, Server, Site, Snapshot, ValueView};
 use super::strings;
-use crate::lab_kit::sim::replay::System;
+use crate::lab_kit::sim::system::System;
 use crate::platform::browser::IS_BROWSER;
 use crate::viz::avatar::{Expression, avatar};
-use crate::viz::cluster::controls::ClusterControls;
-use crate::viz::cluster::layout::{Layout, NodeBox, Size};
-use crate::viz::cluster::{shorten_after, shorten_speech, static_marks};
+use crate::viz::fault_menu::ClusterControls;
 use crate::viz::playback::Playhead;
 use crate::viz::primitives::{server_box, text};
+use crate::viz::replay_cluster::layout::{Layout, NodeBox, Size};
+use crate::viz::replay_cluster::{shorten_after, shorten_speech, static_marks};
 
 /// Size of the visualisation.
 const WIDE: Size = Size { width: 272, height: 432 };

@@ -18,24 +18,23 @@ use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table};
-use crate::lab_kit::sim::replay::ReplayPage;
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::{hint, placeholder};
-use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
-use crate::viz::cluster::selection_position_in;
+use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 use crate::viz::playback::Playhead;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct FamiliesTabProps {
-    pub page: ReplayPage<FamiliesConfig>,
+    pub page: SimPage<FamiliesConfig>,
     pub run: Rc<FamiliesRun>,
 }
 
 impl FamiliesTabProps {
-    fn new(page: &ReplayPage<FamiliesConfig>) -> FamiliesTabProps {
+    fn new(page: &SimPage<FamiliesConfig>) -> FamiliesTabProps {
         let run = LAST_RUN.with(|cache| cache.get_or_compute(&page.config().run_key(), FamiliesRun::compute));
         FamiliesTabProps { page: page.clone(), run }
     }
@@ -58,7 +57,7 @@ thread_local! {
 }
 
 /// Runs the property checks, so that the visualisation can mark lost writes. Renders nothing.
-pub fn run_checks(page: &ReplayPage<FamiliesConfig>) -> Html {
+pub fn run_checks(page: &SimPage<FamiliesConfig>) -> Html {
     for system in page.systems.iter() {
         system.experiment.verdicts();
     }
@@ -66,17 +65,17 @@ pub fn run_checks(page: &ReplayPage<FamiliesConfig>) -> Html {
 }
 
 static TABS: TabSet<FamiliesTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        tab("drawer-compared", strings::COMPARED, results_tab),
-        tab("drawer-seen", labels::RESULTS, responses_tab),
-        tab("drawer-why", strings::REASONS, reasons_tab),
-        tab(SETTINGS_TAB, labels::SETTINGS, settings),
+    sections: &[
+        challenges_section(render_challenges),
+        section(Tab::Run, strings::COMPARED, results_tab),
+        section(Tab::Run, labels::RESULTS, responses_tab),
+        section(Tab::Theory, strings::REASONS, reasons_tab),
+        section(Tab::Settings, labels::SETTINGS, settings),
     ],
     report: |props| strings::report(props.page.config(), &props.run),
 };
 
-pub fn render_tabs(page: &ReplayPage<FamiliesConfig>) -> Html {
+pub fn render_tabs(page: &SimPage<FamiliesConfig>) -> Html {
     page.tabs(FamiliesTabProps::new(page), &TABS)
 }
 
@@ -98,7 +97,7 @@ fn render_challenges(props: &FamiliesTabProps) -> Html {
 }
 
 /// Renders the menu of actions, which apply to all strategies at the playhead.
-pub fn action_menu(page: &ReplayPage<FamiliesConfig>) -> Html {
+pub fn action_menu(page: &SimPage<FamiliesConfig>) -> Html {
     let operations = [
         ClientOpButton { label: strings::WRITE_X, key: parse_builtin("x"), action: None },
         ClientOpButton { label: strings::READ_X, key: parse_builtin("x"), action: Some(Command::Read) },
@@ -109,8 +108,5 @@ pub fn action_menu(page: &ReplayPage<FamiliesConfig>) -> Html {
         },
     ];
     let actions = MenuOptions { operations: &operations, slow: Tick(200_000), skew_us: Some(-200_000) };
-    let Some(first) = page.systems.first() else { return placeholder() };
-    let layout = layout(first.index.recording().n_clients(), is_small(page.layout.viewport));
-    let position = |selected| selection_position_in(&layout, &first.index, selected, page.playhead.at);
-    page.action_menu_at(&actions, &position, hint(strings::FORK_HINT))
+    page.action_menu(&actions, hint(strings::FORK_HINT))
 }

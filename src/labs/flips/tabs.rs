@@ -13,11 +13,9 @@ use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, placeholder};
-
-const LONG_MESSAGES_TAB: &str = "drawer-long";
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -28,11 +26,13 @@ pub struct FlipsTabProps {
 }
 
 static TABS: TabSet<FlipsTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(|props| challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))),
-        tab("drawer-ways", strings::PATTERNS, |props| patterns_tab(&props.results)),
-        tab(LONG_MESSAGES_TAB, strings::LONG, |props| long_messages_tab(props.layout.is_open(LONG_MESSAGES_TAB))),
-        tab(SETTINGS_TAB, strings::SETTINGS, |props| settings_tab(&props.session)),
+    sections: &[
+        challenges_section(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
+        }),
+        section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.results)),
+        section(Tab::Theory, strings::LONG, |props| long_messages_tab(props.layout.is_open(Tab::Theory))),
+        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
     report: |props| strings::report(&props.session.config),
 };

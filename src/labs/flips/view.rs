@@ -13,7 +13,6 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{dynamic_text, tool_button};
 
@@ -38,7 +37,7 @@ pub fn FlipsLab() -> Html {
     let page = PageSlots {
         class: "flips simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
+        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(config)),
         stage,
         controls,

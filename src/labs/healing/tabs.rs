@@ -11,7 +11,7 @@ use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, SETTINGS, TimelineTabProps};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, panel};
@@ -35,11 +35,11 @@ pub fn guarantees(props: &HealingTabProps) -> Html {
 }
 
 static TABS: TabSet<HealingTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        tab("drawer-results", RESULTS, results_tab),
-        tab("drawer-log", LOG, |props| props.page.log(strings::time)),
-        tab(SETTINGS_TAB, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+    sections: &[
+        challenges_section(render_challenges),
+        section(Tab::Run, RESULTS, results_tab),
+        section(Tab::Run, LOG, |props| props.page.log(strings::time)),
+        section(Tab::Settings, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
     report: |props| strings::report(&props.run.session.config.run, &props.run.outcome),
 };

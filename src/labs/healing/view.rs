@@ -10,19 +10,14 @@ use super::settings::{AT, HealingConfig, seconds};
 use super::svg::HealingRenderer;
 use super::tabs::{self, HealingRun, HealingTabProps};
 use crate::lab_kit::session::use_session;
-use crate::lab_kit::tabs::PREDICTIONS_TAB;
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::ui::widgets::placeholder;
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<HealingConfig> = TimelinePageSpec {
-    class: "simulated healing",
-    at: AT,
-    sidebar_keys: &["busy", "trouble"],
-    end_tab: PREDICTIONS_TAB,
-};
+static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
+    TimelinePageSpec { class: "simulated healing", at: AT, sidebar_keys: &["busy", "trouble"] };
 
 lazy_view! { static GUARANTEES: HealingTabProps = healing_tabs::healing_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: HealingTabProps = healing_tabs::healing_tabs(tabs::render_tabs); }

@@ -13,7 +13,7 @@ use faultline_model::world::{EVENTS_MAX, Setup};
 use super::settings::MembershipConfig;
 use crate::lab_kit::live::{
     Band, ClientResult, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus, Panel,
-    Participant, Rect, ServerView, TargetId, TimeSeries, UserActionKind, message_hops, participant_name,
+    Participant, READ_WRITE_GUARANTEES, Rect, ServerView, TimeSeries, UserActionKind, message_hops, participant_name,
 };
 
 impl LiveLab for MembershipConfig {
@@ -21,8 +21,7 @@ impl LiveLab for MembershipConfig {
         rows: &["Down", "Noticed", "Wrongly", "You"],
         label: "Servers that send each other signs of life",
         hint: "Each server tells the others that it lives. Press one to crash it, and see who notices.",
-        done_text: "Soon and sure is not to be had: a silence may be a crash, or only a slow message.",
-        first_prompt: (TargetId::Server(2), "Press to crash"),
+        guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: true,
         explains_every_result: true,
         time_scale: 10,
@@ -30,25 +29,31 @@ impl LiveLab for MembershipConfig {
     const SETTING_KEYS: &'static [&'static str] = &["silence"];
     const GOALS: &'static [Goal] = &[
         Goal {
+            title: "",
             text: "Crash a server. How long until all others know?",
             hint: "Press a server, and wait for the mark in the row “Noticed”.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| u32::from(attempt.results().any(|result| result.status == OpStatus::Ok)),
             solution: "do=1100 crash r2",
         },
         Goal {
+            title: "",
             text: "Have a server taken for dead that lives.",
             hint: "Choose a short time-out. Or slow a server down: three dots lead to that.",
-            key: "silence",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| u32::from(attempt.results().any(|result| result.status == OpStatus::Anomaly)),
             solution: "do=1100 slow r1 500",
         },
         Goal {
+            title: "",
             text: "Choose a time-out that notices a crash, and wrongs nobody for five seconds.",
             hint: "A long time-out errs less, and notices later. Start all servers, then crash one.",
-            key: "silence",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 let last_change = attempt

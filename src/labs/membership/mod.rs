@@ -20,6 +20,7 @@ mod view_matrix;
 
 use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
@@ -35,7 +36,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
     lockable: &lockable::<_, { n_lockable(MembershipConfig::SETTINGS) }>(MembershipConfig::SETTINGS),
     hideable: HIDEABLE,
-    view: || html! { <view::MembershipLab /> },
+    view: || html! { <ClusterPage<MembershipConfig> spec={&view::PAGE} /> },
     report,
     canonical: |query| MembershipConfig::from_query(query).0.to_query(),
     static_view: render_static,

@@ -11,10 +11,10 @@ use yew::prelude::*;
 use super::strings;
 use crate::ui::widgets::{by_key, placeholder};
 use crate::viz::avatar::{Expression, SpeakerSide, speech_bubble};
-use crate::viz::cluster::controls::ClusterControls;
-use crate::viz::cluster::layout::{Layout, NodeBox, Size, TURN, sine};
-use crate::viz::cluster::state::ClusterState;
+use crate::viz::fault_menu::ClusterControls;
+use crate::viz::fault_state::ClusterState;
 use crate::viz::primitives::{server_box, text};
+use crate::viz::replay_cluster::layout::{Layout, NodeBox, Size, TURN, sine};
 use crate::viz::strings::display_name;
 
 /// State of the cluster at one instant.

@@ -14,18 +14,16 @@ use super::view::MembershipTabProps;
 use super::view_matrix::render_matrix;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
-use crate::lab_kit::sim::replay::ReplayPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, dynamic_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 use crate::ui::widgets::{client_only, hint, panel, placeholder};
-use crate::viz::cluster::controls::{MenuOptions, Selection};
-use crate::viz::cluster::selection_position_in;
-use crate::viz::cluster::state::ClusterState;
+use crate::viz::fault_menu::{MenuOptions, Selection};
+use crate::viz::fault_state::ClusterState;
 use crate::viz::verdicts::collapsible_verdicts;
-
-const VIEWS_TAB: &str = "drawer-beliefs";
 
 /// Renders the collapsible verdict summary.
 pub fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
@@ -33,28 +31,35 @@ pub fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html
     page.memo("promises", move |page| collapsible_verdicts(&strings::verdicts(&views), &page.playhead))
 }
 
+thread_local! {
+    static LAST_RUN: LastResult<MembershipConfig, super::run::MembershipRun> = const { LastResult::new() };
+}
+
 static TABS: TabSet<MembershipTabProps> = TabSet {
-    tabs: &[
-        dynamic_tab(VIEWS_TAB, strings::VIEWS, views_tab),
-        tab("drawer-crowd", strings::LARGE_CLUSTER, |props| {
+    sections: &[
+        section(Tab::Run, "Guarantees", guarantees),
+        dynamic_section(Tab::Run, strings::VIEWS, views_tab),
+        section(Tab::Theory, strings::LARGE_CLUSTER, |props| {
             client_only(|| html! { <LargeCluster session={props.page.session.clone()} /> })
         }),
-        challenges_tab(|props| {
+        challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, props.page.config(), &props.run))
         }),
-        tab(SETTINGS_TAB, labels::SETTINGS, |props| settings_tab(&props.page)),
+        section(Tab::Settings, labels::SETTINGS, |props| settings_tab(&props.page)),
     ],
     report: |props| strings::report(props.page.config(), &props.run),
 };
 
-pub fn render_tabs(props: &MembershipTabProps) -> Html {
-    props.page.tabs(props.clone(), &TABS)
+pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
+    let run = LAST_RUN
+        .with(|cache| cache.get_or_compute(&page.config().without_playhead(), super::run::MembershipRun::compute));
+    page.tabs(MembershipTabProps { page: page.clone(), run: (*run).clone() }, &TABS)
 }
 
 /// Renders the view matrix at the playhead, but only while its tab is open.
 fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let (index, at) = (&page.systems[0].index, page.playhead.at);
-    let views = match page.layout.is_open(VIEWS_TAB) {
+    let views = match page.layout.is_open(Tab::Run) {
         true => render_matrix(&Snapshot::new(&run.views, ClusterState::from_index(index, at), at)),
         false => placeholder(),
     };
@@ -62,7 +67,7 @@ fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
 }
 
 /// Renders the less common settings.
-fn settings_tab(page: &ReplayPage<MembershipConfig>) -> Html {
+fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
     let (session, config) = (&page.session, page.config());
     let keys: &[&str] = match config.detector {
         DetectorKind::Swim => &["way", "every", "answer"],
@@ -77,20 +82,19 @@ fn settings_tab(page: &ReplayPage<MembershipConfig>) -> Html {
 }
 
 /// Renders the menu of actions on the cluster at the playhead.
-pub fn action_menu(MembershipTabProps { page, .. }: &MembershipTabProps) -> Html {
+pub fn action_menu(page: &SimPage<MembershipConfig>) -> Html {
     let actions = MenuOptions { operations: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
     let (system, at) = (&page.systems[0], page.playhead.at);
     let n = usize::from(page.config().servers);
-    let layout = layout(n, page.layout.viewport.is_narrow);
     let hold = match page.controls(system).selected() {
         Some(Selection::Replica(replica)) if usize::from(replica) < n => hold_button(page, replica),
         _ => placeholder(),
     };
-    page.action_menu_at(&actions, &|selected| selection_position_in(&layout, &system.index, selected, at), hold)
+    page.action_menu(&actions, hold)
 }
 
 /// Renders the button that holds or releases all of a node's messages. Holding them simulates a long process pause.
-fn hold_button(page: &ReplayPage<MembershipConfig>, replica: u8) -> Html {
+fn hold_button(page: &SimPage<MembershipConfig>, replica: u8) -> Html {
     let others: Vec<Endpoint> =
         (0..page.config().servers).filter(|other| *other != replica).map(Endpoint::Replica).collect();
     let me = Endpoint::Replica(replica);
@@ -105,7 +109,7 @@ fn hold_button(page: &ReplayPage<MembershipConfig>, replica: u8) -> Html {
         let (playhead, action) = (playhead.clone(), action.clone());
         session.change(false, move |config| {
             let scenario = config.scenario_mut();
-            scenario.steps = panels::forked(&scenario.steps, &playhead, action);
+            scenario.steps = panels::forked(&scenario.steps, playhead.at, action);
             scenario.at = Some(playhead.at);
         });
     });

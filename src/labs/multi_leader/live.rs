@@ -18,8 +18,8 @@ use faultline_model::world::Setup;
 use super::settings::MultiConfig;
 use crate::lab_kit::live::{
     Bubble, ClientHistory, ClientSlot, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel,
-    MessageGlyph, OpStatus, Panel, Participant, Rect, ServerView, TargetId, TimeSeries, UserActionKind, ValueCard,
-    ValueStyle, client_history, message_hops, participant_name, streak, with_clients,
+    MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, Rect, ServerView, TimeSeries, UserActionKind,
+    ValueCard, ValueStyle, client_history, message_hops, participant_name, streak, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
 
@@ -36,8 +36,7 @@ impl LiveLab for MultiConfig {
         rows: &["Ana saved", "Cleo saved", "Ben got", "You"],
         label: "Two cities with a leader each, and Ben between them",
         hint: "Each city saves at once, and copies to the other city afterwards.",
-        done_text: "The later write wins, if the clocks are right. Or somebody must choose.",
-        first_prompt: (TargetId::Link(2), "Press to cut"),
+        guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
@@ -45,9 +44,11 @@ impl LiveLab for MultiConfig {
     const SETTING_KEYS: &'static [&'static str] = &["gap", "conflicts"];
     const GOALS: &'static [Goal] = &[
         Goal {
+            title: "",
             text: "Lose a saved write without breaking anything.",
             hint: "Let Ana and Cleo write at the same time.",
-            key: "gap",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 let is_fault_free = attempt.actions.iter().all(|action| matches!(action.kind, UserActionKind::Set(..)));
@@ -56,9 +57,11 @@ impl LiveLab for MultiConfig {
             solution: "set=180ms gap=0&do=",
         },
         Goal {
+            title: "",
             text: "Let them collide, and lose nothing three times in a row.",
             hint: "Keep all versions. Then Ben sees two cards, and nobody’s write is gone.",
-            key: "conflicts",
+            why: "",
+            start: "",
             n_needed: 3,
             n_reached: |attempt| {
                 let results = attempt.results().filter(|result| result.is_read || result.lost_at.is_some());
@@ -67,9 +70,11 @@ impl LiveLab for MultiConfig {
             solution: "set=180ms gap=0;180ms conflicts=siblings&do=",
         },
         Goal {
+            title: "",
             text: "Let the older write win.",
             hint: "Let the last write win again. Then open the three dots of B, and set its clock 5 s back.",
-            key: "conflicts",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 let has_skew = attempt.actions.iter().any(|action| match action.kind {

@@ -17,27 +17,27 @@ use super::version_vectors::comparison_panel;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
-use crate::lab_kit::sim::replay::ReplayPage;
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{client_only, placeholder};
-use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
+use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 
 thread_local! {
     static LAST_RUN: LastResult<MultiConfig, MultiLeaderRun> = const { LastResult::new() };
 }
 
 /// Returns the fully analysed run, cached by scenario.
-fn full_run(page: &ReplayPage<MultiConfig>) -> Rc<MultiLeaderRun> {
+fn full_run(page: &SimPage<MultiConfig>) -> Rc<MultiLeaderRun> {
     LAST_RUN.with(|cache| cache.get_or_compute(&page.config().run_key(), MultiLeaderRun::compute))
 }
 
 lazy_view! { static SEARCH: SearchRequest<MultiConfig> = multi_leader_search::multi_leader_search(find_counterexample); }
 
 /// Renders the verdict summary, with a counterexample search for each guarantee.
-pub fn guarantees(page: &ReplayPage<MultiConfig>) -> Html {
+pub fn guarantees(page: &SimPage<MultiConfig>) -> Html {
     searchable_verdicts(page, &SEARCH)
 }
 
@@ -46,13 +46,14 @@ fn find_counterexample(request: &SearchRequest<MultiConfig>) -> Html {
     search(request, search_spec(request.page.config(), request.property))
 }
 
-static TABS: TabSet<ReplayPage<MultiConfig>> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        tab("drawer-conflicts", strings::CONFLICTS_PANEL, conflicts_tab),
-        tab("drawer-compare", strings::COMPARE, comparisons_tab),
-        tab(
-            SETTINGS_TAB,
+static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
+    sections: &[
+        section(Tab::Run, "Guarantees", guarantees),
+        challenges_section(render_challenges),
+        section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),
+        section(Tab::Theory, strings::COMPARE, comparisons_tab),
+        section(
+            Tab::Settings,
             labels::SETTINGS,
             |page| html! { <div class="panels">{ more(&page.session) }{ network(&page.session) }</div> },
         ),
@@ -60,29 +61,28 @@ static TABS: TabSet<ReplayPage<MultiConfig>> = TabSet {
     report: |page| strings::report(page.config(), &full_run(page)),
 };
 
-pub fn render_tabs(page: &ReplayPage<MultiConfig>) -> Html {
+pub fn render_tabs(page: &SimPage<MultiConfig>) -> Html {
     page.tabs(page.clone(), &TABS)
 }
 
-fn conflicts_tab(page: &ReplayPage<MultiConfig>) -> Html {
+fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
     let (config, run) = (page.config(), full_run(page));
     html! { <div class="panels">{ conflicts(config, &run) }{ client_only(|| single_leader_comparison(config, &run)) }</div> }
 }
 
-fn comparisons_tab(page: &ReplayPage<MultiConfig>) -> Html {
+fn comparisons_tab(page: &SimPage<MultiConfig>) -> Html {
     html! { <div class="panels">{ comparison_panel(&page.session) }{ client_only(|| topologies(page.config())) }</div> }
 }
 
-fn render_challenges(page: &ReplayPage<MultiConfig>) -> Html {
+fn render_challenges(page: &SimPage<MultiConfig>) -> Html {
     challenges(page, &SEARCH, |page, name, value| condition(name, value, page.config(), &full_run(page)))
 }
 
 /// Renders the menu of actions at the playhead.
-pub fn action_menu(page: &ReplayPage<MultiConfig>) -> Html {
+pub fn action_menu(page: &SimPage<MultiConfig>) -> Html {
     let operations = client_operations(page.config().workload);
     page.action_menu(
         &MenuOptions { operations: &operations, slow: Tick(40_000), skew_us: Some(-50_000) },
-        page.layout.viewport.full_size(),
         placeholder(),
     )
 }

@@ -12,51 +12,33 @@ use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::strings;
 use super::tabs;
-use crate::lab_kit::layout::PageSlots;
-use crate::lab_kit::live;
-use crate::lab_kit::session::Session;
+use crate::lab_kit::cluster_page::{ClusterSpec, timed_controls};
 use crate::lab_kit::sim::Experiment;
+use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
-use crate::lab_kit::sim::replay::{ReplayPage, ReplayProps, System, use_lab_mode, use_replay_page};
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::viz::cluster::layout::Size;
-use crate::viz::cluster::{ClusterView, static_cluster};
+use crate::lab_kit::sim::system::System;
+use crate::ui::lazy::lazy_view;
+use crate::viz::replay_cluster::layout::Size;
+use crate::viz::replay_cluster::{ClusterView, static_cluster};
 
-type MultiLeaderPage = ReplayPage<MultiConfig>;
+lazy_view! { static FINITE: (MultiConfig, bool) => FiniteRun = multi_leader_tabs::multi_leader_finite(finite_run); }
+lazy_view! { static ACTION_MENU: SimPage<MultiConfig> = multi_leader_tabs::multi_leader_action_menu(tabs::action_menu); }
+lazy_view! { static LAZY_TABS: SimPage<MultiConfig> = multi_leader_tabs::multi_leader_tabs(tabs::render_tabs); }
 
-lazy_view! { static ACTION_MENU: MultiLeaderPage = multi_leader_tabs::multi_leader_action_menu(tabs::action_menu); }
-lazy_view! { static GUARANTEES: MultiLeaderPage = multi_leader_tabs::multi_leader_guarantees(tabs::guarantees); }
-lazy_view! { static LAZY_TABS: MultiLeaderPage = multi_leader_tabs::multi_leader_tabs(tabs::render_tabs); }
+/// The parts of the lab's page.
+pub static PAGE: ClusterSpec<MultiConfig> = ClusterSpec {
+    class: "simulated leaders",
+    controls: timed_controls,
+    finite: &FINITE,
+    action_menu: &ACTION_MENU,
+    tabs: &LAZY_TABS,
+};
 
-lazy_view! { static LIVE_VIEW: Session<MultiConfig> = multi_leader_live::multi_leader_live(live::page); }
-
-/// The lab's root component. Chooses between replay mode and live mode.
-#[component]
-pub fn MultiLeaderLab() -> Html {
-    use_lab_mode(&LIVE_VIEW, |session| html! { <ReplayView {session} /> })
-}
-
-#[component]
-fn ReplayView(ReplayProps { session }: &ReplayProps<MultiConfig>) -> Html {
-    let systems = use_memo(session.config.run_key(), |config| vec![system(config)]);
-    let page = use_replay_page(session, systems);
-    let (action_menu, guarantees, tabs) =
-        (use_lazy_idle(&ACTION_MENU), use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
-    let values = cards(page.config(), page.playhead.at);
-    // Run the checks first, because the visualisation marks the violations they find.
-    let guarantees = guarantees.render(&page);
-    let cluster =
-        page.cluster_view(&page.systems[0], &values, page.layout.viewport.full_size(), action_menu.render(&page));
-    let controls = page.memo("beside", |page| main_controls(&page.session));
-    page.view(PageSlots {
-        class: "simulated leaders",
-        aria_labels: [strings::VISUALISATION, strings::MAIN_CONTROLS],
-        stage: cluster,
-        controls: html! { <>{ controls }{ guarantees }</> },
-        below: tabs.render(&page),
-        ..PageSlots::default()
-    })
+/// Runs a finite scenario.
+fn finite_run((config, is_narrow): &(MultiConfig, bool)) -> FiniteRun {
+    FiniteRun::new(vec![system(config)], *is_narrow)
 }
 
 /// Runs the scenario and returns the system to visualise.

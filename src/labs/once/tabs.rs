@@ -15,14 +15,11 @@ use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
 
-/// Id of the tab with the selected run's event log.
-pub const EVENT_LOG_TAB: &str = "drawer-happened";
-const REDELIVERY_TAB: &str = "drawer-chances";
 /// Number of messages in each Monte Carlo estimate.
 const N_MESSAGES: u32 = 50_000;
 
@@ -37,16 +34,16 @@ pub struct OnceTabProps {
 }
 
 static TABS: TabSet<OnceTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(|props| {
+    sections: &[
+        challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.runs))
         }),
-        tab(EVENT_LOG_TAB, strings::EVENT_LOG, event_log_tab),
-        tab("drawer-orders", strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
-        tab(REDELIVERY_TAB, strings::REDELIVERY, |props| {
-            redelivery_tab(&props.session, props.layout.is_open(REDELIVERY_TAB))
+        section(Tab::Run, strings::EVENT_LOG, event_log_tab),
+        section(Tab::Theory, strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
+        section(Tab::Theory, strings::REDELIVERY, |props| {
+            redelivery_tab(&props.session, props.layout.is_open(Tab::Theory))
         }),
-        tab(SETTINGS_TAB, strings::SETTINGS, |props| settings_tab(&props.session)),
+        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
     report: |props| strings::report(&props.session.config, &props.runs),
 };

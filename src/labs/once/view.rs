@@ -7,12 +7,12 @@ use yew::prelude::*;
 use super::controls::{steps, verdicts};
 use super::settings::OnceConfig;
 use super::svg::render;
-use super::tabs::{self, EVENT_LOG_TAB, OnceTabProps};
+use super::tabs::{self, OnceTabProps};
 use super::{fingerprint, strings};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::viz::primitives::RowSelection;
 
@@ -32,10 +32,10 @@ pub fn OnceLab() -> Html {
         let (session, open) = (session.clone(), layout.open_tab.clone());
         Callback::from(move |row: usize| {
             session.update_view_state(move |config| config.row = row as u8);
-            open.set(Some(EVENT_LOG_TAB));
+            open.set(Some(Tab::Run));
         })
     };
-    let selected = layout.is_open(EVENT_LOG_TAB).then_some(usize::from(config.row));
+    let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
     let rows = RowSelection { selected, on_select: on_select.clone() };
     let props = OnceTabProps { session: session.clone(), runs: runs.clone(), on_select, layout: layout.clone() };
     let stage = html! {
@@ -48,7 +48,7 @@ pub fn OnceLab() -> Html {
     let page = PageSlots {
         class: "once simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
+        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,
         controls,

@@ -15,7 +15,7 @@ use super::view::PlacementState;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{TabSet, challenges_tab, dynamic_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 use crate::platform::jobs::Offload;
 use crate::ui::widgets::client_only;
 
@@ -32,13 +32,13 @@ pub struct PlacementTabProps {
 }
 
 static TABS: TabSet<PlacementTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(|props| render_challenges(&props.state)),
-        dynamic_tab("drawer-strategies", strings::STRATEGIES, strategies),
-        tab("drawer-details", strings::DETAILS, |props| details_tab(&props.state)),
-        tab("drawer-own", strings::IMPORT, |props| import_tab(&props.state)),
-        tab("drawer-sizing", strings::SIZING, |props| sizing(&props.state)),
-        tab("drawer-routes", strings::routing::TITLE, |props| {
+    sections: &[
+        challenges_section(|props| render_challenges(&props.state)),
+        dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
+        section(Tab::Run, strings::DETAILS, |props| details_tab(&props.state)),
+        section(Tab::Settings, strings::IMPORT, |props| import_tab(&props.state)),
+        section(Tab::Theory, strings::SIZING, |props| sizing(&props.state)),
+        section(Tab::Theory, strings::routing::TITLE, |props| {
             client_only(|| routes(&props.state, props.layout.viewport.is_narrow))
         }),
     ],

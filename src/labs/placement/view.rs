@@ -15,7 +15,6 @@ use crate::lab_kit::controls::session_tools;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{client_only, placeholder};
@@ -59,7 +58,6 @@ pub fn PlacementLab() -> Html {
     // Node changes apply immediately, even while a placement job is still running.
     let run = use_nodes(&session.config, job.output.clone());
     let state = run.map(|run| PlacementState { session: session.clone(), run });
-    let on_end = layout.open_tab_callback(CHALLENGES_TAB);
     let active_measure = measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
     let visualisation = state.as_ref().map(|state| {
         let config = state.config();
@@ -79,7 +77,7 @@ pub fn PlacementLab() -> Html {
     let page = PageSlots {
         class: "placement",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
-        story: story.view(&session, None, on_end),
+        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| state.as_ref().map(|state| state.run.fingerprint()).unwrap_or_default()),
         is_stale: !job.is_settled || is_missing(&session.config),
         notice: state.as_ref().map_or_else(placeholder, missing_notice),

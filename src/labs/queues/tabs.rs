@@ -10,7 +10,7 @@ use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::queue_page::QueueTabProps;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::viz::verdicts::collapsible_verdicts;
 
 /// Props of the lazy-loaded views.
@@ -22,14 +22,14 @@ pub fn guarantees(props: &QueuesTabProps) -> Html {
 }
 
 static TABS: TabSet<QueuesTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(|props| {
+    sections: &[
+        challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
         }),
-        tab("drawer-times", strings::TIMES, latency_tab),
-        tab("drawer-ways", strings::ARRANGEMENTS, |props| arrangements(&props.run)),
-        tab("drawer-machines", strings::MACHINES, |props| scalability(&props.session, props.layout.viewport.is_narrow)),
-        tab(SETTINGS_TAB, strings::SETTINGS, |props| {
+        section(Tab::Run, strings::TIMES, latency_tab),
+        section(Tab::Theory, strings::ARRANGEMENTS, |props| arrangements(&props.run)),
+        section(Tab::Theory, strings::MACHINES, |props| scalability(&props.session, props.layout.viewport.is_narrow)),
+        section(Tab::Settings, strings::SETTINGS, |props| {
             props.settings(
                 strings::SETTINGS,
                 &["work", "s", "slow", "promise", "calls", "requests", "seed"],

@@ -20,8 +20,8 @@ use faultline_model::world::Setup;
 use super::settings::{N_MAX, QuorumConfig};
 use crate::lab_kit::live::{
     Bubble, ClientHistory, ClientResult, ClientSlot, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings,
-    LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, Rect, ServerView, TargetId, TimeSeries,
-    ValueCard, ValueStyle, client_history, lost_at, server_list, streak, with_clients,
+    LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, Rect, ServerView,
+    TimeSeries, ValueCard, ValueStyle, client_history, lost_at, server_list, streak, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
 
@@ -33,8 +33,7 @@ impl LiveLab for QuorumConfig {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana, Ben and the servers",
         hint: "Press a server to crash it. Press a cable to cut it.",
-        done_text: "You have seen the fault, the cure and its price.",
-        first_prompt: (TargetId::Link(4), "Press to cut"),
+        guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
@@ -42,17 +41,21 @@ impl LiveLab for QuorumConfig {
     const SETTING_KEYS: &'static [&'static str] = &["r", "w", "n"];
     const GOALS: &'static [Goal] = &[
         Goal {
+            title: "",
             text: "Make Ben read an old value.",
             hint: "Cut a cable between Ana and a server. Then watch what Ben gets.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly)),
             solution: "do=200 partition c0 | r2",
         },
         Goal {
+            title: "",
             text: "Keep one of Ana’s cables cut. Can Ben get 5 new values in a row?",
             hint: "Raise R to 2.",
-            key: "r",
+            why: "",
+            start: "",
             n_needed: 5,
             n_reached: |context| {
                 let is_partitioned = |result: &ClientResult| {
@@ -70,9 +73,11 @@ impl LiveLab for QuorumConfig {
             solution: "do=200 partition c0 | r2&set=201ms r=2",
         },
         Goal {
+            title: "",
             text: "Every cure has its price. Crash two servers, and leave Ben without an answer.",
             hint: "With R = 1 Ben still gets an answer. With R = 2 he does not.",
-            key: "r",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |context| {
                 let is_unanswered = |result: &ClientResult| {

@@ -287,7 +287,7 @@ mod tests {
 
     #[test]
     fn the_storys_read_is_stale_exactly_when_quorums_do_not_overlap() {
-        let last = crate::content::story(super::super::LAB.id).and_then(<[_]>::last).expect("a story has steps");
+        let last = crate::content::story_steps(super::super::LAB.id).last().expect("a story has steps");
         for latency in ["2ms..8ms", "5ms", "exp 5ms", "lnkd-ssd", "lnkd-disk"] {
             for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
                 let query = format!("r={r}&w={w}&lat={latency}&{}", last.scenario);

@@ -17,18 +17,18 @@ use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
-use crate::lab_kit::sim::replay::ReplayPage;
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{panel, placeholder};
-use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
+use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 
 lazy_view! { static SEARCH: SearchRequest<QuorumConfig> = quorum_search::quorum_search(search_view); }
 
 /// Renders the collapsible verdicts, with counterexample search.
-pub fn guarantees(page: &ReplayPage<QuorumConfig>) -> Html {
+pub fn guarantees(page: &SimPage<QuorumConfig>) -> Html {
     searchable_verdicts(page, &SEARCH)
 }
 
@@ -38,10 +38,11 @@ fn search_view(request: &SearchRequest<QuorumConfig>) -> Html {
 }
 
 static TABS: TabSet<QuorumTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        tab("drawer-figures", strings::STALENESS, metrics_tab),
-        tab(SETTINGS_TAB, labels::SETTINGS, settings_tab),
+    sections: &[
+        section(Tab::Run, "Guarantees", |props| guarantees(&props.page)),
+        challenges_section(render_challenges),
+        section(Tab::Theory, strings::STALENESS, metrics_tab),
+        section(Tab::Settings, labels::SETTINGS, settings_tab),
     ],
     report: |QuorumTabProps { page, exact, .. }| {
         strings::report(page.config(), exact, &page.systems[0].experiment, run::sampled(page.config()).as_ref())
@@ -49,13 +50,13 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
 };
 
 /// Renders the tabs.
-pub fn render_tabs(page: &ReplayPage<QuorumConfig>) -> Html {
+pub fn render_tabs(page: &SimPage<QuorumConfig>) -> Html {
     html! { <Tabs page={page.clone()} /> }
 }
 
 #[derive(Properties)]
 struct TabsProps {
-    page: ReplayPage<QuorumConfig>,
+    page: SimPage<QuorumConfig>,
 }
 
 /// Never equal, because the tabs follow the playhead.
@@ -68,7 +69,7 @@ impl PartialEq for TabsProps {
 /// Inputs of the tabs.
 #[derive(Clone)]
 struct QuorumTabProps {
-    page: ReplayPage<QuorumConfig>,
+    page: SimPage<QuorumConfig>,
     exact: Rc<ClosedForm>,
     sampled: Option<Rc<Evaluated>>,
 }
@@ -116,15 +117,11 @@ fn render_challenges(QuorumTabProps { page, exact, sampled }: &QuorumTabProps) -
 }
 
 /// Renders the action menu for the playhead.
-pub fn action_menu(page: &ReplayPage<QuorumConfig>) -> Html {
+pub fn action_menu(page: &SimPage<QuorumConfig>) -> Html {
     let key = parse_builtin("x");
     let buttons = [
         ClientOpButton { label: strings::WRITE, key, action: None },
         ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    page.action_menu(
-        &MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: Some(-50_000) },
-        page.layout.viewport.full_size(),
-        placeholder(),
-    )
+    page.action_menu(&MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: Some(-50_000) }, placeholder())
 }

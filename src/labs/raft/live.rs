@@ -13,8 +13,8 @@ use faultline_model::trace::Trace;
 use super::settings::RaftConfig;
 use crate::lab_kit::live::{
     Band, Bubble, ClientResult, ClientSlot, ClusterLayout, Goal, GoalContext, LiveLab, LiveStrings, LiveViewModel,
-    LogRecorder, LogState, MessageGlyph, OpStatus, OpToExplain, Participant, Rect, TargetId, ValueCard, ValueStyle,
-    leader_workload, participant_name, with_clients,
+    LogRecorder, LogState, MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard,
+    ValueStyle, leader_workload, participant_name, with_clients,
 };
 
 /// Number of log entries shown on a wide screen and on a phone.
@@ -35,8 +35,7 @@ impl LiveLab for RaftConfig {
         rows: &["Ana saved", "Ben got", "Leads", "Missing", "You"],
         label: "Ana, Ben and three servers with their logs",
         hint: "The servers choose their leader. Press it to crash it.",
-        done_text: "Each rule is there for a fault that you have seen.",
-        first_prompt: (TargetId::Server(0), "Press to crash"),
+        guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
@@ -44,9 +43,11 @@ impl LiveLab for RaftConfig {
     const SETTING_KEYS: &'static [&'static str] = &["majority", "newest", "log", "vote"];
     const GOALS: &'static [Goal] = &[
         Goal {
+            title: "",
             text: "Crash the leader. Is anything lost?",
             hint: "Press the server that leads. Then watch who takes over.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 let is_failover = |(at, server): (Tick, u8)| {
@@ -61,17 +62,21 @@ impl LiveLab for RaftConfig {
             solution: "do=205 crash r0",
         },
         Goal {
+            title: "",
             text: "Take one rule away, and lose a write that was saved.",
             hint: "Switch off “A crash doesn’t erase the log”. Then crash two servers, start them again, and crash the third.",
-            key: "log",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| u32::from(attempt.has_lost_write(attempt.since)),
             solution: "set=160ms log=off&do=250 crash r1;250 crash r2;254 crash r0;260 restart r1;260 restart r2",
         },
         Goal {
+            title: "",
             text: "Put all rules back. Crash two servers, and start them again. What is lost?",
             hint: "While two are down, nothing can be saved. Start one, and go on.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| u32::from(recovers(attempt)),
             solution: "do=200 crash r1;200 crash r2;300 restart r1;300 restart r2",

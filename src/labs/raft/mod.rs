@@ -18,6 +18,7 @@ mod view;
 
 use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
@@ -32,7 +33,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
     lockable: &lockable::<_, { n_lockable(RaftConfig::SETTINGS) }>(RaftConfig::SETTINGS),
     hideable: HIDEABLE,
-    view: || html! { <view::RaftLab /> },
+    view: || html! { <ClusterPage<RaftConfig> spec={&view::PAGE} /> },
     report,
     canonical: |query| RaftConfig::from_query(query).0.to_query(),
     static_view: render_static,

@@ -10,7 +10,7 @@ use faultline_model::world::{Run, run_until};
 use super::settings::RaftConfig;
 use super::strings;
 use crate::viz::avatar::Expression;
-use crate::viz::cluster::state::ClusterState;
+use crate::viz::fault_state::ClusterState;
 
 /// How long a server's election message stays visible.
 const SPEECH_DURATION: Tick = Tick(200_000);

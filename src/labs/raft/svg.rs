@@ -10,8 +10,8 @@ use yew::prelude::*;
 use super::snapshot::{ClientView, EntryView, Server, Snapshot};
 use super::strings;
 use crate::viz::avatar::{Expression, face};
-use crate::viz::cluster::controls::ClusterControls;
-use crate::viz::cluster::layout::{Layout, NodeBox, Size};
+use crate::viz::fault_menu::ClusterControls;
+use crate::viz::replay_cluster::layout::{Layout, NodeBox, Size};
 
 /// The smallest font size, used for the term in the corner of a card.
 const TERM_FONT_SIZE: i32 = 13;

@@ -14,18 +14,17 @@ use super::{run, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
-use crate::lab_kit::sim::replay::ReplayPage;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{button, client_only, hint, panel, placeholder};
-use crate::viz::cluster::controls::{ClientOpButton, MenuOptions, Selection};
-use crate::viz::cluster::selection_position_in;
+use crate::viz::fault_menu::{ClientOpButton, MenuOptions, Selection};
 
-type RaftPage = ReplayPage<RaftConfig>;
+type RaftPage = SimPage<RaftConfig>;
 
 lazy_view! { static SEARCH: SearchRequest<RaftConfig> = raft_search::raft_search(render_search); }
 
@@ -47,7 +46,11 @@ pub fn trials(page: &RaftPage) -> Html {
 }
 
 static TABS: TabSet<RaftPage> = TabSet {
-    tabs: &[challenges_tab(render_challenges), tab(SETTINGS_TAB, labels::SETTINGS, settings)],
+    sections: &[
+        section(Tab::Run, "Guarantees", guarantees),
+        challenges_section(render_challenges),
+        section(Tab::Settings, labels::SETTINGS, settings),
+    ],
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };
 
@@ -90,13 +93,12 @@ pub fn action_menu(page: &RaftPage) -> Html {
         return placeholder();
     }
     let snapshot = Snapshot::at(page.config(), at);
-    let layout = layout(&snapshot, page.layout.viewport.is_narrow);
     let can_campaign = |replica: u8| snapshot.servers.get(usize::from(replica)).is_some_and(Server::can_campaign);
     let extra_button = match selected {
         Some(Selection::Replica(replica)) if can_campaign(replica) => election_button(page, replica),
         _ => placeholder(),
     };
-    page.action_menu_at(&options, &|selected| selection_position_in(&layout, &system.index, selected, at), extra_button)
+    page.action_menu(&options, extra_button)
 }
 
 /// Renders the button that fires a server's election timer.
@@ -106,7 +108,7 @@ fn election_button(page: &RaftPage, replica: u8) -> Html {
         let playhead = playhead.clone();
         session.change(false, move |config| {
             let scenario = config.scenario_mut();
-            scenario.steps = panels::forked(&scenario.steps, &playhead, Action::Stand(replica));
+            scenario.steps = panels::forked(&scenario.steps, playhead.at, Action::Stand(replica));
             scenario.at = Some(playhead.at);
         });
     });

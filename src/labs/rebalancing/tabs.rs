@@ -18,7 +18,7 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::jobs::Offload;
 use crate::ui::memo::Memo;
 use crate::ui::widgets::{client_only, panel};
@@ -40,14 +40,14 @@ pub struct RebalancingTabProps {
 }
 
 static TABS: TabSet<RebalancingTabProps> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        tab("drawer-figures", strings::METRICS, metrics_tab),
-        tab("drawer-even", strings::EVEN_CURVE, balance_tab),
-        tab("drawer-overload", strings::overload::TITLE, |props| {
+    sections: &[
+        challenges_section(render_challenges),
+        section(Tab::Theory, strings::METRICS, metrics_tab),
+        section(Tab::Theory, strings::EVEN_CURVE, balance_tab),
+        section(Tab::Theory, strings::overload::TITLE, |props| {
             client_only(|| overload_tab(&props.session, props.layout.viewport.is_narrow))
         }),
-        tab(SETTINGS_TAB, strings::MORE, |props| {
+        section(Tab::Settings, strings::MORE, |props| {
             client_only(|| panel("more", strings::MORE, vec![field(&props.session, "do"), more(&props.session)]))
         }),
     ],

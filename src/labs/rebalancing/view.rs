@@ -18,7 +18,6 @@ use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerendered_view};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
 use crate::platform::jobs::{self, JobState, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::widgets::{client_only, placeholder};
@@ -55,7 +54,7 @@ pub fn RebalancingLab() -> Html {
         .map(|(run, settings)| (Rc::as_ptr(run) as usize, settings.kind, settings.at, settings.key.clone()));
     let view = use_memo(memo_key, |_| run_and_config.as_ref().map(|(run, displayed)| ChangeView::new(displayed, run)));
     let prerendered = use_prerendered_view();
-    let story = story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB));
+    let story = story.view(&session, None, &layout);
     let page = PageSlots {
         class: "rebalancing",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],

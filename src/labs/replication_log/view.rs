@@ -14,15 +14,15 @@ use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::{PREDICTIONS_TAB, TabSet, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::select;
 
 static TABS: TabSet<LogConfig> = TabSet {
-    tabs: &[tab(
-        "drawer-twin",
+    sections: &[section(
+        Tab::Run,
         strings::TEXT_VIEW,
         |config| html! { <div class="panels">{ text_view(&run::outcome(config)) }</div> },
     )],
@@ -51,7 +51,7 @@ pub fn ReplicationLogLab() -> Html {
     let page = PageSlots {
         class: "replication-log",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
-        story: story.view(&session, None, layout.open_tab_callback(PREDICTIONS_TAB)),
+        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| run::fingerprint(&outcome)),
         stage,
         controls,

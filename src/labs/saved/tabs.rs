@@ -16,15 +16,12 @@ use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::flashcard::ordering::sortable_list;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
 
-/// Id of the tab with the selected row's disk states.
-pub const DISKS_TAB: &str = "drawer-disks";
-const METRICS_TAB: &str = "drawer-figures";
 /// Maximum number of disk states listed, worst first.
 const N_LISTED_MAX: usize = 16;
 /// Number of power cuts or failures in each Monte Carlo estimate.
@@ -44,14 +41,14 @@ pub struct SavedTabProps {
 }
 
 static TABS: TabSet<SavedTabProps> = TabSet {
-    tabs: &[
-        tab("drawer-program", strings::STEPS, |props| steps_tab(&props.session)),
-        challenges_tab(|props| {
+    sections: &[
+        section(Tab::Settings, strings::STEPS, |props| steps_tab(&props.session)),
+        challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.cuts))
         }),
-        tab(DISKS_TAB, strings::DISKS, |props| disks_tab(props, &props.session.config.plan())),
-        tab(METRICS_TAB, strings::METRICS, |props| metrics_tab(&props.session, props.layout.is_open(METRICS_TAB))),
-        tab(SETTINGS_TAB, strings::SETTINGS, |props| settings_tab(&props.session)),
+        section(Tab::Run, strings::DISKS, |props| disks_tab(props, &props.session.config.plan())),
+        section(Tab::Theory, strings::METRICS, |props| metrics_tab(&props.session, props.layout.is_open(Tab::Theory))),
+        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
     report: |props| strings::report(&props.session.config, &props.cuts),
 };

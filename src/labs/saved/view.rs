@@ -7,13 +7,13 @@ use yew::prelude::*;
 
 use super::settings::SavedConfig;
 use super::svg::render;
-use super::tabs::{self, DISKS_TAB, SavedTabProps};
+use super::tabs::{self, SavedTabProps};
 use super::{cuts, fingerprint, strings};
 use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::lab_kit::tabs::CHALLENGES_TAB;
+use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::viz::primitives::{RowSelection, guarantee_list};
 
@@ -35,10 +35,10 @@ pub fn SavedLab() -> Html {
         let (session, open) = (session.clone(), layout.open_tab.clone());
         Callback::from(move |row: usize| {
             session.update_view_state(move |config| config.row = row as u8);
-            open.set(Some(DISKS_TAB));
+            open.set(Some(Tab::Run));
         })
     };
-    let selected = layout.is_open(DISKS_TAB).then_some(usize::from(config.row));
+    let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
     let rows = (!cuts.is_empty()).then(|| RowSelection { selected, on_select: on_select.clone() });
     let plan = &inputs.0;
     let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), on_select, layout: layout.clone() };
@@ -56,7 +56,7 @@ pub fn SavedLab() -> Html {
     let page = PageSlots {
         class: "saved simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        story: story.view(&session, None, layout.open_tab_callback(CHALLENGES_TAB)),
+        story: story.view(&session, None, &layout),
         fingerprint: Some(&|| run_id.clone()),
         stage,
         controls,

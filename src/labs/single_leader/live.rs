@@ -12,8 +12,8 @@ use faultline_model::tick::Tick;
 use super::settings::LeaderConfig;
 use crate::lab_kit::live::{
     Bubble, ClientResult, ClientSlot, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, LogRecorder, LogState,
-    MessageGlyph, OpStatus, OpToExplain, Participant, Rect, TargetId, ValueCard, ValueStyle, leader_workload,
-    participant_name, with_clients,
+    MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard, ValueStyle,
+    leader_workload, participant_name, with_clients,
 };
 
 /// Number of log entries shown in the wide and in the tall layout.
@@ -29,8 +29,7 @@ impl LiveLab for LeaderConfig {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana, Ben, the leader and its followers",
         hint: "A leads, and copies to the others. Press a server to crash it.",
-        done_text: "You have lost a write, saved it, and paid for it.",
-        first_prompt: (TargetId::Server(0), "Press to crash"),
+        guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
@@ -38,17 +37,21 @@ impl LiveLab for LeaderConfig {
     const SETTING_KEYS: &'static [&'static str] = &["acks"];
     const GOALS: &'static [Goal] = &[
         Goal {
+            title: "",
             text: "Lose a write that Ana believes is saved.",
             hint: "Crash the leader just after Ana hears “Saved”.",
-            key: "",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| u32::from(attempt.has_lost_write(attempt.since)),
             solution: "do=205 crash r0",
         },
         Goal {
+            title: "",
             text: "Change the rule, crash the leader again, and lose nothing.",
             hint: "Let one follower confirm. Then crash the leader, and watch Ana go on.",
-            key: "acks",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 let is_survived = |(at, server): (Tick, u8)| {
@@ -67,9 +70,11 @@ impl LiveLab for LeaderConfig {
             solution: "set=180ms acks=1&do=240 crash r0",
         },
         Goal {
+            title: "",
             text: "Every cure has its price. Crash one follower, and leave Ana without a confirmation.",
             hint: "Let both followers confirm. Then crash one of them.",
-            key: "acks",
+            why: "",
+            start: "",
             n_needed: 1,
             n_reached: |attempt| {
                 let is_refused = |result: &&ClientResult| !result.is_read && result.status == OpStatus::Failed;

@@ -19,6 +19,7 @@ mod view;
 
 use super::{LabDescriptor, Report, StaticViewProps};
 use crate::content::{self, Lab};
+use crate::lab_kit::cluster_page::ClusterPage;
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, EmbedOption};
@@ -33,7 +34,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
     lockable: &lockable::<_, { n_lockable(LeaderConfig::SETTINGS) }>(LeaderConfig::SETTINGS),
     hideable: HIDEABLE,
-    view: || html! { <view::SingleLeaderLab /> },
+    view: || html! { <ClusterPage<LeaderConfig> spec={&view::PAGE} /> },
     report,
     canonical: |query| LeaderConfig::from_query(query).0.to_query(),
     static_view: render_static,

@@ -12,15 +12,15 @@ use super::settings::LeaderConfig;
 use super::{run, strings};
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
-use crate::lab_kit::sim::replay::ReplayPage;
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, dynamic_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
 use crate::ui::widgets::{client_only, placeholder};
-use crate::viz::cluster::controls::{ClientOpButton, MenuOptions};
+use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 
-type LeaderPage = ReplayPage<LeaderConfig>;
+type LeaderPage = SimPage<LeaderConfig>;
 
 lazy_view! { static SEARCH: SearchRequest<LeaderConfig> = single_leader_search::single_leader_search(find_counterexample); }
 
@@ -36,11 +36,12 @@ fn find_counterexample(request: &SearchRequest<LeaderConfig>) -> Html {
 }
 
 static TABS: TabSet<LeaderPage> = TabSet {
-    tabs: &[
-        challenges_tab(render_challenges),
-        dynamic_tab("drawer-logs", strings::LOGS, |page| client_only(|| log_panel(page.config(), page.playhead.at))),
-        tab("drawer-costs", strings::COSTS, |page| client_only(|| failover_tab(page))),
-        tab(SETTINGS_TAB, labels::SETTINGS, settings_tab),
+    sections: &[
+        section(Tab::Run, "Guarantees", guarantees),
+        challenges_section(render_challenges),
+        dynamic_section(Tab::Run, strings::LOGS, |page| client_only(|| log_panel(page.config(), page.playhead.at))),
+        section(Tab::Theory, strings::COSTS, |page| client_only(|| failover_tab(page))),
+        section(Tab::Settings, labels::SETTINGS, settings_tab),
     ],
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };
@@ -75,9 +76,5 @@ pub fn action_menu(page: &LeaderPage) -> Html {
         ClientOpButton { label: strings::WRITE, key, action: None },
         ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
-    page.action_menu(
-        &MenuOptions { operations: &operations, slow: Tick(20_000), skew_us: None },
-        page.layout.viewport.full_size(),
-        placeholder(),
-    )
+    page.action_menu(&MenuOptions { operations: &operations, slow: Tick(20_000), skew_us: None }, placeholder())
 }

@@ -12,15 +12,12 @@ use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::lab_kit::tabs::{SETTINGS_TAB, TabSet, challenges_tab, tab};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, SETTINGS, TimelineTabProps};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel};
 use crate::viz::verdicts::collapsible_verdicts;
-
-/// Id of the mitigations tab, which opens at the end of the story.
-pub const MITIGATIONS_TAB: &str = "drawer-cures";
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::MITIGATIONS_PROGRESS,
@@ -49,12 +46,12 @@ pub fn guarantees(props: &StormTabProps) -> Html {
 }
 
 static TABS: TabSet<StormTabProps> = TabSet {
-    tabs: &[
-        tab(MITIGATIONS_TAB, strings::MITIGATIONS, mitigations_tab),
-        challenges_tab(render_challenges),
-        tab("drawer-results", RESULTS, results_tab),
-        tab("drawer-log", LOG, |props| props.page.log(strings::time)),
-        tab(SETTINGS_TAB, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+    sections: &[
+        section(Tab::Theory, strings::MITIGATIONS, mitigations_tab),
+        challenges_section(render_challenges),
+        section(Tab::Run, RESULTS, results_tab),
+        section(Tab::Run, LOG, |props| props.page.log(strings::time)),
+        section(Tab::Settings, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
     report: |props| strings::report(&props.run.settings, &props.run.outcome),
 };
@@ -64,7 +61,7 @@ pub fn render_tabs(props: &StormTabProps) -> Html {
 }
 
 fn mitigations_tab(StormTabProps { run, page }: &StormTabProps) -> Html {
-    let is_open = page.layout.is_open(MITIGATIONS_TAB);
+    let is_open = page.layout.is_open(Tab::Theory);
     client_only(|| html! { <Mitigations session={run.session.clone()} base={run.settings} {is_open} /> })
 }
 

@@ -17,12 +17,8 @@ use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
-static PAGE_SPEC: TimelinePageSpec<StormConfig> = TimelinePageSpec {
-    class: "simulated storm",
-    at: AT,
-    sidebar_keys: &["queue", "load"],
-    end_tab: tabs::MITIGATIONS_TAB,
-};
+static PAGE_SPEC: TimelinePageSpec<StormConfig> =
+    TimelinePageSpec { class: "simulated storm", at: AT, sidebar_keys: &["queue", "load"] };
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,

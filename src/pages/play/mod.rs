@@ -20,12 +20,12 @@ use crate::platform::route::{CLI_RUN, Route};
 use crate::ui::notice::query_warnings;
 use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{dynamic_text, error_message, placeholder};
-use crate::viz::cluster::controls::ClusterControls;
-use crate::viz::cluster::{ClusterView, cluster};
 use crate::viz::event_log::event_log;
+use crate::viz::fault_menu::ClusterControls;
 use crate::viz::playback::controls::{caption, playback_controls};
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::use_playhead;
+use crate::viz::replay_cluster::{ClusterView, cluster};
 
 /// An example run file that shows a stale read.
 const EXAMPLE: &str = include_str!("example.run");

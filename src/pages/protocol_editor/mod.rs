@@ -56,7 +56,7 @@ use crate::platform::route::Route;
 use crate::ui::notice::{notice, query_warnings};
 use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
-use crate::viz::cluster::controls::ControlsState;
+use crate::viz::fault_menu::ControlsState;
 use crate::viz::playback::use_playhead;
 
 /// Debounce delay after typing, in milliseconds, before the program is run and the URL is updated.

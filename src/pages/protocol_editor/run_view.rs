@@ -20,13 +20,13 @@ use crate::lab_kit::sim::strings::ACTIONS;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{button, dynamic_text, placeholder};
-use crate::viz::cluster::controls::{
+use crate::viz::fault_menu::{
     ClientOpButton, ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls,
 };
-use crate::viz::cluster::{ClusterView, MessageStyle, Shape, cluster, selection_position};
 use crate::viz::playback::Playhead;
 use crate::viz::playback::controls::{caption, playback_controls};
 use crate::viz::playback::trace_index::TraceIndex;
+use crate::viz::replay_cluster::{ClusterView, MessageStyle, Shape, cluster, selection_position};
 
 /// Message kinds that scripted servers exchange.
 const KINDS: &[MessageStyle] = &[
@@ -121,7 +121,7 @@ impl RunView<'_> {
     fn on_action(&self) -> Callback<Action> {
         let (playhead, on_steps) = (self.playhead.clone(), self.on_steps.clone());
         let steps = self.run.transcript.steps().to_vec();
-        Callback::from(move |action: Action| on_steps.emit(forked(&steps, &playhead, action)))
+        Callback::from(move |action: Action| on_steps.emit(forked(&steps, playhead.now(), action)))
     }
 
     /// Renders buttons that start an election, for the leader election challenge.

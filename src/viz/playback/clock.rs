@@ -10,9 +10,9 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-use super::speed::default_speed;
+use super::timeline::Timeline;
 use crate::platform::browser::{self, IS_BROWSER};
-use crate::viz::playback::trace_index::TraceIndex;
+use crate::ui::term;
 
 /// Minimum and maximum interval between renders during playback, in milliseconds.
 const REDRAW_MS: (f64, f64) = (100.0, 600.0);
@@ -60,7 +60,7 @@ pub struct PlaybackClock {
     is_reduced_motion: Cell<bool>,
     /// The speed that the user chose, in simulated microseconds per second.
     pub speed: Cell<Option<u64>>,
-    indexes: RefCell<Vec<Rc<TraceIndex>>>,
+    timeline: RefCell<Option<Rc<dyn Timeline>>>,
     pub frame_callbacks: RefCell<Vec<FrameCallback>>,
     pub paint_callbacks: RefCell<Vec<Box<dyn Fn()>>>,
     paint_timer: RefCell<Option<Timeout>>,
@@ -90,16 +90,16 @@ pub struct PlaybackClock {
 impl PlaybackClock {
     /// Creates a paused clock for tests.
     #[cfg(test)]
-    pub fn paused(indexes: &[Rc<TraceIndex>], at: Tick) -> PlaybackClock {
+    pub fn paused(timeline: Rc<dyn Timeline>, at: Tick) -> PlaybackClock {
         let clock = PlaybackClock::default();
-        *clock.indexes.borrow_mut() = indexes.to_vec();
+        clock.timeline.replace(Some(timeline));
         clock.at.set(at.min(clock.end()));
         clock
     }
 
     /// Updates the clock for a new render, and seeks if `at` has changed.
-    pub fn begin_rendering(self: &Rc<Self>, indexes: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tick>) {
-        *self.indexes.borrow_mut() = indexes.to_vec();
+    pub fn begin_rendering(self: &Rc<Self>, timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Tick>) {
+        self.timeline.replace(Some(timeline));
         self.on_rest.borrow_mut().clone_from(on_rest);
         self.frame_callbacks.borrow_mut().clear();
         self.paint_callbacks.borrow_mut().clear();
@@ -107,6 +107,7 @@ impl PlaybackClock {
         self.cache.borrow_mut().retain_mut(|(_, _, is_used)| std::mem::take(is_used));
         if self.synced_at.replace(Some(at)) != Some(at) {
             self.is_playing.set(false);
+            self.segment.set(None);
             self.at.set(at);
         }
         self.at.set(self.at.get().min(self.end()));
@@ -125,12 +126,22 @@ impl PlaybackClock {
         self.at.set(ends);
         if from < ends && !browser::prefers_reduced_motion() {
             self.at.set(from);
-            let pace = lasts_ms.map_or_else(|| default_speed(end), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
+            let pace = lasts_ms.map_or_else(|| self.timeline().speed(), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
             // A longer run may arrive later.
             self.segment.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
             self.play();
         }
         self.drawn_at.set(self.at.get());
+    }
+
+    /// Moves to `at`, and plays on from there if `plays` is set and motion is not reduced.
+    pub fn jump(self: &Rc<Self>, at: Tick, plays: bool) {
+        self.pause();
+        self.at.set(at.min(self.end()));
+        self.drawn_at.set(self.at.get());
+        if plays && IS_BROWSER && at < self.end() && !browser::prefers_reduced_motion() {
+            self.play();
+        }
     }
 
     /// See [`super::Playhead::request_segment`].
@@ -170,12 +181,16 @@ impl PlaybackClock {
         *self.rest_timer.borrow_mut() = Some(Timeout::new(REPLAY_DELAY_MS, replay));
     }
 
+    pub fn timeline(&self) -> Rc<dyn Timeline> {
+        self.timeline.borrow().clone().unwrap_or_else(|| Rc::new(Tick::ZERO))
+    }
+
     pub fn end(&self) -> Tick {
-        self.indexes.borrow().iter().map(|index| index.end()).max().unwrap_or_default()
+        self.timeline().end()
     }
 
     pub fn speed(&self) -> u64 {
-        self.speed.get().unwrap_or_else(|| default_speed(self.end()))
+        self.speed.get().unwrap_or_else(|| self.timeline().speed())
     }
 
     /// Returns the playback speed in simulated microseconds per second.
@@ -185,11 +200,11 @@ impl PlaybackClock {
     }
 
     pub fn stop_after(&self, at: Tick) -> Option<Tick> {
-        self.indexes.borrow().iter().filter_map(|index| index.stop_after(at)).min()
+        self.timeline().stop_after(at)
     }
 
     pub fn stop_before(&self, at: Tick) -> Option<Tick> {
-        self.indexes.borrow().iter().filter_map(|index| index.stop_before(at)).max()
+        self.timeline().stop_before(at)
     }
 
     /// Returns whether an event lies in `(after, until]`.
@@ -257,7 +272,7 @@ impl PlaybackClock {
         if self.at.get() >= self.end() {
             self.at.set(Tick::ZERO);
         }
-        *self.rest_timer.borrow_mut() = None;
+        self.cancel_frame();
         self.is_playing.set(true);
         self.is_reduced_motion.set(browser::prefers_reduced_motion());
         self.framed_ms.set(f64::NAN);
@@ -289,7 +304,8 @@ impl PlaybackClock {
             return;
         }
         let before_ms = self.framed_ms.replace(now_ms);
-        let passed_ms = if before_ms.is_nan() { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
+        let is_waiting = before_ms.is_nan() || term::is_being_read();
+        let passed_ms = if is_waiting { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
         let (at, end) =
             (self.at.get(), self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end())));
         let next =
@@ -332,7 +348,7 @@ impl PlaybackClock {
         }
         self.waited_ms.set(0.0);
         // The default speed shows every event; only faster speeds skip some.
-        let ahead = if self.speed() > default_speed(self.end()) {
+        let ahead = if self.speed() > self.timeline().speed() {
             self.speed() * REDUCED_MOTION_STEP_MS as u64 / 1_000
         } else {
             0

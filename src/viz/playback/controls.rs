@@ -56,7 +56,8 @@ fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
+/// Renders the time slider. The first run supplies its marks and text.
+pub fn scrubber(playhead: &Playhead, indexes: &[Rc<TraceIndex>]) -> Html {
     let (slider, output) = (NodeRef::default(), NodeRef::default());
     follow_playhead(playhead, &slider, &output);
     let oninput = {

@@ -1,4 +1,4 @@
-//! The playhead of replay mode: the time that the visualisations show, and its playback.
+//! The playhead: the time that the visualisations show, and its playback.
 //!
 //! During playback, each animation frame moves existing DOM nodes ([`Playhead::on_frame`]). The owning component
 //! re-renders only when an event has passed, at most ten times a second. The run is not recomputed, and the caller
@@ -6,12 +6,14 @@
 //!
 //! With reduced motion, playback jumps from event to event.
 
+mod animated;
 mod clock;
 pub mod controls;
 pub mod event_list;
 pub mod player;
 pub mod reveal;
 mod speed;
+mod timeline;
 pub mod trace_index;
 pub mod tween;
 
@@ -20,9 +22,11 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+pub use self::animated::animated;
 pub use self::clock::PlaySegment;
 use self::clock::PlaybackClock;
 pub use self::speed::speeds;
+pub use self::timeline::Timeline;
 use super::playback::trace_index::TraceIndex;
 use crate::platform::browser::IS_BROWSER;
 
@@ -42,13 +46,19 @@ pub struct Playhead {
 /// at which it stops.
 #[hook]
 pub fn use_playhead(indexes: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tick>) -> Playhead {
+    use_timeline(Rc::new(indexes.to_vec()), at, on_rest)
+}
+
+/// Like [`use_playhead`], for any timeline.
+#[hook]
+pub fn use_timeline(timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Tick>) -> Playhead {
     let clock = use_memo((), |()| PlaybackClock::default());
     *clock.update.borrow_mut() = Some(use_force_update());
     {
         let clock = clock.clone();
         use_effect_with((), move |()| move || clock.cancel_frame());
     }
-    clock.begin_rendering(indexes, at, on_rest);
+    clock.begin_rendering(timeline, at, on_rest);
     {
         // Rendering resets animated nodes, so move them back into position.
         let clock = clock.clone();
@@ -64,7 +74,7 @@ impl Playhead {
     /// Creates a paused playhead for tests.
     #[cfg(test)]
     pub fn paused(indexes: &[Rc<TraceIndex>], at: Tick) -> Playhead {
-        Playhead::from_clock(&Rc::new(PlaybackClock::paused(indexes, at)))
+        Playhead::from_clock(&Rc::new(PlaybackClock::paused(Rc::new(indexes.to_vec()), at)))
     }
 
     fn from_clock(clock: &Rc<PlaybackClock>) -> Playhead {
@@ -155,6 +165,44 @@ impl Playhead {
             self.clock.play_segment(segment);
         }
         Playhead::from_clock(&self.clock)
+    }
+
+    /// Moves to `at` and, if `plays` is set and motion is not reduced, plays on from there. For use during a render.
+    pub fn jumped(self, at: Tick, plays: bool) -> Playhead {
+        self.clock.jump(at, plays);
+        Playhead::from_clock(&self.clock)
+    }
+
+    /// Like [`Self::jumped`], for use in event handlers.
+    pub fn jump(&self, at: Tick, plays: bool) {
+        self.clock.jump(at, plays);
+        self.redraw();
+    }
+
+    /// Returns the current state, which may be newer than the last render.
+    pub fn latest(&self) -> Playhead {
+        Playhead::from_clock(&self.clock)
+    }
+
+    /// Re-renders the component that owns the playhead.
+    pub fn redraw(&self) {
+        self.clock.redraw();
+    }
+
+    /// Returns whether the run goes on for as long as the user watches it.
+    pub fn is_open_ended(&self) -> bool {
+        self.clock.timeline().is_open_ended()
+    }
+
+    /// Returns the run's normal speed, in simulated microseconds per second.
+    pub fn normal_speed(&self) -> u64 {
+        self.clock.timeline().speed()
+    }
+
+    /// Returns to the normal speed of whichever run or segment is playing.
+    pub fn reset_speed(&self) {
+        self.clock.speed.set(None);
+        self.redraw();
     }
 
     /// Sets the speed in simulated microseconds per second.

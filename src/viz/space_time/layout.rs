@@ -9,7 +9,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, EventKind, MessageRecord};
 
 use crate::viz::chart::axis;
-use crate::viz::cluster::state::{ClusterState, FaultKind, FaultSpan};
+use crate::viz::fault_state::{ClusterState, FaultKind, FaultSpan};
 use crate::viz::playback::trace_index::{TraceIndex, lost_from};
 
 /// The interval of a run that is shown.

@@ -32,7 +32,7 @@ const NON_BLOCKING_WEIGHT: u64 = 150;
 /// The size of merged, tightly compressed modules, as a percentage of the estimate for their concatenation.
 const MERGED_SIZE_PERCENT: u64 = 93;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
-const LOAD_ORDER: [(&str, &str); 3] = [("_tabs", ""), ("_live", ""), ("_search", "_tabs")];
+const LOAD_ORDER: [(&str, &str); 2] = [("_tabs", ""), ("_search", "_tabs")];
 
 /// A bit set of chunks, indexed by their position in the list of names.
 type ChunkSet = u128;

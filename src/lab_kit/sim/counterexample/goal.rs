@@ -8,8 +8,9 @@ use super::{SearchButton, SearchRequest, searchable, settings_key, strings};
 use crate::content::Challenge;
 use crate::lab_kit::challenges::{Condition, challenges_with};
 use crate::lab_kit::sim::Experiment;
-use crate::lab_kit::sim::replay::{ReplayPage, System};
+use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::sim::system::System;
 use crate::platform::query::encode_query;
 use crate::ui::lazy::LazyView;
 
@@ -43,9 +44,9 @@ fn parse_property(value: &str, experiment: &Experiment) -> Option<Property> {
 /// Renders the challenges of a lab with counterexample search. `condition` evaluates a condition from its name and
 /// value.
 pub fn challenges<C: SimConfig>(
-    page: &ReplayPage<C>,
+    page: &SimPage<C>,
     search: &'static LazyView<SearchRequest<C>>,
-    condition: impl Fn(&ReplayPage<C>, &str, &str) -> Option<Condition> + 'static,
+    condition: impl Fn(&SimPage<C>, &str, &str) -> Option<Condition> + 'static,
 ) -> Html {
     searchable(page, search, move |page, search_button| {
         let more = |challenge: &Challenge| shorter_run_button(challenge, &page.systems, search_button);

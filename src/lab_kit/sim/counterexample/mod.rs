@@ -18,16 +18,17 @@ use yew::prelude::*;
 
 pub use self::search::search;
 pub use self::strings::run_sentences;
+use super::page::SimPage;
 use super::panels::{sorted_verdicts, verdict_lines};
-use super::replay::{ReplayPage, System};
 use super::scenario::SimConfig;
+use super::system::System;
 use crate::ui::lazy::{LazyView, use_lazy};
 use crate::ui::widgets::dynamic_text;
 use crate::viz::verdicts::collapsible_verdicts_with;
 
 /// A request to search for a violation of a property.
 pub struct SearchRequest<C: SimConfig> {
-    pub page: ReplayPage<C>,
+    pub page: SimPage<C>,
     /// Index of the system on the page.
     pub system: usize,
     pub property: Property,
@@ -36,12 +37,12 @@ pub struct SearchRequest<C: SimConfig> {
 /// Renders the search button for a property of the system with the given index.
 pub type SearchButton<'a> = dyn Fn(usize, Property) -> Html + 'a;
 
-type View<C> = Rc<dyn Fn(&ReplayPage<C>, &SearchButton) -> Html>;
+type View<C> = Rc<dyn Fn(&SimPage<C>, &SearchButton) -> Html>;
 
 /// Renders the verdicts of a page's only system as a collapsible summary, each with a search button. `search` is the
 /// lab's lazily loaded search view.
-pub fn searchable_verdicts<C: SimConfig>(page: &ReplayPage<C>, search: &'static LazyView<SearchRequest<C>>) -> Html {
-    let view = |page: &ReplayPage<C>, search_button: &SearchButton| {
+pub fn searchable_verdicts<C: SimConfig>(page: &SimPage<C>, search: &'static LazyView<SearchRequest<C>>) -> Html {
+    let view = |page: &SimPage<C>, search_button: &SearchButton| {
         let experiment = &page.systems[0].experiment;
         let verdicts = sorted_verdicts(experiment);
         collapsible_verdicts_with(&verdict_lines(experiment), &page.playhead, &|at| {
@@ -53,16 +54,16 @@ pub fn searchable_verdicts<C: SimConfig>(page: &ReplayPage<C>, search: &'static 
 
 /// Renders any view that contains search buttons. It runs one search at a time.
 pub fn searchable<C: SimConfig>(
-    page: &ReplayPage<C>,
+    page: &SimPage<C>,
     search: &'static LazyView<SearchRequest<C>>,
-    view: impl Fn(&ReplayPage<C>, &SearchButton) -> Html + 'static,
+    view: impl Fn(&SimPage<C>, &SearchButton) -> Html + 'static,
 ) -> Html {
     html! { <Searchable<C> page={page.clone()} {search} view={Rc::new(view) as View<C>} /> }
 }
 
 #[derive(Properties)]
 struct SearchableProps<C: SimConfig + 'static> {
-    page: ReplayPage<C>,
+    page: SimPage<C>,
     search: &'static LazyView<SearchRequest<C>>,
     view: View<C>,
 }
@@ -146,7 +147,7 @@ fn settings_key<C: SimConfig>(config: &C) -> String {
 
 #[derive(Properties)]
 struct LazySearchProps<C: SimConfig + 'static> {
-    page: ReplayPage<C>,
+    page: SimPage<C>,
     search: &'static LazyView<SearchRequest<C>>,
     system: usize,
     property: Property,

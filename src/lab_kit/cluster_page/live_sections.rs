@@ -1,0 +1,125 @@
+//! The "This run" tab of a live run: a space-time diagram of the last moments, the guarantees and the log.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use crate::lab_kit::live::{Guarantee, LiveStrings};
+use crate::lab_kit::sim::strings::{LOG, SPACE_TIME};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{dynamic_text, panel};
+use crate::viz::cluster::actions::{UserActionKind, describe_action};
+use crate::viz::cluster::draw::{coord, participant_name};
+use crate::viz::cluster::layout::ClusterLayout;
+use crate::viz::cluster::view_model::{ClusterRun, MessageHop, Panel, Participant};
+use crate::viz::strings::format_time_rounded;
+
+/// The interval that the diagram shows, for a time scale of 1.
+const WINDOW: Tick = Tick(90_000);
+/// The number of entries in the log.
+const N_ENTRIES: usize = 8;
+/// The distance between two lanes, and the width of their names, in SVG units.
+const LANE: f64 = 34.0;
+const LEFT: f64 = 52.0;
+
+/// A live run up to the playhead.
+pub struct LiveRunView<'a> {
+    pub run: &'a ClusterRun,
+    /// The layout of each system, which says who takes part.
+    pub layouts: Vec<ClusterLayout>,
+    pub at: Tick,
+    pub is_narrow: bool,
+    pub strings: &'static LiveStrings,
+    pub describe_change: fn(&str, &str) -> (String, String),
+}
+
+/// Renders the recent messages of each system, with a lane for each client and server.
+pub fn timeline(view: &LiveRunView) -> Html {
+    let diagrams =
+        view.run.model.panels.iter().zip(&view.layouts).map(|(system, layout)| diagram(view, system, layout));
+    panel("through-time", SPACE_TIME, diagrams.collect())
+}
+
+fn diagram(view: &LiveRunView, system: &Panel, layout: &ClusterLayout) -> Html {
+    let mut clients =
+        (0..).zip(&layout.clients).filter(|(_, slot)| slot.is_some()).map(|(nth, _)| Participant::Client(nth));
+    let servers = (0..layout.servers.len() as u8).map(Participant::Server);
+    let lanes: Vec<Participant> = clients.next().into_iter().chain(servers).chain(clients).collect();
+    let (width, height) = (if view.is_narrow { 340.0 } else { 1_180.0 }, LANE * lanes.len() as f64 + 20.0);
+    let window = Tick(WINDOW.0 * view.strings.time_scale / if view.is_narrow { 2 } else { 1 });
+    let from = Tick(view.at.0.saturating_sub(window.0));
+    let x = |at: Tick| LEFT + (at.0 - from.0) as f64 / window.0 as f64 * (width - LEFT - 8.0);
+    let y = |participant: Participant| Some(LANE * (lanes.iter().position(|lane| *lane == participant)? as f64 + 0.5));
+    let lane = |participant: &Participant| {
+        let y = y(*participant).unwrap_or_default();
+        html! {
+            <g>
+                <text class="start" y={coord(y + 5.0)} font-size="15">{ participant_name(*participant) }</text>
+                <path class="cable" d={format!("M{} {}H{}", coord(LEFT), coord(y), coord(width))} />
+            </g>
+        }
+    };
+    let arrow = |(_, hop): (usize, &MessageHop)| {
+        let (ends, start) = (hop.lost.unwrap_or(hop.due).min(view.at), y(hop.from)?);
+        let progress = ends.0.checked_sub(hop.sent.0)? as f64 / (hop.due.0 - hop.sent.0).max(1) as f64;
+        let (end_x, end_y) = (coord(x(ends)), coord(start + (y(hop.to)? - start) * progress.min(1.0)));
+        let cross = if hop.lost == Some(ends) { "m-5-5l10 10m0-10-10 10" } else { "" };
+        let d = format!("M{} {}L{end_x} {end_y}{cross}", coord(x(hop.sent)), coord(start));
+        Some(html! { <path class={if hop.is_write { "trail write" } else { "trail" }} {d} /> })
+    };
+    html! {
+        <figure class="message-diagram">
+            <figcaption>{ system.title }</figcaption>
+            <svg class="people-picture" role="img" viewBox={format!("0 0 {} {}", coord(width), coord(height))}
+                aria-label="The latest messages over time. The log describes their results in words.">
+                <g>{ for lanes.iter().map(lane) }</g>
+                <g>{ for system.hops_near(view.at, window).filter_map(arrow) }</g>
+                <text class="start soft" x={coord(LEFT)} y={coord(height - 3.0)} font-size="14">{ format_time_rounded(from) }</text>
+                <text class="end soft" x={coord(width)} y={coord(height - 3.0)} font-size="14">{ format_time_rounded(from + window) }</text>
+            </svg>
+        </figure>
+    }
+}
+
+/// Renders what each row of the history chart has experienced so far, and the latest events.
+pub fn guarantees_and_log(view: &LiveRunView) -> Html {
+    html! { <div class="panels">{ guarantees(view) }{ log(view) }</div> }
+}
+
+fn guarantees(view: &LiveRunView) -> Html {
+    let model = &view.run.model;
+    let results = &model.results[..model.n_results(view.at)];
+    let verdict = |(name, is_violation): &Guarantee| {
+        let (class, sign, text) = match results.iter().rposition(|result| is_violation(result, view.at)) {
+            Some(latest) => ("broken", "✗", format!("Violated. {}", (model.explain)(latest))),
+            None => ("holds", "✓", "Holds so far.".to_owned()),
+        };
+        html! {
+            <li {class}>
+                <span class="sign" aria-hidden="true">{ sign }</span>
+                <div><strong>{ with_terms(name) }</strong><p>{ with_terms(&text) }</p></div>
+            </li>
+        }
+    };
+    let list = html! { <ul class="verdicts">{ for view.strings.guarantees.iter().map(verdict) }</ul> };
+    panel("guarantees", "Guarantees", vec![list])
+}
+
+fn log(view: &LiveRunView) -> Html {
+    let ClusterRun { model, actions, .. } = view.run;
+    let n_results = model.n_results(view.at);
+    let results =
+        (n_results.saturating_sub(N_ENTRIES)..n_results).map(|nth| (model.results[nth].returned, (model.explain)(nth)));
+    let mut entries: Vec<(Tick, String)> = results.collect();
+    for action in actions.iter().filter(|action| action.at <= view.at) {
+        let sentence = match &action.kind {
+            UserActionKind::Step(action) => describe_action(action),
+            UserActionKind::Set(key, value) => (view.describe_change)(key, value).0,
+        };
+        entries.insert(entries.partition_point(|(at, _)| *at <= action.at), (action.at, sentence));
+    }
+    let entry = |(at, sentence): &(Tick, String)| {
+        html! { <li><span class="time">{ dynamic_text(format_time_rounded(*at)) }</span><span>{ with_terms(sentence) }</span></li> }
+    };
+    let latest = &entries[entries.len().saturating_sub(N_ENTRIES)..];
+    panel("log-panel", LOG, vec![html! { <ol class="live-log">{ for latest.iter().map(entry) }</ol> }])
+}

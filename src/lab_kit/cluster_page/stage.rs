@@ -1,0 +1,204 @@
+//! The stage of a simulator lab: the picture, its caption, the history chart and the playback controls.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use crate::platform::browser;
+use crate::ui::icon::{self, icon};
+use crate::ui::memo::memo;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::cluster::canvas::{Canvas, Press};
+use crate::viz::cluster::draw::participant_name;
+use crate::viz::cluster::history_chart::{HistoryChart, action_icon};
+use crate::viz::cluster::view_model::{ClientResult, Participant};
+use crate::viz::playback::{PlaySegment, Playhead, animated};
+
+const NOW: &str = "Back to now";
+/// The longest interval before a response that is replayed when its mark is selected, for a time scale of 1.
+const REPLAY_MAX_US: f64 = 16_000.0;
+/// The playback speeds in the order in which the button offers them: quarters of the normal speed, and their label.
+const SPEEDS: [(u64, &str); 5] = [(4, "1×"), (8, "2×"), (16, "4×"), (1, "¼×"), (2, "½×")];
+
+/// Summarises client results as fragments, each flagged if it reports an anomaly.
+type Summarise = fn(&[ClientResult], Tick) -> Vec<(String, bool)>;
+
+/// A visit to an earlier moment of the run.
+#[derive(Clone, Copy, Default)]
+pub struct Rewind {
+    /// Where the run had got to, or zero.
+    pub from: Tick,
+    /// Index of the result that is being replayed.
+    pub selected: Option<usize>,
+}
+
+/// Inputs of the stage. Not generic over the lab.
+pub struct Stage {
+    pub canvas: Canvas,
+    pub playhead: Playhead,
+    pub rewind: Rc<Cell<Rewind>>,
+    pub caption: Rc<dyn Fn(Tick) -> String>,
+    /// Row labels of the history chart.
+    pub rows: Rc<[&'static str]>,
+    pub has_wide_marks: bool,
+    pub time_scale: f64,
+    pub is_narrow: bool,
+    pub describe_change: fn(&str, &str) -> (String, String),
+    pub summarise: Summarise,
+    /// Called before the user plays or steps the run by hand.
+    pub on_advance: Callback<()>,
+}
+
+/// The parts of the stage that differ between a live run and a finite scenario.
+pub struct StageSlots {
+    /// The open fault menu.
+    pub menu: Html,
+    /// The time slider of a finite scenario.
+    pub scrubber: Option<Html>,
+    /// Undo and the like.
+    pub tools: Html,
+}
+
+impl Stage {
+    pub fn view(self, slots: StageSlots) -> Html {
+        let (transport, playhead) = (self.transport(slots.scrubber, slots.tools), self.playhead.clone());
+        let sheet = animated(&playhead, move |at| {
+            let class = classes!("sheet", (at < self.rewind.get().from).then_some("past"));
+            html! { <div {class}>{ self.canvas.view(at) }{ self.caption(at) }{ self.history(at) }</div> }
+        });
+        html! { <div class="living">{ sheet }{ slots.menu }{ transport }</div> }
+    }
+
+    fn caption(&self, at: Tick) -> Html {
+        let (Rewind { from, selected }, model) = (self.rewind.get(), &self.canvas.run.model);
+        let text = match selected.filter(|selected| at < from && *selected < model.results.len()) {
+            Some(selected) => (model.explain)(selected),
+            None => (self.caption)(at),
+        };
+        let (playhead, rewind) = (self.playhead.clone(), self.rewind.clone());
+        // A screen reader could not keep up with the events of a finite scenario.
+        let is_announced = playhead.is_open_ended() || !playhead.is_playing;
+        memo((text, at < from, is_announced), move |(text, is_past, is_announced)| {
+            let (playhead, rewind) = (playhead.clone(), rewind.clone());
+            let onclick = Callback::from(move |_: MouseEvent| {
+                playhead.jump(rewind.take().from, false);
+                // The pressed button is about to be hidden.
+                browser::focus(".living .play");
+            });
+            html! {
+                <div class="caption">
+                    <p aria-live={if *is_announced { "polite" } else { "off" }}>{ with_terms(text) }</p>
+                    <button type="button" hidden={!is_past} {onclick}>{ NOW }</button>
+                </div>
+            }
+        })
+    }
+
+    fn history(&self, at: Tick) -> Html {
+        let (run, Rewind { from, selected }) = (&self.canvas.run, self.rewind.get());
+        let (playhead, rewind, model) = (self.playhead.clone(), self.rewind.clone(), run.model.clone());
+        let replay_max = (REPLAY_MAX_US * self.time_scale) as u64;
+        let on_select = Callback::from(move |index: usize| {
+            let Some(result) = model.results.get(index) else { return };
+            let now = rewind.get().from.max(playhead.now());
+            // A lost write is replayed from its acknowledgement to its loss.
+            let (from, until) = match result.lost_at.filter(|lost_at| *lost_at <= now) {
+                Some(lost_at) => (result.returned, lost_at),
+                None => (result.invoked.max(Tick(result.returned.0.saturating_sub(replay_max))), result.returned),
+            };
+            rewind.set(Rewind { from: now, selected: Some(index) });
+            playhead.request_segment(PlaySegment { from: Some(from), until: Some(until), lasts_ms: None });
+        });
+        let chart = HistoryChart {
+            model: &run.model,
+            actions: &run.actions,
+            rows: &self.rows,
+            describe_change: self.describe_change,
+            is_narrow: self.is_narrow,
+            has_wide_marks: self.has_wide_marks,
+            time_scale: self.time_scale,
+            now: from.max(at),
+            at,
+            is_past: at < from,
+            selected: selected.filter(|_| at < from),
+        };
+        html! { <div class="strip">{ chart.view(&on_select) }</div> }
+    }
+
+    fn transport(&self, scrubber: Option<Html>, tools: Html) -> Html {
+        let button = |class: &'static str, name: &'static str, path: &'static str, act: fn(&Playhead)| {
+            let (playhead, rewind, on_advance) = (self.playhead.clone(), self.rewind.clone(), self.on_advance.clone());
+            let onclick = Callback::from(move |_: MouseEvent| {
+                rewind.set(Rewind { selected: None, ..rewind.get() });
+                act(&playhead);
+                on_advance.emit(());
+            });
+            html! { <button type="button" {class} aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+        };
+        let (name, path) = if self.playhead.is_playing { ("Pause", icon::PAUSE) } else { ("Run", icon::PLAY) };
+        let back =
+            scrubber.is_some().then(|| button("", "Step back", icon::STEP_BACK, |playhead| playhead.step(false)));
+        html! {
+            <div class="controls-row">
+                <div class="timeline" role="group" aria-label="Playback">
+                    { button("play", name, path, Playhead::toggle) }
+                    <span>{ for back }</span>
+                    { button("", "Step forward", icon::STEP_FORWARD, |playhead| playhead.step(true)) }
+                    { self.speed_button() }
+                    { scrubber.unwrap_or_else(|| self.tally()) }
+                </div>
+                <div class="tools">{ tools }</div>
+            </div>
+        }
+    }
+
+    fn speed_button(&self) -> Html {
+        let (playhead, normal) = (self.playhead.clone(), self.playhead.normal_speed());
+        let nth = SPEEDS.iter().position(|(quarters, _)| normal * quarters / 4 == playhead.speed).unwrap_or_default();
+        let onclick = Callback::from(move |_: MouseEvent| match SPEEDS.get(nth + 1) {
+            Some((quarters, _)) => playhead.set_speed(normal * quarters / 4),
+            None => playhead.reset_speed(),
+        });
+        let label = SPEEDS[nth].1;
+        html! { <button type="button" aria-label={format!("Speed: {label}")} title="Speed" {onclick}>{ dynamic_text(label) }</button> }
+    }
+
+    fn tally(&self) -> Html {
+        let (model, now) = (&self.canvas.run.model, self.playhead.at.max(self.rewind.get().from));
+        let part = |(text, is_bad): (String, bool)| html! { <span class={classes!(is_bad.then_some("bad"))}>{ with_terms(&text) }</span> };
+        html! { <p class="felt">{ for (self.summarise)(&model.results[..model.n_results(now)], now).into_iter().map(part) }</p> }
+    }
+}
+
+/// Renders the rarer faults for a server of a live run. `on_press` closes the menu if it receives the same server.
+pub fn server_menu(server: u8, actions: Vec<(&'static str, Action)>, on_press: &Callback<Press>) -> Html {
+    let button = |(name, action): (&'static str, Action)| {
+        let path = action_icon(&action);
+        let onclick = on_press.reform(move |_: MouseEvent| Press::Act(action.clone()));
+        html! { <button type="button" {onclick}>{ icon(path) }{ name }</button> }
+    };
+    let close = on_press.reform(move |()| Press::Menu(Participant::Server(server)));
+    let onkeydown = close.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
+    let title = format!("More faults for {}", participant_name(Participant::Server(server)));
+    html! {
+        <div class="server-menu" role="group" aria-label={title.clone()} onkeydown={move |event| { onkeydown.emit(event); }}>
+            <p>{ title }</p>
+            { for actions.into_iter().map(button) }
+            <button type="button" class="plain" onclick={close.reform(|_| ())}>{ "Close" }</button>
+        </div>
+    }
+}
+
+/// Renders what can be pressed in the picture, for Play mode.
+pub fn legend() -> Html {
+    let rows = [
+        (icon::CRASH, "Press a server to crash or restart it."),
+        (icon::SCISSORS, "Press a link to cut or repair it."),
+        (icon::CLOCK, "Press a mark in the history to replay it."),
+    ];
+    html! { <ul class="how-to">{ for rows.map(|(path, text)| html! { <li>{ icon(path) }{ text }</li> }) }</ul> }
+}

@@ -1,0 +1,214 @@
+//! The tabs of a simulator lab: its own sections, and the space-time diagram, the event log and the step editor.
+
+use std::rc::Rc;
+
+use faultline_model::scenario::Step;
+use yew::prelude::*;
+
+use super::live_sections;
+use crate::lab_kit::challenges::LiveGoals;
+use crate::lab_kit::live::{self, LiveLab, report_text};
+use crate::lab_kit::sim::live_params::initial_config;
+use crate::lab_kit::sim::page::{LivePart, SimPage};
+use crate::lab_kit::sim::panels::stored_details;
+use crate::lab_kit::sim::scenario::missing_replica_warnings;
+use crate::lab_kit::sim::step_editor::steps_editor;
+use crate::lab_kit::sim::strings;
+use crate::lab_kit::sim::system::{System, fingerprint};
+use crate::lab_kit::tabs::{Shared, Tab, TabSet, dynamic_section};
+use crate::ui::widgets::{client_only, panel, placeholder};
+use crate::viz::event_log::event_log;
+use crate::viz::fault_state::ClusterState;
+use crate::viz::message_style::legend;
+use crate::viz::replay_cluster::summary;
+use crate::viz::replica_table::replica_table;
+use crate::viz::space_time::space_time;
+
+/// The ids of the logs, from left to right.
+const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
+/// The width of a space-time diagram: alone, beside another one, and on a narrow page.
+const DIAGRAM_WIDTHS: [i32; 3] = [1_180, 560, 340];
+
+impl<C: LiveLab> SimPage<C> {
+    /// Renders the lab's own sections from `props`, followed by the shared ones.
+    pub fn tabs<V>(&self, props: V, tab_set: &TabSet<V>) -> Html {
+        self.tabs_with_key(props, tab_set, &self.session.memo_key())
+    }
+
+    /// Like [`Self::tabs`], for tabs that depend on more than the settings. `memo_key` must cover all their inputs.
+    pub fn tabs_with_key<V>(&self, props: V, tab_set: &TabSet<V>, memo_key: &str) -> Html {
+        let (page, props, report) = (Rc::new(self.clone()), Rc::new(props), tab_set.report);
+        // A lab's challenges and its sections about the run describe a finite scenario.
+        let is_live = self.live.is_some();
+        let own = tab_set.sections.iter().filter(|section| !is_live || section.tab.is_some_and(|tab| tab != Tab::Run));
+        let mut all = self.layout.render_sections(&props, own, memo_key);
+        let common = match is_live {
+            true => [
+                dynamic_section(Tab::Run, "Timeline", |page: &Self| page.live_section(live_sections::timeline)),
+                dynamic_section(Tab::Run, "Guarantees · Log", |page: &Self| {
+                    page.live_section(live_sections::guarantees_and_log)
+                }),
+            ],
+            false => [
+                dynamic_section(Tab::Run, "Timeline", Self::diagram),
+                dynamic_section(Tab::Run, "Log", Self::log_and_steps),
+            ],
+        };
+        all.extend(self.layout.render_sections(&page, &common, memo_key));
+        let since = initial_config::<C>().scenario().live.until.unwrap_or_default();
+        let run = self.live.as_ref().map(|live| (live.run.clone(), [since, live.rewound_from.max(self.playhead.at)]));
+        let reported = page.clone();
+        let report = move || match &reported.live {
+            Some(LivePart { run, rewound_from, .. }) => {
+                report_text::<C>(&run.model, &run.actions, reported.playhead.now().max(*rewound_from))
+            }
+            None => report(&props),
+        };
+        let shared = Shared { permalink: Box::new(move || page.permalink_query()), report: Box::new(report) };
+        self.layout.tab_bar(all, shared, LiveGoals { goals: C::GOALS, base_query: C::LIVE_QUERY, run })
+    }
+
+    /// Returns the permalink query for the playhead at the moment of the call.
+    fn permalink_query(&self) -> String {
+        let at = self.playhead.now();
+        let Some(LivePart { config, rewound_from, .. }) = &self.live else {
+            let mut config = self.config().clone();
+            config.scenario_mut().at = Some(at);
+            return config.to_permalink_query(&fingerprint(&self.systems));
+        };
+        let mut config = config.clone();
+        let scenario = config.scenario_mut();
+        (scenario.live.until, scenario.at) = (Some(at.max(*rewound_from)), (at < *rewound_from).then_some(at));
+        config.to_permalink_query(&live::fingerprint(&config))
+    }
+
+    /// Renders a section about the live run. It follows the playhead, so it is rendered only while its tab is open.
+    fn live_section(&self, view: fn(&live_sections::LiveRunView) -> Html) -> Html {
+        let Some(live) = self.live.as_ref().filter(|_| self.layout.is_open(Tab::Run)) else { return placeholder() };
+        let (run, at, is_narrow) = (&live.run, self.playhead.at, self.layout.viewport.is_narrow);
+        let layouts =
+            (0..run.model.panels.len()).map(|panel| self.config().layout(&run.model, panel, at, false)).collect();
+        view(&live_sections::LiveRunView {
+            run,
+            layouts,
+            at,
+            is_narrow,
+            strings: C::STRINGS,
+            describe_change: C::describe_change,
+        })
+    }
+
+    fn diagram(&self) -> Html {
+        client_only(|| html! { <>{ self.space_time_panel() }{ self.legends() }</> })
+    }
+
+    fn log_and_steps(&self) -> Html {
+        client_only(|| {
+            html! {
+                <div class="panels">
+                    <div class="column">{ self.logs() }</div>
+                    <div class="column">{ self.stored_values() }{ self.steps() }</div>
+                </div>
+            }
+        })
+    }
+
+    /// Renders the space-time diagrams.
+    fn space_time_panel(&self) -> Html {
+        let width =
+            DIAGRAM_WIDTHS[if self.layout.viewport.is_narrow { 2 } else { usize::from(self.systems.len() > 1) }];
+        let diagram = |system: &System, _: &'static str| {
+            space_time(&system.index, system.styles, &self.playhead, &self.controls(system), width)
+        };
+        panel(
+            "through-time",
+            strings::SPACE_TIME,
+            vec![routine_checkbox(&self.systems, &self.shows_routine), self.per_system(diagram)],
+        )
+    }
+
+    /// Renders each system's message legend.
+    fn legends(&self) -> Html {
+        let system_legend =
+            |system: &System| html! { <div key={system.name}><h3>{ system.name }</h3>{ legend(system.styles) }</div> };
+        let legends = self.systems.iter().map(system_legend);
+        html! { <details class="legends"><summary>{ strings::LEGEND }</summary>{ for legends }</details> }
+    }
+
+    /// Renders the event logs.
+    fn logs(&self) -> Html {
+        let log = |system: &System, id| {
+            let name = if self.systems.len() > 1 { system.name } else { "" };
+            let (index, playhead) = (&system.index, &self.playhead);
+            html! { <>{ summary(index, playhead.at) }{ event_log(id, name, index, playhead) }</> }
+        };
+        panel(
+            "log-panel",
+            strings::LOG,
+            vec![routine_checkbox(&self.systems, &self.shows_routine), self.per_system(log)],
+        )
+    }
+
+    /// Renders the replicas' stored values at the playhead.
+    fn stored_values(&self) -> Html {
+        panel("held", strings::STORED, vec![self.tables()])
+    }
+
+    fn tables(&self) -> Html {
+        let table = |system: &System, _: &'static str| {
+            let name = if self.systems.len() > 1 { system.name } else { "" };
+            let state = ClusterState::at(system.index.recording(), self.playhead.at);
+            replica_table(name, &state, &stored_details(&(system.stored_at)(self.playhead.at)))
+        };
+        self.per_system(table)
+    }
+
+    /// Renders the step editor.
+    fn steps(&self) -> Html {
+        let session = self.session.clone();
+        let on_steps = Callback::from(move |(steps, is_gesture): (Vec<Step>, bool)| {
+            session.change(is_gesture, move |config| config.scenario_mut().steps = steps);
+        });
+        let n_replicas = self.config().n_replicas();
+        let validate = Rc::new(move |steps: &[Step]| missing_replica_warnings(steps, n_replicas));
+        let editor = steps_editor(&self.config().scenario().steps, &self.playhead, validate, &on_steps);
+        panel("steps-panel", strings::STEPS, vec![editor])
+    }
+
+    /// Renders `part` for each system, under the system's name if there are several.
+    fn per_system(&self, part: impl Fn(&System, &'static str) -> Html) -> Html {
+        let with_routine = |system: &System| {
+            let name = format!("routine {}", system.index.id());
+            System { index: (*self.playhead.cached(name, || system.index.with_routine())).clone(), ..system.clone() }
+        };
+        let systems = match *self.shows_routine {
+            true => Rc::new(self.systems.iter().map(with_routine).collect()),
+            false => self.systems.clone(),
+        };
+        match systems.as_slice() {
+            [only] => part(only, LOGS[0]),
+            several => {
+                let part = |(system, id): (&System, &'static str)| {
+                    html! { <div key={system.name}><h3>{ system.name }</h3>{ part(system, id) }</div> }
+                };
+                html! { <div class="beside-systems">{ for several.iter().zip(LOGS).map(part) }</div> }
+            }
+        }
+    }
+}
+
+/// Renders the "Show pings" checkbox, if any run has routine messages.
+fn routine_checkbox(systems: &[System], shows_routine: &UseStateHandle<bool>) -> Html {
+    if !**shows_routine && !systems.iter().any(|system| system.index.hides_messages()) {
+        return placeholder();
+    }
+    let onchange = {
+        let shows_routine = shows_routine.clone();
+        Callback::from(move |_: Event| shows_routine.set(!*shows_routine))
+    };
+    html! {
+        <label class="check">
+            <input type="checkbox" checked={**shows_routine} {onchange} />{ " " }{ strings::SHOW_PINGS }
+        </label>
+    }
+}

@@ -1,0 +1,106 @@
+//! [`SimPage`]: the state of a simulator lab's page, as its lazily loaded tabs and fault menu see it.
+
+use std::rc::Rc;
+
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::panels::forked;
+use super::scenario::SimConfig;
+use super::system::System;
+use crate::content;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::session::Session;
+use crate::ui::memo::Memo;
+use crate::ui::widgets::placeholder;
+use crate::viz::cluster::view_model::ClusterRun;
+use crate::viz::fault_menu::{ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls};
+use crate::viz::playback::{PlaySegment, Playhead};
+
+/// State of a simulator lab's page.
+#[derive(Clone)]
+pub struct SimPage<C: SimConfig> {
+    /// In a live run, its configuration has the values at the playhead.
+    pub session: Session<C>,
+    /// The runs of the finite scenario. In a live run, they are the lab's default scenario with the current settings,
+    /// for the Theory tab.
+    pub systems: Rc<Vec<System>>,
+    pub playhead: Playhead,
+    pub layout: LabLayout,
+    /// The live run on screen, if any.
+    pub live: Option<LivePart<C>>,
+    pub selection: UseStateHandle<ControlsState>,
+    /// Whether routine messages such as pings are shown in the timeline and the log.
+    pub shows_routine: UseStateHandle<bool>,
+}
+
+/// A live run and how far it has advanced.
+#[derive(Clone)]
+pub struct LivePart<C> {
+    /// The configuration with its initial settings and all its timed changes.
+    pub config: C,
+    pub run: ClusterRun,
+    /// Where the run had got to before the user rewound it, or zero.
+    pub rewound_from: Tick,
+}
+
+/// Forks a finite scenario with `action` at the playhead, and plays the consequences.
+pub fn fork_at_playhead<C: SimConfig>(session: &Session<C>, playhead: &Playhead, action: Action) {
+    let (playhead, at) = (playhead.clone(), playhead.now());
+    playhead.request_segment(PlaySegment { from: Some(at), until: None, lasts_ms: None });
+    session.change(false, move |config| {
+        let scenario = config.scenario_mut();
+        scenario.steps = forked(&scenario.steps, at, action);
+        scenario.at = Some(at);
+    });
+}
+
+impl<C: SimConfig> SimPage<C> {
+    pub fn config(&self) -> &C {
+        &self.session.config
+    }
+
+    /// Returns the selection controls for a system. With several systems, selecting a message selects its link instead,
+    /// because a message belongs to only one run.
+    pub fn controls(&self, system: &System) -> ClusterControls {
+        let (setter, index, n_systems) = (self.selection.setter(), system.index.clone(), self.systems.len());
+        let shared = move |selected: Selection| match selected {
+            Selection::Message(message) if n_systems > 1 => {
+                let journey = index.recording().journeys().get(message.0 as usize)?;
+                Some(Selection::Link(journey.from, journey.to))
+            }
+            other => Some(other),
+        };
+        let state = ControlsState { selected: self.selection.selected.and_then(&shared), ..*self.selection };
+        let on_change = move |next: ControlsState| {
+            setter.set(ControlsState { selected: next.selected.and_then(&shared), ..next });
+        };
+        ClusterControls::new(state, Callback::from(on_change))
+    }
+
+    /// Returns a callback that forks the finite scenario with an action at the playhead.
+    pub fn on_action(&self) -> Callback<Action> {
+        let (session, playhead) = (self.session.clone(), self.playhead.clone());
+        Callback::from(move |action| fork_at_playhead(&session, &playhead, action))
+    }
+
+    /// Renders the menu of faults and requests for the selection in a finite scenario, followed by `more`.
+    pub fn action_menu(&self, options: &MenuOptions, more: Html) -> Html {
+        let Some(system) = self.systems.first() else { return placeholder() };
+        let controls = self.controls(system);
+        if controls.partition().is_none() && controls.selected().is_none() {
+            return placeholder();
+        }
+        let actions = action_controls(&system.index, &self.playhead, &controls, options, &self.on_action());
+        html! { <Menu {controls} position={None}><>{ actions }{ more }</></Menu> }
+    }
+
+    /// Memoises a view that depends on the runs but not on the playhead.
+    pub fn memo(&self, name: &str, view: impl Fn(&SimPage<C>) -> Html + 'static) -> Html {
+        let (has_lessons, is_narrow) = (content::exercises(C::LAB).is_some(), self.layout.viewport.is_narrow);
+        let memo_key = format!("{name}?{} {has_lessons} {is_narrow}", self.session.memo_key());
+        let page = self.clone();
+        html! { <Memo {memo_key} view={Callback::from(move |()| view(&page))} /> }
+    }
+}

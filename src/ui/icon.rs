@@ -1,0 +1,21 @@
+//! Line icons, as SVG path data centred on the origin of a 24 × 24 box.
+
+use yew::prelude::*;
+
+pub const CRASH: &str = "M2-9-4 1H3L-2 9";
+pub const RESTART: &str = "M-4-5.5A7 7 0 1 0 4-5.5M0-9V-1";
+pub const SCISSORS: &str =
+    "M-5-8 4 4M5-8-4 4M-8.1 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0M2.9 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0";
+pub const LINK: &str = "M-9 0H-3M3 0H9M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0";
+pub const CLOCK: &str = "M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0M0-4.5V0L3 2";
+pub const TICK: &str = "M-7 .5-2.5 5 7-5.5";
+pub const ARROW: &str = "M-8 0H7M1-6 7 0 1 6";
+pub const PLAY: &str = "M-4-6.5V6.5L6.5 0Z";
+pub const PAUSE: &str = "M-3.5-6V6M3.5-6V6";
+pub const STEP_FORWARD: &str = "M-6-6V6L2 0ZM6-6V6";
+pub const STEP_BACK: &str = "M6-6V6L-2 0ZM-6-6V6";
+
+/// Renders a decorative icon.
+pub fn icon(path: &'static str) -> Html {
+    html! { <svg class="line-icon" viewBox="-12 -12 24 24" aria-hidden="true"><path d={path} /></svg> }
+}

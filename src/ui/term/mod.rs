@@ -1,0 +1,87 @@
+//! Glossary terms in a lab's text and picture.
+//!
+//! Any element with `data-term="<glossary id>"` opens that term's definition. [`Definitions`] listens for such presses
+//! once per page. The pop-up and the glossary are loaded on the first press, so they add nothing to the first load.
+
+mod popup;
+
+use std::cell::Cell;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::content::split_terms;
+use crate::platform::browser;
+use crate::ui::lazy::{lazy_view, use_lazy};
+use crate::ui::widgets::{dynamic_text, placeholder};
+
+lazy_view! { static POPUP: Element = definition::definition_popup(popup::render); }
+
+thread_local! {
+    static IS_OPEN: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Returns whether a definition is open, or the user is about to press a label in the picture. Playback then waits.
+pub fn is_being_read() -> bool {
+    let pointed_at = || browser::document()?.query_selector(".term-label:is(:hover, :focus-visible)").ok()?;
+    // On a touch screen, `:hover` lasts until the next tap.
+    IS_OPEN.get() || pointed_at().is_some() && browser::matches_media("(hover: hover)")
+}
+
+/// Renders text in which each `[words](term:id)` is a button that opens the term's definition.
+pub fn with_terms(text: &str) -> Html {
+    let piece = |(words, term): (&str, Option<&str>)| match term {
+        // A native button cannot wrap across lines.
+        Some(id) => html! {
+            <span class="term" role="button" tabindex="0" data-term={id.to_owned()}>{ dynamic_text(words.to_owned()) }</span>
+        },
+        None => dynamic_text(words.to_owned()),
+    };
+    html! { <>{ for split_terms(text).map(piece) }</> }
+}
+
+/// The definition of the term that the user pressed last. Escape or a press elsewhere closes it.
+#[component]
+pub fn Definitions() -> Html {
+    let anchor = use_state_eq(|| None::<Element>);
+    IS_OPEN.set(anchor.is_some());
+    use_effect_with(anchor.clone(), |anchor| {
+        let listen = |kind: &'static str| {
+            let (anchor, document) = (anchor.clone(), browser::document()?);
+            let options = EventListenerOptions::enable_prevent_default();
+            Some(EventListener::new_with_options(&document, kind, options, move |event| on_event(event, &anchor)))
+        };
+        let listeners = [listen("click"), listen("keydown")];
+        move || drop(listeners)
+    });
+    use_effect_with((), |()| || IS_OPEN.set(false));
+    anchor.as_ref().map_or_else(placeholder, |anchor| html! { <LazyPopup anchor={anchor.clone()} /> })
+}
+
+fn on_event(event: &Event, anchor: &UseStateHandle<Option<Element>>) {
+    let closest = |selector| event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?;
+    let term = closest("[data-term]");
+    match event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key).as_deref() {
+        Some("Escape") => {
+            anchor.iter().for_each(browser::focus_element);
+            return anchor.set(None);
+        }
+        Some("Enter" | " ") if term.is_some() => event.prevent_default(),
+        None if closest(".term-popup").is_none() => {}
+        _ => return,
+    }
+    anchor.set(term.filter(|term| anchor.as_ref() != Some(term)));
+}
+
+#[derive(Properties, PartialEq)]
+struct PopupProps {
+    /// The element with the `data-term` attribute.
+    anchor: Element,
+}
+
+#[component]
+fn LazyPopup(props: &PopupProps) -> Html {
+    use_lazy(&POPUP).render(&props.anchor)
+}

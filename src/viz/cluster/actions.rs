@@ -1,0 +1,136 @@
+//! User actions in a live run (injected faults and setting changes), and the fault state that results from them.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::network::for_each_link;
+use faultline_model::scenario::{Action, Links};
+use faultline_model::tick::Tick;
+
+use super::draw::participant_name;
+use super::hops::to_participant;
+use super::view_model::Participant;
+
+/// A timed user action.
+#[derive(Debug, Clone, PartialEq)]
+pub struct UserAction {
+    pub at: Tick,
+    pub kind: UserActionKind,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum UserActionKind {
+    Step(Action),
+    /// A setting change: its key and new value.
+    Set(&'static str, String),
+}
+
+/// Converts a participant to the simulator's endpoint.
+pub fn to_endpoint(participant: Participant) -> Endpoint {
+    match participant {
+        Participant::Client(client) => Endpoint::Client(client),
+        Participant::Server(server) => Endpoint::Replica(server),
+    }
+}
+
+/// Returns the simulator actions up to and including `until`.
+fn steps_until(history: &[UserAction], until: Tick) -> impl DoubleEndedIterator<Item = &Action> {
+    history.iter().filter(move |entry| entry.at <= until).filter_map(|entry| match &entry.kind {
+        UserActionKind::Step(action) => Some(action),
+        UserActionKind::Set(..) => None,
+    })
+}
+
+/// Returns whether the link between `a` and `b` is partitioned at `at`.
+pub fn is_link_down(history: &[UserAction], at: Tick, a: Participant, b: Participant) -> bool {
+    let pair = (to_endpoint(a), to_endpoint(b));
+    let matches_pair = |links: &Links| {
+        let mut matches_pair = false;
+        for_each_link(links, &mut |from, to| matches_pair |= (from, to) == pair || (to, from) == pair);
+        matches_pair
+    };
+    let last = steps_until(history, at).rev().find_map(|action| match action {
+        Action::Partition(links) if matches_pair(links) => Some(true),
+        Action::Heal(None) => Some(false),
+        Action::Heal(Some(links)) if matches_pair(links) => Some(false),
+        _ => None,
+    });
+    last.unwrap_or(false)
+}
+
+/// Returns whether the first of `links` is partitioned at `at`.
+pub fn is_partitioned(history: &[UserAction], at: Tick, links: &Links) -> bool {
+    let mut first = None;
+    for_each_link(links, &mut |from, to| first = first.or(Some((from, to))));
+    first.is_some_and(|(a, b)| is_link_down(history, at, to_participant(a), to_participant(b)))
+}
+
+/// Describes a user action in a sentence.
+pub fn describe_action(action: &Action) -> String {
+    let server = |server: &u8| participant_name(Participant::Server(*server));
+    let single_link = |links| {
+        let mut ends = None;
+        let mut n_links = 0;
+        for_each_link(links, &mut |from, to| {
+            ends = ends.or(Some((participant_name(to_participant(from)), participant_name(to_participant(to)))));
+            n_links += 1;
+        });
+        ends.filter(|_| n_links <= 2)
+    };
+    match action {
+        Action::Crash(replica) => format!("{} has crashed.", server(replica)),
+        Action::Restart(replica) => format!("{} is running again, with the data on its disk.", server(replica)),
+        Action::Slow(replica, by) if *by > Tick::ZERO => format!("{} is now slow.", server(replica)),
+        Action::Slow(replica, _) => format!("{} is back to normal speed.", server(replica)),
+        Action::Skew(replica, 0) => format!("The clock of {} is correct again.", server(replica)),
+        Action::Skew(replica, by) => format!(
+            "The clock of {} is now {} s {}.",
+            server(replica),
+            by.unsigned_abs() / 1_000_000,
+            if *by > 0 { "ahead" } else { "behind" }
+        ),
+        Action::Partition(links) => match single_link(links) {
+            Some((a, b)) => format!("The link between {a} and {b} is cut."),
+            None => "The network is partitioned.".to_owned(),
+        },
+        Action::Heal(Some(links)) => match single_link(links) {
+            Some((a, b)) => format!("The link between {a} and {b} works again."),
+            None => "The partition has healed.".to_owned(),
+        },
+        Action::Heal(None) => "The partition has healed.".to_owned(),
+        action => format!("You did this: {action}."),
+    }
+}
+
+/// Formats a list of servers: `A, B and C`.
+pub fn server_list(servers: &[u8]) -> String {
+    let names: Vec<&str> = servers.iter().map(|server| participant_name(Participant::Server(*server))).collect();
+    match names.split_last() {
+        None => String::new(),
+        Some((last, [])) => (*last).to_owned(),
+        Some((last, others)) => format!("{} and {last}", others.join(", ")),
+    }
+}
+
+/// Returns short labels for a server's other faults at `at`: slowness and clock skew.
+pub fn fault_labels(history: &[UserAction], at: Tick, server: u8) -> Vec<String> {
+    let slow = steps_until(history, at).rev().find_map(|action| match action {
+        Action::Slow(slow, by) if *slow == server => Some(*by > Tick::ZERO),
+        _ => None,
+    });
+    let skew = steps_until(history, at).rev().find_map(|action| match action {
+        Action::Skew(skewed, by) if *skewed == server => Some(*by),
+        _ => None,
+    });
+    let clock = |by: i64| format!("clock {}{} s", if by < 0 { "−" } else { "+" }, by.unsigned_abs() / 1_000_000);
+    let slow = slow.filter(|is_slow| *is_slow).map(|_| "slow".to_owned());
+    slow.into_iter().chain(skew.filter(|by| *by != 0).map(clock)).collect()
+}
+
+/// Returns whether the action injects a fault, as opposed to repairing one.
+pub fn is_fault(action: &Action) -> bool {
+    match action {
+        Action::Crash(_) | Action::Partition(_) => true,
+        Action::Slow(_, by) => *by > Tick::ZERO,
+        Action::Skew(_, by) => *by != 0,
+        _ => false,
+    }
+}

@@ -1,0 +1,350 @@
+//! The history chart: a scrolling timeline with a mark for each client result and a bottom row of user actions.
+//!
+//! Clicking a mark rewinds to that operation.
+
+use std::rc::Rc;
+
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::actions::{UserAction, UserActionKind, describe_action};
+use super::draw::coord;
+use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
+use crate::platform::browser;
+use crate::ui::icon;
+use crate::ui::memo::{Deferred, Memo};
+
+/// Marks and action icons render after the cluster view has been painted.
+const DEFERRED: Deferred = Deferred { selector: ".paper", is_playing: false };
+
+/// Dimensions of the history chart, in SVG units.
+#[derive(Debug, Clone, Copy)]
+pub struct ChartGeometry {
+    width: f64,
+    /// The x coordinate at which the plot begins, right of the row labels.
+    left: f64,
+    /// Width of one simulated millisecond.
+    per_ms: f64,
+    row_height: f64,
+    mark_size: f64,
+}
+
+/// Inputs of the history chart.
+pub struct HistoryChart<'a> {
+    pub model: &'a Rc<LiveViewModel>,
+    pub actions: &'a Rc<Vec<UserAction>>,
+    /// Row labels. The last row shows user actions.
+    pub rows: &'a [&'static str],
+    /// Describes a setting change as a sentence and as a short label.
+    pub describe_change: fn(&str, &str) -> (String, String),
+    pub is_narrow: bool,
+    /// Whether marks are wide enough for amounts of money.
+    pub has_wide_marks: bool,
+    /// Simulated milliseconds per SVG unit, roughly.
+    pub time_scale: f64,
+    pub now: Tick,
+    pub at: Tick,
+    pub is_past: bool,
+    /// Index of the selected result.
+    pub selected: Option<usize>,
+}
+
+impl ChartGeometry {
+    fn new(is_narrow: bool, is_wide: bool, time_scale: f64, n_rows: usize) -> ChartGeometry {
+        let (width, left, row, mark) = if is_narrow { (390.0, 52.0, 25.0, 22.0) } else { (856.0, 112.0, 29.0, 25.0) };
+        let per_ms = if is_wide { 0.9 } else { 1.04 } * if is_narrow { 0.94 } else { 1.0 } / time_scale;
+        ChartGeometry {
+            width,
+            left,
+            per_ms,
+            row_height: row - if n_rows > 4 && !is_narrow { 3.0 } else { 0.0 },
+            mark_size: mark,
+        }
+    }
+
+    fn x(&self, at: Tick) -> f64 {
+        self.left + 16.0 + at.0 as f64 / 1_000.0 * self.per_ms
+    }
+
+    /// Returns the horizontal scroll offset, which keeps the playhead in view.
+    fn scroll_offset(&self, chart: &HistoryChart) -> f64 {
+        let plot_width = self.width - self.left - 30.0;
+        let offset_for = |at: Tick| (at.0 as f64 / 1_000.0 * self.per_ms - plot_width).max(0.0);
+        let latest = offset_for(chart.now);
+        let playhead_x = chart.at.0 as f64 / 1_000.0 * self.per_ms;
+        if chart.is_past && playhead_x < latest + 20.0 {
+            (playhead_x - plot_width / 2.0).clamp(0.0, latest)
+        } else {
+            latest
+        }
+    }
+}
+
+impl HistoryChart<'_> {
+    /// Renders the chart. `on_select` receives the index of a clicked mark.
+    pub fn view(&self, on_select: &Callback<usize>) -> Html {
+        let geometry = ChartGeometry::new(self.is_narrow, self.has_wide_marks, self.time_scale, self.rows.len());
+        let scroll = geometry.scroll_offset(self);
+        let height = geometry.row_height * self.rows.len() as f64 + 8.0;
+        let playhead_x = geometry.x(self.at) - scroll;
+        let n_actions = self.actions.iter().take_while(|entry| entry.at <= self.now).count();
+        let n_results = self.model.n_results(self.now);
+        let n_lost = self
+            .model
+            .results
+            .iter()
+            .filter(|result| result.lost_at.is_some_and(|lost_at| lost_at <= self.now))
+            .count();
+        let bucket = (scroll / 60.0) as u32;
+        let memo_key = format!(
+            "{n_results} {n_lost} {n_actions} {bucket} {:?} {} {:p} {:p}",
+            self.selected,
+            self.is_narrow,
+            Rc::as_ptr(self.actions),
+            Rc::as_ptr(self.model)
+        );
+        let marks = {
+            let (model, actions, on_select) = (self.model.clone(), self.actions.clone(), on_select.clone());
+            let (n_rows, describe_change, selected, now, is_wide) =
+                (self.rows.len(), self.describe_change, self.selected, self.now, self.has_wide_marks);
+            let visible_range = (f64::from(bucket) * 60.0 - 90.0, f64::from(bucket) * 60.0 + geometry.width + 90.0);
+            Callback::from(move |()| {
+                let inside = |at: Tick| (visible_range.0..visible_range.1).contains(&geometry.x(at));
+                html! {
+                    <g>
+                        { for action_markers(&actions[..n_actions], &geometry, n_rows, describe_change, &inside) }
+                        { marks(&model, now, &geometry, is_wide, selected, &inside, &on_select) }
+                    </g>
+                }
+            })
+        };
+        let second = 10.0 * geometry.per_ms * self.time_scale;
+        let grid = format!("M0 0V{}M0 0H{}", coord(geometry.row_height), coord(second));
+        let shift = -(scroll % second);
+        let row = |(at, name): (usize, &&'static str)| {
+            let y = geometry.row_height * (at as f64 + 0.5) + 8.0;
+            // The narrow layout shows only the client's name.
+            let name = if self.is_narrow { name.split(' ').next().unwrap_or(name) } else { name };
+            html! { <text key={at} class="label" x={if self.is_narrow { "10" } else { "20" }} y={coord(y)}>{ name }</text> }
+        };
+        html! {
+            <svg class="paper" viewBox={format!("0 0 {} {}", coord(geometry.width), coord(height))} role="group"
+                aria-label="History of requests. Press a mark to replay it.">
+                <defs>
+                    <pattern id="chart" width={coord(second)} height={coord(geometry.row_height)} x={coord(geometry.left + shift)} y="3"
+                        patternUnits="userSpaceOnUse">
+                        <path d={grid} />
+                    </pattern>
+                </defs>
+                <rect class="chart" x={coord(geometry.left)} width={coord(geometry.width)} height={coord(height)} fill="url(#chart)" />
+                <g transform={format!("translate({} 0)", coord(-scroll))}>
+                    <g class="bands">{ for self.model.bands.iter().enumerate().filter_map(|(key, band)| {
+                        render_band(key, band, self.now, &geometry, scroll)
+                    }) }</g>
+                    <Memo {memo_key} view={marks} deferred={DEFERRED} />
+                </g>
+                <path class={if self.is_past { "pen past" } else { "pen" }} d={format!("M{} 0V{}", coord(playhead_x), coord(height))} />
+                <rect class="label-back" width={coord(geometry.left)} height={coord(height)} />
+                <path class="edge" d={format!("M{} 0V{}", coord(geometry.left), coord(height))} />
+                { for self.rows.iter().enumerate().map(row) }
+            </svg>
+        }
+    }
+}
+
+/// Renders a band. An ongoing band grows with the run.
+fn render_band(key: usize, band: &Band, now: Tick, geometry: &ChartGeometry, scroll: f64) -> Option<Html> {
+    if band.from > now {
+        return None;
+    }
+    let (from, to) = (geometry.x(band.from), geometry.x(band.to.unwrap_or(now).min(now)));
+    if to < scroll {
+        return None;
+    }
+    let width = (to - from).max(1.0);
+    let y = geometry.row_height * f64::from(band.row) + 8.0;
+    let text_fits = width > band.text.chars().count() as f64 * 7.6 + 10.0;
+    let text_x = from.max(scroll + geometry.left) + 7.0;
+    Some(html! {
+        <g {key} class={if band.is_fault { "band fault" } else { "band" }}>
+            <rect x={coord(from)} y={coord(y)} width={coord(width)} height={coord(geometry.row_height - 10.0)} />
+            <text x={coord(text_x)} y={coord(y + geometry.row_height / 2.0)}>
+                { if text_fits { band.text.clone() } else { String::new() } }
+            </text>
+        </g>
+    })
+}
+
+/// Renders the user actions. The newest icon is placed exactly at its time and older ones shift left to avoid overlap.
+/// Each action keeps its vertical line.
+fn action_markers(
+    actions: &[UserAction],
+    geometry: &ChartGeometry,
+    n_rows: usize,
+    describe_change: fn(&str, &str) -> (String, String),
+    inside: &dyn Fn(Tick) -> bool,
+) -> Vec<Html> {
+    let mut next_icon_x = f64::INFINITY;
+    let mut all = Vec::new();
+    for (key, entry) in actions.iter().enumerate().rev().filter(|(_, entry)| inside(entry.at)) {
+        let x = geometry.x(entry.at);
+        let text = match &entry.kind {
+            UserActionKind::Set(setting, value) => describe_change(setting, value).1,
+            UserActionKind::Step(_) => String::new(),
+        };
+        let width = if text.is_empty() { 20.0 } else { text.chars().count() as f64 * 7.4 + 6.0 };
+        let icon_x = x.min(next_icon_x - width);
+        let fits = x - icon_x < 42.0;
+        if fits {
+            next_icon_x = icon_x;
+        }
+        let y = geometry.row_height * (n_rows as f64 - 0.5) + 4.0;
+        let icon = match &entry.kind {
+            UserActionKind::Step(action) => {
+                html! { <path class="icon" transform="scale(.82)" d={action_icon(action)} /> }
+            }
+            UserActionKind::Set(..) => html! { <text x="-3" y="5">{ text }</text> },
+        };
+        let title = match &entry.kind {
+            UserActionKind::Step(action) => describe_action(action),
+            UserActionKind::Set(setting, value) => describe_change(setting, value).0,
+        };
+        let class = if matches!(entry.kind, UserActionKind::Set(..)) { "deed rule" } else { "deed" };
+        all.push(html! {
+            <g key={format!("deed-{key}")} {class}>
+                <path d={format!("M{} 2V{}", coord(x), coord(geometry.row_height * (n_rows as f64 - 1.0) + 4.0))} />
+                if fits {
+                    <g transform={format!("translate({} {})", coord(icon_x), coord(y))}>{ icon }</g>
+                } else {
+                    <g></g>
+                }
+                <title>{ title }</title>
+            </g>
+        });
+    }
+    all
+}
+
+/// Returns the SVG path of an action's icon, centred on the origin.
+pub fn action_icon(action: &Action) -> &'static str {
+    match action {
+        Action::Crash(_) => icon::CRASH,
+        Action::Restart(_) => icon::RESTART,
+        Action::Partition(_) => icon::SCISSORS,
+        Action::Heal(_) => icon::LINK,
+        _ => icon::CLOCK,
+    }
+}
+
+/// Renders a mark for each visible client result.
+fn marks(
+    model: &Rc<LiveViewModel>,
+    now: Tick,
+    geometry: &ChartGeometry,
+    is_wide: bool,
+    selected: Option<usize>,
+    inside: &dyn Fn(Tick) -> bool,
+    on_select: &Callback<usize>,
+) -> Html {
+    let visible: Vec<usize> = (0..model.n_results(now)).filter(|at| inside(model.results[*at].returned)).collect();
+    let active = selected.filter(|at| visible.contains(at)).or(visible.last().copied());
+    let onkeydown = {
+        let (model, on_select) = (model.clone(), on_select.clone());
+        Callback::from(move |event: KeyboardEvent| on_key(&event, &model, now, &on_select))
+    };
+    let mark = |at: &usize| mark(*at, &model.results[*at], now, geometry, is_wide, (active, selected), on_select);
+    html! { <g class="marks" {onkeydown}>{ for visible.iter().map(mark) }</g> }
+}
+
+fn mark(
+    at: usize,
+    result: &ClientResult,
+    now: Tick,
+    geometry: &ChartGeometry,
+    is_wide: bool,
+    (active, selected): (Option<usize>, Option<usize>),
+    on_select: &Callback<usize>,
+) -> Html {
+    let size = geometry.mark_size;
+    let values: Vec<i64> = result.values.iter().copied().flatten().collect();
+    let width = match (result.wait, is_wide, values.len()) {
+        (Some(wait), ..) => (wait.0 as f64 / 1_000.0 * geometry.per_ms).max(size),
+        (_, true, _) => 38.0,
+        (.., 2) => 34.0,
+        _ => size,
+    };
+    let x = if result.wait.is_some() {
+        geometry.x(result.invoked) + width / 2.0
+    } else {
+        geometry.x(result.returned) - width / 2.0 - 1.0
+    };
+    let y = geometry.row_height * (f64::from(result.row) + 0.5) + 3.0;
+    let is_lost = result.lost_at.is_some_and(|lost_at| lost_at <= now);
+    let kind = match result.status {
+        _ if is_lost => "wrong gone",
+        OpStatus::Anomaly => "wrong",
+        OpStatus::Failed => "none",
+        OpStatus::Ok => "fine",
+    };
+    let onclick = on_select.reform(move |_: MouseEvent| at);
+    let half = coord(-size / 2.0);
+    let inside = match (result.status, &values[..]) {
+        (OpStatus::Failed, []) => html! { <path d="M-5-5 5 5M5-5-5 5" /> },
+        (_, [first, second]) => html! {
+            <>
+                <path class="half" d={format!("M0 {half}V{}", coord(size / 2.0))} />
+                <text class="two" x="-8.5" y="4.5">{ *first }</text><text class="two" x="8.5" y="4.5">{ *second }</text>
+            </>
+        },
+        (_, [only, ..]) => html! { <text y="5">{ *only }</text> },
+        (OpStatus::Anomaly, []) => html! { <text y="5">{ "dead?" }</text> },
+        (_, []) => html! { <g></g> },
+    };
+    let tear = format!("M{} 8-4 2 2-1 {}-9", coord(-size / 2.0 - 2.0), coord(size / 2.0 + 2.0));
+    html! {
+        <g key={format!("mark-{at}")} class={classes!("mark", kind, (selected == Some(at)).then_some("picked"))} role="button"
+            data-mark={at.to_string()} tabindex={if active == Some(at) { "0" } else { "-1" }}
+            aria-label={format!("{}. Replay this moment.", result.caption)} {onclick}
+            transform={format!("translate({} {})", coord(x), coord(y))}>
+            <rect class="reach" x={coord(-width / 2.0 - 4.0)} y={coord(-geometry.row_height / 2.0)}
+                width={coord(width + 8.0)} height={coord(geometry.row_height)} />
+            <rect class="face" x={coord(-width / 2.0)} y={half} width={coord(width)} height={coord(size)} rx="2" />
+            { inside }
+            <path class="tear" d={if is_lost { tear } else { String::new() }} />
+            <path class="away" d={if result.has_refusal && result.status != OpStatus::Failed { "M16-14 24-6M24-14 16-6" } else { "" }} />
+        </g>
+    }
+}
+
+/// Handles keys: arrows move focus between marks, and Enter or Space rewinds to the focused one.
+fn on_key(event: &KeyboardEvent, model: &LiveViewModel, now: Tick, on_select: &Callback<usize>) {
+    let pressed = || {
+        let mark = event.target_dyn_into::<Element>()?.closest("[data-mark]").ok()??;
+        mark.get_attribute("data-mark")?.parse::<usize>().ok()
+    };
+    let Some(here) = pressed().filter(|at| *at < model.results.len()) else { return };
+    let row = model.results[here].row;
+    let mut same = (0..model.n_results(now)).filter(|at| model.results[*at].row == row);
+    let returned = model.results[here].returned;
+    let nearest_in = |row: Option<u8>| {
+        let all = (0..model.n_results(now)).filter(|at| Some(model.results[*at].row) == row);
+        all.min_by_key(|at| model.results[*at].returned.0.abs_diff(returned.0))
+    };
+    let next = match event.key().as_str() {
+        "Enter" | " " => {
+            event.prevent_default();
+            return on_select.emit(here);
+        }
+        "ArrowLeft" => same.take_while(|at| *at < here).last(),
+        "ArrowRight" => same.find(|at| *at > here),
+        "ArrowUp" => nearest_in(row.checked_sub(1)),
+        "ArrowDown" => nearest_in(Some(row + 1)),
+        _ => return,
+    };
+    event.prevent_default();
+    if let Some(next) = next {
+        browser::focus_and_reveal(&format!(".paper [data-mark='{next}']"));
+    }
+}

@@ -1,0 +1,241 @@
+//! Hit targets of the cluster view. Clicking a server crashes or restarts it, clicking a link partitions or heals it,
+//! and the three dots open a menu of further actions.
+//!
+//! The targets are transparent buttons over the drawing, so focus and hover survive its re-rendering on every frame.
+//! One target is in the tab order; the arrow keys reach the others.
+
+use std::rc::Rc;
+
+use faultline_model::scenario::{Action, Links};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::actions::to_endpoint;
+use super::canvas::Press;
+use super::draw::{bezier_path, coord, participant_name};
+use super::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
+use super::snapshot::ClusterSnapshot;
+use super::view_model::Participant;
+use crate::platform::browser;
+use crate::ui::icon::SCISSORS;
+use crate::ui::memo::memo;
+
+/// Identifies a clickable element of the cluster view.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TargetId {
+    Server(u8),
+    /// A network link, by its index in the layout.
+    Link(usize),
+    /// The line that partitions the whole network.
+    Partition,
+    /// A server's menu of further actions.
+    Menu(u8),
+}
+
+/// A clickable element with its position, state and action.
+#[derive(Debug, Clone, PartialEq)]
+pub struct HitTarget {
+    pub id: TargetId,
+    pub at: Point,
+    pub label: String,
+    pub is_broken: bool,
+    pub press: Press,
+}
+
+/// Lists the hit targets. `is_divided` is whether the layout's partition line, if it has one, is in force.
+pub fn hit_targets(layout: &ClusterLayout, snapshot: &ClusterSnapshot, is_divided: bool) -> Vec<HitTarget> {
+    let server = |(index, rect): (u8, &Rect)| {
+        let is_down = snapshot.is_down(index);
+        let name = participant_name(Participant::Server(index));
+        let (label, action) = match is_down {
+            true => (format!("Restart {name}"), Action::Restart(index)),
+            false => (format!("Crash {name}"), Action::Crash(index)),
+        };
+        HitTarget { id: TargetId::Server(index), at: rect.centre, label, is_broken: is_down, press: Press::Act(action) }
+    };
+    let link = |(index, link): (usize, &LinkCurve)| {
+        let (a, b) = link.ends;
+        let links = Links::Between(vec![vec![to_endpoint(a)], vec![to_endpoint(b)]]);
+        let is_broken = snapshot.is_link_down[index];
+        let (verb, action) = match is_broken {
+            true => ("Repair", Action::Heal(Some(links))),
+            false => ("Cut", Action::Partition(links)),
+        };
+        let label = format!("{verb} the link between {} and {}", participant_name(a), participant_name(b));
+        let at = bezier_point(link.curve, 0.5);
+        HitTarget { id: TargetId::Link(index), at, label, is_broken, press: Press::Act(action) }
+    };
+    let more = |(index, rect): (u8, &Rect)| {
+        let inset = if layout.is_narrow { (12.0, 11.0) } else { (16.0, 14.0) };
+        let at = (rect.right() - inset.0, rect.top() + inset.1);
+        let label = format!("More faults for {}", participant_name(Participant::Server(index)));
+        HitTarget {
+            id: TargetId::Menu(index),
+            at,
+            label,
+            is_broken: false,
+            press: Press::Menu(Participant::Server(index)),
+        }
+    };
+    let mut all: Vec<HitTarget> =
+        layout.partition_links.iter().map(|links| partition_target(links, is_divided, layout)).collect();
+    all.extend(layout.links.iter().enumerate().filter(|(_, link)| link.can_partition).map(link));
+    all.extend((0..).zip(&layout.servers).map(server));
+    all.extend((0..).zip(&layout.servers).map(more));
+    all
+}
+
+/// Returns the target for the partition line.
+fn partition_target(links: &Links, is_broken: bool, layout: &ClusterLayout) -> HitTarget {
+    let (label, action) = match is_broken {
+        true => ("Heal the network", Action::Heal(Some(links.clone()))),
+        false => ("Partition the network", Action::Partition(links.clone())),
+    };
+    let at = (layout.size.0 / 2.0, layout.partition_y.unwrap_or_default());
+    HitTarget { id: TargetId::Partition, at, label: label.to_owned(), is_broken, press: Press::Act(action) }
+}
+
+/// Renders the targets as buttons with arrow-key navigation. The one with index `suggested` is highlighted.
+pub fn buttons(
+    all: &[HitTarget],
+    layout: &Rc<ClusterLayout>,
+    suggested: Option<usize>,
+    on_press: &Callback<Press>,
+) -> Html {
+    let positions: Vec<Point> = all.iter().map(|hit| hit.at).collect();
+    let onkeydown = {
+        let (presses, on_press): (Vec<Press>, _) =
+            (all.iter().map(|hit| hit.press.clone()).collect(), on_press.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let Some((element, pressed)) = event_target(&event) else { return };
+            let direction = match event.key().as_str() {
+                "Enter" | " " => {
+                    event.prevent_default();
+                    return presses.get(pressed).into_iter().for_each(|press| on_press.emit(press.clone()));
+                }
+                "ArrowLeft" => (-1.0, 0.0),
+                "ArrowRight" => (1.0, 0.0),
+                "ArrowUp" => (0.0, -1.0),
+                "ArrowDown" => (0.0, 1.0),
+                _ => return,
+            };
+            event.prevent_default();
+            // Search the same picture, because systems side by side have the same indices.
+            let sibling = |next| element.parent_element()?.query_selector(&format!("[data-hand='{next}']")).ok()?;
+            nearest_in_direction(&positions, pressed, direction)
+                .and_then(sibling)
+                .iter()
+                .for_each(browser::focus_element);
+        })
+    };
+    let is_first = |hit: &HitTarget| matches!(hit.id, TargetId::Server(_) | TargetId::Partition);
+    let first = all.iter().position(is_first).unwrap_or(0);
+    let button = |(index, hit): (usize, &HitTarget)| {
+        let on_press = on_press.clone();
+        // Memoised, because an action changes few of the buttons.
+        memo((hit.clone(), layout.clone(), (index == first, Some(index) == suggested)), move |(hit, layout, state)| {
+            let press = hit.press.clone();
+            button(hit, layout, *state, index, on_press.reform(move |_| press.clone()))
+        })
+    };
+    html! { <g class="hands" {onkeydown}>{ for all.iter().enumerate().map(button) }</g> }
+}
+
+/// Renders one target. `is_first` puts it in the tab order, and `is_suggested` highlights it.
+fn button(
+    hit: &HitTarget,
+    layout: &ClusterLayout,
+    (is_first, is_suggested): (bool, bool),
+    index: usize,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let kind = match hit.id {
+        TargetId::Server(_) => "box",
+        TargetId::Link(_) => "wire",
+        TargetId::Partition => "divide",
+        TargetId::Menu(_) => "more",
+    };
+    let class = classes!("hand", kind, hit.is_broken.then_some("broken"), is_suggested.then_some("asked"));
+    html! {
+        <g {class} role="button" data-hand={index.to_string()} {onclick} tabindex={if is_first { "0" } else { "-1" }}
+            aria-label={hit.label.clone()}>
+            { shape(hit, layout) }
+            <title>{ hit.label.clone() }</title>
+        </g>
+    }
+}
+
+/// Returns the button that received a key event, and its index.
+fn event_target(event: &KeyboardEvent) -> Option<(Element, usize)> {
+    let element = event.target_dyn_into::<Element>()?.closest("[data-hand]").ok()??;
+    let index = element.get_attribute("data-hand")?.parse().ok()?;
+    Some((element, index))
+}
+
+/// Returns the nearest target in a direction, penalising sideways distance.
+fn nearest_in_direction(positions: &[Point], from: usize, (dx, dy): Point) -> Option<usize> {
+    let (x, y) = *positions.get(from)?;
+    let cost = |point: &Point| {
+        let (u, v) = (point.0 - x, point.1 - y);
+        let (ahead, aside) = (u * dx + v * dy, (u * dy).abs() + (v * dx).abs());
+        (ahead > 4.0).then_some(ahead + 2.2 * aside)
+    };
+    let ahead = positions.iter().enumerate().filter_map(|(index, at)| Some((index, cost(at)?)));
+    ahead.min_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(index, _)| index)
+}
+
+fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
+    let (x, y) = hit.at;
+    match hit.id {
+        TargetId::Server(index) => {
+            let rect = layout.servers[usize::from(index)];
+            html! {
+                <rect x={coord(rect.left() - 5.0)} y={coord(rect.top() - 5.0)} width={coord(rect.size.0 + 10.0)}
+                    height={coord(rect.size.1 + 10.0)} rx="5" />
+            }
+        }
+        TargetId::Link(index) => html! {
+            <>
+                <path class="reach" d={bezier_path(layout.links[index].curve)} />
+                <circle cx={coord(x)} cy={coord(y)} r={if layout.is_narrow { "15" } else { "17" }} />
+                <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))} d={SCISSORS} />
+            </>
+        },
+        TargetId::Partition => {
+            let width = layout.size.0;
+            let zigzag = (0..=24).map(|at| {
+                let x = width * f64::from(at) / 24.0;
+                let y = y + if at % 2 == 0 { -7.0 } else { 7.0 };
+                format!("{}{} {}", if at == 0 { "M" } else { "L" }, coord(x), coord(y))
+            });
+            html! {
+                <>
+                    <rect x="0" y={coord(y - 20.0)} width={coord(width)} height="40" />
+                    <path class="dots" d={format!("M34 {}H{}", coord(y), coord(width))} />
+                    <path class="torn" d={zigzag.collect::<String>()} />
+                    <path class="icon" transform={format!("translate(18 {}) rotate(90)", coord(y))} d={SCISSORS} />
+                </>
+            }
+        }
+        TargetId::Menu(_) => html! {
+            <>
+                <rect x={coord(x - 20.0)} y={coord(y - 16.0)} width="38" height="32" rx="4" />
+                <path class="dots" d={format!("M{0} {3}h.01M{1} {3}h.01M{2} {3}h.01", coord(x - 6.0), coord(x), coord(x + 6.0), coord(y))} />
+            </>
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn arrow_keys_move_to_the_nearest_target() {
+        let positions = [(0.0, 0.0), (100.0, 0.0), (50.0, 40.0), (0.0, 100.0)];
+        assert_eq!(nearest_in_direction(&positions, 0, (1.0, 0.0)), Some(1));
+        assert_eq!(nearest_in_direction(&positions, 0, (0.0, 1.0)), Some(3));
+        assert_eq!(nearest_in_direction(&positions, 2, (0.0, -1.0)), Some(0));
+        assert_eq!(nearest_in_direction(&positions, 0, (-1.0, 0.0)), None);
+    }
+}

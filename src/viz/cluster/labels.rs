@@ -1,0 +1,131 @@
+//! Labels that name what is happening in the picture, such as "stale read". Pressing one opens its definition.
+
+use yew::prelude::*;
+
+use super::draw::coord;
+use super::layout::{ClusterLayout, Point, bezier_point};
+use super::snapshot::ClusterSnapshot;
+use super::view_model::Speech;
+
+pub const STALE_READ: Term = Term { text: "stale read", id: "stale-read", tone: Tone::Anomaly };
+pub const LOST_WRITE: Term = Term { text: "lost write", id: "lost-write", tone: Tone::Anomaly };
+pub const TIMEOUT: Term = Term { text: "timeout", id: "time-out", tone: Tone::Failure };
+pub const PARTITION: Term = Term { text: "network partition", id: "network-partition", tone: Tone::Plain };
+pub const CRASH: Term = Term { text: "crash fault", id: "crash", tone: Tone::Plain };
+
+/// A glossary term as a label shows it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Term {
+    pub text: &'static str,
+    /// The id in `content/glossary.toml`.
+    pub id: &'static str,
+    pub tone: Tone,
+}
+
+/// The colour of a label.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Tone {
+    Plain,
+    /// Yellow: look here.
+    Highlight,
+    /// Dark: a request failed.
+    Failure,
+    /// Red: a guarantee was violated.
+    Anomaly,
+}
+
+/// The part of the picture that a label belongs to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Anchor {
+    Client(u8),
+    Server(u8),
+    /// A link, by its index in the layout.
+    Link(usize),
+}
+
+/// A term at a part of the picture.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Label {
+    pub term: &'static Term,
+    pub anchor: Anchor,
+}
+
+/// Returns the labels to show: the lab's own, the clients', and one each for a crash and a partition. Each part of the
+/// picture gets at most one.
+pub fn visible_labels(own: &[Label], snapshot: &ClusterSnapshot, speeches: &[Speech]) -> Vec<Label> {
+    let of_clients = (0..).zip(speeches).filter_map(|(client, speech)| Some((speech.term?, Anchor::Client(client))));
+    let crashed = (0..).zip(&snapshot.servers).find(|(_, server)| server.is_down);
+    let crash = crashed.map(|(server, _)| (&CRASH, Anchor::Server(server)));
+    let partition =
+        snapshot.is_link_down.iter().rposition(|is_down| *is_down).map(|link| (&PARTITION, Anchor::Link(link)));
+    let mut all = own.to_vec();
+    for (term, anchor) in of_clients.chain(crash).chain(partition) {
+        if all.iter().all(|label| label.anchor != anchor) {
+            all.push(Label { term, anchor });
+        }
+    }
+    all
+}
+
+/// Renders labels at their anchors.
+pub fn render_labels(labels: &[Label], layout: &ClusterLayout) -> Html {
+    let font_size = if layout.is_narrow { 13.0 } else { 15.0 };
+    let label = |label: &Label| Some(term_label(label.term, position(label.anchor, layout)?, font_size, layout.size.0));
+    html! { <g>{ for labels.iter().filter_map(label) }</g> }
+}
+
+/// Returns the centre of the label at an anchor, or `None` if the layout does not draw that part.
+fn position(anchor: Anchor, layout: &ClusterLayout) -> Option<Point> {
+    if let Some((_, spot)) = layout.label_spots.iter().find(|(other, _)| *other == anchor) {
+        return *spot;
+    }
+    let (x, y) = match anchor {
+        Anchor::Client(client) => {
+            let bubble = (*layout.clients.get(usize::from(client))?)?.bubble;
+            let is_above = bubble.corner.1 > 32.0 && bubble.tail.1 >= bubble.corner.1;
+            (
+                bubble.corner.0 + bubble.size.0 / 2.0,
+                bubble.corner.1 + if is_above { -19.0 } else { bubble.size.1 + 15.0 },
+            )
+        }
+        Anchor::Server(server) => {
+            layout.servers.get(usize::from(server)).map(|rect| (rect.centre.0, rect.bottom() + 3.0))?
+        }
+        Anchor::Link(link) => {
+            let (x, y) = bezier_point(layout.links.get(link)?.curve, 0.5);
+            (x, y + if y < layout.size.1 / 2.0 { -34.0 } else { 34.0 })
+        }
+    };
+    Some((x, y.min(layout.size.1 - 14.0).max(14.0)))
+}
+
+/// Renders a label centred at `(x, y)`, moved sideways if it would leave a picture of width `max_x`.
+pub fn term_label(term: &Term, (x, y): Point, font_size: f64, max_x: f64) -> Html {
+    let (text_width, height) = (term.text.chars().count() as f64 * font_size * 0.475, font_size * 1.75);
+    let width = text_width + font_size * 2.3;
+    let left = (x - width / 2.0).min(max_x - width - 3.0).max(3.0);
+    let mark_x = coord(width - height / 2.0);
+    let tone = ["plain", "highlight", "failure", "anomaly"][term.tone as usize];
+    html! {
+        <g class={classes!("term-label", tone)} role="button" tabindex="0" data-term={term.id}
+            aria-label={format!("{}: show the definition", term.text)}
+            transform={format!("translate({} {})", coord(left), coord(y))}>
+            <rect y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx={coord(height / 2.0)} />
+            <text x={coord(font_size * 0.6 + text_width / 2.0)} y={coord(font_size * 0.34)} font-size={coord(font_size)}>{ term.text }</text>
+            <circle cx={mark_x.clone()} r={coord(font_size * 0.56)} />
+            <text class="question-mark" x={mark_x} y={coord(font_size * 0.33)} font-size={coord(font_size * 0.94)}>{ "?" }</text>
+        </g>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_shared_label_is_in_the_glossary() {
+        for term in [STALE_READ, LOST_WRITE, TIMEOUT, PARTITION, CRASH] {
+            assert!(crate::content::term(term.id).is_some(), "{}", term.id);
+        }
+    }
+}

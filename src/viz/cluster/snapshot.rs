@@ -1,0 +1,60 @@
+//! The state of the cluster at one time: each server's data and faults, and which links are down.
+
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+
+use super::actions::{UserAction, UserActionKind, fault_labels, is_link_down};
+use super::layout::ClusterLayout;
+use super::view_model::{Panel, Quorums, ServerView, ValueStyle};
+
+/// The part of the cluster view that changes only on events.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ClusterSnapshot {
+    pub servers: Vec<ServerView>,
+    /// Whether each link is partitioned, by its index in the layout.
+    pub is_link_down: Vec<bool>,
+    pub quorums: Quorums,
+}
+
+impl ClusterSnapshot {
+    /// Returns a panel's state at `at`. Actions from `stale_from` on are not in `panel` yet, and are overlaid.
+    pub fn at(
+        panel: &Panel,
+        layout: &ClusterLayout,
+        actions: &[UserAction],
+        at: Tick,
+        stale_from: Tick,
+    ) -> ClusterSnapshot {
+        let newest = panel.newest.at(at).copied().unwrap_or_default();
+        let visible = panel.servers.iter().take(layout.servers.len());
+        let mut servers: Vec<ServerView> = visible.map(|server| server.at(at).cloned().unwrap_or_default()).collect();
+        for card in servers.iter_mut().flat_map(|server| server.cards.iter_mut().flatten()) {
+            if card.style == ValueStyle::Latest && card.value < newest {
+                card.style = ValueStyle::Stale;
+            }
+        }
+        for (index, server) in (0..).zip(&mut servers) {
+            server.notes.extend(fault_labels(actions, at, index));
+        }
+        for action in actions.iter().filter(|action| action.at >= stale_from && action.at <= at) {
+            let (index, is_down) = match action.kind {
+                UserActionKind::Step(Action::Crash(server)) => (server, true),
+                UserActionKind::Step(Action::Restart(server)) => (server, false),
+                _ => continue,
+            };
+            if let Some(server) = servers.get_mut(usize::from(index)) {
+                server.is_down = is_down;
+            }
+        }
+        let links_down = layout.links.iter().map(|link| is_link_down(actions, at, link.ends.0, link.ends.1)).collect();
+        ClusterSnapshot {
+            servers,
+            is_link_down: links_down,
+            quorums: panel.quorums.at(at).cloned().unwrap_or_default(),
+        }
+    }
+
+    pub fn is_down(&self, server: u8) -> bool {
+        self.servers.get(usize::from(server)).is_some_and(|server| server.is_down)
+    }
+}

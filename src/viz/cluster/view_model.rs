@@ -1,0 +1,413 @@
+//! The view model of a live run: messages, server states and client results over time.
+//!
+//! Everything is sorted by time, so rendering any instant takes a few binary searches, however long the run is.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+
+use super::actions::UserAction;
+use super::labels::{self, Label, Term};
+
+/// A client or server in the cluster view.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Participant {
+    /// A client by number; 0 is Ana.
+    Client(u8),
+    Server(u8),
+}
+
+/// A value, drawn as a card.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ValueCard {
+    pub value: i64,
+    pub style: ValueStyle,
+}
+
+/// The status of a value, which determines how its card is drawn.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ValueStyle {
+    /// At least as new as the latest acknowledged value.
+    Latest,
+    /// A newer value has been acknowledged.
+    Stale,
+    /// A committed log entry, which never becomes stale.
+    Committed,
+    /// Written but not yet acknowledged.
+    Uncommitted,
+    /// Part of an anomaly that a client saw.
+    Anomalous,
+}
+
+/// The symbol drawn for a message in flight.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum MessageGlyph {
+    Value(ValueCard),
+    Request,
+    Ack,
+    Nack,
+}
+
+/// A message travelling along one link.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct MessageHop {
+    pub from: Participant,
+    pub to: Participant,
+    pub sent: Tick,
+    /// Arrival time, had the message not been lost.
+    pub due: Tick,
+    /// The time at which the message was lost, if it was.
+    pub lost: Option<Tick>,
+    pub glyph: MessageGlyph,
+    /// Whether it belongs to a write.
+    pub is_write: bool,
+    /// Whether this reply contributed to a client's result.
+    pub is_used: bool,
+}
+
+/// A server's displayed state at one time.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct ServerView {
+    pub is_down: bool,
+    pub is_leader: bool,
+    /// Short labels next to the name: `leader`, `term 3`.
+    pub notes: Vec<String>,
+    /// Stored values in order; `None` for an entry that only other servers have.
+    pub cards: Vec<Option<ValueCard>>,
+}
+
+/// A client's facial expression.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Expression {
+    #[default]
+    Calm,
+    Good,
+    /// The request timed out or was refused.
+    Failed,
+    /// The client saw an anomaly.
+    Bad,
+}
+
+/// The content of a client's speech bubble.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Speech {
+    /// Empty if there is no bubble.
+    pub text: &'static str,
+    pub cards: [Option<ValueCard>; 2],
+    pub second_line: SecondLine,
+    pub expression: Expression,
+    /// The term for what happened to the client, shown as a label.
+    pub term: Option<&'static Term>,
+}
+
+/// The second line of a speech bubble, which describes an anomaly.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum SecondLine {
+    #[default]
+    None,
+    ShouldBe(i64),
+    Lost,
+}
+
+/// The outcome of an operation from the client's point of view.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum OpStatus {
+    Ok,
+    /// Timed out or refused.
+    Failed,
+    /// A stale read or an overdraft.
+    Anomaly,
+}
+
+/// The client-observed result of an operation, drawn as a mark in the history chart.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ClientResult {
+    /// Row in the history chart.
+    pub row: u8,
+    pub is_read: bool,
+    pub invoked: Tick,
+    pub returned: Tick,
+    pub status: OpStatus,
+    pub values: [Option<i64>; 2],
+    /// The latency, for labs that show it as the width of the mark.
+    pub wait: Option<Tick>,
+    /// When this acknowledged write was found to be lost.
+    pub lost_at: Option<Tick>,
+    /// Whether another client was refused in the meantime.
+    pub has_refusal: bool,
+    /// Text alternative of the mark.
+    pub caption: String,
+}
+
+/// An interval, drawn as a bar in a row of the history chart.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Band {
+    pub row: u8,
+    pub from: Tick,
+    /// `None` if the interval has not ended.
+    pub to: Option<Tick>,
+    pub text: String,
+    /// Whether the interval is a fault rather than normal operation.
+    pub is_fault: bool,
+}
+
+/// A step function of time, stored as its changes.
+#[derive(Debug, Clone, PartialEq)]
+pub struct TimeSeries<T>(Vec<(Tick, T)>);
+
+impl<T> Default for TimeSeries<T> {
+    fn default() -> Self {
+        TimeSeries(Vec::new())
+    }
+}
+
+impl<T> TimeSeries<T> {
+    /// Sets the value from `at` on. Times must not decrease.
+    pub fn push(&mut self, at: Tick, value: T)
+    where
+        T: PartialEq,
+    {
+        match self.0.last_mut() {
+            Some((last, old)) if *last == at => *old = value,
+            Some((_, old)) if *old == value => {}
+            _ => self.0.push((at, value)),
+        }
+    }
+
+    /// Returns the times at which the value changes.
+    pub fn times(&self) -> impl Iterator<Item = Tick> {
+        self.0.iter().map(|(at, _)| *at)
+    }
+
+    /// Returns the value at `at`, or `None` before the first one.
+    pub fn at(&self, at: Tick) -> Option<&T> {
+        self.entry_at(at).map(|(_, value)| value)
+    }
+
+    /// Returns the value at `at` with the time at which it was set.
+    pub fn entry_at(&self, at: Tick) -> Option<&(Tick, T)> {
+        self.0[..self.0.partition_point(|(from, _)| *from <= at)].last()
+    }
+}
+
+/// The view model of one system. Comparison labs show several side by side.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Panel {
+    /// Empty if there is only one panel.
+    pub title: &'static str,
+    /// A running total: the number, its description, and whether it is bad.
+    pub tally: TimeSeries<(String, String, bool)>,
+    /// Sorted by send time.
+    pub hops: Vec<MessageHop>,
+    pub servers: Vec<TimeSeries<ServerView>>,
+    /// The current leader, if any.
+    pub leader: TimeSeries<u8>,
+    /// The latest acknowledged value. Older values are drawn as stale.
+    pub newest: TimeSeries<i64>,
+    /// Speech bubbles, indexed by client.
+    pub speech: Vec<TimeSeries<Speech>>,
+    /// The servers that made up the latest write quorum and the latest read quorum.
+    pub quorums: TimeSeries<Quorums>,
+    /// The lab's own labels. Crashes, partitions and the clients' terms are labelled automatically.
+    pub labels: TimeSeries<Vec<Label>>,
+    /// Sentences about events that no client sees, such as an election. The caption shows them.
+    pub narration: TimeSeries<String>,
+}
+
+/// The servers that confirmed a write, and those that answered a read.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Quorums {
+    pub write: Vec<u8>,
+    pub read: Vec<u8>,
+}
+
+/// Later than any run.
+pub const NEVER: Tick = Tick(u64::MAX);
+
+/// A run to display, which may not reflect the latest user actions yet.
+#[derive(Clone)]
+pub struct ClusterRun {
+    pub model: Rc<LiveViewModel>,
+    /// The faults and setting changes, sorted by time.
+    pub actions: Rc<Vec<UserAction>>,
+    /// The time from which `model` lacks user actions; [`NEVER`] if it is up to date.
+    pub stale_from: Tick,
+}
+
+/// Everything that live mode displays about a run.
+#[derive(Clone)]
+pub struct LiveViewModel {
+    pub panels: Vec<Panel>,
+    /// Sorted by response time.
+    pub results: Vec<ClientResult>,
+    pub bands: Vec<Band>,
+    /// Explains the result with the given index in a sentence.
+    pub explain: Rc<dyn Fn(usize) -> String>,
+    /// Computes the run's fingerprint.
+    pub fingerprint: Rc<dyn Fn() -> String>,
+}
+
+impl LiveViewModel {
+    /// Creates a view model from results in any order, each with its explanation.
+    pub fn new(
+        panels: Vec<Panel>,
+        mut marks: Vec<(ClientResult, String)>,
+        fingerprint: Rc<dyn Fn() -> String>,
+    ) -> LiveViewModel {
+        marks.sort_by_key(|(result, _)| result.returned);
+        let (results, explanations): (Vec<ClientResult>, Vec<String>) = marks.into_iter().unzip();
+        LiveViewModel {
+            panels,
+            results,
+            bands: Vec::new(),
+            explain: Rc::new(move |index| explanations[index].clone()),
+            fingerprint,
+        }
+    }
+
+    /// Returns how many operations have returned by `at`.
+    pub fn n_results(&self, at: Tick) -> usize {
+        self.results.partition_point(|result| result.returned <= at)
+    }
+}
+
+impl ClientResult {
+    /// Returns whether the result is known to be an anomaly or a lost write at `at`.
+    pub fn is_anomaly(&self, at: Tick) -> bool {
+        self.status == OpStatus::Anomaly || self.lost_at.is_some_and(|lost_at| lost_at <= at)
+    }
+}
+
+impl MessageHop {
+    /// Returns the hop with all its times mapped.
+    pub fn map_times(&self, to: impl Fn(Tick) -> Tick) -> MessageHop {
+        MessageHop { sent: to(self.sent), due: to(self.due), lost: self.lost.map(&to), ..*self }
+    }
+}
+
+impl Panel {
+    /// Returns a superset of the messages visible at `at`, with their indices.
+    pub fn hops_near(&self, at: Tick, visible_for: Tick) -> impl Iterator<Item = (usize, &MessageHop)> {
+        let first = self.hops.partition_point(|hop| hop.sent + visible_for < at);
+        let end = self.hops.partition_point(|hop| hop.sent <= at);
+        (first..).zip(&self.hops[first.min(end)..end])
+    }
+
+    /// Returns the last time before `at` at which a message was sent.
+    pub fn last_send_before(&self, at: Tick) -> Option<Tick> {
+        self.hops[..self.hops.partition_point(|hop| hop.sent < at)].last().map(|hop| hop.sent)
+    }
+
+    /// Returns the next time at which a message is sent or arrives.
+    pub fn next_event_after(&self, at: Tick) -> Option<Tick> {
+        let n_sent = self.hops.partition_point(|hop| hop.sent <= at);
+        let sent = self.hops.get(n_sent).map(|hop| hop.sent);
+        let arrives = self.hops[..n_sent].iter().rev().take(50).map(|hop| hop.due).filter(|due| *due > at).min();
+        sent.into_iter().chain(arrives).min()
+    }
+}
+
+impl Speech {
+    /// Creates a bubble with text only.
+    pub fn from_text(text: &'static str, expression: Expression) -> Speech {
+        Speech { text, expression, ..Speech::default() }
+    }
+
+    /// Creates a bubble with text and a value card.
+    pub fn with_value(text: &'static str, value: i64, style: ValueStyle, expression: Expression) -> Speech {
+        Speech { text, cards: [Some(ValueCard { value, style }), None], expression, ..Speech::default() }
+    }
+}
+
+/// How long a client's bubble reports a lost write, even though the client keeps writing.
+const LOSS_DURATION: Tick = Tick(45_000);
+
+/// Builds the speech bubbles of a panel from events in any order.
+#[derive(Default)]
+pub struct SpeechBuilder {
+    /// (client, start time, bubble), unsorted.
+    bubbles: Vec<(u8, Tick, Speech)>,
+    /// Bubbles for lost writes, which override the bubbles of later requests.
+    losses: Vec<(u8, Tick, Speech)>,
+}
+
+impl SpeechBuilder {
+    pub fn say(&mut self, client: u8, at: Tick, speech: Speech) {
+        self.bubbles.push((client, at, speech));
+    }
+
+    /// Records that the client's acknowledged write of `value` was found to be lost at `at`.
+    pub fn report_loss(&mut self, client: u8, at: Tick, value: i64) {
+        let card = ValueCard { value, style: ValueStyle::Anomalous };
+        let speech = Speech {
+            text: "My",
+            cards: [Some(card), None],
+            second_line: SecondLine::Lost,
+            expression: Expression::Bad,
+            term: Some(&labels::LOST_WRITE),
+        };
+        self.losses.push((client, at, speech));
+    }
+
+    /// Returns one time series of bubbles per client.
+    pub fn build(mut self, n_clients: u8) -> Vec<TimeSeries<Speech>> {
+        self.bubbles.sort_by_key(|(_, at, _)| *at);
+        self.losses.sort_by_key(|(_, at, _)| *at);
+        let series_for = |client: u8| {
+            let mut series = TimeSeries::default();
+            series.push(Tick::ZERO, Speech::default());
+            let mut losses = self.losses.iter().filter(|(speaker, ..)| *speaker == client).peekable();
+            let mut until = Tick::ZERO;
+            let mut deferred = None;
+            for (_, at, speech) in self.bubbles.iter().filter(|(speaker, ..)| *speaker == client) {
+                while let Some((_, from, loss)) = losses.next_if(|(_, from, _)| from <= at) {
+                    series.push(*from, *loss);
+                    until = *from + LOSS_DURATION;
+                }
+                if *at < until {
+                    deferred = Some(*speech);
+                    continue;
+                }
+                if let Some(speech) = deferred.take() {
+                    series.push(until, speech);
+                }
+                series.push(*at, *speech);
+            }
+            for (_, from, loss) in losses {
+                series.push(*from, *loss);
+            }
+            series
+        };
+        (0..n_clients).map(series_for).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn time_series_stores_only_changes() {
+        let mut series = TimeSeries::default();
+        for (at, value) in [(1, "a"), (3, "a"), (5, "b"), (5, "c")] {
+            series.push(Tick(at), value);
+        }
+        assert_eq!(
+            [0, 1, 4, 5, 9].map(|at| series.at(Tick(at)).copied()),
+            [None, Some("a"), Some("a"), Some("c"), Some("c")]
+        );
+        assert_eq!(series.0.len(), 2);
+    }
+
+    #[test]
+    fn a_lost_write_overrides_later_bubbles_for_a_while() {
+        let mut builder = SpeechBuilder::default();
+        builder.say(0, Tick(10_000), Speech::from_text("Write", Expression::Calm));
+        builder.report_loss(0, Tick(20_000), 7);
+        builder.say(0, Tick(30_000), Speech::from_text("Saved", Expression::Good));
+        builder.say(0, Tick(80_000), Speech::from_text("Write", Expression::Calm));
+        let spoken = &builder.build(1)[0];
+        let text = |ms: u64| spoken.at(Tick(ms * 1_000)).map(|speech| speech.text);
+        assert_eq!([5, 15, 25, 40, 70, 90].map(text), ["", "Write", "My", "My", "Saved", "Write"].map(Some));
+    }
+}

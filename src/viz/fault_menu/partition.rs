@@ -1,0 +1,187 @@
+//! The partition editor, in which every endpoint is assigned to one of two sides.
+
+use faultline_model::ids::{CLIENTS_MAX, Endpoint};
+use faultline_model::scenario::{Action, Links};
+use yew::prelude::*;
+
+use super::ClusterControls;
+use crate::ui::widgets::hint;
+use crate::viz::replay_cluster::layout::NodeBox;
+use crate::viz::strings;
+
+/// A side of a partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Side {
+    A,
+    B,
+}
+
+/// A partition that is being drawn.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct PartitionDraft {
+    /// One bit per endpoint on side B. All others are on side A.
+    on_b: u64,
+    pub is_one_way: bool,
+    /// The line that the user drew, as long as it still determines the sides.
+    pub line: Option<Line>,
+}
+
+/// A line segment in SVG units.
+pub type Line = [(i32, i32); 2];
+
+impl PartitionDraft {
+    /// Returns the default partition: the last minority of the replicas, with their clients.
+    pub fn proposed(n_replicas: u8, n_clients: u8) -> PartitionDraft {
+        let n_apart = n_replicas / 2;
+        let is_apart = |replica: u8| replica >= n_replicas - n_apart;
+        let mut partition = PartitionDraft { on_b: 0, is_one_way: false, line: None };
+        for endpoint in endpoints(n_replicas, n_clients) {
+            let replica_id = match endpoint {
+                Endpoint::Replica(replica) => replica,
+                Endpoint::Client(client) => client % n_replicas.max(1),
+            };
+            if is_apart(replica_id) {
+                partition = partition.toggled(endpoint);
+            }
+        }
+        partition
+    }
+
+    /// Moves an endpoint to the other side.
+    pub fn toggled(self, endpoint: Endpoint) -> PartitionDraft {
+        PartitionDraft { on_b: self.on_b ^ 1 << endpoint.index(), line: None, ..self }
+    }
+
+    /// Assigns the sides by a line. The first node is on side A.
+    pub fn split_by_line(self, line: Line, nodes: &[NodeBox]) -> PartitionDraft {
+        let [(x0, y0), (x1, y1)] = line;
+        let is_left = |node: &NodeBox| {
+            let across = i64::from(x1 - x0) * i64::from(node.y - y0) - i64::from(y1 - y0) * i64::from(node.x - x0);
+            across > 0
+        };
+        let is_first_left = nodes.first().is_some_and(is_left);
+        let others = nodes.iter().filter(|node| is_left(node) != is_first_left);
+        PartitionDraft {
+            on_b: others.fold(0, |on_b, node| on_b | 1 << node.endpoint.index()),
+            line: Some(line),
+            ..self
+        }
+    }
+
+    /// Returns an endpoint's side.
+    pub fn side_of(self, endpoint: Endpoint) -> Option<Side> {
+        Some(if self.on_b >> endpoint.index() & 1 == 1 { Side::B } else { Side::A })
+    }
+
+    /// Returns the links that the partition cuts, or `None` if a side is empty.
+    pub fn links(self, n_replicas: u8, n_clients: u8) -> Option<Links> {
+        let of_side = |side| endpoints(n_replicas, n_clients).filter(move |it| self.side_of(*it) == Some(side));
+        let (a, b): (Vec<Endpoint>, Vec<Endpoint>) = (of_side(Side::A).collect(), of_side(Side::B).collect());
+        match (a.is_empty() || b.is_empty(), self.is_one_way) {
+            (true, _) => None,
+            (_, true) => Some(Links::From(a, b)),
+            (_, false) => Some(Links::Between(vec![a, b])),
+        }
+    }
+}
+
+/// Returns all endpoints of a cluster.
+pub fn endpoints(n_replicas: u8, n_clients: u8) -> impl Iterator<Item = Endpoint> {
+    (0..n_replicas).map(Endpoint::Replica).chain((0..n_clients.min(CLIENTS_MAX)).map(Endpoint::Client))
+}
+
+/// Renders each endpoint's side, and the buttons that apply or cancel the partition.
+pub fn partition_editor(
+    partition: PartitionDraft,
+    (n_replicas, n_clients): (u8, u8),
+    controls: &ClusterControls,
+    on_action: &Callback<Action>,
+) -> Html {
+    let sides = endpoints(n_replicas, n_clients).map(|endpoint| side_toggle(endpoint, partition, controls));
+    let set = |next: Option<PartitionDraft>| {
+        let controls = controls.clone();
+        Callback::from(move |_| controls.set_partition(next))
+    };
+    let one_way = set(Some(PartitionDraft { is_one_way: !partition.is_one_way, ..partition }));
+    let is_one_way = partition.is_one_way.to_string();
+    let links = partition.links(n_replicas, n_clients);
+    let is_disabled = links.is_none().to_string();
+    let apply = {
+        let (controls, on_action) = (controls.clone(), on_action.clone());
+        Callback::from(move |_| {
+            if let Some(links) = links.clone() {
+                on_action.emit(Action::Partition(links));
+                controls.set_partition(None);
+            }
+        })
+    };
+    html! {
+        <div class="act cut" role="group" aria-label={strings::DRAW_CUT}>
+            { hint(strings::CUT_HINT) }
+            <ul class="sides">{ for sides }</ul>
+            <div class="deeds">
+                <button type="button" onclick={one_way} aria-pressed={is_one_way}>{ strings::ONE_WAY }</button>
+                <button type="button" class="primary" onclick={apply} aria-disabled={is_disabled}>
+                    { strings::CUT_HERE }
+                </button>
+                <button type="button" onclick={set(None)}>{ strings::CANCEL }</button>
+            </div>
+        </div>
+    }
+}
+
+fn side_toggle(endpoint: Endpoint, partition: PartitionDraft, controls: &ClusterControls) -> Html {
+    let onclick = {
+        let controls = controls.clone();
+        Callback::from(move |_| controls.set_partition(Some(partition.toggled(endpoint))))
+    };
+    let is_b = partition.side_of(endpoint) == Some(Side::B);
+    let (class, side) = if is_b { ("side-b", "2") } else { ("side-a", "1") };
+    html! {
+        <li key={endpoint.index()}>
+            <button type="button" {class} {onclick} aria-label={strings::on_side(endpoint, is_b)}>
+                { strings::display_name(endpoint) }{ " " }<b>{ side }</b>
+            </button>
+        </li>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::viz::replay_cluster::layout::{Layout, Size};
+
+    fn check(partition: PartitionDraft, (n_replicas, n_clients): (u8, u8), expected: &str) {
+        let links = partition.links(n_replicas, n_clients);
+        assert_eq!(links.map_or("nothing".to_owned(), |links| links.to_string()), expected);
+    }
+
+    #[test]
+    fn the_default_isolates_a_minority_with_its_clients() {
+        check(PartitionDraft::proposed(3, 2), (3, 2), "r0 r1 c0 c1 | r2");
+        check(PartitionDraft::proposed(5, 5), (5, 5), "r0 r1 r2 c0 c1 c2 | r3 r4 c3 c4");
+        check(PartitionDraft::proposed(1, 1), (1, 1), "nothing");
+    }
+
+    #[test]
+    fn a_partition_is_symmetric_or_one_way() {
+        let partition = PartitionDraft::proposed(3, 1).toggled(Endpoint::Client(0));
+        check(partition, (3, 1), "r0 r1 | r2 c0");
+        check(PartitionDraft { is_one_way: true, ..partition }, (3, 1), "r0 r1 > r2 c0");
+        check(partition.toggled(Endpoint::Client(0)).toggled(Endpoint::Replica(2)), (3, 1), "nothing");
+    }
+
+    #[test]
+    fn a_line_assigns_the_sides() {
+        let layout = Layout::new(3, 3, Size::WIDE);
+        let middle = layout.size.height / 2;
+        let below_the_first = [(0, middle), (layout.size.width, middle)];
+        check(
+            PartitionDraft::proposed(3, 3).split_by_line(below_the_first, &layout.nodes),
+            (3, 3),
+            "r0 c0 | r1 r2 c1 c2",
+        );
+        let other_way = [below_the_first[1], below_the_first[0]];
+        check(PartitionDraft::proposed(3, 3).split_by_line(other_way, &layout.nodes), (3, 3), "r0 c0 | r1 r2 c1 c2");
+    }
+}

@@ -440,7 +440,7 @@ test.describe("with the pages of the site", () => {
     await steps.getByRole("button", { name: "Cards" }).click();
     // What stands before the program does hears no click.
     await expect(inside.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 15_000 });
-    await inside.getByRole("button", { name: "No: nobody is shown the old value" }).click();
+    await inside.getByRole("button", { name: "No: no client can read the stale value" }).click();
     await expect(shell.getByText(`1 of ${cards.length} known · 1 of ${cards.length} answered`)).toBeVisible();
     await expect(shell.getByText(`Card 1 of ${cards.length} · known`)).toBeVisible();
     await expect(inside.getByText(/^All \d+ questions/)).toBeHidden();
@@ -455,7 +455,7 @@ test.describe("with the pages of the site", () => {
     await expect(shell.getByText(`1 of ${cards.length} known · 2 of ${cards.length} answered`)).toBeVisible();
     const told = await interactions(page, "scorm12");
     expect(told.map(({ id, student_response: given, result }) => [id, given, result])).toEqual([
-      ["consistency-replica-behind", "No: nobody is shown the old value", "correct"],
+      ["consistency-replica-behind", "No: no client can read the stale value", "correct"],
       ["consistency-which-pattern", "again", "wrong"],
     ]);
     expect(strangers).toEqual([]);
@@ -467,7 +467,7 @@ test.describe("with the pages of the site", () => {
     await page.getByRole("button", { name: /^Cards/ }).click();
     // What stands before the program does hears no click.
     await expect(inside.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 15_000 });
-    await inside.getByRole("button", { name: "No: nobody is shown the old value" }).click();
+    await inside.getByRole("button", { name: "No: no client can read the stale value" }).click();
     await inside.getByRole("link", { name: "See it in the lab" }).click();
     await expect(page.getByRole("button", { name: "Lab: CAP (seen)" })).toHaveAttribute("aria-current", "step");
     await expect(page.locator("main iframe")).toHaveAttribute("src", /labs\/cap\/index\.html\?side=cp&.*embed=1/);

@@ -184,7 +184,7 @@ mod tests {
                   =The week\: it should say 1 min 0.5 s
                   ~The month\: it should say 5 min 15 s#<p>“A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.</p>
                   ~None of them\: the four figures agree#<p>“If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps\: a week must have seven times the downtime of a day.</p>
-                  ####<p>A week is seven days, and seven times 8.64 s are 60.5 s. So a table can be checked against itself; <a href\="https\://example.org/f/doubts/?doubt\=four-nines-a-week">this one was printed</a>.</p><p><a href\="https\://example.org/f/labs/availability/?d\=service+99.99%25">See it in the lab</a></p>
+                  ####<p>A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because <a href\="https\://example.org/f/doubts/?doubt\=four-nines-a-week">this error was published</a>.</p><p><a href\="https\://example.org/f/labs/availability/?d\=service+99.99%25">See it in the lab</a></p>
                 }
 
             "#]],
@@ -194,7 +194,7 @@ mod tests {
             &[CHOICE],
             expect![[r#"
                 id,topic,question,answer,why,wrong 1,why wrong 1,wrong 2,why wrong 2
-                nines-four-a-week,Reliability and availability,"A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?",The week: it should say 1 min 0.5 s,"A week is seven days, and seven times 8.64 s are 60.5 s. So a table can be checked against itself; this one was printed.",The month: it should say 5 min 15 s,"“A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.",None of them: the four figures agree,"“If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day."
+                nines-four-a-week,Reliability and availability,"A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?",The week: it should say 1 min 0.5 s,"A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because this error was published.",The month: it should say 5 min 15 s,"“A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.",None of them: the four figures agree,"“If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day."
             "#]],
         );
         check(
@@ -207,7 +207,7 @@ mod tests {
                 #guid column:1
                 #deck column:2
                 #tags column:5
-                faultline-nines-four-a-week	Faultline::Reliability and availability	"<p>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p><ol type=""A""><li>The week: it should say 1 min 0.5 s</li><li>The month: it should say 5 min 15 s</li><li>None of them: the four figures agree</li></ol>"	"<p>The week: it should say 1 min 0.5 s</p><p>A week is seven days, and seven times 8.64 s are 60.5 s. So a table can be checked against itself; <a href=""https://example.org/f/doubts/?doubt=four-nines-a-week"">this one was printed</a>.</p><p><a href=""https://example.org/f/labs/availability/?d=service+99.99%25"">See it in the lab</a></p><ol type=""A""><li>✓</li><li>✗ “A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.</li><li>✗ “If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.</li></ol>"	faultline reliability
+                faultline-nines-four-a-week	Faultline::Reliability and availability	"<p>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p><ol type=""A""><li>The week: it should say 1 min 0.5 s</li><li>The month: it should say 5 min 15 s</li><li>None of them: the four figures agree</li></ol>"	"<p>The week: it should say 1 min 0.5 s</p><p>A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because <a href=""https://example.org/f/doubts/?doubt=four-nines-a-week"">this error was published</a>.</p><p><a href=""https://example.org/f/labs/availability/?d=service+99.99%25"">See it in the lab</a></p><ol type=""A""><li>✓</li><li>✗ “A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.</li><li>✗ “If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.</li></ol>"	faultline reliability
             "##]],
         );
         check(
@@ -221,7 +221,7 @@ mod tests {
                 <question type="multichoice">
                 <name><text>nines-four-a-week</text></name>
                 <questiontext format="html"><text>&lt;p&gt;A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?&lt;/p&gt;</text></questiontext>
-                <generalfeedback format="html"><text>&lt;p&gt;A week is seven days, and seven times 8.64 s are 60.5 s. So a table can be checked against itself; &lt;a href=&quot;https://example.org/f/doubts/?doubt=four-nines-a-week&quot;&gt;this one was printed&lt;/a&gt;.&lt;/p&gt;&lt;p&gt;&lt;a href=&quot;https://example.org/f/labs/availability/?d=service+99.99%25&quot;&gt;See it in the lab&lt;/a&gt;&lt;/p&gt;</text></generalfeedback>
+                <generalfeedback format="html"><text>&lt;p&gt;A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because &lt;a href=&quot;https://example.org/f/doubts/?doubt=four-nines-a-week&quot;&gt;this error was published&lt;/a&gt;.&lt;/p&gt;&lt;p&gt;&lt;a href=&quot;https://example.org/f/labs/availability/?d=service+99.99%25&quot;&gt;See it in the lab&lt;/a&gt;&lt;/p&gt;</text></generalfeedback>
                 <defaultgrade>1</defaultgrade>
                 <hidden>0</hidden>
                 <idnumber>nines-four-a-week</idnumber>

@@ -3,7 +3,7 @@
 /** A multiple-choice card that tests can rely on, with its right choice and a wrong one. */
 export const CHOICE_CARD = {
   path: "cards/reliability/?card=reliability-always-503",
-  right: /an answer counts only if it is of use/,
+  right: /only useful responses count/,
   wrong: /every single request gets an answer/,
 };
 

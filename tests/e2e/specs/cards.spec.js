@@ -35,9 +35,9 @@ test("a right choice is said to be right, by keyboard too", async ({ page }) => 
 
 test("a card without choices is revealed and rated, and links to its evidence", async ({ page }) => {
   await open(page, REVEAL);
-  await expect(card(page)).not.toContainText("Ease of maintenance is a factor");
+  await expect(card(page)).not.toContainText("Maintainability is a factor");
   await card(page).getByRole("button", { name: "Reveal the answer" }).click();
-  await expect(card(page).getByRole("status").filter({ hasText: "Ease of maintenance is a factor" })).toBeVisible();
+  await expect(card(page).getByRole("status").filter({ hasText: "Maintainability is a factor" })).toBeVisible();
   await card(page).getByRole("button", { name: "Again today" }).click();
   await expect(card(page).getByRole("button", { name: "Again today" })).toHaveAttribute("aria-pressed", "true");
   await expect(entry(page, "A database never fails")).toContainText("not yet known");

@@ -325,7 +325,7 @@ test("a single card says nothing of others, nor when it comes again where nothin
     const card = page.getByRole("article", { name: "Card", exact: true });
     await expect(card).toBeVisible();
     await expect(page.getByText(/^\d+ of \d+$/)).toBeHidden();
-    await card.getByRole("button", { name: "an answer counts only if it is of use" }).click();
+    await card.getByRole("button", { name: "only useful responses count" }).click();
     await expect(card.getByRole("button", { name: "Right:" })).toBeVisible();
     const days = card.getByText(/^(in \d+ days|tomorrow|today)$/).filter({ visible: true });
     await expect(days).toHaveCount(isKept ? 3 : 0);

@@ -13,7 +13,7 @@ const give = (page, name, text) =>
 
 async function answerOneCard(page) {
   await open(page, "cards/reliability/?card=reliability-always-503");
-  await page.getByRole("button", { name: /an answer counts only if it is of use/ }).click();
+  await page.getByRole("button", { name: /only useful responses count/ }).click();
   await expect(page.getByRole("article").getByRole("button", { name: /Right:/ })).toBeVisible();
 }
 

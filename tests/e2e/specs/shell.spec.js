@@ -95,7 +95,7 @@ test("the header's search finds a term and a card, and says when there is nothin
 
   const field = page.getByLabel("Topics, terms and cards that mention");
   await expect(field).toHaveValue("MTBF");
-  await field.fill("doubled with every web server");
+  await field.fill("two separate chains or a shared pair");
   await expect(found.first()).toHaveText(/^Card/);
   await field.fill("consistant hashing");
   await expect(page.getByRole("status").filter({ hasText: "“consistent”, not “consistant”" })).toBeVisible();

@@ -6,7 +6,7 @@ const HEAD = "faultline-progress,2\n";
 const COLUMNS = "card,at,rating,how,misconception,zone\n";
 const RECALL = "reliability-planned-maintenance";
 const CHOICE = "reliability-always-503";
-const RIGHT = /an answer counts only if it is of use/;
+const RIGHT = /only useful responses count/;
 const WRONG = /every single request gets an answer/;
 /** A Saturday, 10:00 UTC; the tests' browser is in UTC. */
 const NOW = new Date("2026-11-21T10:00:00Z");
@@ -41,7 +41,7 @@ test("a day's cards are studied by keyboard alone, until it is done", async ({ p
   await expect(question(page)).toBeFocused();
   await expect(question(page)).toContainText("A database never fails");
   await page.keyboard.press("Space");
-  await expect(card(page)).toContainText("Ease of maintenance is a factor");
+  await expect(card(page)).toContainText("Maintainability is a factor");
   await expect(card(page).getByRole("button", { name: "Hard" })).toHaveText(/Hard in \d+ days/);
   await page.keyboard.press("2");
 
@@ -64,7 +64,7 @@ test("a click on the empty space beside a card leaves its keys at work", async (
   await expect(question(page)).toBeFocused();
   await page.locator("#main").click({ position: { x: 3, y: 200 } });
   await page.keyboard.press("Space");
-  await expect(card(page)).toContainText("Ease of maintenance is a factor");
+  await expect(card(page)).toContainText("Maintainability is a factor");
 });
 
 test("a card rests until its day, and a day begins at four in the morning", async ({ page }) => {

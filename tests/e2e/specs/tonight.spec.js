@@ -15,10 +15,10 @@ for (const [name, width, height] of [["a desktop", 1280, 800], ["a phone @phone-
     await expect(page.getByText("“What is a quorum?”")).toBeVisible();
     expect(await fits()).toBe(true);
     await page.getByRole("button", { name: "Show ours" }).click();
-    await expect(page.getByText("number of copies that must answer")).toBeVisible();
+    await expect(page.getByText("number of replicas that must respond")).toBeVisible();
     expect(await fits()).toBe(true);
     await page.keyboard.press("1");
-    await expect(page.getByRole("heading", { level: 1 })).toContainText("Three servers always answer");
+    await expect(page.getByRole("heading", { level: 1 })).toContainText("Three replicas always answer");
   });
 }
 

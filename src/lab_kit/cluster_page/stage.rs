@@ -67,7 +67,7 @@ impl Stage {
     pub fn view(self, slots: StageSlots) -> Html {
         let (transport, playhead) = (self.transport(slots.scrubber, slots.tools), self.playhead.clone());
         let sheet = animated(&playhead, move |at| {
-            let class = classes!("sheet", (at < self.rewind.get().from).then_some("past"));
+            let class = classes!("playing-area", (at < self.rewind.get().from).then_some("past"));
             html! { <div {class}>{ self.canvas.view(at) }{ self.caption(at) }{ self.history(at) }</div> }
         });
         html! { <div class="living">{ sheet }{ slots.menu }{ transport }</div> }

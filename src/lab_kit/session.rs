@@ -7,6 +7,7 @@
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
+use faultline_model::scenario::Action as Fault;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -18,6 +19,7 @@ use crate::platform::query::{self, QueryWarning};
 use crate::ui::presenter_link;
 use crate::ui::slider::Drag;
 use crate::ui::text_field::InputValue;
+use crate::viz::cluster::actions::UserAction;
 
 /// Maximum depth of the undo stack.
 pub const UNDO_MAX: usize = 200;
@@ -198,6 +200,8 @@ pub struct Session<C: Config> {
     pub slide: Option<Rc<str>>,
     /// In a live run, the keys of the settings whose change applies from the playhead on, and its handler.
     timed: Option<(&'static [&'static str], Callback<(&'static str, InputValue)>)>,
+    /// In a simulator lab, the faults and setting changes up to the playhead, and the handler for a new fault.
+    faults: (Rc<[UserAction]>, Callback<Fault>),
     history: UseReducerDispatcher<UndoHistory<C>>,
     /// The settings as a query string, cached because several views ask for the memo key.
     settings_query: Rc<OnceCell<String>>,
@@ -212,6 +216,7 @@ impl<C: Config> Clone for Session<C> {
             highlighted: self.highlighted.clone(),
             slide: self.slide.clone(),
             timed: self.timed.clone(),
+            faults: self.faults.clone(),
             history: self.history.clone(),
             settings_query: self.settings_query.clone(),
             ..*self
@@ -251,6 +256,21 @@ impl<C: Config> Session<C> {
         on_set: Callback<(&'static str, InputValue)>,
     ) -> Self {
         Session { config: current, timed: Some((keys, on_set)), settings_query: Rc::default(), ..self.clone() }
+    }
+
+    /// Returns the session with what [`Self::actions_so_far`] and [`Self::act`] need.
+    pub fn with_faults(self, so_far: Rc<[UserAction]>, on_act: Callback<Fault>) -> Self {
+        Session { faults: (so_far, on_act), ..self }
+    }
+
+    /// Returns the faults and setting changes up to the playhead.
+    pub fn actions_so_far(&self) -> &[UserAction] {
+        &self.faults.0
+    }
+
+    /// Injects or repairs a fault at the playhead, as a press in the picture does.
+    pub fn act(&self, fault: Fault) {
+        self.faults.1.emit(fault);
     }
 
     /// Sets the setting `key` to a value in its URL form. An invalid value changes nothing.
@@ -341,6 +361,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         highlighted,
         slide,
         timed: None,
+        faults: Default::default(),
         history: history.dispatcher(),
         settings_query: Rc::default(),
     }

@@ -39,6 +39,8 @@ use crate::viz::cluster::view_model::{ClusterRun, Participant};
 use crate::viz::fault_menu::{ControlsState, Selection};
 use crate::viz::playback::{Playhead, Timeline, use_timeline};
 
+/// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
+const NEXT_TENTH: Tick = Tick(100);
 const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
 
 /// What a lab supplies to its page, besides its [`LiveLab`] implementation.
@@ -91,6 +93,10 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         Some(_) => session.at_playhead(config_at(&session.config, playhead.at), C::SETTING_KEYS, on_set),
         None => session.clone(),
     };
+    let run = live.as_ref().or(finite.as_ref().ok().map(|finite| &finite.run));
+    let actions =
+        run.iter().flat_map(|run| run.actions.iter()).take_while(|action| action.at <= playhead.at + NEXT_TENTH);
+    let current = current.with_faults(actions.cloned().collect(), on_press.reform(Press::Act));
     let sim_page = finite.as_ref().ok().map(|finite| SimPage {
         session: current.clone(),
         systems: finite.systems.clone(),
@@ -125,7 +131,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         Ok(finite) if live.is_none() => (finite.run.model.fingerprint)(),
         _ => (*expected).clone().unwrap_or_default(),
     };
-    let (memo_key, controls) = (format!("{} {}", current.memo_key(), live.is_some()), spec.controls);
+    let (memo_key, controls) = (format!("{} {}", current.memo_key(), current.actions_so_far().len()), spec.controls);
     let slots = PageSlots {
         class: spec.class,
         aria_labels: ["The system", "Guide and controls"],
@@ -169,7 +175,7 @@ fn use_playback<C: LiveLab>(
     let timeline: Rc<dyn Timeline> = match (&live, &finite) {
         (Some(run), _) => {
             let (run, is_coarse) = (run.clone(), browser::prefers_reduced_motion());
-            Rc::new(LiveTimeline { run, time_scale: C::STRINGS.time_scale, is_coarse })
+            Rc::new(LiveTimeline { run, time_scale: config.strings().time_scale, is_coarse })
         }
         (None, Ok(finite)) => finite.timeline.clone(),
         (None, Err(_)) => Rc::new(Tick::ZERO),
@@ -324,7 +330,8 @@ impl<C: LiveLab> Page<C> {
     }
 
     fn live_stage(&self, run: &ClusterRun, current: &C, input: Option<CanvasInput>) -> Stage {
-        let (strings, scenario, is_narrow) = (C::STRINGS, self.config().scenario(), self.layout.viewport.is_narrow);
+        let (strings, scenario, is_narrow) =
+            (self.config().strings(), self.config().scenario(), self.layout.viewport.is_narrow);
         let layout = |panel| Rc::new(current.layout(&run.model, panel, self.playhead.at, is_narrow));
         let layouts = (0..run.model.panels.len()).map(layout).collect();
         let options = CaptionOptions {
@@ -356,7 +363,7 @@ impl<C: LiveLab> Page<C> {
     fn finite_stage(&self, finite: &FiniteRun, input: Option<CanvasInput>) -> Stage {
         let FiniteRun { run, layouts, rows, time_scale, caption, .. } = finite.clone();
         Stage {
-            canvas: Canvas { run, layouts, label: C::STRINGS.label, overlay: C::overlay, input },
+            canvas: Canvas { run, layouts, label: self.config().strings().label, overlay: C::overlay, input },
             playhead: self.playhead.clone(),
             rewind: self.rewind.clone(),
             caption,

@@ -60,7 +60,7 @@ impl<C: LiveLab> SimPage<C> {
         let reported = page.clone();
         let report = move || match &reported.live {
             Some(LivePart { run, rewound_from, .. }) => {
-                report_text::<C>(&run.model, &run.actions, reported.playhead.now().max(*rewound_from))
+                report_text(reported.config(), &run.model, &run.actions, reported.playhead.now().max(*rewound_from))
             }
             None => report(&props),
         };
@@ -93,7 +93,7 @@ impl<C: LiveLab> SimPage<C> {
             layouts,
             at,
             is_narrow,
-            strings: C::STRINGS,
+            strings: self.config().strings(),
             describe_change: C::describe_change,
         })
     }

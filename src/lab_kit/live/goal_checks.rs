@@ -12,7 +12,8 @@ use crate::lab_kit::sim::live_params::{initial_config, phases};
 fn reached<C: LiveLab>(goal: &Goal, query: &str) -> u32 {
     let (config, warnings) = config_from_solution::<C>(query);
     assert!(warnings.is_empty(), "{query}: {warnings:?}");
-    let (since, now) = (initial_config::<C>().scenario().live.until.unwrap_or_default(), Tick(2_000_000));
+    let (since, now) =
+        (config.scenario().live.until.unwrap_or_default(), Tick(2_000_000 * config.strings().time_scale));
     let model = C::simulate(&phases(&config), now);
     (goal.n_reached)(&GoalContext { model: &model, actions: &user_actions(&config), since, now })
 }

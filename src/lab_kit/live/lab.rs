@@ -47,6 +47,11 @@ pub trait LiveLab: SimConfig {
     const SETTING_KEYS: &'static [&'static str];
     const GOALS: &'static [Goal];
 
+    /// Returns the strings for this configuration, for a lab with several kinds of live run.
+    fn strings(&self) -> &'static LiveStrings {
+        Self::STRINGS
+    }
+
     /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
 

@@ -7,18 +7,19 @@ use yew::prelude::*;
 
 use super::lab::LiveLab;
 use super::run_cache::user_actions;
+use crate::content::strip_terms;
 use crate::lab_kit::descriptor::{Report, StaticViewProps};
 use crate::lab_kit::sim::live_params::{config_at, phases};
 use crate::viz::cluster::actions::{UserAction, UserActionKind, describe_action};
 use crate::viz::cluster::canvas::Canvas;
-use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
+use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, NEVER};
 
 /// Returns the report of the live run in `query`, or `None` if the query is not in live mode.
 pub fn live_report<C: LiveLab>(query: &str) -> Option<Report> {
     let (config, warnings) = C::from_query(query);
     let until = config.scenario().live.until?;
     let model = C::simulate(&phases(&config), until);
-    let text = report_text::<C>(&model, &user_actions(&config), until);
+    let text = report_text(&config, &model, &user_actions(&config), until);
     Some(Report { text, fingerprint: (model.fingerprint)(), warnings })
 }
 
@@ -32,16 +33,24 @@ pub fn render_static<C: LiveLab>(props: &StaticViewProps) -> Option<Html> {
     let current = config_at(&config, at);
     let layouts = (0..model.panels.len()).map(|panel| Rc::new(current.layout(&model, panel, at, is_narrow))).collect();
     let run = ClusterRun { model: Rc::new(model), actions: Rc::new(user_actions(&config)), stale_from: NEVER };
-    let canvas = Canvas { run, layouts, label: C::STRINGS.label, overlay: C::overlay, input: None };
+    let canvas = Canvas { run, layouts, label: config.strings().label, overlay: C::overlay, input: None };
     Some(html! { <>{ for (0..canvas.layouts.len()).map(|panel| canvas.svg(panel, at)) }</> })
 }
 
 /// Formats the run up to `now` as text: the client results by row, then the user actions.
-pub fn report_text<C: LiveLab>(model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
+pub fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[UserAction], now: Tick) -> String {
     let mut text = format!("Live run, up to {}\n", now.compact());
-    for (row, name) in (0_u8..).zip(C::STRINGS.rows) {
-        let results = model.results[..model.n_results(now)].iter().filter(|result| result.row == row);
-        let sentences: Vec<&str> = results.map(|result| result.caption.as_str()).collect();
+    for (row, name) in (0_u8..).zip(config.strings().rows) {
+        let results = model.results[..model.n_results(now)].iter().enumerate().filter(|(_, result)| result.row == row);
+        let sentence = |(nth, result): (usize, &ClientResult)| match strip_terms(&(model.explain)(nth))
+            .replace('\u{a0}', " ")
+        {
+            // A loss that lies in the future must not be reported yet.
+            _ if result.lost_at.is_some_and(|lost_at| lost_at > now) => result.caption.replace(", and then lost", ""),
+            explanation if explanation.starts_with(&result.caption) => explanation,
+            explanation => format!("{}. {explanation}", result.caption),
+        };
+        let sentences: Vec<String> = results.map(sentence).collect();
         if !sentences.is_empty() {
             text.push_str(&format!("{name}:\n  {}\n", sentences.join("\n  ")));
         }
@@ -60,6 +69,6 @@ pub fn report_text<C: LiveLab>(model: &LiveViewModel, actions: &[UserAction], no
 /// not change because old permalinks depend on it.
 pub fn fingerprint<C: LiveLab>(config: &C) -> String {
     let until = config.scenario().live.until.unwrap_or_default();
-    let step = 1_000_000 * C::STRINGS.time_scale;
+    let step = 1_000_000 * config.strings().time_scale;
     (C::simulate(&phases(config), Tick((until.0 / step + 1) * step + step / 2)).fingerprint)()
 }

@@ -36,7 +36,7 @@ struct RunCache<C> {
 impl<C: LiveLab> RunCache<C> {
     fn new(config: &C, now: Tick) -> RunCache<C> {
         let config = cache_key(config);
-        let until = now + Tick(LOOKAHEAD.0 * C::STRINGS.time_scale + now.0 / 8);
+        let until = now + Tick(LOOKAHEAD.0 * config.strings().time_scale + now.0 / 8);
         let model = Rc::new(C::simulate(&phases(&config), until));
         RunCache { actions: Rc::new(user_actions(&config)), computed: config.clone(), config, until, model }
     }
@@ -48,7 +48,7 @@ impl<C: LiveLab> RunCache<C> {
             (self.actions, self.config) = (Rc::new(user_actions(&config)), config);
         }
         let stale_from = diverges_at(&self.computed, &self.config);
-        let is_far_enough = self.until >= now + Tick(LOOKAHEAD_MIN.0 * C::STRINGS.time_scale);
+        let is_far_enough = self.until >= now + Tick(LOOKAHEAD_MIN.0 * self.config.strings().time_scale);
         match stale_from {
             Some(stale_from) if is_far_enough && (allow_stale || stale_from == NEVER) => {
                 ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from }
@@ -134,7 +134,6 @@ fn first_difference<T: PartialEq>(one: &[T], other: &[T], at: fn(&T) -> Tick) ->
 pub mod testing {
     use super::*;
     use crate::lab_kit::live::lab::config_from_solution;
-    use crate::lab_kit::sim::live_params::initial_config;
     use crate::viz::cluster::view_model::ClientResult;
 
     /// Serialises what is visible before a time: client results, delivered messages and stored values.
@@ -168,7 +167,10 @@ pub mod testing {
             let (config, _) = config_from_solution::<C>(goal.solution);
             let actions = user_actions(&config);
             let now = actions[0].at;
-            let mut run = RunCache::new(&initial_config::<C>(), now);
+            let mut untouched = config.clone();
+            untouched.scenario_mut().steps.clear();
+            untouched.scenario_mut().live.changes.clear();
+            let mut run = RunCache::new(&untouched, now);
             let optimistic = run.update(&config, now, true);
             assert_eq!((optimistic.stale_from, &*optimistic.actions), (now, &actions), "{}", goal.solution);
             let recomputed = run.update(&config, now, false);

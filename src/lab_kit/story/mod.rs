@@ -262,6 +262,11 @@ impl<C: Config> Story<C> {
         self.steps.get(at + 1).map(|(config, _)| config)
     }
 
+    /// Returns whether the current step is a question, whose answer the picture must not give away.
+    pub fn is_asking(&self) -> bool {
+        self.current.is_some_and(|at| self.steps[at].1.is_question())
+    }
+
     /// Returns whether a step is or has been open.
     pub fn has_started(&self) -> bool {
         self.current.or(self.position.last_opened).is_some()

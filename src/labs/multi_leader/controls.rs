@@ -4,25 +4,28 @@ use yew::prelude::*;
 
 use super::settings::MultiConfig;
 use super::strings;
-use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::cluster_page::timed_controls;
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
-use crate::ui::widgets::panel;
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::ui::widgets::{hint, panel, placeholder};
 
 type MultiLeaderSession = Session<MultiConfig>;
 
-/// Renders the main controls: the data centres and conflict resolution.
+/// Renders the main controls: the timing of a live run's writes or a finite scenario's data centres, and conflict
+/// resolution.
 pub fn main_controls(session: &MultiLeaderSession) -> Html {
-    html! {
-        <>
-            { fields(session, "sizes", &["sites", "between"]) }
-            { field(session, "conflicts") }
-        </>
+    match session.config.scenario().live.until {
+        Some(_) => timed_controls(session),
+        None => fields(session, "sizes", &["sites", "between", "conflicts"]),
     }
 }
 
 /// Renders the settings for the workload, followers, topology and request routing.
 pub fn more(session: &MultiLeaderSession) -> Html {
-    panel("more", strings::MORE, vec![fields(session, "", &["story", "followers", "topology", "ask"])])
+    let is_live = session.config.scenario().live.until.is_some();
+    let note = if is_live { hint(strings::FINITE_ONLY) } else { placeholder() };
+    panel("more", strings::MORE, vec![note, fields(session, "", &["story", "followers", "topology", "ask"])])
 }
 
 /// Renders the network settings and the seed.

@@ -30,12 +30,13 @@ const CLIENT_TIMEOUT: Tick = Tick(24_000);
 const ANA: u8 = 0;
 const BEN: u8 = 1;
 const CLEO: u8 = 2;
+const MERGE_NOTE: &str = "Carts and counters would merge. Overwrites of a number cannot, so both stay as siblings.";
 
 impl LiveLab for MultiConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Cleo saved", "Ben got", "You"],
-        label: "Two cities with a leader each, and Ben between them",
-        hint: "Each city saves at once, and copies to the other city afterwards.",
+        label: "Two data centres with a leader each, and Ben between them",
+        hint: "Each leader acknowledges a write at once, and replicates it to the other leader afterwards.",
         guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
@@ -44,10 +45,10 @@ impl LiveLab for MultiConfig {
     const SETTING_KEYS: &'static [&'static str] = &["gap", "conflicts"];
     const GOALS: &'static [Goal] = &[
         Goal {
-            title: "",
-            text: "Lose a saved write without breaking anything.",
+            title: "A lost write without a fault",
+            text: "Cause a [lost write](term:lost-write) without breaking anything.",
             hint: "Let Ana and Cleo write at the same time.",
-            why: "",
+            why: "Both leaders acknowledged their write. [Last write wins](term:last-write-wins) then kept one and silently discarded the other.",
             start: "",
             n_needed: 1,
             n_reached: |attempt| {
@@ -57,10 +58,10 @@ impl LiveLab for MultiConfig {
             solution: "set=180ms gap=0&do=",
         },
         Goal {
-            title: "",
-            text: "Let them collide, and lose nothing three times in a row.",
-            hint: "Keep all versions. Then Ben sees two cards, and nobody’s write is gone.",
-            why: "",
+            title: "Conflicts without loss",
+            text: "Make the writes [conflict](term:write-conflict), and lose nothing three times in a row.",
+            hint: "Let them write at the same time, and keep both values as siblings.",
+            why: "[Siblings](term:sibling) keep both concurrent values. The next writer who has seen both replaces them.",
             start: "",
             n_needed: 3,
             n_reached: |attempt| {
@@ -70,10 +71,10 @@ impl LiveLab for MultiConfig {
             solution: "set=180ms gap=0;180ms conflicts=siblings&do=",
         },
         Goal {
-            title: "",
-            text: "Let the older write win.",
-            hint: "Let the last write win again. Then open the three dots of B, and set its clock 5 s back.",
-            why: "",
+            title: "The older write wins",
+            text: "Use clock skew to make an older write win against a newer one.",
+            hint: "Open the three dots of B, and set its clock 5 s behind.",
+            why: "Last write wins trusts timestamps. With clock skew, the later write can have the earlier timestamp.",
             start: "",
             n_needed: 1,
             n_reached: |attempt| {
@@ -114,25 +115,27 @@ impl LiveLab for MultiConfig {
 
     fn explain_settings(&self) -> String {
         let knows = match self.gap < Tick(10_000) {
-            true => "A copy takes 10 ms. So Cleo writes before she knows of Ana’s write.",
-            false => "A copy takes 10 ms. So Cleo knows of Ana’s write before she writes.",
+            true => "Replication takes 10 ms, so the writes are concurrent.",
+            false => "Ana’s write reaches B before Cleo writes.",
         };
         let then = match self.conflicts {
-            Conflicts::LastWriteWins => "If two writes collide, the later one wins.",
-            _ => "Both are kept if they collide.",
+            Conflicts::LastWriteWins => "In a conflict, the later timestamp wins.",
+            Conflicts::Siblings => "A conflict leaves two siblings.",
+            Conflicts::Merge => "Two overwrites cannot be merged, so both are kept.",
         };
         format!("{knows} {then}")
     }
 
     fn describe_change(key: &str, value: &str) -> (String, String) {
         match (key, value) {
-            ("gap", "0ms") => ("Ana and Cleo write at the same time now.".to_owned(), "0 ms after".to_owned()),
+            ("gap", "0ms") => ("Ana and Cleo now write at the same time.".to_owned(), "0 ms after".to_owned()),
             ("gap", gap) => {
                 let gap = gap.replace("ms", " ms");
-                (format!("Cleo writes {gap} after Ana now."), format!("{gap} after"))
+                (format!("Cleo now writes {gap} after Ana."), format!("{gap} after"))
             }
-            (_, "lww") => ("The later write wins again.".to_owned(), "Later wins".to_owned()),
-            _ => ("From now on both writes are kept if they collide.".to_owned(), "Keep both".to_owned()),
+            (_, "lww") => ("Conflicts are now resolved by last write wins.".to_owned(), "LWW".to_owned()),
+            (_, "merge") => (MERGE_NOTE.to_owned(), "Merge".to_owned()),
+            _ => ("Conflicting writes are now kept as siblings.".to_owned(), "Siblings".to_owned()),
         }
     }
 
@@ -146,7 +149,7 @@ impl LiveLab for MultiConfig {
                 ("Clock 5 s ahead", Action::Skew(server, 5_000_000)),
                 ("Clock 5 s behind", Action::Skew(server, -5_000_000)),
             ],
-            _ => vec![("Set the clock right", Action::Skew(server, 0))],
+            _ => vec![("Correct the clock", Action::Skew(server, 0))],
         }
     }
 }
@@ -227,28 +230,30 @@ fn explain((response, server, lost): &(CompletedOp, u8, Option<LostWrite>)) -> S
     if let Some(LostWrite { by, was_partitioned }) = lost {
         return match (*by < value, was_partitioned) {
             (true, _) => format!(
-                "{other_writer}’s {by} is older than {writer}’s {value}. But a clock is wrong, so the {by} wins."
+                "{other_writer}’s {by} is older than {writer}’s {value}. Clock skew gave it the later timestamp, so the {value} is lost."
             ),
             (_, true) => format!(
-                "While the cities could not hear each other, both went on. Now the later write wins, and {writer}’s {value} is gone."
+                "Both leaders accepted writes while they were out of contact. The last write wins, so {writer}’s {value} is lost."
             ),
             _ => format!(
-                "{writer} and {other_writer} wrote at nearly the same time. The later write won, and {writer}’s {value} is gone."
+                "{writer} and {other_writer} wrote concurrently. The last write wins, so {writer}’s {value} is lost."
             ),
         };
     }
     match (response.is_read, response.status) {
         (false, OpStatus::Failed) => {
-            format!("{here} does not answer, so {writer}’s {value} is not confirmed. The other city goes on.")
+            format!("{here} did not answer, so {writer}’s write of {value} timed out.")
         }
-        (false, _) => format!("{here} told {writer} “saved” at once. The copy to {there} came later."),
-        (true, OpStatus::Failed) => format!("Ben asked {here}, which does not answer."),
-        (true, OpStatus::Anomaly) => format!("{here} does not have the {}, so Ben got {value}.", response.newest),
+        (false, _) => format!("{here} acknowledged {writer}’s {value} at once, without waiting for {there}."),
+        (true, OpStatus::Failed) => format!("Ben’s read timed out, because {here} did not answer."),
+        (true, OpStatus::Anomaly) => {
+            format!("{here} does not have the {}, so Ben got {value}: a stale read.", response.newest)
+        }
         (true, OpStatus::Ok) => match response.values {
             [Some(one), Some(other)] => {
-                format!("{here} kept both, and Ben sees {one} and {other}. The next write replaces them.")
+                format!("{here} kept {one} and {other} as siblings, and Ben sees both. The next write replaces them.")
             }
-            _ => format!("{here} gave Ben the newest value, {value}."),
+            _ => format!("{here} gave Ben the latest value: {value}."),
         },
     }
 }
@@ -289,12 +294,12 @@ fn cluster_layout(is_tall: bool) -> ClusterLayout {
         layout.add_link(ben, b, [(122.0, 270.0), (130.0, 240.0), (290.0, 256.0), (290.0, 194.0)], false);
         return layout;
     }
-    layout.size = (900.0, 358.0);
+    layout.size = (900.0, 392.0);
     layout.clients = vec![
         Some(ClientSlot {
-            at: (86.0, 150.0),
+            at: (86.0, 154.0),
             scale: 1.05,
-            bubble: Bubble::new((18.0, 20.0), (150.0, 66.0), 21.0, (86.0, 100.0)),
+            bubble: Bubble::new((18.0, 42.0), (150.0, 58.0), 20.0, (86.0, 108.0)),
         }),
         Some(ClientSlot {
             at: (450.0, 302.0),
@@ -302,16 +307,16 @@ fn cluster_layout(is_tall: bool) -> ClusterLayout {
             bubble: Bubble::new((524.0, 272.0), (164.0, 66.0), 21.0, (502.0, 306.0)),
         }),
         Some(ClientSlot {
-            at: (814.0, 150.0),
+            at: (814.0, 154.0),
             scale: 1.05,
-            bubble: Bubble::new((732.0, 20.0), (150.0, 66.0), 21.0, (814.0, 92.0)),
+            bubble: Bubble::new((732.0, 42.0), (150.0, 58.0), 20.0, (770.0, 112.0)),
         }),
     ];
     layout.servers = vec![Rect::new((286.0, 132.0), (196.0, 108.0)), Rect::new((614.0, 132.0), (196.0, 108.0))];
     layout.ports = vec![(146.0, 150.0), (754.0, 150.0), (424.0, 258.0), (476.0, 258.0)];
     layout.sites = vec![
-        (Rect::new((201.0, 124.0), (390.0, 232.0)), "Oslo", false),
-        (Rect::new((699.0, 124.0), (390.0, 232.0)), "Rome", true),
+        (Rect::new((201.0, 130.0), (390.0, 244.0)), "Oslo", false),
+        (Rect::new((699.0, 130.0), (390.0, 244.0)), "Rome", true),
     ];
     layout.add_link(ana, a, [(146.0, 150.0), (160.0, 150.0), (174.0, 150.0), (188.0, 150.0)], false);
     layout.add_link(cleo, b, [(754.0, 150.0), (740.0, 150.0), (726.0, 150.0), (712.0, 150.0)], false);

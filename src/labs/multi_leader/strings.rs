@@ -14,17 +14,16 @@ use crate::lab_kit::sim::client_stats::{ClientStats, Latencies};
 use crate::lab_kit::sim::conflicts::Conflict;
 use crate::lab_kit::sim::strings::{self, duration};
 
-pub const GAP: &str = "From Ana’s write to Cleo’s";
+pub const GAP: &str = "Time between Ana’s write and Cleo’s";
 
-pub const VISUALISATION: &str = "The data centres";
 pub const MAIN_CONTROLS: &str = "Data centres and leaders";
 pub const SITES: &str = "Data centres, each with a leader";
 pub const FOLLOWERS: &str = "Followers in each data centre";
 pub const WAN_LATENCY: &str = "One-way delay between data centres, in ms";
 pub const WORKLOAD: &str = "Example";
-pub const CONFLICTS: &str = "Conflicting writes";
+pub const CONFLICTS: &str = "Conflict resolution";
 pub const TOPOLOGY: &str = "Topology";
-pub const ROUTING: &str = "Clients ask";
+pub const ROUTING: &str = "Clients send requests to";
 
 pub const WRITE: &str = "Write x";
 pub const ADD_TEA: &str = "Add tea";
@@ -42,25 +41,26 @@ pub const DUPLICATION: &str = "Duplicated messages, in percent";
 
 pub const CONFLICTS_PANEL: &str = "Conflicts";
 pub const CONFLICTS_HINT: &str = "A version vector counts, for each leader, the writes that a value builds on. Two versions are concurrent if each has a write that the other lacks.";
-pub const LOST: &str = "Writes lost to a later stamp";
+pub const LOST: &str = "Writes lost to a later timestamp";
 pub const NOTHING_LOST: &str = "None.";
 
-pub const REMOTE_LEADER: &str = "A leader nearby, or far away";
+pub const REMOTE_LEADER: &str = "Write latency: a local or a remote leader";
 pub const REMOTE_LEADER_HINT: &str = "The same requests run twice: with a leader in each data centre, and with one leader in the first. With one leader, the other data centres forward their writes to it. The formula holds if nothing fails.";
-pub const REMOTE_LEADER_COLUMNS: [&str; 3] = ["Write from", "A leader in each", "One leader"];
+pub const REMOTE_LEADER_COLUMNS: [&str; 3] = ["Write from", "Multi-leader", "Single-leader"];
 pub const NO_ANSWER: &str = "Requests without an answer";
 pub const LOST_WRITES: &str = "Acknowledged writes lost";
 pub const N_CONFLICTS: &str = "Conflicts";
 
-pub const TOPOLOGIES: &str = "Who sends to whom";
+pub const TOPOLOGIES: &str = "Replication topologies";
 pub const TOPOLOGIES_HINT: &str = "The same requests run with each topology. An update overtakes if it builds on a write of another leader and arrives before it.";
 pub const TOPOLOGY_COLUMNS: [&str; 5] = ["Topology", "Updates", "Forwarded", "Overtook", "Converged"];
 pub const TWO_LEADERS_NOTE: &str = "With two leaders there is only one link, so all three topologies are the same.";
 pub const OUT_OF_ORDER: &str = "Updates that overtook";
 
-pub const COMPARE: &str = "Compare versions and topologies";
 pub const MORE: &str = "Requests and leaders";
-pub const COMPARING: &str = "Comparing versions";
+pub const FINITE_ONLY: &str =
+    "The live run always has two leaders and one number. These settings apply to the scenarios under Challenges.";
+pub const COMPARING: &str = "Comparing version vectors";
 pub const COMPARING_HINT: &str = "Choose how many writes of each leader the versions A and B contain.";
 pub const COMPARED: [&str; 4] = ["Writes", "A", "is", "B"];
 pub const VERSION_A: &str = "Version A to compare";
@@ -69,9 +69,9 @@ pub const BEFORE_B: &str = "before B";
 pub const AFTER_B: &str = "after B";
 pub const CONCURRENT_B: &str = "concurrent";
 
-pub const GOAL_CONVERGED: &str = "All servers agree at the end";
+pub const GOAL_CONVERGED: &str = "The replicas have converged at the end";
 pub const GOAL_CONFLICTS: &str = "Conflicts";
-pub const GOAL_REFUSED: &str = "Requests without an answer";
+pub const GOAL_REFUSED: &str = "Failed requests";
 pub const GOAL_STEPS: &str = "Steps";
 pub const GOAL_VALUES: &str = "Different values under one key, at the end";
 pub const GOAL_WRITE_MS: &str = "Slowest write, in milliseconds";
@@ -103,7 +103,7 @@ pub fn conflicts(conflicts: Conflicts) -> &'static str {
     match conflicts {
         Conflicts::LastWriteWins => "last write wins",
         Conflicts::Siblings => "keep both, as siblings",
-        Conflicts::Merge => "merge them",
+        Conflicts::Merge => "merge (carts and counters)",
     }
 }
 
@@ -119,7 +119,7 @@ pub fn topology(topology: Topology) -> &'static str {
 /// Returns the label of a request-routing policy.
 pub fn routing(routing: Routing) -> &'static str {
     match routing {
-        Routing::Rotate => "one leader after the other",
+        Routing::Rotate => "each leader in turn",
         _ => "the local leader, if it is up",
     }
 }

@@ -18,7 +18,6 @@ use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
@@ -51,10 +50,10 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
         section(Tab::Run, "Guarantees", guarantees),
         challenges_section(render_challenges),
         section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),
-        section(Tab::Theory, strings::COMPARE, comparisons_tab),
+        section(Tab::Theory, "Version vectors · Topologies", comparisons_tab),
         section(
             Tab::Settings,
-            labels::SETTINGS,
+            "Example · Topology · Network",
             |page| html! { <div class="panels">{ more(&page.session) }{ network(&page.session) }</div> },
         ),
     ],

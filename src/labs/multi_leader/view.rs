@@ -12,7 +12,7 @@ use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::strings;
 use super::tabs;
-use crate::lab_kit::cluster_page::{ClusterSpec, timed_controls};
+use crate::lab_kit::cluster_page::ClusterSpec;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
@@ -30,7 +30,7 @@ lazy_view! { static LAZY_TABS: SimPage<MultiConfig> = multi_leader_tabs::multi_l
 /// The parts of the lab's page.
 pub static PAGE: ClusterSpec<MultiConfig> = ClusterSpec {
     class: "simulated leaders",
-    controls: timed_controls,
+    controls: main_controls,
     finite: &FINITE,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,

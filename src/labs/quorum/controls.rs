@@ -2,17 +2,31 @@
 
 use yew::prelude::*;
 
+use super::overlap::overlap;
 use super::settings::QuorumConfig;
 use super::strings;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::session::Session;
-use crate::ui::widgets::panel;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{dynamic_text, panel};
 
 type QuorumSession = Session<QuorumConfig>;
 
-/// Renders the N, W and R sliders.
+/// Renders the N, W and R sliders, the overlap diagram, and the rule with their values filled in.
 pub fn sizes(session: &QuorumSession) -> Html {
-    fields(session, "sizes", &["n", "w", "r"])
+    let config = &session.config;
+    let QuorumConfig { n, w, r, .. } = *config;
+    let sign = if r + w > n { ">" } else { "≤" };
+    html! {
+        <>
+            <div class="quorum-sizes">{ fields(session, "sizes", &["n", "w", "r"]) }{ overlap(config) }</div>
+            <p class={classes!("working", (r + w > n).then_some("lit"))}>
+                <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
+                <span>{ with_terms(&config.explain_settings()) }</span>
+            </p>
+        </>
+    }
 }
 
 /// Renders the settings for repair, conflict resolution and the timeout.

@@ -17,77 +17,35 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Recording, Trace};
 use faultline_model::world::Setup;
 
+use super::goals::GOALS;
+use super::live_layout::cluster_layout;
 use super::settings::{N_MAX, QuorumConfig};
 use crate::lab_kit::live::{
-    Bubble, ClientHistory, ClientResult, ClientSlot, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings,
-    LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, Rect, ServerView,
-    TimeSeries, ValueCard, ValueStyle, client_history, lost_at, server_list, streak, with_clients,
+    ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph,
+    MessageHop, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle,
+    client_history, lost_at, participant_name, server_list, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
+use crate::viz::cluster::view_model::Quorums;
 
 /// The replicas that coordinate for Ana and Ben.
 const COORDINATORS: [u8; 2] = [N_MAX, N_MAX + 1];
 
+const OVERLAP: Term = Term { text: "quorum overlap", id: "quorum-overlap", tone: Tone::Highlight };
+
 impl LiveLab for QuorumConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Ben got", "You"],
-        label: "Ana, Ben and the servers",
-        hint: "Press a server to crash it. Press a cable to cut it.",
-        guarantees: READ_WRITE_GUARANTEES,
+        label: "Ana writes to the replicas, and Ben reads from them",
+        hint: "Press a server to crash it, or a link to cut it.",
+        guarantees: &[READ_WRITE_GUARANTEES[0], READ_WRITE_GUARANTEES[2]],
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
     };
-    const SETTING_KEYS: &'static [&'static str] = &["r", "w", "n"];
-    const GOALS: &'static [Goal] = &[
-        Goal {
-            title: "",
-            text: "Make Ben read an old value.",
-            hint: "Cut a cable between Ana and a server. Then watch what Ben gets.",
-            why: "",
-            start: "",
-            n_needed: 1,
-            n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly)),
-            solution: "do=200 partition c0 | r2",
-        },
-        Goal {
-            title: "",
-            text: "Keep one of Ana’s cables cut. Can Ben get 5 new values in a row?",
-            hint: "Raise R to 2.",
-            why: "",
-            start: "",
-            n_needed: 5,
-            n_reached: |context| {
-                let is_partitioned = |result: &ClientResult| {
-                    (0..N_MAX).any(|server| {
-                        context.is_link_down(result.returned, Participant::Client(0), Participant::Server(server))
-                    })
-                };
-                streak(
-                    context
-                        .results()
-                        .filter(|result| result.is_read)
-                        .map(|result| result.status == OpStatus::Ok && is_partitioned(result)),
-                )
-            },
-            solution: "do=200 partition c0 | r2&set=201ms r=2",
-        },
-        Goal {
-            title: "",
-            text: "Every cure has its price. Crash two servers, and leave Ben without an answer.",
-            hint: "With R = 1 Ben still gets an answer. With R = 2 he does not.",
-            why: "",
-            start: "",
-            n_needed: 1,
-            n_reached: |context| {
-                let is_unanswered = |result: &ClientResult| {
-                    result.is_read && result.status == OpStatus::Failed && context.n_down(result.returned) <= 2
-                };
-                u32::from(context.results().any(is_unanswered))
-            },
-            solution: "do=200 crash r0;200 crash r1&set=199ms r=2",
-        },
-    ];
+    const SETTING_KEYS: &'static [&'static str] = &["n", "w", "r"];
+    const GOALS: &'static [Goal] = GOALS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
@@ -114,8 +72,8 @@ impl LiveLab for QuorumConfig {
 
     fn explain_settings(&self) -> String {
         match self.r + self.w > self.n {
-            true => "R + W is more than N. Each read meets at least one server that has the latest write.".to_owned(),
-            false => "R + W is not more than N. A read can miss the latest write.".to_owned(),
+            true => "Even in the worst case, writes and reads [overlap](term:quorum-overlap).".to_owned(),
+            false => "In the worst case there is no overlap, and a read is [stale](term:stale-read).".to_owned(),
         }
     }
 
@@ -124,7 +82,7 @@ impl LiveLab for QuorumConfig {
         let (sentence, name) = match key {
             "r" => (format!("A read now needs {value} repl{}.", if value == "1" { "y" } else { "ies" }), "R"),
             "w" => (format!("A write now needs {value} confirmation{s}."), "W"),
-            _ => (format!("There {} {value} server{s} now.", if value == "1" { "is" } else { "are" }), "N"),
+            _ => (format!("The data now has {value} replica{s}."), "N"),
         };
         (sentence, format!("{name} = {value}"))
     }
@@ -198,8 +156,8 @@ fn through_coordinators(step: &Step) -> Step {
 /// The facts needed to explain an operation's result.
 struct Explanation {
     op: CompletedOp,
-    /// The servers that replied in time, in order.
-    repliers: Vec<u8>,
+    /// The servers that replied in time, in order, each with the value that it returned to a read.
+    replies: Vec<(u8, i64)>,
     /// The quorum size.
     n_needed: usize,
     /// For a stale read, why the first server to reply lacked the latest value.
@@ -212,7 +170,7 @@ fn view_model(
     servers: Vec<TimeSeries<ServerView>>,
     quorums: &[(Tick, u8, u8)],
 ) -> LiveViewModel {
-    let mut repliers: Vec<Vec<u8>> = vec![Vec::new(); trace.operations.len()];
+    let mut replies: Vec<Vec<(u8, i64)>> = vec![Vec::new(); trace.operations.len()];
     let mut hops = Vec::new();
     for (record, payload) in trace.journeys.iter().zip(&trace.parcels) {
         let (Payload::Peer(message), Some((from, to))) = (payload, participants(record)) else { continue };
@@ -222,7 +180,12 @@ fn view_model(
         let is_used = record.fate == DeliveryStatus::Delivered
             && operation.is_some_and(|operation| operation.returned.is_none_or(|returned| record.due <= returned));
         if let (Some(task), Participant::Server(server), true) = (task, from, is_used) {
-            repliers[task.0 as usize].push(server);
+            let value = if let MessageGlyph::Value(card) = glyph { card.value } else { 0 };
+            let replies = &mut replies[task.0 as usize];
+            // A duplicate does not count twice.
+            if replies.iter().all(|(other, _)| *other != server) {
+                replies.push((server, value));
+            }
         }
         let lost = lost_at(record, &trace.steps);
         hops.push(MessageHop {
@@ -241,19 +204,44 @@ fn view_model(
     let explain = |op: CompletedOp| {
         let invoked = trace.operations[op.op].invoked;
         let (_, r, w) = quorums.iter().rev().find(|(from, ..)| *from <= invoked).copied().unwrap_or((Tick::ZERO, 1, 1));
-        let repliers = std::mem::take(&mut repliers[op.op]);
-        let missed = repliers.first().filter(|_| op.status == OpStatus::Anomaly);
-        let cause = missed.map_or("", |server| cause(&trace, *server, op.newest));
-        Explanation { op, n_needed: usize::from(if op.is_read { r } else { w }), repliers, cause }
+        let (mut replies, n_needed) =
+            (std::mem::take(&mut replies[op.op]), usize::from(if op.is_read { r } else { w }));
+        replies.truncate(n_needed);
+        let missed = replies.first().filter(|_| op.status == OpStatus::Anomaly && n_needed == 1);
+        let cause = missed.map_or("", |(server, _)| cause(&trace, *server, op.newest));
+        Explanation { op, n_needed, replies, cause }
     };
     let explained: Vec<Explanation> = ops.into_iter().map(explain).collect();
+    let (quorums, labels) = quorum_marks(&explained, &results);
     LiveViewModel {
-        panels: vec![Panel { hops, servers, speech, newest, ..Panel::default() }],
+        panels: vec![Panel { hops, servers, speech, newest, quorums, labels, ..Panel::default() }],
         results,
         bands: Vec::new(),
         explain: Rc::new(move |index| explanation_text(&explained[index])),
         fingerprint: Rc::new(move || trace.fingerprint()),
     }
+}
+
+/// Returns the servers in each round's write and read quorum, and a label wherever their overlap saved a read from an
+/// older reply. Both disappear when the next write starts.
+fn quorum_marks(explained: &[Explanation], results: &[ClientResult]) -> (TimeSeries<Quorums>, TimeSeries<Vec<Label>>) {
+    let (mut marks, mut labels, mut current) = (TimeSeries::default(), TimeSeries::default(), Quorums::default());
+    for (Explanation { op, replies, .. }, result) in explained.iter().zip(results) {
+        let servers = replies.iter().map(|(server, _)| *server).filter(|_| op.status != OpStatus::Failed).collect();
+        if op.is_read {
+            current.read = servers;
+            let was_needed = op.status == OpStatus::Ok && replies.iter().any(|(_, value)| *value < op.newest);
+            let shared = current.read.iter().find(|server| was_needed && current.write.contains(server));
+            let label = shared.map(|server| Label { term: &OVERLAP, anchor: Anchor::Server(*server) });
+            labels.push(result.returned, label.into_iter().collect());
+        } else {
+            marks.push(result.invoked, Quorums::default());
+            labels.push(result.invoked, Vec::new());
+            current = Quorums { write: servers, read: Vec::new() };
+        }
+        marks.push(result.returned, current.clone());
+    }
+    (marks, labels)
 }
 
 /// Returns a message's glyph, whether it belongs to a write, and the operation that it replies to.
@@ -290,130 +278,73 @@ fn participants(record: &MessageRecord) -> Option<(Participant, Participant)> {
     .then_some((from, to))
 }
 
-/// Explains why a server did not have a value.
+/// Explains why a server did not have a value, as the end of a sentence.
 fn cause(trace: &Trace<Leaderless>, server: u8, value: i64) -> &'static str {
     let sent = trace.journeys.iter().zip(&trace.parcels).rev().find(|(record, payload)| {
         record.to == Endpoint::Replica(server)
             && matches!(payload, Payload::Peer(Message::Store { versions, .. }) if number(versions) == value)
     });
     match sent.map(|(record, _)| record.fate) {
-        None => "because it had only just joined",
-        Some(DeliveryStatus::Cut) => "because its cable to Ana was cut",
-        Some(DeliveryStatus::Down) => "because it was down",
-        Some(DeliveryStatus::Lost) => "because the message got lost",
-        Some(_) => "because it came too late",
+        None => " because it had only just joined",
+        Some(DeliveryStatus::Cut) => " because its link to Ana was cut",
+        Some(DeliveryStatus::Down) => " while it was down",
+        Some(DeliveryStatus::Lost) => " because the message was lost",
+        Some(_) => ", which was still on its way",
     }
 }
 
-fn explanation_text(Explanation { op, repliers, n_needed, cause }: &Explanation) -> String {
+fn explanation_text(Explanation { op, replies, n_needed, cause }: &Explanation) -> String {
     let (value, newest) = (op.value(), op.newest);
-    let first = server_list(&repliers[..repliers.len().min(*n_needed)]);
+    let has_replied = |server: &u8| replies.iter().any(|(other, _)| other == server);
+    let servers = server_list(&(0..N_MAX).filter(has_replied).collect::<Vec<_>>());
     let replied = if *n_needed > 1 { "replied" } else { "replied first" };
-    let few = if repliers.is_empty() { "No server".to_owned() } else { format!("Only {first}") };
-    match (op.is_read, op.status) {
-        (false, OpStatus::Failed) => {
-            format!("{few} confirmed the {value}, but W = {n_needed}. So Ana does not know whether it is saved.")
+    let few = if replies.is_empty() { "No replica".to_owned() } else { format!("Only {servers}") };
+    let older = replies.iter().find(|(_, returned)| *returned < value);
+    let newer = replies.iter().find(|(_, returned)| *returned == value);
+    let name = |server: &u8| participant_name(Participant::Server(*server));
+    match (op.is_read, op.status, older.zip(newer)) {
+        (false, OpStatus::Failed, _) => {
+            format!("{few} confirmed the {value}, but W\u{a0}=\u{a0}{n_needed}, so Ana’s write timed out.")
         }
-        (false, _) => format!("{first} confirmed the {value}. That is enough, because W = {n_needed}."),
-        (true, OpStatus::Ok) => format!("{first} {replied}. Ben got {value}, the newest value."),
-        (true, OpStatus::Anomaly) => format!("{first} {replied}, but had missed the {newest} {cause}."),
-        (true, OpStatus::Failed) => format!("{few} replied, but R = {n_needed}. So Ben has no answer."),
-    }
-}
-
-/// Returns the layout: Ana on the left or at the top, Ben opposite, and the servers between them.
-fn cluster_layout(n: u8, is_narrow: bool) -> ClusterLayout {
-    let n_servers = f64::from(n);
-    let mut layout = ClusterLayout { is_narrow, n_cards: 1, ..ClusterLayout::default() };
-    let offset = |server: u8, step: f64| (f64::from(server) - (n_servers - 1.0) / 2.0) * step;
-    let ana = Participant::Client(0);
-    let ben = Participant::Client(1);
-    if is_narrow {
-        let width = match n {
-            0..=3 => 108.0,
-            4 => 84.0,
-            _ => 340.0 / n_servers,
-        };
-        let step = (width + 16.0).min(378.0 / n_servers);
-        layout.size = (390.0, 340.0);
-        layout.clients = vec![
-            Some(ClientSlot {
-                at: (56.0, 46.0),
-                scale: 0.8,
-                bubble: Bubble::new((104.0, 14.0), (150.0, 56.0), 18.0, (91.0, 44.0)),
-            }),
-            Some(ClientSlot {
-                at: (56.0, 296.0),
-                scale: 0.8,
-                bubble: Bubble::new((104.0, 272.0), (150.0, 56.0), 18.0, (91.0, 298.0)),
-            }),
-        ];
-        layout.servers = (0..n).map(|server| Rect::new((195.0 + offset(server, step), 172.0), (width, 74.0))).collect();
-        for (server, rect) in (0..n).zip(layout.servers.clone()) {
-            let x = rect.centre.0 + 10.0_f64.min(width / 4.0);
-            layout.add_link(
-                ana,
-                Participant::Server(server),
-                [(296.0, 42.0), (320.0, 92.0), (x, 88.0), (x, rect.top())],
-                true,
-            );
-            layout.add_link(
-                ben,
-                Participant::Server(server),
-                [(296.0, 300.0), (320.0, 252.0), (x, 256.0), (x, rect.bottom())],
-                true,
-            );
+        (false, ..) => format!("{servers} confirmed the {value}. That meets W\u{a0}=\u{a0}{n_needed}, so it is saved."),
+        (true, OpStatus::Ok, Some(((behind, old), (current, _)))) => {
+            format!(
+                "{} returned {old} and {} returned {value}. Ben keeps the newer value, {value}.",
+                name(behind),
+                name(current)
+            )
         }
-        layout.ports = vec![(296.0, 42.0), (296.0, 300.0)];
-        layout.stems = "M254 42H296M254 300H296";
-        return layout;
+        (true, OpStatus::Ok, None) => format!("{servers} {replied}, with the latest value: {value}."),
+        (true, OpStatus::Anomaly, _) => format!("{servers} {replied}, but had missed the {newest}{cause}."),
+        (true, OpStatus::Failed, _) => format!("{few} replied, but R\u{a0}=\u{a0}{n_needed}, so Ben’s read timed out."),
     }
-    let (height, step) = match n {
-        0..=3 => (88.0, 122.0),
-        4 => (70.0, 92.0),
-        _ => (374.0 / n_servers - 14.0, 374.0 / n_servers),
-    };
-    layout.size = (900.0, 392.0);
-    layout.clients = vec![
-        Some(ClientSlot {
-            at: (100.0, 232.0),
-            scale: 1.15,
-            bubble: Bubble::new((20.0, 92.0), (160.0, 72.0), 23.0, (100.0, 178.0)),
-        }),
-        Some(ClientSlot {
-            at: (800.0, 232.0),
-            scale: 1.15,
-            bubble: Bubble::new((720.0, 92.0), (160.0, 72.0), 23.0, (800.0, 178.0)),
-        }),
-    ];
-    layout.servers = (0..n).map(|server| Rect::new((450.0, 196.0 + offset(server, step)), (190.0, height))).collect();
-    for (server, rect) in (0..n).zip(layout.servers.clone()) {
-        let y = rect.centre.1;
-        layout.add_link(
-            ana,
-            Participant::Server(server),
-            [(166.0, 232.0), (250.0, 232.0), (260.0, y), (355.0, y)],
-            true,
-        );
-        layout.add_link(
-            ben,
-            Participant::Server(server),
-            [(734.0, 232.0), (650.0, 232.0), (640.0, y), (545.0, y)],
-            true,
-        );
-    }
-    layout.ports = vec![(166.0, 232.0), (734.0, 232.0)];
-    layout
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::lab_kit::setting::Config;
 
     #[test]
     fn each_goal_needs_its_solution() {
         check_goals::<QuorumConfig>();
+    }
+
+    #[test]
+    fn reads_are_stale_only_without_overlap_and_tags_match_the_quorum_sizes() {
+        for (r, w) in [(1, 1), (1, 2), (2, 1), (2, 2), (3, 1), (3, 2)] {
+            let query = format!("live=1s&r={r}&w={w}&lat=6ms..7ms&timeout=24ms&do=0+partition+c0+|+r2");
+            let config = QuorumConfig::from_query(&query).0;
+            let model = QuorumConfig::simulate(&[(Tick::ZERO, config)], Tick(2_000_000));
+            let has_stale_read = model.results.iter().any(|result| result.status == OpStatus::Anomaly);
+            assert!(!has_stale_read || r + w <= 3, "{query}");
+            assert!(has_stale_read || r > 1, "{query}");
+            for read in model.results.iter().filter(|result| result.is_read) {
+                let Quorums { write, read: answered } = model.panels[0].quorums.at(read.returned).expect("a quorum");
+                assert_eq!((write.len(), answered.len()), (w, r), "{query}");
+            }
+        }
     }
 
     #[test]

@@ -6,7 +6,9 @@
 
 mod challenge;
 mod controls;
+mod goals;
 mod live;
+mod live_layout;
 mod metrics;
 mod overlap;
 mod run;

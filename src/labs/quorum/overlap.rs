@@ -1,54 +1,43 @@
-//! Draws the worst-case quorum overlap, in which the read and write quorums share as few replicas as possible.
+//! The overlap diagram beside the sliders. Writes fill from the left and reads from the right, which is the worst case.
 
-use faultline_model::ids::Endpoint;
 use yew::prelude::*;
 
-use super::run::ClosedForm;
 use super::settings::QuorumConfig;
-use super::strings;
-use crate::viz::strings::display_name;
+use crate::viz::cluster::draw::coord;
 
-/// Distance between replicas, and the x coordinate of the first.
-const STEP: i32 = 46;
-const FIRST: i32 = 34;
-const ROW: i32 = 52;
+/// The top of the rows for N, W and R, each level with its slider.
+const ROWS: [f64; 3] = [12.0, 62.0, 112.0];
 
-/// Renders N replicas in a row, with the first W written and the last R read.
-pub fn overlap(config: &QuorumConfig, exact: &ClosedForm) -> Html {
-    let QuorumConfig { n, r, w, .. } = *config;
-    let x = |replica: u8| FIRST + STEP * i32::from(replica);
-    let width = x(n - 1) + FIRST;
-    let label = strings::overlap_label(config, exact);
-    let replica = |i: u8| {
-        let (is_written, is_read) = (i < w, i >= n - r);
-        let class = match (is_written, is_read) {
-            (true, true) => "replica both",
-            (true, false) => "replica written",
-            (false, true) => "replica read",
-            (false, false) => "replica",
+/// Renders a row of N replicas, the first W of them, and the last R, with the shared ones highlighted.
+pub fn overlap(config: &QuorumConfig) -> Html {
+    let QuorumConfig { n, w, r, .. } = *config;
+    let step = (136.0 / f64::from(n)).min(38.0);
+    let gap = (step / 6.0).min(6.0);
+    let x = |replica: u8| 70.0 + (f64::from(replica) - f64::from(n) / 2.0) * step;
+    let column = |replica: u8| {
+        let cell = |y: f64, (class, letter): (&'static str, &'static str)| {
+            html! {
+                <g {class}>
+                    <rect x={coord(x(replica) + gap / 2.0)} y={coord(y)} width={coord(step - gap)} height="28" rx="2" />
+                    <text x={coord(x(replica) + step / 2.0)} y={coord(y + 19.0)}>{ if n <= 6 { letter } else { "" } }</text>
+                </g>
+            }
         };
-        html! {
-            <g key={i} {class} transform={format!("translate({} {ROW})", x(i))}>
-                <circle r="15" />
-                <text dy="5">{ display_name(Endpoint::Replica(i)) }</text>
-            </g>
-        }
+        let name = ["A", "B", "C", "D", "E", "F"].get(usize::from(replica)).copied().unwrap_or_default();
+        let write = if replica < w { ("written", "W") } else { ("unused", "") };
+        let read = if replica >= n - r { ("read", "R") } else { ("unused", "") };
+        html! { <g key={replica}>{ cell(ROWS[0], ("replica", name)) }{ cell(ROWS[1], write) }{ cell(ROWS[2], read) }</g> }
     };
-    let band = |class: &'static str, from: u8, count: u8, y: i32, height: i32| {
-        let width = (STEP * i32::from(count) - 8).to_string();
-        let left = (x(from) - STEP / 2 + 4).to_string();
-        html! { <rect {class} x={left} y={y.to_string()} {width} height={height.to_string()} rx="10" /> }
+    let n_shared = (w + r).saturating_sub(n);
+    let label = match n_shared {
+        0 => "A read and a write may share no replica.".to_owned(),
+        1 => "A read and a write share at least 1 replica.".to_owned(),
+        _ => format!("A read and a write share at least {n_shared} replicas."),
     };
     html! {
-        <figure class="overlap">
-            <svg viewBox={format!("0 0 {width} 104")} role="img" aria-label={label.clone()} width={width.to_string()}>
-                { band("band written", 0, w, 22, 50) }
-                { band("band read", n - r, r, 32, 50) }
-                { for (0..n).map(replica) }
-                <text class="name" x="15" y="15">{ format!("W={w}") }</text>
-                <text class="name end" x={(width - 15).to_string()} y="99">{ format!("R={r}") }</text>
-            </svg>
-            <figcaption>{ label }</figcaption>
-        </figure>
+        <svg class="overlap" viewBox="0 0 140 150" role="img" aria-label={label}>
+            <rect class="shared" x={coord(x(n - r))} y="5" width={coord(f64::from(n_shared) * step)} height="142" rx="4" />
+            <g>{ for (0..n).map(column) }</g>
+        </svg>
     }
 }

@@ -286,11 +286,13 @@ mod tests {
     }
 
     #[test]
-    fn the_storys_read_is_stale_exactly_when_quorums_do_not_overlap() {
-        let last = crate::content::story_steps(super::super::LAB.id).last().expect("a story has steps");
+    fn a_read_through_a_lagging_replica_is_stale_exactly_when_quorums_do_not_overlap() {
+        // The second write reaches C late, and C's own reply is the first that the read gets.
+        let scenario = "timeout=200ms&do=0 write c0 r0 x=1;100 slow r1 15;100 slow r2 60;100 write c0 r0 x=2;\
+            100 read c0 r2 x;102 slow r0 20;102 slow r1 0;102 slow r2 0";
         for latency in ["2ms..8ms", "5ms", "exp 5ms", "lnkd-ssd", "lnkd-disk"] {
             for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
-                let query = format!("r={r}&w={w}&lat={latency}&{}", last.scenario);
+                let query = format!("r={r}&w={w}&lat={latency}&{scenario}");
                 let config = QuorumConfig::from_query(&crate::platform::query::encode_query(&query)).0;
                 let is_stale = super::super::run::experiment(&config).violates(Property::NoStaleRead);
                 assert_eq!(is_stale, r + w <= 3, "{query}");

@@ -11,7 +11,6 @@ use super::settings::QuorumConfig;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::ui::format::{fixed, format_thousands, rounded};
 
-pub const STAGE: &str = "The cluster";
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
 
@@ -19,18 +18,18 @@ pub const READ: &str = "Read x";
 pub const SPARE: &str = "spare";
 
 pub const SIZES: &str = "Quorums";
-pub const N_LABEL: &str = "Copies of the data (N)";
-pub const R_LABEL: &str = "Replies a read needs (R)";
-pub const W_LABEL: &str = "Confirmations a write needs (W)";
+pub const N_LABEL: &str = "Replicas (N)";
+pub const R_LABEL: &str = "Read quorum (R)";
+pub const W_LABEL: &str = "Write quorum (W)";
 pub const REPLICATION: &str = "Replication";
 pub const REPAIR_LABEL: &str = "Read repair";
 pub const CONFLICTS_LABEL: &str = "Conflicting values";
 pub const HINTS_LABEL: &str = "Hinted handoff";
-pub const SPARES_LABEL: &str = "Spare servers, for a sloppy quorum";
+pub const SPARES_LABEL: &str = "Spare nodes (for a sloppy quorum)";
 pub const SYNC_LABEL: &str = "Anti-entropy every";
 pub const SYNC_HINT: &str = "a time such as 50ms, or off";
-pub const TIMEOUT_LABEL: &str = "Time-out";
-pub const NETWORK: &str = "The network";
+pub const TIMEOUT_LABEL: &str = "Timeout";
+pub const NETWORK: &str = "Network";
 pub const LATENCY_LABEL: &str = "Message latency";
 pub const OWN_LATENCY_LABEL: &str = "Latency as text";
 pub const LATENCY_HINT: &str = "5ms, 2ms..8ms (uniform), exp 5ms (exponential), lnkd-ssd, lnkd-disk, ymmr or wan";
@@ -39,7 +38,7 @@ pub const DUPLICATION_LABEL: &str = "Duplicated messages, in percent";
 pub const FIFO_LABEL: &str = "Messages can overtake each other";
 
 pub const AVAILABILITY: &str = "Crashes and availability";
-pub const NODE_LABEL: &str = "Availability of one server, in percent";
+pub const NODE_LABEL: &str = "Availability of one replica, in percent";
 pub const CRASHES: &str = "Survives";
 pub const EXACT: &str = "Available";
 pub const SAMPLED_AVAILABILITY: &str = "Sampled";
@@ -47,21 +46,20 @@ pub const OPERATIONS: &str = "Operations";
 pub const READS: &str = "Reads";
 pub const WRITES: &str = "Writes";
 
-pub const OVERLAP: &str = "How the quorums overlap";
 pub const STALENESS: &str = "Chance of a stale read";
 pub const AFTER_LABEL: &str = "Time from the write’s confirmation to the read";
-pub const CURVE: &str = "Current reads, by the time since the write";
+pub const CURVE: &str = "Fresh reads by time since the write";
 pub const CURVE_X: &str = "Time since the write was confirmed, ms";
-pub const CURVE_Y: &str = "Current reads, %";
+pub const CURVE_Y: &str = "Fresh reads, %";
 pub const PUBLISHED_SHORT: &str = "published";
 pub const PUBLISHED: &str = "Published (Bailis et al. 2012)";
 pub const SAMPLED: &str = "Sampled here";
 pub const VERSIONS: &str = "Within the last k versions";
 pub const VERSIONS_HINT: &str = "The formula for random quorums that do not change is 1 − (C(N−W, R) / C(N, R))^k. The curve above also counts that writes keep spreading.";
-pub const WARS_HINT: &str = "This is one write and one read in the WARS model (Bailis et al., VLDB 2012). Both go to all N servers, with the latencies chosen below. The model has no failures, no repair and no spare servers, so the cluster above can do better or worse.";
+pub const WARS_HINT: &str = "This is one write and one read in the WARS model (Bailis et al., VLDB 2012). Both go to all N replicas, with the latency chosen under Settings. The model has no failures, no repair and no spare nodes, so the cluster above can do better or worse.";
 
-pub const LATENCIES: &str = "What waiting costs";
-pub const LATENCIES_HINT: &str = "A read waits for the R-th fastest of N answers, and a write for the W-th fastest. More answers mean fresher reads and longer waits. These are the same trials as above.";
+pub const LATENCIES: &str = "Latency: the cost of larger quorums";
+pub const LATENCIES_HINT: &str = "A read waits for the R-th fastest of N replies, and a write for the W-th fastest. Larger quorums give fresher reads but higher latency. These figures come from the same trials as the chance of a stale read.";
 pub const QUANTILES: [(u16, &str); 3] = [(500, "Half"), (990, "99 %"), (999, "99.9 %")];
 
 pub const SAMPLING: &str = "Simulating requests …";
@@ -82,8 +80,8 @@ pub const OTHER_LATENCY: &str = "as entered below";
 pub fn repair_name(repair: Repair) -> &'static str {
     match repair {
         Repair::Off => "off",
-        Repair::Async => "after the answer",
-        Repair::WriteBack => "before the answer (write-back)",
+        Repair::Async => "asynchronous, after the response",
+        Repair::WriteBack => "before the response (write-back)",
     }
 }
 
@@ -115,18 +113,6 @@ pub fn overlap(config: &QuorumConfig, exact: &ClosedForm) -> String {
             "any {r} of {n} servers for a read and any {w} for a write may share none. So a read can miss the last write. Not every run shows it"
         ),
         overlap => format!("any {r} of {n} servers for a read and any {w} for a write share at least {overlap}"),
-    }
-}
-
-/// Describes the overlap that R and W guarantee, for the page.
-pub fn overlap_label(config: &QuorumConfig, exact: &ClosedForm) -> String {
-    let QuorumConfig { n, r, w, .. } = config;
-    let sum = r + w;
-    match exact.overlap {
-        0 => format!(
-            "R + W = {sum} is not more than N = {n}. So a read can miss the last write. Not every run shows it."
-        ),
-        _ => format!("R + W = {sum} is more than N = {n}. So every read reaches a server with the last write."),
     }
 }
 
@@ -274,11 +260,11 @@ pub fn report(
 // Challenge conditions
 
 pub const GOAL_NO_STALE: &str = "No read in this run is stale";
-pub const GOAL_NO_LOST: &str = "No confirmed write in this run is lost";
+pub const GOAL_NO_LOST: &str = "No acknowledged write in this run is lost";
 pub const GOAL_LINEARIZABLE: &str = "This run is linearizable";
 
 pub fn goal_n(max: &str) -> String {
-    format!("At most {max} servers")
+    format!("At most {max} replicas")
 }
 
 pub fn goal_reads_survive(n: &str) -> String {
@@ -298,7 +284,8 @@ pub fn goal_write_ms(max: &str, now: Option<f64>) -> String {
 }
 
 pub fn goal_current(min: &str, now: Option<Probability>) -> String {
-    format!("At least {min}\u{a0}% of reads right after a write are current{}", current_suffix(now.map(share)))
+    let share_of_reads = if min == "100" { "All".to_owned() } else { format!("At least {min}\u{a0}% of") };
+    format!("{share_of_reads} reads see the last completed write{}", current_suffix(now.map(share)))
 }
 
 pub fn goal_latency(latency: &str) -> String {

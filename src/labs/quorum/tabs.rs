@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::challenge::{ChallengeState, condition};
 use super::controls::{network, replication};
 use super::metrics::{availability, latencies, staleness};
-use super::overlap::overlap;
 use super::run::{self, ClosedForm};
 use super::sampling::use_samples;
 use super::settings::QuorumConfig;
@@ -18,11 +17,10 @@ use super::strings;
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
-use crate::ui::widgets::{panel, placeholder};
+use crate::ui::widgets::placeholder;
 use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 
 lazy_view! { static SEARCH: SearchRequest<QuorumConfig> = quorum_search::quorum_search(search_view); }
@@ -41,8 +39,8 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", |props| guarantees(&props.page)),
         challenges_section(render_challenges),
-        section(Tab::Theory, strings::STALENESS, metrics_tab),
-        section(Tab::Settings, labels::SETTINGS, settings_tab),
+        section(Tab::Theory, "Chance of a stale read · Cost of waiting", metrics_tab),
+        section(Tab::Settings, "Repair · Conflicts · Network", settings_tab),
     ],
     report: |QuorumTabProps { page, exact, .. }| {
         strings::report(page.config(), exact, &page.systems[0].experiment, run::sampled(page.config()).as_ref())
@@ -78,7 +76,7 @@ struct QuorumTabProps {
 /// settings never appear together.
 #[component]
 fn Tabs(TabsProps { page }: &TabsProps) -> Html {
-    let sampled = use_samples(page.config(), page.layout.open_tab.is_some());
+    let sampled = use_samples(page.config(), page.layout.is_open(Tab::Theory) || page.layout.shows_challenges());
     let memo_key = use_mut_ref(String::new);
     if sampled.is_current || memo_key.borrow().is_empty() {
         *memo_key.borrow_mut() = format!("{} {}", page.session.memo_key(), sampled.evaluated.is_some());
@@ -95,7 +93,6 @@ fn metrics_tab(QuorumTabProps { page, exact, sampled }: &QuorumTabProps) -> Html
         <div class="panels">
             <div class="column">{ staleness(session, exact, sampled, page.layout.viewport.is_narrow) }</div>
             <div class="column">
-                { panel("overlaps", strings::OVERLAP, vec![overlap(&session.config, exact)]) }
                 { latencies(sampled) }
                 { availability(session, exact) }
             </div>

@@ -8,7 +8,7 @@ use super::run::{self, ClosedForm};
 use super::settings::QuorumConfig;
 use super::strings;
 use super::tabs;
-use crate::lab_kit::cluster_page::{ClusterSpec, timed_controls};
+use crate::lab_kit::cluster_page::ClusterSpec;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::LEADERLESS;
 use crate::lab_kit::sim::page::SimPage;
@@ -29,7 +29,7 @@ lazy_view! { static LAZY_TABS: SimPage<QuorumConfig> = quorum_tabs::quorum_tabs(
 /// The parts of the lab's page.
 pub static PAGE: ClusterSpec<QuorumConfig> = ClusterSpec {
     class: "simulated quorum",
-    controls: timed_controls,
+    controls: sizes,
     finite: &FINITE,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,

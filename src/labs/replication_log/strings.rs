@@ -10,7 +10,7 @@ pub const VISUALISATION: &str = "The log and the tables";
 pub const TEXT_VIEW: &str = "The log and the tables in full";
 pub const FOLLOWERS_LABEL: &str = "Followers";
 pub const SCRIPT_LABEL: &str = "Script for the leader";
-pub const FORMAT_LABEL: &str = "What the leader logs";
+pub const FORMAT_LABEL: &str = "Log format";
 pub const STATEMENTS_LABEL: &str = "Script as text, one line per second";
 pub const STATEMENTS_NOTATION: &str =
     "insert author=ann at=NOW(); update likes=likes+1 where id=1; delete; T1: …; commit T1";
@@ -23,10 +23,10 @@ pub const ANA: &str = "Ana";
 pub const POST: &str = "Post it";
 pub const LEADS: &str = "leader";
 pub const FOLLOWS: &str = "follower";
-pub const AGREE: &str = "All copies agree";
-pub const DIFFER: &str = "The copies differ";
+pub const AGREE: &str = "The replicas agree";
+pub const DIFFER: &str = "The replicas diverge";
 pub const EMPTY: &str = "The script writes nothing into the log.";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 
 /// Example scripts as (label, script), each of which demonstrates one effect.
 pub const SCRIPTS: [(&str, &str); 8] = [
@@ -52,12 +52,12 @@ pub const SCRIPTS: [(&str, &str); 8] = [
 
 pub fn log_format(log_format: LogFormat) -> &'static str {
     match log_format {
-        LogFormat::Statement => "the statements",
-        LogFormat::Values => "statements, with the values of NOW() and RANDOM()",
-        LogFormat::ValuesAndIds => "statements, with those values and the ids",
-        LogFormat::Row => "the rows that changed (logical log)",
-        LogFormat::WriteAhead => "the bytes of its pages (write-ahead log)",
-        LogFormat::WriteAheadUpgrade => "the same, but the followers have a newer version",
+        LogFormat::Statement => "statement-based",
+        LogFormat::Values => "statements, with NOW() and RANDOM() fixed",
+        LogFormat::ValuesAndIds => "statements, with the ids fixed too",
+        LogFormat::Row => "row-based (logical log)",
+        LogFormat::WriteAhead => "write-ahead log shipping (bytes)",
+        LogFormat::WriteAheadUpgrade => "log shipping to a newer storage version",
     }
 }
 
@@ -133,9 +133,24 @@ fn describe_cause(cause: Cause) -> &'static str {
     }
 }
 
+/// Says in a sentence whether the replicas agree, and why not.
+pub fn caption(outcome: &ReplayOutcome) -> String {
+    let remarks = outcome.remarks.iter().map(|remark| format!(" {remark}")).collect::<String>();
+    let verdict = match outcome.differences.first().and_then(|difference| difference.causes.first()) {
+        _ if outcome.is_unreadable => "The followers cannot read the log: its bytes belong to another storage version.",
+        None if outcome.differences.is_empty() => "Replaying the log gives every follower the same data as the leader.",
+        Some(Cause::Clock) => "The replicas diverge: each follower evaluates NOW() with its own clock.",
+        Some(Cause::Random) => "The replicas diverge: each follower draws its own value for RANDOM().",
+        Some(Cause::Counter) => "The replicas diverge: the followers assign auto-increment ids in another order.",
+        Some(Cause::Order) => "The replicas diverge: in commit order, a WHERE clause matches different rows.",
+        Some(Cause::Format) | None => "The replicas diverge.",
+    };
+    format!("{verdict}{remarks}")
+}
+
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &LogConfig, outcome: &ReplayOutcome) -> String {
-    let mut lines = vec![format!("What the leader logs: {}", log_format(config.format))];
+    let mut lines = vec![format!("Log format: {}", log_format(config.format))];
     lines.extend(outcome.log.iter().map(|line| format!("  {}", log_line(line))));
     lines.extend(differences(outcome));
     lines.join("\n")

@@ -18,15 +18,14 @@ use crate::lab_kit::tabs::{Tab, TabSet, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::select;
+use crate::ui::widgets::{dynamic_text, panel, select};
 
-static TABS: TabSet<LogConfig> = TabSet {
-    sections: &[section(
-        Tab::Run,
-        strings::TEXT_VIEW,
-        |config| html! { <div class="panels">{ text_view(&run::outcome(config)) }</div> },
-    )],
-    report: |config| strings::report(config, &run::outcome(config)),
+static TABS: TabSet<Session<LogConfig>> = TabSet {
+    sections: &[
+        section(Tab::Run, "The log · The tables", |session| text_view(&run::outcome(&session.config))),
+        section(Tab::Settings, "Script · Followers · Seed", more_settings),
+    ],
+    report: |session| strings::report(&session.config, &run::outcome(&session.config)),
 };
 
 /// The lab's root component.
@@ -35,11 +34,13 @@ pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
     let (layout, story) = (use_layout(super::LAB.id), use_story(&session));
     let outcome = run::outcome(&session.config);
-    let permalink = |config: &LogConfig| config.to_permalink_query(&run::fingerprint(&run::outcome(config)));
+    let permalink = |Session { config, .. }: &Session<LogConfig>| {
+        config.to_permalink_query(&run::fingerprint(&run::outcome(config)))
+    };
     let stage = html! {
         <>
             <div class="squared">{ render(&outcome, layout.viewport.is_narrow) }</div>
-            { lines(strings::differences(&outcome)) }
+            <p class="stage-caption" role="status">{ dynamic_text(strings::caption(&outcome)) }</p>
         </>
     };
     let controls = html! {
@@ -55,7 +56,7 @@ pub fn ReplicationLogLab() -> Html {
         fingerprint: Some(&|| run::fingerprint(&outcome)),
         stage,
         controls,
-        below: layout.render_tabs(&session.config, &TABS, &session.memo_key(), permalink),
+        below: layout.render_tabs(&session, &TABS, &session.memo_key(), permalink),
         ..PageSlots::default()
     };
     layout.view(&session, page)
@@ -66,6 +67,7 @@ fn text_view(outcome: &ReplayOutcome) -> Html {
     html! {
         <section class="panel twin" aria-label={strings::TEXT_VIEW}>
             <h2>{ strings::TEXT_VIEW }</h2>
+            <ul>{ for strings::differences(outcome).into_iter().map(|line| html! { <li>{ dynamic_text(line) }</li> }) }</ul>
             <div class="log-and-tables">
                 { log(outcome) }
                 <div class="tables">
@@ -78,21 +80,23 @@ fn text_view(outcome: &ReplayOutcome) -> Html {
 }
 
 fn settings(session: &Session<LogConfig>) -> Html {
-    let on_input = on_statements(session);
+    let on_select = on_statements(session).reform(|text| InputValue { text, is_gesture: false });
+    html! { <div class="fields">{ script_selector(session, on_select) }{ field(session, "log") }</div> }
+}
+
+fn more_settings(session: &Session<LogConfig>) -> Html {
     let validate: Validator =
         Rc::new(|text| text.parse().map(|script| format_script(&script)).map_err(error_sentence::<BadLine>));
-    html! {
-        <div>
-            <div class="fields">
-                { script_selector(session, on_input.reform(|text| InputValue { text, is_gesture: false })) }
-                { field(session, "log") }
-                { field(session, "followers") }
-            </div>
+    let fields = html! {
+        <div class="fields">
             <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
-                value={format_script(&session.config.statements)} {validate} {on_input} is_multiline=true chars_max=2000 />
+                value={format_script(&session.config.statements)} {validate} on_input={on_statements(session)}
+                is_multiline=true chars_max=2000 />
+            { field(session, "followers") }
             { field(session, "seed") }
         </div>
-    }
+    };
+    panel("script", strings::SETTINGS, vec![fields])
 }
 
 /// Returns the callback that sets the script, from either the list of examples or the text field.
@@ -152,14 +156,6 @@ fn replica_table(name: &str, replica: u8, data: &Table, outcome: &ReplayOutcome)
     };
     let columns = head(&Column::ALL.map(Column::name));
     html! { <div key={replica}><h3>{ name }</h3>{ table(name, &columns, data.rows().iter().map(row).collect()) }</div> }
-}
-
-fn lines(lines: Vec<String>) -> Html {
-    html! {
-        <div role="status">
-            <ul>{ for lines.into_iter().enumerate().map(|(at, line)| html! { <li key={at}>{ line }</li> }) }</ul>
-        </div>
-    }
 }
 
 fn format_script(script: &Script) -> String {

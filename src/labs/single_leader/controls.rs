@@ -5,14 +5,20 @@ use yew::prelude::*;
 use super::settings::LeaderConfig;
 use super::strings;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::session::Session;
-use crate::ui::widgets::panel;
+use crate::ui::widgets::{dynamic_text, panel};
 
 type LeaderSession = Session<LeaderConfig>;
 
-/// Renders the sliders for the number of followers and of synchronous followers.
+/// Renders the sliders for the number of followers and of synchronous followers, and the kind of replication.
 pub fn main_controls(session: &LeaderSession) -> Html {
-    fields(session, "sizes", &["followers", "acks"])
+    html! {
+        <>
+            { fields(session, "sizes", &["followers", "acks"]) }
+            <p class="working">{ dynamic_text(session.config.explain_settings()) }</p>
+        </>
+    }
 }
 
 /// Renders the settings for replication lag and read routing.

@@ -15,6 +15,7 @@ use crate::lab_kit::live::{
     MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard, ValueStyle,
     leader_workload, participant_name, with_clients,
 };
+use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 
 /// Number of log entries shown in the wide and in the tall layout.
 const N_CARDS: (usize, usize) = (4, 3);
@@ -24,11 +25,13 @@ const CLIENT_TIMEOUT: Tick = Tick(30_000);
 /// Time between rounds of one write and one read.
 const PERIOD: Tick = Tick(30_000);
 
+const FAILOVER: Term = Term { text: "failover", id: "failover", tone: Tone::Highlight };
+
 impl LiveLab for LeaderConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana, Ben, the leader and its followers",
-        hint: "A leads, and copies to the others. Press a server to crash it.",
+        hint: "The leader accepts every write and replicates it to its followers. Press a server to crash it.",
         guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
@@ -37,20 +40,20 @@ impl LiveLab for LeaderConfig {
     const SETTING_KEYS: &'static [&'static str] = &["acks"];
     const GOALS: &'static [Goal] = &[
         Goal {
-            title: "",
-            text: "Lose a write that Ana believes is saved.",
-            hint: "Crash the leader just after Ana hears “Saved”.",
-            why: "",
+            title: "A lost write",
+            text: "Cause a [lost write](term:lost-write): make a write disappear after Ana has been told that it is saved.",
+            hint: "Crash the leader just after Ana sees “Saved”. Pause the run if you need more time.",
+            why: "With [asynchronous replication](term:asynchronous-replication), the leader acknowledges a write before any follower has it. A failover then discards it.",
             start: "",
             n_needed: 1,
             n_reached: |attempt| u32::from(attempt.has_lost_write(attempt.since)),
             solution: "do=205 crash r0",
         },
         Goal {
-            title: "",
-            text: "Change the rule, crash the leader again, and lose nothing.",
-            hint: "Let one follower confirm. Then crash the leader, and watch Ana go on.",
-            why: "",
+            title: "A safe failover",
+            text: "Make replication semi-synchronous, then crash the leader and lose nothing.",
+            hint: "Set the synchronous followers to 1. Then crash the leader, and wait for Ana’s next write.",
+            why: "A follower had every acknowledged write, and the follower with the newest log became the leader.",
             start: "",
             n_needed: 1,
             n_reached: |attempt| {
@@ -70,10 +73,10 @@ impl LiveLab for LeaderConfig {
             solution: "set=180ms acks=1&do=240 crash r0",
         },
         Goal {
-            title: "",
-            text: "Every cure has its price. Crash one follower, and leave Ana without a confirmation.",
-            hint: "Let both followers confirm. Then crash one of them.",
-            why: "",
+            title: "One follower stops all writes",
+            text: "Make Ana’s write time out by crashing a follower, while the leader keeps running.",
+            hint: "Make both followers synchronous. Then crash one of them.",
+            why: "With fully [synchronous replication](term:synchronous-replication), a single crashed follower blocks every write.",
             start: "",
             n_needed: 1,
             n_reached: |attempt| {
@@ -103,7 +106,7 @@ impl LiveLab for LeaderConfig {
             let replica = &moment.state.inner;
             let term = replica.leads().filter(|_| moment.is_up).map(|term| term.number);
             let entries = LogState::newest(replica.newest_entries().map(|entry| Value::number(entry.value.as_ref())));
-            let notes = term.map(|_| "leader".to_owned()).into_iter().collect();
+            let notes = vec![if term.is_some() { "leader" } else { "follower" }.to_owned()];
             let log = LogState { is_down: !moment.is_up, is_leader: term.is_some(), notes, entries };
             logs.observe(moment.at, moment.replica, log, term, replica.entries().map(|(entry, _)| entry.op));
         });
@@ -112,7 +115,7 @@ impl LiveLab for LeaderConfig {
             let writes = results.iter().filter(|result| !result.is_read);
             writes.filter_map(|write| Some((write.values[0]?, write.invoked))).collect()
         };
-        logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain)
+        with_failovers(logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain))
     }
 
     fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
@@ -121,17 +124,17 @@ impl LiveLab for LeaderConfig {
 
     fn explain_settings(&self) -> String {
         match self.acks {
-            0 => "Ana hears “saved” at once. The followers get their copy later.".to_owned(),
-            acks if acks < self.followers => "Ana waits longer, but one more server has her write.".to_owned(),
-            _ => "All followers must have the write. If one is missing, nothing is confirmed.".to_owned(),
+            0 => "Asynchronous: the leader acknowledges at once. A failover can lose the write.".to_owned(),
+            acks if acks < self.followers => "Semi-synchronous: writes take longer, but survive the leader.".to_owned(),
+            _ => "Synchronous: every follower must confirm, so one crash blocks all writes.".to_owned(),
         }
     }
 
     fn describe_change(_: &str, value: &str) -> (String, String) {
         let sentence = match value {
-            "0" => "The leader confirms at once now.".to_owned(),
-            "1" => "One follower must have each write now.".to_owned(),
-            n => format!("{n} followers must have each write now."),
+            "0" => "Replication is now asynchronous: the leader acknowledges each write at once.".to_owned(),
+            "1" => "The leader now waits for one follower before it acknowledges a write.".to_owned(),
+            n => format!("The leader now waits for {n} followers before it acknowledges a write."),
         };
         (sentence, format!("Wait for {value}"))
     }
@@ -142,6 +145,27 @@ impl LeaderConfig {
         let protocol = Batched { inner: self.protocol(), pause: if self.acks == 0 { BATCH } else { Tick::ZERO } };
         Phase { from, protocol, round: leader_workload(PERIOD) }
     }
+}
+
+/// Labels each failover, and narrates its cause.
+fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
+    let panel = &mut model.panels[0];
+    let times: Vec<Tick> = panel.leader.times().filter(|at| *at > Tick::ZERO).collect();
+    for (nth, &at) in times.iter().enumerate() {
+        let (Some(&old), Some(&new)) = (panel.leader.at(Tick(at.0 - 1)), panel.leader.at(at)) else { continue };
+        let is_down = panel.servers[usize::from(old)].at(at).is_some_and(|server| server.is_down);
+        let [old_name, new_name] = [old, new].map(|server| participant_name(Participant::Server(server)));
+        let cause = match is_down {
+            true => format!("{old_name} has crashed"),
+            false => format!("{old_name} is running, but a follower did not hear from it before the timeout"),
+        };
+        panel.narration.push(at, format!("{cause}, so {new_name} was elected leader: a failover."));
+        panel.labels.push(at, vec![Label { term: &FAILOVER, anchor: Anchor::Server(new) }]);
+        if times.get(nth + 1).is_none_or(|next| *next > at + PERIOD) {
+            panel.labels.push(at + PERIOD, Vec::new());
+        }
+    }
+    model
 }
 
 /// Returns the glyph of a message between replicas, and whether it is part of a write.
@@ -163,20 +187,19 @@ fn explain((response, at, lost_at): OpToExplain, logs: &LogRecorder) -> String {
     let leader = |at| participant_name(Participant::Server(logs.leader_at(at)));
     if let Some(lost_at) = lost_at {
         let (old, new) = (leader(Tick(lost_at.0 - 1)), leader(lost_at));
-        return format!(
-            "{old} told Ana that {value} was saved, but stopped before copying it. {new} now leads without it."
-        );
+        return format!("{old} acknowledged the {value} before {new} had it. {new} took over, so the write is lost.");
     }
     match (response.is_read, response.status) {
-        (true, OpStatus::Ok) => format!("{} leads, and gave Ben the newest value, {value}.", leader(at)),
-        (true, OpStatus::Anomaly) => format!("The new leader never got the {}, so Ben got {value}.", response.newest),
-        (true, OpStatus::Failed) => {
-            format!("{} did not answer Ben, and there was no new leader yet.", leader(at))
-        }
+        (true, OpStatus::Ok) => format!("The leader, {}, gave Ben the latest value: {value}.", leader(at)),
+        (true, OpStatus::Anomaly) => format!(
+            "The server that answered Ben did not have the {}, so he got {value}: a stale read.",
+            response.newest
+        ),
+        (true, OpStatus::Failed) => "Ben’s read timed out: he sent it to a leader that did not answer.".to_owned(),
         (false, OpStatus::Failed) => {
-            format!("Ana’s {value} is not confirmed: the leader was silent, or too few followers had it in time.")
+            format!("Ana’s write of {value} timed out: the leader was down, or too few followers confirmed it in time.")
         }
-        (false, _) => format!("{} leads, and told Ana that {value} is saved.", leader(at)),
+        (false, _) => format!("The leader, {}, acknowledged Ana’s write of {value}.", leader(at)),
     }
 }
 
@@ -193,17 +216,17 @@ fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
     if is_tall {
         let width = if n <= 3 { 150.0 } else { 370.0 / n_below - 8.0 };
         let step = if n <= 3 { 190.0 } else { 370.0 / n_below };
-        layout.size = (390.0, 340.0);
+        layout.size = (390.0, 324.0);
         layout.clients = vec![
             Some(ClientSlot {
                 at: (42.0, 46.0),
                 scale: 0.76,
-                bubble: Bubble::new((6.0, 92.0), (116.0, 52.0), 16.5, (42.0, 82.0)),
+                bubble: Bubble::new((6.0, 110.0), (116.0, 48.0), 16.5, (80.0, 98.0)),
             }),
             Some(ClientSlot {
                 at: (348.0, 46.0),
                 scale: 0.76,
-                bubble: Bubble::new((268.0, 92.0), (116.0, 52.0), 16.5, (348.0, 82.0)),
+                bubble: Bubble::new((268.0, 110.0), (116.0, 48.0), 16.5, (310.0, 98.0)),
             }),
         ];
         layout.servers.push(Rect::new((195.0, 60.0), (128.0, 78.0)));
@@ -224,8 +247,8 @@ fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
                 [(312.0, 52.0), (295.0, 52.0), (275.0, 52.0), (259.0, 52.0)],
             ),
             _ => (
-                [(20.0, 142.0), (20.0, 180.0), (to.0 - 30.0, 190.0), (to.0 - 30.0, 231.0)],
-                [(370.0, 142.0), (370.0, 180.0), (to.0 + 30.0, 190.0), (to.0 + 30.0, 231.0)],
+                [(20.0, 158.0), (20.0, 200.0), (to.0 - 30.0, 190.0), (to.0 - 30.0, 231.0)],
+                [(370.0, 158.0), (370.0, 200.0), (to.0 + 30.0, 190.0), (to.0 + 30.0, 231.0)],
             ),
         };
         layout.add_link(ana, Participant::Server(leader), left, false);

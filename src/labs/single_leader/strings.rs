@@ -12,49 +12,48 @@ use crate::lab_kit::sim::client_stats::Latencies;
 use crate::lab_kit::sim::{Experiment, strings};
 use crate::viz::strings::display_name;
 
-pub const VISUALISATION: &str = "The cluster";
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
 
 pub const MAIN_CONTROLS: &str = "Leader and followers";
 pub const FOLLOWERS_LABEL: &str = "Followers";
-pub const ACKS_LABEL: &str = "Followers that must confirm a write";
+pub const ACKS_LABEL: &str = "Synchronous followers (0 = asynchronous)";
 
 pub const READING: &str = "Reading from followers";
 pub const READS_LABEL: &str = "Reads are answered by";
-pub const ROUTING_LABEL: &str = "Clients ask";
-pub const LAG_LABEL: &str = "Delay before a follower applies an entry";
+pub const ROUTING_LABEL: &str = "Clients send requests to";
+pub const LAG_LABEL: &str = "Replication lag: delay before a follower applies an entry";
 pub const LAG_HINT: &str = "10ms, 5ms..40ms (uniform), exp 10ms (exponential)";
 pub const APPLY_LABEL: &str = "Followers apply entries";
 
-pub const FAILOVER_PANEL: &str = "Replacing the leader";
+pub const FAILOVER_PANEL: &str = "Failure detection and failover";
 pub const FAILOVER_LABEL: &str = "Failover";
-pub const PING_LABEL: &str = "Followers ping the leader every";
-pub const TIMEOUT_LABEL: &str = "Followers suspect the leader after";
+pub const PING_LABEL: &str = "Heartbeat interval";
+pub const TIMEOUT_LABEL: &str = "Timeout before followers suspect the leader";
 pub const MAJORITY_LABEL: &str = "An election needs";
 pub const FENCING_LABEL: &str = "Fencing";
 pub const STANDBY_LABEL: &str = "New leader’s start-up time";
 pub const STANDBY_HINT: &str = "hot for a hot standby, or a time such as 60ms for a cold one";
-pub const SERVICE_LABEL: &str = "Leader’s work per write";
+pub const SERVICE_LABEL: &str = "Leader’s service time per write";
 
-pub const NETWORK: &str = "The network";
+pub const NETWORK: &str = "Network";
 pub const LATENCY_LABEL: &str = "Message latency";
 pub const LOSS_LABEL: &str = "Lost messages, in percent";
 pub const DUPLICATION_LABEL: &str = "Duplicated messages, in percent";
 
-pub const LOGS: &str = "The logs";
+pub const LOGS: &str = "Replication logs";
 pub const INDEX: &str = "Entry";
 pub const NO_ENTRY: &str = "The logs are still empty.";
-pub const LOGS_HINT: &str = "The logs at the time shown. “Stored” means that the server has the entry but does not show it to readers yet. “Confirmed” means that the client was told “done”.";
+pub const LOGS_HINT: &str = "The logs at the time shown. “Stored” means that the server has the entry but does not show it to readers yet. “Acknowledged” means that the client was told that its write is saved.";
 
 pub const LOG_FORMATS_HINT: &str = "An entry can hold a statement, rows or bytes. Compare them in the lab on ";
-pub const REPLICATION_LOG: &str = "the replication log";
+pub const REPLICATION_LOG: &str = "replication logs";
 
 pub const COSTS: &str = "What a failover costs";
 pub const COST_COLUMNS: [&str; 6] =
-    ["Setting", "Without a working leader", "Failovers", "Lost writes", "Writes without an answer", "Median write"];
-pub const COSTS_HINT: &str = "The same steps run with each setting. A leader works while it reaches the followers that must confirm a write. A lost write was confirmed, and a new leader went on without it. A write without an answer within 100 ms may still take effect. All these settings are active-passive: one server takes the writes. An active-active system has a leader as long as one server is up, but conflicts may lose writes.";
-pub const ACTIVE_ACTIVE: &str = "Run the same steps with several leaders, and with none";
+    ["Setting", "Without a working leader", "Failovers", "Lost writes", "Writes timed out", "Median write"];
+pub const COSTS_HINT: &str = "The same steps run with each setting. A leader works while it reaches the followers that must confirm a write. A lost write was acknowledged, but the new leader does not have it. A write that times out after 100 ms may still take effect. All these settings are active-passive: one server takes the writes. An active-active system has a leader as long as one server is up, but conflicts may lose writes.";
+pub const ACTIVE_ACTIVE: &str = "Run the same steps with multi-leader and leaderless replication";
 pub const NONE: &str = "none";
 
 pub fn reads(reads: Reads) -> &'static str {
@@ -70,7 +69,7 @@ pub fn routing(routing: Routing) -> &'static str {
     match routing {
         Routing::Own => "their own server",
         Routing::Sticky => "their own server, until it fails",
-        Routing::Rotate => "one server after the other",
+        Routing::Rotate => "each server in turn",
     }
 }
 
@@ -110,7 +109,7 @@ fn followers(n: u8) -> String {
     if n == 1 { "its follower".to_owned() } else { format!("all {n} followers") }
 }
 
-/// Describes the status of a log entry: `term 1, stored, ✓ confirmed`.
+/// Describes the status of a log entry: `term 1, stored, ✓ acknowledged`.
 pub fn entry(cell: &EntryView) -> String {
     let status = match cell.status {
         EntryStatus::Applied => "applied",
@@ -169,7 +168,7 @@ fn cost_line(kind: Variant, cost: &FailoverCost) -> String {
 /// Describes the condition that one more crash loses no write. `losing` is a counterexample: a replica and a crash
 /// time.
 pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
-    let goal = "No write is lost if one more server crashes for good, whichever it is and whenever";
+    let goal = "No write is lost if one more server crashes permanently, at any time";
     match losing {
         Some((replica, at)) => {
             format!(
@@ -183,11 +182,11 @@ pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
 }
 
 pub const GOAL_NOT_LEADER: &str = "Not all reads go to the leader";
-pub const GOAL_CRASHES: &str = "Crashes of a leader";
-pub const GOAL_WRITES: &str = "Writes done";
+pub const GOAL_CRASHES: &str = "Leader crashes";
+pub const GOAL_WRITES: &str = "Writes acknowledged";
 pub const GOAL_READS: &str = "Reads answered";
 pub const GOAL_FAILOVERS: &str = "Failovers";
-pub const GOAL_UNANSWERED: &str = "Writes without an answer";
+pub const GOAL_UNANSWERED: &str = "Writes timed out";
 pub const GOAL_WITHOUT: &str = "Without a working leader, in ms";
 pub const GOAL_WRITE_MS: &str = "Median write, in ms";
 pub const GOAL_READ_MS: &str = "Slowest read, in ms";

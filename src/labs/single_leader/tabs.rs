@@ -13,7 +13,6 @@ use super::{run, strings};
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
@@ -39,9 +38,9 @@ static TABS: TabSet<LeaderPage> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", guarantees),
         challenges_section(render_challenges),
-        dynamic_section(Tab::Run, strings::LOGS, |page| client_only(|| log_panel(page.config(), page.playhead.at))),
+        dynamic_section(Tab::Run, "Replica logs", |page| client_only(|| log_panel(page.config(), page.playhead.at))),
         section(Tab::Theory, strings::COSTS, |page| client_only(|| failover_tab(page))),
-        section(Tab::Settings, labels::SETTINGS, settings_tab),
+        section(Tab::Settings, "Reads · Failover · Network", settings_tab),
     ],
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };

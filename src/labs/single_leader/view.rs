@@ -6,7 +6,7 @@ use super::controls::main_controls;
 use super::settings::LeaderConfig;
 use super::tabs;
 use super::{run, strings};
-use crate::lab_kit::cluster_page::{ClusterSpec, timed_controls};
+use crate::lab_kit::cluster_page::ClusterSpec;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
 use crate::lab_kit::sim::page::SimPage;
@@ -27,7 +27,7 @@ lazy_view! { static LAZY_TABS: SimPage<LeaderConfig> = single_leader_tabs::singl
 /// The parts of the lab's page.
 pub static PAGE: ClusterSpec<LeaderConfig> = ClusterSpec {
     class: "simulated single-leader",
-    controls: timed_controls,
+    controls: main_controls,
     finite: &FINITE,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,

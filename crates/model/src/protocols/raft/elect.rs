@@ -12,15 +12,25 @@ use crate::protocol::Outbox;
 use crate::tick::Tick;
 
 impl Raft {
+    /// Returns the id and the full length of a server's running election timer. Each reset changes the id.
+    pub fn election_timer(&self, replica: &Replica) -> Option<(u64, Tick)> {
+        let id = replica.election_timer;
+        (id != 0).then(|| (id, self.timeout_of(id)))
+    }
+
+    fn timeout_of(&self, timer_id: u64) -> Tick {
+        let (min, max) = self.timeout;
+        Tick(min.0 + timer_id % ((max - min).0 + 1))
+    }
+
     /// Restarts the election timer with a random timeout. The previous timer still fires, but is ignored.
     pub(super) fn reset_election_timer(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        let (min, max) = self.timeout;
         // One draw provides both the id and the timeout. The model checker's RNG is constant, so there only one timer
         // is pending at a time.
         let timer_id = out.draw(u64::MAX) + 1;
         if replica.election_timer != timer_id {
             replica.election_timer = timer_id;
-            out.background(Tick(min.0 + timer_id % ((max - min).0 + 1)), Timer::Stand(timer_id));
+            out.background(self.timeout_of(timer_id), Timer::Stand(timer_id));
         }
     }
 

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::rc::Rc;
 
+use super::with_logs::NOBODY;
 use super::{Entry, LogPosition};
 use crate::protocol::Request;
 
@@ -105,10 +106,11 @@ pub enum VoteRejection {
 }
 
 impl Entry {
-    /// Formats the entry as `x=3`, `read x` or `x unchanged`.
+    /// Formats the entry as `x=3`, `read x`, `x unchanged` or `a given entry of term 2`.
     pub fn text(&self) -> String {
         match &self.value {
             Some(value) => format!("{}={value}", self.key),
+            None if self.client == NOBODY => format!("a given entry of term {}", self.term),
             None if self.is_read => format!("read {}", self.key),
             None => format!("{} unchanged", self.key),
         }

@@ -5,7 +5,8 @@
 //! appends client requests to its log and replicates them with AppendEntries (`replicate.rs`). An entry is *committed*
 //! once a majority stores it, and only then does its client get a response.
 //!
-//! Each [`SafetyRule`] can be disabled individually, to show why it is needed.
+//! Each [`SafetyRule`] can be disabled individually, to show why it is needed. [`RaftWithLogs`] starts the servers
+//! from [`InitialLogs`], such as those of the paper's Figures 7 and 8.
 //!
 //! **Durable state:** the current term, the vote and the log. A crash loses the known leader, the commit index and the
 //! requests waiting for a leader.
@@ -23,15 +24,19 @@
 //! follower).
 
 mod elect;
+mod initial_logs;
 mod log;
 mod message;
 mod replicate;
 pub mod rules;
 pub mod trials;
+mod with_logs;
 
+pub use initial_logs::{EntryOutlook, ImpossibleLogs, InitialLogs, ParseLogsError};
 pub use log::{Entry, LogPosition};
 pub use message::{AppendResult, Message, Note, VoteRejection};
 pub use rules::{SafetyRule, SafetyRules};
+pub use with_logs::RaftWithLogs;
 
 pub use crate::deprecated::in_protocols_raft::*;
 use crate::maths::latency::Leg;
@@ -175,6 +180,11 @@ impl Replica {
 
     pub fn term(&self) -> u16 {
         self.term
+    }
+
+    /// Returns the candidate for which this server voted in its current term.
+    pub fn voted_for(&self) -> Option<u8> {
+        self.voted_for
     }
 
     pub fn role(&self) -> &Role {

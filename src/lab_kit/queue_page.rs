@@ -1,4 +1,4 @@
-//! Page host for the queueing labs: an animated visualisation, its result, and a few settings in the sidebar.
+//! Page host for the queueing labs: an animated visualisation, its caption, and a few settings in the sidebar.
 
 use std::rc::Rc;
 
@@ -14,24 +14,29 @@ use super::session::{Session, use_session};
 use super::setting::Config;
 use super::story::use_story;
 use crate::ui::lazy::{LazyHandle, LazyView, use_lazy_idle};
-use crate::ui::widgets::{client_only, dynamic_text, panel};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{client_only, panel};
 use crate::viz::playback::player::Player;
 use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::queue::layout::window_length;
+use crate::viz::verdicts::{VerdictLine, verdicts};
+
+pub const GUARANTEES: &str = "Guarantees";
 
 /// Page state of a queueing lab. `R` is the lab's run type.
 pub struct QueuePage<C: Config, R: 'static> {
     pub session: Session<C>,
     pub layout: LabLayout,
+    /// Whether the story is asking for a prediction, so the outcome must stay hidden.
+    pub is_asking: bool,
     /// The slots that do not depend on a run.
     page: PageSlots<'static>,
     prerendered: Option<Node>,
     playhead: Playhead,
-    guarantees: LazyHandle<QueueTabProps<C, R>>,
     tabs: LazyHandle<QueueTabProps<C, R>>,
 }
 
-/// Props of the lazily loaded guarantees and tabs.
+/// Props of the lazily loaded tabs.
 #[derive(Clone)]
 pub struct QueueTabProps<C: Config, R> {
     pub session: Session<C>,
@@ -51,32 +56,34 @@ pub struct QueuePageSpec<'a, R> {
     /// The playhead time.
     pub at: Tick,
     pub draw: Callback<Tick, Html>,
-    /// The run's result: a headline figure and the rest of the sentence.
-    pub outcome: [String; 2],
+    /// What the settings lead to and why. It may link glossary terms.
+    pub caption: String,
     pub fingerprint: &'a dyn Fn() -> String,
     /// Whether the run matches the current settings. If not, `progress_bar` shows the pending run's progress.
     pub is_settled: bool,
     pub progress_bar: Html,
     /// The keys of the settings in the sidebar.
     pub sidebar_keys: &'static [&'static str],
+    /// The working for the current settings, shown below the controls.
+    pub working: Html,
     /// Content directly under the visualisation.
     pub under: Html,
 }
 
-/// Creates the page host. The lazy views load after the first render.
+/// Creates the page host. The tabs load after the first render.
 #[hook]
 pub fn use_queue_page<C: Config, R: 'static>(
     aria_labels: [&'static str; 2],
-    guarantees: &'static LazyView<QueueTabProps<C, R>>,
     tabs: &'static LazyView<QueueTabProps<C, R>>,
 ) -> QueuePage<C, R> {
     let (session, layout) = (use_session::<C>(), use_layout(C::LAB));
-    let story = use_story(&session).view(&session, None, &layout);
-    let (guarantees, tabs, prerendered) = (use_lazy_idle(guarantees), use_lazy_idle(tabs), use_prerendered_view());
+    let story = use_story(&session);
+    let (is_asking, story) = (story.is_asking(), story.view(&session, None, &layout));
+    let (tabs, prerendered) = (use_lazy_idle(tabs), use_prerendered_view());
     // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
     let page = PageSlots { class: "queues", aria_labels, story, ..PageSlots::default() };
-    QueuePage { session, layout, page, prerendered, playhead, guarantees, tabs }
+    QueuePage { session, layout, is_asking, page, prerendered, playhead, tabs }
 }
 
 impl<C: Config, R> QueuePage<C, R> {
@@ -87,12 +94,13 @@ impl<C: Config, R> QueuePage<C, R> {
 
     /// Renders the page.
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
-        let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, outcome: [figure, rest], .. } = spec;
+        let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, .. } = spec;
+        let look = format!("{look} {}", self.is_asking);
         let props = QueueTabProps { session: self.session, layout: self.layout, run, playhead: self.playhead };
         let stage = html! {
             <>
                 <Player run={name} {look} {at} end={window_length(setup)} drag={props.session.drag.clone()} {draw} />
-                <p class="outcome" role="status"><strong>{ dynamic_text(figure) }</strong>{ " " }{ dynamic_text(rest) }</p>
+                <p class="stage-caption" role="status">{ with_terms(&spec.caption) }</p>
                 { spec.progress_bar }
             </>
         };
@@ -100,7 +108,7 @@ impl<C: Config, R> QueuePage<C, R> {
             fingerprint: Some(spec.fingerprint),
             is_stale: !spec.is_settled,
             stage,
-            controls: html! { <>{ sidebar_controls(&props.session, spec.sidebar_keys) }{ self.guarantees.render(&props) }</> },
+            controls: html! { <>{ sidebar_controls(&props.session, spec.sidebar_keys) }{ spec.working }</> },
             under: spec.under,
             below: self.tabs.render(&props),
             ..self.page
@@ -113,6 +121,11 @@ impl<C: Config, R> QueueTabProps<C, R> {
     /// Returns a memoisation key for the settings and the run.
     pub fn memo_key(&self) -> String {
         format!("{} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize)
+    }
+
+    /// Renders the verdicts on the run's guarantees.
+    pub fn guarantees(&self, lines: &[VerdictLine]) -> Html {
+        panel("guarantees", GUARANTEES, vec![verdicts(lines, &self.playhead)])
     }
 
     /// Renders a panel with the given settings, and the undo, redo and reset buttons.

@@ -2,7 +2,8 @@
 //!
 //! A lab's settings suit its story. Utilisation, for example, is a setting, but it is what developers want to find out.
 //! So a lab may also define [`ServiceInputs`]: a fill-in-the-blanks sentence and the metrics derived from it. Each
-//! blank is one of the lab's settings. While the sentence is active, the controls that it replaces are hidden.
+//! blank is one of the lab's settings. A button in the Settings tab activates the sentence, which then appears beside
+//! the picture in place of the controls that it replaces.
 //!
 //! All such labs accept `load`, `servers`, `work` and `timeout` in URLs (see [`apply_key_aliases`]).
 
@@ -18,7 +19,7 @@ use crate::platform::browser;
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::parse_integer;
 use crate::ui::inline_input::InlineInput;
-use crate::ui::widgets::{button, dynamic_text, placeholder};
+use crate::ui::widgets::{button, client_only, dynamic_text, hint, panel, placeholder};
 
 /// Range of the simulated load, in requests per second.
 pub const LOAD_RANGE: [u32; 2] = [1, 2_000];
@@ -29,9 +30,13 @@ pub const TIMEOUT_RANGE_MS: [u32; 2] = [10, 30_000];
 
 /// Key of the requests-per-second setting in every lab.
 const LOAD: &str = "load";
-const LOAD_NAME: &str = "Requests a second";
+const LOAD_NAME: &str = "Requests per second";
 const LABEL: &str = "Your own service";
 const BEGIN: &str = "Use your own numbers";
+/// Heading of the section in the Settings tab, and its entry in the tab's second line.
+pub const SUMMARY: &str = "Your own numbers";
+const INACTIVE_HINT: &str = "Enter the figures of a service that you know. The form appears beside the picture.";
+const ACTIVE_HINT: &str = "Your numbers are in the form beside the picture.";
 /// Unit suffix for requests per second in URLs, for labs that also use other units.
 pub const PER_SECOND: &str = "/s";
 
@@ -85,16 +90,25 @@ pub fn sidebar_controls<C: Config>(session: &Session<C>, keys: &[&'static str]) 
         <>
             { if is_active { sentence(session, inputs) } else { placeholder() } }
             { fields(session, "sizes", &visible_keys) }
-            { if is_active { placeholder() } else { activate_button(session, inputs) } }
         </>
     }
+}
+
+/// Renders the section of the Settings tab that activates the service form.
+pub fn own_numbers<C: Config>(session: &Session<C>) -> Html {
+    let Some(inputs) = C::SERVICE_INPUTS else { return placeholder() };
+    let parts = match (inputs.is_active)(&session.config) {
+        true => vec![hint(ACTIVE_HINT)],
+        false => vec![hint(INACTIVE_HINT), activate_button(session, inputs)],
+    };
+    client_only(|| panel("own-service", SUMMARY, parts))
 }
 
 fn activate_button<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) -> Html {
     let session = session.clone();
     let on_begin = Callback::from(move |_| {
         session.change(false, inputs.activate);
-        // The sentence replaces the button, so move the focus to its first input.
+        // The button disappears, so move the focus to the first input of the sentence.
         Timeout::new(0, || browser::focus(".own-numbers input")).forget();
     });
     html! { <p class="own-numbers-begin">{ button(BEGIN, on_begin) }</p> }
@@ -131,7 +145,7 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
 /// Computes the utilisation and headroom of `servers` at `load` requests per second with service time `work`.
 pub fn utilisation(load: u32, servers: u32, work: Tick) -> DerivedMetrics {
     let service = Service { load, servers, work, timeout: work, tries: 1, hits_percent: 0, database: load };
-    let headline = format!("The servers are {}\u{a0}% busy.", service.busy_percent());
+    let headline = format!("Utilisation is {}\u{a0}%.", service.busy_percent());
     DerivedMetrics { headline, is_bad: !service.is_stable(), detail: headroom(&service) }
 }
 

@@ -5,6 +5,7 @@
 //! UI strings and `challenge` checks goals. The rest is Yew: `view` shows one policy and the comparison of all, and the
 //! lazy-loaded `tabs` include the rate limiters.
 
+mod caption;
 mod challenge;
 mod run;
 mod settings;
@@ -17,6 +18,7 @@ use crate::content::{self, Lab};
 use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, EmbedOption};
 use crate::ui::lazy::lazy_view;
+use crate::viz::queue::layout::QueueGeometry;
 use run::BalancingRun;
 use settings::BalancingConfig;
 use yew::{Html, html};
@@ -53,7 +55,8 @@ fn render_static(props: &StaticViewProps) -> Html {
         BalancingRun::compute(&config).result(config.rule),
         config.at,
         config.timeout,
-        props.viewport.is_narrow,
+        QueueGeometry::new(props.viewport.is_narrow),
+        false,
     )
 }
 

@@ -154,7 +154,7 @@ const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
             get: |config| to_ms(config.service),
             set: |config, ms| config.service = from_ms(ms),
         }),
-        SentencePart::Text(" ms of work, and callers wait "),
+        SentencePart::Text(" ms of work, and clients time out after "),
         SentencePart::Input(NumberInput {
             key: "timeout",
             range: TIMEOUT_RANGE_MS,

@@ -7,67 +7,69 @@ use faultline_model::tick::Tick;
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
 use crate::ui::format::{fixed, format_thousands};
+use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const VISUALISATION: &str = "The servers and their queues";
 pub const BESIDE: &str = "Story and controls";
-pub const RULE: &str = "The next request goes";
+pub const RULE: &str = "Algorithm";
 pub const SERVERS: &str = "Servers";
-pub const LOAD: &str = "Requests a second";
-pub const SERVICE: &str = "Time that a request needs by itself";
-pub const TIMEOUT: &str = "Callers wait";
-pub const BUSY: &str = "Servers are busy, in percent of the time";
-pub const STALENESS: &str = "The balancer’s figures are up to so old";
+pub const LOAD: &str = "Arrival rate: requests per second";
+pub const SERVICE: &str = "Mean service time";
+pub const TIMEOUT: &str = "Client timeout";
+pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
+pub const STALENESS: &str = "Maximum age of the load data";
 pub const FAULT: &str = "Server 1";
-pub const WORKERS: &str = "Requests that a server works on at a time";
-pub const WORK: &str = "Work of a request";
-pub const LIMIT: &str = "Requests that a client may send in a minute";
-pub const REQUESTS: &str = "Requests to simulate for each rule";
+pub const WORKERS: &str = "Concurrent requests per server";
+pub const WORK: &str = "Service time distribution";
+pub const LIMIT: &str = "Limit: requests per client per minute";
+pub const REQUESTS: &str = "Requests to simulate per algorithm";
 pub const SEED: &str = "Seed";
-pub const SETTINGS: &str = "Settings";
+pub const SETTINGS: &str = "Servers and workload";
 pub const RESET: &str = "Start over";
+pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
 
 pub const RUNNING: &str = "Simulating the requests …";
-pub const STOPPED: &str = "Stopped. You still see the run before.";
+pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
 pub const STOP: &str = "Stop";
-pub const RESUME: &str = "Go on";
+pub const RESUME: &str = "Continue";
 
-pub const COMPARED: &str = "The same requests under each rule";
+pub const COMPARED: &str = "All algorithms on the same requests";
 pub const COMPARED_COLUMNS: [&str; 5] =
-    ["The next request goes", "Answered on average", "99 of 100 within", "Formula", "Sent to server 1"];
-pub const COMPARED_HINT: &str = "After ± stands half of the 95 % interval. The formula for two servers is exact for \
-    very many of them.";
+    ["Algorithm", "Mean response time", "p99", "Mean by formula", "Sent to server 1"];
+pub const COMPARED_HINT: &str = "± gives the 95 % confidence interval. The formula for two choices is exact \
+    only in the limit of many servers.";
 
-pub const LIMITS: &str = "Rate limits";
-pub const LIMITS_COLUMNS: [&str; 3] = ["How it counts", "Most in 1 second", "Most in 60 seconds"];
-pub const LIMITS_HINT: &str = "One client sends as much as it can, and begins just before a full minute. GCRA decides \
-    like a token bucket.";
+pub const LIMITS: &str = "Rate limiting";
+pub const LIMITS_COLUMNS: [&str; 3] = ["Algorithm", "Most in any second", "Most in any 60 seconds"];
+pub const LIMITS_HINT: &str =
+    "One client sends as fast as it can, starting just before a minute ends. GCRA behaves like a token bucket.";
 
 pub fn rule(rule: BalancingPolicy) -> &'static str {
     match rule {
-        BalancingPolicy::Random => "to any server, by chance",
-        BalancingPolicy::Turns => "to each server in turn",
-        BalancingPolicy::Weighted => "in turn, to slow ones more rarely",
-        BalancingPolicy::Client => "where its client always goes",
-        BalancingPolicy::TwoChoices => "to the emptier of two random ones",
-        BalancingPolicy::Fewest => "to the server with the fewest requests",
-        BalancingPolicy::Quickest => "to the one that has answered fastest",
+        BalancingPolicy::Random => "Random",
+        BalancingPolicy::Turns => "Round robin",
+        BalancingPolicy::Weighted => "Weighted round robin",
+        BalancingPolicy::Client => "Sticky sessions",
+        BalancingPolicy::TwoChoices => "Power of two choices",
+        BalancingPolicy::Fewest => "Least connections",
+        BalancingPolicy::Quickest => "Least response time",
     }
 }
 
 pub fn fault(fault: ServerFault) -> &'static str {
     match fault {
-        ServerFault::Healthy => "works like the others",
-        ServerFault::Slow => "takes three times as long",
-        ServerFault::Fails => "fails at once",
+        ServerFault::Healthy => "Healthy",
+        ServerFault::Slow => "Three times slower",
+        ServerFault::Fails => "Fails every request instantly",
     }
 }
 
 pub fn work(work: ServiceTimeDist) -> &'static str {
     match work {
-        ServiceTimeDist::Even => "always the same",
-        ServiceTimeDist::Random => "random",
-        ServiceTimeDist::Uneven => "very uneven: a few need very much",
+        ServiceTimeDist::Even => "Constant",
+        ServiceTimeDist::Random => "Random (exponential)",
+        ServiceTimeDist::Uneven => "Highly variable: a few very slow requests",
     }
 }
 
@@ -82,61 +84,55 @@ fn ms(us: f64) -> String {
     format!("{} ms", fixed(us / 1_000.0, 0))
 }
 
-/// Describes the age of the balancer's load information.
-fn staleness(staleness: Tick) -> String {
-    if staleness == Tick::ZERO { "figures always fresh".to_owned() } else { format!("figures up to {staleness} old") }
-}
-
 fn percent(share: f64) -> String {
     format!("{} %", fixed(share * 100.0, 1))
 }
 
 /// Returns the two lines of Ana's speech bubble.
-pub fn ana(result: &PolicyResult, is_good: bool) -> (String, &'static str) {
+pub fn ana(result: &PolicyResult) -> (String, &'static str) {
     match result.is_stable() {
-        true if result.has_successes() && is_good => (time(result.mean.value), "on average"),
-        true if result.has_successes() => (time(result.mean.value), "is too long"),
-        true => ("Errors".to_owned(), "and nothing else"),
+        true if result.has_successes() => (time(result.mean.value), RESPONSE_TIME),
+        true => ("Errors".to_owned(), "every time"),
         false => ("Too long".to_owned(), "and growing"),
     }
 }
 
-/// Summarises a policy's result as a headline figure and a follow-up sentence.
-pub fn outcome(result: &PolicyResult) -> [String; 2] {
-    if !result.is_stable() {
-        return ["A queue grows without end.".to_owned(), "Its server gets more than it can do.".to_owned()];
-    }
-    if !result.has_successes() {
-        return ["Nobody gets an answer.".to_owned(), "Server 1 gets all requests, and all of them fail.".to_owned()];
-    }
-    let headline = format!("{} on average.", time(result.mean.value));
-    let detail = match result.setup.is_failing {
-        true => {
-            format!("Server 1 gets {} of the requests, and all of them fail.", percent(result.first_server_share()))
+/// Summarises a policy's result in a sentence.
+pub fn outcome(result: &PolicyResult) -> String {
+    let (mean, first) = (time(result.mean.value), percent(result.first_server_share()));
+    match () {
+        () if !result.is_stable() => {
+            "One server gets more than it can handle, so its queue grows without bound.".to_owned()
         }
-        false => format!("1 request in 100 takes more than {}.", time(result.p99().0 as f64)),
-    };
-    [headline, detail]
+        () if !result.has_successes() => "Server 1 gets every request, and they all fail.".to_owned(),
+        () if result.setup.is_failing => format!("{first} of the requests fail. The rest take {mean} on average."),
+        () => format!("The mean response time is {mean}, and the p99 is {}.", time(result.p99().0 as f64)),
+    }
 }
 
 /// Returns the cells of a policy's row in the comparison table.
 pub fn cells(result: &PolicyResult) -> [String; 4] {
+    cells_with(result, ["all requests fail", "unbounded"])
+}
+
+/// Like [`cells`], with the given words for a run without successes and for an unstable one.
+fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [String; 4] {
     let (mean, p99) = match result.is_stable() {
-        true if !result.has_successes() => ("nobody is answered".to_owned(), "–".to_owned()),
+        true if !result.has_successes() => (no_successes.to_owned(), "–".to_owned()),
         true => {
             let [mean, half] = [result.mean.value, result.mean.half].map(|us| fixed(us / 1_000.0, 0));
             (format!("{mean} ± {half} ms"), ms(result.p99().0 as f64))
         }
-        false => ("grows without end".to_owned(), "–".to_owned()),
+        false => (unstable.to_owned(), "–".to_owned()),
     };
     [mean, p99, result.closed_form_mean().map_or_else(|| "–".to_owned(), ms), percent(result.first_server_share())]
 }
 
 // --- Guarantees
 
-const STABLE: &str = "No queue grows without end";
-const NO_ERRORS: &str = "Nobody gets an error";
-const BEATS_RANDOM: &str = "The rule is better than chance";
+const STABLE: &str = "Every queue is stable";
+const NO_ERRORS: &str = "No request fails";
+const BEATS_RANDOM: &str = "The algorithm beats random assignment";
 
 /// Returns a verdict for each guarantee of a policy.
 pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
@@ -149,11 +145,11 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     let random = run.result(BalancingPolicy::Random);
     let failed = if result.setup.is_failing { result.first_server_share() } else { 0.0 };
     let mut lines = vec![
-        line(STABLE, result.is_stable(), outcome(result)[0].clone()),
+        line(STABLE, result.is_stable(), outcome(result)),
         line(NO_ERRORS, failed == 0.0, format!("{} of the requests fail.", percent(failed))),
     ];
     if result.setup.rule != BalancingPolicy::Random {
-        let sentence = format!("By chance: {}", outcome(random)[0]);
+        let sentence = format!("Random assignment: {}", outcome(random));
         lines.push(line(BEATS_RANDOM, result.is_better_than(random), sentence));
     }
     lines
@@ -181,7 +177,7 @@ pub fn max_admitted(limiter: Limiter, limit: u16) -> [usize; 2] {
 }
 
 pub fn limits_summary(limit: u16) -> String {
-    format!("“{limit} a minute” can mean five different things.")
+    format!("Each algorithm enforces “{limit} a minute”, but they allow very different bursts.")
 }
 
 // --- Report
@@ -193,17 +189,17 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
         "{} servers, {} % busy; server 1 {}; {} at a time; work: {}; {}; {} requests for each rule",
         config.n,
         fixed(busy as f64 / 10.0, 1).trim_end_matches(".0"),
-        fault(config.fault),
+        report_fault(config.fault),
         config.workers,
-        work(config.work),
-        staleness(config.staleness),
+        report_work(config.work),
+        report_staleness(config.staleness),
         format_thousands(config.n_requests.into()),
     )];
     let selected = run.result(config.rule);
-    lines.push(format!("The next request goes {}: {}", rule(config.rule), outcome(selected).join(" ")));
+    lines.push(format!("The next request goes {}: {}", report_rule(config.rule), report_outcome(selected).join(" ")));
     lines.extend(RULES.iter().zip(&run.results).map(|((_, rule), result)| {
-        let [mean, p99, formula, first] = cells(result);
-        format!("{}: {mean}, 99 of 100 within {p99}, formula {formula}, server 1 gets {first}", self::rule(*rule))
+        let [mean, p99, formula, first] = cells_with(result, ["nobody is answered", "grows without end"]);
+        format!("{}: {mean}, 99 of 100 within {p99}, formula {formula}, server 1 gets {first}", report_rule(*rule))
     }));
     let random = run.result(BalancingPolicy::Random);
     let better = RULES.iter().zip(&run.results).filter(|(_, result)| result.is_better_than(random));
@@ -217,27 +213,76 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
     lines.join("\n") + "\n"
 }
 
+fn report_rule(rule: BalancingPolicy) -> &'static str {
+    match rule {
+        BalancingPolicy::Random => "to any server, by chance",
+        BalancingPolicy::Turns => "to each server in turn",
+        BalancingPolicy::Weighted => "in turn, to slow ones more rarely",
+        BalancingPolicy::Client => "where its client always goes",
+        BalancingPolicy::TwoChoices => "to the emptier of two random ones",
+        BalancingPolicy::Fewest => "to the server with the fewest requests",
+        BalancingPolicy::Quickest => "to the one that has answered fastest",
+    }
+}
+
+fn report_fault(fault: ServerFault) -> &'static str {
+    match fault {
+        ServerFault::Healthy => "works like the others",
+        ServerFault::Slow => "takes three times as long",
+        ServerFault::Fails => "fails at once",
+    }
+}
+
+fn report_work(work: ServiceTimeDist) -> &'static str {
+    match work {
+        ServiceTimeDist::Even => "always the same",
+        ServiceTimeDist::Random => "random",
+        ServiceTimeDist::Uneven => "very uneven: a few need very much",
+    }
+}
+
+fn report_staleness(staleness: Tick) -> String {
+    if staleness == Tick::ZERO { "figures always fresh".to_owned() } else { format!("figures up to {staleness} old") }
+}
+
+fn report_outcome(result: &PolicyResult) -> [String; 2] {
+    if !result.is_stable() {
+        return ["A queue grows without end.".to_owned(), "Its server gets more than it can do.".to_owned()];
+    }
+    if !result.has_successes() {
+        return ["Nobody gets an answer.".to_owned(), "Server 1 gets all requests, and all of them fail.".to_owned()];
+    }
+    let headline = format!("{} on average.", time(result.mean.value));
+    let detail = match result.setup.is_failing {
+        true => {
+            format!("Server 1 gets {} of the requests, and all of them fail.", percent(result.first_server_share()))
+        }
+        false => format!("1 request in 100 takes more than {}.", time(result.p99().0 as f64)),
+    };
+    [headline, detail]
+}
+
 // --- Challenge conditions
 
 pub fn goal_busy(percent: u16) -> String {
-    format!("at least {percent} % busy")
+    format!("Utilisation is at least {percent} %")
 }
 
 pub fn goal_staleness(staleness: Tick) -> String {
-    format!("figures up to {staleness} old, or older")
+    format!("The maximum age of the load data is {staleness} or more")
 }
 
 pub fn goal_fault(word: &str) -> String {
     match word {
-        "slow" => "server 1 takes three times as long".to_owned(),
-        _ => "server 1 fails at once".to_owned(),
+        "slow" => "Server 1 is three times slower".to_owned(),
+        _ => "Server 1 fails every request".to_owned(),
     }
 }
 
 pub fn goal_mean(limit: Tick, result: &PolicyResult) -> String {
-    format!("at most {limit} on average ({} now)", ana(result, true).0)
+    format!("The mean response time is at most {limit} (now {})", ana(result).0.to_lowercase())
 }
 
 pub fn goal_failed(limit: u16, result: &PolicyResult) -> String {
-    format!("at most {limit} % of the requests fail ({} now)", percent(result.first_server_share()))
+    format!("At most {limit} % of the requests fail (now {})", percent(result.first_server_share()))
 }

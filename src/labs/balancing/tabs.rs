@@ -1,28 +1,24 @@
-//! Lazy-loaded chunk of the load-balancing lab: the verdicts and the tabs below the visualisation.
+//! Lazy-loaded chunk of the load-balancing lab: the tabs below the visualisation.
 
+use faultline_model::queueing::BalancingPolicy;
 use faultline_model::queueing::rate_limit::Limiter;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::run::BalancingRun;
-use super::settings::BalancingConfig;
+use super::run::{BalancingRun, PolicyResult};
+use super::settings::{BalancingConfig, RULES};
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::field;
-use crate::lab_kit::queue_page::QueueTabProps;
+use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
+use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::ui::table::{head, row, table};
+use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{client_only, hint, panel, status};
-use crate::viz::verdicts::collapsible_verdicts;
 
 /// Props of the lazy-loaded views.
 pub type BalancingTabProps = QueueTabProps<BalancingConfig, BalancingRun>;
-
-/// Renders the collapsible verdict summary for the selected policy.
-pub fn guarantees(props: &BalancingTabProps) -> Html {
-    collapsible_verdicts(&strings::verdicts(&props.run, props.run.result(props.session.config.rule)), &props.playhead)
-}
 
 static TABS: TabSet<BalancingTabProps> = TabSet {
     sections: &[
@@ -30,13 +26,18 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
         }),
         section(Tab::Theory, strings::LIMITS, rate_limits_tab),
-        section(Tab::Settings, strings::SETTINGS, |props| {
+        section(Tab::Run, "All algorithms", |props| comparison(props.session.config.rule, &props.run)),
+        section(Tab::Run, GUARANTEES, |props| {
+            props.guarantees(&strings::verdicts(&props.run, props.run.result(props.session.config.rule)))
+        }),
+        section(Tab::Settings, "Workload", |props| {
             props.settings(
                 strings::SETTINGS,
                 &["n", "workers", "work", "s", "timeout", "requests", "seed"],
                 strings::RESET,
             )
         }),
+        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
     ],
     report: |props| strings::report(&props.session.config, &props.run),
 };
@@ -45,6 +46,17 @@ pub fn render_tabs(props: &BalancingTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &props.memo_key(), |props| {
         props.session.config.to_permalink_query(&props.run.fingerprint())
     })
+}
+
+/// Renders the table that compares all policies, highlighting the selected one.
+fn comparison(selected: BalancingPolicy, run: &BalancingRun) -> Html {
+    let line = |((_, rule), result): (&(&str, BalancingPolicy), &PolicyResult)| Row {
+        class: if *rule == selected { "here" } else { "" },
+        ..row(strings::rule(*rule), strings::cells(result).to_vec())
+    };
+    let rows = RULES.iter().zip(&run.results).map(line).collect();
+    let table = table(strings::COMPARED, &head(&strings::COMPARED_COLUMNS), rows);
+    panel("compared", strings::COMPARED, vec![table, hint(strings::COMPARED_HINT)])
 }
 
 /// Renders the rate-limiter tab: the burst that each algorithm admits under the same per-minute limit.

@@ -52,7 +52,7 @@ const WIDE: Layout = Layout {
 };
 
 const NARROW: Layout = Layout {
-    size: [360, 404],
+    size: [360, 342],
     client: [44, 58],
     scale: 72,
     cache: [92, 10, 140, 106],
@@ -61,7 +61,7 @@ const NARROW: Layout = Layout {
     database: [262, 10, 84, 80],
     lane: 60,
     pitch: 14,
-    chart: [40, 240, 312, 132],
+    chart: [40, 234, 312, 80],
     step: 5,
 };
 

@@ -7,6 +7,7 @@
 //! strings and `challenge` checks goals. `view` assembles the page, and `tabs` shows the `panels` below the
 //! visualisation.
 
+mod caption;
 mod challenge;
 mod cold_start;
 mod panels;
@@ -55,7 +56,7 @@ fn render_static(props: &StaticViewProps) -> Html {
     let config = CacheConfig::from_query(&props.query).0;
     // Cache the run, because a lesson re-renders its figures whenever the page changes.
     let run = LAST_STATIC_RUN.with(|cache| cache.get_or_compute(&config.scenario(), CacheRun::compute));
-    view::render(&config, &run, config.at, props.viewport.is_narrow, false)
+    view::render(&config, &run, config.at, props.viewport.is_narrow, false, false)
 }
 
 thread_local! {

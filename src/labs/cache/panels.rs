@@ -5,9 +5,10 @@ use faultline_model::caching::EvictionPolicy;
 use faultline_model::caching::cold_start::{CLIENT_TIMEOUT_US, ColdStartOutcome, END_S};
 use faultline_model::caching::hits::HitCounts;
 use faultline_model::maths::caching::measured_hit_ratio;
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::{CacheRun, SIZES_PERCENT, charted_policies};
+use super::run::{CacheRun, SIZES_PERCENT, charted_policies, outage};
 use super::settings::CacheConfig;
 use super::strings;
 use super::tabs::CacheTabProps;
@@ -18,6 +19,7 @@ use crate::platform::jobs;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
+use crate::viz::verdicts::{VerdictLine, VerdictStatus, verdicts};
 
 /// Renders the chart of hit ratio against cache size for a few policies.
 pub fn by_size(props: &CacheTabProps) -> Html {
@@ -51,6 +53,24 @@ fn curves(config: &CacheConfig, counts: &[HitCounts], props: &CacheTabProps) -> 
         cursor: Some(props.session.config.cache_size.into()),
         is_narrow: props.layout.viewport.is_narrow,
     })
+}
+
+/// Renders the verdicts on a cold start. The other views have none.
+pub fn guarantees(props: &CacheTabProps) -> Html {
+    let CacheRun::ColdStart(run) = &props.finished.run else { return placeholder() };
+    let outage = outage(run);
+    let line = |name: &str, holds: bool, sentence: String| VerdictLine {
+        name: name.to_owned(),
+        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
+        sentence,
+        show_at: outage.filter(|_| !holds).map(|(first, _)| Tick(u64::from(first + 1) * Tick::SECOND.0)),
+    };
+    let lines = [
+        line(strings::ANSWERED, outage.is_none(), strings::answered(run)),
+        line(strings::RECOVERS, outage.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
+        line(strings::WARM, run.warm_ppm >= 500_000, strings::warm_load(&props.run_config, run)),
+    ];
+    panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &props.playhead)])
 }
 
 /// Renders the metrics of the run.

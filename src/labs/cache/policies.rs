@@ -9,14 +9,15 @@ use super::strings;
 const ROW: i32 = 44;
 const TOP: i32 = 44;
 
-/// Renders the chart, highlighting the selected policy.
-pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool) -> Html {
+/// Renders the chart, highlighting the selected policy. The hit ratios are hidden if `is_asking`.
+pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is_asking: bool) -> Html {
     // A square represents 2 % of the requests, or 4 % on a narrow viewport.
     let (width, left, pitch, per_square) = if is_narrow { (360, 96, 8, 4) } else { (900, 140, 13, 2) };
     let height = TOP + ROW * rules.len() as i32 + 6;
     let row = |(at, counts): (usize, &HitCounts)| {
         let (y, square, n) = (TOP + ROW * at as i32, pitch - 3, 100 / per_square);
         let n_hits = (counts.ppm() as i32 + 5_000 * per_square) / (10_000 * per_square);
+        let (n_hits, ratio) = if is_asking { (0, "?".to_owned()) } else { (n_hits, strings::percent(counts.ppm())) };
         let squares = |from: i32, to: i32| -> String {
             (from..to).map(|at| format!("M{} {y}h{square}v22h-{square}z", left + at * pitch)).collect()
         };
@@ -27,13 +28,14 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool) ->
                 <text class="name" x={(left - 10).to_string()} y={middle.clone()}>{ strings::policy_name(counts.rule) }</text>
                 <path class="full" d={squares(0, n_hits)} />
                 <path class="free" d={squares(n_hits, n)} />
-                <text class="share" x={right} y={middle}>{ strings::percent(counts.ppm()) }</text>
+                <text class="share" x={right} y={middle}>{ ratio }</text>
             </g>
         }
     };
+    let label = if is_asking { strings::ASKING.to_owned() } else { strings::hit_ratios(rules) };
     let class = if is_narrow { "rules narrow" } else { "rules" };
     html! {
-        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::hit_ratios(rules)}>
+        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={label}>
             <text class="head" x="10" y="22">{ if is_narrow { strings::POLICIES_LEGEND_SHORT } else { strings::POLICIES_LEGEND } }</text>
             { for rules.iter().enumerate().map(row) }
         </svg>

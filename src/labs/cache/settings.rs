@@ -218,14 +218,14 @@ const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
             get: |config| config.per_s.unwrap_or_default(),
             set: |config, load| (PER_S.set)(config, Some(load)),
         }),
-        SentencePart::Text(" requests a second reach the cache. It answers "),
+        SentencePart::Text(" requests a second reach a cache with a hit ratio of "),
         SentencePart::Input(NumberInput {
             key: "hits",
             range: [0, HITS_MAX as u32],
             get: |config| config.hits_percent().into(),
             set: |config, hits| config.set_hits(Some(hits as u8)),
         }),
-        SentencePart::Text(" %. The database can do "),
+        SentencePart::Text(" %. The database can handle "),
         SentencePart::Input(NumberInput {
             key: "db",
             range: CAPACITY_RANGE,
@@ -348,7 +348,7 @@ fn parse_typed(text: &str) -> Result<String, String> {
     let is_name = |name: &&str| name.len() <= NAME_MAX && name.bytes().all(|c| c.is_ascii_alphanumeric());
     match names.iter().find(|name| !is_name(name)) {
         Some(invalid) => Err(format!(
-            "expected names of up to {NAME_MAX} letters or digits, such as 1 2 a, not `{}`",
+            "expected keys of up to {NAME_MAX} letters or digits, such as 1 2 a, not `{}`",
             truncate(invalid)
         )),
         None if names.is_empty() || names.len() > TYPED_MAX => {
@@ -397,7 +397,7 @@ mod tests {
                 zipf: expected an exponent from 0 to 1.5, such as 0.9, not `2`; used 1.00 instead
                 room: expected a whole number from 1 to 100000, not `0`; used 1000 instead
                 busy: expected a number from 5 to 95, not `100`; used 80 instead
-                typed: expected names of up to 3 letters or digits, such as 1 2 a, not `photo`; used 1 2 3 4 5 1 2 3 4 5 instead
+                typed: expected keys of up to 3 letters or digits, such as 1 2 a, not `photo`; used 1 2 3 4 5 1 2 3 4 5 instead
                 places: expected a number from 1 to 8, not `9`; used 4 instead
                 ttl: expected a time such as 10ms or 2s, not `x`; used 1m instead
                 at: expected a duration from 0s to 4m30s, not `9m`; used 4m30s instead"#]],

@@ -15,60 +15,62 @@ use crate::ui::format::{fixed, format_thousands};
 
 // --- Settings
 
-pub const BESIDE: &str = "The cache";
-pub const VIEW: &str = "Look at";
-pub const RULE: &str = "When it is full, throw out";
-pub const KEYS: &str = "Photos that can be asked for";
-pub const ZIPF: &str = "How unequal they are (exponent of Zipf’s law)";
-pub const ACCESS_PATTERN: &str = "The favourites";
-pub const CACHE_SIZE: &str = "Room in the cache, photos";
-pub const CAPACITY: &str = "The database can answer, requests a second";
-pub const BUSY: &str = "How busy it is while the cache is warm, %";
-pub const LOAD: &str = "Requests a second";
-pub const HIT_RATIO: &str = "Requests that the cache answers, %";
-pub const SHORT_QUEUE: &str = "Refuse what would wait too long";
-pub const COALESCE: &str = "One request for each photo";
-pub const LATE: &str = "Store late answers, too";
+pub const BESIDE: &str = "Story and controls";
+pub const VIEW: &str = "View";
+pub const RULE: &str = "Eviction policy";
+pub const KEYS: &str = "Number of different photos";
+pub const ZIPF: &str = "Popularity skew (Zipf exponent)";
+pub const ACCESS_PATTERN: &str = "Access pattern";
+pub const CACHE_SIZE: &str = "Cache size, in photos";
+pub const CAPACITY: &str = "Database capacity, queries per second";
+pub const BUSY: &str = "Database utilisation with a warm cache, %";
+pub const LOAD: &str = "Requests per second";
+pub const HIT_RATIO: &str = "Hit ratio, %";
+pub const SHORT_QUEUE: &str = "Load shedding: reject excess queries";
+pub const COALESCE: &str = "Request coalescing: one query per photo";
+pub const LATE: &str = "Cache late replies too";
 pub const TYPED: &str = "Your requests";
-pub const TYPED_HINT: &str = "Up to 40 names with spaces between them, such as 1 2 3 1.";
-pub const SLOTS: &str = "Room in this cache";
-pub const READ_INTERVAL: &str = "It is read every";
-pub const TTL: &str = "Time to live";
+pub const TYPED_HINT: &str = "Up to 40 keys, separated by spaces, such as 1 2 3 1.";
+pub const SLOTS: &str = "Cache size, in keys";
+pub const READ_INTERVAL: &str = "Mean time between reads";
+pub const TTL: &str = "Time to live (TTL)";
 pub const SEED: &str = "Seed";
-pub const MORE: &str = "Settings";
+pub const MORE: &str = "Workload";
 pub const RESET: &str = "Start over";
 
 // --- Page sections
 
-pub const VISUALISATION: &str = "Readers, cache and database";
-pub const BY_SIZE: &str = "Hits by size";
-pub const METRICS: &str = "In numbers";
-pub const EXPIRY: &str = "Entries that expire";
+pub const VISUALISATION: &str = "Users, cache and database";
+pub const BY_SIZE: &str = "Hit ratio by cache size";
+pub const GUARANTEES: &str = "Guarantees";
+pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
+pub const METRICS: &str = "Measurements";
+pub const EXPIRY: &str = "Expiry and TTL";
 pub const PRELIMINARY: &str =
-    "These are the first requests only. Some rules are still learning, so the order may change.";
-pub const WORKING: &str = "Asking the cache a million times …";
-pub const STOPPED: &str = "Stopped. The picture belongs to the settings before.";
+    "These figures cover only the first requests. Some policies are still warming up, so the order may change.";
+pub const WORKING: &str = "Simulating a million requests …";
+pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
 pub const STOP: &str = "Stop";
-pub const RESUME: &str = "Go on";
+pub const RESUME: &str = "Continue";
 
 pub fn view(view: View) -> &'static str {
     match view {
-        View::ColdStart => "The cache is emptied",
-        View::Policies => "What to throw out",
-        View::Steps => "My own requests",
+        View::ColdStart => "A cache restart",
+        View::Policies => "Eviction policies compared",
+        View::Steps => "Your own requests, step by step",
     }
 }
 
 /// Describes an eviction policy by what it evicts.
 pub fn policy(policy: EvictionPolicy) -> &'static str {
     match policy {
-        EvictionPolicy::Fifo => "what came in first (FIFO)",
-        EvictionPolicy::Lru => "what was not used for longest (LRU)",
-        EvictionPolicy::Clock => "the same, roughly (CLOCK)",
-        EvictionPolicy::Sieve => "what was not used since the last look (SIEVE)",
-        EvictionPolicy::S3Fifo => "what nobody wanted twice (S3-FIFO)",
-        EvictionPolicy::Lfu => "what was used least often (LFU)",
-        EvictionPolicy::Belady => "what is not needed for longest (Bélády)",
+        EvictionPolicy::Fifo => "FIFO: first in, first out",
+        EvictionPolicy::Lru => "LRU: least recently used",
+        EvictionPolicy::Clock => "CLOCK: approximates LRU",
+        EvictionPolicy::Sieve => "SIEVE: unused since the last sweep",
+        EvictionPolicy::S3Fifo => "S3-FIFO: drops one-off keys early",
+        EvictionPolicy::Lfu => "LFU: least frequently used",
+        EvictionPolicy::Belady => "Optimal (Bélády): needed latest",
     }
 }
 
@@ -81,15 +83,15 @@ pub fn policy_name(rule: EvictionPolicy) -> &'static str {
         EvictionPolicy::Sieve => "SIEVE",
         EvictionPolicy::S3Fifo => "S3-FIFO",
         EvictionPolicy::Lfu => "LFU",
-        EvictionPolicy::Belady => "Best possible",
+        EvictionPolicy::Belady => "Optimal",
     }
 }
 
 pub fn access_pattern(access_pattern: AccessPattern) -> &'static str {
     match access_pattern {
-        AccessPattern::Stay => "stay the same",
-        AccessPattern::Change => "change now and then",
-        AccessPattern::Scan => "stay, but a program reads everything",
+        AccessPattern::Stay => "Stable popularity",
+        AccessPattern::Change => "The popular photos keep changing",
+        AccessPattern::Scan => "Stable, with periodic scans",
     }
 }
 
@@ -116,23 +118,23 @@ pub fn seconds(at: Tick) -> String {
 
 // --- Cold start
 
-pub const CLIENTS: &str = "Readers";
+pub const CLIENTS: &str = "Users";
 pub const CACHE: &str = "Cache";
 pub const DATABASE: &str = "Database";
-pub const WASTED_WORK: &str = "works for nobody";
-pub const IN_TIME: &str = "answered in time";
-pub const NO_ANSWER: &str = "no answer";
-pub const HITS: &str = "by the cache";
-pub const EMPTIED: &str = "emptied";
+pub const WASTED_WORK: &str = "wasted work";
+pub const IN_TIME: &str = "successful";
+pub const NO_ANSWER: &str = "failed requests";
+pub const HITS: &str = "hit ratio";
+pub const EMPTIED: &str = "restart";
 
-/// Formats a request rate: `1,040 a second`.
+/// Formats a request rate: `1,040/s`.
 pub fn rate(rate: u32) -> String {
-    format!("{} a second", format_thousands(rate.into()))
+    format!("{}/s", format_thousands(rate.into()))
 }
 
-/// Formats the database's capacity: `up to 300 a second`.
+/// Formats the database's capacity: `capacity 300/s`.
 pub fn capacity(capacity: u32) -> String {
-    format!("up to {} a second", format_thousands(capacity.into()))
+    format!("capacity {}/s", format_thousands(capacity.into()))
 }
 
 /// Formats the cache's occupancy: `434 of 2,000 photos`.
@@ -142,16 +144,15 @@ pub fn filled(cached: u32, size: u32) -> String {
 
 /// Returns the legend that says how many requests a square in the queue represents.
 pub fn square_legend(unit: u32) -> String {
-    format!("a square is {} requests", format_thousands(unit.into()))
+    format!("1 square = {} queries", format_thousands(unit.into()))
 }
 
 /// Describes the length of the database queue.
 pub fn waiting(second: &SecondStats) -> String {
     match (second.waiting, second.stale) {
-        (0, _) => "nothing waits".to_owned(),
-        (1, _) => "1 request waits".to_owned(),
-        (n, 0) => format!("{} requests wait", format_thousands(n.into())),
-        (n, _) => format!("{} wait, but their readers left", format_thousands(n.into())),
+        (0, _) => "empty queue".to_owned(),
+        (n, 0) => format!("{} queued", format_thousands(n.into())),
+        (n, stale) => format!("{} queued, {} timed out", format_thousands(n.into()), format_thousands(stale.into())),
     }
 }
 
@@ -159,7 +160,7 @@ pub fn waiting(second: &SecondStats) -> String {
 pub fn describe(run: &ColdStartOutcome, at: Tick) -> String {
     let second = second_at(run, at);
     format!(
-        "After {}, {} of the readers are answered in time, {} by the cache. At the database, {}.",
+        "After {}, {} of requests succeed, and the hit ratio is {}. Database: {}.",
         seconds(at),
         whole_percent(second.in_time, second.asked),
         whole_percent(second.hits, second.asked),
@@ -173,87 +174,70 @@ pub fn derived_metrics(config: &CacheConfig) -> DerivedMetrics {
     let misses = (load * u32::from(100 - config.hits_percent())).div_ceil(100);
     let headline = format!("The database gets {} queries a second.", format_thousands(misses.into()));
     let detail = match config.capacity {
-        capacity if capacity < misses => "That is too much, even while the cache is full.".to_owned(),
+        capacity if capacity < misses => "That exceeds its capacity, even with a warm cache.".to_owned(),
         capacity if capacity < load => {
-            format!("While the cache is empty, it gets {}. That is too much.", format_thousands(load.into()))
+            format!("With a cold cache it gets {}, which exceeds its capacity.", format_thousands(load.into()))
         }
-        _ => format!("While the cache is empty, it gets {}, which it can do.", format_thousands(load.into())),
+        _ => format!("With a cold cache it gets {}, which it can handle.", format_thousands(load.into())),
     };
     DerivedMetrics { headline, is_bad: config.capacity < load, detail }
 }
 
 // --- Guarantees
 
-pub const WARM: &str = "The cache spares the database most requests";
-pub const ANSWERED: &str = "All readers are answered";
+pub const WARM: &str = "The warm cache serves most requests";
+pub const ANSWERED: &str = "Requests succeed despite the restart";
 pub const RECOVERS: &str = "The site recovers by itself";
 
 /// Describes the database load with a warm cache.
 pub fn warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
-    let n_misses = u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000;
     format!(
-        "{} readers a second ask, and {} of them reach the database. It can answer {}.",
+        "Of {} requests a second, {} miss and go to the database, which can handle {}.",
         format_thousands(run.rate.into()),
-        format_thousands(n_misses),
+        format_thousands(u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000),
         format_thousands(config.capacity.into())
     )
 }
 
-/// Says how many requests were not answered in time.
+/// Says how many requests failed.
 pub fn answered(run: &ColdStartOutcome) -> String {
     let n_failed = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
     match outage(run) {
-        None => "The database can take it that the cache is empty.".to_owned(),
-        Some(_) => format!("{} readers get no answer in time.", format_thousands(n_failed)),
+        None => "The database absorbs the extra misses.".to_owned(),
+        Some(_) => format!("{} requests time out or are rejected.", format_thousands(n_failed)),
     }
 }
 
-/// Says whether and when the site recovers from the flush.
+/// Says whether and when the site recovers from the restart.
 pub fn recovers(run: &ColdStartOutcome) -> String {
     let last = run.seconds[run.seconds.len() - 1];
     match outage(run) {
-        None => "It never was in trouble.".to_owned(),
-        Some((_, Some(end))) => format!("All is well again {}\u{a0}s after the cache was emptied.", since_emptied(end)),
-        Some((_, None)) => format!(
-            "Four minutes later, only {} of the readers are answered in time.",
-            whole_percent(last.in_time, last.asked)
-        ),
+        None => "There was no outage.".to_owned(),
+        Some((_, Some(end))) => format!("The site recovered {}\u{a0}s after the restart.", since_emptied(end)),
+        Some((_, None)) => {
+            format!("Four minutes later, only {} of requests succeed.", whole_percent(last.in_time, last.asked))
+        }
     }
 }
 
-fn since_emptied(second: u32) -> u32 {
+pub fn since_emptied(second: u32) -> u32 {
     second.saturating_sub(EMPTIED_S)
 }
 
 // --- Eviction policies
 
-pub const POLICIES_LEGEND: &str = "Solid: answered by the cache. Hollow: goes on to the database.";
+pub const POLICIES_LEGEND: &str = "Solid: hits, served by the cache. Hollow: misses, sent to the database.";
 /// Shorter legend for narrow viewports.
-pub const POLICIES_LEGEND_SHORT: &str = "Solid: answered by the cache.";
-pub const POLICIES_COLUMNS: [&str; 4] = ["Rule", "Hits", "Formula", "Of 1,000 requests, the database gets"];
-pub const FORMULAS: &str = "The formulas are Che’s approximation for LRU and FIFO, and the sum of the most popular photos for LFU. They \
-     hold while the favourites stay the same.";
+pub const POLICIES_LEGEND_SHORT: &str = "Solid: hits. Hollow: misses.";
+pub const POLICIES_COLUMNS: [&str; 4] = ["Policy", "Hit ratio", "By formula", "Misses per 1,000 requests"];
+pub const FORMULAS: &str = "The formulae are Che’s approximation for LRU and FIFO, and the combined \
+    share of the most popular photos for LFU. They hold only while popularity is stable.";
 
 /// Lists the hit ratio of each policy in one sentence.
 pub fn hit_ratios(counts: &[HitCounts]) -> String {
     let one = |counts: &HitCounts| format!("{} {}", policy_name(counts.rule), percent(counts.ppm()));
     let all: Vec<String> = counts.iter().map(one).collect();
-    format!("Hits of each rule: {}.", all.join(", "))
-}
-
-/// Compares the misses of the selected policy with LRU's, or with the optimum's if LRU is selected.
-pub fn compare_misses(rules: &[HitCounts], selected: EvictionPolicy) -> String {
-    let misses = |rule: EvictionPolicy| {
-        rules.iter().find(|counts| counts.rule == rule).map(misses_per_thousand).unwrap_or_default()
-    };
-    let other = if selected == EvictionPolicy::Lru { EvictionPolicy::Belady } else { EvictionPolicy::Lru };
-    format!(
-        "Of 1,000 requests, the database gets {} with {}, and {} with {}.",
-        misses(selected),
-        policy_name(selected),
-        misses(other),
-        if other == EvictionPolicy::Lru { "LRU" } else { "the best possible rule" }
-    )
+    format!("Hit ratios: {}.", all.join(", "))
 }
 
 /// Returns a row of [`POLICIES_COLUMNS`] without its first cell.
@@ -264,7 +248,7 @@ pub fn policy_cells(config: &CacheConfig, counts: &HitCounts) -> Vec<String> {
     vec![format!("{} ± {half}", share(mean.value)), formula, misses_per_thousand(counts)]
 }
 
-fn misses_per_thousand(counts: &HitCounts) -> String {
+pub fn misses_per_thousand(counts: &HitCounts) -> String {
     ((1_000_500 - counts.ppm()) / 1_000).to_string()
 }
 
@@ -276,12 +260,11 @@ fn closed_form(config: &CacheConfig, rule: EvictionPolicy) -> Option<f64> {
     hit_ratio(rule, config.cache_size, config.n_keys, config.zipf)
 }
 
-pub const SIZES_X: &str = "Room, photos";
-pub const SIZES_Y: &str = "Hits, %";
-pub const SIZES_DESCRIPTION: &str =
-    "Hits by the room in the cache. More room always helps, and each further photo helps less.";
-pub const SIZES_HINT: &str =
-    "The vertical line is the room that you chose. “Best possible” knows all requests to come.";
+pub const SIZES_X: &str = "Cache size, photos";
+pub const SIZES_Y: &str = "Hit ratio, %";
+pub const SIZES_DESCRIPTION: &str = "Hit ratio against cache size. A larger cache helps, but with diminishing returns.";
+pub const SIZES_HINT: &str = "The vertical line marks your cache size. The optimal policy knows all \
+    future requests, so no real cache can use it.";
 
 // --- Step-through view
 
@@ -289,64 +272,58 @@ pub const HIT: &str = "hit";
 
 /// Summarises a policy's hits on the typed requests.
 pub fn steps(rule: EvictionPolicy, accesses: &[CacheStep]) -> String {
-    format!("{}: {} of {} requests are hits.", policy_name(rule), n_hits(accesses), accesses.len())
+    format!("{}: {}", policy_name(rule), hit_count(accesses))
 }
 
-/// Compares a policy's hits with those of Bélády's optimum.
-pub fn compare_with_optimum(rule: EvictionPolicy, all: &[Vec<CacheStep>]) -> String {
-    let hits = |rule: EvictionPolicy| all.get(rule as usize).map_or(0, |accesses| n_hits(accesses));
-    format!(
-        "{} has {} hits. The best possible rule, which knows the future, has {}.",
-        policy_name(rule),
-        hits(rule),
-        hits(EvictionPolicy::Belady)
-    )
+fn hit_count(accesses: &[CacheStep]) -> String {
+    format!("{} of {} requests are hits.", n_hits(accesses), accesses.len())
 }
 
 pub fn n_hits(accesses: &[CacheStep]) -> usize {
     accesses.iter().filter(|access| access.is_hit).count()
 }
 
-pub const STEPS_COLUMNS: [&str; 2] = ["Rule", "Hits"];
-pub const STEPS_HINT: &str = "Read it from left to right. On top is the photo that is asked for, and below it what the cache holds then. \
-     Solid: it was there. Framed: it has just come in.";
+pub const STEPS_COLUMNS: [&str; 2] = ["Policy", "Hits"];
+pub const STEPS_HINT: &str = "Read the picture from left to right. Each column shows a request, and below \
+    it the cache contents afterwards. A solid cell is a hit, and a bold frame marks a key that has just been \
+    added.";
 
 // --- Metrics
 
 pub const QUEUE_X: &str = "Time, s";
-pub const QUEUE_Y: &str = "Wait at the database, s";
-pub const QUEUE_SERIES: &str = "A new request would wait";
-pub const CLIENT_TIMEOUT: &str = "Readers leave after";
+pub const QUEUE_Y: &str = "Waiting time at the database, s";
+pub const QUEUE_SERIES: &str = "Wait for a new query";
+pub const CLIENT_TIMEOUT: &str = "Timeout";
 
 /// Describes the chart of queueing delay.
 pub fn queue_description(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     let longest = run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
-    format!("The longest wait at the database is {}\u{a0}s. Readers leave after one second.", longest / config.capacity)
+    format!(
+        "The longest wait at the database is {}\u{a0}s. Requests time out after one second.",
+        longest / config.capacity
+    )
 }
 
 /// States the rule of thumb that a cold cache is safe if the database can carry the entire load.
 pub fn cold_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
     let (all, capacity) = (format_thousands(run.rate.into()), format_thousands(config.capacity.into()));
-    match run.rate <= config.capacity {
-        true => format!(
-            "All {all} readers a second could ask the database, which can answer {capacity}. So an empty cache is harmless."
-        ),
-        false => format!(
-            "An empty cache is harmless if the database can answer everybody. Here it can’t: {all} readers a second ask, and it can answer {capacity}. \
-             If enough favourites come back within the first second, all may still go well."
-        ),
-    }
+    let verdict = match run.rate <= config.capacity {
+        true => "So a restart is safe.",
+        false => "So the site survives a restart only if the cache warms up before requests start to time out.",
+    };
+    format!("A cold cache sends up to {all} queries a second to the database, which can handle {capacity}. {verdict}")
 }
 
-pub const EXPIRY_HINT: &str = "Each miss is followed by one time to live of hits. If λ is the number of reads a second and T the time to \
-     live, λT / (1 + λT) of the reads are hits.";
+pub const EXPIRY_HINT: &str = "Each miss is followed by hits until the entry expires. With λ reads per \
+    second and a TTL of T, the hit ratio is λT / (1 + λT).";
 
 /// Describes the hit ratio of an entry with a TTL, by formula and by simulation.
 pub fn expiry(config: &CacheConfig) -> String {
     let CacheConfig { read_interval, time_to_live, seed, .. } = *config;
     let sampled = sample_ttl_hit_ratio(read_interval, time_to_live, seed);
     format!(
-        "Read every {read_interval}, kept for {time_to_live}: {} hits by the formula, {} ± {} in 100,000 reads",
+        "With a read every {read_interval} and a TTL of {time_to_live}, the hit ratio is {} by formula, and {} ± {} \
+         over 100,000 simulated reads.",
         share(ttl_hit_ratio(read_interval, time_to_live)),
         share(sampled.value),
         fixed(sampled.half * 100.0, 1)
@@ -362,7 +339,7 @@ pub fn report(config: &CacheConfig, run: &CacheRun) -> String {
         CacheRun::Policies(rules) => policy_lines(config, rules),
         CacheRun::Steps(rules) => step_lines(config, rules),
     };
-    lines.push(expiry(config));
+    lines.push(report_expiry(config));
     // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
 }
@@ -384,9 +361,9 @@ fn workload_line(config: &CacheConfig) -> String {
 fn cold_start_lines(config: &CacheConfig, run: &ColdStartOutcome) -> Vec<String> {
     let size = format_thousands(config.cache_size.into());
     let mitigations = [
-        (config.mitigations.has_short_queue, SHORT_QUEUE),
-        (config.mitigations.asks_once, COALESCE),
-        (config.mitigations.keeps_late, LATE),
+        (config.mitigations.has_short_queue, "Refuse what would wait too long"),
+        (config.mitigations.asks_once, "One request for each photo"),
+        (config.mitigations.keeps_late, "Store late answers, too"),
     ];
     let mut lines = vec![
         workload_line(config),
@@ -395,14 +372,14 @@ fn cold_start_lines(config: &CacheConfig, run: &ColdStartOutcome) -> Vec<String>
             policy_name(config.rule),
             percent(run.warm_ppm)
         ),
-        format!("Database: {}", warm_load(config, run)),
+        format!("Database: {}", report_warm_load(config, run)),
     ];
     lines.extend(mitigations.iter().filter(|(is_on, _)| *is_on).map(|(_, name)| (*name).to_owned()));
     lines.extend([
-        format!("{ANSWERED}: {}", answered(run)),
-        format!("{RECOVERS}: {}", recovers(run)),
-        cold_load(config, run),
-        describe(run, config.at),
+        format!("All readers are answered: {}", report_answered(run)),
+        format!("{RECOVERS}: {}", report_recovers(run)),
+        report_cold_load(config, run),
+        report_describe(run, config.at),
     ]);
     lines
 }
@@ -416,7 +393,7 @@ fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
             closed_form(config, counts.rule).map(|closed_form| format!(" (formula {})", share(closed_form)));
         format!(
             "{}: {} hits ± {}{}; of 1,000 requests, the database gets {}",
-            policy_name(counts.rule),
+            report_policy_name(counts.rule),
             share(mean.value),
             fixed(mean.half * 100.0, 1),
             closed_form.unwrap_or_default(),
@@ -428,7 +405,10 @@ fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
 
 fn step_lines(config: &CacheConfig, rules: &[Vec<CacheStep>]) -> Vec<String> {
     let head = format!("Requests: {}; room for {}", config.typed, config.n_slots);
-    let all = EvictionPolicy::ALL.iter().zip(rules).map(|(rule, accesses)| steps(*rule, accesses));
+    let all = EvictionPolicy::ALL
+        .iter()
+        .zip(rules)
+        .map(|(rule, accesses)| format!("{}: {}", report_policy_name(*rule), hit_count(accesses)));
     let (names, _) = config.requests();
     let name = |key: u32| names.get(key as usize).copied().unwrap_or_default();
     let selected = EvictionPolicy::ALL.iter().position(|rule| *rule == config.rule).unwrap_or_default();
@@ -440,18 +420,96 @@ fn step_lines(config: &CacheConfig, rules: &[Vec<CacheStep>]) -> Vec<String> {
     std::iter::once(head).chain(all).chain(rules[selected].iter().map(line)).collect()
 }
 
+fn report_waiting(second: &SecondStats) -> String {
+    match (second.waiting, second.stale) {
+        (0, _) => "nothing waits".to_owned(),
+        (1, _) => "1 request waits".to_owned(),
+        (n, 0) => format!("{} requests wait", format_thousands(n.into())),
+        (n, _) => format!("{} wait, but their readers left", format_thousands(n.into())),
+    }
+}
+
+fn report_describe(run: &ColdStartOutcome, at: Tick) -> String {
+    let second = second_at(run, at);
+    format!(
+        "After {}, {} of the readers are answered in time, {} by the cache. At the database, {}.",
+        seconds(at),
+        whole_percent(second.in_time, second.asked),
+        whole_percent(second.hits, second.asked),
+        report_waiting(second),
+    )
+}
+
+fn report_warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
+    let n_misses = u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000;
+    format!(
+        "{} readers a second ask, and {} of them reach the database. It can answer {}.",
+        format_thousands(run.rate.into()),
+        format_thousands(n_misses),
+        format_thousands(config.capacity.into())
+    )
+}
+
+fn report_answered(run: &ColdStartOutcome) -> String {
+    let n_failed = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
+    match outage(run) {
+        None => "The database can take it that the cache is empty.".to_owned(),
+        Some(_) => format!("{} readers get no answer in time.", format_thousands(n_failed)),
+    }
+}
+
+fn report_recovers(run: &ColdStartOutcome) -> String {
+    let last = run.seconds[run.seconds.len() - 1];
+    match outage(run) {
+        None => "It never was in trouble.".to_owned(),
+        Some((_, Some(end))) => format!("All is well again {}\u{a0}s after the cache was emptied.", since_emptied(end)),
+        Some((_, None)) => format!(
+            "Four minutes later, only {} of the readers are answered in time.",
+            whole_percent(last.in_time, last.asked)
+        ),
+    }
+}
+
+fn report_cold_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
+    let (all, capacity) = (format_thousands(run.rate.into()), format_thousands(config.capacity.into()));
+    match run.rate <= config.capacity {
+        true => format!(
+            "All {all} readers a second could ask the database, which can answer {capacity}. So an empty cache is harmless."
+        ),
+        false => format!(
+            "An empty cache is harmless if the database can answer everybody. Here it can’t: {all} readers a second ask, and it can answer {capacity}. \
+             If enough favourites come back within the first second, all may still go well."
+        ),
+    }
+}
+
+fn report_expiry(config: &CacheConfig) -> String {
+    let CacheConfig { read_interval, time_to_live, seed, .. } = *config;
+    let sampled = sample_ttl_hit_ratio(read_interval, time_to_live, seed);
+    format!(
+        "Read every {read_interval}, kept for {time_to_live}: {} hits by the formula, {} ± {} in 100,000 reads",
+        share(ttl_hit_ratio(read_interval, time_to_live)),
+        share(sampled.value),
+        fixed(sampled.half * 100.0, 1)
+    )
+}
+
+fn report_policy_name(rule: EvictionPolicy) -> &'static str {
+    if rule == EvictionPolicy::Belady { "Best possible" } else { policy_name(rule) }
+}
+
 // --- Challenge conditions
 
-pub const GOAL_NO_REFUSAL: &str = "The database refuses nobody";
+pub const GOAL_NO_REFUSAL: &str = "Load shedding is off";
 
 pub fn goal_hits(min: &str, now: &str) -> String {
-    format!("At least {min}\u{a0}% hits while the cache is warm (now {now})")
+    format!("The warm hit ratio is at least {min}\u{a0}% (now {now})")
 }
 
 pub fn goal_recovers(max: &str) -> String {
-    format!("All is well at most {max}\u{a0}s after the cache was emptied")
+    format!("The site recovers within {max}\u{a0}s of the restart")
 }
 
 pub fn goal_beats(rule: EvictionPolicy, hits: usize, lru: usize) -> String {
-    format!("{} has more hits than LRU (now {hits} and {lru})", policy_name(rule))
+    format!("{} has more hits than LRU (now {hits} against {lru})", policy_name(rule))
 }

@@ -5,17 +5,19 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::panels::{by_size, expiry, metrics, more};
+use super::panels::{by_size, expiry, guarantees, metrics, more};
 use super::run::{CacheRun, FinishedRun};
-use super::settings::CacheConfig;
+use super::settings::{CacheConfig, View};
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
 use crate::platform::jobs::Progress;
-use crate::ui::widgets::client_only;
+use crate::ui::widgets::{client_only, placeholder};
+use crate::viz::playback::Playhead;
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -30,15 +32,21 @@ pub struct CacheTabProps {
     pub sweep: Option<Rc<FinishedRun>>,
     pub sweep_progress: Progress,
     pub layout: LabLayout,
+    pub playhead: Playhead,
 }
 
 static TABS: TabSet<CacheTabProps> = TabSet {
     sections: &[
         challenges_section(render_challenges),
-        dynamic_section(Tab::Theory, strings::BY_SIZE, |props| client_only(|| by_size(props))),
+        dynamic_section(Tab::Theory, "Cache size", |props| client_only(|| by_size(props))),
+        section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, strings::METRICS, metrics),
         section(Tab::Theory, strings::EXPIRY, expiry),
         section(Tab::Settings, strings::MORE, |props| client_only(|| more(&props.session))),
+        section(Tab::Settings, service_inputs::SUMMARY, |props| match props.session.config.view {
+            View::ColdStart => service_inputs::own_numbers(&props.session),
+            View::Policies | View::Steps => placeholder(),
+        }),
     ],
     report: |props| strings::report(&props.session.config, &complete_run(props)),
 };

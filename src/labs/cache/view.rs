@@ -1,14 +1,12 @@
 //! Page component of the caching lab: the visualisation and its timeline, with the story and main controls beside it
 //! and the tabs below.
 
-use std::rc::Rc;
-
-use faultline_model::caching::cold_start::EMPTIED_S;
 use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::run::{CacheRun, FinishedRun, N_REQUESTS, outage, run_job, size_sweep_job};
+use super::caption::caption;
+use super::run::{CacheRun, N_REQUESTS, run_job, size_sweep_job};
 use super::settings::{CacheConfig, View, ZIPF_MAX, format_zipf};
 use super::tabs::{self, CacheTabProps};
 use super::timeline::trace_index;
@@ -22,10 +20,10 @@ use crate::lab_kit::tabs::Tab;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
 use crate::ui::slider::{Slider, slider};
-use crate::ui::widgets::{button, client_only, placeholder, status};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{button, client_only, placeholder};
 use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::strings::{PAUSE, PLAY, PLAYHEAD, TIMELINE};
-use crate::viz::verdicts::{VerdictLine, VerdictStatus, collapsible_verdicts};
 
 /// UI strings of the progress bar.
 pub const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -66,7 +64,7 @@ pub fn CacheLab() -> Html {
     let use_preview = !job.is_settled && preview.is_settled && is_comparison;
     let output = if use_preview { preview.output } else { job.output.clone() };
     let prerendered = use_prerendered_view();
-    let story = story.view(&session, Some(&playhead), &layout);
+    let (is_asking, story) = (story.is_asking(), story.view(&session, Some(&playhead), &layout));
     let page = PageSlots {
         class: "cache",
         aria_labels: [strings::VISUALISATION, strings::BESIDE],
@@ -81,7 +79,13 @@ pub fn CacheLab() -> Html {
     };
     // Render with the configuration of the available run, but highlight the currently selected policy.
     let run_config = CacheConfig { rule: config.rule, ..finished.config.clone() };
-    let svg = render(&run_config, &finished.run, playhead.at, layout.viewport.is_narrow, playhead.is_playing);
+    let is_narrow = layout.viewport.is_narrow;
+    let svg = render(&run_config, &finished.run, playhead.at, is_narrow, playhead.is_playing, is_asking);
+    let caption = match () {
+        () if is_comparison && is_asking => strings::ASKING.to_owned(),
+        () if is_comparison && !job.is_settled => strings::PRELIMINARY.to_owned(),
+        () => caption(&run_config, &finished.run, playhead.at),
+    };
     let props = CacheTabProps {
         session: session.clone(),
         run_config: run_config.clone(),
@@ -90,20 +94,17 @@ pub fn CacheLab() -> Html {
         sweep: sweep.output,
         sweep_progress: sweep.progress,
         layout: layout.clone(),
+        playhead: playhead.clone(),
     };
     let stage = html! {
         <>
             <div class="squared">{ svg }</div>
             { if config.view == View::ColdStart { timeline(&playhead) } else { placeholder() } }
+            <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
             { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
         </>
     };
-    let result = if is_comparison && !job.is_settled {
-        status(strings::PRELIMINARY)
-    } else {
-        outcome(&run_config, &finished, &playhead)
-    };
-    let controls = html! { <>{ client_only(|| main_controls(&session)) }{ result }</> };
+    let controls = client_only(|| main_controls(&session));
     let page = PageSlots {
         fingerprint: Some(&|| finished.run.fingerprint()),
         is_stale: !job.is_settled,
@@ -115,11 +116,18 @@ pub fn CacheLab() -> Html {
     layout.view(&session, page)
 }
 
-/// Renders the visualisation of a run.
-pub fn render(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
+/// Renders the visualisation of a run. The comparison of policies hides its results if `is_asking`.
+pub fn render(
+    config: &CacheConfig,
+    run: &CacheRun,
+    at: Tick,
+    is_narrow: bool,
+    is_playing: bool,
+    is_asking: bool,
+) -> Html {
     match run {
         CacheRun::ColdStart(run) => cold_start::render(config, run, at, is_narrow, is_playing),
-        CacheRun::Policies(counts) => policies::render(counts, config.rule, is_narrow),
+        CacheRun::Policies(counts) => policies::render(counts, config.rule, is_narrow, is_asking),
         CacheRun::Steps(all) => {
             let accesses = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
             steps::render(&config.requests().0, config.rule, accesses, is_narrow)
@@ -181,29 +189,4 @@ pub fn zipf_slider(session: &CacheSession) -> Html {
     let (value, value_text) = ((zipf / ZIPF_STEP).to_string(), format_zipf(&zipf));
     let max = (ZIPF_MAX / ZIPF_STEP).into();
     slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, value_text }, &session.drag, on_slide)
-}
-
-/// Renders the outcome: collapsible verdicts for the cold start, otherwise a sentence.
-fn outcome(config: &CacheConfig, finished: &Rc<FinishedRun>, playhead: &Playhead) -> Html {
-    let run = match &finished.run {
-        CacheRun::ColdStart(run) => run,
-        CacheRun::Policies(counts) => return status(strings::compare_misses(counts, config.rule)),
-        CacheRun::Steps(all) => return status(strings::compare_with_optimum(config.rule, all)),
-    };
-    if playhead.at.0 < u64::from(EMPTIED_S) * Tick::SECOND.0 {
-        return status(strings::warm_load(config, run));
-    }
-    let outage = outage(run);
-    let line = |name: &str, holds: bool, sentence: String| VerdictLine {
-        name: name.to_owned(),
-        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
-        sentence,
-        show_at: outage.filter(|_| !holds).map(|(first, _)| Tick(u64::from(first + 1) * Tick::SECOND.0)),
-    };
-    let lines = [
-        line(strings::ANSWERED, outage.is_none(), strings::answered(run)),
-        line(strings::RECOVERS, outage.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
-        line(strings::WARM, run.warm_ppm >= 500_000, strings::warm_load(config, run)),
-    ];
-    collapsible_verdicts(&lines, playhead)
 }

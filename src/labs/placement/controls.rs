@@ -2,9 +2,10 @@
 
 use yew::prelude::*;
 
+use super::run::Measure;
 use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf};
 use super::strings;
-use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::session::Session;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::widgets::{panel, placeholder};
@@ -19,13 +20,10 @@ pub fn settings(session: &PlacementSession) -> Html {
     html! {
         <div class="fields">
             { field(session, "show") }
-            { field(session, "hot") }
             { field(session, "data") }
-            { if session.config.source == Source::Imported { placeholder() } else { field(session, "n") } }
             { field(session, "access") }
-            { skew_slider(session) }
             { field(session, "nodes") }
-            { field(session, "shards") }
+            { field(session, "hot") }
         </div>
     }
 }
@@ -55,7 +53,32 @@ fn skew_slider(session: &PlacementSession) -> Html {
     )
 }
 
-/// Renders the advanced settings.
+/// Renders the settings that are not beside the visualisation.
 pub fn more(session: &PlacementSession) -> Html {
-    panel("more", strings::MORE, vec![fields(session, "", &["weights", "seed"])])
+    let fields = html! {
+        <div class="fields">
+            { if session.config.source == Source::Imported { placeholder() } else { field(session, "n") } }
+            { skew_slider(session) }
+            { for ["shards", "weights", "seed"].map(|key| field(session, key)) }
+        </div>
+    };
+    panel(
+        "more",
+        strings::MORE,
+        vec![fields, html! { <div class="tools">{ session_tools(session, strings::RESET) }</div> }],
+    )
+}
+
+/// Renders the buttons that select which measure of the load is shown.
+pub fn measure_choice(label: &'static str, (selected, setter): &(Measure, UseStateSetter<Option<Measure>>)) -> Html {
+    let button = |measure: Measure| {
+        let setter = setter.clone();
+        let onclick = Callback::from(move |_| setter.set(Some(measure)));
+        html! {
+            <button key={strings::measure(measure)} type="button" {onclick} aria-pressed={(measure == *selected).to_string()}>
+                { strings::measure(measure) }
+            </button>
+        }
+    };
+    html! { <div class="measures" role="group" aria-label={label}>{ for Measure::ALL.map(button) }</div> }
 }

@@ -5,6 +5,7 @@
 //! main visualisation, `strategies` and `lanes` compare all strategies, `controls` and `panels` hold the settings and
 //! tables, and `key_import` takes the user's own keys.
 
+mod caption;
 mod challenge;
 mod controls;
 mod key_import;

@@ -60,7 +60,7 @@ fn fan_out_cell(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) 
 /// Renders the salting controls and their effect.
 pub fn hot_keys(state: &PlacementState) -> Html {
     let fields = client_only(|| fields(&state.session, "", &["m", "salt"]));
-    let sentence = strings::salt_line(&state.run, state.config()).unwrap_or_else(|| strings::NOT_SALTED.to_owned());
+    let sentence = strings::salting_summary(&state.run, state.config());
     panel("hot-keys", strings::HOT, vec![fields, status(sentence), before_and_after(state), hint(strings::HOT_HINT)])
 }
 

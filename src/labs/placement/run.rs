@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-pub use faultline_jobs::placement_job::{N_NEXT, PlacementResult, QueryKind};
 use faultline_jobs::placement_job::{PlacementJob, PlacementTask, SampledKey};
+pub use faultline_jobs::placement_job::{PlacementResult, QueryKind};
 use faultline_model::job;
 use faultline_model::placement::fan_out::FanOut;
 use faultline_model::placement::load::{NodeLoad, ShardLoads};

@@ -15,7 +15,7 @@ use crate::viz::primitives::{server_box_with_overshoot, text};
 /// Number of circles that represent the total demand.
 const CIRCLES: u32 = 120;
 /// Load from which a server is overloaded, in thousandths of its fair share.
-const HOT: u32 = 1_300;
+pub const HOT: u32 = 1_300;
 /// Minimum column width for a server label.
 const LABEL_WIDTH_MIN: i32 = 22;
 
@@ -59,10 +59,10 @@ const TALL: Geometry = Geometry {
     is_tall: true,
     width: 358,
     left: 58,
-    base: 306,
-    pitch: 10,
+    base: 218,
+    pitch: 9,
     radius: 4,
-    per_row: 4,
+    per_row: 5,
     server_size: [42, 26],
     font_sizes: [17, 14],
     client_offset: 52,
@@ -76,28 +76,40 @@ struct WaitingClient {
     bubble_text: [String; 2],
 }
 
-/// Renders the servers with their loads, and an accessible description.
+/// Renders the servers with their loads, and an accessible description. The loads are hidden if `is_asking`.
 pub fn render_servers(
     config: &PlacementConfig,
     run: &PlacementRun,
     outcome: &StrategyOutcome,
     measure: Measure,
     is_narrow: bool,
+    is_asking: bool,
 ) -> Html {
     let geometry = if is_narrow { &TALL } else { &WIDE };
-    let shares = run.shares(outcome, measure);
+    let hidden = || vec![0; run.nodes.n()];
+    let shares = if is_asking { hidden() } else { run.shares(outcome, measure) };
     let times: Vec<u32> = shares.iter().enumerate().map(|(node, share)| run.times_fair(*share, node)).collect();
-    let celebrity_share = celebrity_shares(config, run, outcome, measure);
+    let celebrity_share = if is_asking { hidden() } else { celebrity_shares(config, run, outcome, measure) };
     let (n, height) = (
         shares.len(),
         geometry.base + geometry.server_size[1] + geometry.client_offset + geometry.client_offset * 3 / 4,
     );
     let column = |node: usize| geometry.column(node, n, [shares[node], run.fair[node], celebrity_share[node]]);
-    let waiting = waiting_client(config, run, outcome, measure, &celebrity_share);
+    let (waiting, label) = match is_asking {
+        true => {
+            let bubble_text = strings::ASKING_BUBBLE.map(str::to_owned);
+            let client = WaitingClient { servers: (0..n).collect(), expression: Expression::Calm, bubble_text };
+            (client, strings::ASKING.to_owned())
+        }
+        false => (
+            waiting_client(config, run, outcome, measure, &celebrity_share),
+            strings::load_description(measure, &times),
+        ),
+    };
     let has_celebrity = celebrity_share.iter().any(|share| *share > 0);
     html! {
         <svg class={classes!("people-picture", "crowd", is_narrow.then_some("narrow"))} role="img"
-            aria-label={strings::load_description(measure, &times)} viewBox={format!("0 0 {} {height}", geometry.width)}>
+            aria-label={label} viewBox={format!("0 0 {} {height}", geometry.width)}>
             { geometry.legend(n, measure, has_celebrity) }
             { for (0..n).map(column) }
             { geometry.clients(&waiting, n, has_celebrity) }
@@ -307,7 +319,7 @@ mod tests {
         let (config, warnings) = PlacementConfig::from_query(props.query);
         assert!(warnings.is_empty(), "{warnings:?}");
         let run = PlacementRun::new(&config);
-        render_servers(&config, &run, run.outcome(config.strategy), props.measure, false)
+        render_servers(&config, &run, run.outcome(config.strategy), props.measure, false, false)
     }
 
     fn svg_for(query: &'static str, measure: Measure) -> String {
@@ -332,10 +344,10 @@ mod tests {
     #[test]
     fn waiting_client_explains_the_wait() {
         for (query, measure, expected) in [
-            ("data=sensors&access=uniform&show=adapted", Measure::Writes, "F is too busy,"),
-            ("data=sensors&access=uniform&show=hash", Measure::Writes, "I must ask all 6"),
-            ("data=users&access=celebrity&show=hash", Measure::Reads, "because of her"),
-            ("data=users&access=celebrity&hot=1&show=hash", Measure::Writes, "fetch all 10 parts"),
+            ("data=sensors&access=uniform&show=adapted", Measure::Writes, "F is a hot spot,"),
+            ("data=sensors&access=uniform&show=hash", Measure::Writes, "asks 6 servers"),
+            ("data=users&access=celebrity&show=hash", Measure::Reads, "slows me down"),
+            ("data=users&access=celebrity&hot=1&show=hash", Measure::Writes, "all 10 sub-keys"),
         ] {
             assert!(svg_for(query, measure).contains(expected), "{query}");
         }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::controls::measure_choice;
 use super::lanes;
 use super::run::{Measure, StrategyOutcome};
 use super::strings;
@@ -9,7 +10,7 @@ use super::tabs::PlacementTabProps;
 use super::view::PlacementState;
 use super::view_model::Layout;
 use crate::lab_kit::layout::LabLayout;
-use crate::ui::widgets::{dynamic_text, hint};
+use crate::ui::widgets::{dynamic_text, hint, placeholder};
 
 /// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
 pub fn strategies(props: &PlacementTabProps) -> Html {
@@ -23,8 +24,9 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
     let measures = if is_phone { vec![*measure] } else { Measure::ALL.to_vec() };
     let row = |outcome: &StrategyOutcome| strategy_row(state, outcome, &measures, &layout);
     html! {
-        <section aria-label={strings::STRATEGIES_LABEL}>
-            { measure_choice(props) }
+        <section class="panel" aria-label={strings::STRATEGIES_LABEL}>
+            <h2>{ strings::STRATEGIES }</h2>
+            { if is_phone { measure_choice(strings::MEASURES_COMPARED, &props.measure) } else { placeholder() } }
             { lanes::headings(run, &measures, &layout) }
             <ul class="strategies">{ for run.outcomes.iter().map(row) }</ul>
             <p class="hottest">
@@ -35,20 +37,6 @@ pub fn strategies(props: &PlacementTabProps) -> Html {
             { hint(strings::STRATEGIES_HINT) }
         </section>
     }
-}
-
-/// Renders the buttons that select the measure for the main visualisation, and on a phone also for the lanes.
-fn measure_choice(PlacementTabProps { measure: (selected, setter), .. }: &PlacementTabProps) -> Html {
-    let button = |measure: Measure| {
-        let setter = setter.clone();
-        let onclick = Callback::from(move |_| setter.set(Some(measure)));
-        html! {
-            <button key={strings::measure(measure)} type="button" {onclick} aria-pressed={(measure == *selected).to_string()}>
-                { strings::measure(measure) }
-            </button>
-        }
-    };
-    html! { <div class="measures" role="group" aria-label={strings::MEASURES}>{ for Measure::ALL.map(button) }</div> }
 }
 
 fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {

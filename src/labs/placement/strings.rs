@@ -9,70 +9,88 @@ use faultline_model::placement::strategy::Strategy;
 use faultline_model::tick::Tick;
 
 use super::routing::RoutingRun;
-use super::run::{Measure, N_NEXT, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
+use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
 use super::view_model::busiest;
 use crate::ui::format::format_thousands;
 use crate::viz::strings::display_name;
 
-pub const VISUALISATION: &str = "What each server has to do";
+pub const VISUALISATION: &str = "The load on each server";
 pub const STRATEGIES: &str = "Five strategies";
-pub const STRATEGIES_LABEL: &str = "The same keys, placed by five strategies";
-pub const STRATEGIES_HINT: &str = "Each lane is a server. On the left, a mark means that this server has the key at that place. On the right, a bar shows how much the server carries, and the dashed line is its fair share. Choose a strategy to see its figures.";
-pub const MEASURES: &str = "Measure";
-pub const FAN_OUT_HEADING: &str = "Servers asked for";
+pub const STRATEGIES_LABEL: &str = "The same keys under five partitioning strategies";
+pub const STRATEGIES_HINT: &str = "Each lane is a server. On the left, the keys run in sorted order, and a \
+    mark shows which server holds each key. On the right, a bar shows the server’s load, and the dashed line is \
+    its fair share. Press a strategy to choose it.";
+pub const MEASURES: &str = "Load to show";
+pub const MEASURES_COMPARED: &str = "Load to compare";
+pub const ASKING: &str = "The load stays hidden until you have made your prediction.";
+/// Ana's speech bubble while the load is hidden.
+pub const ASKING_BUBBLE: [&str; 2] = ["Where will the", "requests go?"];
+pub const FAN_OUT_HEADING: &str = "Servers queried for";
 pub const RUNNING: &str = "Placing the keys …";
-pub const STOPPED: &str = "Stopped. You still see the results of the old settings.";
+pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
-pub const SETTINGS: &str = "Settings";
+pub const SETTINGS: &str = "Story and controls";
 pub const DATA: &str = "Kind of keys";
 pub const N_KEYS: &str = "Number of keys";
-pub const ACCESS: &str = "Requests";
-pub const ZIPF: &str = "Exponent of Zipf’s law";
+pub const ACCESS: &str = "Access pattern";
+pub const ZIPF: &str = "Popularity skew (Zipf exponent)";
 pub const CELEBRITY: &str = "The celebrity’s share of all requests";
 pub const NODES: &str = "Servers";
 pub const SHARDS: &str = "Shards in total";
-pub const MORE: &str = "More settings";
-pub const WEIGHTS: &str = "Weights of the servers";
-pub const WEIGHTS_HINT: &str = "One number per server, such as 4 2 1. A server without a number has the weight 1. The table of the chosen strategy shows the effect.";
+pub const MORE: &str = "Keys and shards";
+pub const WEIGHTS: &str = "Server weights";
+pub const WEIGHTS_HINT: &str =
+    "One number per server, such as 4 2 1. The default weight is 1. “This run” shows the effect.";
 pub const RESET: &str = "Start over";
 
-pub const DETAILS: &str = "The chosen strategy";
-pub const STRATEGY: &str = "Strategy";
+pub const DETAILS: &str = "Load per server";
+pub const STRATEGY: &str = "Partitioning strategy";
 pub const DETAILS_COLUMNS: [&str; 6] = ["Server", "Shards", "Keys", "Data", "Reads", "Writes"];
-pub const DETAILS_HINT: &str = "In brackets: the load as a multiple of the server’s fair share. A server with twice the weight has twice the fair share.";
+pub const DETAILS_HINT: &str = "The figure in brackets is the load as a multiple of the server’s fair \
+    share. A server with twice the weight has twice the fair share.";
 
-pub const FAN_OUT: &str = "What a request touches";
-pub const FAN_OUT_HINT: &str = "All these servers are asked at the same time, and the slowest one decides how long the request takes. Each server keeps its keys in order, so it reads only the keys that it returns. But when you ask for the next hundred keys, each server must offer its own first hundred, because it might have all of them.";
-pub const RANDOM_HINT: &str = "Random placement is as even as hashing, and it needs no knowledge of the keys. But later nothing says where a key went. So every read must ask every server, even for a key that does not exist. A hash is just as even, and it always gives the same server for the same key.";
+pub const FAN_OUT: &str = "Query fan-out";
+pub const FAN_OUT_HINT: &str = "A scatter-gather query goes to all these servers in parallel, and the \
+    slowest one decides the response time. Each shard keeps its keys sorted, so it reads only the keys that it \
+    returns. But for the next 100 keys, every shard must return its own next 100, because it might hold them \
+    all.";
+pub const RANDOM_HINT: &str = "Random placement is as even as hashing, but nothing records where a key \
+    went. So every read must query every server, even for a key that does not exist. A hash always gives the \
+    same server for the same key.";
 
 pub const HOT: &str = "Hot keys and salting";
-pub const N_HOT: &str = "Number of hot names to salt";
-pub const SALTS: &str = "Sub-keys per name";
-pub const SALT_POSITION: &str = "Salt";
+pub const N_HOT: &str = "Salting: hot keys to split";
+pub const SALTS: &str = "Sub-keys per hot key";
+pub const SALT_POSITION: &str = "Position of the salt";
 pub const NOT_SALTED: &str =
-    "Nothing is salted yet. Split the hottest names into sub-keys, and see what reads and writes cost.";
+    "No key is salted yet. Split the hottest keys into sub-keys to see the effect on reads and writes.";
 pub const HOT_COLUMNS: [&str; 3] =
     ["Busiest server, × its fair share", "Reads: before → salted", "Writes: before → salted"];
-pub const HOT_HINT: &str = "A write to a salted name goes to one of its sub-keys, name#00 to name#09, so the writes are spread. A read cannot know which sub-key has the data. It must ask for all of them, so the reads multiply. Every client also needs the list of salted names. Without it, a client looks for the plain name and finds nothing.";
+pub const HOT_HINT: &str = "A write to a salted key goes to one of its sub-keys, such as name#00 to \
+    name#09, so the writes are spread. A read must fetch every sub-key, so the reads multiply. Every client also \
+    needs the list of salted keys, or it looks up the plain key and finds nothing.";
 
 pub const SIZING: &str = "How many shards do you need?";
-pub const GB: &str = "Data now, in GB";
-pub const MB_S: &str = "Transfer speed of a server, in MB/s";
-pub const OVERHEAD: &str = "Memory per shard, in MB";
-pub const SIZING_HINT: &str = "You choose a fixed number once, and each shard grows with the data. If you split each shard at 10 GB, as HBase does by default, the size stays and the number grows. Even an empty shard needs some memory: about 2 MB in HBase, and about 40 MB according to AWS’s advice for OpenSearch. If a server is lost, the other servers share the work of restoring its shards from copies.";
+pub const GB: &str = "Current data size, GB";
+pub const MB_S: &str = "Bandwidth per server, MB/s";
+pub const OVERHEAD: &str = "Memory per shard, MB";
+pub const SIZING_HINT: &str = "With a fixed number of shards, each shard grows with the data. If shards \
+    split at 10 GB, as in HBase by default, their size stays bounded and their number grows. Even an empty shard \
+    needs memory: about 2 MB in HBase, and about 40 MB according to AWS’s advice for OpenSearch. If a server is \
+    lost, the others share the work of restoring its shards from replicas.";
 
 pub const SIZING_COLUMNS: [&str; 6] =
     ["Shards", "Number", "Size of each", "Time to move one", "Time to replace a lost server", "Memory per server"];
 pub const IMPORT: &str = "Your own keys";
-pub const IMPORT_LINK_HINT: &str = "This list is too long for a link. A copied link names it, and asks \
-    the person who opens it for the same list.";
+pub const IMPORT_LINK_HINT: &str = "This list is too long for a link. The link carries only its fingerprint, so \
+    whoever opens it needs the same list.";
 
-pub const IMPORT_MISSING: &str = "The keys of this link are missing";
+pub const IMPORT_MISSING: &str = "This link’s keys are missing";
 pub const NO_IMPORT: &str =
-    "This page does not have your keys yet, so it shows generated posts. Paste or open a list below.";
+    "You have not added any keys yet, so the picture shows generated posts. Paste or open a list under Settings.";
 
 pub const SEED: &str = "Seed";
 
@@ -90,11 +108,11 @@ pub fn strategy(strategy: Strategy) -> &'static str {
 /// Returns a short description of a strategy.
 pub fn strategy_summary(strategy: Strategy) -> &'static str {
     match strategy {
-        Strategy::RangeFixed => "equal steps over all possible keys",
-        Strategy::RangeAdapted => "boundaries from a sample",
-        Strategy::Hash => "equal steps over the hashes",
+        Strategy::RangeFixed => "equal ranges of all possible keys",
+        Strategy::RangeAdapted => "boundaries from a sample of the data",
+        Strategy::Hash => "equal ranges of hash values",
         Strategy::Random => "a random server",
-        Strategy::Compound => "hash of the part before /, then in order",
+        Strategy::Compound => "hash of the prefix, sorted by the rest",
     }
 }
 
@@ -137,11 +155,11 @@ pub fn load_summary(run: &PlacementRun, outcome: &StrategyOutcome, measure: Meas
 /// Returns the label of a key source.
 pub fn source(source: Source) -> &'static str {
     match source {
-        Source::Generated(DataKind::Posts) => "posts: user and time",
-        Source::Generated(DataKind::Users) => "user ids, in order of sign-up",
-        Source::Generated(DataKind::Names) => "names, some letters more common",
-        Source::Generated(DataKind::Sensors) => "sensor readings by time",
-        Source::Imported => "your own",
+        Source::Generated(DataKind::Posts) => "Posts, keyed by user and time",
+        Source::Generated(DataKind::Users) => "Sequential user ids",
+        Source::Generated(DataKind::Names) => "Names",
+        Source::Generated(DataKind::Sensors) => "Sensor readings, keyed by time",
+        Source::Imported => "Your own keys",
     }
 }
 
@@ -159,9 +177,9 @@ fn key_noun(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
 /// Returns the label of an access distribution.
 pub fn access(access: AccessKind) -> &'static str {
     match access {
-        AccessKind::Uniform => "all keys equally often",
-        AccessKind::Zipf => "a few keys very often (Zipf)",
-        AccessKind::Celebrity => "one celebrity",
+        AccessKind::Uniform => "Uniform: all keys equally popular",
+        AccessKind::Zipf => "Zipf: a few keys very popular",
+        AccessKind::Celebrity => "One celebrity (a hot key)",
     }
 }
 
@@ -180,40 +198,36 @@ pub fn times(thousandths: u32) -> String {
 }
 
 /// Label of the fair-share line.
-pub const FAIR_SHARE: &str = "A fair share";
-pub const FAIR_SHARE_LINES: [&str; 2] = ["A fair", "share"];
+pub const FAIR_SHARE: &str = "Fair share";
+pub const FAIR_SHARE_LINES: [&str; 2] = ["Fair", "share"];
 /// Legend entry for the celebrity's requests.
 pub const CELEBRITY_LEGEND: &str = "for Cleo";
 
 /// Returns the legend entry for one of `n` circles.
 pub fn circle_legend(n: u32, which: Measure) -> String {
     match which {
-        Measure::Data => format!("1/{n} of the data"),
-        _ => format!("1 of {n} {}", measure(which).to_lowercase()),
+        Measure::Data => format!("= 1/{n} of the data"),
+        _ => format!("= 1 of {n} {}", measure(which).to_lowercase()),
     }
 }
 
 /// Returns Ana's speech bubble at an overloaded server.
 pub fn overloaded_bubble(server: &str, which: Measure, is_due_to_celebrity: bool) -> [String; 2] {
     match (which, is_due_to_celebrity) {
-        (Measure::Data, _) => [format!("{server} has the most,"), "and is full first".to_owned()],
-        (_, true) => ["I only wait", "because of her"].map(str::to_owned),
-        (_, false) => [format!("{server} is too busy,"), "and I wait".to_owned()],
+        (Measure::Data, _) => [format!("{server} will fill up"), "first".to_owned()],
+        (_, true) => ["Cleo’s hot key", "slows me down"].map(str::to_owned),
+        (_, false) => [format!("{server} is a hot spot,"), "so I wait".to_owned()],
     }
 }
 
 /// Returns Ana's speech bubble for reading a name that is salted into `n` sub-keys.
 pub fn salted_read_bubble(n: u16) -> [String; 2] {
-    ["For one read, I must".to_owned(), format!("fetch all {n} parts")]
+    ["One read fetches".to_owned(), format!("all {n} sub-keys")]
 }
 
-/// Returns Ana's speech bubble for a next-n scan that queries `n_servers`.
+/// Returns Ana's speech bubble for a range query that goes to `n_servers`.
 pub fn scan_bubble(n_servers: usize) -> [String; 2] {
-    let rest = format!("for {N_NEXT} in a row");
-    match n_servers {
-        0 | 1 => ["I ask one server".to_owned(), rest],
-        n => [format!("I must ask all {n}"), rest],
-    }
+    ["My range query".to_owned(), format!("asks {}", pluralise(n_servers.max(1) as u64, "server"))]
 }
 
 /// Returns the main visualisation's accessible description, from each server's load in thousandths of its fair share.
@@ -432,12 +446,26 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
 /// Returns the notice for a URL whose imported keys stayed in another browser.
 pub fn import_unavailable(fingerprint: &str) -> String {
     format!(
-        "This link belongs to a list of keys with the fingerprint {fingerprint}. The list stayed in the browser where it was opened. Open the same list below to see the same result. Until then, the page shows generated posts."
+        "This link refers to a list of keys with the fingerprint {fingerprint}. The list stayed in the browser where it was opened. Open the same list under Settings to see the same result. Until then, the page shows generated posts."
     )
 }
 
-/// Describes the salted names and their cost to clients; `None` if nothing is salted.
-pub fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
+/// Says what salting costs, or that nothing is salted.
+pub fn salting_summary(run: &PlacementRun, config: &PlacementConfig) -> String {
+    match run.placed.hot.len() as u64 {
+        0 => NOT_SALTED.to_owned(),
+        n => format!(
+            "Salting splits {} into {} sub-keys each. A read must fetch them all, so the servers handle {} the reads \
+             that clients send. Fair shares are based on what clients send.",
+            pluralise(n, "hot key"),
+            config.salts,
+            times(run.amplification(run.outcome(Strategy::Hash), Measure::Reads))
+        ),
+    }
+}
+
+/// Returns the report's line on the salted keys and their cost to clients; `None` if nothing is salted.
+fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
     let names: Vec<String> =
         run.placed.hot.iter().take(3).map(|hot| super::key_import::display_key(&hot.name)).collect();
     let n = run.placed.hot.len();
@@ -463,13 +491,13 @@ fn salted_reads(run: &PlacementRun) -> String {
 pub fn trade_offs(strategy: Strategy) -> &'static str {
     match strategy {
         Strategy::RangeFixed => {
-            "Neighbouring keys stay together, so a range is read from one place. But the boundaries were chosen before there was any data, so some shards may get much more than others."
+            "Adjacent keys stay together, so a range query reads few shards. But the boundaries were fixed before any data arrived, so the data may be badly skewed."
         }
         Strategy::RangeAdapted => {
-            "Neighbouring keys stay together, and each shard has the same number of today’s keys. But new keys and requests may still go to one shard."
+            "Adjacent keys stay together, and each shard holds the same number of today’s keys. But new keys and requests may still create a hot spot."
         }
         Strategy::Hash => {
-            "A hash spreads any keys evenly, if there are enough of them. But neighbouring keys are separated, so a range must ask every shard. And a popular key is still one key on one server."
+            "A hash spreads any keys evenly, if there are enough of them. But it separates adjacent keys, so a range query must ask every shard. And a hot key still lives on one server."
         }
         Strategy::Random => {
             "Random placement spreads the data as evenly as a hash. But every read must ask every server."
@@ -483,8 +511,8 @@ pub fn trade_offs(strategy: Strategy) -> &'static str {
 /// Returns the label of a salt position.
 pub fn salt_position(position: SaltPosition) -> &'static str {
     match position {
-        SaltPosition::Behind => "as a suffix: name#07",
-        SaltPosition::InFront => "as a prefix: 07#name",
+        SaltPosition::Behind => "Suffix: name#07",
+        SaltPosition::InFront => "Prefix: 07#name",
     }
 }
 
@@ -506,7 +534,7 @@ pub fn goal_source(value: &str) -> String {
 
 /// Describes the challenge goal for the access distribution.
 pub fn goal_access(value: &str) -> String {
-    format!("Requests: {value}")
+    format!("Access pattern: {value}")
 }
 
 /// Describes the challenge goal for the celebrity's share.
@@ -527,17 +555,13 @@ pub fn goal_sub_keys(max: &str, n: u32) -> String {
 /// Describes the challenge goal for the maximum load, with the selected strategy's current value.
 pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> String {
     let measure_name = measure(which).to_lowercase();
-    format!(
-        "With the chosen strategy, no server has more than {} its fair share of the {measure_name} (now {})",
-        times(limit),
-        times(now)
-    )
+    format!("No server has more than {} its fair share of the {measure_name} (now {})", times(limit), times(now))
 }
 
 /// Describes the challenge goal for fan-out, with the selected strategy's current value.
 pub fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -> String {
     let (request, nodes) = (request_name(run, kind).to_lowercase(), pluralise(limit.into(), "server"));
-    format!("With the chosen strategy, {request} come from at most {nodes} (now {now})")
+    format!("A query for {request} needs at most {nodes} (now {now})")
 }
 
 /// Summarises an import: its rows, errors and duplicates.
@@ -616,31 +640,38 @@ pub mod routing {
     use super::super::routing::RoutingRun;
     use crate::ui::format::{fixed, format_thousands};
 
-    pub const TITLE: &str = "Who knows where a shard is?";
-    pub const INTRO: &str = "Requests need a table that says which server owns each shard. This table can be on every server, on two routers in front of them, or on every client. In this run of five minutes, shards move for two minutes. The tables are updated only every few seconds, so some requests reach a former owner. It knows the new owner. The servers, shards and seed are the ones above, and there are a hundred requests a second.";
-    pub const MOVES: &str = "Shards that move per minute";
-    pub const REFRESH: &str = "Seconds between table updates (0: at each move)";
+    pub const TITLE: &str = "Request routing";
+    pub const INTRO: &str = "A routing table says which server owns each shard. It can live on every \
+    server, in a routing tier of two routers, or on every client. In this five-minute run, shards move for two \
+    minutes. The tables are refreshed only every few seconds, so some requests reach a former owner, which knows \
+    the new one. The run uses your servers, shards and seed, with 100 requests a second.";
+    pub const MOVES: &str = "Shard moves per minute";
+    pub const REFRESH: &str = "Seconds between table refreshes (0: on every move)";
     pub const CLIENTS: &str = "Clients";
     pub const ON_WRONG_NODE: &str = "What a former owner does";
     pub const TIME: &str = "Time, min";
-    pub const MISROUTED_SHARE: &str = "Requests that reach a former owner first, %";
+    pub const MISROUTED_SHARE: &str = "Misrouted requests, %";
     pub const HEAD: [&str; 8] = [
-        "Who has the table",
-        "Hops at rest",
+        "Who holds the table",
+        "Hops with no moves",
         "By formula",
         "Hops while shards move",
-        "Wrong server first",
+        "Misrouted",
         "By formula",
         "Failed requests",
-        "Tables, and their updates",
+        "Tables, updates",
     ];
-    pub const HINT: &str = "A hop is a message from one machine to another on the way to the owner. If clients ask any server, that server must forward all requests but 1/N, which makes 2 − 1/N hops. Suppose that each shard moves at the rate μ, and a table is updated every T. Then (1 − 1/N)(1 − (1 − e^(−x))/x) of its entries are wrong, with x = μTN/(N − 1), if nobody corrects it earlier. Which shards move is random, so the counted share differs a little. Servers know about the moves in which they take part.";
+    pub const HINT: &str = "A hop is one message on the way to the owner. If clients contact any \
+    server, it must forward all but 1/N of the requests, which gives 2 − 1/N hops. Suppose that each shard moves \
+    at rate μ and a table is refreshed every T. Then (1 − 1/N)(1 − (1 − e^(−x))/x) of its entries are stale, \
+    where x = μTN/(N − 1), unless they are corrected earlier. Shards move at random, so the measured share \
+    differs slightly. A server always knows about its own moves.";
 
     pub fn on_wrong_node(action: OnWrongNode) -> &'static str {
         match action {
-            OnWrongNode::Forward => "forwards the request",
-            OnWrongNode::Redirect => "redirects to the new owner",
-            OnWrongNode::Error => "answers with an error",
+            OnWrongNode::Forward => "Forwards the request",
+            OnWrongNode::Redirect => "Redirects to the new owner",
+            OnWrongNode::Error => "Returns an error",
         }
     }
 
@@ -682,7 +713,7 @@ pub mod routing {
     pub fn description(all: &[RoutingRun; 3]) -> String {
         let [any, tier, client] = all;
         format!(
-            "{} shards move. Meanwhile, some requests reach a former owner first: {} if the clients have the table, {} with a routing tier, and {} if clients ask any server.",
+            "{} shards move. Meanwhile, some requests are misrouted: {} if the clients hold the table, {} with a routing tier, and {} if clients contact any server.",
             format_thousands(client.outcome.n_moves.into()),
             percent(client.during_moves().wrong_milli_percent()),
             percent(tier.during_moves().wrong_milli_percent()),

@@ -35,12 +35,10 @@ static TABS: TabSet<PlacementTabProps> = TabSet {
     sections: &[
         challenges_section(|props| render_challenges(&props.state)),
         dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
-        section(Tab::Run, strings::DETAILS, |props| details_tab(&props.state)),
-        section(Tab::Settings, strings::IMPORT, |props| import_tab(&props.state)),
-        section(Tab::Theory, strings::SIZING, |props| sizing(&props.state)),
-        section(Tab::Theory, strings::routing::TITLE, |props| {
-            client_only(|| routes(&props.state, props.layout.viewport.is_narrow))
-        }),
+        section(Tab::Run, "Load · Fan-out · Salting", |props| details_tab(&props.state)),
+        section(Tab::Settings, "Shards · Your own keys", |props| import_tab(&props.state)),
+        section(Tab::Theory, "Shard count", |props| sizing(&props.state)),
+        section(Tab::Theory, "Routing", |props| client_only(|| routes(&props.state, props.layout.viewport.is_narrow))),
     ],
     report: |props| strings::report(props.state.config(), &props.state.run),
 };
@@ -63,7 +61,7 @@ fn details_tab(state: &PlacementState) -> Html {
 }
 
 fn import_tab(state: &PlacementState) -> Html {
-    client_only(|| html! { <div class="panels">{ import_panel(state) }{ more(&state.session) }</div> })
+    client_only(|| html! { <div class="panels">{ more(&state.session) }{ import_panel(state) }</div> })
 }
 
 fn render_challenges(state: &PlacementState) -> Html {

@@ -4,19 +4,20 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::controls::settings;
+use super::caption::caption;
+use super::controls::{measure_choice, settings};
 use super::key_import::{is_missing, missing_notice};
 use super::run::{self, Measure, PlacementResult, PlacementRun, StrategyOutcome};
 use super::server_load::render_servers;
 use super::settings::PlacementConfig;
 use super::strings;
 use super::tabs::{self, PlacementTabProps};
-use crate::lab_kit::controls::session_tools;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, placeholder};
 
 const PROGRESS_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -59,21 +60,25 @@ pub fn PlacementLab() -> Html {
     let run = use_nodes(&session.config, job.output.clone());
     let state = run.map(|run| PlacementState { session: session.clone(), run });
     let active_measure = measure.or_else(|| state.as_ref().map(default_measure)).unwrap_or(Measure::Writes);
-    let visualisation = state.as_ref().map(|state| {
-        let config = state.config();
-        html! { <div class="squared">{ render_servers(config, &state.run, state.selected(), active_measure, layout.viewport.is_narrow) }</div> }
-    });
     let measure = (active_measure, measure.setter());
+    let visualisation = state.as_ref().map(|state| {
+        let (config, run, is_asking) = (state.config(), &state.run, story.is_asking());
+        let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, run, active_measure) };
+        html! {
+            <>
+                <div class="squared">
+                    { render_servers(config, run, state.selected(), active_measure, layout.viewport.is_narrow, is_asking) }
+                    { measure_choice(strings::MEASURES, &measure) }
+                </div>
+                <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
+            </>
+        }
+    });
     let render_tabs = |state: PlacementState| {
         tabs.render(&PlacementTabProps { state, measure, layout: layout.clone(), offload: job.offload.clone() })
     };
     let stage = html! { <>{ visualisation.unwrap_or_else(placeholder) }{ jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) }</> };
-    let controls = html! {
-        <>
-            { client_only(|| settings(&session)) }
-            <div class="tools">{ session_tools(&session, strings::RESET) }</div>
-        </>
-    };
+    let controls = client_only(|| settings(&session));
     let page = PageSlots {
         class: "placement",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],

@@ -2,9 +2,10 @@
 //! and by simulation. It also covers shared and per-server queues, fan-out and the universal scalability law.
 //!
 //! `settings` maps the configuration to the query string. `run` simulates the requests, evaluates the closed forms and
-//! samples the latency curve. `strings` holds the UI strings and `challenge` checks goals. The rest is Yew: `view` has
+//! samples the latency curve. `strings` and `caption` hold the text, and `challenge` checks goals. The rest is Yew: `view` has
 //! the animated queue, and the lazy-loaded `tabs` show the `panels`.
 
+mod caption;
 mod challenge;
 mod panels;
 mod run;
@@ -45,7 +46,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = queues_static::queues_sta
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {
     let config = QueuesConfig::from_query(&props.query).0;
-    view::render_queues(&QueuesRun::compute(&config), config.at, config.slo, props.viewport.is_narrow)
+    view::render_queues(&QueuesRun::compute(&config), config.at, config.slo, props.viewport.is_narrow, false)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).

@@ -65,7 +65,7 @@ pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: b
     let (times, closed) = (&run.outcome.times, run.closed_form.as_ref().ok());
     let line = |(ppm, name): (u32, &'static str)| {
         let exact = closed.and_then(|closed| closed.quantile(ppm));
-        row(name, vec![strings::within(times.quantile(ppm)), exact.map_or_else(strings::no_formula, strings::within)])
+        row(name, vec![strings::tick_ms(times.quantile(ppm)), exact.map_or_else(strings::no_formula, strings::tick_ms)])
     };
     let last = times.quantile(999_000).0.max(1);
     let at = |nth: u32| Tick(last * u64::from(nth) / u64::from(N_POINTS));
@@ -74,7 +74,7 @@ pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: b
     let exact: Option<Vec<(f64, f64)>> =
         (0..=N_POINTS).map(at).map(|time| Some(point(time, closed?.slower(time)?))).collect();
     let spec = Chart {
-        description: strings::outcome(run).join(" "),
+        description: strings::outcome(run),
         x: axis(strings::TIMES_X, last as f64 / MS, 0),
         y: axis(strings::TIMES_Y, 100.0, 2),
         series: exact

@@ -148,7 +148,7 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
             get: |config| to_ms(config.service),
             set: |config, ms| config.service = from_ms(ms),
         }),
-        SentencePart::Text(" ms of work, and callers wait "),
+        SentencePart::Text(" ms of work. The p99 target is "),
         SentencePart::Input(NumberInput {
             key: "promise",
             range: TIMEOUT_RANGE_MS,

@@ -11,73 +11,75 @@ use faultline_model::tick::Tick;
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
 use crate::ui::format::{fixed, format_thousands, significant};
+use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const VISUALISATION: &str = "The queue and its servers";
 pub const BESIDE: &str = "Story and controls";
-pub const BUSY: &str = "Servers are busy, in percent of the time";
-pub const LOAD: &str = "Requests a second";
+pub const BUSY: &str = "Utilisation: % of the time that servers are busy";
+pub const LOAD: &str = "Arrival rate: requests per second";
 pub const SERVERS: &str = "Servers";
-pub const QUEUEING: &str = "They queue";
-pub const WORK: &str = "Work of a request";
-pub const SERVICE: &str = "Time that a request needs by itself";
-pub const SLOWNESS: &str = "One server takes so many times as long";
-pub const SLO: &str = "Promise for 99 of 100 requests";
-pub const FAN_OUT: &str = "Requests that a page needs";
-pub const SERIAL: &str = "Work that one machine does at a time, in percent";
-pub const COHERENCY: &str = "Cost of agreeing for each pair of machines, in percent";
+pub const QUEUEING: &str = "Queues";
+pub const WORK: &str = "Service time distribution";
+pub const SERVICE: &str = "Mean service time";
+pub const SLOWNESS: &str = "Slowdown of one server (×)";
+pub const SLO: &str = "Target for the p99 response time";
+pub const FAN_OUT: &str = "Fan-out: requests per page";
+pub const SERIAL: &str = "Serial share of the work, %";
+pub const COHERENCY: &str = "Coordination cost per pair of servers, %";
 pub const REQUESTS: &str = "Requests to simulate";
 pub const SEED: &str = "Seed";
-pub const SETTINGS: &str = "Settings";
+pub const SETTINGS: &str = "Workload";
 pub const RESET: &str = "Start over";
+pub const ASKING: &str = "The response time stays hidden until you have made your prediction.";
 
 pub const RUNNING: &str = "Simulating the requests …";
-pub const STOPPED: &str = "Stopped. You still see the run before.";
+pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
 pub const STOP: &str = "Stop";
-pub const RESUME: &str = "Go on";
+pub const RESUME: &str = "Continue";
 
-pub const CURVE: &str = "Response time by load";
-pub const CURVE_X: &str = "Servers busy, % of the time";
-pub const CURVE_Y: &str = "Response time on average, ms";
+pub const CURVE: &str = "Response time against utilisation";
+pub const CURVE_X: &str = "Utilisation, %";
+pub const CURVE_Y: &str = "Mean response time, ms";
 pub const FORMULA: &str = "formula";
-pub const SIMULATED: &str = "simulated, with its 95 % interval";
+pub const SIMULATED: &str = "simulated, with 95 % confidence interval";
 pub const SIMULATED_PLAIN: &str = "simulated";
 
-pub const TIMES: &str = "Who waits how long";
-pub const TIMES_COLUMNS: [&str; 3] = ["Requests answered", "Simulated", "Formula"];
-pub const TIMES_X: &str = "Time, ms";
+pub const TIMES: &str = "Response time percentiles";
+pub const TIMES_COLUMNS: [&str; 3] = ["Percentile", "Simulated", "Formula"];
+pub const TIMES_X: &str = "Response time, ms";
 pub const TIMES_Y: &str = "Requests that take longer, %";
-pub const QUEUE_LENGTH: &str = "The queue over time";
+pub const QUEUE_LENGTH: &str = "Queue length over time";
 pub const QUEUE_LENGTH_X: &str = "Time, s";
-pub const QUEUE_LENGTH_Y: &str = "Requests in the service";
-pub const QUEUE_LENGTH_HINT: &str = "The first tenth of the requests fills the queue and is not counted.";
+pub const QUEUE_LENGTH_Y: &str = "Requests in the system";
+pub const QUEUE_LENGTH_HINT: &str = "The first 10 % of the requests are a warm-up and are not counted.";
 
-pub const ARRANGEMENTS: &str = "The same power in other ways";
-pub const ARRANGEMENTS_COLUMNS: [&str; 2] = ["Servers", "Response time on average"];
+pub const ARRANGEMENTS: &str = "Same capacity, three designs";
+pub const ARRANGEMENTS_COLUMNS: [&str; 2] = ["Design", "Mean response time"];
 pub const ARRANGEMENTS_HINT: &str =
-    "The same requests arrive, and all servers together can do the same. These are formulae.";
+    "All three have the same arrival rate and the same total capacity. The figures come from formulae.";
 
-pub const MACHINES: &str = "More machines, less work";
-pub const MACHINES_X: &str = "Machines";
-pub const MACHINES_Y: &str = "Work done, compared with one machine";
-pub const WITH_COHERENCY: &str = "they must agree";
-pub const WITHOUT_COHERENCY: &str = "nobody needs to agree";
-pub const MACHINES_HINT: &str = "This is a formula, the universal scalability law (Gunther, 1993). The queues above \
-    leave out what machines lose by agreeing.";
+pub const MACHINES: &str = "Limits of scaling out";
+pub const MACHINES_X: &str = "Servers";
+pub const MACHINES_Y: &str = "Throughput, relative to one server";
+pub const WITH_COHERENCY: &str = "with coordination";
+pub const WITHOUT_COHERENCY: &str = "without coordination";
+pub const MACHINES_HINT: &str = "The curves follow the universal scalability law (Gunther, 1993). The queues \
+    in the picture ignore the cost of coordination.";
 
 pub fn queueing(queueing: Queueing) -> &'static str {
     match queueing {
-        Queueing::Shared => "in one queue for all servers",
-        Queueing::RoundRobin => "at each server, by turns",
-        Queueing::Random => "at each server, by chance",
+        Queueing::Shared => "One shared queue",
+        Queueing::RoundRobin => "One per server, round robin",
+        Queueing::Random => "One per server, chosen at random",
     }
 }
 
 pub fn work(work: ServiceTimeDist) -> &'static str {
     match work {
-        ServiceTimeDist::Even => "always the same",
-        ServiceTimeDist::Random => "random",
-        ServiceTimeDist::Uneven => "very uneven: a few need very much",
+        ServiceTimeDist::Even => "Constant",
+        ServiceTimeDist::Random => "Random (exponential)",
+        ServiceTimeDist::Uneven => "Highly variable: a few very slow requests",
     }
 }
 
@@ -92,7 +94,7 @@ fn ms(us: f64) -> String {
     format!("{} ms", significant(us / 1_000.0))
 }
 
-fn tick_ms(time: Tick) -> String {
+pub fn tick_ms(time: Tick) -> String {
     ms(time.0 as f64)
 }
 
@@ -109,29 +111,28 @@ fn percent(share: f64) -> String {
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana(run: &QueuesRun) -> (String, &'static str) {
     match run.is_stable() {
-        true => (time(run.mean.value), "on average"),
+        true => (time(run.mean.value), RESPONSE_TIME),
         false => ("Too long".to_owned(), "and growing"),
     }
 }
 
-/// Summarises a run as a headline figure and a follow-up sentence.
-pub fn outcome(run: &QueuesRun) -> [String; 2] {
-    if !run.is_stable() {
-        return ["The queue grows without end.".to_owned(), "A server gets more than it can do.".to_owned()];
+/// Summarises a run for screen readers.
+pub fn outcome(run: &QueuesRun) -> String {
+    match run.is_stable() {
+        true => {
+            format!("The mean response time is {}, and the p99 is {}.", time(run.mean.value), time(run.p99().0 as f64))
+        }
+        false => "The queue grows without bound.".to_owned(),
     }
-    [
-        format!("{} on average.", time(run.mean.value)),
-        format!("1 request in 100 takes more than {}.", time(run.p99().0 as f64)),
-    ]
 }
 
 pub fn curve_description(run: &QueuesRun) -> String {
-    format!("{CURVE}. At {} % busy: {}", utilisation(run), outcome(run)[0])
+    format!("{CURVE}. Utilisation is {} %. {}", utilisation(run), outcome(run))
 }
 
 /// Formats the utilisation in per cent. It keeps one decimal, because the user's own figures rarely give a whole
 /// number.
-fn utilisation(run: &QueuesRun) -> String {
+pub fn utilisation(run: &QueuesRun) -> String {
     fixed(run.paced().busy_permille() as f64 / 10.0, 1).trim_end_matches(".0").to_owned()
 }
 
@@ -139,11 +140,7 @@ fn utilisation(run: &QueuesRun) -> String {
 
 /// The listed percentiles, as (quantile in millionths, label).
 pub const PERCENTILES: [(u32, &str); 4] =
-    [(500_000, "50 of 100"), (950_000, "95 of 100"), (P99, "99 of 100"), (999_000, "999 of 1,000")];
-
-pub fn within(time: Tick) -> String {
-    format!("within {}", tick_ms(time))
-}
+    [(500_000, "p50 (median)"), (950_000, "p95"), (P99, "p99"), (999_000, "p99.9")];
 
 /// Formats the confidence interval of a mean.
 fn interval(mean: Mean) -> String {
@@ -165,40 +162,36 @@ pub fn no_formula() -> String {
     "no formula".to_owned()
 }
 
-/// Describes throughput under the universal scalability law, and the number of machines that maximises it.
+/// Describes throughput under the universal scalability law, and the number of servers that maximises it.
 pub fn scalability_summary(config: &QueuesConfig) -> String {
     let QueuesConfig { serial, coherency, .. } = *config;
-    let work = |n: u16| fixed(scaled(n.into(), serial, coherency), 2);
-    let best = best_number(serial, coherency, SERVERS_MAX.into()) as u16;
+    let throughput = |n: u16| fixed(scaled(n.into(), serial, coherency), 2);
     let now = match config.n {
-        1 => "1 machine does its own work".to_owned(),
-        n => format!("{n} machines do {} times the work of one", work(n)),
+        1 => String::new(),
+        n => format!("{n} servers have {} times the throughput of one. ", throughput(n)),
     };
-    match best {
-        SERVERS_MAX => format!("{now}. Up to {SERVERS_MAX} machines, each one more helps."),
-        best => format!("{now}. {best} do most: {} times.", work(best)),
+    match best_number(serial, coherency, SERVERS_MAX.into()) as u16 {
+        SERVERS_MAX => format!("{now}Up to {SERVERS_MAX} servers, each extra server adds throughput."),
+        best => format!("{now}Throughput peaks at {}, at {} times that of one.", servers(best), throughput(best)),
     }
 }
 
 /// Describes the tail-latency amplification of a page that fans out to several requests.
 pub fn fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
     let calls = u32::from(config.fan_out);
-    let hit = slowest_of(Probability::from_up(0.01), calls);
-    let half = run.outcome.times.quantile(median_of_slowest_ppm(calls));
-    let requests =
-        if calls == 1 { "1 request".to_owned() } else { format!("{} requests", format_thousands(calls.into())) };
     format!(
-        "A page that needs {requests} meets one of the slowest 1 % in {} % of the cases. Half of the pages take more than {}.",
-        hit.percent(),
-        tick_ms(half),
+        "With a fan-out of {}, {} % of pages include a request that is slower than the p99. The median page takes {}.",
+        format_thousands(calls.into()),
+        slowest_of(Probability::from_up(0.01), calls).percent(),
+        tick_ms(run.outcome.times.quantile(median_of_slowest_ppm(calls))),
     )
 }
 
 // --- Guarantees
 
 pub const AGREES: &str = "The simulation agrees with the formula";
-pub const IN_TIME: &str = "99 of 100 requests are answered in time";
-pub const STABLE: &str = "The queue settles";
+pub const IN_TIME: &str = "The p99 response time meets its target";
+pub const STABLE: &str = "The queue is stable";
 
 /// Returns a verdict for each guarantee.
 pub fn verdicts(config: &QueuesConfig, run: &QueuesRun) -> Vec<VerdictLine> {
@@ -218,11 +211,11 @@ pub fn meets_slo(config: &QueuesConfig, run: &QueuesRun) -> bool {
 
 pub fn stability_sentence(run: &QueuesRun) -> String {
     match run.is_stable() {
-        true => "Every server can do more than it gets.".to_owned(),
+        true => "Every server can work faster than its requests arrive.".to_owned(),
         false if run.paced().busy_permille() < 1_000 => {
-            "All servers together could do it. But one of them gets more than it can do.".to_owned()
+            "The total capacity is enough, but the slow server receives more requests than it can handle.".to_owned()
         }
-        false => "More requests arrive than all servers together can do.".to_owned(),
+        false => "Requests arrive at least as fast as the servers can handle them.".to_owned(),
     }
 }
 
@@ -230,12 +223,12 @@ fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
     let slo = config.slo;
     let limit = match run.max_utilisation(slo) {
         None => String::new(),
-        Some(0) => format!(" {slo} is too short at any load."),
-        Some(load) => format!(" {slo} can be kept up to {load} % busy."),
+        Some(0) => format!(" No utilisation is low enough for a target of {slo}."),
+        Some(load) => format!(" The target of {slo} holds up to {load} % utilisation."),
     };
     match run.is_stable() {
-        true => format!("99 of 100 take at most {}.{limit}", time(run.p99().0 as f64)),
-        false => format!("The longer it runs, the longer they take.{limit}"),
+        true => format!("The p99 is {}.{limit}", time(run.p99().0 as f64)),
+        false => format!("Response times keep growing.{limit}"),
     }
 }
 
@@ -250,11 +243,11 @@ fn agreement(run: &QueuesRun) -> (VerdictStatus, String) {
     let difference = (closed - value).abs();
     let position = match () {
         () if difference <= half => "inside",
-        () if difference <= 2.0 * half => "just outside, as for about 5 seeds in 100",
+        () if difference <= 2.0 * half => "just outside, as it does for about 5 % of seeds",
         () => "outside",
     };
     let sentence = format!(
-        "The formula says {} on average. The simulation says {}, with 95 % certainty {}: the formula lies {position}.",
+        "The formula gives a mean of {}, and the simulation {}. Its 95 % confidence interval is {}, so the formula lies {position}.",
         ms(closed),
         ms(value),
         interval(run.mean),
@@ -264,6 +257,10 @@ fn agreement(run: &QueuesRun) -> (VerdictStatus, String) {
 
 // --- Report
 
+/// The percentiles as the report words them.
+const REPORT_PERCENTILES: [(u32, &str); 4] =
+    [(500_000, "50 of 100"), (950_000, "95 of 100"), (P99, "99 of 100"), (999_000, "999 of 1,000")];
+
 /// Formats the outcome as plain text.
 pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
     let mut lines = vec![setup_line(run)];
@@ -272,14 +269,14 @@ pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
     lines.push(format!("The queue {}", if run.is_stable() { "settles" } else { "grows without end" }));
     let verdict = if meets_slo(config, run) { "kept" } else { "broken" };
     lines.push(format!("Promise, 99 of 100 requests within {}: {verdict}", tick_ms(config.slo)));
-    lines.push(fan_out_summary(config, run));
+    lines.push(report_fan_out_summary(config, run));
     let n = config.n;
     if n > 1 {
         let arrangement = |(name, mean): (String, Option<f64>)| format!("{name}: {}", mean.map_or_else(no_formula, ms));
         let arrangements: Vec<String> =
             arrangement_names(n).into_iter().zip(arrangement_means(&run.paced())).map(arrangement).collect();
         lines.push(format!("The same power. {}", arrangements.join("; ")));
-        lines.push(format!("If they must agree: {}", scalability_summary(config)));
+        lines.push(format!("If they must agree: {}", report_scalability_summary(config)));
     }
     lines.join("\n") + "\n"
 }
@@ -297,7 +294,7 @@ fn setup_line(run: &QueuesRun) -> String {
         "{}, {} % busy, {queues}{slow}; work: {}, {} on average",
         servers(n),
         utilisation(run),
-        work(setup.work),
+        report_work(setup.work),
         tick_ms(setup.service),
     )
 }
@@ -313,7 +310,7 @@ fn simulated_lines(run: &QueuesRun) -> Vec<String> {
             interval(run.mean),
             format_thousands(run.setup.n_requests.into())
         ),
-        format!("Simulated: {}", PERCENTILES.map(percentile).join(", ")),
+        format!("Simulated: {}", REPORT_PERCENTILES.map(percentile).join(", ")),
         format!("Simulated: {} have to wait", percent(waited)),
     ]
 }
@@ -324,7 +321,7 @@ fn formula_lines(run: &QueuesRun) -> Vec<String> {
         Err(reason) => return vec![format!("Formula: none, {reason}")],
     };
     let percentile = |(ppm, name): (u32, &str)| Some(format!("{name} within {}", tick_ms(closed.quantile(ppm)?)));
-    let percentiles: Option<Vec<String>> = PERCENTILES.into_iter().map(percentile).collect();
+    let percentiles: Option<Vec<String>> = REPORT_PERCENTILES.into_iter().map(percentile).collect();
     let mut lines = vec![format!("Formula: {} on average", ms(closed.mean_us()))];
     lines.extend(percentiles.map(|all| format!("Formula: {}", all.join(", "))));
     lines.push(format!(
@@ -335,32 +332,67 @@ fn formula_lines(run: &QueuesRun) -> Vec<String> {
     lines
 }
 
+fn report_work(work: ServiceTimeDist) -> &'static str {
+    match work {
+        ServiceTimeDist::Even => "always the same",
+        ServiceTimeDist::Random => "random",
+        ServiceTimeDist::Uneven => "very uneven: a few need very much",
+    }
+}
+
+fn report_scalability_summary(config: &QueuesConfig) -> String {
+    let QueuesConfig { serial, coherency, .. } = *config;
+    let work = |n: u16| fixed(scaled(n.into(), serial, coherency), 2);
+    let best = best_number(serial, coherency, SERVERS_MAX.into()) as u16;
+    let now = match config.n {
+        1 => "1 machine does its own work".to_owned(),
+        n => format!("{n} machines do {} times the work of one", work(n)),
+    };
+    match best {
+        SERVERS_MAX => format!("{now}. Up to {SERVERS_MAX} machines, each one more helps."),
+        best => format!("{now}. {best} do most: {} times.", work(best)),
+    }
+}
+
+fn report_fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
+    let calls = u32::from(config.fan_out);
+    let hit = slowest_of(Probability::from_up(0.01), calls);
+    let half = run.outcome.times.quantile(median_of_slowest_ppm(calls));
+    let requests =
+        if calls == 1 { "1 request".to_owned() } else { format!("{} requests", format_thousands(calls.into())) };
+    format!(
+        "A page that needs {requests} meets one of the slowest 1 % in {} % of the cases. Half of the pages take more than {}.",
+        hit.percent(),
+        tick_ms(half),
+    )
+}
+
 // --- Challenge conditions
 
 pub fn goal_busy(percent: u16) -> String {
-    format!("at least {percent} % busy")
+    format!("Utilisation is at least {percent} %")
 }
 
 pub fn goal_servers(n: u16) -> String {
-    format!("at most {}", servers(n))
+    format!("At most {}", servers(n))
 }
 
 pub fn goal_service(time: Tick) -> String {
-    format!("each request needs at least {time} by itself")
+    format!("The service time is at least {time}")
 }
 
 pub fn goal_slowness(n: u16) -> String {
-    format!("one server takes at least {n} times as long")
+    format!("One server is at least {n} times slower")
 }
 
 pub fn goal_slowest(limit: Tick, now: Tick) -> String {
-    format!("99 of 100 requests within {limit} ({now} now)")
+    format!("The p99 is at most {limit} (now {})", time(now.0 as f64))
 }
 
 pub fn goal_page(limit: Tick, now: Tick) -> String {
-    format!("half of the pages within {limit} ({now} now)")
+    format!("Half of the pages load within {limit} (now {})", time(now.0 as f64))
 }
 
 pub fn goal_calls(n: u16) -> String {
-    format!("a page needs at least {n} requests")
+    format!("A page needs at least {n} requests")
 }

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the queueing lab: the verdicts and the tabs below the visualisation.
+//! Lazy-loaded chunk of the queueing lab: the tabs below the visualisation.
 
 use yew::prelude::*;
 
@@ -8,27 +8,23 @@ use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
-use crate::lab_kit::queue_page::QueueTabProps;
+use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
+use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::viz::verdicts::collapsible_verdicts;
 
 /// Props of the lazy-loaded views.
 pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;
-
-/// Renders the collapsible verdict summary.
-pub fn guarantees(props: &QueuesTabProps) -> Html {
-    collapsible_verdicts(&strings::verdicts(&props.session.config, &props.run), &props.playhead)
-}
 
 static TABS: TabSet<QueuesTabProps> = TabSet {
     sections: &[
         challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
         }),
-        section(Tab::Run, strings::TIMES, latency_tab),
-        section(Tab::Theory, strings::ARRANGEMENTS, |props| arrangements(&props.run)),
-        section(Tab::Theory, strings::MACHINES, |props| scalability(&props.session, props.layout.viewport.is_narrow)),
+        section(Tab::Run, GUARANTEES, |props| props.guarantees(&strings::verdicts(&props.session.config, &props.run))),
+        section(Tab::Run, "Percentiles", latency_tab),
+        section(Tab::Theory, "Three designs", |props| arrangements(&props.run)),
+        section(Tab::Theory, "Scaling out", |props| scalability(&props.session, props.layout.viewport.is_narrow)),
         section(Tab::Settings, strings::SETTINGS, |props| {
             props.settings(
                 strings::SETTINGS,
@@ -36,6 +32,7 @@ static TABS: TabSet<QueuesTabProps> = TabSet {
                 strings::RESET,
             )
         }),
+        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.session)),
     ],
     report: |props| strings::report(&props.session.config, &props.run),
 };

@@ -7,6 +7,7 @@ use faultline_model::queueing::Setup;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::caption::{caption, working};
 use super::panels::by_load;
 use super::run::{CurveJob, QueuesJob, QueuesRun};
 use super::settings::QueuesConfig;
@@ -16,7 +17,10 @@ use crate::lab_kit::queue_page::{QueuePageSpec, use_queue_page};
 use crate::platform::browser::IS_BROWSER;
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::lazy_view;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::placeholder;
 use crate::viz::avatar::Expression;
+use crate::viz::queue::layout::QueueGeometry;
 use crate::viz::queue::{QueueView, queue};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -26,13 +30,12 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     resume: strings::RESUME,
 };
 
-lazy_view! { static GUARANTEES: QueuesTabProps = queues_tabs::queues_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: QueuesTabProps = queues_tabs::queues_tabs(tabs::render_tabs); }
 
 /// The lab's root component.
 #[component]
 pub fn QueuesLab() -> Html {
-    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &GUARANTEES, &LAZY_TABS);
+    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &LAZY_TABS);
     let QueuesConfig { at, slo, .. } = page.session.config;
     let (paced, is_narrow) = (page.session.config.paced(), page.layout.viewport.is_narrow);
     let job = use_job(paced, || Some(QueuesJob::new(paced)));
@@ -40,9 +43,10 @@ pub fn QueuesLab() -> Html {
     let curve = use_job(Setup { busy_percent: 0, ..setup }, || IS_BROWSER.then(|| CurveJob::new(setup)));
     let bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     let Some(run) = job.output.clone() else { return page.pending(bar) };
+    let is_asking = page.is_asking;
     let draw = {
         let run = run.clone();
-        Callback::from(move |now| render_queues(&run, now, slo, is_narrow))
+        Callback::from(move |now| render_queues(&run, now, slo, is_narrow, is_asking))
     };
     page.view(QueuePageSpec {
         run: run.clone(),
@@ -51,26 +55,37 @@ pub fn QueuesLab() -> Html {
         view_key: format!("{slo} {is_narrow}"),
         at,
         draw,
-        outcome: strings::outcome(&run),
+        caption: if is_asking { strings::ASKING.to_owned() } else { caption(&run) },
         fingerprint: &|| run.outcome.fingerprint_text(),
         is_settled: job.is_settled,
         progress_bar: bar,
         sidebar_keys: &["busy", "n", "line"],
-        under: by_load(&run, curve.output.as_deref(), is_narrow),
+        working: if is_asking { placeholder() } else { working_box(&working(&run)) },
+        under: if is_asking { placeholder() } else { by_load(&run, curve.output.as_deref(), is_narrow) },
     })
 }
 
-/// Renders the queues at time `at`.
-pub fn render_queues(run: &QueuesRun, at: Tick, slo: Tick, is_narrow: bool) -> Html {
+fn working_box(lines: &[String]) -> Html {
+    if lines.is_empty() {
+        return placeholder();
+    }
+    html! { <p class="working">{ for lines.iter().map(|line| html! { <span>{ with_terms(line) }</span> }) }</p> }
+}
+
+/// Renders the queues at time `at`. The response time is hidden if `is_asking`.
+pub fn render_queues(run: &QueuesRun, at: Tick, slo: Tick, is_narrow: bool, is_asking: bool) -> Html {
     let is_good = run.is_stable() && run.p99() <= slo;
-    queue(&QueueView {
-        setup: &run.setup,
-        outcome: &run.outcome,
-        at,
-        latency_target: slo,
-        expression: if is_good { Expression::Good } else { Expression::Bad },
-        speech: strings::ana(run),
-        description: strings::outcome(run).join(" "),
-        is_narrow,
-    })
+    queue(
+        &QueueView {
+            setup: &run.setup,
+            outcome: &run.outcome,
+            at,
+            latency_target: slo,
+            expression: if is_good { Expression::Good } else { Expression::Bad },
+            speech: strings::ana(run),
+            description: strings::outcome(run),
+            geometry: QueueGeometry::new(is_narrow),
+        }
+        .asking(is_asking),
+    )
 }

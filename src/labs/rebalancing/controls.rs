@@ -23,7 +23,6 @@ pub fn settings(session: &RebalancingSession) -> Html {
             { field(session, "scheme") }
             { field(session, "n") }
             { scheme_parameter(session) }
-            { field(session, "keys") }
         </div>
     }
 }
@@ -41,14 +40,15 @@ fn scheme_parameter(session: &RebalancingSession) -> Html {
     }
 }
 
-/// Renders the remaining settings: data volume, bandwidth, node weights, key count and seed.
+/// Renders the remaining settings: key count, data volume, bandwidth, node weights and seed.
 pub fn more(session: &RebalancingSession) -> Html {
     html! {
         <div class="fields">
+            { field(session, "keys") }
+            { keys_text(session) }
             { field(session, "gb") }
             { field(session, "mbs") }
             { field(session, "w") }
-            { keys_text(session) }
             { field(session, "seed") }
         </div>
     }
@@ -106,10 +106,12 @@ pub fn action_menu(session: &RebalancingSession) -> Html {
     html! {
         <div class="deeds" role="group" aria-label={strings::ACTIONS}>
             { action_button(strings::ADD, Change::Add { n: 1, weight: 1 }) }
-            { node_choice(session, &remaining) }
-            { action_button(strings::REMOVE, Change::Remove(node)) }
-            { action_button(strings::FAIL, Change::Fail(node)) }
             { action_button(strings::GROW, Change::Grow { factor_tenths: 20 }) }
+            <span class="on-server">
+                { node_choice(session, &remaining) }
+                { action_button(strings::REMOVE, Change::Remove(node)) }
+                { action_button(strings::FAIL, Change::Fail(node)) }
+            </span>
             <span class="tools">{ session_tools(session, strings::RESET) }</span>
         </div>
     }

@@ -1,8 +1,8 @@
 //! Shows which keys a change moves, as Ana's photos in one row per server: hash mod N on the left and the selected
 //! scheme on the right. Moved photos are filled.
 //!
-//! Only a few keys are drawn, spaced evenly over the hash space to show the long-run behaviour. The model determines
-//! their owners.
+//! Each photo stands for several hashes, spaced evenly over the hash space to show the long-run behaviour. The model
+//! determines their owners.
 
 use faultline_model::placement::rebalance::State;
 use faultline_model::placement::ring::node_label;
@@ -17,12 +17,14 @@ use crate::viz::primitives::{server_box_with_overshoot, squares, text};
 
 /// With more servers, the rows are too small to read.
 const SERVERS_MAX: usize = 13;
-/// Photos per server when evenly distributed over the larger of the two clusters.
-const PHOTOS_PER_SERVER: usize = 10;
+/// Number of photos per server that a row is sized for.
+const PHOTOS_PER_SERVER: usize = 15;
+/// Hashes sampled for each photo. With only one, a ring of many small arcs would look less even than it is.
+const SAMPLES_PER_PHOTO: usize = 20;
 /// Moving more than one in this many photos counts as too much.
 const TOO_MANY_ONE_IN: usize = 3;
 /// Number of the photo in the worked example of hash mod N.
-const EXAMPLE: u64 = 23;
+const EXAMPLE: u64 = 14;
 
 /// Placement of the sample keys after a change.
 #[derive(Debug, PartialEq, Eq)]
@@ -33,6 +35,8 @@ struct KeyMoves {
     rows: Vec<[usize; 2]>,
     n: usize,
     n_moved: usize,
+    /// Whether the photos are shown before the change, while the user is asked to predict it.
+    is_asking: bool,
 }
 
 /// Dimensions of one layout, in SVG units.
@@ -52,50 +56,62 @@ struct Geometry {
 
 const WIDE: Geometry = Geometry {
     is_tall: false,
-    size: [900, 566],
+    size: [900, 480],
     sides: [[14, 8], [466, 8]],
     side: 420,
-    head: 92,
-    row: 42,
-    rows: 462,
+    head: 104,
+    row: 64,
+    rows: 360,
     font_size: 19,
 };
 const TALL: Geometry = Geometry {
     is_tall: true,
-    size: [358, 408],
+    size: [358, 330],
     sides: [[2, 4], [184, 4]],
     side: 172,
     head: 74,
-    row: 29,
-    rows: 322,
+    row: 40,
+    rows: 246,
     font_size: 13,
 };
 
-/// Renders the selected change, or nothing if there are too many servers.
-pub fn render(config: &RebalancingConfig, run: &RebalancingRun, is_narrow: bool) -> Html {
+/// Renders the selected change under hash mod N and under the selected scheme. If `is_asking`, the photos stay where
+/// they were. Returns `None` if there are too many servers.
+pub fn render(config: &RebalancingConfig, run: &RebalancingRun, is_narrow: bool, is_asking: bool) -> Option<Html> {
     let geometry = if is_narrow { &TALL } else { &WIDE };
-    let Some(mod_n) = KeyMoves::new(config, run.result(SchemeKind::ModN)) else { return placeholder() };
-    let other = (config.kind != SchemeKind::ModN).then(|| KeyMoves::new(config, run.result(config.kind))).flatten();
+    let moves = |kind: SchemeKind| KeyMoves::new(config, run.result(kind), is_asking);
+    let mod_n = moves(SchemeKind::ModN)?;
+    let other = (config.kind != SchemeKind::ModN).then(|| moves(config.kind)).flatten();
     let describe = |kind: SchemeKind, photos: &KeyMoves| strings::photos(kind, photos.n_moved, photos.n);
-    let label = other.as_ref().map(|photos| describe(config.kind, photos)).unwrap_or_default();
-    let [width, height] = geometry.size;
+    let second = other.as_ref().map(|photos| describe(config.kind, photos)).unwrap_or_default();
+    let label =
+        if is_asking { strings::ASKING.to_owned() } else { format!("{} {second}", describe(SchemeKind::ModN, &mod_n)) };
+    let right = match &other {
+        Some(photos) => geometry.rows(1, config.kind, photos),
+        None if config.kind == SchemeKind::ModN && config.weights.is_empty() => geometry.mod_n_example(config, run),
+        None => placeholder(),
+    };
+    Some(svg(geometry.size, label, html! { <>{ geometry.rows(0, SchemeKind::ModN, &mod_n) }{ right }</> }))
+}
+
+/// Renders the selected scheme alone, at half the width. Returns `None` if there are too many servers.
+pub fn render_selected(config: &RebalancingConfig, run: &RebalancingRun) -> Option<Html> {
+    let photos = KeyMoves::new(config, run.result(config.kind), false)?;
+    let label = strings::photos(config.kind, photos.n_moved, photos.n);
+    Some(svg([WIDE.size[0] / 2, WIDE.size[1]], label, WIDE.rows(0, config.kind, &photos)))
+}
+
+fn svg([width, height]: [i32; 2], label: String, content: Html) -> Html {
     html! {
-        <svg class="people-picture photos squared" role="img"
-            aria-label={format!("{} {label}", describe(SchemeKind::ModN, &mod_n))}
-            viewBox={format!("0 0 {width} {height}")}>
-            { geometry.rows(0, SchemeKind::ModN, &mod_n) }
-            { match &other {
-                Some(photos) => geometry.rows(1, config.kind, photos),
-                None if config.kind == SchemeKind::ModN && config.weights.is_empty() => geometry.mod_n_example(config, run),
-                None => placeholder(),
-            } }
+        <svg class="people-picture photos" role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
+            { content }
         </svg>
     }
 }
 
 impl KeyMoves {
     /// Returns `None` if there are too many servers or the scheme rejects the change.
-    fn new(config: &RebalancingConfig, result: &SchemeResult) -> Option<KeyMoves> {
+    fn new(config: &RebalancingConfig, result: &SchemeResult, is_asking: bool) -> Option<KeyMoves> {
         let outcome = result.outcome.as_ref().ok()?;
         let before = outcome.states.get(config.at)?;
         let after = outcome.states.get(config.at + 1).unwrap_or(before);
@@ -104,28 +120,42 @@ impl KeyMoves {
             [before, after].iter().flat_map(|state| &state.nodes).map(|(node, _)| node.id).collect();
         ids.sort_unstable();
         ids.dedup();
-        if ids.len() > SERVERS_MAX {
+        if ids.len().max(config.n.into()) > SERVERS_MAX {
             return None;
         }
-        let n = PHOTOS_PER_SERVER * before.nodes.len().max(after.nodes.len());
+        let n = n_photos(config.n.into());
         let placements = placements(config, result, config.at);
         let mut rows = vec![[0; 2]; ids.len()];
-        for nth in 0..n {
-            let hash = sample_hash(nth, n, result.kind);
+        for nth in 0..n * SAMPLES_PER_PHOTO {
+            let hash = sample_hash(nth, n * SAMPLES_PER_PHOTO, result.kind);
             let [from, to] = match &placements {
                 Some(placements) => placements.each_ref().map(|placement| placement.owner(hash)),
                 None => [before.owner(hash)?, after.owner(hash)?],
             };
+            let to = if is_asking { from } else { to };
             let row = ids.iter().position(|id| *id == to)?;
             rows[row][usize::from(from != to)] += 1;
+        }
+        // Round the running total, so that the rows still add up to `n`.
+        let mut n_samples = 0;
+        for count in rows.iter_mut().flatten() {
+            let photos = |n_samples: usize| (n_samples + SAMPLES_PER_PHOTO / 2) / SAMPLES_PER_PHOTO;
+            (*count, n_samples) = (photos(n_samples + *count) - photos(n_samples), n_samples + *count);
         }
         Some(KeyMoves {
             servers: ids.iter().map(|id| (*id, [has(before, *id), has(after, *id)])).collect(),
             n_moved: rows.iter().map(|[_, moved]| moved).sum(),
             rows,
             n,
+            is_asking,
         })
     }
+}
+
+/// Returns the number of photos for a cluster that starts with `n_servers`. It is the same after every change, and
+/// divides evenly both before and after one server joins.
+fn n_photos(n_servers: usize) -> usize {
+    n_servers * (n_servers + 1) * (PHOTOS_PER_SERVER / (n_servers + 1)).max(1)
 }
 
 /// Returns a sample key's hash: its index for hash mod N, otherwise the midpoint of its equal share of the hash space.
@@ -183,9 +213,8 @@ impl Geometry {
         };
         let scale = if is_tall { "0.56" } else { "0.9" };
         let [x, bubble] = if is_tall { [left + 22, left + 113] } else { [left + 40, left + 204] };
-        // On a phone, the caption goes below the speech bubble.
-        let caption_y = if is_tall { top + head - 8 } else { top + size };
-        let speech = strings::must_move(photos.n_moved, photos.n).map(AttrValue::from);
+        let caption_y = top + head - if is_tall { 8 } else { 4 };
+        let speech = strings::must_move((!photos.is_asking).then_some(photos.n_moved), photos.n).map(AttrValue::from);
         let bubble_size = if is_tall { [112, 42] } else { [210, 62] };
         html! {
             <g>
@@ -203,7 +232,7 @@ impl Geometry {
         let [left, top] = self.sides[1];
         let top = top + if is_tall { 90 } else { 150 };
         let large = if is_tall { size } else { size * 5 / 4 };
-        let Some(KeyMoves { servers, .. }) = KeyMoves::new(config, run.result(SchemeKind::ModN)) else {
+        let Some(KeyMoves { servers, .. }) = KeyMoves::new(config, run.result(SchemeKind::ModN), false) else {
             return placeholder();
         };
         let counts = [0, 1].map(|state| servers.iter().filter(|(_, is_there)| is_there[state]).count() as u64);
@@ -241,7 +270,7 @@ mod tests {
         let (config, warnings) = RebalancingConfig::from_query(query);
         assert!(warnings.is_empty(), "{warnings:?}");
         let config = RebalancingConfig { kind, ..config };
-        let photos = KeyMoves::new(&config, RebalancingRun::compute(&config).result(kind))?;
+        let photos = KeyMoves::new(&config, RebalancingRun::compute(&config).result(kind), false)?;
         assert_eq!(photos.rows.iter().flatten().sum::<usize>(), photos.n);
         Some([photos.n_moved, photos.n])
     }
@@ -256,7 +285,7 @@ mod tests {
 
     #[test]
     fn no_change_moves_nothing_and_large_clusters_are_not_drawn() {
-        assert_eq!(moved(SchemeKind::ModN, "n=10&do="), Some([0, 100]));
+        assert_eq!(moved(SchemeKind::ModN, "n=10&do="), Some([0, 110]));
         assert_eq!(moved(SchemeKind::Ring, "n=40&keys=10000&do=add"), None);
     }
 }

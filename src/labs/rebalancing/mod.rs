@@ -8,9 +8,11 @@
 //! `controls` has the inputs. The lazy-loaded `tabs` show the `panels`, the `curves` that `sampling` computes, and
 //! `overload`, which has a separate simulation.
 
+mod caption;
 mod challenge;
 mod controls;
 mod curves;
+mod figure;
 mod key_moves;
 mod overload;
 mod panels;

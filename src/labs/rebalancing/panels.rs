@@ -87,7 +87,7 @@ pub fn loads(result: &SchemeResult, at: usize) -> Html {
     )
 }
 
-/// Renders the compact comparison beside the visualisation. Each scheme has a bar and a button that selects it.
+/// Renders the comparison of all schemes. Each scheme has a bar and a button that selects it.
 pub fn comparison(config: &RebalancingConfig, run: &RebalancingRun, on_select: &Callback<SchemeKind>) -> Html {
     let at = config.at;
     let scheme_row = |(_, kind): &(&str, SchemeKind)| {
@@ -106,13 +106,9 @@ pub fn comparison(config: &RebalancingConfig, run: &RebalancingRun, on_select: &
         Row { class: "", name, cells }
     };
     let columns = head(&[strings::SCHEME_COLUMN, strings::MOVED, strings::FULLEST, strings::TIME]);
-    html! {
-        <div class="compared">
-            { table(strings::COMPARED, &columns, KINDS.iter().map(scheme_row).collect()) }
-            { hint(strings::BAR_HINT) }
-            { strings::fewer_keys(&run.config, run).map(hint).unwrap_or_default() }
-        </div>
-    }
+    let table = table(strings::COMPARED, &columns, KINDS.iter().map(scheme_row).collect());
+    let fewer_keys = strings::fewer_keys(&run.config, run).map(hint).unwrap_or_default();
+    panel("compared", strings::COMPARED, vec![table, hint(strings::BAR_HINT), fewer_keys])
 }
 
 /// Renders the share of moved keys as a bar, with a mark at the minimum that an even distribution requires.

@@ -13,65 +13,68 @@ use super::view_model::Detail;
 use crate::ui::format::{fixed, format_thousands};
 use crate::viz::shard_grid::GridCaption;
 
-pub const VISUALISATION: &str = "What moves";
-pub const SETTINGS: &str = "Settings";
-pub const SCHEME: &str = "Scheme to show";
+pub const VISUALISATION: &str = "The keys that move";
+pub const SETTINGS: &str = "Story and controls";
+pub const SCHEME: &str = "Scheme";
 pub const NODES: &str = "Servers at the start";
 pub const VNODES: &str = "Virtual nodes per server";
 pub const PER_NODE: &str = "Shards per server";
 pub const SHARDS: &str = "Shards in total";
 pub const SPLIT: &str = "Split a shard above this size, in GB";
 pub const SPLIT_HINT: &str =
-    "HBase splits at 10 GB. Two neighbouring shards are merged if they hold at most half of this together.";
+    "HBase splits at 10 GB. Two adjacent shards merge if together they hold at most half of this.";
 pub const KEYS: &str = "Keys";
 pub const KEYS_TEXT: &str = "Exact number of keys";
 pub const GB: &str = "Total data, in GB";
-pub const MBS: &str = "Bandwidth of a server, in MB/s";
-pub const MBS_HINT: &str =
-    "A server can send and receive this much at the same time. The busiest link decides how long a change takes.";
-pub const WEIGHTS: &str = "Stronger servers";
+pub const MBS: &str = "Bandwidth per server, MB/s";
+pub const MBS_HINT: &str = "A server can send and receive at this rate at the same time. The busiest \
+    link decides how long rebalancing takes.";
+pub const WEIGHTS: &str = "Server weights";
 pub const WEIGHTS_HINT: &str = "Here, server A is n0, B is n1, and so on. With n0=2 n3=4, A holds twice as much as the others, and D four times as much. Weights go from 1 to 8.";
 pub const SEED: &str = "Seed";
-pub const MORE: &str = "Data, bandwidth, weights, seed";
+pub const MORE: &str = "Keys, data and bandwidth";
 
 pub const ACTIONS: &str = "Change the cluster";
 pub const ADD: &str = "Add a server";
 pub const NODE: &str = "Server";
-pub const REMOVE: &str = "Remove it";
-pub const FAIL: &str = "Make it fail";
+pub const REMOVE: &str = "Remove";
+pub const FAIL: &str = "Crash";
 pub const GROW: &str = "Double the data";
 pub const RESET: &str = "Start over";
 pub const CHANGES: &str = "The changes as text";
 pub const CHANGES_HINT: &str = "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; grow 1.5; shrink 2";
 pub const KEY: &str = "Find a key";
+pub const MAP: &str = "Map of the keys";
+pub const ASKING: &str = "The keys stay where they are until you have made your prediction.";
 pub const CHANGES_LIST: &str = "Change to show";
 
 pub const COMPARED: &str = "The same change under every scheme";
 pub const MOVED: &str = "Keys that move";
 pub const FULLEST: &str = "Fullest server";
 pub const TIME: &str = "Time";
-pub const BAR_HINT: &str = "The mark on each bar is the ideal: what must move to give every server its fair share. The fullest server is compared with that share.";
+pub const BAR_HINT: &str = "The mark on each bar is the minimum that must move to give every server its \
+    fair share. The fullest server is shown as a multiple of that share.";
 
 pub const RUNNING: &str = "Placing the keys …";
-pub const STOPPED: &str = "Stopped. You still see the results of the old settings.";
+pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
 pub const STOP: &str = "Stop";
 pub const RESUME: &str = "Continue";
 
-pub const METRICS: &str = "Measured and by formula";
+pub const METRICS: &str = "Measurements and formulae";
 pub const METRICS_HEAD: [&str; 7] = [
     "Scheme",
     "Keys that move",
     "By formula",
-    "Between servers that stay",
+    "Moved between old servers",
     "Coefficient of variation",
     "By formula",
-    "A look-up needs",
+    "Cost of a lookup",
 ];
-pub const CLIENTS_TITLE: &str = "“The same client always goes to the same server”";
+pub const CLIENTS_TITLE: &str = "Sticky sessions: do clients keep their server?";
 pub const CLIENTS_HEAD: [&str; 3] = ["Client", "Hash mod N", "Consistent hashing"];
-pub const FLOWS: &str = "Who sends to whom";
+pub const FLOWS: &str = "Transfers between servers";
 pub const FLOWS_HEAD: [&str; 3] = ["From", "To", "Keys"];
-pub const LOADS: &str = "Every server before and after";
+pub const LOADS: &str = "Keys per server, before and after";
 pub const LOADS_HEAD: [&str; 5] = ["Server", "Keys before", "Keys after", "Sends", "Receives"];
 /// Maximum number of nodes listed.
 pub const LOADS_MAX: usize = 32;
@@ -79,29 +82,40 @@ pub const NOTHING_CHANGES: &str = "Nothing has changed yet. Add a server.";
 pub const NONE: &str = "–";
 pub const BACKUP: &str = "a backup";
 pub const SCHEME_COLUMN: &str = "Scheme";
-pub const METRICS_HINT: &str = "A formula gives the average over all possible tokens and keys. This cluster is one random draw, so it differs a little. The formula is exact for hash mod N, for ⌊S/N⌋ shards, and where nothing moves. The coefficient of variation is √((N − 1)/(NV + 1)) on a ring, and √((N − 1)/keys) for keys that are placed one by one.";
+pub const METRICS_HINT: &str = "A formula gives the mean over all possible ring positions and keys. This \
+    cluster is one random sample, so it differs slightly. The formula is exact for hash mod N, for ⌊S/N⌋ shards, \
+    and where nothing moves. The coefficient of variation is √((N − 1)/(NV + 1)) on a ring, and √((N − 1)/keys) \
+    if each key is placed independently.";
 
 pub const SAMPLING: &str =
-    "This appears a moment after you change the settings. It needs at least one change of the cluster.";
+    "This appears shortly after you change the settings. It needs at least one change to the cluster.";
 pub const MOVED_CURVE: &str = "How much moves when a server joins";
-pub const MOVED_CURVE_DESCRIPTION: &str = "The share of keys that move when one more server joins, by the number of servers before. With hash mod N, nearly all keys move in a large cluster. On a ring, nearly none do.";
+pub const MOVED_CURVE_DESCRIPTION: &str = "The share of keys that move when one server joins, against the number of \
+    servers. In a large cluster, hash mod N moves nearly all keys, and a ring moves very few.";
 pub const MOVED_X: &str = "Servers before";
 pub const MOVED_Y: &str = "Keys that move, %";
 pub const MOD_SAMPLED: &str = "Hash mod N, sampled";
 pub const MOD_CLOSED: &str = "N/(N + 1)";
 pub const RING_SAMPLED: &str = "Ring, sampled";
 pub const RING_CLOSED: &str = "1/(N + 1)";
-pub const CURVE_HINT: &str =
-    "Sampled: the average of 40 clusters with different tokens and keys. The band is its 95 % confidence interval.";
+pub const CURVE_HINT: &str = "The sampled line is the mean of 40 clusters with different ring positions \
+    and keys. The band is its 95 % confidence interval.";
 pub const EVEN_CURVE: &str = "How evenly a ring spreads the keys";
 pub const EVEN_X: &str = "Virtual nodes per server";
 pub const EVEN_Y: &str = "Coefficient of variation";
 pub const EVEN_SAMPLED: &str = "Sampled, with 10,000 keys";
-pub const EVEN_CLOSED: &str = "√((N − 1)/(NV + 1)), and the chance of the keys";
-pub const TOKENS: &str = "One token per server, or many";
-pub const TOKENS_HEAD: [&str; 5] =
-    ["Tokens per server", "Keys that move", "Fullest server", "Coefficient of variation", "Who sends to whom"];
-pub const TOKENS_HINT: &str = "In the first paper on consistent hashing (1997), each server has one token. Then chance decides how much of the ring each server gets. A new server takes keys from only one other server, and a failed server leaves all its keys to only one. That is why databases give each server many tokens, or use a table of shards.";
+pub const EVEN_CLOSED: &str = "√((N − 1)/(NV + 1)), plus sampling noise";
+pub const TOKENS: &str = "The effect of virtual nodes";
+pub const TOKENS_HEAD: [&str; 5] = [
+    "Virtual nodes per server",
+    "Keys that move",
+    "Fullest server",
+    "Coefficient of variation",
+    "Senders to receivers",
+];
+pub const TOKENS_HINT: &str = "With one position (token) per server, chance decides how much of the ring \
+    each server gets. A new server takes keys only from its successor, and a failed server leaves all its keys \
+    to its successor. That is why databases give each server many virtual nodes, or use a table of shards.";
 
 /// Describes the load-balance chart for screen readers.
 pub fn balance_description(n_nodes: u16, first: f64) -> String {
@@ -114,7 +128,7 @@ pub fn balance_description(n_nodes: u16, first: f64) -> String {
 /// Returns the hint below the load-balance chart.
 pub fn balance_hint(n_nodes: u16, largest: f64) -> String {
     format!(
-        "These are {n_nodes} servers. With one token each, the fullest has {} times its fair share on average: 1 + 1/2 + … + 1/{n_nodes}.",
+        "These are {n_nodes} servers. With one position each, the fullest has {} times its fair share on average: 1 + 1/2 + … + 1/{n_nodes}.",
         fixed(largest, 2)
     )
 }
@@ -155,11 +169,9 @@ pub fn scheme_short(kind: SchemeKind) -> &'static str {
 /// Explains why a scheme has no parameter.
 pub fn no_setting(kind: SchemeKind) -> &'static str {
     match kind {
-        SchemeKind::ModN => "The server is the remainder of hash ÷ N. There is nothing to set.",
-        SchemeKind::Rendezvous => {
-            "Each server gets a score for the key, and the highest score wins. There is nothing to set."
-        }
-        _ => "The hash alone gives the server’s number. There is nothing to set, and only the last server can leave.",
+        SchemeKind::ModN => "The remainder of hash ÷ N picks the server.",
+        SchemeKind::Rendezvous => "Each server gets a score for the key, and the highest score wins.",
+        _ => "The hash gives the server’s number, so only the last server can leave.",
     }
 }
 
@@ -253,11 +265,11 @@ pub fn between_old(result: &SchemeResult, at: usize) -> String {
 pub fn caption(detail: Detail) -> String {
     match detail {
         Detail::Arcs => {
-            "The inner ring is before the change, and the outer ring is after it. The marks between them show what moves. The dots are keys. Each key belongs to the next token clockwise."
+            "The inner ring shows the owners before the change, and the outer ring after it. The marks between them are the arcs that move. Each dot is a key, which belongs to the next server clockwise."
                 .to_owned()
         }
         Detail::Segments { n, total } => format!(
-            "The inner ring is before the change, and the outer ring is after it. There are {} tokens, which is too many to draw. So each of {n} parts shows the server that owns most of it, and very thin pieces are left out.",
+            "The inner ring shows the owners before the change, and the outer ring after it. {} virtual nodes are too many to draw, so each of {n} segments shows the server that owns most of it.",
             format_thousands(total.into())
         ),
         Detail::Shards => {
@@ -277,9 +289,12 @@ pub fn caption(detail: Detail) -> String {
 
 /// Returns the lines in the centre of the ring: the share of keys that move, and the minimum.
 pub fn ring_centre(result: &SchemeResult, at: usize) -> Vec<String> {
-    let Some((before, _, after)) = result.stage(at) else { return Vec::new() };
+    let Some((before, _, after)) = result.stage(at) else {
+        let n = result.end().map(|state| state.nodes.len());
+        return n.map(|n| vec![servers(n as u64), "on the ring".to_owned()]).unwrap_or_default();
+    };
     let minimum = percent(run::min_moved_ppm(before, after), 1);
-    vec![moved_short(result, at), "of the keys move".to_owned(), format!("fair shares need {minimum}")]
+    vec![moved_short(result, at), "of the keys move".to_owned(), format!("ideal: {minimum}")]
 }
 
 /// Returns the caption below the cell grid, for static renderings that have no other explanation.
@@ -289,7 +304,7 @@ pub fn grid_caption(result: &SchemeResult, at: usize, detail: Detail) -> Option<
     let moved = if stage.moved_ppm() == 0 { "None".to_owned() } else { moved_short(result, at) };
     let unit = if matches!(detail, Detail::Keys { .. }) { "key" } else { "shard" };
     Some(GridCaption {
-        total: format!("{moved} of the keys move. Fair shares need {minimum}."),
+        total: format!("{moved} of the keys move. The ideal is {minimum}."),
         from_a: format!("a {unit} that was on server A before"),
         moved: format!("a {unit} that has moved"),
     })
@@ -300,36 +315,37 @@ pub fn photos(kind: SchemeKind, n_moved: usize, n: usize) -> String {
     format!("{}: {n_moved} of {n} photos must move.", scheme(kind))
 }
 
-/// Returns the same figure as the two lines of a speech bubble.
-pub fn must_move(n_moved: usize, n: usize) -> [String; 2] {
+/// Returns the same figure as the two lines of a speech bubble, or asks for it if it is hidden.
+pub fn must_move(n_moved: Option<usize>, n: usize) -> [String; 2] {
     match n_moved {
-        0 => [format!("{n} photos,"), "each in its place".to_owned()],
-        _ => [format!("{n_moved} of {n} photos"), "must move".to_owned()],
+        None => [format!("{n} photos:"), "how many move?".to_owned()],
+        Some(0) => [format!("My {n} photos"), "are in place".to_owned()],
+        Some(n_moved) => [format!("{n_moved} of {n} photos"), "must move".to_owned()],
     }
 }
 
 /// Says in a few words how a scheme assigns a photo to a server.
 pub fn assignment(kind: SchemeKind) -> &'static str {
     match kind {
-        SchemeKind::ModN => "by number",
-        SchemeKind::Ring => "on a ring",
+        SchemeKind::ModN => "hash mod N",
+        SchemeKind::Ring => "consistent hashing",
         kind => scheme(kind),
     }
 }
 
 /// Returns the heading of the worked example.
 pub fn where_is(photo: u64) -> String {
-    format!("Where is photo {photo}?")
+    format!("A photo with hash {photo}")
 }
 
 /// Formats a number of servers.
 pub fn servers(n: u64) -> String {
-    format!("{n} servers")
+    if n == 1 { "1 server".to_owned() } else { format!("{n} servers") }
 }
 
 /// Formats the modulo calculation of the worked example.
 pub fn modulo(photo: u64, n: u64) -> String {
-    format!("{photo} ÷ {n} leaves {}", photo % n.max(1))
+    format!("{photo} mod {n} = {}", photo % n.max(1))
 }
 
 /// Formats a change as a numbered heading: `2. Server D fails`.
@@ -337,20 +353,15 @@ pub fn change_heading(at: usize, change: Change) -> String {
     format!("{}. {}", at + 1, describe_change(change))
 }
 
-/// Summarises a change and its cost under one scheme, as a headline figure and a follow-up sentence.
-pub fn outcome(result: &SchemeResult, at: usize) -> [String; 2] {
+/// Says how many keys a change moves under one scheme.
+pub fn outcome(result: &SchemeResult, at: usize) -> String {
     match (result.stage(at), &result.outcome) {
-        (Some((before, stage, after)), _) => {
+        (Some((_, stage, _)), _) => {
             let (moved, all) = (percent(stage.moved_ppm(), 1), format_thousands(stage.n_kept.into()));
-            let headline = format!("{}: {moved} of {all} keys move.", describe_change(stage.change));
-            let minimum = match run::min_moved_ppm(before, after) {
-                0 => String::new(),
-                minimum => format!("For fair shares, {} have to move. ", percent(minimum, 1)),
-            };
-            [headline, minimum + &migration_source(stage.meanwhile)]
+            format!("{}: {moved} of {all} keys move.", describe_change(stage.change))
         }
-        (None, Err(error)) => [format!("{} cannot do this: {error}.", scheme(result.kind)), String::new()],
-        (None, Ok(_)) => [NOTHING_CHANGES.to_owned(), String::new()],
+        (None, Err(error)) => format!("{} cannot do this: {error}.", scheme(result.kind)),
+        (None, Ok(_)) => NOTHING_CHANGES.to_owned(),
     }
 }
 
@@ -387,13 +398,17 @@ pub fn migration_source(source: MigrationSource) -> String {
 
 /// Explains which node owns a key, and why.
 pub fn explain_owner(kind: SchemeKind, key: &str, owners: Option<[u16; 2]>) -> String {
+    explain_owner_with(kind, key, owners, "that server is the next one clockwise")
+}
+
+/// Like [`explain_owner`], with the given reason for a key on a ring.
+fn explain_owner_with(kind: SchemeKind, key: &str, owners: Option<[u16; 2]>, on_ring: &str) -> String {
     let Some([before, after]) = owners else { return String::new() };
     let reason = match kind {
         SchemeKind::ModN => "that is the remainder of hash ÷ N",
         SchemeKind::Fixed => "the table gives its shard to that server",
-        SchemeKind::Dynamic => "its hash lies in a shard of that server",
-        SchemeKind::PerNode => "its hash lies in a shard of that server",
-        SchemeKind::Ring => "that server has the next token clockwise",
+        SchemeKind::Dynamic | SchemeKind::PerNode => "its hash lies in a shard of that server",
+        SchemeKind::Ring => on_ring,
         SchemeKind::Rendezvous => "that server has the highest score",
         SchemeKind::Jump => "its hash jumps to that server",
     };
@@ -442,13 +457,10 @@ pub fn lookup_cost(config: &RebalancingConfig, kind: SchemeKind, state: &State) 
 }
 
 /// Says how many of the example clients change servers under hash mod N and under consistent hashing.
-pub fn clients(n_moved: [usize; 2]) -> String {
-    if n_moved == [0, 0] {
-        return "All 10 clients stay with their server.".to_owned();
-    }
+pub fn clients([by_mod, by_ring]: [usize; 2]) -> String {
     format!(
-        "With hash mod N, {} of 10 clients go to another server. With consistent hashing, it is {} of 10. So neither can promise “always”. A client that changes its server loses its session.",
-        n_moved[0], n_moved[1]
+        "Hash mod N reassigns {by_mod} of 10 clients, and consistent hashing reassigns {by_ring}. A reassigned client \
+         loses its session."
     )
 }
 
@@ -493,7 +505,8 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
         }));
     }
     let placements = run::placements(config, result, at);
-    lines.push(explain_owner(config.kind, &config.key, run::owners_of(&config.key, result, at, placements.as_ref())));
+    let owners = run::owners_of(&config.key, result, at, placements.as_ref());
+    lines.push(explain_owner_with(config.kind, &config.key, owners, "that server has the next token clockwise"));
     lines.extend(client_lines(config, run));
     lines.extend(overload::lines(&OverloadRuns::compute(&config.overload())));
     // Content files use ordinary spaces.
@@ -574,11 +587,21 @@ fn client_lines(config: &RebalancingConfig, run: &RebalancingRun) -> Vec<String>
     let owners = [SchemeKind::ModN, SchemeKind::Ring].map(|kind| run::clients(config, run.result(kind)));
     let [Some(by_mod), Some(by_ring)] = owners else { return Vec::new() };
     let moved = |owners: &[[u16; 2]]| owners.iter().filter(|owners| owners[0] != owners[1]).count();
-    let mut lines = vec![clients([moved(&by_mod), moved(&by_ring)])];
+    let mut lines = vec![report_clients([moved(&by_mod), moved(&by_ring)])];
     lines.extend(CLIENTS.iter().zip(by_mod.iter().zip(&by_ring)).map(|(name, (by_mod, by_ring))| {
         format!("Client {name}: {} by hash mod N, {} by consistent hashing", client(*by_mod), client(*by_ring))
     }));
     lines
+}
+
+fn report_clients(n_moved: [usize; 2]) -> String {
+    if n_moved == [0, 0] {
+        return "All 10 clients stay with their server.".to_owned();
+    }
+    format!(
+        "With hash mod N, {} of 10 clients go to another server. With consistent hashing, it is {} of 10. So neither can promise “always”. A client that changes its server loses its session.",
+        n_moved[0], n_moved[1]
+    )
 }
 
 // --- Challenge conditions
@@ -604,7 +627,7 @@ pub fn goal_seconds(max: &str, now: &str) -> String {
 }
 
 pub fn goal_table(max: &str, now: &str) -> String {
-    format!("A look-up needs a table of at most {max} entries (now {now})")
+    format!("A lookup needs a table of at most {max} entries (now {now})")
 }
 
 pub fn goal_gone(node: u16) -> String {
@@ -626,52 +649,59 @@ pub mod overload {
     use super::super::overload::{DECIDERS, OverloadRuns};
     use crate::ui::format::{fixed, format_thousands};
 
-    pub const TITLE: &str = "Who should move shards: the cluster or a human?";
-    pub const INTRO: &str = "A detector declares a server dead if it answers too late. It cannot tell a slow server from a dead one. You see the same trouble twice. On one side, the cluster immediately moves the shards of such a server. On the other, an alarm wakes a human, who looks and decides. Nothing is scripted: each second follows from the one before.";
+    pub const TITLE: &str = "Automatic or manual rebalancing?";
+    pub const INTRO: &str = "A failure detector declares a server dead if it replies too late, so it \
+    cannot tell a slow server from a dead one. The same incident runs twice here. In one run, the cluster moves \
+    the suspected server’s shards automatically. In the other, an alert pages an operator, who investigates and \
+    decides.";
     pub const INCIDENT: &str = "What goes wrong after two minutes";
-    pub const LOAD: &str = "Load before the trouble, % of the capacity";
-    pub const EXTRA: &str = "Extra requests during the trouble, %";
-    pub const THROTTLE: &str = "Capacity that a transfer uses, %";
-    pub const TIMEOUT: &str = "Time-out of the detector, s";
-    pub const AFTER: &str = "Time until the human looks, min";
-    pub const OPERATOR_ACTION: &str = "What the human does with a slow server";
+    pub const LOAD: &str = "Utilisation before the incident, %";
+    pub const EXTRA: &str = "Extra load during the incident, %";
+    pub const THROTTLE: &str = "Share of capacity used by a transfer, %";
+    pub const TIMEOUT: &str = "Failure detector timeout, s";
+    pub const AFTER: &str = "Time until the operator responds, min";
+    pub const OPERATOR_ACTION: &str = "What the operator does about a slow server";
     pub const MORE: &str = "Servers, duration, shard size";
     pub const NODES: &str = "Servers, with ten shards each";
-    pub const MINUTES: &str = "Duration of the extra requests, min";
+    pub const MINUTES: &str = "Duration of the extra load, min";
     pub const SHARD_MB: &str = "Size of a shard, MB";
     pub const TOTALS: &str = "Results";
     pub const TOTALS_HEAD: [&str; 6] = [
-        "Who decides",
+        "Rebalancing",
         "Failed requests",
-        "Late answers",
+        "Slow replies",
         "Most servers declared dead at once",
-        "False alarms",
+        "False positives",
         "Transfers",
     ];
     pub const TIME: &str = "Time, min";
     pub const FAILING: &str = "Failed requests, %";
-    pub const LANES_HINT: &str = "Each lane is a server, and the numbers below are minutes. The dashed line is the start of the trouble. A thin line means that all is well. A slightly higher mark means that the server sends or receives a shard. Half height means that its answers take longer than a second. Full height means that it is declared dead, and dark that it really is dead. A server can answer 1,000 requests a second, or move 100 MB a second. Clients give up after ten seconds.";
+    pub const LANES_HINT: &str = "Each lane is a server, with the time in minutes below. The dashed line \
+    marks the start of the incident. A thin line means healthy, and a slightly taller mark means that the server \
+    is transferring a shard. Half height means response times of over a second. Full height means declared dead, \
+    and dark means really dead. A server can handle 1,000 requests or transfer 100 MB a second. Clients time out \
+    after ten seconds.";
 
     pub fn incident(incident: Incident) -> &'static str {
         match incident {
-            Incident::Hot => "The keys of server A become popular",
-            Incident::Surge => "All keys become popular",
+            Incident::Hot => "Server A becomes a hot spot",
+            Incident::Surge => "The load rises on all servers",
             Incident::Crash => "Server A crashes",
         }
     }
 
     pub fn operator_action(operator_action: OperatorAction) -> &'static str {
         match operator_action {
-            OperatorAction::Wait => "leave it alone",
-            OperatorAction::Shed => "make it refuse extra requests",
-            OperatorAction::AddNode => "add a server",
+            OperatorAction::Wait => "Waits",
+            OperatorAction::Shed => "Turns on load shedding",
+            OperatorAction::AddNode => "Adds a server",
         }
     }
 
     pub fn decider(decider: Decider) -> &'static str {
         match decider {
-            Decider::Cluster => "The cluster decides",
-            Decider::Human => "A human decides",
+            Decider::Cluster => "Automatic",
+            Decider::Human => "Manual",
         }
     }
 
@@ -695,12 +725,12 @@ pub mod overload {
     pub fn description(runs: &OverloadRuns) -> String {
         let [cluster, human] = &runs.0;
         let better = match (cluster.n_failed, human.n_failed) {
-            (cluster, human) if cluster > human => "Here the human does better.",
-            (cluster, human) if cluster < human => "Here the cluster does better.",
+            (cluster, human) if cluster > human => "Here the operator does better.",
+            (cluster, human) if cluster < human => "Here automation does better.",
             _ => "Both do equally well.",
         };
         format!(
-            "If the cluster decides, {} of the requests fail. If a human decides, {} fail. {better}",
+            "With automatic rebalancing, {} of the requests fail. With an operator, {} fail. {better}",
             percent(cluster.failed_permille()),
             percent(human.failed_permille())
         )
@@ -709,7 +739,7 @@ pub mod overload {
     /// Describes one run's timeline for screen readers.
     pub fn lanes(decider: Decider, outcome: &OverloadOutcome) -> String {
         format!(
-            "{}: every server over forty minutes. At most {} were declared dead at once. False alarms: {}.",
+            "{}: every server over forty minutes. At most {} were declared dead at once. False positives: {}.",
             self::decider(decider),
             outcome.n_suspected_max,
             outcome.n_false_alarms

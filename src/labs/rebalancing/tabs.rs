@@ -7,12 +7,14 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::controls::more;
 use super::curves::{balance_chart, moved_chart, tokens_table};
+use super::figure::{ChangeView, shape};
 use super::overload::{OverloadRuns, overload_panel};
-use super::panels::{clients, loads, metrics};
+use super::panels::{clients, comparison, loads, metrics};
 use super::run::{RebalancingRun, setups};
 use super::sampling::Curves;
-use super::settings::RebalancingConfig;
+use super::settings::{RebalancingConfig, SchemeKind};
 use super::strings;
+use super::view_model::Shape;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::LabLayout;
@@ -21,7 +23,7 @@ use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::jobs::Offload;
 use crate::ui::memo::Memo;
-use crate::ui::widgets::{client_only, panel};
+use crate::ui::widgets::{client_only, hint, panel, placeholder};
 
 type RebalancingSession = Session<RebalancingConfig>;
 
@@ -42,12 +44,17 @@ pub struct RebalancingTabProps {
 static TABS: TabSet<RebalancingTabProps> = TabSet {
     sections: &[
         challenges_section(render_challenges),
-        section(Tab::Theory, strings::METRICS, metrics_tab),
-        section(Tab::Theory, strings::EVEN_CURVE, balance_tab),
-        section(Tab::Theory, strings::overload::TITLE, |props| {
+        section(Tab::Run, "All schemes", comparison_tab),
+        section(Tab::Run, strings::MAP, map_tab),
+        section(Tab::Run, "Servers", |RebalancingTabProps { displayed, run, .. }| {
+            html! { <div class="panels">{ loads(run.result(displayed.kind), displayed.at) }{ clients(displayed, run) }</div> }
+        }),
+        section(Tab::Theory, "Formulae", |props| metrics(&props.displayed, &props.run)),
+        section(Tab::Theory, "Virtual nodes", balance_tab),
+        section(Tab::Theory, "Automation", |props| {
             client_only(|| overload_tab(&props.session, props.layout.viewport.is_narrow))
         }),
-        section(Tab::Settings, strings::MORE, |props| {
+        section(Tab::Settings, "Keys · Data · Weights", |props| {
             client_only(|| panel("more", strings::MORE, vec![field(&props.session, "do"), more(&props.session)]))
         }),
     ],
@@ -71,14 +78,17 @@ fn render_challenges(RebalancingTabProps { displayed, run, .. }: &RebalancingTab
     challenges(super::LAB.id, |name, value| condition(name, value, displayed, run))
 }
 
-fn metrics_tab(RebalancingTabProps { displayed, run, .. }: &RebalancingTabProps) -> Html {
-    html! {
-        <div class="panels">
-            { metrics(displayed, run) }
-            { loads(run.result(displayed.kind), displayed.at) }
-            { clients(displayed, run) }
-        </div>
-    }
+fn comparison_tab(RebalancingTabProps { session, displayed, run, .. }: &RebalancingTabProps) -> Html {
+    let session = session.clone();
+    let on_select = Callback::from(move |kind: SchemeKind| session.update_view_state(move |config| config.kind = kind));
+    comparison(displayed, run, &on_select)
+}
+
+/// Renders the grid of shards or keys with its legend. A ring is already in the main picture, so it gets only the legend.
+fn map_tab(RebalancingTabProps { displayed, run, .. }: &RebalancingTabProps) -> Html {
+    let Some(vm) = ChangeView::new(displayed, run).view_model else { return placeholder() };
+    let grid = matches!(vm.shape, Shape::Cells(_)).then(|| shape(displayed, run, &vm, None));
+    panel("drawn", strings::MAP, grid.into_iter().chain([hint(strings::caption(vm.detail))]).collect())
 }
 
 fn balance_tab(RebalancingTabProps { displayed, curves, layout, .. }: &RebalancingTabProps) -> Html {

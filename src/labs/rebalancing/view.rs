@@ -1,28 +1,27 @@
-//! Page component of the rebalancing lab: the moved keys and the comparison of schemes, with the settings beside them
-//! and the tabs below.
+//! Page component of the rebalancing lab: the ring and the moved keys, with the story and controls beside them and the
+//! tabs below.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::caption::caption;
 use super::controls::{action_menu, settings};
-use super::key_moves::render;
-use super::panels::comparison;
-use super::run::{self, ComparisonJob, RebalancingRun};
+use super::figure::{ChangeView, shape};
+use super::run::{ComparisonJob, RebalancingRun};
 use super::sampling::use_curves;
-use super::settings::{RebalancingConfig, SchemeKind};
-use super::strings;
+use super::settings::RebalancingConfig;
 use super::tabs::{self, RebalancingTabProps};
-use super::view_model::{Shape, ViewModel, view_model};
+use super::view_model::{Shape, ViewModel};
+use super::{key_moves, strings};
 use crate::lab_kit::controls::field;
 use crate::lab_kit::layout::{PageSlots, pending_stage, use_layout, use_prerendered_view};
 use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
-use crate::platform::jobs::{self, JobState, use_job};
+use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::term::with_terms;
 use crate::ui::widgets::{client_only, placeholder};
-use crate::viz::hash_ring::{RingView, ring};
-use crate::viz::shard_grid;
 
 /// UI strings of the progress bar.
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
@@ -54,7 +53,7 @@ pub fn RebalancingLab() -> Html {
         .map(|(run, settings)| (Rc::as_ptr(run) as usize, settings.kind, settings.at, settings.key.clone()));
     let view = use_memo(memo_key, |_| run_and_config.as_ref().map(|(run, displayed)| ChangeView::new(displayed, run)));
     let prerendered = use_prerendered_view();
-    let story = story.view(&session, None, &layout);
+    let (is_asking, story) = (story.is_asking(), story.view(&session, None, &layout));
     let page = PageSlots {
         class: "rebalancing",
         aria_labels: [strings::VISUALISATION, strings::SETTINGS],
@@ -75,69 +74,56 @@ pub fn RebalancingLab() -> Html {
         layout: layout.clone(),
         offload: job.offload.clone(),
     };
-    let stage = main_panel(&session, &displayed, &run, view, &job, layout.viewport.is_narrow);
-    let controls = settings(&session);
+    let is_narrow = layout.viewport.is_narrow;
+    let (picture, caption) = match is_asking {
+        true => (key_moves::render(&displayed, &run, is_narrow, true).unwrap_or_default(), strings::ASKING.to_owned()),
+        false => {
+            (picture(&session, &displayed, &run, view, is_narrow), caption(&displayed, run.result(displayed.kind)))
+        }
+    };
+    let stage = html! {
+        <>
+            <div class={classes!("scene", "squared", (!job.is_settled && job.progress.is_slow).then_some("stale"))}>{ picture }</div>
+            <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
+            { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
+        </>
+    };
+    let controls = html! { <>{ settings(&session) }{ action_menu(&session) }{ changes(&session, &displayed) }</> };
+    let under = if is_asking { placeholder() } else { key_lookup(&session, &displayed, view.owners) };
     let page = PageSlots {
         fingerprint: Some(&|| run.fingerprint()),
         is_stale: !job.is_settled,
         stage,
         controls,
+        under,
         below: tabs.render(&props),
         ..page
     };
     layout.view(&session, page)
 }
 
-/// Renders the moved keys, their description and the action buttons.
-fn main_panel(
+/// Renders the main picture: the ring beside the photos of each server, or the photos alone for a scheme without a
+/// ring. A cluster with too many servers for the photos gets the ring or the grid alone.
+fn picture(
     session: &RebalancingSession,
     displayed: &RebalancingConfig,
     run: &RebalancingRun,
     view: &ChangeView,
-    job: &JobState<RebalancingRun>,
     is_narrow: bool,
 ) -> Html {
     let on_select = {
         let session = session.clone();
-        Callback::from(move |kind: SchemeKind| session.update_view_state(move |config| config.kind = kind))
-    };
-    let [headline, detail] = strings::outcome(run.result(displayed.kind), displayed.at);
-    html! {
-        <>
-            { render(displayed, run, is_narrow) }
-            <div class={classes!("scene", (!job.is_settled && job.progress.is_slow).then_some("stale"))}>
-                { change_figure(session, displayed, run, view) }
-                <div class="told">
-                    <p role="status"><strong>{ headline }</strong>{ " " }{ detail }</p>
-                    { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
-                    { action_menu(session) }
-                    { changes(session, displayed) }
-                    { comparison(displayed, run, &on_select) }
-                </div>
-                { key_lookup(session, displayed, view.owners) }
-            </div>
-        </>
-    }
-}
-
-/// Renders the visualisation with its caption.
-fn change_figure(
-    session: &RebalancingSession,
-    displayed: &RebalancingConfig,
-    run: &RebalancingRun,
-    view: &ChangeView,
-) -> Html {
-    let vm = view.view_model.as_ref();
-    let on_select = {
-        let session = session.clone();
         Callback::from(move |name: String| session.update_view_state(move |config| config.key = name))
     };
-    let caption = vm.map(|vm| strings::caption(vm.detail)).unwrap_or_default();
-    html! {
-        <figure class="drawn">
-            { vm.map_or_else(placeholder, |vm| shape(displayed, run, vm, Some(&on_select))) }
-            <figcaption>{ caption }</figcaption>
-        </figure>
+    let figure = |vm| shape(displayed, run, vm, Some(&on_select));
+    match &view.view_model {
+        Some(vm @ ViewModel { shape: Shape::Ring(..), .. }) => {
+            let photos = (!is_narrow).then(|| key_moves::render_selected(displayed, run)).flatten();
+            html! { <>{ figure(vm) }{ for photos }</> }
+        }
+        vm => {
+            key_moves::render(displayed, run, is_narrow, false).or_else(|| vm.as_ref().map(figure)).unwrap_or_default()
+        }
     }
 }
 
@@ -148,51 +134,6 @@ fn key_lookup(session: &RebalancingSession, displayed: &RebalancingConfig, owner
             { client_only(|| field(session, "key")) }
             <p role="status">{ strings::explain_owner(displayed.kind, &displayed.key, owners) }</p>
         </div>
-    }
-}
-
-/// The view model and the owners of the looked-up key. Memoised, because both are expensive with many tokens.
-struct ChangeView {
-    owners: Option<[u16; 2]>,
-    view_model: Option<ViewModel>,
-}
-
-impl ChangeView {
-    fn new(displayed: &RebalancingConfig, run: &RebalancingRun) -> ChangeView {
-        let result = run.result(displayed.kind);
-        let owners = run::owners_of(
-            &displayed.key,
-            result,
-            displayed.at,
-            run::placements(displayed, result, displayed.at).as_ref(),
-        );
-        ChangeView { owners, view_model: view_model(result, displayed.at, &displayed.key, owners) }
-    }
-}
-
-fn shape(
-    displayed: &RebalancingConfig,
-    run: &RebalancingRun,
-    vm: &ViewModel,
-    on_select: Option<&Callback<String>>,
-) -> Html {
-    let result = run.result(displayed.kind);
-    let label = format!("{} {}", strings::outcome(result, displayed.at).join(" "), strings::caption(vm.detail));
-    match &vm.shape {
-        Shape::Cells(cells) => {
-            // On the lab's own page, the text beside the visualisation replaces this caption.
-            let below = on_select.is_none().then(|| strings::grid_caption(result, displayed.at, vm.detail)).flatten();
-            shard_grid::render(cells, label, below.as_ref())
-        }
-        Shape::Ring(vm, names) => {
-            let middle = strings::ring_centre(result, displayed.at);
-            let ring_view = RingView { vm, label, middle: &middle, keys: names, selected: Some(0) };
-            let on_select = on_select.map(|on_select| {
-                let (on_select, names) = (on_select.clone(), names.clone());
-                Callback::from(move |at: usize| on_select.emit(names[at].clone()))
-            });
-            ring(&ring_view, on_select.as_ref())
-        }
     }
 }
 
@@ -221,7 +162,7 @@ pub fn static_view(config: &RebalancingConfig) -> Html {
     match ChangeView::new(config, &run).view_model {
         Some(vm) => shape(config, &run, &vm, None),
         None => {
-            let [label, _] = strings::outcome(result, config.at);
+            let label = strings::outcome(result, config.at);
             html! { <svg role="img" aria-label={label} viewBox="0 0 1 1"></svg> }
         }
     }

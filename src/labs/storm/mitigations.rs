@@ -21,15 +21,15 @@ pub struct Mitigation {
 
 /// The baseline, followed by the mitigations from most to least effective.
 pub const MITIGATIONS: [Mitigation; 9] = [
-    Mitigation { name: "No cure", apply: |_| {} },
-    Mitigation { name: "At most 100 requests wait", apply: |settings| settings.queue_max = Some(100) },
-    Mitigation { name: "The newest request is next", apply: |settings| settings.order = QueueDiscipline::NewestFirst },
-    Mitigation { name: "Skip requests that nobody waits for", apply: |settings| settings.drops_expired = true },
-    Mitigation { name: "A circuit breaker (Polly)", apply: |settings| settings.breaker = Some(Breaker::Polly) },
+    Mitigation { name: "No remedy", apply: |_| {} },
+    Mitigation { name: "Load shedding: queue limit of 100", apply: |settings| settings.queue_max = Some(100) },
+    Mitigation { name: "Newest request first (LIFO)", apply: |settings| settings.order = QueueDiscipline::NewestFirst },
+    Mitigation { name: "Drop requests that have timed out", apply: |settings| settings.drops_expired = true },
+    Mitigation { name: "Circuit breaker (Polly)", apply: |settings| settings.breaker = Some(Breaker::Polly) },
     Mitigation { name: "No retries", apply: |settings| settings.n_tries = 1 },
-    Mitigation { name: "5 retries for each 100 requests", apply: |settings| settings.budget_percent = Some(5) },
-    Mitigation { name: "10 retries for each 100 requests", apply: |settings| settings.budget_percent = Some(10) },
-    Mitigation { name: "Random pauses (jitter)", apply: |settings| settings.pause = RetryBackoff::Jitter },
+    Mitigation { name: "Retry budget of 5 %", apply: |settings| settings.budget_percent = Some(5) },
+    Mitigation { name: "Retry budget of 10 %", apply: |settings| settings.budget_percent = Some(10) },
+    Mitigation { name: "Back-off with jitter", apply: |settings| settings.pause = RetryBackoff::Jitter },
 ];
 
 impl Mitigation {
@@ -148,11 +148,11 @@ mod tests {
             let at = MITIGATIONS.iter().position(|mitigation| mitigation.name == name).expect("a mitigation");
             results[at].n_recovered
         };
-        let named = ["No cure", "At most 100 requests wait", "No retries", "Random pauses (jitter)"];
+        let named = ["No remedy", "Load shedding: queue limit of 100", "No retries", "Back-off with jitter"];
         assert_eq!(named.map(n_recovered), [0, N_RUNS, N_RUNS, 0]);
         // A retry budget recovers the service, given enough time.
         let budget =
-            MITIGATIONS.iter().position(|mitigation| mitigation.name.starts_with("5 retries")).expect("a mitigation");
+            MITIGATIONS.iter().position(|mitigation| mitigation.name.ends_with("of 5 %")).expect("a mitigation");
         let [headline, more] = crate::labs::storm::strings::trial_result(&results[budget]);
         assert!(results[budget].n_recovered == N_RUNS && more.contains("formula: 448"), "{headline}, {more}");
     }

@@ -6,6 +6,7 @@
 //! `view_model` computes what is drawn, `strings` holds the UI strings, `challenge` checks goals and `mitigations`
 //! tries each mitigation in turn. The rest is Yew: `view` (the page), `svg` and the lazy-loaded `tabs`.
 
+mod caption;
 mod challenge;
 mod mitigations;
 mod run;

@@ -137,21 +137,21 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
             get: |config| to_ms(config.service_time.unwrap_or_default()),
             set: |config, ms| config.set_service_time(Some(from_ms(ms))),
         }),
-        SentencePart::Text(" ms of work. Callers wait "),
+        SentencePart::Text(" ms of work. Clients time out after "),
         SentencePart::Input(NumberInput {
             key: "timeout",
             range: TIMEOUT_RANGE_MS,
             get: |config| to_ms(config.run.timeout),
             set: |config, ms| config.run.timeout = from_ms(ms),
         }),
-        SentencePart::Text(" ms and try "),
+        SentencePart::Text(" ms and make up to "),
         SentencePart::Input(NumberInput {
             key: "tries",
             range: [1, TRIES_MAX as u32],
             get: |config| config.run.n_tries.into(),
             set: |config, n| config.run.n_tries = n as u8,
         }),
-        SentencePart::Text(" times."),
+        SentencePart::Text(" attempts."),
     ],
     is_active: |config| config.service_time.is_some(),
     activate: |config| {
@@ -162,7 +162,7 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
     },
     result: |config| strings::derived_metrics(&config.run, config.service_time.unwrap_or(INITIAL_SERVICE_TIME)),
     replaces: &["load"],
-    extra_keys: &["budget"],
+    extra_keys: &[],
 };
 
 impl Config for StormConfig {

@@ -15,77 +15,81 @@ use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
 use crate::ui::format::{fixed, format_thousands};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const LOAD: &str = "People who ask, each second";
-pub const RANDOM: &str = "They come at random times";
-pub const TIMEOUT: &str = "They wait for an answer (time-out)";
-pub const TRIES: &str = "Tries, with the first one";
-pub const BACKOFF: &str = "Pause before the next try";
-pub const BUDGET: &str = "Retries for each 100 first tries (retry budget)";
-pub const BUDGET_HINT: &str = "Nobody retries once the budget is used up.";
-pub const QUEUE: &str = "Requests that may wait";
-pub const DISCIPLINE: &str = "Who is next";
-pub const DROP_EXPIRED: &str = "Skip requests that nobody waits for";
-pub const BREAKER: &str = "Circuit breaker, with its defaults";
-pub const CAPACITY: &str = "Requests answered a second, at most";
+pub const LOAD: &str = "Load: new requests per second";
+pub const RANDOM: &str = "Requests arrive at random times";
+pub const TIMEOUT: &str = "Client timeout";
+pub const TRIES: &str = "Attempts, including the first";
+pub const BACKOFF: &str = "Back-off: the pause before a retry";
+pub const BUDGET: &str = "Retry budget: retries per 100 requests";
+pub const BUDGET_HINT: &str = "Clients stop retrying once the budget is used up.";
+pub const QUEUE: &str = "Queue limit (load shedding)";
+pub const DISCIPLINE: &str = "Which request is served next";
+pub const DROP_EXPIRED: &str = "Drop requests that have timed out";
+pub const BREAKER: &str = "Circuit breaker, with its default settings";
+pub const CAPACITY: &str = "Capacity: requests per second";
 pub const SERVERS: &str = "Servers";
-pub const SERVICE_TIME: &str = "Work of a request";
-pub const VARY: &str = "Some requests are more work than others";
+pub const SERVICE_TIME: &str = "Service time";
+pub const VARY: &str = "Service times vary";
 pub const INCIDENT: &str = "What goes wrong";
-pub const DURATION: &str = "It lasts";
-pub const START: &str = "It begins after";
+pub const DURATION: &str = "Duration";
+pub const START: &str = "Start time";
 pub const RUN: &str = "Length of the run";
 pub const SEED: &str = "Seed";
 
-pub const CALLERS: &str = "People who ask";
-pub const SERVICE: &str = "The service";
-pub const OUTAGE_TITLE: &str = "The trouble";
-pub const RUNNING: &str = "Working out the run …";
-pub const STOPPED: &str = "Stopped. You see the run before.";
+pub const CALLERS: &str = "Clients";
+pub const SERVICE: &str = "Service";
+pub const OUTAGE_TITLE: &str = "Incident";
+pub const RUNNING: &str = "Simulating the run …";
+pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
 pub const STOP: &str = "Stop";
-pub const RESUME: &str = "Go on";
+pub const RESUME: &str = "Continue";
 
 // Labels in the visualisation.
-pub const PER_SECOND: &str = "Requests a second";
-pub const IN_TIME: &str = "answered in time";
+pub const PER_SECOND: &str = "Requests per second";
+pub const IN_TIME: &str = "goodput";
 pub const OUTAGE: &str = "outage";
-pub const DEGRADED: &str = "trouble";
-pub const SENT: &str = "sent";
-pub const NO_ANSWERS: &str = "no answers";
-pub const HEALTHY: &str = "all is well";
+pub const DEGRADED: &str = "incident";
+pub const SENT: &str = "with retries";
+pub const NO_ANSWERS: &str = "no goodput";
+pub const RECOVERED: &str = "recovered";
 pub const OPEN: &str = "breaker open";
-pub const HATCHED: &str = "Nobody waits for the hatched ones any more";
+pub const HATCHED: &str = "Hatched requests have already timed out";
 
-pub const RESULTS_HEAD: [&str; 2] = ["Of this run", "Result"];
-pub const MITIGATIONS: &str = "Other cures";
-pub const MITIGATIONS_HINT: &str = "The same trouble with one cure at a time, the best one first. There are ten runs of each, which differ only in their luck. The time is a mean with its 95 % interval.";
-pub const MITIGATIONS_HEAD: [&str; 2] = ["Cure", "Back after"];
-pub const MITIGATIONS_PROGRESS: &str = "Trying ten runs of each …";
+pub const GUARANTEES: &str = "Guarantees";
+pub const RESULTS_HEAD: [&str; 2] = ["Measure", "Result"];
+pub const MITIGATIONS: &str = "Remedies compared";
+pub const MITIGATIONS_HINT: &str = "The same incident with one remedy at a time, best first. Each remedy is run \
+    ten times with different seeds. ± gives the 95 % confidence interval of the mean.";
+pub const MITIGATIONS_HEAD: [&str; 2] = ["Remedy", "Time to recover"];
+pub const MITIGATIONS_PROGRESS: &str = "Running each remedy ten times …";
 pub const NO_FORMULA: &str = "no formula";
 pub const TRY_IT: &str = "Try it";
-pub const CONTENTION: &str = "When do random pauses help?";
-pub const CONTENTION_HINT: &str = "They help a crowd that does not grow. Here 100 clients update the same row at the same moment, and each tries again until it has succeeded. In a retry storm new people keep coming, so pauses only delay the retries.";
-pub const CONTENTION_HEAD: [&str; 3] = ["Pause before the next try", "Writes sent", "Seconds until all are done"];
+pub const CONTENTION: &str = "When does jitter help?";
+pub const CONTENTION_HINT: &str = "Jitter helps when a fixed group of clients competes. Here 100 clients \
+    update the same row at the same moment, and each retries until it succeeds. In a retry storm new clients \
+    keep arriving, so back-off only delays the retries.";
+pub const CONTENTION_HEAD: [&str; 3] = ["Back-off", "Writes sent", "Seconds until all succeed"];
 
 pub fn backoff(backoff: RetryBackoff) -> &'static str {
     match backoff {
-        RetryBackoff::None => "none",
-        RetryBackoff::Doubling => "1 s, then twice as long each time",
-        RetryBackoff::Jitter => "the same, but random (jitter)",
+        RetryBackoff::None => "None",
+        RetryBackoff::Doubling => "Exponential: 1 s, 2 s, 4 s",
+        RetryBackoff::Jitter => "Exponential with jitter (random)",
     }
 }
 
 pub fn contention_backoff(strategy: BackoffStrategy) -> &'static str {
     match strategy {
-        BackoffStrategy::None => "none",
-        BackoffStrategy::Doubling => "10 ms, then twice as long each time",
-        BackoffStrategy::Jitter => "the same, but random (full jitter)",
-        BackoffStrategy::Decorrelated => "random, up to 3 times the last one (decorrelated jitter)",
+        BackoffStrategy::None => "None",
+        BackoffStrategy::Doubling => "Exponential, from 10 ms",
+        BackoffStrategy::Jitter => "Exponential with full jitter",
+        BackoffStrategy::Decorrelated => "Decorrelated jitter: up to 3 times the last pause",
     }
 }
 
 pub fn budget(percent: Option<u8>) -> &'static str {
     match percent {
-        None => "no limit",
+        None => "No limit",
         Some(0) => "0",
         Some(5) => "5",
         Some(10) => "10",
@@ -97,27 +101,27 @@ pub fn budget(percent: Option<u8>) -> &'static str {
 
 pub fn queue(max: Option<u32>) -> &'static str {
     match max {
-        None => "any number",
-        Some(1) => "1 at most",
-        Some(10) => "10 at most",
-        Some(30) => "30 at most",
-        Some(100) => "100 at most",
-        Some(300) => "300 at most",
-        Some(1_000) => "1,000 at most",
-        Some(_) => "10,000 at most",
+        None => "No limit",
+        Some(1) => "1 request",
+        Some(10) => "10 requests",
+        Some(30) => "30 requests",
+        Some(100) => "100 requests",
+        Some(300) => "300 requests",
+        Some(1_000) => "1,000 requests",
+        Some(_) => "10,000 requests",
     }
 }
 
 pub fn discipline(discipline: QueueDiscipline) -> &'static str {
     match discipline {
-        QueueDiscipline::OldestFirst => "the oldest request",
-        QueueDiscipline::NewestFirst => "the newest request",
+        QueueDiscipline::OldestFirst => "The oldest (FIFO)",
+        QueueDiscipline::NewestFirst => "The newest (LIFO)",
     }
 }
 
 pub fn breaker(breaker: Option<Breaker>) -> &'static str {
     match breaker {
-        None => "none",
+        None => "None",
         Some(Breaker::Resilience4j) => "resilience4j",
         Some(Breaker::Polly) => "Polly",
         Some(Breaker::Hystrix) => "Hystrix",
@@ -127,10 +131,10 @@ pub fn breaker(breaker: Option<Breaker>) -> &'static str {
 
 pub fn incident(incident: Incident) -> &'static str {
     match incident {
-        Incident::Stopped => "The service stops, requests wait",
-        Incident::Slow => "Everything takes twice as long",
+        Incident::Stopped => "The service stops and requests queue up",
+        Incident::Slow => "The service slows to half speed",
         Incident::Shard => "One shard in ten fails",
-        Incident::Down => "The service refuses everything",
+        Incident::Down => "The service rejects every request",
     }
 }
 
@@ -159,19 +163,19 @@ fn times(permille: u32) -> String {
 /// Returns the caption below the server.
 pub fn server(server: ServerState, capacity_per_s: u32) -> String {
     let caption = match server {
-        ServerState::Healthy => return format!("up to {} a second", format_thousands(capacity_per_s.into())),
-        ServerState::Wasting => "works for nobody",
+        ServerState::Healthy => return format!("capacity {}/s", format_thousands(capacity_per_s.into())),
+        ServerState::Wasting => "wasted work",
         ServerState::Impaired(Incident::Stopped) => "down",
-        ServerState::Impaired(Incident::Slow) => "half as fast",
+        ServerState::Impaired(Incident::Slow) => "half speed",
         ServerState::Impaired(Incident::Shard) => "one shard fails",
-        ServerState::Impaired(Incident::Down) => "refuses everybody",
+        ServerState::Impaired(Incident::Down) => "rejects all",
     };
     caption.to_owned()
 }
 
 /// Returns the legend that says how many requests a card represents.
 pub fn unit(unit: u32) -> String {
-    if unit == 1 { "is 1 request".to_owned() } else { format!("is {} requests", format_thousands(unit.into())) }
+    if unit == 1 { "= 1 request".to_owned() } else { format!("= {} requests", format_thousands(unit.into())) }
 }
 
 /// Says how many queued requests are not drawn.
@@ -183,15 +187,15 @@ pub fn more(n: u32) -> String {
 pub fn describe(settings: &Settings, server: ServerState, slot: &Slot, [sent, answered]: [u32; 2]) -> String {
     let stale = slot.n_waiting - slot.n_alive;
     format!(
-        "The service {}. Each second {} people ask, {} requests are sent and {} are answered in time. {} requests wait, \
-         and nobody waits for {} of them any more.",
+        "The service {}. Each second there are {} new requests, {} attempts and {} replies in time. {} requests are \
+         queued, and {} of them have timed out.",
         match server {
-            ServerState::Healthy => "works",
-            ServerState::Wasting => "works for nobody",
+            ServerState::Healthy => "is up",
+            ServerState::Wasting => "is working on requests that have timed out",
             ServerState::Impaired(Incident::Stopped) => "is down",
-            ServerState::Impaired(Incident::Slow) => "is half as fast",
-            ServerState::Impaired(Incident::Shard) => "works, but one shard fails",
-            ServerState::Impaired(Incident::Down) => "refuses everybody",
+            ServerState::Impaired(Incident::Slow) => "runs at half speed",
+            ServerState::Impaired(Incident::Shard) => "is up, but one shard is failing",
+            ServerState::Impaired(Incident::Down) => "rejects every request",
         },
         format_thousands(settings.asked_per_s.into()),
         format_thousands(sent.into()),
@@ -219,7 +223,7 @@ pub fn service(settings: &Settings, service_time: Tick) -> Service {
 /// Describes the servers' capacity, and their load when every request is retried.
 pub fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetrics {
     let service = service(settings, service_time);
-    let headline = format!("The servers can answer {} a second.", format_thousands(service.capacity()));
+    let headline = format!("The capacity is {} requests a second.", format_thousands(service.capacity()));
     if !service.is_stable() {
         return DerivedMetrics { headline, is_bad: true, detail: headroom(&service) };
     }
@@ -227,7 +231,7 @@ pub fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetric
     DerivedMetrics {
         headline,
         is_bad: false,
-        detail: format!("While all requests fail, they get {}.", format_thousands(sent)),
+        detail: format!("In a retry storm, the load rises to {}.", format_thousands(sent)),
     }
 }
 
@@ -238,14 +242,14 @@ const WASTE_MAX: u32 = 100;
 /// Highest acceptable load amplification, in attempts per 1,000 requests.
 const LOAD_MAX: u32 = 1_200;
 /// A recovery within this time after the incident counts as immediate.
-pub const RECOVERY_TIME_MAX: Tick = Tick(5_000_000);
+const RECOVERY_TIME_MAX: Tick = Tick(5_000_000);
 
-/// Describes when the service recovered.
-fn recovered(recovery: Recovery) -> String {
+/// Says when the service recovered.
+pub fn recovered(recovery: Recovery) -> String {
     match recovery {
-        Recovery::NeverDown => "it was never down for long".to_owned(),
-        Recovery::After(Tick::ZERO) => "as soon as the trouble was over".to_owned(),
-        Recovery::After(after) => format!("{} after the trouble", time(after)),
+        Recovery::NeverDown => "no lasting outage".to_owned(),
+        Recovery::After(Tick::ZERO) => "as soon as the incident ended".to_owned(),
+        Recovery::After(after) => format!("{} after the incident ended", time(after)),
         Recovery::StillDown => "not within the run".to_owned(),
     }
 }
@@ -268,19 +272,19 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
     let blocked = blocked_permille(settings, outcome);
     let mut lines = vec![
         line(
-            "When the trouble ends, people get answers again",
+            "The service recovers when the incident ends",
             has_recovered,
             format!("Recovered: {}.", recovered(outcome.recovery)),
         ),
         line(
-            "The service works only for people who wait",
+            "Little work is wasted",
             wasted <= WASTE_MAX,
-            format!("{} of its work was for people who had given up.", percent(wasted)),
+            format!("{} of the work went on requests that had already timed out.", percent(wasted)),
         ),
         line(
             "Retries add little load",
             load <= LOAD_MAX,
-            format!("People sent {} requests for each one that they wanted answered.", times(load)),
+            format!("Clients made {} attempts per request.", times(load)),
         ),
     ];
     if end >= settings.end && has_recovered {
@@ -288,9 +292,9 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
     }
     if settings.breaker.is_some() {
         lines.push(line(
-            "The circuit breaker stops only calls that would fail",
+            "The circuit breaker blocks only requests that would fail",
             blocked <= WASTE_MAX,
-            format!("It stopped {} of all calls while the service worked.", percent(blocked)),
+            format!("It blocked {} of all requests while the service was up.", percent(blocked)),
         ));
     }
     lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
@@ -312,6 +316,12 @@ fn blocked_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
 
 /// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
+    let rest = measures(settings, outcome).map(|(name, _, value)| [name.to_owned(), value]);
+    std::iter::once(["Recovered".to_owned(), recovered(outcome.recovery)]).chain(rest).collect()
+}
+
+/// Returns the measures of a run as (name on the page, name in the report, value).
+fn measures(settings: &Settings, outcome: &ServiceOutcome) -> [(&'static str, &'static str, String); 10] {
     let sum = |count| format_thousands(outcome.sum(count));
     let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
     let first = opened.next().map(|event| event.at);
@@ -322,23 +332,22 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
             format!("first opened at {}; opened {} times in all", time(first), opened.count() + 1)
         }
     };
-    let all = [
-        ("Recovered", recovered(outcome.recovery)),
-        ("People who asked", sum(|slot| slot.n_asked)),
-        ("Requests answered in time", sum(|slot| slot.n_answered)),
-        ("People who got no answer", sum(|slot| slot.n_failed)),
-        ("Work for nobody", percent(outcome.wasted_permille())),
-        ("Load multiplied by", times(outcome.load_permille())),
-        ("Requests refused by the service", sum(|slot| slot.n_refused)),
-        ("Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
-        ("Circuit breaker", breaker),
-        ("Closed form, recovered", closed_form(settings)),
+    [
+        ("New requests", "People who asked", sum(|slot| slot.n_asked)),
+        ("Replies in time (goodput)", "Requests answered in time", sum(|slot| slot.n_answered)),
+        ("Failed requests", "People who got no answer", sum(|slot| slot.n_failed)),
+        ("Wasted work", "Work for nobody", percent(outcome.wasted_permille())),
+        ("Attempts per request", "Load multiplied by", times(outcome.load_permille())),
+        ("Rejected by the service", "Requests refused by the service", sum(|slot| slot.n_refused)),
+        ("Blocked by the circuit breaker", "Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
+        ("Circuit breaker", "Circuit breaker", breaker),
+        ("Time to recover, by formula", "Closed form, recovered", closed_form(settings)),
         (
+            "Shortest outage that starts a storm, by formula",
             "Closed form, shortest outage that starts a storm",
             format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
         ),
-    ];
-    all.map(|(name, result)| [name.to_owned(), result]).into()
+    ]
 }
 
 /// Formats the closed-form recovery time.
@@ -353,7 +362,8 @@ pub fn closed_form(settings: &Settings) -> String {
 
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
-    let results = results(settings, outcome).into_iter().map(|[name, result]| format!("{name}: {result}"));
+    let measures = measures(settings, outcome).map(|(_, name, value)| format!("{name}: {value}"));
+    let results = std::iter::once(format!("Recovered: {}", report_recovered(outcome.recovery))).chain(measures);
     let events = outcome.events.iter().map(|event| format!("{}: {}", time(event.at), event.what));
     // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
@@ -369,7 +379,7 @@ pub fn trial_result(trial: &TrialResult) -> [String; 2] {
         _ if n_recovered == 0 => [format!("not within {}", time(observed)), String::new()],
         Some(mean) if mean.value < 0.5 => ["at once".to_owned(), String::new()],
         Some(mean) => [format!("{} s", fixed(mean.value, 0)), format!("± {} s", fixed(mean.half, 0))],
-        None => ["once".to_owned(), String::new()],
+        None => ["recovered".to_owned(), String::new()],
     };
     let some =
         (n_recovered > 0 && n_recovered < trial.n_runs).then(|| format!("in {n_recovered} of {} runs", trial.n_runs));
@@ -394,26 +404,35 @@ fn mean(mean: Option<Mean>, decimals: u32) -> String {
     }
 }
 
+fn report_recovered(recovery: Recovery) -> String {
+    match recovery {
+        Recovery::NeverDown => "it was never down for long".to_owned(),
+        Recovery::After(Tick::ZERO) => "as soon as the trouble was over".to_owned(),
+        Recovery::After(after) => format!("{} after the trouble", time(after)),
+        Recovery::StillDown => "not within the run".to_owned(),
+    }
+}
+
 // --- Challenge conditions
 
 pub fn goal_recovery(max: &str, actual: Recovery) -> String {
-    format!("People get answers again at most {max} s after the trouble (now {})", recovered(actual))
+    format!("The service recovers within {max} s of the incident (now: {})", recovered(actual))
 }
 
 pub fn goal_refused(max: &str, actual: u64) -> String {
-    format!("At most {max} requests are refused (now {})", format_thousands(actual))
+    format!("At most {max} requests are rejected (now {})", format_thousands(actual))
 }
 
 pub fn goal_load(min: &str) -> String {
-    format!("At least {min} people ask each second")
+    format!("The load is at least {min} requests a second")
 }
 
 pub fn goal_tries(min: &str) -> String {
-    format!("Everybody has at least {min} tries")
+    format!("Clients make at least {min} attempts")
 }
 
 pub fn goal_duration(max: &str, actual: Tick) -> String {
-    format!("The trouble lasts at most {max} s (now {})", time(actual))
+    format!("The incident lasts at most {max} s (now {})", time(actual))
 }
 
 pub const GOAL_DOWN: &str = "The service is still down at the end";
@@ -423,5 +442,5 @@ pub fn goal_stopped(min: &str) -> String {
 }
 
 pub fn goal_capacity(max: &str) -> String {
-    format!("The service answers at most {max} requests a second")
+    format!("The capacity is at most {max} requests a second")
 }

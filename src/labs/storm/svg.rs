@@ -83,10 +83,10 @@ impl StormRenderer {
         };
         let (fresh, stale) = (corners(false), corners(true));
         let (legend, unit_x, small) = if is_tall { ([102, 93], 115, 14) } else { ([236, 26], 254, 16) };
-        let (note_at, note) = if is_tall { ([16, 269], 15) } else { ([228, 298], 18) };
+        let (note_at, note) = if is_tall { ([16, 231], 15) } else { ([228, 298], 18) };
         let hatch_note = if stale.len() > 14 { strings::HATCHED } else { "" };
         let more = if snapshot.n_more > 0 { strings::more(snapshot.n_more) } else { String::new() };
-        let more_at = if is_tall { [374, 288] } else { [682, 32] };
+        let more_at = if is_tall { [374, 249] } else { [682, 32] };
         html! {
             <g>
                 <path class="stale" d={squares(&mut stale.iter().copied(), card)} />

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the retry storm lab: the verdicts and the tabs below the visualisation.
+//! Lazy-loaded chunk of the retry storm lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -11,13 +11,14 @@ use super::settings::StormConfig;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::service_inputs;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::lab_kit::timeline_page::{LOG, RESULTS, SETTINGS, TimelineTabProps};
+use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel};
-use crate::viz::verdicts::collapsible_verdicts;
+use crate::viz::verdicts::verdicts;
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::MITIGATIONS_PROGRESS,
@@ -38,20 +39,20 @@ pub struct StormRun {
 /// Props of the lazy-loaded views.
 pub type StormTabProps = TimelineTabProps<StormRun>;
 
-/// Renders the collapsible verdict summary.
-pub fn guarantees(props: &StormTabProps) -> Html {
-    props.memo(|StormTabProps { run, page }| {
-        collapsible_verdicts(&strings::verdicts(&run.settings, &run.outcome), &page.playhead)
-    })
+fn guarantees(StormTabProps { run, page }: &StormTabProps) -> Html {
+    let lines = strings::verdicts(&run.settings, &run.outcome);
+    panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &page.playhead)])
 }
 
 static TABS: TabSet<StormTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, strings::MITIGATIONS, mitigations_tab),
         challenges_section(render_challenges),
+        section(Tab::Run, strings::GUARANTEES, guarantees),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(strings::time)),
-        section(Tab::Settings, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, "Clients · Incident", |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
     ],
     report: |props| strings::report(&props.run.settings, &props.run.outcome),
 };
@@ -78,7 +79,7 @@ fn settings_tab(session: &Session<StormConfig>) -> Html {
     let all = |keys: &[&str]| vec![fields(session, "", keys)];
     // If the user entered a service time, the capacity is derived from it.
     let capacity = if session.config.service_time.is_some() { "work" } else { "capacity" };
-    let callers = all(&["timeout", "tries", "pause", "budget", "breaker", "random"]);
+    let callers = all(&["timeout", "tries", "breaker", "random"]);
     html! {
         <div class="panels">
             { panel("callers", strings::CALLERS, callers) }

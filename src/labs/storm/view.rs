@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_model::retry_storm::{ServiceJob, ServiceOutcome, Settings};
 use yew::prelude::*;
 
+use super::caption::caption;
 use super::run::{outcome, trace_index};
 use super::settings::{AT, StormConfig};
 use super::strings;
@@ -14,11 +15,12 @@ use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<StormConfig> =
-    TimelinePageSpec { class: "simulated storm", at: AT, sidebar_keys: &["queue", "load"] };
+    TimelinePageSpec { class: "simulated storm", at: AT, sidebar_keys: &["load", "pause", "budget", "queue"] };
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     running: strings::RUNNING,
@@ -27,7 +29,6 @@ const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
     resume: strings::RESUME,
 };
 
-lazy_view! { static GUARANTEES: StormTabProps = storm_tabs::storm_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: StormTabProps = storm_tabs::storm_tabs(tabs::render_tabs); }
 
 /// The lab's root component. Owns the settings and the job that computes their run.
@@ -63,20 +64,19 @@ struct PageProps {
 /// The page for a finished run. It mounts only once there is a run, because the story starts playback immediately.
 #[component]
 fn Page(PageProps { session, prepared, progress, is_settled }: &PageProps) -> Html {
-    let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let tabs = use_lazy_idle(&LAZY_TABS);
     let page = use_timeline_page(session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
-    // Show the verdicts only once it is clear whether the service has recovered.
-    let verdict_at = (prepared.settings.incident_end() + strings::RECOVERY_TIME_MAX).min(prepared.settings.end);
+    let caption = caption(&prepared.settings, &prepared.outcome, playhead.at);
     let run =
         tabs::StormRun { session: session.clone(), settings: prepared.settings, outcome: prepared.outcome.clone() };
     let props = StormTabProps { run, page: page.clone() };
     let slots = TimelineSlots {
         visualisation: prepared.renderer.render(playhead.at, Some(playhead)),
-        progress_bar: progress.clone(),
+        progress_bar: html! { <><p class="stage-caption" role="status">{ with_terms(&caption) }</p>{ progress.clone() }</> },
         is_settled: *is_settled,
-        guarantees: guarantees.render(&props),
-        is_checked: playhead.at >= verdict_at,
+        guarantees: Html::default(),
+        is_checked: false,
         tabs: tabs.render(&props),
     };
     page.view(&props.run.session, &PAGE_SPEC, slots)

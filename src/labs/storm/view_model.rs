@@ -51,18 +51,21 @@ pub const WIDE: Layout = Layout {
 
 pub const TALL: Layout = Layout {
     width: 390,
-    height: 436,
+    height: 362,
     pitch: 19,
     card: 14,
     columns: 19,
-    rows: 7,
+    rows: 5,
     head: 365,
     top: 118,
     port: 42,
     server: [324, 52, 96, 62],
-    chart: [76, 372, 300, 400],
+    chart: [76, 372, 260, 330],
     is_tall: true,
 };
+
+/// Height that a label in the chart needs between two lines.
+const LABEL_HEIGHT: i32 = 40;
 
 /// State of the service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -105,6 +108,16 @@ fn incident_at(settings: &Settings, at: Tick) -> Option<Incident> {
     (at >= settings.trouble_at && at < settings.incident_end()).then_some(settings.trouble)
 }
 
+/// Returns the state of the service at `at`.
+pub fn server_state(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> ServerState {
+    let sum = |count: fn(&Slot) -> u32| sum_last_second(outcome, at, count);
+    match incident_at(settings, at) {
+        Some(incident) => ServerState::Impaired(incident),
+        None if sum(|slot| slot.wasted.0 as u32) * 2 > sum(|slot| slot.worked.0 as u32) => ServerState::Wasting,
+        None => ServerState::Healthy,
+    }
+}
+
 /// Returns the largest power of ten that is at most `n`, and at least 1.
 fn floor_power_of_ten(n: u32) -> u32 {
     10_u32.pow(n.max(1).ilog10())
@@ -120,20 +133,15 @@ pub fn snapshot(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout:
     let n_cards = slot.n_waiting.div_ceil(unit) as i32;
     let n_drawn = n_cards.min(layout.columns * layout.rows);
     let n_fresh = (slot.n_alive.div_ceil(unit) as i32).min(n_drawn);
-    let wasted = sum(|slot| slot.wasted.0 as u32);
-    let server = match incident_at(settings, at) {
-        Some(incident) => ServerState::Impaired(incident),
-        None if wasted * 2 > sum(|slot| slot.worked.0 as u32) => ServerState::Wasting,
-        None => ServerState::Healthy,
-    };
+    let server = server_state(settings, outcome, at);
     let is_before_timeout = at < settings.trouble_at + settings.timeout && at >= settings.trouble_at;
     let (mood, speech) = match () {
-        () if sent == 0 && refused == 0 => (Expression::Calm, ["Hello?", ""]),
+        () if sent == 0 && refused == 0 => (Expression::Calm, ["Waiting …", ""]),
         () if answered * 2 > sum(|slot| slot.n_asked) => (Expression::Good, ["Answered", ""]),
-        () if refused * 2 > sent => (Expression::Bad, ["Refused", "at once"]),
-        () if is_before_timeout => (Expression::Calm, ["Hello?", ""]),
-        () if settings.n_tries > 1 => (Expression::Bad, ["No answer", "asks again"]),
-        () => (Expression::Bad, ["No answer", "gives up"]),
+        () if refused * 2 > sent => (Expression::Bad, ["Rejected", "at once"]),
+        () if is_before_timeout => (Expression::Calm, ["Waiting …", ""]),
+        () if settings.n_tries > 1 => (Expression::Bad, ["Timeout", "I’ll retry"]),
+        () => (Expression::Bad, ["Timeout", "I give up"]),
     };
     Snapshot {
         cards: (0..n_drawn).map(|nth| card(nth, n_drawn, n_fresh, layout)).collect(),
@@ -226,7 +234,8 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
     levels.extend((has_storm && storm <= y_max).then(|| (storm.to_string(), y(storm))));
     Curves {
-        answered_area: format!("M{left} {bottom}L{}L{end_x} {bottom}z", line(&answered)),
+        // The area closes below the axis: Chromium fills a triangle if the line runs along the closing edge.
+        answered_area: format!("M{left} {floor}L{}L{end_x} {floor}z", line(&answered), floor = bottom + 1),
         missing: missing.collect(),
         sent: format!("M{}", line(&sent)),
         answered: format!("M{}", line(&answered)),
@@ -292,7 +301,8 @@ fn notes(
     put(strings::IN_TIME, left, begin, middle, false);
     let outage = if settings.trouble == Incident::Stopped { strings::OUTAGE } else { strings::DEGRADED };
     put(outage, begin, end, middle, true);
-    if has_storm {
+    // The label goes between the two lines, so it needs room there.
+    if has_storm && demand_y - top > LABEL_HEIGHT {
         put(strings::SENT, begin, end, (top + demand_y) / 2 + 10, false);
     }
     let longest = breaker_open_intervals(settings, outcome).into_iter().max_by_key(|[from, to]| to.0 - from.0);
@@ -303,10 +313,10 @@ fn notes(
         Recovery::StillDown => put(strings::NO_ANSWERS, end, right, middle, true),
         Recovery::After(after) => {
             let recovery_x = x((settings.incident_end() + after).min(settings.end));
-            put(strings::HEALTHY, recovery_x, right, middle, false);
+            put(strings::RECOVERED, recovery_x, right, middle, false);
             put(strings::NO_ANSWERS, end, recovery_x, middle, true);
         }
-        Recovery::NeverDown => put(strings::HEALTHY, end, right, middle, false),
+        Recovery::NeverDown => put(strings::IN_TIME, end, right, middle, false),
     }
     notes
 }

@@ -14,6 +14,8 @@ pub const EDGE: i32 = 420;
 pub const N_STYLES: usize = 24;
 /// Laps with more arcs have no token ticks, because they would overlap.
 const TICKS_MAX: usize = 256;
+/// Laps with at most this many arcs show each server at its position instead of labelling its arc.
+const MARKERS_MAX: usize = 16;
 /// An arc is labelled if it covers at least 1/`LABEL_PART` of the ring.
 const LABEL_PART: u64 = 44;
 
@@ -22,8 +24,10 @@ const AFTER: f64 = 170.0;
 const BEFORE: f64 = 134.0;
 const MOVED: f64 = 151.0;
 const LABEL: f64 = 195.0;
+/// Radius of the keys inside two laps and inside a single lap. A key's path to its owner runs `WALK_INSET` further in.
 const KEYS: f64 = 114.0;
-const WALK: f64 = 106.0;
+const KEYS_SINGLE: f64 = 142.0;
+const WALK_INSET: f64 = 8.0;
 
 /// Returns a node's style index, below [`N_STYLES`].
 pub fn node_style(node: u16) -> usize {
@@ -37,7 +41,7 @@ pub struct Band {
     pub path: String,
 }
 
-/// A node's label next to one of its arcs.
+/// A node's label, next to one of its arcs or at its position.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Label {
     pub node: u16,
@@ -67,6 +71,8 @@ pub struct RingLayout {
     /// The tokens of both laps as one path; empty if there are too many.
     pub ticks: String,
     pub labels: Vec<Label>,
+    /// The servers at their positions, if there are few enough.
+    pub markers: Vec<Label>,
     pub keys: Vec<KeyVm>,
 }
 
@@ -86,7 +92,7 @@ struct Segment {
     owner: u16,
 }
 
-/// Lays out a ring. Each lap must have at least one arc.
+/// Lays out a ring. Each lap must have at least one arc. If the laps are equal, only one is drawn.
 pub fn ring_layout(before: &[Arc], after: &[Arc], handovers: &[Handover], keys: &[Dot]) -> RingLayout {
     let segments =
         |lap: &[Arc]| merged(lap.iter().map(|arc| Segment { from: arc.start, to: arc.end, owner: arc.node }));
@@ -95,13 +101,20 @@ pub fn ring_layout(before: &[Arc], after: &[Arc], handovers: &[Handover], keys: 
     for segment in merged(handovers.iter().map(|it| Segment { from: it.start, to: it.end, owner: 0 })) {
         curve(&mut moved, segment, MOVED);
     }
+    let (is_single, has_markers) = (before == after && handovers.is_empty(), after.len() <= MARKERS_MAX);
+    let marker = |arc: &Arc| {
+        let (x, y) = point(arc.end, AFTER + 4.0);
+        Label { node: arc.node, x, y }
+    };
+    let key_radius = if is_single { KEYS_SINGLE } else { KEYS };
     RingLayout {
-        before: bands(&segments_before, BEFORE),
+        before: if is_single { Vec::new() } else { bands(&segments_before, BEFORE) },
         after: bands(&segments_after, AFTER),
         moved,
-        ticks: ticks(before, after),
-        labels: labels(&segments_after),
-        keys: keys.iter().enumerate().map(|(at, key)| key_vm(at, *key, after)).collect(),
+        ticks: ticks(if is_single { &[] } else { before }, after),
+        labels: if has_markers { Vec::new() } else { labels(&segments_after) },
+        markers: after.iter().filter(|_| has_markers).map(marker).collect(),
+        keys: keys.iter().enumerate().map(|(at, key)| key_vm(at, *key, after, key_radius)).collect(),
     }
 }
 
@@ -164,15 +177,15 @@ fn labels(segments: &[Segment]) -> Vec<Label> {
         .collect()
 }
 
-fn key_vm(at: usize, key: Dot, after: &[Arc]) -> KeyVm {
+fn key_vm(at: usize, key: Dot, after: &[Arc], radius: f64) -> KeyVm {
     let mut walk = String::new();
     let end = arc_of(after, key.hash).map(|arc| arc.end).filter(|end| *end != key.hash);
     if let Some(end) = end {
-        curve(&mut walk, Segment { from: key.hash, to: end, owner: 0 }, WALK);
-        let (x, y) = point(end, BEFORE - 9.0);
+        curve(&mut walk, Segment { from: key.hash, to: end, owner: 0 }, radius - WALK_INSET);
+        let (x, y) = point(end, radius + 11.0);
         walk.push_str(&format!("L{x} {y}"));
     }
-    let (x, y) = point(key.hash, KEYS);
+    let (x, y) = point(key.hash, radius);
     KeyVm { at, x, y, is_moved: key.is_moved, walk }
 }
 
@@ -266,7 +279,7 @@ mod tests {
         let mut expected = String::new();
         curve(&mut expected, Segment { from: QUARTER, to: middle, owner: 0 }, MOVED);
         assert_eq!(layout.moved, expected);
-        assert_eq!(layout.labels.iter().map(|label| label.node).collect::<Vec<_>>(), [0, 2, 1]);
+        assert_eq!(layout.markers.iter().map(|marker| marker.node).collect::<Vec<_>>(), [0, 2, 1]);
     }
 
     #[test]
@@ -275,6 +288,14 @@ mod tests {
         let dots = [QUARTER + 1, QUARTER].map(|hash| Dot { hash, is_moved: false });
         let keys = ring_layout(&lap, &lap, &[], &dots).keys;
         assert!(keys[0].walk.starts_with('M') && keys[1].walk.is_empty());
+    }
+
+    #[test]
+    fn an_unchanged_ring_has_one_lap_with_each_server_at_the_end_of_its_arc() {
+        let lap = [arc(3 * QUARTER, QUARTER, 0), arc(QUARTER, 3 * QUARTER, 1)];
+        let layout = ring_layout(&lap, &lap, &[], &[]);
+        assert!(layout.before.is_empty());
+        assert_eq!(layout.markers[0], Label { node: 0, x: "384.0".to_owned(), y: "210.0".to_owned() });
     }
 
     #[test]

@@ -7,7 +7,7 @@ pub mod layout;
 use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use super::hash_ring::layout::{Band, EDGE, KeyVm, Label, RingLayout};
+use super::hash_ring::layout::{Band, EDGE, KeyVm, Label, RingLayout, node_style};
 
 /// A ring's layout with its labels and selection.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,8 +30,16 @@ pub fn ring(ring: &RingView, on_select: Option<&Callback<usize>>) -> Html {
         html! { <path key={at} class={format!("arc look-{}", band.style)} d={band.path.clone()} /> }
     };
     let label = |(at, label): (usize, &Label)| {
-        let class = format!("node-name look-{}", super::hash_ring::layout::node_style(label.node));
+        let class = format!("node-name look-{}", node_style(label.node));
         html! { <text key={at} {class} x={label.x.clone()} y={label.y.clone()}>{ node_label(label.node) }</text> }
+    };
+    let marker = |(at, Label { node, x, y }): (usize, &Label)| {
+        html! {
+            <g key={at} class={format!("marker look-{}", node_style(*node))}>
+                <circle cx={x.clone()} cy={y.clone()} r="18" />
+                <text x={x.clone()} y={y.clone()}>{ node_label(*node) }</text>
+            </g>
+        }
     };
     html! {
         <svg class="ring" role="img" aria-label={ring.label.clone()} viewBox={format!("0 0 {EDGE} {EDGE}")}>
@@ -40,6 +48,7 @@ pub fn ring(ring: &RingView, on_select: Option<&Callback<usize>>) -> Html {
             <g class="lap after">{ for vm.after.iter().enumerate().map(band) }</g>
             <path class="ticks" d={vm.ticks.clone()} />
             <g class="node-names">{ for vm.labels.iter().enumerate().map(label) }</g>
+            <g>{ for vm.markers.iter().enumerate().map(marker) }</g>
             <g class="keys">{ for vm.keys.iter().map(|key| dot(ring, key, on_select)) }</g>
             <g class="middle">{ for ring.middle.iter().enumerate().map(middle_line) }</g>
         </svg>

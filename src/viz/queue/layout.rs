@@ -35,6 +35,7 @@ const WIDE: QueueGeometry = QueueGeometry {
     servers: (716.0, 884.0),
     cell: 27.0,
 };
+const TALL: QueueGeometry = QueueGeometry { size: (900.0, 464.0), bottom: 454.0, ..WIDE };
 const NARROW: QueueGeometry = QueueGeometry {
     is_narrow: true,
     size: (390.0, 318.0),
@@ -88,6 +89,16 @@ impl QueueGeometry {
         if is_narrow { NARROW } else { WIDE }
     }
 
+    /// Returns the geometry with more height for each queue, for a page that has no chart below the picture.
+    pub fn tall(is_narrow: bool) -> QueueGeometry {
+        if is_narrow { NARROW } else { TALL }
+    }
+
+    /// Returns how far Ana is moved down in the wide layouts, so that she stays level with the middle of the queues.
+    pub fn client_offset(&self) -> i32 {
+        if self.is_narrow { 0 } else { ((self.bottom - WIDE.bottom) / 2.0) as i32 }
+    }
+
     /// Returns the x range of the links, from the left end of the queues to the servers.
     pub fn link_span(&self) -> (f64, f64) {
         (self.left, self.servers.0)
@@ -105,9 +116,8 @@ pub fn queue_view_model(
     outcome: &QueueOutcome,
     at: Tick,
     latency_target: Tick,
-    is_narrow: bool,
+    layout: QueueGeometry,
 ) -> QueueViewModel {
-    let layout = QueueGeometry::new(is_narrow);
     let now = outcome.counted_from + at.min(window_length(setup));
     let present: Vec<&Request> =
         outcome.window.iter().filter(|request| request.arrived <= now && now < request.done).collect();
@@ -213,7 +223,13 @@ mod tests {
         for setup in [setup(1, 1, 95), setup(10, 1, 90), setup(1, 100, 99), setup(100, 1, 95), setup(10, 20, 80)] {
             let outcome = run(&setup);
             for (at, is_narrow) in [(0, true), (3, false), (9, true), (500, false)] {
-                let vm = queue_view_model(&setup, &outcome, Tick(at * Tick::SECOND.0), Tick::SECOND, is_narrow);
+                let vm = queue_view_model(
+                    &setup,
+                    &outcome,
+                    Tick(at * Tick::SECOND.0),
+                    Tick::SECOND,
+                    QueueGeometry::new(is_narrow),
+                );
                 let n_more: usize = vm.overflow.iter().map(|(_, n)| n).sum();
                 if vm.n_hidden == 0 {
                     assert_eq!(vm.cards.len() + n_more, vm.n_waiting + vm.n_served, "{setup:?} at {at} s");
@@ -232,7 +248,7 @@ mod tests {
         let setup = setup(1, 5, 80);
         let outcome = run(&setup);
         for ms in (0..10_000).step_by(37) {
-            let vm = queue_view_model(&setup, &outcome, Tick(ms * 1_000), Tick::SECOND, false);
+            let vm = queue_view_model(&setup, &outcome, Tick(ms * 1_000), Tick::SECOND, QueueGeometry::new(false));
             assert!(vm.n_waiting == 0 || vm.n_served == 5, "{} wait at {ms} ms, {} served", vm.n_waiting, vm.n_served);
         }
     }

@@ -7,11 +7,13 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::avatar::{Expression, face};
-use super::queue::layout::{Card, QueueViewModel, Server, queue_view_model};
+use super::queue::layout::{Card, QueueGeometry, QueueViewModel, Server, queue_view_model};
 use crate::ui::format::fixed;
 
-const A_REQUEST: &str = "is one request";
-const ERRORS: &str = "answers with errors";
+const A_REQUEST: &str = "= 1 request";
+/// The second line of Ana's speech bubble, below a mean response time.
+pub const RESPONSE_TIME: &str = "response time";
+const ERRORS: &str = "returns errors";
 
 /// Inputs of the queue visualisation.
 pub struct QueueView<'a> {
@@ -26,12 +28,27 @@ pub struct QueueView<'a> {
     pub speech: (String, &'static str),
     /// The run's result in a sentence.
     pub description: String,
-    pub is_narrow: bool,
+    pub geometry: QueueGeometry,
+}
+
+impl QueueView<'_> {
+    /// Hides the run's result if `is_asking`, while the user is asked to predict it.
+    pub fn asking(self, is_asking: bool) -> Self {
+        match is_asking {
+            true => QueueView {
+                expression: Expression::Calm,
+                speech: ("? ms".to_owned(), RESPONSE_TIME),
+                description: String::new(),
+                ..self
+            },
+            false => self,
+        }
+    }
 }
 
 /// Renders the queue visualisation.
 pub fn queue(view: &QueueView) -> Html {
-    let vm = queue_view_model(view.setup, view.outcome, view.at, view.latency_target, view.is_narrow);
+    let vm = queue_view_model(view.setup, view.outcome, view.at, view.latency_target, view.geometry);
     let (width, height) = vm.layout.size;
     html! {
         <svg class="people-picture queue-picture" viewBox={format!("0 0 {width} {height}")} role="img"
@@ -68,7 +85,7 @@ fn links(vm: &QueueViewModel) -> Html {
     let lanes: String = vm.lanes.iter().map(|y| format!("M{left} {}H{right}", fixed(*y, 1))).collect();
     let ends = vm.lanes.first().zip(vm.lanes.last());
     let trunk = ends.map(|(first, last)| format!("M{left} {}V{}", fixed(*first, 1), fixed(*last, 1)));
-    let (x, y) = if vm.layout.is_narrow { (42, 92) } else { (150, 146) };
+    let (x, y) = if vm.layout.is_narrow { (42, 92) } else { (150, 146 + vm.layout.client_offset()) };
     let middle = (vm.lanes.first().unwrap_or(&0.0) + vm.lanes.last().unwrap_or(&0.0)) / 2.0;
     // In the narrow layout the link comes from above, otherwise from the left.
     let from = match vm.layout.is_narrow {
@@ -134,7 +151,7 @@ fn legend(vm: &QueueViewModel, latency_target: Tick) -> Html {
         <g>
             { card((0, &Card { x, y, size, is_late: has_late })) }
             <text class="start soft" x={text_x} y={fixed(y + 5.0, 0)} font-size="15">
-                { if has_late { format!("has taken more than {latency_target}") } else { A_REQUEST.to_owned() } }
+                { if has_late { format!("= a request older than {latency_target}") } else { A_REQUEST.to_owned() } }
             </text>
         </g>
     }
@@ -142,7 +159,7 @@ fn legend(vm: &QueueViewModel, latency_target: Tick) -> Html {
 
 /// Renders Ana, who represents all clients.
 fn ana(view: &QueueView) -> Html {
-    let QueueView { expression, is_narrow, .. } = *view;
+    let (expression, is_narrow) = (view.expression, view.geometry.is_narrow);
     let (text, below) = &view.speech;
     let ((x, y), scale) = if is_narrow { ((42, 46), "0.8") } else { ((90, 166), "1.1") };
     let port = if is_narrow { (42, 92) } else { (150, 146) };
@@ -151,7 +168,8 @@ fn ana(view: &QueueView) -> Html {
         false => ((12, 22, 156, 72), "M79 93L90 109L101 93", (90, 54), (90, 80)),
     };
     html! {
-        <g class={classes!("person", "ana", expression.class())}>
+        <g class={classes!("person", "ana", expression.class())}
+            transform={format!("translate(0 {})", view.geometry.client_offset())}>
             <g transform={format!("translate({x} {y}) scale({scale})")}>{ face(0, expression) }</g>
             <g class={classes!("bubble", expression.class())}>
                 <rect x={bubble.0.to_string()} y={bubble.1.to_string()} width={bubble.2.to_string()}

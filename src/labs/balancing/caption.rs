@@ -1,0 +1,54 @@
+//! The caption of the load-balancing lab: how the chosen algorithm behaves under these settings, and its result.
+
+use faultline_model::queueing::BalancingPolicy::{Client, Fewest, Quickest, Random, Turns, TwoChoices, Weighted};
+use faultline_model::queueing::Setup;
+use faultline_model::tick::Tick;
+
+use super::run::PolicyResult;
+use super::strings;
+
+/// Explains a policy's result.
+pub fn caption(result: &PolicyResult) -> String {
+    format!("{} {}", cause(&result.setup), strings::outcome(result).replace(" ms", "\u{a0}ms"))
+}
+
+fn cause(setup: &Setup) -> &'static str {
+    let (is_slow, is_stale) = (setup.slowness > 1, setup.news > Tick::ZERO);
+    match setup.rule {
+        Random | Turns | Weighted if setup.is_failing => {
+            "This algorithm ignores the servers’ state, so the failing server still gets its share."
+        }
+        TwoChoices | Fewest | Quickest if setup.is_failing => {
+            "Server 1 fails instantly, so it always looks idle and attracts extra requests."
+        }
+        Random | Turns if is_slow => "This algorithm ignores load, so the slow server gets as much as the others.",
+        Random => "Random assignment ignores load, so some queues grow while other servers are idle.",
+        Turns => "[Round robin](term:round-robin) spaces the requests evenly, but it ignores how long each queue is.",
+        Weighted if is_slow => "Weighted round robin gives the slow server fewer turns, in line with its speed.",
+        Weighted => "All servers have the same weight here, so this is plain [round robin](term:round-robin).",
+        Client => "Sticky sessions keep each client on one server, however busy that server is.",
+        TwoChoices if is_stale => "Each request compares its own random pair, so stale load data causes no herd.",
+        TwoChoices => "Each request goes to the less loaded of two random servers, which avoids long queues.",
+        Fewest | Quickest if is_stale => {
+            "Until the load data is refreshed, requests rush to the servers that looked best (the herd effect)."
+        }
+        Fewest => "Least connections sends each request to the server with the fewest requests.",
+        Quickest => "Least response time favours the servers that have recently replied fastest.",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::balancing::settings::BalancingConfig;
+
+    #[test]
+    fn only_stale_data_is_blamed_for_a_herd() {
+        let blames_herd = |query| {
+            let config = BalancingConfig::from_query(query).0;
+            cause(&config.setup(config.rule)).contains("herd effect")
+        };
+        assert_eq!(["rule=fewest&news=1s", "rule=fewest", "rule=turns&news=1s"].map(blames_herd), [true, false, false]);
+    }
+}

@@ -1,0 +1,122 @@
+//! The caption of the caching lab: what the current settings lead to, and why.
+
+use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S};
+use faultline_model::caching::hits::HitCounts;
+use faultline_model::caching::step_through::CacheStep;
+use faultline_model::tick::Tick;
+
+use super::run::{CacheRun, outage};
+use super::settings::CacheConfig;
+use super::strings::{self, misses_per_thousand, n_hits, percent, policy_name, since_emptied};
+
+/// Seconds after the restart from which an outage is described as lasting.
+const LASTING_S: u32 = 60;
+
+/// Explains a run. Only the cold start depends on the playhead, `at`.
+pub fn caption(config: &CacheConfig, run: &CacheRun, at: Tick) -> String {
+    match run {
+        CacheRun::ColdStart(run) => cold_start(config, run, (at.0 / Tick::SECOND.0) as u32),
+        CacheRun::Policies(counts) => policies(counts, config.rule),
+        CacheRun::Steps(all) => steps(all, config.rule),
+    }
+}
+
+fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> String {
+    if second < EMPTIED_S {
+        let ratio = percent(run.warm_ppm);
+        return format!("The [hit ratio](term:hit-ratio) is {ratio}. {}", strings::warm_load(config, run));
+    }
+    let remedies = config.mitigations;
+    let Some((_, end)) = outage(run) else {
+        return "The cache restarted empty, but the database absorbed the extra misses. There was no outage."
+            .to_owned();
+    };
+    if let Some(end) = end.filter(|end| *end <= second) {
+        let reason = match () {
+            () if remedies.has_short_queue => {
+                "[load shedding](term:load-shedding) kept the replies in time to refill the cache"
+            }
+            () if remedies.keeps_late => "even the late replies refilled the cache",
+            () if remedies.asks_once => "request coalescing removed the duplicate queries",
+            () => "the cache refilled fast enough for the queue to drain",
+        };
+        return format!("The site recovered {}\u{a0}s after the restart, because {reason}.", since_emptied(end));
+    }
+    let text = match () {
+        () if remedies.has_short_queue => {
+            "There are more misses than the database can handle, so it rejects the excess at once."
+        }
+        () if remedies.keeps_late => {
+            "The database is overloaded and replies too late, but its replies still refill the cache."
+        }
+        () if since_emptied(second) < LASTING_S => {
+            "The cold cache sends more misses than the database can handle, so the queue grows and requests time out."
+        }
+        () if remedies.asks_once => {
+            "Even with request coalescing, the replies come too late to be cached, so the database stays overloaded."
+        }
+        () => "The replies come too late to be cached. So the cache stays cold, and the database stays overloaded.",
+    };
+    text.to_owned()
+}
+
+/// Compares the selected policy with LRU, or with the optimum if LRU is selected.
+fn policies(counts: &[HitCounts], selected: EvictionPolicy) -> String {
+    let misses = |rule| counts.iter().find(|counts| counts.rule == rule).map(misses_per_thousand).unwrap_or_default();
+    let (other, name) = match selected {
+        EvictionPolicy::Lru => (EvictionPolicy::Belady, "the optimal policy"),
+        _ => (EvictionPolicy::Lru, "LRU"),
+    };
+    format!(
+        "{} Of 1,000 requests, {} miss, compared with {} for {name}.",
+        evicts(selected),
+        misses(selected),
+        misses(other)
+    )
+}
+
+fn steps(all: &[Vec<CacheStep>], selected: EvictionPolicy) -> String {
+    let hits = |rule: EvictionPolicy| all.get(rule as usize).map_or(0, |accesses| n_hits(accesses));
+    let n = hits(selected);
+    format!(
+        "{} That gives {n} {}; the optimal policy, which knows the future, gets {}.",
+        evicts(selected),
+        if n == 1 { "hit" } else { "hits" },
+        hits(EvictionPolicy::Belady)
+    )
+}
+
+/// Says what a policy evicts.
+fn evicts(policy: EvictionPolicy) -> String {
+    let victim = match policy {
+        EvictionPolicy::Fifo => "the oldest entry, however popular it is",
+        EvictionPolicy::Lru => "the least recently used entry",
+        EvictionPolicy::Clock | EvictionPolicy::Sieve => "an entry that has not been used since its last sweep",
+        EvictionPolicy::S3Fifo => "new entries quickly unless they are used again",
+        EvictionPolicy::Lfu => "the least frequently used entry",
+        EvictionPolicy::Belady => "the entry that will be needed latest",
+    };
+    format!("{} [evicts](term:eviction) {victim}.", policy_name(policy))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn caption_gives_the_cause_at_the_playhead() {
+        for (query, expected) in [
+            ("room=2000&at=29s", "239 miss and go to the database"),
+            ("room=2000&at=50s", "the queue grows"),
+            ("room=2000", "too late to be cached"),
+            ("room=2000&late=on", "16\u{a0}s after the restart, because even the late replies"),
+            ("room=1000", "There was no outage"),
+        ] {
+            let config = CacheConfig::from_query(query).0;
+            let text = caption(&config, &CacheRun::compute(&config), config.at);
+            assert!(text.contains(expected), "{query}: {text}");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! The caption of the sharding lab: how the chosen strategy spreads the load in the picture, and why.
+
+use faultline_model::placement::ring::node_label;
+use faultline_model::placement::salt::SaltPosition;
+use faultline_model::placement::strategy::Strategy;
+
+use super::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
+use super::server_load::HOT;
+use super::settings::PlacementConfig;
+use super::strings::{self, busiest_node, percent, pluralise};
+use crate::ui::format::fixed;
+
+/// Total load, in thousandths of the demand, above which requests count as amplified.
+const AMPLIFIED: u32 = 1_050;
+/// With fewer shards per server than this, a remainder of shards is enough to cause skew.
+const FEW_SHARDS: u32 = 3;
+
+/// Explains how a measure of the load is spread under the selected strategy.
+pub fn caption(config: &PlacementConfig, run: &PlacementRun, measure: Measure) -> String {
+    let outcome = run.outcome(config.strategy);
+    let (node, most) = busiest_node(run, outcome, measure);
+    let (load, most) = (strings::measure(measure).to_lowercase(), factor(most));
+    let work = run.amplification(outcome, measure);
+    if work > AMPLIFIED {
+        let cause = match config.strategy {
+            Strategy::Random => "Nothing records where a key is stored, so each request must search every server",
+            _ => "Each read of a [salted](term:salting) key must fetch all its sub-keys",
+        };
+        return format!("{cause}. The servers handle {} times as many {load} as clients send.", factor(work));
+    }
+    if run.skew(outcome, measure, node) >= HOT {
+        let (server, cause) = (node_label(node as u16), cause_of_skew(config, run, outcome, measure));
+        return format!("Server {server} gets {most} times its fair share of the {load}, because {cause}.");
+    }
+    let cost = match run.n_nodes_queried(outcome, QueryKind::Next) {
+        _ if config.n_hot > 0 => {
+            format!("But a read of a [salted](term:salting) key fetches {} sub-keys.", config.salts)
+        }
+        0 | 1 => "A [range query](term:range-query) needs only one server.".to_owned(),
+        n => format!("But a [range query](term:range-query) must ask {n} servers."),
+    };
+    format!("The load is nearly even: no server gets more than {most} times its fair share of the {load}. {cost}")
+}
+
+fn cause_of_skew(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
+    let (n_nodes, n_shards) = (run.nodes.n() as u32, run.placed.placer.n_shards());
+    let hottest = u64::from(match measure {
+        Measure::Data => 0,
+        Measure::Reads => run.placed.hottest.reads,
+        Measure::Writes => run.placed.hottest.writes,
+    });
+    // A key counts as hot if it alone is enough to overload its server.
+    let has_hot_key =
+        hottest * u64::from(n_nodes) * 1_000 >= run.total(measure) * u64::from(HOT - 1_000) && hottest > 0;
+    let is_salted = config.n_hot > 0;
+    let cause = match outcome.strategy {
+        Strategy::RangeFixed if run.skew(outcome, Measure::Data, busiest_node(run, outcome, measure).0) >= HOT => {
+            "the ranges were fixed in advance, and many keys fall into its range"
+        }
+        _ if has_hot_key && !is_salted => {
+            return format!("one [hot key](term:hot-key) receives {} of them", percent(hottest, run.total(measure)));
+        }
+        _ if n_shards < FEW_SHARDS * n_nodes && !n_shards.is_multiple_of(n_nodes) => {
+            return format!("{n_nodes} servers cannot share {} equally", pluralise(n_shards.into(), "shard"));
+        }
+        Strategy::RangeFixed | Strategy::RangeAdapted
+            if has_hot_key && config.salt_position == SaltPosition::Behind =>
+        {
+            "the sub-keys of the hot key are adjacent and stay in one range"
+        }
+        _ if has_hot_key => "it holds more than its share of the hot key’s sub-keys",
+        Strategy::RangeFixed | Strategy::RangeAdapted if measure == Measure::Data => "its ranges hold more data",
+        Strategy::RangeFixed | Strategy::RangeAdapted => "the busiest keys are adjacent and fall into its range",
+        Strategy::Compound => "all keys with the same prefix stay on one shard",
+        Strategy::Hash | Strategy::Random => "too few keys carry the load for chance to even it out",
+    };
+    cause.to_owned()
+}
+
+/// Formats thousandths with at most one decimal.
+fn factor(thousandths: u32) -> String {
+    fixed(f64::from(thousandths) / 1_000.0, 1).trim_end_matches(".0").to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+
+    #[test]
+    fn caption_names_the_measure_and_the_cause() {
+        for (query, measure, expected) in [
+            ("data=sensors&access=uniform&show=adapted", Measure::Writes, "of the writes, because the busiest keys"),
+            ("data=sensors&access=uniform&show=hash", Measure::Writes, "must ask 6 servers"),
+            ("data=sensors&access=uniform&show=random", Measure::Reads, "6 times as many reads"),
+            ("data=users&access=uniform&show=range", Measure::Data, "fixed in advance"),
+            ("data=users&access=uniform&shards=8", Measure::Data, "6 servers cannot share 8 shards"),
+            ("data=users&access=celebrity", Measure::Reads, "hot key"),
+            ("data=users&access=celebrity&hot=1&show=adapted", Measure::Writes, "adjacent and stay in one range"),
+        ] {
+            let config = PlacementConfig::from_query(query).0;
+            let text = caption(&config, &PlacementRun::new(&config), measure);
+            assert!(text.contains(expected), "{query}: {text}");
+        }
+    }
+}

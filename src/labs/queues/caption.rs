@@ -1,0 +1,86 @@
+//! The caption and the working of the queueing lab: what the current settings lead to, and why.
+
+use faultline_model::queueing::ServiceTimeDist;
+
+use super::run::QueuesRun;
+use super::strings::{self, time, utilisation};
+use crate::ui::format::fixed;
+
+/// Explains the run's response time, or why its queue is unstable.
+pub fn caption(run: &QueuesRun) -> String {
+    if !run.is_stable() {
+        return format!("{} So the queue grows without bound.", strings::stability_sentence(run));
+    }
+    let (setup, mean, p99) = (&run.setup, run.mean.value, time(run.p99().0 as f64));
+    let service = setup.service.0 as f64;
+    // With a slow server, the mean service time depends on how many requests that server takes.
+    let parts = match setup.slowness {
+        1 => format!(": {} in the queue plus {} of service", time((mean - service).max(0.0)), time(service)),
+        n => format!(", with one server {n} times slower than normal"),
+    };
+    let cause = match setup.work {
+        ServiceTimeDist::Uneven => " A few very slow requests hold up the rest.",
+        _ if setup.n_queues > 1 => " A request can wait while another server is idle.",
+        _ if setup.n_servers > 1 => " A request waits only if every server is busy.",
+        ServiceTimeDist::Even => " Constant service times halve the wait.",
+        ServiceTimeDist::Random => "",
+    };
+    format!(
+        "At {}\u{a0}% [utilisation](term:utilisation), the measured mean [response time](term:response-time) is \
+         {}{parts}. The [p99](term:percentile) is {p99}.{cause}",
+        utilisation(run),
+        time(mean),
+    )
+}
+
+/// Returns the formulae with the run's numbers, or nothing if the queue is unstable or the servers differ in speed.
+pub fn working(run: &QueuesRun) -> Vec<String> {
+    let setup = &run.setup;
+    if !run.is_stable() || setup.slowness > 1 {
+        return Vec::new();
+    }
+    let (n, service) = (setup.n_queues * setup.n_servers, setup.service.0 as f64);
+    let rho = run.paced().busy_permille() as f64 / 1_000.0;
+    let rate = run.per_s.map_or(rho * f64::from(n) * 1e6 / service, f64::from);
+    let response = run.closed_form.as_ref().map_or(run.mean.value, |closed| closed.mean_us());
+    let (lambda, s, r) = (decimal(rate, 2), time(service), time(response));
+    let first = match (n, setup.work) {
+        (1, ServiceTimeDist::Random) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
+        _ => format!("Utilisation: {lambda}/s × {s} / {n} = {}\u{a0}%", utilisation(run)),
+    };
+    let present = decimal(rate * response / 1e6, 1);
+    vec![first, format!("[Little’s law](term:littles-law): L = {lambda}/s × {r} = {present}")]
+}
+
+/// Formats a number with at most `decimals` decimals, which must be at least one.
+fn decimal(number: f64, decimals: u32) -> String {
+    fixed(number, decimals).trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::queues::settings::QueuesConfig;
+
+    fn run(query: &str) -> std::rc::Rc<QueuesRun> {
+        QueuesRun::compute(&QueuesConfig::from_query(query).0)
+    }
+
+    #[test]
+    fn response_time_is_split_into_waiting_and_service() {
+        let text = caption(&run("busy=75")).replace('\u{a0}', " ");
+        assert!(text.contains("is 404 ms: 304 ms in the queue plus 100 ms of service"), "{text}");
+    }
+
+    #[test]
+    fn working_fills_in_the_formulae() {
+        let lines = |query| working(&run(query)).join("; ").replace('\u{a0}', " ");
+        assert_eq!(
+            lines("busy=75"),
+            "M/M/1: R = 100 ms / (1 − 0.75) = 400 ms; [Little’s law](term:littles-law): L = 7.5/s × 400 ms = 3"
+        );
+        assert!(lines("n=10").starts_with("Utilisation: 80/s × 100 ms / 10 = 80 %"));
+        assert_eq!(lines("busy=110"), "");
+    }
+}

@@ -1,0 +1,117 @@
+//! The caption of the retry storm lab: the state of the service at the playhead, and its cause.
+//!
+//! It uses no figure that fluctuates from second to second, because screen readers announce every change.
+
+use faultline_model::maths::storm::load_in_storm;
+use faultline_model::retry_storm::{EventKind, Incident, QueueDiscipline, Recovery, ServiceOutcome, Settings};
+use faultline_model::tick::Tick;
+
+use super::strings::{self, time};
+use super::view_model::{ServerState, server_state};
+use crate::ui::format::format_thousands;
+
+/// Explains the state of the service at `at`.
+pub fn caption(settings: &Settings, outcome: &ServiceOutcome, at: Tick) -> String {
+    let [load, capacity] = [settings.asked_per_s, settings.capacity_per_s].map(|rate| format_thousands(rate.into()));
+    let has_recovered = matches!(outcome.recovery, Recovery::After(after) if at >= settings.incident_end() + after);
+    match server_state(settings, outcome, at) {
+        ServerState::Impaired(incident) => during(settings, incident),
+        ServerState::Wasting => wasting(settings, outcome),
+        ServerState::Healthy if settings.asked_per_s > settings.capacity_per_s => {
+            format!(
+                "The load of {load} requests a second exceeds the capacity of {capacity}, so some must wait or fail."
+            )
+        }
+        ServerState::Healthy if at <= settings.trouble_at => {
+            format!("The load of {load} requests a second fits the capacity of {capacity}, so the queue stays short.")
+        }
+        ServerState::Healthy if has_recovered => {
+            format!(
+                "The service recovered {}, because {}.",
+                strings::recovered(outcome.recovery),
+                remedy(settings, outcome)
+            )
+        }
+        ServerState::Healthy if outcome.recovery == Recovery::NeverDown => {
+            "The incident was too short or too mild to cause a lasting outage.".to_owned()
+        }
+        ServerState::Healthy => "The incident is over, but goodput has not yet returned to normal.".to_owned(),
+    }
+}
+
+fn during(settings: &Settings, incident: Incident) -> String {
+    let effect = match (incident, settings.queue_max) {
+        (Incident::Stopped, None) => "The server is down, so requests pile up in the queue and time out.",
+        (Incident::Stopped, Some(_)) => {
+            "The server is down. Once its queue is full, new requests are rejected at once."
+        }
+        (Incident::Slow, _) => "The server runs at half speed, so its capacity is halved.",
+        (Incident::Shard, _) => "One shard in ten is down, so every request for that shard fails.",
+        (Incident::Down, _) => "The server rejects every request at once, so no queue builds up.",
+    };
+    let retries = if sends_retries(settings) { " Each failure may cause a [retry](term:retry)." } else { "" };
+    format!("{effect}{retries}")
+}
+
+fn wasting(settings: &Settings, outcome: &ServiceOutcome) -> String {
+    let (sent, capacity) = (load_in_storm(settings), format_thousands(settings.capacity_per_s.into()));
+    let is_stuck = outcome.recovery == Recovery::StillDown && sent >= f64::from(settings.capacity_per_s);
+    let with = if sends_retries(settings) { "With retries, the" } else { "The" };
+    let outlook = match is_stuck {
+        true => format!(
+            "{with} load is {} a second against a capacity of {capacity}, so the queue cannot drain.",
+            format_thousands(sent.round() as u64)
+        ),
+        false => "Goodput returns only when this backlog has drained.".to_owned(),
+    };
+    format!(
+        "Requests wait longer than the {} [timeout](term:time-out), so replies come too late. {outlook}",
+        time(settings.timeout)
+    )
+}
+
+/// Names the setting that ended the overload.
+fn remedy(settings: &Settings, outcome: &ServiceOutcome) -> &'static str {
+    let has_shed = settings.queue_max.is_some_and(|max| outcome.slots.iter().any(|slot| slot.n_waiting >= max));
+    match () {
+        () if outcome.events.iter().any(|event| event.what == EventKind::Opened) => {
+            "the [circuit breaker](term:circuit-breaker) held back requests until a trial succeeded"
+        }
+        () if has_shed => "[load shedding](term:load-shedding) limited the backlog",
+        () if settings.order == QueueDiscipline::NewestFirst => {
+            "it serves the newest requests first, before they time out"
+        }
+        () if settings.drops_expired => "it drops requests that have timed out instead of working on them",
+        () if matches!(settings.trouble, Incident::Down | Incident::Shard) => "failed requests left no backlog",
+        () => "it had enough spare capacity to drain the backlog",
+    }
+}
+
+fn sends_retries(settings: &Settings) -> bool {
+    settings.n_tries > 1 && settings.budget_percent != Some(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::storm::run::outcome;
+    use crate::labs::storm::settings::StormConfig;
+
+    #[test]
+    fn caption_gives_the_cause_at_the_playhead() {
+        for (query, expected) in [
+            ("run=60s&at=10s", "fits the capacity of 300"),
+            ("run=60s&at=25s", "The server is down"),
+            ("run=60s", "the load is 560 a second"),
+            ("run=60s&budget=10", "the load is 308 a second"),
+            ("run=60s&queue=100", "load shedding"),
+            ("run=60s&order=newest", "newest requests first"),
+            ("load=140&run=240s", "spare capacity"),
+        ] {
+            let config = StormConfig::from_query(query).0;
+            let text = caption(&config.run, &outcome(&config.run), config.initial_time());
+            assert!(text.contains(expected), "{query}: {text}");
+        }
+    }
+}

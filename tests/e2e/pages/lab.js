@@ -61,16 +61,28 @@ export function labPage(page, id) {
     stage: page.locator("#picture"),
     stageSelector: "#picture",
     picture: page.locator("#picture svg").first(),
-    cluster: page.getByRole("group", { name: /^Cluster/ }),
-    server: (name) => page.locator(`[data-pick=${name}]`),
-    faultMenu: page.getByRole("group", { name: "What to change" }),
-    faultMenuButton: button("Break something"),
+    /** The picture of a simulator lab: the first one, if several systems are compared. */
+    cluster: page.locator("#picture .people-picture").first(),
+    /** The sentence under the picture. */
+    caption: page.locator("#picture :is(.caption p, .stage-caption)").first(),
+    /** The controls beside the picture, and the formula or verdict under them. */
+    controls: page.locator(".beside .controls"),
+    working: page.locator(".lab .working").first(),
+    /** A button in a simulator lab's picture: "Crash B", "Cut the link between Ana and C", "More faults for A". */
+    target: (name) => page.locator("#picture .hands").getByRole("button", { name }).first(),
+    /** The target that stands for the story's main button. */
+    suggestedTarget: page.locator("#picture .hand.asked").first(),
+    /** The open fault menu: of a server in a live run, or of any selection in a finite scenario. */
+    faultMenu: page.getByRole("group", { name: /^(More faults for |What to change)/ }).first(),
+    startAgain: button("Start again", { exact: true }),
 
+    modes: modes(page),
     story: story(page),
+    challenges: challenges(page),
+    terms: terms(page),
     playback: playback(page),
     tabs: tabs(page),
     verdicts: verdicts(page),
-    predictions: predictions(page),
     share: share(page),
     live: live(page),
     embed: embed(page),
@@ -96,23 +108,21 @@ export function labPage(page, id) {
 
     /** Waits until the lazily loaded parts have arrived and the first run has replaced any placeholder. */
     async waitUntilLoaded() {
-      await page.locator(".drawers, .living, [data-hall=next]").first().waitFor({ state: "attached" });
+      await page.locator(".drawers").first().waitFor({ state: "attached" });
       await expect(page.locator("#picture .unfinished")).toHaveCount(0, { timeout: 20_000 });
     },
 
     /** Waits until the URL has this value for `key`, or lacks the key if the value is null. */
     expectParameter: (key, value) => expect.poll(() => parameter(page, key), `URL parameter ${key}`).toEqual(value),
 
-    /** Opens the fault menu for a server, client or message, and returns the menu. */
-    async openFaultMenu(target) {
-      await lab.faultMenuButton.click();
-      await lab.faultMenu.getByLabel("What to change").selectOption(target);
-      return lab.faultMenu;
-    },
+    /** Presses a target in the picture. By keyboard, because the centre of a curved link's box is not on the link. */
+    press: (name) => lab.target(name).press("Enter"),
 
-    challenge(title) {
-      const card = page.getByRole("article").filter({ has: page.getByRole("heading", { name: title }) });
-      return { card, start: card.getByRole("link", { name: "Start here" }), solved: card.getByText("✓ Solved") };
+    /** Opens the fault menu of the server with this name. In a finite scenario, `selection` then selects anything else. */
+    async openFaultMenu(server = "", selection = undefined) {
+      await lab.press(`More faults for ${server}`.trim());
+      if (selection) await lab.faultMenu.getByRole("combobox", { name: "What to change" }).selectOption(selection);
+      return lab.faultMenu;
     },
   };
   return lab;
@@ -124,38 +134,113 @@ export async function enter(field, text) {
   await field.blur();
 }
 
+function modes(page) {
+  const button = (name) => page.getByRole("group", { name: "Mode" }).getByRole("button", { name });
+  return {
+    /** `name` is "Story", "Play" or "Challenges". */
+    button,
+    open: (name) => button(name).click(),
+    expectCurrent: (name) => expect(button(name)).toHaveAttribute("aria-pressed", "true"),
+  };
+}
+
 function story(page) {
   const region = page.getByRole("region", { name: "Story", exact: true });
-  const steps = region.getByRole("list", { name: "Steps" }).getByRole("button");
+  const numbers = region.getByRole("list", { name: "Steps" });
+  const steps = numbers.getByRole("button", { name: /^Step / });
   const button = (name) => region.getByRole("button", { name, exact: true });
+  const next = region.locator(".moves > :first-child");
   return {
     region,
     button,
+    /** The numbered steps, without the summary. */
     steps,
     /** For helpers that take a CSS selector. */
     selector: ".story",
     currentStep: region.locator("[aria-current=step]"),
-    caption: region.locator(".said"),
-    choices: region.locator(".guesses").getByRole("button"),
-    /** The button that advances the story. Its name changes with every step. */
-    next: region.locator(".story-moves").getByRole("button").first(),
-    highlightsSetting: () => region.evaluate((element) => element.classList.contains("has-control")),
+    caption: region.locator(".say"),
+    /** What the story says about the user's prediction. */
+    verdict: region.locator(".verdict"),
+    choices: region.locator(".guess"),
+    /** The main button, or a question's first choice. Its name changes with every step. */
+    next,
+    /** "What you learned". */
+    summary: region.locator(".learned"),
     goTo: (step) => steps.nth(step - 1).click(),
+    goToSummary: () => numbers.getByRole("button", { name: "What you learned" }).click(),
     /** Clicks these buttons of the story in turn. */
     async follow(...names) {
       for (const name of names) await button(name).click();
     },
     /** All text of the current step. Found without its name, which a translator may change. */
-    text: () => page.locator(".story .say").innerText(),
+    text: () => page.locator(".story .words").innerText(),
+  };
+}
+
+/** Challenges mode. Its menu lists the goals and then the predictions. */
+function challenges(page) {
+  const region = page.getByRole("region", { name: "Challenges", exact: true });
+  const menu = region.getByRole("combobox", { name: "Challenge" });
+  const button = (name) => region.getByRole("button", { name, exact: true });
+  const open = () => modes(page).open("Challenges");
+  const choose = async (option) => {
+    await open();
+    await menu.selectOption(await option.first().getAttribute("value"));
+  };
+  const goals = menu.locator("optgroup:first-child option");
+  const predictions = page.locator(".challenge-host optgroup:last-child option");
+  return {
+    region,
+    menu,
+    button,
+    open,
+    /** The menu's options. */
+    goals,
+    predictions,
+    /** Enters the mode and selects the goal or prediction with this title, which starts it. */
+    select: (title) => choose(menu.locator("option").filter({ hasText: title })),
+    selectGoal: (index) => choose(goals.nth(index)),
+    selectPrediction: (index) => choose(predictions.nth(index)),
+    text: region.locator(".say"),
+    hint: region.locator(".nudge"),
+    conditions: region.locator(".challenge.selected > ul > li"),
+    metConditions: region.locator(".challenge.selected > ul > .met"),
+    reached: region.getByText("Goal reached."),
+    /** A prediction's choices, and the verdict on the one that was made. */
+    choices: region.locator(".guess"),
+    verdict: region.locator(".verdict:not([hidden])"),
+    /** Asks for the hint, if there is one, and then for the solution. Returns whether a solution was offered. */
+    async showSolution() {
+      await expect(button("Restart")).toBeVisible();
+      if (await button("Give me a hint").count()) await button("Give me a hint").click();
+      const isOffered = (await button("Show me").count()) > 0;
+      if (isOffered) await button("Show me").click();
+      return isOffered;
+    },
+  };
+}
+
+/** Glossary terms, by id. */
+function terms(page) {
+  return {
+    inText: (id) => page.locator(id ? `.term[data-term="${id}"]` : ".term[data-term]").first(),
+    inPicture: (id) => page.locator(id ? `.term-label[data-term="${id}"]` : ".term-label").first(),
+    definition: page.getByRole("dialog", { name: "Definition" }),
   };
 }
 
 function playback(page) {
+  const stage = page.locator("#picture");
+  // A live run has no slider.
   const playhead = page.getByRole("slider", { name: "Playhead" });
   return {
     playhead,
-    play: page.getByRole("button", { name: "Play", exact: true }),
-    pause: page.getByRole("button", { name: "Pause", exact: true }),
+    play: stage.getByRole("button", { name: /^(Run|Play)$/ }),
+    pause: stage.getByRole("button", { name: "Pause", exact: true }),
+    stepForward: stage.getByRole("button", { name: "Step forward" }),
+    stepBack: stage.getByRole("button", { name: "Step back" }),
+    /** In a simulator lab, each press selects the next speed: 1×, 2×, 4×, ¼×, ½×. */
+    speed: stage.getByRole("button", { name: /^Speed/ }),
     /** The element that takes the playback shortcuts. */
     keyboardTarget: page.getByRole("group", { name: /Space plays and pauses/ }),
     /** Returns the playhead's time in microseconds. */
@@ -163,15 +248,23 @@ function playback(page) {
   };
 }
 
+const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-settings", Share: "tab-share" };
+
 function tabs(page) {
-  const tab = (name) => page.getByRole("region", { name: "More about this run" }).getByRole("button", { name, exact: true });
+  const tab = (name) => page.locator(`.drawer-names [aria-controls=${TAB_IDS[name]}]`);
   return {
+    /** `name` is "Theory", "This run", "Settings" or "Share". */
+    tab,
+    panel: (name) => page.locator(`#${TAB_IDS[name]}`),
     panels: page.locator(".drawer"),
     selected: page.locator(".drawer-names").getByRole("button", { expanded: true }),
     async open(name) {
-      if ((await tab(name).first().getAttribute("aria-expanded")) !== "true") await tab(name).first().click();
+      if ((await tab(name).getAttribute("aria-expanded")) !== "true") await tab(name).click();
     },
-    /** Shows every tab's panel and keeps the verdicts expanded, until `showOne` or the next page load. */
+    /**
+     * Shows every tab's panel and keeps the verdicts expanded, until `showOne` or the next page load. The sections about a
+     * live run are rendered only after `open("This run")`.
+     */
     showAll: () =>
       page.evaluate(() => {
         const sheet = new CSSStyleSheet();
@@ -205,17 +298,6 @@ function verdicts(page) {
   };
 }
 
-function predictions(page) {
-  const region = page.getByRole("region", { name: "Predict first" });
-  return {
-    region,
-    questions: page.locator(".predictions li"),
-    question: (name) => region.getByRole("button", { name, exact: true }),
-    choices: region.getByRole("list", { name: "Your prediction" }).getByRole("button"),
-    watch: region.getByRole("button", { name: "Watch it happen" }),
-  };
-}
-
 function share(page) {
   /** A click with `detail: -1` makes the app hand over the text in an event instead of copying it. */
   const read = (name) =>
@@ -232,13 +314,13 @@ function share(page) {
     await expect(page.getByRole("status").filter({ hasText: confirmation })).toBeVisible();
     return page.evaluate(() => navigator.clipboard.readText());
   };
-  const copyLinkButton = page.getByRole("button", { name: "Copy the link" });
-  const copyReportButton = page.getByRole("button", { name: "Copy the result" });
+  const copyLinkButton = page.getByRole("button", { name: "Copy link", exact: true });
+  const copyReportButton = page.getByRole("button", { name: "Copy result" });
   return {
     panel: page.locator(".take"),
     copyLinkButton,
     copyReportButton,
-    saveImageButton: page.getByRole("button", { name: "Save a picture" }),
+    saveImageButton: page.getByRole("button", { name: "Save picture" }),
     printButton: page.getByRole("button", { name: "Print", exact: true }),
     /** These two click the button and return the clipboard's text. */
     copyLink: () => copy(copyLinkButton, "Link copied"),
@@ -249,30 +331,31 @@ function share(page) {
   };
 }
 
+/** The stage of a simulator lab. */
 function live(page) {
-  const region = page.getByRole("region", { name: "The living system" });
+  const region = page.locator("#picture .living");
   return {
     region,
     button: (name) => region.getByRole("button", { name, exact: true }).first(),
-    nextSecond: page.getByRole("button", { name: "Next second" }),
     picture: region.locator(".people-picture"),
     history: region.locator(".strip"),
+    /** The running count of results, beside the playback controls. */
+    tally: region.locator(".felt"),
     /** The history strip's single tab stop. */
     historyTabStop: region.locator("[data-mark][tabindex='0']"),
-    /** What a phone must show without scrolling: goal, picture, history, playback controls and the first setting. */
-    essentials: [".aim", ".pictures", ".paper", ".transport", ".rule :is(input, select)"].map((part) =>
-      page.locator(`.living-lab ${part}`).first(),
-    ),
+    /** What a phone must show without scrolling: picture, caption, history and playback controls. */
+    essentials: [".pictures", ".caption", ".strip", ".timeline"].map((part) => region.locator(part).first()),
     /** The marks in the history strip with any of these outcomes: "fine", "wrong", "gone" or "none". */
     marks: (...outcomes) => region.locator(outcomes.map((outcome) => `.mark.${outcome}`).join()),
     markLabels: () => region.locator("[data-mark]").evaluateAll((marks) => marks.map((mark) => mark.ariaLabel)),
     /** Returns the link that replays the run so far. */
     async shareLink() {
-      await page.getByText("Share", { exact: true }).click();
+      await page.locator(".take").waitFor({ state: "attached" });
       return share(page).link();
     },
+    /** Goes from normal speed to 4×. */
     async speedUp() {
-      for (let step = 0; step < 2; step += 1) await region.getByRole("button", { name: "Faster" }).click();
+      for (let step = 0; step < 2; step += 1) await playback(page).speed.click();
     },
   };
 }

@@ -36,10 +36,13 @@ struct UndoHistory<C> {
     warnings: Vec<QueryWarning>,
     /// Whether the last change was a direct user edit, rather than navigation, undo or a story step.
     is_user_edit: bool,
+    n_restarts: u32,
 }
 
 enum Action<C> {
     Edit(C),
+    /// Like `Edit`, and counted even if the configuration is the same.
+    Restart(C),
     /// Applies a function to the configuration as it is when the action is reduced, not when it was dispatched.
     Change {
         is_gesture: bool,
@@ -62,7 +65,7 @@ impl<C: Config> UndoHistory<C> {
             None if query.is_empty() && embed::is_embedded() => (rewound(C::default()), Vec::new()),
             None => C::from_query(query),
         };
-        UndoHistory { past: Vec::new(), present, future: Vec::new(), warnings, is_user_edit: false }
+        UndoHistory { past: Vec::new(), present, future: Vec::new(), warnings, is_user_edit: false, n_restarts: 0 }
     }
 
     fn edited(&self, next: C) -> Self {
@@ -72,7 +75,14 @@ impl<C: Config> UndoHistory<C> {
         let mut past = self.past.clone();
         past.push(Rc::new(self.present.clone()));
         past.drain(..past.len().saturating_sub(UNDO_MAX));
-        UndoHistory { past, present: next, future: Vec::new(), warnings: Vec::new(), is_user_edit: false }
+        UndoHistory {
+            past,
+            present: next,
+            future: Vec::new(),
+            warnings: Vec::new(),
+            is_user_edit: false,
+            n_restarts: self.n_restarts,
+        }
     }
 
     fn undone(&self) -> Self {
@@ -156,6 +166,7 @@ impl<C: Config> UndoHistory<C> {
     fn apply(self: Rc<Self>, action: Action<C>) -> Rc<Self> {
         Rc::new(match action {
             Action::Edit(next) => self.edited(next),
+            Action::Restart(next) => UndoHistory { n_restarts: self.n_restarts + 1, ..self.edited(next) },
             Action::Change { is_gesture, change } => {
                 let mut next = self.present.clone();
                 next.clear_fingerprint();
@@ -192,6 +203,8 @@ pub struct Session<C: Config> {
     pub can_redo: bool,
     /// Whether the last change was a direct user edit, rather than navigation, undo or a story step.
     pub is_user_edit: bool,
+    /// How often [`Self::restart`] has been called.
+    pub n_restarts: u32,
     /// Whether one of the lab's sliders is being dragged.
     pub drag: Drag,
     /// The keys of the settings that the current and the next story step change, separated by spaces.
@@ -291,6 +304,11 @@ impl<C: Config> Session<C> {
         self.dispatch(Action::Edit(next));
     }
 
+    /// Like [`Self::edit`], and plays a live run from its start even if the configuration has not changed.
+    pub fn restart(&self, next: C) {
+        self.dispatch(Action::Restart(next));
+    }
+
     /// Modifies the configuration and clears the URL's trace fingerprint. A change within a gesture (a drag) joins the
     /// current undo step; any other starts a new one.
     pub fn change(&self, is_gesture: bool, change: impl FnOnce(&mut C) + 'static) {
@@ -357,6 +375,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         can_undo: !history.past.is_empty(),
         can_redo: !history.future.is_empty(),
         is_user_edit: history.is_user_edit,
+        n_restarts: history.n_restarts,
         drag,
         highlighted,
         slide,

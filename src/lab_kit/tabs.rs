@@ -48,7 +48,9 @@ pub struct TabSet<V: 'static> {
 /// A section of a tab, or the lab's challenges.
 pub struct Section<V> {
     /// `None` for the challenges.
-    pub tab: Option<Tab>,
+    tab: Option<Tab>,
+    /// Whether a simulator lab shows it in a live run too. Challenges and "This run" describe a finite scenario.
+    pub is_also_live: bool,
     summary: &'static str,
     view: RenderFn<V>,
     is_dynamic: bool,
@@ -57,17 +59,24 @@ pub struct Section<V> {
 /// Creates a section that depends only on the settings and the run, and is memoised on them. `summary` is a word or two
 /// for the tab's second line, or empty; `view` renders the section with its heading.
 pub const fn section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
-    Section { tab: Some(tab), summary, view, is_dynamic: false }
+    Section { tab: Some(tab), is_also_live: !matches!(tab, Tab::Run), summary, view, is_dynamic: false }
 }
 
 /// Creates a section that is not memoised, because it also depends on the playhead or a running job.
 pub const fn dynamic_section<V>(tab: Tab, summary: &'static str, view: RenderFn<V>) -> Section<V> {
-    Section { tab: Some(tab), summary, view, is_dynamic: true }
+    Section { tab: Some(tab), is_also_live: !matches!(tab, Tab::Run), summary, view, is_dynamic: true }
 }
 
 /// Creates the section with the checklists of the lab's challenges.
 pub const fn challenges_section<V>(view: RenderFn<V>) -> Section<V> {
-    Section { tab: None, summary: "", view, is_dynamic: false }
+    Section { tab: None, is_also_live: false, summary: "", view, is_dynamic: false }
+}
+
+impl<V> Section<V> {
+    /// Shows a section of "This run" in a live run too.
+    pub const fn also_live(self) -> Self {
+        Section { is_also_live: true, ..self }
+    }
 }
 
 /// A section with its rendered content.
@@ -108,7 +117,7 @@ impl LabLayout {
         sections: impl IntoIterator<Item = &'a Section<V>>,
         memo_key: &str,
     ) -> Vec<RenderedSection> {
-        let render = |&Section { tab, summary, view, is_dynamic }: &Section<V>| {
+        let render = |&Section { tab, summary, view, is_dynamic, .. }: &Section<V>| {
             let props = props.clone();
             let content = self.content(tab, (!is_dynamic).then_some(memo_key), Callback::from(move |()| view(&props)));
             RenderedSection { tab, summary, content }

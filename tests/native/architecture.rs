@@ -35,6 +35,7 @@ const LAYERS: &[&str] = &[
     "lab_kit",
     "lab_kit::sim",
     "lab_kit::live",
+    "lab_kit::cluster_page",
     "labs",
     "pages::embed_snippet",
     "pages",

@@ -11,6 +11,7 @@ use faultline::platform::query;
 use faultline::platform::route::Route;
 use faultline::ssg::render;
 use faultline::study::practice::NumericQuestion;
+use faultline_content::term_links::strip_terms;
 use faultline_content::schema::{Story, StoryStep};
 use faultline_content::types::Catalog;
 
@@ -191,6 +192,22 @@ fn story_questions_are_answered_by_the_next_run() {
             assert_eq!(seen, [&right.text], "{source}: “{}” The next run shows:\n{output}", question.say);
         }
     }
+}
+
+#[test]
+fn every_story_names_its_key_terms_and_ends_with_a_summary() {
+    let problems = stories().flat_map(|(source, story)| {
+        let lab = authored().labs.iter().find(|lab| lab.id.get_ref() == story.lab.get_ref()).expect("the lab exists");
+        let texts = story.steps.iter().flat_map(|step| [&step.say, &step.then]).chain(&story.learned);
+        let text = texts.map(|text| strip_terms(text).to_lowercase()).collect::<Vec<_>>().join("\n");
+        let missing = lab.terms.iter().filter(|term| !text.contains(&term.to_lowercase()));
+        let mut problems: Vec<String> = missing.map(|term| format!("never says “{term}”")).collect();
+        problems.extend(lab.terms.is_empty().then(|| "has no `terms` in labs.toml".to_owned()));
+        problems.extend(story.play.is_empty().then(|| "has no `play`".to_owned()));
+        problems.extend((!(2..=3).contains(&story.learned.len())).then(|| "needs 2 or 3 `learned`".to_owned()));
+        problems.into_iter().map(move |problem| format!("{source} {problem}"))
+    });
+    assert_eq!(problems.collect::<Vec<_>>(), Vec::<String>::new());
 }
 
 #[test]

@@ -41,9 +41,9 @@ const CLAIMS: &[Claim] = &[
         lab: "families",
         query: "",
         lines: &[
-            "One leader: Requests without an answer: 1",
-            "One leader: Acknowledged writes lost: 0",
-            "Several leaders: Requests without an answer: 0",
+            "Single-leader: Requests without an answer: 1",
+            "Single-leader: Acknowledged writes lost: 0",
+            "Multi-leader: Requests without an answer: 0",
         ],
     },
     Claim {

@@ -106,7 +106,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         selection: selection.clone(),
         shows_routine,
     });
-    let can_act = !embed::locks("do") && (live.is_some() || !embed::hides("deeds-of-lab"));
+    let can_act = !embed::locks("do") && (live.is_some() || !(embed::hides("deeds-of-lab") || embed::hides("act")));
     let suggested = if let Some(UserActionKind::Step(action)) = suggested { Some(action) } else { None };
     let input = can_act.then(|| CanvasInput { on_press: on_press.clone(), suggested });
     let stage = match (&live, &finite) {
@@ -160,7 +160,7 @@ fn use_playback<C: LiveLab>(
     let (config, scenario) = (&session.config, session.config.scenario());
     let (until, past) = (scenario.live.until, scenario.live.until.and(scenario.at));
     // Undo, navigation and every user action move a live run to the time in its configuration.
-    let position = Some((until, past, layout.site.navigation_id, user_actions(config).len()));
+    let position = Some((until, past, layout.site.navigation_id, session.n_restarts, user_actions(config).len()));
     let has_moved = use_mut_ref(|| None).replace(position) != position;
     if has_moved {
         rewind.set(Rewind { from: past.and(until).unwrap_or_default(), selected: None });
@@ -310,12 +310,7 @@ impl<C: LiveLab> Page<C> {
         match self.layout.mode.unwrap_or(if self.story.has_started() { Mode::Story } else { Mode::Play }) {
             Mode::Story => self.story.restart(&self.session),
             _ if embed::is_embedded() && self.config().scenario().live.until.is_none() => self.session.reset(),
-            _ => {
-                let initial: C = initial_config();
-                self.rewind.take();
-                self.playhead.jump(initial.scenario().live.until.unwrap_or_default(), true);
-                self.session.edit(initial);
-            }
+            _ => self.session.restart(initial_config()),
         }
     }
 
@@ -351,6 +346,7 @@ impl<C: LiveLab> Page<C> {
                 false => caption(&captioned, at, &options),
             }),
             rows: strings.rows.into(),
+            history: C::history(),
             has_wide_marks: strings.has_wide_marks,
             time_scale: strings.time_scale as f64,
             is_narrow,
@@ -368,6 +364,7 @@ impl<C: LiveLab> Page<C> {
             rewind: self.rewind.clone(),
             caption,
             rows,
+            history: None,
             has_wide_marks: false,
             time_scale,
             is_narrow: self.layout.viewport.is_narrow,

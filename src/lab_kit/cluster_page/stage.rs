@@ -15,7 +15,7 @@ use crate::ui::widgets::dynamic_text;
 use crate::viz::cluster::canvas::{Canvas, Press};
 use crate::viz::cluster::draw::participant_name;
 use crate::viz::cluster::history_chart::{HistoryChart, action_icon};
-use crate::viz::cluster::view_model::{ClientResult, Participant};
+use crate::viz::cluster::view_model::{ClientResult, ClusterRun, Participant};
 use crate::viz::playback::{PlaySegment, Playhead, animated};
 
 const NOW: &str = "Back to now";
@@ -44,6 +44,8 @@ pub struct Stage {
     pub caption: Rc<dyn Fn(Tick) -> String>,
     /// Row labels of the history chart.
     pub rows: Rc<[&'static str]>,
+    /// The lab's own view in place of the history chart.
+    pub history: Option<fn(&ClusterRun, Tick) -> Html>,
     pub has_wide_marks: bool,
     pub time_scale: f64,
     pub is_narrow: bool,
@@ -99,6 +101,9 @@ impl Stage {
     }
 
     fn history(&self, at: Tick) -> Html {
+        if let Some(history) = self.history {
+            return html! { <div class="strip">{ history(&self.canvas.run, at) }</div> };
+        }
         let (run, Rewind { from, selected }) = (&self.canvas.run, self.rewind.get());
         let (playhead, rewind, model) = (self.playhead.clone(), self.rewind.clone(), run.model.clone());
         let replay_max = (REPLAY_MAX_US * self.time_scale) as u64;

@@ -38,9 +38,8 @@ impl<C: LiveLab> SimPage<C> {
     /// Like [`Self::tabs`], for tabs that depend on more than the settings. `memo_key` must cover all their inputs.
     pub fn tabs_with_key<V>(&self, props: V, tab_set: &TabSet<V>, memo_key: &str) -> Html {
         let (page, props, report) = (Rc::new(self.clone()), Rc::new(props), tab_set.report);
-        // A lab's challenges and its sections about the run describe a finite scenario.
         let is_live = self.live.is_some();
-        let own = tab_set.sections.iter().filter(|section| !is_live || section.tab.is_some_and(|tab| tab != Tab::Run));
+        let own = tab_set.sections.iter().filter(|section| !is_live || section.is_also_live);
         let mut all = self.layout.render_sections(&props, own, memo_key);
         let common = match is_live {
             true => [

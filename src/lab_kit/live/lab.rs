@@ -9,7 +9,7 @@ use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::clients::summarise_ops;
 use crate::viz::cluster::layout::ClusterLayout;
-use crate::viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
+use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, OpStatus};
 use yew::Html;
 
 /// A guarantee's name, which may link a glossary term, and whether a result is known to violate it at a time.
@@ -67,6 +67,11 @@ pub trait LiveLab: SimConfig {
     /// Draws the lab's own elements into the picture, such as the corners of the CAP triangle.
     fn overlay(_: &OverlayContext) -> Html {
         Html::default()
+    }
+
+    /// Returns a view that takes the place of the history chart.
+    fn history() -> Option<fn(&ClusterRun, Tick) -> Html> {
+        None
     }
 
     /// Returns (value, label) options for a setting that should be a drop-down instead of a text field.

@@ -123,8 +123,11 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     let votes = use_state(Votes::default);
     use_preset_question(session, preset_question.map(|preset| preset.id), &steps, &position, &votes);
     // The pressed button may have been replaced by a question's choices, or the other way round.
-    use_effect_with((position.n_opened, position.is_at_summary), |(n_opened, _)| {
-        if *n_opened > 0 {
+    use_effect_with((position.n_opened, position.is_at_summary), |&(n_opened, is_at_summary)| {
+        if is_at_summary {
+            // On a phone, the summary is taller than a step.
+            browser::focus_and_reveal(".story .moves > :first-child");
+        } else if n_opened > 0 {
             browser::focus_if_lost(".story .moves > :first-child");
         }
     });
@@ -339,7 +342,7 @@ impl<C: Config> Story<C> {
                 story.go_to(&session, to, None);
                 // The URL identifies a preset by id and a story step by number.
                 if !is_preset {
-                    presenter_link::set_slide(&story.site, Some(&(to + 1).to_string()));
+                    presenter_link::set_slide(&story.site, Some(&(to + 1).min(story.steps.len()).to_string()));
                 }
             })
         };
@@ -347,6 +350,8 @@ impl<C: Config> Story<C> {
             lab: C::LAB,
             steps: self.steps.iter().map(|(_, step)| *step).collect(),
             current,
+            last_opened: self.position.last_opened.filter(|_| is_step),
+            is_at_summary: self.position.is_at_summary && current.is_some() && !is_preset,
             has_highlights: !self.highlighted_keys()[0].is_empty(),
             votes: self.votes.clone(),
             site: self.site.clone(),

@@ -1,93 +1,110 @@
-//! Live mode of the replication strategies lab: the same clients and user actions under single-leader, multi-leader and
-//! leaderless replication.
-//!
-//! Ana writes to replica A, and Ben reads from B as soon as her write returns. The length of a mark in the history
-//! chart is her write latency.
+//! The live run of the lab: the same clients and faults under single-leader, multi-leader and leaderless replication.
 
-use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use faultline_model::closed_loop::{Phase, play};
+use faultline_model::leadership::leadership_intervals;
 use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
-use faultline_model::world::{EVENTS_MAX, Setup};
+use faultline_model::world::Run;
+use yew::Html;
 
-use super::run::FAMILIES;
-use super::settings::FamiliesConfig;
+use super::live_layout::cluster_layout;
+use super::lost_writes::{self, Losses};
+use super::run::{FAMILIES, Family};
+use super::scoreboard::scoreboard;
+use super::settings::{Clients, FamiliesConfig, SITES};
 use super::strings;
 use crate::lab_kit::live::{
     ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, OpStatus,
-    Panel, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueStyle, client_history, combined_fingerprint,
-    labelled_hops, single_value_server,
+    Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueStyle, client_history,
+    combined_fingerprint, labelled_hops, participant_name, single_value_server,
 };
-use crate::platform::query_values::parse_builtin;
+use crate::lab_kit::sim::live_params::config_at;
+use crate::viz::cluster::view_model::ClusterRun;
+
+const STRINGS: LiveStrings = LiveStrings {
+    rows: &[
+        "Single-leader, Ana",
+        "Single-leader, Ben",
+        "Multi-leader, Ana",
+        "Multi-leader, Ben",
+        "Leaderless, Ana",
+        "Leaderless, Ben",
+        "You",
+    ],
+    label: "Three data centres",
+    hint: "Ana writes at A. Ben reads and writes at B. Press a server to crash it in all three designs.",
+    guarantees: READ_WRITE_GUARANTEES,
+    has_wide_marks: false,
+    explains_every_result: false,
+    // A round of requests, with its timeouts, takes under three seconds on screen.
+    time_scale: 7,
+};
 
 impl LiveLab for FamiliesConfig {
-    const STRINGS: &'static LiveStrings = &LiveStrings {
-        rows: &["One leader", "Several", "None", "You"],
-        label: "Three data centres",
-        hint: "The longer a mark, the longer Ana waited. Press a server to crash it in all three.",
-        guarantees: READ_WRITE_GUARANTEES,
-        has_wide_marks: false,
-        explains_every_result: false,
-        time_scale: 1,
-    };
+    const STRINGS: &'static LiveStrings = &STRINGS;
     const SETTING_KEYS: &'static [&'static str] = &["acks", "w", "r"];
     const GOALS: &'static [Goal] = &[
         Goal {
-            title: "",
-            text: "Make Ben read an old value from the store with one leader.",
-            hint: "Let the leader wait for no follower.",
-            why: "",
+            title: "One leader, no stale reads",
+            text: "Stop the [stale reads](term:stale-read) of the single-leader design, three times in a row.",
+            hint: "Under Settings, make the leader wait for both followers.",
+            why: "Synchronous followers have every write before it is acknowledged. Ana pays for that with a round trip.",
             start: "",
-            n_needed: 1,
-            n_reached: |attempt| {
-                u32::from(attempt.results().any(|result| result.row == 0 && result.status == OpStatus::Anomaly))
+            n_needed: 3,
+            n_reached: |context| {
+                let reads = context.results().filter(|result| result.is_read && design_and_client(result).0 == 0);
+                crate::lab_kit::live::streak(reads.map(|read| read.status == OpStatus::Ok))
             },
-            solution: "set=410ms acks=0&do=",
+            solution: "set=195ms acks=2",
         },
         Goal {
-            title: "",
-            text: "Crash a server that only one of the three stores cannot do without.",
-            hint: "Crash C, and see who goes on. Then start it, and crash A.",
-            why: "",
+            title: "Only multi-leader survives",
+            text: "Crash servers until Ana can write under multi-leader replication but not under leaderless replication.",
+            hint: "A write quorum needs two replicas. A local leader needs nobody else.",
+            why: "Each leader accepts writes on its own, so multi-leader replication stays writable without a [majority](term:majority).",
             start: "",
             n_needed: 1,
-            n_reached: |attempt| {
-                let is_available = |row| {
-                    let last = attempt.results().filter(|result| result.row == row).last();
-                    last.is_some_and(|result| result.status != OpStatus::Failed)
-                };
-                let has_crash = attempt.crashes().next().is_some();
-                u32::from(
-                    has_crash
-                        && attempt.n_down(attempt.now) > 0
-                        && (0..3).filter(|row| is_available(*row)).count() == 2,
-                )
+            n_reached: |context| {
+                let status =
+                    |row| context.results().filter(|result| result.row == row).last().map(|write| write.status);
+                u32::from(status(2) == Some(OpStatus::Ok) && status(4) == Some(OpStatus::Failed))
             },
-            solution: "set=410ms acks=2&do=420 crash r2",
+            solution: "do=195 crash r1;195 crash r2",
         },
     ];
 
+    /// Links that predate the `clients` setting have a fingerprint that depends on a time scale of 1.
+    fn strings(&self) -> &'static LiveStrings {
+        if self.clients == Clients::Fixed { &LiveStrings { time_scale: 1, ..STRINGS } } else { &STRINGS }
+    }
+
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let setup = Setup { n_clients: 2, n_events_max: EVENTS_MAX, ..config.setup() };
         let runs = [
-            run_family(&setup, phases, until, FamiliesConfig::single_leader),
-            run_family(&setup, phases, until, FamiliesConfig::multi_leader),
-            run_family(&setup, phases, until, FamiliesConfig::leaderless),
+            run_design(config, until, Family::SingleLeader, FamiliesConfig::single_leader, lost_writes::single_leader),
+            run_design(config, until, Family::MultiLeader, FamiliesConfig::multi_leader, lost_writes::multi_leader),
+            run_design(config, until, Family::Leaderless, FamiliesConfig::leaderless, lost_writes::leaderless),
         ];
-        let mut panels = Vec::new();
-        let mut marks = Vec::new();
-        let mut fingerprints = Vec::new();
-        for (row, (family, run)) in (0..).zip(FAMILIES.into_iter().zip(runs)) {
-            panels.push(Panel { title: strings::family(family), ..run.panel });
-            marks.extend(rounds(row, &run.clients));
-            fingerprints.push(run.fingerprint);
+        let (mut panels, mut marks, mut fingerprints) = (Vec::new(), Vec::new(), Vec::new());
+        for ((design, family), DesignRun { panel, ops, results, fingerprint }) in (0..).zip(FAMILIES).zip(runs) {
+            marks.extend(ops.iter().zip(results).map(|(op, result)| {
+                let explanation = explain(family, op, &result);
+                (ClientResult { row: 2 * design + op.client, ..result }, explanation)
+            }));
+            panels.push(panel);
+            fingerprints.push(fingerprint);
         }
         LiveViewModel::new(panels, marks, combined_fingerprint(fingerprints))
     }
 
-    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
-        if is_tall { ClusterLayout::three_servers_in_a_row() } else { ClusterLayout::three_servers(false, true) }
+    fn layout(&self, model: &LiveViewModel, panel: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
+        let is_down = |server: usize| model.panels[panel].servers[server].at(at).is_some_and(|server| server.is_down);
+        cluster_layout([0, 1].map(|client| self.clients != Clients::Fixed && is_down(client)), is_narrow)
+    }
+
+    fn history() -> Option<fn(&ClusterRun, Tick) -> Html> {
+        Some(scoreboard)
     }
 
     fn explain_settings(&self) -> String {
@@ -96,125 +113,137 @@ impl LiveLab for FamiliesConfig {
 
     fn describe_change(key: &str, value: &str) -> (String, String) {
         match key {
-            "acks" => (format!("The leader now waits for {value} of its followers."), format!("Wait for {value}")),
-            "w" => (format!("Without a leader, a write now needs {value} confirmations."), format!("W = {value}")),
-            _ => (format!("Without a leader, a read now needs {value} replies."), format!("R = {value}")),
+            "acks" => {
+                (format!("The single leader now waits for {value} of its followers."), format!("Wait for {value}"))
+            }
+            "w" => (format!("The leaderless write quorum is now {value}."), format!("W = {value}")),
+            _ => (format!("The leaderless read quorum is now {value}."), format!("R = {value}")),
         }
     }
 
-    fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
-        const N_RECENT: usize = 10;
-        let mut spans = vec![("Ana waited ".to_owned(), false)];
-        for (row, name) in ["one leader", "several", "none"].into_iter().enumerate() {
-            let recent = || results.iter().rev().filter(|result| usize::from(result.row) == row).take(N_RECENT);
-            let n = recent().count().max(1) as u64;
-            let waited = recent().filter_map(|result| result.wait).map(|wait| wait.0).sum::<u64>() / n / 1_000;
-            let n_stale = recent().filter(|result| result.status == OpStatus::Anomaly).count();
-            spans.push((format!("{}{waited} ms with {name}", ["", ", ", " and "][row]), false));
-            if n_stale > 0 {
-                spans.push((format!(" ({n_stale} reads were old)"), true));
-            }
-        }
-        spans.push((".".to_owned(), false));
-        spans
+    fn summarise_results(_: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
+        vec![("Each server is in its own data centre.".to_owned(), false)]
     }
 }
 
-/// Live run of one replication strategy.
-struct FamilyRun {
+/// Returns the index of the design and of the client that a result belongs to.
+pub fn design_and_client(result: &ClientResult) -> (u8, u8) {
+    (result.row / 2, result.row % 2)
+}
+
+/// The live run of one design.
+struct DesignRun {
     panel: Panel,
-    clients: ClientHistory,
+    ops: Vec<CompletedOp>,
+    /// Parallel to `ops`.
+    results: Vec<ClientResult>,
     fingerprint: String,
 }
 
-fn run_family<P: Protocol + Clone>(
-    setup: &Setup,
-    phases: &[(Tick, FamiliesConfig)],
+/// Returns the times at which the settings change or a client may turn to another server, starting with zero.
+fn phase_starts(config: &FamiliesConfig) -> Vec<Tick> {
+    let mut starts: Vec<Tick> = config.scenario.live.changes.iter().map(|change| change.at).collect();
+    for step in config.scenario.steps.iter().filter(|_| config.clients != Clients::Fixed) {
+        starts.insert(starts.partition_point(|start| *start <= step.at), step.at);
+    }
+    starts.insert(0, Tick::ZERO);
+    starts
+}
+
+fn run_design<P: Protocol + Clone>(
+    config: &FamiliesConfig,
     until: Tick,
+    family: Family,
     protocol: fn(&FamiliesConfig) -> P,
-) -> FamilyRun {
-    let phases: Vec<Phase<P>> =
-        phases.iter().map(|(from, config)| Phase { from: *from, protocol: protocol(config), round: round() }).collect();
-    let reader = phases[0].protocol.clone();
-    let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
-    servers.iter_mut().for_each(|server| server.push(Tick::ZERO, ServerView::default()));
-    let run = play(setup, &phases, until, &mut |moment| {
-        servers[usize::from(moment.replica)].push(moment.at, single_value_server(&reader, moment, ValueStyle::Latest));
+    find_losses: fn(&P, &Run<P>) -> Losses,
+) -> DesignRun {
+    let phase = |from| Phase { from, protocol: protocol(&config_at(config, from)), round: config.round(from) };
+    let mut phases: Vec<Phase<P>> = phase_starts(config).into_iter().map(phase).collect();
+    // A change at time zero is a phase of its own.
+    phases[0].protocol = protocol(config);
+    let mut stored = vec![TimeSeries::default(); SITES.into()];
+    stored.iter_mut().for_each(|server| server.push(Tick::ZERO, ServerView::default()));
+    let run = play(&config.live_setup(), &phases, until, &mut |snapshot| {
+        let server = single_value_server(&phases[0].protocol, snapshot, ValueStyle::Latest);
+        stored[usize::from(snapshot.replica)].push(snapshot.at, server);
     });
-    let trace = run.trace;
-    let clients = client_history(&trace.operations, 2, |client| client, &|_| None);
+    let (losses, trace) = (find_losses(&phases[0].protocol, &run), &run.trace);
+    let lost_at = |op: usize| losses.iter().find(|(lost, _)| lost.0 as usize == op).map(|(_, at)| *at);
+    let ClientHistory { ops, results, speech, newest } =
+        client_history(&trace.operations, 2, |client| client, &lost_at);
+    let servers = with_roles(&stored, family, trace);
     let panel = Panel {
-        hops: labelled_hops(&trace),
+        title: strings::family(family),
+        hops: labelled_hops(trace),
         servers,
-        speech: clients.speech.clone(),
-        newest: clients.newest.clone(),
+        speech,
+        newest,
         ..Panel::default()
     };
-    FamilyRun { panel, clients, fingerprint: trace.fingerprint() }
+    DesignRun { panel, ops, results, fingerprint: trace.fingerprint() }
 }
 
-fn round() -> Round {
-    let key = parse_builtin("x");
-    let round_request = |client, request, after| RoundRequest {
-        client,
-        whom: RequestTarget::Replica(client),
-        key,
-        request,
-        after,
-        pause: Tick(2_000),
-    };
-    Round {
-        turns: vec![round_request(0, Request::Count, None), round_request(1, Request::Read, Some(0))],
-        pause: Tick(10_000),
-        period: Tick(110_000),
-        ..Round::default()
-    }
-}
-
-/// Returns a history-chart mark and an explanation for each round of one write and one read.
-fn rounds(row: u8, clients: &ClientHistory) -> Vec<(ClientResult, String)> {
-    let mut all = Vec::new();
-    let mut write: Option<(&CompletedOp, &ClientResult)> = None;
-    for (response, result) in clients.ops.iter().zip(&clients.results) {
-        if !response.is_read {
-            write = Some((response, result));
-            continue;
+/// Adds each server's role: leader, follower or replica.
+fn with_roles(
+    servers: &[TimeSeries<ServerView>],
+    family: Family,
+    trace: &dyn Recording,
+) -> Vec<TimeSeries<ServerView>> {
+    let terms = leadership_intervals(trace);
+    let with_role = |(server, series): (u8, &TimeSeries<ServerView>)| {
+        let mut result = TimeSeries::default();
+        // A server's role changes only when it handles an event, but its value may stay the same.
+        let mut times: Vec<Tick> = series.times().collect();
+        for at in
+            terms.iter().filter(|term| term.replica == server).flat_map(|term| [Some(term.from), term.to]).flatten()
+        {
+            times.insert(times.partition_point(|other| *other <= at), at);
         }
-        let Some((write_response, write_result)) = write.take() else { continue };
-        let wait = write_result.returned - write_result.invoked;
-        let status = match (write_response.status, response.status) {
-            (OpStatus::Failed, _) | (_, OpStatus::Failed) => OpStatus::Failed,
-            (_, OpStatus::Anomaly) => OpStatus::Anomaly,
-            _ => OpStatus::Ok,
-        };
-        let value = write_response.value();
-        let explanation = match (write_response.status, response.status) {
-            (OpStatus::Failed, _) => format!("Ana’s {value} was not confirmed within {} ms.", wait.0 / 1_000),
-            (_, OpStatus::Failed) => format!("Ana’s {value} was saved, but Ben got no answer."),
-            (_, OpStatus::Anomaly) => {
-                format!(
-                    "Ana’s {value} was saved after {} ms. Ben asked B before the copy was there, and got {}.",
-                    wait.0 / 1_000,
-                    response.value()
-                )
-            }
-            _ => format!("Ana waited {} ms for her {value}. Then Ben read it at B.", wait.0 / 1_000),
-        };
-        let result = ClientResult {
-            row,
-            is_read: false,
-            invoked: write_result.invoked,
-            returned: result.returned,
-            status,
-            values: [(status != OpStatus::Failed).then_some(response.value()), None],
-            wait: Some(wait),
-            lost_at: None,
-            has_refusal: false,
-            caption: explanation.trim_end_matches('.').to_owned(),
-        };
-        all.push((result, explanation));
-    }
-    all
+        for at in times {
+            let is_leader = terms.iter().any(|term| term.replica == server && term.is_at(at));
+            let role = if is_leader {
+                "leader"
+            } else if family == Family::Leaderless {
+                "replica"
+            } else {
+                "follower"
+            };
+            result.push(
+                at,
+                ServerView { is_leader, notes: vec![role.to_owned()], ..series.at(at).cloned().unwrap_or_default() },
+            );
+        }
+        result
+    };
+    (0..).zip(servers).map(with_role).collect()
+}
+
+fn explain(family: Family, op: &CompletedOp, result: &ClientResult) -> String {
+    let (who, value) = (participant_name(Participant::Client(op.client)), op.value());
+    let ms = (result.returned - result.invoked).0 / 1_000;
+    let sentence = match (op.is_read, op.status, family) {
+        (false, _, Family::SingleLeader) if result.lost_at.is_some() => {
+            format!("{who}’s {value} is lost, because the new leader never received it.")
+        }
+        (false, ..) if result.lost_at.is_some() => {
+            format!("{who}’s {value} is lost to a concurrent write with a later timestamp.")
+        }
+        (_, OpStatus::Failed, Family::SingleLeader) => {
+            format!("{who}’s request timed out while waiting for a working leader or its followers.")
+        }
+        (_, OpStatus::Failed, Family::MultiLeader) => {
+            format!("{who}’s request timed out, because the leader that got it was down or slow.")
+        }
+        (_, OpStatus::Failed, Family::Leaderless) => {
+            format!("{who}’s request timed out, because it did not reach a quorum.")
+        }
+        (true, OpStatus::Anomaly, _) => {
+            format!("Ben got {value} because the {} had not reached his replica: a stale read.", op.newest)
+        }
+        (true, ..) => format!("Ben read {value} in {ms} ms."),
+        (false, ..) => format!("{who}’s write of {value} took {ms} ms."),
+    };
+    format!("{}: {sentence}", strings::family(family))
 }
 
 #[cfg(test)]

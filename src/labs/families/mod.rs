@@ -8,14 +8,19 @@
 
 mod challenge;
 mod live;
+mod live_layout;
+mod lost_writes;
 mod panels;
 mod run;
+mod scenes;
+mod scoreboard;
 mod settings;
 mod snapshot;
 mod strings;
 mod svg;
 mod tabs;
 mod view;
+mod workload;
 
 use yew::prelude::*;
 

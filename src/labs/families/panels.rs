@@ -81,6 +81,6 @@ pub fn lab_links() -> Html {
 
 /// Renders the settings for network latency and for each strategy.
 pub fn settings(props: &FamiliesTabProps) -> Html {
-    let keys = ["between", "lat", "acks", "failover", "r", "w", "conflicts", "seed"];
+    let keys = ["between", "lat", "acks", "failover", "r", "w", "conflicts", "clients", "seed"];
     panel("settings", strings::SETTINGS, vec![fields(props.session(), "", &keys)])
 }

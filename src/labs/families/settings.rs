@@ -31,8 +31,23 @@ const STEPS: &str = "0 write c0 x=1;200 write c1 y=1;400 read c2 x;600 partition
 const CONFLICTS: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 
+const CLIENTS: Choices<Clients> =
+    &[("fixed", Clients::Fixed), ("turns", Clients::InTurn), ("together", Clients::Together)];
+
+/// The workload of a live run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Clients {
+    /// Only Ana writes, and each client keeps to its own server even while it is down.
+    Fixed,
+    /// Ana writes, Ben reads, and then Ben writes.
+    InTurn,
+    /// Ana and Ben write concurrently, and then Ben reads.
+    Together,
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct FamiliesConfig {
+    pub clients: Clients,
     /// Additional one-way latency between data centres.
     pub wan_latency: Tick,
     pub latency: Latency,
@@ -54,6 +69,7 @@ pub struct FamiliesConfig {
 impl Default for FamiliesConfig {
     fn default() -> Self {
         FamiliesConfig {
+            clients: Clients::Fixed,
             wan_latency: Tick(40_000),
             latency: Latency::Constant(Tick::MILLISECOND),
             acks: 1,
@@ -131,7 +147,7 @@ impl FamiliesConfig {
 }
 
 impl SimConfig for FamiliesConfig {
-    const LIVE_QUERY: &'static str = "live=400ms&between=20ms&do=";
+    const LIVE_QUERY: &'static str = "live=190ms&between=20ms&acks=0&clients=turns&do=";
 
     fn scenario(&self) -> &Scenario {
         &self.scenario
@@ -186,6 +202,11 @@ impl Config for FamiliesConfig {
             &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: strings::conflicts },
         ),
         row("writes", strings::WRITES, &PercentSetting { lens: lens!(writes) }),
+        row(
+            "clients",
+            strings::CLIENTS,
+            &ChoiceSetting { lens: lens!(clients), choices: CLIENTS, name: strings::clients },
+        ),
         scenario::seed(),
         scenario::steps(),
         scenario::at(),

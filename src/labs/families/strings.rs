@@ -9,7 +9,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
 use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
-use super::settings::FamiliesConfig;
+use super::settings::{Clients, FamiliesConfig};
 use super::snapshot::{Server, Site, Snapshot};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
@@ -23,34 +23,36 @@ pub const READ_X: &str = "Read x";
 pub const ADD_TEA: &str = "Add tea to the cart";
 
 pub const COMPARED: &str = "Results";
-pub const COMPARED_HINT: &str = "Counted in the three runs above. A write is lost if the client was told “done”, but the servers that go on have neither it nor a newer write based on it.";
+pub const COMPARED_HINT: &str = "Counted in the three runs above. A write is lost if the client was told that it was saved, but the surviving replicas have neither it nor a newer write based on it.";
 pub const MEASURE: &str = "Measure";
 
 pub const SETTINGS: &str = "Settings";
 pub const WAN_LATENCY: &str = "One-way delay between data centres";
 pub const LATENCY: &str = "Latency inside a data centre";
 pub const LATENCY_HINT: &str = "1ms, 1ms..4ms, exp 2ms, lnkd-ssd";
-pub const ACKS: &str = "One leader: synchronous followers";
-pub const FAILOVER: &str = "One leader: failover";
-pub const READ_QUORUM: &str = "No leader: replies a read needs (R)";
-pub const WRITE_QUORUM: &str = "No leader: confirmations a write needs (W)";
-pub const CONFLICTS: &str = "Several leaders or none: conflicting writes";
+pub const ACKS: &str = "Single-leader: synchronous followers";
+pub const FAILOVER: &str = "Single-leader: failover";
+pub const READ_QUORUM: &str = "Leaderless: read quorum (R)";
+pub const WRITE_QUORUM: &str = "Leaderless: write quorum (W)";
+pub const CONFLICTS: &str = "Multi-leader and leaderless: conflict resolution";
+pub const CLIENTS: &str = "Clients of the live run";
 
 pub const REASONS: &str = "Why replicate at all?";
-pub const REASONS_COLUMNS: [&str; 3] = ["Goal", "How copies help", "In this run, or by formula"];
+pub const REASONS_COLUMNS: [&str; 3] = ["Goal", "How replication helps", "In this run, or by formula"];
 pub const THROUGHPUT: &str = "More replicas, more reads";
 pub const WRITES: &str = "Writes among all operations, in percent";
 pub const LAB_LINKS: &str = "A closer look";
-pub const LAB_LINKS_HINT: &str = "Each family has its own lab, with more settings and a timeline of every message:";
+pub const LAB_LINKS_HINT: &str =
+    "Each replication model has its own lab, with more settings and a timeline of every message:";
 pub const REPLICAS: &str = "Replicas";
 pub const THROUGHPUT_TABLE: &str = "Operations, compared with one replica";
 pub const REPLICATED: &str = "Replicated: each has all data";
 pub const SHARDED: &str = "Sharded: each has a part";
-pub const THROUGHPUT_HINT: &str = "Each replica must do every write, but only its share of the reads. If a read costs as much as a write, n replicas do 1 ÷ (w + (1 − w)/n) times the work of one. This is Amdahl’s law, and the writes are the part that cannot be divided. It holds for one leader, several or none. Only sharding divides the writes.";
+pub const THROUGHPUT_HINT: &str = "Each replica must do every write, but only its share of the reads. If a read costs as much as a write, n replicas do 1 ÷ (w + (1 − w)/n) times the work of one. This is Amdahl’s law, and the writes are the part that cannot be divided. It holds for all three replication models. Only sharding divides the writes.";
 
 pub const PEERS: &str = "A primary with replicas, or peers?";
 pub const PEER_COLUMNS: [&str; 4] =
-    ["What counts", "One leader (primary and replicas)", "Several leaders", "No leader (peers)"];
+    ["What counts", "Single-leader (primary and replicas)", "Multi-leader", "Leaderless (peers)"];
 pub const PEER_ROWS: [[&str; 4]; 6] = [
     ["Who takes writes", "the leader", "one leader per data centre", "any replica, with a quorum"],
     ["Order of writes", "one order, from the leader’s log", "none between data centres", "none"],
@@ -152,9 +154,9 @@ pub fn describe(snapshot: &Snapshot, at: Tick) -> String {
 /// Returns the name of a replication strategy.
 pub fn family(family: Family) -> &'static str {
     match family {
-        Family::SingleLeader => "One leader",
-        Family::MultiLeader => "Several leaders",
-        Family::Leaderless => "No leader",
+        Family::SingleLeader => "Single-leader",
+        Family::MultiLeader => "Multi-leader",
+        Family::Leaderless => "Leaderless",
     }
 }
 
@@ -220,6 +222,26 @@ pub fn conflicts(conflicts: Conflicts) -> &'static str {
     }
 }
 
+/// Returns the label of a live workload.
+pub fn clients(clients: Clients) -> &'static str {
+    match clients {
+        Clients::Fixed => "only Ana writes, always to A",
+        Clients::InTurn => "Ana and Ben write in turn",
+        Clients::Together => "Ana and Ben write at once",
+    }
+}
+
+/// Returns each design's name and its main settings.
+pub fn designs(config: &FamiliesConfig) -> [(&'static str, String); 3] {
+    let FamiliesConfig { acks, r, w, .. } = config;
+    let mode = ["asynchronous", "semi-synchronous", "synchronous"][usize::from(*acks).min(2)];
+    [
+        (family(Family::SingleLeader), format!("{mode}.")),
+        (family(Family::MultiLeader), format!("asynchronous; {}.", conflicts(config.conflicts))),
+        (family(Family::Leaderless), format!("N = 3, W = {w}, R = {r}.")),
+    ]
+}
+
 /// Returns the label of an on/off setting.
 pub fn switch(is_on: bool) -> &'static str {
     if is_on { "on" } else { "off" }
@@ -242,9 +264,9 @@ pub fn reasons(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
     let reads =
         format!("3 replicas do {} times the work of one{}", format_speedup(config, 3), most.unwrap_or_default());
     [
-        ["Fast answers everywhere".to_owned(), "a server nearby answers".to_owned(), near],
-        ["Survive failures".to_owned(), "another server answers".to_owned(), survive],
-        ["More reads".to_owned(), "they share the reads, but not the writes".to_owned(), reads],
+        ["Low latency everywhere".to_owned(), "a server nearby answers".to_owned(), near],
+        ["Fault tolerance".to_owned(), "another server answers".to_owned(), survive],
+        ["Read throughput".to_owned(), "they share the reads, but not the writes".to_owned(), reads],
     ]
 }
 

@@ -22,7 +22,7 @@ use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
-use crate::ui::widgets::{hint, placeholder};
+use crate::ui::widgets::hint;
 use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 use crate::viz::playback::Playhead;
 
@@ -56,21 +56,13 @@ thread_local! {
     static LAST_RUN: LastResult<FamiliesConfig, FamiliesRun> = const { LastResult::new() };
 }
 
-/// Runs the property checks, so that the visualisation can mark lost writes. Renders nothing.
-pub fn run_checks(page: &SimPage<FamiliesConfig>) -> Html {
-    for system in page.systems.iter() {
-        system.experiment.verdicts();
-    }
-    placeholder()
-}
-
 static TABS: TabSet<FamiliesTabProps> = TabSet {
     sections: &[
         challenges_section(render_challenges),
         section(Tab::Run, strings::COMPARED, results_tab),
         section(Tab::Run, labels::RESULTS, responses_tab),
         section(Tab::Theory, strings::REASONS, reasons_tab),
-        section(Tab::Settings, labels::SETTINGS, settings),
+        section(Tab::Settings, "Followers · Quorums · Conflicts", settings),
     ],
     report: |props| strings::report(props.page.config(), &props.run),
 };

@@ -10,7 +10,7 @@ use super::snapshot::Snapshot;
 use super::strings;
 use super::svg::{self, RenderOptions, layout, longest_wait};
 use super::tabs;
-use crate::lab_kit::cluster_page::{ClusterSpec, timed_controls};
+use crate::lab_kit::cluster_page::ClusterSpec;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
@@ -29,7 +29,7 @@ lazy_view! { static LAZY_TABS: SimPage<FamiliesConfig> = families_tabs::families
 /// The parts of the lab's page.
 pub static PAGE: ClusterSpec<FamiliesConfig> = ClusterSpec {
     class: "simulated families side-by-side",
-    controls: timed_controls,
+    controls: super::scenes::scenes,
     finite: &FINITE,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,

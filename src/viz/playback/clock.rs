@@ -365,7 +365,7 @@ mod tests {
 
     fn clock(at: Tick) -> PlaybackClock {
         let clock = PlaybackClock::default();
-        clock.indexes.borrow_mut().push(small_run().index());
+        clock.timeline.replace(Some(Rc::new(vec![small_run().index()])));
         clock.at.set(at);
         clock
     }

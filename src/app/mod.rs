@@ -22,6 +22,7 @@ use crate::platform::embed;
 use crate::platform::loader::LoadState;
 use crate::platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
 use crate::platform::route::Route;
+use crate::ui::icon::{self, icon};
 use crate::ui::search_box::search_box;
 use crate::ui::theme::use_theme_picker;
 
@@ -46,7 +47,7 @@ const SCROLL_DEBOUNCE_MS: u32 = 200;
 pub fn App(props: &AppProps) -> Html {
     let site = use_router(props);
     let theme = use_theme_picker();
-    let header = header(&site, theme);
+    let header = header(&site, theme, use_state(|| false));
     html! {
         <ContextProvider<Site> context={site.clone()}>
             <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
@@ -206,9 +207,13 @@ fn use_history(
     });
 }
 
-fn header(site: &Site, theme: Html) -> Html {
+/// Renders the site header. On a phone, a lab's picture needs the room, so search and theme are behind a button.
+fn header(site: &Site, theme: Html, is_expanded: UseStateHandle<bool>) -> Html {
+    let class = classes!("site-header", matches!(site.location.route, Route::Lab(_)).then_some("compact"));
+    let expanded = is_expanded.to_string();
+    let onclick = Callback::from(move |_| is_expanded.set(!*is_expanded));
     html! {
-        <header class="site-header">
+        <header {class}>
             <Link to={Route::Home} class="brand">
                 <svg viewBox="0 0 30 30" width="30" height="30" aria-hidden="true">
                     <path class="brand-layers" d="M3 9H10.5M3 16H9M3 23H7.5M21 7H27M19.5 14H27M18 21H27" />
@@ -224,6 +229,9 @@ fn header(site: &Site, theme: Html) -> Html {
                     <li><Link to={Route::Progress} is_nav=true>{ "Progress" }</Link></li>
                 </ul>
             </nav>
+            <button type="button" class="more" aria-label="Search and theme" aria-expanded={expanded} {onclick}>
+                { icon(icon::MENU) }
+            </button>
             { search_box(site) }
             { theme }
         </header>

@@ -8,6 +8,7 @@ pub const SCISSORS: &str =
     "M-5-8 4 4M5-8-4 4M-8.1 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0M2.9 6a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0-5.2 0";
 pub const LINK: &str = "M-9 0H-3M3 0H9M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0";
 pub const CLOCK: &str = "M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0M0-4.5V0L3 2";
+pub const MENU: &str = "M-8-6H8M-8 0H8M-8 6H8";
 pub const TICK: &str = "M-7 .5-2.5 5 7-5.5";
 pub const ARROW: &str = "M-8 0H7M1-6 7 0 1 6";
 pub const PLAY: &str = "M-4-6.5V6.5L6.5 0Z";

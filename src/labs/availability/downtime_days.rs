@@ -5,7 +5,6 @@ use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 
 use super::strings;
-use super::view_model::Direction;
 use crate::viz::chart::heatmap::MONTHS;
 
 /// Distance between days, and the side of a day's square.
@@ -21,10 +20,27 @@ const LENGTHS: [i32; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 const LONGEST: i32 = 31;
 const DAY: u64 = 86_400_000_000;
 
+#[derive(Properties, PartialEq)]
+pub struct DowntimeCalendarProps {
+    pub system: Probability,
+    pub is_narrow: bool,
+}
+
+/// The calendar, which remembers the previous result.
+#[component]
+pub fn DowntimeCalendar(props: &DowntimeCalendarProps) -> Html {
+    let results = use_mut_ref(|| [props.system; 2]);
+    let [_, last] = *results.borrow();
+    if last != props.system {
+        results.replace([last, props.system]);
+    }
+    let [before, system] = *results.borrow();
+    downtime_calendar(system, before, props.is_narrow)
+}
+
 /// Renders the year with one column per week, or on a phone one row per month. `before` is the availability before the
 /// last edit.
-pub fn downtime_calendar(system: Probability, before: Probability, direction: Direction) -> Html {
-    let is_narrow = direction == Direction::Down;
+fn downtime_calendar(system: Probability, before: Probability, is_narrow: bool) -> Html {
     let (width, height) = match is_narrow {
         true => (LEFT + LONGEST * STEP, 12 * STEP),
         false => ((N_DAYS / WEEK + 1) * STEP, TOP + WEEK * STEP),
@@ -36,8 +52,10 @@ pub fn downtime_calendar(system: Probability, before: Probability, direction: Di
         };
         html! { <text key={at} x={x.to_string()} y={y.to_string()}>{ name }</text> }
     };
-    let [ordinary, down, saved] =
-        squares([system, before].map(|availability| availability.downtime(Period::Year)), is_narrow);
+    let [ordinary, down, saved] = squares(
+        [system, before].map(|availability| availability.downtime(Period::Year)),
+        is_narrow,
+    );
     html! {
         <figure class={classes!("days", is_narrow.then_some("tall"))}>
             <figcaption>{ strings::AS_DAYS }</figcaption>
@@ -97,15 +115,24 @@ mod tests {
         let days = |n: u64| Tick(n * DAY + DAY / 2);
         for is_narrow in [false, true] {
             let [ordinary, red, saved] = squares([days(3), days(7)], is_narrow);
-            assert_eq!([&ordinary, &red, &saved].map(|path| path.matches('M').count()), [361, 4, 4]);
-            assert_eq!(red.matches(&format!("v{SIDE}h")).count(), 3, "three whole days: {red}");
+            assert_eq!(
+                [&ordinary, &red, &saved].map(|path| path.matches('M').count()),
+                [361, 4, 4]
+            );
+            assert_eq!(
+                red.matches(&format!("v{SIDE}h")).count(),
+                3,
+                "three whole days: {red}"
+            );
         }
     }
 
     #[test]
     fn days_do_not_overlap() {
         for is_narrow in [false, true] {
-            let mut positions: Vec<_> = (0..N_DAYS).map(|day| day_position(day, is_narrow)).collect();
+            let mut positions: Vec<_> = (0..N_DAYS)
+                .map(|day| day_position(day, is_narrow))
+                .collect();
             positions.sort_unstable();
             positions.dedup();
             assert_eq!(positions.len(), 365);

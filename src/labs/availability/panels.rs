@@ -1,7 +1,8 @@
-//! The tab panels: component importance, replicas needed, reliability versus availability, and the table of nines.
+//! The tab panels: component importance, replicas needed, reliability versus availability, the table of nines, and
+//! the settings.
 
 use faultline_model::block_diagram::Name;
-use faultline_model::maths::availability::{ComponentResult, Evaluation, replicas_for_target};
+use faultline_model::maths::availability::{ComponentResult, replicas_for_target};
 use faultline_model::maths::mtbf::{reliability, same_availability};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
@@ -10,20 +11,30 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::run::{AvailabilityRun, common_cause};
 use super::strings;
-use crate::lab_kit::controls::field;
+use crate::lab_kit::controls::{field, fields};
 use crate::platform::query_values::parse_percent;
 use crate::ui::format::significant;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder, select, status};
 
-/// Renders the components ranked by potential gain, and the common-cause slider.
-pub fn improve(context: &EditorContext, run: &AvailabilityRun) -> Html {
-    let Ok(exact) = &run.exact else { return placeholder() };
+/// Renders the components ranked by potential gain.
+pub fn improve(run: &AvailabilityRun) -> Html {
+    let Ok(exact) = &run.exact else {
+        return placeholder();
+    };
     let ranks = 1..=exact.components.len();
-    let by_rank = ranks.flat_map(|rank| exact.components.iter().filter(move |component| component.gain_rank == rank));
+    let by_rank = ranks.flat_map(|rank| {
+        exact
+            .components
+            .iter()
+            .filter(move |component| component.gain_rank == rank)
+    });
     let component = |component: &ComponentResult| {
-        row(strings::component_name(component), vec![strings::gain(component), significant(component.importance)])
+        row(
+            strings::component_name(component),
+            vec![strings::gain(component), significant(component.importance)],
+        )
     };
     let columns = head(&[strings::COMPONENT, strings::GAIN, strings::IMPORTANCE]);
     panel(
@@ -32,13 +43,30 @@ pub fn improve(context: &EditorContext, run: &AvailabilityRun) -> Html {
         vec![
             table(strings::IMPROVE, &columns, by_rank.map(component).collect()),
             hint(strings::IMPROVE_HINT),
-            beta_field(context, exact),
         ],
     )
 }
 
+/// Renders the field for the availability target.
+pub fn target_panel(context: &EditorContext) -> Html {
+    panel(
+        "replicas",
+        strings::TARGET,
+        vec![fields(&context.session, "inline", &["target"])],
+    )
+}
+
+/// Renders the repair time, the seed and β. Each has the class of the section with which an embed's `hide=` removes it.
+pub fn failure_settings(context: &EditorContext, run: &AvailabilityRun) -> Html {
+    let n_groups = run.exact.as_ref().map_or(0, |exact| exact.groups.len());
+    let beta = html! { <div class="improve">{ beta_field(context, n_groups) }</div> };
+    let year =
+        html! { <div class="year">{ fields(&context.session, "inline", &["mttr", "seed"]) }</div> };
+    panel("failures", strings::FAILURES, vec![year, beta])
+}
+
 /// Renders the β slider and the number of groups that it applies to.
-fn beta_field(context: &EditorContext, exact: &Evaluation) -> Html {
+fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
     let beta = context.session.config.beta;
     let on_slide = {
         let context = context.clone();
@@ -49,11 +77,18 @@ fn beta_field(context: &EditorContext, exact: &Evaluation) -> Html {
         })
     };
     let (value, value_text) = (beta.to_string(), format!("{beta} %"));
-    let beta = Slider { id: "beta", label: strings::BETA_LABEL, min: 0, max: 100, value, value_text };
+    let beta = Slider {
+        id: "beta",
+        label: strings::BETA_LABEL,
+        min: 0,
+        max: 100,
+        value,
+        value_text,
+    };
     html! {
         <>
             { slider(beta, &context.session.drag, on_slide) }
-            { hint(strings::beta_hint(exact.groups.len())) }
+            { hint(strings::beta_hint(n_groups)) }
         </>
     }
 }
@@ -62,13 +97,25 @@ fn beta_field(context: &EditorContext, exact: &Evaluation) -> Html {
 pub fn replicas(context: &EditorContext) -> Html {
     let config = &context.session.config;
     let names = config.diagram.names();
-    let Some(name) = config.chosen_component().or_else(|| names.first().cloned()) else { return placeholder() };
-    let component = config.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
+    let Some(name) = config.chosen_component().or_else(|| names.first().cloned()) else {
+        return placeholder();
+    };
+    let component = config
+        .diagram
+        .spec(&name)
+        .map_or(Probability::UP, Probability::from_spec);
     let target = strings::target(config);
     let answer = replicas_for_target(component, config.needed, common_cause(config), target);
     let count = |(n, availability): &(u8, Probability)| {
-        let reached = if availability.down <= target.down { strings::REACHED } else { "" };
-        row(strings::k_of_n(config.needed, *n), vec![strings::percent(*availability), reached.to_owned()])
+        let reached = if availability.down <= target.down {
+            strings::REACHED
+        } else {
+            ""
+        };
+        row(
+            strings::k_of_n(config.needed, *n),
+            vec![strings::percent(*availability), reached.to_owned()],
+        )
     };
     let columns = head(&[strings::N_REPLICAS, super::LAB.title, strings::TARGET]);
     panel(
@@ -76,15 +123,27 @@ pub fn replicas(context: &EditorContext) -> Html {
         strings::REPLICAS,
         vec![
             replicas_fields(context, &name, names),
-            status(strings::replicas_needed(answer.needed, &name, config.needed, config)),
-            table(strings::REPLICAS, &columns, answer.table.iter().map(count).collect()),
+            status(strings::replicas_needed(
+                answer.needed,
+                &name,
+                config.needed,
+                config,
+            )),
+            table(
+                strings::REPLICAS,
+                &columns,
+                answer.table.iter().map(count).collect(),
+            ),
             hint(strings::replicas_hint(config)),
         ],
     )
 }
 
 fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Html {
-    let options = names.iter().map(|name| (name.to_string(), name.to_string())).collect();
+    let options = names
+        .iter()
+        .map(|name| (name.to_string(), name.to_string()))
+        .collect();
     let on_select = {
         let context = context.clone();
         Callback::from(move |value: String| {
@@ -96,30 +155,46 @@ fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Ht
         <div class="fields inline">
             { select(strings::COMPONENT, options, name.as_str(), on_select) }
             { field(&context.session, "need") }
-            { field(&context.session, "target") }
         </div>
     }
 }
 
 /// Renders reliability versus availability: the same downtime as many short outages or a few long ones.
 pub fn reliability_panel(run: &AvailabilityRun) -> Html {
-    let Ok(exact) = &run.exact else { return placeholder() };
+    let Ok(exact) = &run.exact else {
+        return placeholder();
+    };
     let system = exact.system;
     let rate = |(name, per_year): (&'static str, f64)| match same_availability(system, per_year) {
         Some(rates) => {
             let month = reliability(rates.mtbf, Tick::MONTH);
             let times = [rates.mttr, rates.mtbf].map(|tick| tick.to_string());
-            row(name, times.into_iter().chain([strings::percent_rounded(month)]).collect())
+            row(
+                name,
+                times
+                    .into_iter()
+                    .chain([strings::percent_rounded(month)])
+                    .collect(),
+            )
         }
         None => row(name, vec![strings::NONE.to_owned(); 3]),
     };
-    let columns = head(&[strings::OUTAGES, strings::MTTR_EACH, strings::MTBF_BETWEEN, strings::MONTH_WITHOUT]);
+    let columns = head(&[
+        strings::OUTAGES,
+        strings::MTTR_EACH,
+        strings::MTBF_BETWEEN,
+        strings::MONTH_WITHOUT,
+    ]);
     panel(
         "rhythms",
         strings::RELIABILITY,
         vec![
             paragraph(strings::reliability_intro(system)),
-            table(strings::RELIABILITY, &columns, strings::RATES.into_iter().map(rate).collect()),
+            table(
+                strings::RELIABILITY,
+                &columns,
+                strings::RATES.into_iter().map(rate).collect(),
+            ),
             hint(strings::RELIABILITY_HINT),
         ],
     )
@@ -134,17 +209,25 @@ pub fn nines(run: &AvailabilityRun) -> Html {
         Row {
             class: if is_here { "here" } else { "" },
             name: text(strings::nines_row(availability, is_here)),
-            cells: Period::ALL.map(|period| text(strings::nines_cell(n, availability, period))).to_vec(),
+            cells: Period::ALL
+                .map(|period| text(strings::nines_cell(n, availability, period)))
+                .to_vec(),
         }
     };
     let periods = Period::ALL.map(|period| text(strings::per(period)));
-    let columns: Vec<Html> = std::iter::once(text(super::LAB.title)).chain(periods).collect();
+    let columns: Vec<Html> = std::iter::once(text(super::LAB.title))
+        .chain(periods)
+        .collect();
     panel(
         "nines",
         strings::NINES,
         vec![
             table(strings::NINES, &columns, (1..=6).map(nines).collect()),
-            hint(format!("{} {}", strings::NINES_HINT, strings::YEAR_CONVENTION)),
+            hint(format!(
+                "{} {}",
+                strings::NINES_HINT,
+                strings::YEAR_CONVENTION
+            )),
         ],
     )
 }

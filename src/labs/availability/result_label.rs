@@ -1,22 +1,17 @@
-//! The result in large type at the end of the diagram, and Ana, whose order enters at its start.
+//! The result in large type at the end of a lesson's diagram.
 
 use faultline_model::maths::probability::Probability;
 use yew::prelude::*;
 
 use super::strings;
 use super::view_model::{Direction, ViewModel};
-use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 
 /// Width of a character, in percent of the font size.
 const CHAR_WIDTH: i32 = 52;
 /// Characters reserved for each line, so that the diagram keeps its size when the result changes.
 const CHARS_MIN: [usize; 2] = [9, 22];
-/// Gap between the diagram's end and the result, which leaves space for the plus button.
+/// Gap between the diagram's end and the result.
 const GAP: i32 = 26;
-/// Space for Ana before the diagram, in each direction.
-const ANA: [i32; 2] = [122, 68];
-/// Minimum size of a diagram with Ana, so that it stays constant while the story adds blocks.
-const WITH_ANA_MIN: [[i32; 2]; 2] = [[800, 190], [300, 330]];
 
 /// The position of the result's two lines, and the view box that includes them.
 #[derive(Debug, Clone, PartialEq)]
@@ -33,7 +28,9 @@ pub struct LabelLayout {
 
 /// Returns the result's two lines. They are empty if the diagram is too large to evaluate.
 pub fn lines(system: Option<Probability>) -> [String; 2] {
-    system.map(|system| [strings::percent(system), strings::down_a_year(system)]).unwrap_or_default()
+    system
+        .map(|system| [strings::percent(system), strings::down_a_year(system)])
+        .unwrap_or_default()
 }
 
 /// Places the result next to or below the diagram's end. The page scales a large diagram down, so the font size grows
@@ -43,8 +40,9 @@ pub fn label_layout(vm: &ViewModel, direction: Direction, lines: &[String; 2]) -
         Direction::Across => [(vm.width / 18).max(42), (vm.width / 36).max(20)],
         Direction::Down => [(vm.width / 10).max(34), (vm.width / 20).max(18)],
     };
-    let widths =
-        [0, 1].map(|nth| lines[nth].chars().count().max(CHARS_MIN[nth]) as i32 * sizes[nth] * CHAR_WIDTH / 100);
+    let widths = [0, 1].map(|nth| {
+        lines[nth].chars().count().max(CHARS_MIN[nth]) as i32 * sizes[nth] * CHAR_WIDTH / 100
+    });
     let text_width = widths[0].max(widths[1]);
     let (end_x, end_y) = vm.ends[1];
     match direction {
@@ -54,47 +52,36 @@ pub fn label_layout(vm: &ViewModel, direction: Direction, lines: &[String; 2]) -
             let top = (vm.height - height) / 2;
             // Centre the two lines vertically on the diagram's end.
             let first = end_y + (sizes[0] - sizes[1]) / 4;
-            LabelLayout { view: [0, top, x + text_width, height], sizes, x, y: [first, first + sizes[1] * 5 / 4] }
+            LabelLayout {
+                view: [0, top, x + text_width, height],
+                sizes,
+                x,
+                y: [first, first + sizes[1] * 5 / 4],
+            }
         }
         Direction::Down => {
             let width = vm.width.max(text_width);
             let first = end_y + GAP + sizes[0];
             let second = first + sizes[1] * 5 / 4;
             let view = [(vm.width - width) / 2, 0, width, second + sizes[1] / 2];
-            LabelLayout { view, sizes, x: end_x, y: [first, second] }
+            LabelLayout {
+                view,
+                sizes,
+                x: end_x,
+                y: [first, second],
+            }
         }
     }
-}
-
-/// Like [`label_layout`], with space for Ana before the diagram.
-pub fn label_layout_with_ana(vm: &ViewModel, direction: Direction, lines: &[String; 2]) -> LabelLayout {
-    let mut layout = label_layout(vm, direction, lines);
-    let [left, top, width, height] = &mut layout.view;
-    match direction {
-        Direction::Across => {
-            *left -= ANA[0];
-            *width += ANA[0];
-        }
-        Direction::Down => {
-            *top -= ANA[1];
-            *height += ANA[1];
-        }
-    }
-    let [width_min, height_min] = WITH_ANA_MIN[usize::from(direction == Direction::Down)];
-    let (more, taller) = ((width_min - *width).max(0), (height_min - *height).max(0));
-    *left -= more / 2;
-    *width += more;
-    if direction == Direction::Across {
-        *top -= taller / 2;
-    }
-    *height += taller;
-    layout
 }
 
 /// Renders the result.
 pub fn render(layout: &LabelLayout, direction: Direction, lines: &[String; 2]) -> Html {
     let LabelLayout { sizes, x, y, .. } = layout;
-    let class = if direction == Direction::Down { "outcome below" } else { "outcome" };
+    let class = if direction == Direction::Down {
+        "outcome below"
+    } else {
+        "outcome"
+    };
     let line = |nth: usize, class: &'static str| {
         html! {
             <text {class} x={x.to_string()} y={y[nth].to_string()} font-size={sizes[nth].to_string()}>
@@ -105,32 +92,11 @@ pub fn render(layout: &LabelLayout, direction: Direction, lines: &[String; 2]) -
     html! { <g {class}>{ line(0, "up") }{ " " }{ line(1, "down") }</g> }
 }
 
-/// Renders Ana at the start of the diagram.
-pub fn ana(vm: &ViewModel, direction: Direction) -> Html {
-    let (x, y) = vm.ends[0];
-    let order = || [AttrValue::from(strings::ORDER), AttrValue::default()];
-    let figure = match direction {
-        Direction::Across => html! {
-            <>
-                { avatar(0, [x - 62, y + 14], "1", Expression::Good) }
-                { speech_bubble([x - 62, y - 60], [116, 34], SpeakerSide::Below, Expression::Good, 17, order()) }
-            </>
-        },
-        Direction::Down => html! {
-            <>
-                { avatar(0, [x, y - 40], "0.64", Expression::Good) }
-                { speech_bubble([x + 92, y - 42], [100, 30], SpeakerSide::Left, Expression::Good, 16, order()) }
-            </>
-        },
-    };
-    html! { <g class="people-picture" aria-hidden="true">{ figure }</g> }
-}
-
 #[cfg(test)]
 mod tests {
     use faultline_model::block_diagram::Diagram;
 
-    use super::super::view_model::view_model;
+    use super::super::view_model::{Metrics, view_model};
     use super::*;
 
     /// The page widths available to a diagram: the text column with its margin, and a phone.
@@ -140,18 +106,43 @@ mod tests {
     #[test]
     fn the_result_is_legible_at_any_diagram_size() {
         let chain = ["part 99.9%"; 12].join(" > ").replacen("part", "first", 1);
-        let beside = (0..8).map(|nth| format!("part{nth} 99.9%")).collect::<Vec<_>>().join(" | ");
-        for text in ["a 99%", "a 99% > b 99%", "a 99% | b 99%", "2 of 3 a 99%", &chain, &beside] {
+        let beside = (0..8)
+            .map(|nth| format!("part{nth} 99.9%"))
+            .collect::<Vec<_>>()
+            .join(" | ");
+        for text in [
+            "a 99%",
+            "a 99% > b 99%",
+            "a 99% | b 99%",
+            "2 of 3 a 99%",
+            &chain,
+            &beside,
+        ] {
             let diagram: Diagram = text.parse().expect("notation");
             for (direction, page_width) in PAGE_WIDTHS {
                 let lines = ["99.9999 %", "down 3 d 15 h 39 min a year"].map(str::to_owned);
-                for lay_out in [label_layout, label_layout_with_ana] {
-                    let LabelLayout { view: [_, top, width, height], sizes, y, .. } =
-                        lay_out(&view_model(&diagram, direction), direction, &lines);
-                    assert!(sizes[1] * page_width / width >= LEGIBLE, "{text}, {direction:?}: {sizes:?} in {width}");
-                    assert!(y[0] - top > sizes[0] * 3 / 4, "{text}, {direction:?}: {y:?} from {top}");
-                    assert!(y[1] < top + height, "{text}, {direction:?}: {y:?} in {height}");
-                }
+                let LabelLayout {
+                    view: [_, top, width, height],
+                    sizes,
+                    y,
+                    ..
+                } = label_layout(
+                    &view_model(&diagram, direction, Metrics::FIGURE),
+                    direction,
+                    &lines,
+                );
+                assert!(
+                    sizes[1] * page_width / width >= LEGIBLE,
+                    "{text}, {direction:?}: {sizes:?} in {width}"
+                );
+                assert!(
+                    y[0] - top > sizes[0] * 3 / 4,
+                    "{text}, {direction:?}: {y:?} from {top}"
+                );
+                assert!(
+                    y[1] < top + height,
+                    "{text}, {direction:?}: {y:?} in {height}"
+                );
             }
         }
     }

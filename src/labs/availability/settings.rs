@@ -6,8 +6,8 @@ use faultline_model::tick::{Tick, parse_duration};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Config, Control, PercentSetting, SeedSetting, Setting, SettingValue, TEXT_FIELD, TextSetting, fingerprint_field,
-    lens, row,
+    Config, Control, SeedSetting, Setting, SettingValue, TEXT_FIELD, TextSetting,
+    fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{parse_builtin, parse_count, parse_percent};
@@ -25,8 +25,10 @@ pub struct AvailabilityConfig {
     pub beta: Decimal,
     /// The default mean time to repair.
     pub mttr: Tick,
-    /// The availability target, in percent.
-    pub target: Decimal,
+    /// The availability target, in percent, once the user has set one.
+    pub target: Option<Decimal>,
+    /// The ids of the instances that the user has crashed. They affect the picture, not the availability.
+    pub crashed: Vec<String>,
     /// The component for the replica calculator. It is kept when an edit removes the component, so that undo restores
     /// it.
     pub part: Option<Name>,
@@ -43,7 +45,8 @@ impl Default for AvailabilityConfig {
             diagram: parse_builtin(DIAGRAM),
             beta: Decimal::default(),
             mttr: Tick::HOUR,
-            target: parse_builtin("99.99"),
+            target: None,
+            crashed: Vec::new(),
             part: None,
             needed: 1,
             seed: 1,
@@ -53,9 +56,24 @@ impl Default for AvailabilityConfig {
 }
 
 impl AvailabilityConfig {
+    /// Returns the target in percent. The report and the replica calculator assume four nines if there is none.
+    pub fn target_or_default(&self) -> Decimal {
+        self.target.unwrap_or_else(|| parse_builtin("99.99"))
+    }
+
+    /// Replaces the diagram, and forgets crashes of components that it no longer has.
+    pub fn set_diagram(&mut self, diagram: Diagram) {
+        let instances = diagram.instances();
+        self.crashed
+            .retain(|id| instances.iter().any(|instance| instance.id == *id));
+        self.diagram = diagram;
+    }
+
     /// Returns the replica calculator's component, if the diagram still has it.
     pub fn chosen_component(&self) -> Option<Name> {
-        self.part.clone().filter(|part| self.diagram.names().contains(part))
+        self.part
+            .clone()
+            .filter(|part| self.diagram.names().contains(part))
     }
 }
 
@@ -85,12 +103,38 @@ impl Config for AvailabilityConfig {
         row(
             "mttr",
             strings::MTTR_LABEL,
-            &TextSetting { lens: lens!(mttr), parse: parse_mttr, format: |mttr| mttr.compact(), control: TEXT_FIELD },
+            &TextSetting {
+                lens: lens!(mttr),
+                parse: parse_mttr,
+                format: |mttr| mttr.compact(),
+                control: TEXT_FIELD,
+            },
         ),
-        row("target", strings::TARGET_PERCENT, &PercentSetting { lens: lens!(target) }),
+        row(
+            "target",
+            strings::TARGET_PERCENT,
+            &TextSetting {
+                lens: lens!(target),
+                parse: |text| {
+                    if text.trim().is_empty() {
+                        Ok(None)
+                    } else {
+                        parse_percent(text).map(Some)
+                    }
+                },
+                format: |target| target.as_ref().map(Decimal::to_string).unwrap_or_default(),
+                control: TEXT_FIELD,
+            },
+        )
+        .hint(strings::TARGET_HINT),
         row("part", strings::COMPONENT, &ComponentValue),
         row("need", strings::NEEDED, &NeededValue),
-        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
+        row(
+            "seed",
+            strings::SEED_LABEL,
+            &SeedSetting { lens: lens!(seed) },
+        ),
+        row("down", "", &CrashedValue),
     ];
 
     fingerprint_field!(trace);
@@ -113,14 +157,51 @@ struct ComponentValue;
 
 impl SettingValue<AvailabilityConfig> for ComponentValue {
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
-        let part = config.diagram.names().into_iter().find(|name| name.as_str() == text);
-        let part = part.ok_or_else(|| format!("the diagram has no component `{}`", truncate(text)))?;
+        let part = config
+            .diagram
+            .names()
+            .into_iter()
+            .find(|name| name.as_str() == text);
+        let part =
+            part.ok_or_else(|| format!("the diagram has no component `{}`", truncate(text)))?;
         config.part = Some(part);
         Ok(())
     }
 
     fn write(&self, config: &AvailabilityConfig) -> String {
-        config.chosen_component().as_ref().map(Name::to_string).unwrap_or_default()
+        config
+            .chosen_component()
+            .as_ref()
+            .map(Name::to_string)
+            .unwrap_or_default()
+    }
+
+    fn control(&self, _: &AvailabilityConfig) -> Control {
+        Control::Hidden
+    }
+}
+
+/// The `down` setting: the ids of the crashed instances, separated by commas.
+struct CrashedValue;
+
+impl SettingValue<AvailabilityConfig> for CrashedValue {
+    fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
+        let instances = config.diagram.instances();
+        let mut crashed: Vec<String> = Vec::new();
+        for id in text.split(',').map(str::trim).filter(|id| !id.is_empty()) {
+            if instances.iter().all(|instance| instance.id != id) {
+                return Err(format!("the diagram has no component `{}`", truncate(id)));
+            }
+            if crashed.iter().all(|other| other != id) {
+                crashed.push(id.to_owned());
+            }
+        }
+        config.crashed = crashed;
+        Ok(())
+    }
+
+    fn write(&self, config: &AvailabilityConfig) -> String {
+        config.crashed.join(",")
     }
 
     fn control(&self, _: &AvailabilityConfig) -> Control {
@@ -173,23 +254,27 @@ mod tests {
                 d: expected a component such as `app 99.9%`, a group in parentheses, or `2 of 3 app 99.9%`, but the text ends here; used lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%) instead
                 beta: expected a percentage from 0 to 100, such as 99.9, not `200`; used 0 instead
                 mttr: a repair takes longer than nothing, such as 1h or 30m; used 1h instead
-                target: expected a number such as `99.95`, not `x`; used 99.99 instead
+                target: expected a number such as `99.95`, not `x`; ignored
                 part: the diagram has no component `nobody`; ignored
                 seed: expected a whole number such as 7, not `-1`; used 1 instead
-                color: this page has no such setting and ignored it; it knows d, beta, mttr, target, part, need, seed, trace"#]],
+                color: this page has no such setting and ignored it; it knows d, beta, mttr, target, part, need, seed, down, trace"#]],
         );
     }
 
     #[test]
     fn query_omits_a_removed_component() {
-        let (config, _) = AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
-        let edited = AvailabilityConfig { diagram: parse_builtin("a 99%"), ..config };
+        let (config, _) =
+            AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
+        let edited = AvailabilityConfig {
+            diagram: parse_builtin("a 99%"),
+            ..config
+        };
         assert_eq!(edited.to_query(), "d=a+99%25");
     }
 
     proptest! {
         #[test]
-        fn any_query_round_trips(query in "((d|beta|mttr|target|part|need|seed|trace)=[a-z0-9%|>+. ()]{0,12}&?){0,5}") {
+        fn any_query_round_trips(query in "((d|beta|mttr|target|part|need|seed|down|trace)=[a-z0-9%|>+. ()]{0,12}&?){0,5}") {
             testing::assert_query_round_trip::<AvailabilityConfig>(&query)?;
         }
     }

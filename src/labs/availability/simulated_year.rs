@@ -7,8 +7,6 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::run::AvailabilityRun;
 use super::strings;
-use super::view_model::Direction;
-use crate::lab_kit::controls::fields;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{error_message, hint, panel, paragraph, status};
@@ -19,30 +17,38 @@ const ROW: i32 = 18;
 const BAR_MIN: f64 = 1.5;
 
 /// Returns the width of the timeline. It matches the page's width, so that text is not scaled.
-fn year_width(direction: Direction) -> f64 {
-    match direction {
-        Direction::Across => 720.0,
-        Direction::Down => 250.0,
-    }
+fn year_width(is_narrow: bool) -> f64 {
+    if is_narrow { 250.0 } else { 1_100.0 }
 }
 
 /// Renders the first simulated year, and the statistics of all years next to the closed form.
 pub fn simulated_year(context: &EditorContext, run: &AvailabilityRun) -> Html {
-    let result = match &run.simulated {
-        Ok(simulation) => simulated(run, simulation, year_width(context.direction)),
+    let result = match run.simulated() {
+        Ok(simulation) => simulated(run, simulation, year_width(context.is_narrow)),
         Err(error) => error_message(error.to_string()),
     };
-    let fields = fields(&context.session, "inline", &["mttr", "seed"]);
-    panel("year", strings::YEAR, vec![result, fields, hint(strings::YEAR_HINT)])
+    panel(
+        "year",
+        strings::YEAR,
+        vec![result, hint(strings::YEAR_HINT)],
+    )
 }
 
 fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html {
-    let agreement = run.exact.as_ref().map_or("", |exact| strings::agreement(exact.system, simulation));
-    let rows: Vec<&OutageTimeline> = std::iter::once(&simulation.system).chain(&simulation.instances).collect();
+    let agreement = run
+        .exact
+        .as_ref()
+        .map_or("", |exact| strings::agreement(exact.system, simulation));
+    let rows: Vec<&OutageTimeline> = std::iter::once(&simulation.system)
+        .chain(&simulation.instances)
+        .collect();
     let columns = head(&[strings::COMPONENT, strings::OUTAGES, strings::DOWN]);
-    let bars = rows
-        .iter()
-        .map(|bars| row(strings::bars_name(&bars.id), vec![bars.n_outages.to_string(), bars.down_total.to_string()]));
+    let bars = rows.iter().map(|bars| {
+        row(
+            strings::bars_name(&bars.id),
+            vec![bars.n_outages.to_string(), bars.down_total.to_string()],
+        )
+    });
     html! {
         <>
             { outage_chart(simulation, &rows, width) }

@@ -1,29 +1,52 @@
 //! The non-interactive diagram for lessons: one image with a text alternative, and the result at its end.
 
+use faultline_model::block_diagram::Block;
 use faultline_model::maths::availability::evaluate;
 use yew::prelude::*;
 
-use super::diagram::{block_shape, key, wires};
+use super::draw::{block_shape, key, text, wires};
 use super::result_label;
 use super::run::common_cause;
 use super::settings::AvailabilityConfig;
 use super::strings;
-use super::view_model::{Direction, view_model};
+use super::view_model::{BlockBox, Direction, Metrics, view_model};
 
 /// Renders a configuration's diagram and result.
 pub fn static_diagram(config: &AvailabilityConfig, direction: Direction) -> Html {
-    let vm = view_model(&config.diagram, direction);
-    let lines = result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system));
+    let vm = view_model(&config.diagram, direction, Metrics::FIGURE);
+    let lines = result_label::lines(
+        evaluate(&config.diagram, common_cause(config))
+            .ok()
+            .map(|exact| exact.system),
+    );
     let layout = result_label::label_layout(&vm, direction, &lines);
     let [left, top, width, height] = layout.view;
-    let label = format!("{}: {}. {}", strings::DIAGRAM_LABEL, config.diagram, lines.join(", "));
+    let label = format!(
+        "{}: {}. {}",
+        strings::DIAGRAM_LABEL,
+        config.diagram,
+        lines.join(", ")
+    );
+    let block = |block: &BlockBox| {
+        let group = config
+            .diagram
+            .block(&block.path)
+            .filter(|it| !matches!(it, Block::Component(_) | Block::Series(_)));
+        let header = group.map(|group| {
+            text(
+                "label",
+                (block.centre().0, block.y + 13),
+                14,
+                strings::arrangement(group),
+            )
+        });
+        html! { <g key={key(&block.path)}>{ block_shape(block, &vm, config) }{ for header }</g> }
+    };
     html! {
         <svg width={width.to_string()} height={height.to_string()} class="diagram" role="img" aria-label={label}
             viewBox={format!("{left} {top} {width} {height}")}>
-            { wires(&vm) }
-            { for vm.blocks.iter().map(|block| html! {
-                <g key={key(&block.path)} class="block">{ block_shape(block, &config.diagram, &[]) }</g>
-            }) }
+            { wires(&vm, config) }
+            { for vm.blocks.iter().map(block) }
             { result_label::render(&layout, direction, &lines) }
         </svg>
     }

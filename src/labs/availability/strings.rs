@@ -4,37 +4,45 @@ use faultline_model::block_diagram::{Block, Diagram, Name, NotationError, Spec};
 use faultline_model::maths::availability::{ComponentResult, Evaluation, ReplicasNeeded};
 use faultline_model::maths::confidence::Interval;
 use faultline_model::maths::mtbf::at_repair_time;
-use faultline_model::maths::outages::Simulation;
+use faultline_model::maths::outages::{OutageTimeline, Simulation};
 use faultline_model::maths::probability::Probability;
 use faultline_model::tick::{Period, Tick};
 
-use super::add_block::InsertPoint;
+use super::controls::names_in;
+use super::crashes::{is_single_point_of_failure, survives};
 use super::input_mode::InputMode;
 use super::run::{AvailabilityRun, shared_components};
 use super::settings::AvailabilityConfig;
+use super::working::{self, Dependence, decimal};
 use crate::ui::format::{fixed, pluralise, significant};
 
 pub const SIDE_PANEL: &str = "Beside the diagram";
 pub const DIAGRAM_LABEL: &str = "Block diagram";
-pub const CHANGE: &str = "Change the diagram";
-pub const DIAGRAM_HINT: &str = "Click a part, or use the arrow keys. Esc selects the group around a part, and Enter goes into a group. Alt and an arrow key move a part. Delete removes it.";
+pub const DIAGRAM_HINT: &str = "In the picture, the arrow keys select a component and Page Up selects its group. Enter goes to the toolbar and Esc closes it. Alt with an arrow key moves the selection, and Delete removes it.";
+pub const NOTATION: &str = "Type your own system";
 pub const NOTATION_LABEL: &str = "The same diagram as text";
-pub const NOTATION_HINT: &str =
-    "a 99% > b 3 nines is a series, and a | b is parallel. 2 of 3 a means three replicas, of which two are needed.";
-pub const ADD_AFTER: &str = "Add after";
-pub const ADD_BESIDE: &str = "Add in parallel";
+pub const NOTATION_HINT: &str = "Give each component a name and an availability, such as 99.9% or 3 nines. Press an example to try it.";
+pub const ADD_IN_SERIES: &str = "Add in series";
+pub const ADD_IN_PARALLEL: &str = "Add in parallel";
+pub const ADD_BEFORE: &str = "Add in front";
+pub const CHOOSE: &str = "Choose…";
+pub const CRASH: &str = "Crash";
+pub const RESTART: &str = "Restart";
+pub const RESTART_ALL: &str = "Restart all";
+pub const MORE: &str = "More: rename, k of n, move";
+pub const SELECT_GROUP: &str = "Select its group";
 pub const REPLICATE: &str = "Replicate";
 pub const UNWRAP: &str = "Ungroup";
 pub const EARLIER: &str = "Move earlier";
 pub const LATER: &str = "Move later";
 pub const REMOVE: &str = "Remove";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 
 pub const YEAR_CONVENTION: &str = "A year has 365.2425 days, and a month is a twelfth of it.";
 
 pub const BETA_LABEL: &str = "Common cause β, in percent";
-pub const BETA_HINT: &str = "Some failures hit all redundant parts at once, such as a power cut, a bad release or an expired certificate. β is their share of each part’s unavailability (Fleming 1975, used in IEC 61508-6).";
-pub const MTTR_LABEL: &str = "Average repair time";
+pub const BETA_HINT: &str = "Some failures hit all redundant components at once, such as a power cut, a bad release or an expired certificate. β is their share of each component’s unavailability (Fleming 1975, used in IEC 61508-6).";
+pub const MTTR_LABEL: &str = "Mean time to repair (MTTR)";
 pub const SEED_LABEL: &str = "Seed";
 
 /// Returns a block's accessible name.
@@ -45,28 +53,26 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
             Some(spec) if spec_long(spec) == spec_short(spec) => {
                 format!("{}, {}", component_label(name), spec_short(spec))
             }
-            Some(spec) => format!("{}, {}: {}", component_label(name), spec_short(spec), spec_long(spec)),
+            Some(spec) => format!(
+                "{}, {}: {}",
+                component_label(name),
+                spec_short(spec),
+                spec_long(spec)
+            ),
             None => component_label(name),
         },
-        Block::Series(members) if is_root => format!("the whole system, {} blocks in series", members.len()),
+        Block::Series(members) if is_root => {
+            format!("the whole system, {} blocks in series", members.len())
+        }
         Block::Series(members) => format!("{} blocks in series", members.len()),
         Block::Parallel(members) => format!("{} blocks in parallel, one is enough", members.len()),
         Block::KOfN { k, members } => format!("{k} of {} blocks needed", members.len()),
         Block::Replicas { k, n, of } => match of.as_ref() {
-            Block::Component(name) => format!("{k} of {n} replicas of {} needed", component_label(name)),
+            Block::Component(name) => {
+                format!("{k} of {n} replicas of {} needed", component_label(name))
+            }
             _ => format!("{k} of {n} replicas of a group needed"),
         },
-    }
-}
-
-/// Returns the editor's heading for a block.
-pub fn kind_name(block: &Block) -> String {
-    match block {
-        Block::Component(name) => format!("Component {}", component_label(name)),
-        Block::Series(_) => "In series: all are needed".to_owned(),
-        Block::Parallel(_) => "In parallel: one is enough".to_owned(),
-        Block::KOfN { k, members } => format!("{k} of {} are needed", members.len()),
-        Block::Replicas { k, n, .. } => format!("{n} replicas, {k} needed"),
     }
 }
 
@@ -111,9 +117,11 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
         Err(error) => lines.push(format!("Availability: not computed, {error}")),
     }
     for (name, n) in shared_components(&config.diagram) {
-        lines.push(format!("Shared: {name} appears {n} times and is one component"));
+        lines.push(format!(
+            "Shared: {name} appears {n} times and is one component"
+        ));
     }
-    match &run.simulated {
+    match run.simulated() {
         Ok(simulation) => lines.push(simulated_line(config, simulation)),
         Err(error) => lines.push(format!("Simulated: not run, {error}")),
     }
@@ -125,7 +133,11 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
 /// Returns the components with the highest gain; several if they tie.
 pub fn weakest(exact: &Evaluation) -> impl Iterator<Item = &Name> {
     let is_first = |component: &&ComponentResult| component.gain_rank == 1 && component.gain > 0.0;
-    exact.components.iter().filter(is_first).map(|component| &component.name)
+    exact
+        .components
+        .iter()
+        .filter(is_first)
+        .map(|component| &component.name)
 }
 
 /// Formats a component's name for display, with spaces for underscores.
@@ -140,8 +152,18 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
         format!("Unavailability: {}", significant(system.down)),
         format!("Nines: {}", nines(system)),
     ];
-    lines.extend(Period::ALL.map(|period| format!("Downtime per {}: {}", period.word(), system.downtime(period))));
-    if let Some(first) = exact.components.iter().find(|component| component.gain_rank == 1 && component.gain > 0.0) {
+    lines.extend(Period::ALL.map(|period| {
+        format!(
+            "Downtime per {}: {}",
+            period.word(),
+            system.downtime(period)
+        )
+    }));
+    if let Some(first) = exact
+        .components
+        .iter()
+        .find(|component| component.gain_rank == 1 && component.gain > 0.0)
+    {
         let gain = Probability::from_down(first.gain).downtime(Period::Year);
         let names: Vec<String> = weakest(exact).map(component_label).collect();
         lines.push(format!(
@@ -153,8 +175,15 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
         let groups = pluralise(exact.groups.len(), "redundant group");
         lines.push(format!("Common cause: β = {} % in {groups}", config.beta));
     }
-    let verdict = if is_met(system, config) { "met" } else { "missed" };
-    lines.push(format!("Target: {} % is {verdict}", config.target));
+    let verdict = if is_met(system, config) {
+        "met"
+    } else {
+        "missed"
+    };
+    lines.push(format!(
+        "Target: {} % is {verdict}",
+        config.target_or_default()
+    ));
     lines
 }
 
@@ -165,7 +194,8 @@ pub fn is_met(system: Probability, config: &AvailabilityConfig) -> bool {
 
 /// Returns the target as a probability.
 pub fn target(config: &AvailabilityConfig) -> Probability {
-    Spec::percent(config.target).map_or(Probability::UP, |spec| Probability::from_spec(&spec))
+    Spec::percent(config.target_or_default())
+        .map_or(Probability::UP, |spec| Probability::from_spec(&spec))
 }
 
 fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> String {
@@ -181,10 +211,17 @@ fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> Strin
 /// Formats the simulated mean with its confidence interval.
 pub fn interval(simulation: &Simulation) -> String {
     let mean = percent(simulation.mean());
-    let outages = pluralise(usize::try_from(simulation.n_outages).unwrap_or(usize::MAX), "outage");
+    let outages = pluralise(
+        usize::try_from(simulation.n_outages).unwrap_or(usize::MAX),
+        "outage",
+    );
     match simulation.interval {
         Interval::Student { low, high } => {
-            format!("{outages}, mean {mean}, 95 % interval {} to {}", percent(low), percent(high))
+            format!(
+                "{outages}, mean {mean}, 95 % interval {} to {}",
+                percent(low),
+                percent(high)
+            )
         }
         Interval::NoOutageSeen { rate_max_per_year } => {
             format!(
@@ -208,25 +245,36 @@ pub fn agreement(exact: Probability, simulation: &Simulation) -> &'static str {
         Interval::Student { .. } => {
             "The formula’s result lies outside the interval. That happens with 1 seed in 20. Try another seed."
         }
-        Interval::NoOutageSeen { .. } => "Outages are too rare for a simulation. Trust the formula.",
+        Interval::NoOutageSeen { .. } => {
+            "Outages are too rare for a simulation. Trust the formula."
+        }
         Interval::OneYearOnly => "",
     }
 }
 
 /// Formats the replica calculator's answer.
-pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &AvailabilityConfig) -> String {
-    let target = config.target;
+pub fn replicas_needed(
+    needed: ReplicasNeeded,
+    name: &Name,
+    k: u8,
+    config: &AvailabilityConfig,
+) -> String {
+    let target = config.target_or_default();
     match needed {
         ReplicasNeeded::Enough(n) if n == k => {
             format!("You reach {target}\u{a0}% without redundancy: {k} of {n} {name}.")
         }
-        ReplicasNeeded::Enough(n) => format!("{target}\u{a0}% needs {n} replicas of {name}, of which {k} must be up."),
+        ReplicasNeeded::Enough(n) => {
+            format!("{target}\u{a0}% needs {n} replicas of {name}, of which {k} must be up.")
+        }
         ReplicasNeeded::Never { ceiling } => format!(
             "No number of replicas reaches {target}\u{a0}%. With β = {}\u{a0}%, common causes alone limit the availability to {}.",
             config.beta,
             percent(ceiling)
         ),
-        ReplicasNeeded::TooMany => format!("Even 64 replicas of {name} do not reach {target}\u{a0}%."),
+        ReplicasNeeded::TooMany => {
+            format!("Even 64 replicas of {name} do not reach {target}\u{a0}%.")
+        }
     }
 }
 
@@ -239,41 +287,190 @@ pub fn downtime(probability: Probability, period: Period) -> String {
     }
 }
 
-/// Formats the yearly downtime in its two largest units: `down 17 h 31 min a year`.
+/// Formats the yearly downtime in its two largest units: `17 h 31 min`.
+pub fn yearly_downtime(system: Probability) -> String {
+    let exact = system.downtime(Period::Year);
+    if exact == Tick::ZERO && system.down > 0.0 {
+        return "under 1 µs".to_owned();
+    }
+    exact
+        .to_string()
+        .split(' ')
+        .take(4)
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// Formats the yearly downtime as a phrase: `down 17 h 31 min a year`.
 pub fn down_a_year(system: Probability) -> String {
-    match system.down > 0.0 {
-        true => {
-            let exact = downtime(system, Period::Year);
-            let largest: Vec<&str> = exact.split(' ').take(4).collect();
-            format!("down {} a year", largest.join(" "))
+    if system.down > 0.0 {
+        format!("down {} a year", yearly_downtime(system))
+    } else {
+        "never down".to_owned()
+    }
+}
+
+// --- The picture and the controls
+
+pub const WORKING: &str = "Working";
+pub const THE_SYSTEM: &str = "the system";
+pub const ANOTHER_YEAR: &str = "Another year";
+pub const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
+pub const PER_YEAR: &str = "of downtime a year, on average";
+pub const OF_ALL: &str = "Availability of every component";
+pub const OF_GROUP: &str = "Availability of each in this group";
+pub const OF_COMPONENT: &str = "Availability of this component";
+pub const IN_PERCENT: &str = "Availability in percent";
+pub const MIXED: &str = "different values";
+pub const PERCENT_EXPECTED: &str = "Enter a number from 0 to 100, such as 99.9.";
+pub const HOW_TO: [&str; 3] = [
+    "In series: the system needs all of them.",
+    "In parallel: any one of them is enough.",
+    "Crash a component to see whether Ana notices.",
+];
+
+/// Truncates text with an ellipsis.
+pub fn shorten(text: &str, chars_max: usize) -> String {
+    match text.chars().count() > chars_max {
+        true => text.chars().take(chars_max - 1).chain(['…']).collect(),
+        false => text.to_owned(),
+    }
+}
+
+/// Says how many of a component's `n` instances have crashed.
+pub fn n_down(n_down: usize, n: usize) -> String {
+    if n == 1 {
+        "down".to_owned()
+    } else {
+        format!("{n_down} of {n} down")
+    }
+}
+
+/// Names a group's arrangement: `in series`, `in parallel` or `2 of 3`.
+pub fn arrangement(group: &Block) -> String {
+    match (group, working::k_of_n(group)) {
+        (Block::Series(_), _) => "in series".to_owned(),
+        (Block::Parallel(_), _) => "in parallel".to_owned(),
+        (_, (k, n)) => format!("{k} of {n}"),
+    }
+}
+
+/// Names a group by its components: `web and db, in series`.
+pub fn group_name(group: &Block) -> String {
+    format!("{}, {}", join_names(&names_in(group)), arrangement(group))
+}
+
+/// States the rule behind a block's formula.
+pub fn rule(block: &Block) -> String {
+    match working::k_of_n(block) {
+        (_, 1) => "There is only one component.".to_owned(),
+        (1, _) => "Any one is enough, so their unavailabilities multiply.".to_owned(),
+        (k, n) if k == n => "Every stage is needed, so their availabilities multiply.".to_owned(),
+        (k, n) => format!("Add up the cases in which at least {k} of the {n} are up."),
+    }
+}
+
+/// Explains why the formulas do not apply. `by_formula` is the result that they would give, unless it is hidden.
+pub fn dependence(
+    dependence: &Dependence,
+    config: &AvailabilityConfig,
+    by_formula: Option<Probability>,
+) -> String {
+    let cause = match dependence {
+        Dependence::Shared(name) => {
+            format!("The same {} appears more than once", name.replace('_', " "))
         }
-        false => "never down".to_owned(),
-    }
+        Dependence::CommonCause => {
+            format!(
+                "A [common cause](term:common-cause) accounts for {}\u{a0}% of the downtime",
+                config.beta
+            )
+        }
+    };
+    let wrong = by_formula
+        .map(|value| format!(" It would give {}.", decimal(value)))
+        .unwrap_or_default();
+    format!(
+        "{cause}, so failures are not independent and the simple product does not apply.{wrong}"
+    )
 }
 
-/// Ana's speech bubble at the start of the diagram.
-pub const ORDER: &str = "I’ll buy it";
-/// The hint below the story while nothing is selected.
-pub const SELECT_HINT: &str = "Press a part to change it, or to draw a system of your own.";
-
-// --- Adding blocks, and redundancy prompts
-
-pub const PICKER_HEADING: &str = "What comes here?";
-pub const CANCEL: &str = "Cancel";
-pub const ADD_SPARE: &str = "Add a spare";
-pub const REMOVE_IT: &str = "Remove it";
-pub const PROMPTS: &str = "What the drawing cannot know";
-pub const CACHE_WARNING: &str = "A cache only knows what people have asked for before.";
-pub const QUEUE_WARNING: &str = "A queue keeps requests for later, and answers none.";
-
-/// Returns the accessible name of a plus button.
-pub fn add_here(diagram: &Diagram, point: &InsertPoint) -> String {
-    let name = |path| diagram.block(path).map(|block| block_name(diagram, block, false)).unwrap_or_default();
-    match point {
-        InsertPoint::Before(path) => format!("Add a part before {}", name(path)),
-        InsertPoint::After(path) => format!("Add a part after {}", name(path)),
-    }
+/// Turns an error from the model into a sentence.
+pub fn refusal(reason: &str) -> String {
+    format!("That is not possible: {}.", reason.replace('`', ""))
 }
+
+/// Returns the caption. `exact` is `None` while a question hides the outcome.
+pub fn caption(
+    config: &AvailabilityConfig,
+    exact: Option<&Evaluation>,
+    selected: Option<&Block>,
+) -> String {
+    let diagram = &config.diagram;
+    if let Some(last) = config.crashed.last() {
+        let subject = match config.crashed.len() {
+            1 => format!("“{}” has", last.replace('_', " ").replace('#', " #")),
+            n => format!("{n} components have"),
+        };
+        return match survives(diagram, &config.crashed) {
+            true => {
+                format!("{subject} crashed, but [redundancy](term:redundancy) keeps the system up.")
+            }
+            false => format!(
+                "{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime)."
+            ),
+        };
+    }
+    let Some(exact) = exact else {
+        return "Make your prediction to see the result.".to_owned();
+    };
+    let weakest: Vec<&Name> = weakest(exact).collect();
+    let detail = match (selected, &weakest[..]) {
+        (Some(Block::Component(name)), _) if is_single_point_of_failure(diagram, name) => {
+            "This component is a [single point of failure](term:single-point-of-failure)."
+                .to_owned()
+        }
+        (Some(Block::Component(_)), _) => {
+            "This component has [redundancy](term:redundancy).".to_owned()
+        }
+        (Some(Block::Series(_)), _) => "These blocks are [in series](term:series).".to_owned(),
+        (Some(Block::Parallel(_)), _) => {
+            "These blocks are [in parallel](term:parallel).".to_owned()
+        }
+        (Some(group), _) => format!(
+            "This group needs [{}](term:k-of-n) to be up.",
+            arrangement(group)
+        ),
+        (None, [name]) if exact.components.len() > 1 => {
+            format!("Improve “{}” first.", component_label(name))
+        }
+        (None, _) => "Press a component to change it.".to_owned(),
+    };
+    format!(
+        "The system is up {} of the time. {detail}",
+        percent(exact.system)
+    )
+}
+
+/// Counts the system's outages in the simulated year, unless they are hidden.
+pub fn year_tally(system: Option<&OutageTimeline>) -> String {
+    let Some(system) = system else {
+        return "One simulated year".to_owned();
+    };
+    let outages = pluralise(system.n_outages as usize, "outage");
+    let omitted = if system.n_not_kept() > 0 {
+        ", too many to draw"
+    } else {
+        ""
+    };
+    format!("One simulated year: [{outages}](term:downtime){omitted}")
+}
+
+// --- Redundancy prompts
+
+pub const PROMPTS: &str = "Is the redundancy real?";
+pub const CACHE_WARNING: &str = "A cache holds only data that was requested before.";
+pub const QUEUE_WARNING: &str = "A queue stores requests, but cannot answer them.";
 
 /// Joins names for a sentence: `a, b and c`.
 fn join_names(names: &[Name]) -> String {
@@ -285,11 +482,17 @@ fn join_names(names: &[Name]) -> String {
 }
 
 pub fn ask_members(names: &[Name]) -> String {
-    format!("How many of {} must work, to carry all the load?", join_names(names))
+    format!(
+        "How many of {} must be up to carry the load?",
+        join_names(names)
+    )
 }
 
 pub fn ask_replicas(name: &Name) -> String {
-    format!("How many {} must work, to carry all the load?", component_label(name))
+    format!(
+        "How many replicas of {} must be up to carry the load?",
+        component_label(name)
+    )
 }
 
 pub fn ask_spare(one: &Name, other: &Name) -> String {
@@ -308,11 +511,9 @@ pub fn answer(needed: u8, n: u8, is_about_spare: bool) -> String {
     }
 }
 
-pub const IMPROVE_FIRST: &str = "improve first";
 pub const TOOLBAR_LABEL: &str = "Edit the diagram";
 pub const SELECTED: &str = "Selected";
-pub const SERIES_HINT: &str =
-    "A series is up only while every block in it is up. Select a block in the picture to change it.";
+pub const SERIES_HINT: &str = "A series is up only while every block in it is up. Select a block in the picture to change it.";
 pub const NEEDED: &str = "How many are needed";
 pub const N_REPLICAS: &str = "Replicas";
 pub const NAME: &str = "Name";
@@ -351,28 +552,38 @@ pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
     let probability = Probability::from_spec(spec);
     let mttr = spec.mttr().unwrap_or(default_mttr);
     let failure_text = match at_repair_time(probability, mttr) {
-        Some(failure_text) => format!("fails every {}, repaired in {mttr} on average", failure_text.mtbf),
+        Some(failure_text) => format!(
+            "fails every {}, repaired in {mttr} on average",
+            failure_text.mtbf
+        ),
         None => "never fails".to_owned(),
     };
     let down = downtime(probability, Period::Year);
-    format!("{} · {} nines · down {down} a year · {failure_text}", percent(probability), nines(probability))
+    format!(
+        "{} · {} nines · down {down} a year · {failure_text}",
+        percent(probability),
+        nines(probability)
+    )
 }
 
 /// Formats a notation error with its position.
 pub fn notation_error(at: usize, error: &NotationError) -> String {
-    format!("Character {}: {error}. The diagram above is the last good one.", at + 1)
+    format!(
+        "Character {}: {error}. The picture shows the last valid diagram.",
+        at + 1
+    )
 }
 
 pub const RESULT: &str = "Result";
 pub const PERIOD: &str = "Period";
 pub const DOWNTIME: &str = "Expected downtime";
-pub const IMPROVE: &str = "Which to improve first";
+pub const IMPROVE: &str = "Which component to improve first";
 pub const COMPONENT: &str = "Component";
 pub const GAIN: &str = "Downtime saved per year if it never failed";
 pub const IMPORTANCE: &str = "Birnbaum importance";
 pub const IMPROVE_HINT: &str = "The importance is the chance that the whole system depends on this component at a given moment (Birnbaum 1969). Multiply it by the component’s unavailability to get the downtime saved.";
 pub const YEAR: &str = "A simulated year";
-pub const AS_DAYS: &str = "The same, as the days of a year";
+pub const AS_DAYS: &str = "The downtime as days of a year";
 pub const YEAR_HINT: &str = "The times between failures and the repair times are random, with exponential distributions. The same link always gives the same year. Each year starts in the long-run state.";
 pub const YEAR_TABLE: &str = "The first year as a table";
 pub const OUTAGES: &str = "Outages";
@@ -380,6 +591,8 @@ pub const DOWN: &str = "Total downtime";
 pub const REPLICAS: &str = "How many replicas do you need?";
 pub const REACHED: &str = "✓ reached";
 pub const TARGET: &str = "Target";
+pub const TARGET_HINT: &str = "Such as 99.99. Leave it empty for no target.";
+pub const FAILURES: &str = "Failures and repairs";
 pub const TARGET_PERCENT: &str = "Target, in percent";
 pub const RELIABILITY: &str = "Reliable or available?";
 pub const MTTR_EACH: &str = "Each outage lasts (MTTR)";
@@ -389,8 +602,7 @@ pub const RELIABILITY_HINT: &str = "All rows have the same availability, A = MTB
 pub const NONE: &str = "–";
 pub const NINES: &str = "The table of nines";
 pub const HERE: &str = " ← this system";
-pub const NINES_HINT: &str =
-    "* Some tables say 1 min 5 s a week for four nines. But 604,800 s × 0.0001 is 60.48 s: 1 min 0.5 s.";
+pub const NINES_HINT: &str = "* Some tables say 1 min 5 s a week for four nines. But 604,800 s × 0.0001 is 60.48 s: 1 min 0.5 s.";
 
 /// Outage frequencies for the reliability table, with their rates per year.
 pub const RATES: [(&str, f64); 6] = [
@@ -410,8 +622,12 @@ pub fn per(period: Period) -> String {
 /// Formats the result's number of nines.
 pub fn nines_sentence(probability: Probability) -> String {
     match probability.down > 0.0 {
-        true => format!("{} nines", nines(probability)),
-        false => "never down".to_owned(),
+        true => format!(
+            "An availability of {} is {} nines.",
+            percent(probability),
+            nines(probability)
+        ),
+        false => "The system is never down.".to_owned(),
     }
 }
 
@@ -420,8 +636,14 @@ pub fn target_verdict(system: Probability, config: &AvailabilityConfig) -> Strin
     let target = target(config);
     let budget = downtime(target, Period::Year);
     match is_met(system, config) {
-        true => format!("✓ Meets the target of {}\u{a0}% ({budget} a year)", config.target),
-        false => format!("✗ Misses the target of {}\u{a0}% ({budget} a year)", config.target),
+        true => format!(
+            "✓ Meets the target of {}\u{a0}% ({budget} a year)",
+            config.target_or_default()
+        ),
+        false => format!(
+            "✗ Misses the target of {}\u{a0}% ({budget} a year)",
+            config.target_or_default()
+        ),
     }
 }
 
@@ -444,7 +666,10 @@ pub fn gain(component: &ComponentResult) -> String {
 pub fn beta_hint(n_groups: usize) -> String {
     match n_groups {
         0 => format!("{BETA_HINT} This diagram has no redundant group, so β changes nothing."),
-        n => format!("{BETA_HINT} It applies to {} here.", pluralise(n, "redundant group")),
+        n => format!(
+            "{BETA_HINT} It applies to {} here.",
+            pluralise(n, "redundant group")
+        ),
     }
 }
 
@@ -458,12 +683,20 @@ pub fn component_name(component: &ComponentResult) -> String {
 
 /// Formats a row header of the table of nines.
 pub fn nines_row(probability: Probability, is_here: bool) -> String {
-    format!("{}{}", percent(probability), if is_here { HERE } else { "" })
+    format!(
+        "{}{}",
+        percent(probability),
+        if is_here { HERE } else { "" }
+    )
 }
 
 /// Formats a cell of the table of nines, with an asterisk on the one that is often misprinted.
 pub fn nines_cell(n: u32, probability: Probability, period: Period) -> String {
-    let mark = if n == 4 && period == Period::Week { "*" } else { "" };
+    let mark = if n == 4 && period == Period::Week {
+        "*"
+    } else {
+        ""
+    };
     format!("{}{mark}", downtime(probability, period))
 }
 
@@ -471,8 +704,7 @@ pub fn nines_cell(n: u32, probability: Probability, period: Period) -> String {
 pub fn bars_name(name: &str) -> String {
     match name {
         "" => "system".to_owned(),
-        name if name.chars().count() > 13 => name.chars().take(12).chain(['…']).collect(),
-        name => name.to_owned(),
+        name => shorten(name, 13),
     }
 }
 
@@ -484,20 +716,30 @@ pub fn month(at: i32) -> String {
 /// Returns the text alternative of the simulated year.
 pub fn year_label(simulation: &Simulation) -> String {
     let system = &simulation.system;
-    let outages = pluralise(usize::try_from(system.n_outages).unwrap_or(usize::MAX), "outage");
-    format!("The first simulated year: the system has {outages} and is down for {} in all", system.down_total)
+    let outages = pluralise(
+        usize::try_from(system.n_outages).unwrap_or(usize::MAX),
+        "outage",
+    );
+    format!(
+        "The first simulated year: the system has {outages} and is down for {} in all",
+        system.down_total
+    )
 }
 
 /// Summarises all simulated years.
 pub fn years_sentence(simulation: &Simulation) -> String {
-    format!("{}: {}.", pluralise(simulation.n_years() as usize, "simulated year"), interval(simulation))
+    format!(
+        "{}: {}.",
+        pluralise(simulation.n_years() as usize, "simulated year"),
+        interval(simulation)
+    )
 }
 
 /// States the exact result, for comparison with the simulation.
 pub fn closed_form(run: &AvailabilityRun) -> String {
     match &run.exact {
         Ok(exact) => format!(
-            "By formula: exactly {}, from a binary decision diagram with {} (Bryant 1986).",
+            "The exact availability is {}, computed with a binary decision diagram of {} (Bryant 1986).",
             percent(exact.system),
             pluralise(exact.n_bdd_nodes, "node")
         ),
@@ -512,12 +754,14 @@ pub fn k_of_n(k: u8, n: u8) -> String {
 
 /// States the replica calculator's assumption about independence.
 pub fn replicas_hint(config: &AvailabilityConfig) -> String {
-    match config.beta.digits() {
-        0 => {
-            "This assumes that the replicas fail independently. Raise β to see what happens if they do not.".to_owned()
-        }
-        _ => format!("Common causes make up {}\u{a0}% of each replica’s unavailability (β).", config.beta),
-    }
+    let assumption = match config.beta.digits() {
+        0 => "This assumes that the replicas fail independently.".to_owned(),
+        _ => format!(
+            "Common causes make up {}\u{a0}% of each replica’s unavailability (β).",
+            config.beta
+        ),
+    };
+    format!("{assumption} Set your own target and the common cause β under Settings.")
 }
 
 /// Formats a probability as a percentage with two decimals, for values not close to 1.
@@ -536,7 +780,10 @@ pub fn reliability_intro(system: Probability) -> String {
 
 /// Returns 10⁻ⁿ, for the rows of the table of nines.
 pub fn ten_to_the_minus(n: u32) -> f64 {
-    [1.0, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6].get(n as usize).copied().unwrap_or(1e-7)
+    [1.0, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6]
+        .get(n as usize)
+        .copied()
+        .unwrap_or(1e-7)
 }
 
 /// Returns the whole number of nines, if the table has a row for it.
@@ -554,12 +801,20 @@ pub fn goal_availability(percent: &str) -> String {
 
 /// Describes the `needs` condition.
 pub fn goal_needs(stems: &[&str]) -> String {
-    format!("{} are both needed (component names must start with these words)", stems.join(" and "))
+    match stems {
+        [stem] => format!("A component whose name starts with “{stem}” is needed"),
+        _ => format!("Separate stages in series: {}", stems.join(" and ")),
+    }
+}
+
+/// Describes the `crashes_survived_min` condition.
+pub fn goal_crashes(min: usize) -> String {
+    format!("The system is up with {} down", pluralise(min, "component"))
 }
 
 /// Describes the `components_max` condition, with the current count.
 pub fn goal_components(max: usize, n: usize) -> String {
-    format!("At most {max} components, counting each replica (now {n})")
+    format!("At most {max} components (now {n})")
 }
 
 /// Describes the `component_availability_max` condition.

@@ -6,14 +6,16 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::context::EditorContext;
-use super::panels::{improve, nines, reliability_panel, replicas};
+use super::notation::notation_panel;
+use super::panels::{failure_settings, improve, nines, reliability_panel, replicas, target_panel};
+use super::results::results;
 use super::run::AvailabilityRun;
 use super::simulated_year::simulated_year;
 use super::strings;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
-use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 
 /// Inputs of the tabs.
 #[derive(Clone)]
@@ -26,31 +28,45 @@ pub struct AvailabilityTabProps {
 static TABS: TabSet<AvailabilityTabProps> = TabSet {
     sections: &[
         challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.context.session.config, &props.run))
+            challenges(super::LAB.id, |name, value| {
+                condition(name, value, &props.context.session.config, &props.run)
+            })
         }),
-        dynamic_section(Tab::Theory, strings::IMPROVE, |props| improve(&props.context, &props.run)),
-        section(
-            Tab::Run,
-            strings::YEAR,
-            |props| html! { <div class="panels">{ simulated_year(&props.context, &props.run) }</div> },
-        ),
-        dynamic_section(
-            Tab::Theory,
-            strings::REPLICAS,
-            |props| html! { <div class="panels">{ replicas(&props.context) }</div> },
-        ),
+        section(Tab::Theory, "What to improve", |props| improve(&props.run)),
+        section(Tab::Theory, "Replicas", |props| replicas(&props.context)),
         section(
             Tab::Theory,
-            strings::NINES,
-            |props| html! { <div class="panels">{ reliability_panel(&props.run) }{ nines(&props.run) }</div> },
+            "Nines",
+            |props| html! { <>{ nines(&props.run) }{ reliability_panel(&props.run) }</> },
         ),
+        section(Tab::Run, "Downtime", |props| {
+            results(&props.context, &props.run)
+        }),
+        section(Tab::Run, "Simulated year", |props| {
+            simulated_year(&props.context, &props.run)
+        }),
+        section(Tab::Settings, "As text", |props| {
+            notation_panel(&props.context)
+        }),
+        section(Tab::Settings, "Target", |props| {
+            target_panel(&props.context)
+        }),
+        section(Tab::Settings, "Failures", |props| {
+            failure_settings(&props.context, &props.run)
+        }),
     ],
     report: |props| strings::report(&props.context.session.config, &props.run),
 };
 
 /// Renders the tabs.
 pub fn render_tabs(props: &AvailabilityTabProps) -> Html {
-    props.layout.render_tabs(props, &TABS, &props.context.session.memo_key(), |props| {
-        props.context.session.config.to_permalink_query(&props.run.fingerprint())
-    })
+    props
+        .layout
+        .render_tabs(props, &TABS, &props.context.session.memo_key(), |props| {
+            props
+                .context
+                .session
+                .config
+                .to_permalink_query(&props.run.fingerprint())
+        })
 }

@@ -1,116 +1,141 @@
-//! The availability lab's page: the diagram with its result, the story next to it, and the editor and tabs below.
+//! The availability lab's page: the picture with its caption and simulated year, the controls and the tabs.
 
-use std::rc::Rc;
-
-use faultline_model::block_diagram::{BlockKind, BlockPath, Diagram, Edit};
-use faultline_model::maths::probability::Probability;
-use gloo::timers::callback::Timeout;
+use faultline_model::block_diagram::{BlockPath, Diagram, Edit, Edited};
 use yew::prelude::*;
 
-use super::add_block::{self, InsertPoint};
 use super::context::EditorContext;
-use super::diagram::DiagramView;
-use super::downtime_days::downtime_calendar;
-use super::editor::{block_editor, notation_field, prompts_panel, toolbar};
-use super::result_label;
-use super::results::results;
+use super::controls::controls;
+use super::diagram::{SELECTED_BLOCK, after_render};
 use super::run::AvailabilityRun;
+use super::scene::Scene;
 use super::settings::AvailabilityConfig;
-use super::strings;
 use super::tabs::{self, AvailabilityTabProps};
-use super::view_model::Direction;
+use super::year_strip::year_strip;
+use super::{editor, strings, toolbar};
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::story::use_story;
 use crate::platform::browser;
-use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::widgets::hint;
+use crate::ui::lazy::{lazy_view, use_lazy_fn, use_lazy_idle};
+use crate::ui::term::with_terms;
 
 lazy_view! { static LAZY_TABS: AvailabilityTabProps = availability_tabs::availability_tabs(tabs::render_tabs); }
+lazy_view! { static LAZY_TOOLBAR: EditorContext = availability_tabs::availability_toolbar(toolbar::toolbar); }
+lazy_view! { static LAZY_FIELDS: EditorContext = availability_tabs::availability_fields(editor::block_editor); }
+lazy_view! { static LAZY_PLAY: EditorContext = availability_tabs::availability_play(editor::play_panel); }
+lazy_view! {
+    static LAZY_APPLY: (Diagram, Edit) => Result<Edited, String> = availability_tabs::availability_apply(toolbar::apply);
+}
 
 /// The availability lab.
 #[component]
 pub fn AvailabilityLab() -> Html {
     let session = use_session::<AvailabilityConfig>();
-    // `None` until the user selects a block.
-    let selection = use_state(|| None);
-    let edit_error = use_state(String::new);
-    // Where the next block will be inserted.
-    let insert_point = use_state(|| None::<InsertPoint>);
+    let selection = use_state(|| None::<BlockPath>);
+    let shows_fields = use_state(|| false);
+    // The reason why an edit was refused, with the diagram that it was tried on.
+    let refusal = use_state(|| None::<(Diagram, String)>);
     let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
+    let (toolbar, fields, play) = (
+        use_lazy_idle(&LAZY_TOOLBAR),
+        use_lazy_idle(&LAZY_FIELDS),
+        use_lazy_idle(&LAZY_PLAY),
+    );
+    let apply = use_lazy_fn(&LAZY_APPLY, selection.is_some()).ok();
     let story = use_story(&session);
-    let direction = if layout.viewport.is_narrow { Direction::Down } else { Direction::Across };
-    let config = session.config.clone();
+    let config = &session.config;
     let run = use_memo(config.clone(), AvailabilityRun::new);
+    let had_focus = use_mut_ref(|| false);
+    {
+        let had_focus = had_focus.clone();
+        use_effect(move || after_render(had_focus.take()));
+    }
 
     let on_select = {
-        let (selection, edit_error, insert_point) = (selection.setter(), edit_error.setter(), insert_point.setter());
+        let (selection, refusal) = (selection.setter(), refusal.setter());
         Callback::from(move |path| {
-            insert_point.set(None);
-            selection.set(Some(path));
-            edit_error.set(String::new());
+            selection.set(path);
+            refusal.set(None);
         })
     };
     let on_edit = {
-        let (session, selection, edit_error) = (session.clone(), selection.setter(), edit_error.setter());
-        let insert_point = insert_point.setter();
-        Callback::from(move |edit: Edit| match session.config.diagram.apply(&edit) {
-            Ok(edited) => {
-                let diagram = edited.diagram;
-                session.edit(AvailabilityConfig { diagram, trace: None, ..session.config.clone() });
-                selection.set(Some(edited.selection));
-                insert_point.set(None);
-                edit_error.set(String::new());
+        let (session, story, on_select, refusal) = (
+            session.clone(),
+            story.clone(),
+            on_select.clone(),
+            refusal.setter(),
+        );
+        Callback::from(move |edit: Edit| {
+            let (Some(apply), diagram) = (apply, &session.config.diagram) else {
+                return;
+            };
+            match apply(&(diagram.clone(), edit)) {
+                Ok(edited) => {
+                    let mut next = AvailabilityConfig {
+                        trace: None,
+                        ..session.config.clone()
+                    };
+                    next.set_diagram(edited.diagram);
+                    had_focus.replace(true);
+                    on_select.emit(Some(edited.selection));
+                    // Doing by hand what the story's button says counts as pressing it.
+                    match story.next_config() {
+                        Some(step) if step.is_same_run(&next, "") => story.advance(&session),
+                        _ => session.edit(next),
+                    }
+                }
+                Err(error) => refusal.set(Some((diagram.clone(), error))),
             }
-            Err(error) => edit_error.set(error.to_string()),
         })
     };
-    // Undo or navigation can remove the selected block.
-    let chosen = selection.as_ref().filter(|path| config.diagram.block(path).is_some());
-    let is_chosen = chosen.is_some();
-    let selected = chosen.cloned().unwrap_or_else(|| first_component(&config.diagram));
-    let system = run.exact.as_ref().ok().map(|exact| exact.system);
-    let before = use_previous_result(system);
-    let weakest: Vec<String> = match &run.exact {
-        Ok(exact) => strings::weakest(exact).map(ToString::to_string).collect(),
-        Err(_) => Vec::new(),
+    let context = EditorContext {
+        session: session.clone(),
+        // Undo or navigation can remove the selected block.
+        selection: (*selection)
+            .clone()
+            .filter(|path| config.diagram.block(path).is_some()),
+        is_narrow: layout.viewport.is_narrow,
+        shows_fields,
+        on_select,
+        on_edit,
     };
-    // If all components tie, marking them says nothing.
-    let n_components = config.diagram.names().len();
-    let weakest = if weakest.len() < n_components { weakest } else { Vec::new() };
-    let context =
-        EditorContext { session: session.clone(), selection: selected.clone(), direction, on_select, on_edit };
-    // The story has its own buttons. Selecting a block switches to editing.
-    let is_editing = is_chosen || insert_point.is_some() || !story.is_active();
-    let on_add = is_editing.then(|| {
-        let insert_point = insert_point.setter();
-        Callback::from(move |at: InsertPoint| {
-            insert_point.set(Some(at));
-            Timeout::new(0, || browser::focus(".adding button")).forget();
+    // A question shows the change, and hides only its outcome.
+    let exact = run.exact.as_ref().ok().filter(|_| !story.is_asking());
+    let system = exact.map(|exact| exact.system);
+    let caption = match (&*refusal, &run.exact) {
+        (Some((diagram, reason)), _) if *diagram == config.diagram => strings::refusal(reason),
+        (_, Err(error)) => strings::refusal(&error.to_string()),
+        _ => strings::caption(config, exact, context.selected().map(|(_, block)| block)),
+    };
+    let on_restart = {
+        let context = context.clone();
+        Callback::from(move |_: MouseEvent| {
+            context.change(false, |config| config.crashed.clear());
+            // The pressed button is about to be hidden.
+            browser::focus(SELECTED_BLOCK);
         })
-    });
-    let on_close = {
-        let insert_point = insert_point.setter();
-        Callback::from(move |_: MouseEvent| insert_point.set(None))
     };
-    let tab_props = AvailabilityTabProps { context: context.clone(), run: run.clone(), layout: layout.clone() };
+    let onkeydown = {
+        let (on_select, is_open) = (context.on_select.clone(), context.selection.is_some());
+        Callback::from(move |event: KeyboardEvent| {
+            if is_open && event.key() == "Escape" {
+                browser::focus(SELECTED_BLOCK);
+                on_select.emit(None);
+            }
+        })
+    };
+    let scene = Scene::new(&config.diagram, context.is_narrow);
     let stage = html! {
-        <div class="squared">
-            <DiagramView diagram={config.diagram.clone()} {direction} selection={selected} {is_chosen}
-                outcome={result_label::lines(system)} {weakest} on_select={context.on_select.clone()}
-                on_edit={context.on_edit.clone()} {on_add} />
-            { for system.map(|system| downtime_calendar(system, before.unwrap_or(system), direction)) }
+        <div class="diagram-sheet" {onkeydown}>
+            { scene.view(&context, system, toolbar.render(&context)) }
+            { fields.render(&context) }
+            <div class="caption">
+                <p role="status">{ with_terms(&caption) }</p>
+                <button type="button" hidden={config.crashed.is_empty()} onclick={on_restart}>{ strings::RESTART_ALL }</button>
+            </div>
+            { year_strip(&context, &run, story.is_asking()) }
         </div>
-    };
-    let controls = html! {
-        <>
-            { match &*insert_point {
-                Some(insert_point) => add_block::component_picker(&context, insert_point, on_close),
-                None if is_chosen => block_editor(&context),
-                None => hint(strings::SELECT_HINT),
-            } }
-            { for is_editing.then(|| prompts_panel(&context)) }
-        </>
     };
     let page = PageSlots {
         class: "availability",
@@ -118,42 +143,14 @@ pub fn AvailabilityLab() -> Html {
         story: story.view(&session, None, &layout),
         fingerprint: Some(&|| run.fingerprint()),
         stage,
-        controls,
-        below: html! { <>{ editor_and_results(&context, &edit_error, &run) }{ tabs.render(&tab_props) }</> },
+        play: play.render(&context),
+        controls: controls(&context, system),
+        below: tabs.render(&AvailabilityTabProps {
+            context: context.clone(),
+            run: run.clone(),
+            layout: layout.clone(),
+        }),
         ..PageSlots::default()
     };
     layout.view(&session, page)
-}
-
-/// Renders the toolbar, the notation field and the results.
-fn editor_and_results(context: &EditorContext, edit_error: &str, run: &Rc<AvailabilityRun>) -> Html {
-    html! {
-        <div class="bench changing">
-            <section class="stage" aria-label={strings::CHANGE}>
-                { toolbar(context) }
-                <p class="refusal" role="status">{ edit_error }</p>
-                { notation_field(context) }
-                <p class="hint keys">{ strings::DIAGRAM_HINT }</p>
-            </section>
-            { results(&context.session.config, run) }
-        </div>
-    }
-}
-
-/// Returns the result before the last change, if any.
-#[hook]
-fn use_previous_result(system: Option<Probability>) -> Option<Probability> {
-    let last = use_mut_ref(|| [None, system]);
-    let mut last = last.borrow_mut();
-    if last[1] != system {
-        *last = [last[1], system];
-    }
-    last[0]
-}
-
-/// Returns the default selection.
-fn first_component(diagram: &Diagram) -> BlockPath {
-    let blocks = diagram.blocks();
-    let first = blocks.into_iter().find(|at| at.block.kind() == BlockKind::Component);
-    first.map(|at| at.path).unwrap_or_default()
 }

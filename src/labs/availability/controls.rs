@@ -1,0 +1,170 @@
+//! The controls beside the picture: the availability of the selected components, and the result.
+
+use std::rc::Rc;
+
+use faultline_model::block_diagram::{Block, Diagram, Name, Spec};
+use faultline_model::maths::probability::Probability;
+use yew::prelude::*;
+
+use super::context::EditorContext;
+use super::strings;
+use crate::platform::query_values::{parse_builtin, parse_percent};
+use crate::ui::slider::{Slider, slider};
+use crate::ui::term::with_terms;
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::ui::widgets::dynamic_text;
+
+/// The slider's stops, in percent.
+const STOPS: [&str; 8] = ["90", "95", "99", "99.5", "99.9", "99.95", "99.99", "99.999"];
+
+/// Renders the controls. `system` is the exact result, or `None` if it is hidden or unknown.
+pub fn controls(context: &EditorContext, system: Option<Probability>) -> Html {
+    let config = &context.session.config;
+    let figure = |format: fn(Probability) -> String| {
+        dynamic_text(system.map_or_else(|| "?".to_owned(), format))
+    };
+    let verdict = system.filter(|_| config.target.is_some()).map(|system| {
+        let class = if strings::is_met(system, config) {
+            "target met"
+        } else {
+            "target missed"
+        };
+        html! { <p {class}>{ dynamic_text(strings::target_verdict(system, config)) }</p> }
+    });
+    html! {
+        <>
+            { availability_fields(context) }
+            <section class="results" aria-label={strings::RESULT}>
+                <p class="headline"><b>{ figure(strings::percent) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span></p>
+                <p class="working"><b>{ figure(strings::yearly_downtime) }</b>{ " " }<span>{ strings::PER_YEAR }</span></p>
+                { for verdict }
+            </section>
+        </>
+    }
+}
+
+/// Returns the names of the components in a block.
+pub fn names_in(block: &Block) -> Vec<Name> {
+    match block {
+        Block::Component(name) => vec![name.clone()],
+        _ => block.children().iter().flat_map(names_in).collect(),
+    }
+}
+
+/// Renders the slider and the number field. They set all components in the selected block, or in the whole diagram.
+fn availability_fields(context: &EditorContext) -> Html {
+    let diagram = &context.session.config.diagram;
+    let (label, block) = match context.selected() {
+        Some((_, block @ Block::Component(_))) => (strings::OF_COMPONENT, block),
+        Some((_, block)) => (strings::OF_GROUP, block),
+        None => (strings::OF_ALL, diagram.root()),
+    };
+    let names = names_in(block);
+    let specs: Vec<&Spec> = names.iter().filter_map(|name| diagram.spec(name)).collect();
+    let first = Probability::from_spec(specs[0]);
+    let value = match specs[0] {
+        _ if specs
+            .iter()
+            .any(|spec| Probability::from_spec(spec) != first) =>
+        {
+            String::new()
+        }
+        Spec::Percent { up, .. } => up.to_string(),
+        _ => first.percent(),
+    };
+    let is_reached = |stop: &&&str| {
+        Probability::from_spec(&Spec::Percent {
+            up: parse_builtin(stop),
+            mttr: None,
+        })
+        .down
+            >= first.down
+    };
+    let position = STOPS.iter().filter(is_reached).count().saturating_sub(1);
+    let on_input = {
+        let context = context.clone();
+        Callback::from(move |input: InputValue| {
+            let names = names.clone();
+            context.change(input.is_gesture, move |config| {
+                if let Some(diagram) = with_percent(&config.diagram, &names, &input.text) {
+                    config.diagram = diagram;
+                }
+            });
+        })
+    };
+    let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
+        text: STOPS
+            .get(at as usize)
+            .copied()
+            .unwrap_or_default()
+            .to_owned(),
+        is_gesture,
+    });
+    // The field is empty while the components differ.
+    let validate: Validator = Rc::new(|text| match text.trim() {
+        "" => Ok(String::new()),
+        _ => parse_percent(text)
+            .map(|up| up.to_string())
+            .map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
+    });
+    let value_text = if value.is_empty() {
+        strings::MIXED.to_owned()
+    } else {
+        format!("{value} %")
+    };
+    let stops = Slider {
+        id: "availability",
+        label,
+        min: 0,
+        max: STOPS.len() as i32 - 1,
+        value: position.to_string(),
+        value_text,
+    };
+    html! {
+        <div class="amount block-editor" data-key="d">
+            { slider(stops, &context.session.drag, on_slide) }
+            <TextField id="percent" label={strings::IN_PERCENT} {value} {validate} {on_input} is_live=true chars_max=20 />
+            <span aria-hidden="true">{ "%" }</span>
+        </div>
+    }
+}
+
+/// Sets the availability of the named components, keeping their repair times. Returns `None` for an invalid percentage.
+fn with_percent(diagram: &Diagram, names: &[Name], percent: &str) -> Option<Diagram> {
+    let up = parse_percent(percent).ok()?;
+    let specs = diagram.specs().iter().map(|(name, spec)| {
+        (
+            name.clone(),
+            if names.contains(name) {
+                Spec::Percent {
+                    up,
+                    mttr: spec.mttr(),
+                }
+            } else {
+                spec.clone()
+            },
+        )
+    });
+    Diagram::new(diagram.root().clone(), specs).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_percentage_may_have_a_point_a_comma_or_a_percent_sign() {
+        let diagram: Diagram = parse_builtin("a mtbf 100h mttr 2h > b 99%");
+        let set = |text| {
+            with_percent(&diagram, &[parse_builtin("a")], text).map(|diagram| diagram.to_string())
+        };
+        for text in ["99.9", "99,9", " 99,9 %"] {
+            assert_eq!(
+                set(text).as_deref(),
+                Some("a 99.9% mttr 2h > b 99%"),
+                "{text}"
+            );
+        }
+        assert_eq!(["", "101", "-1", "many"].map(set), [const { None }; 4]);
+    }
+}

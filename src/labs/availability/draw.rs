@@ -1,0 +1,85 @@
+//! The wires and boxes of a block diagram, shared by the lab and the lessons.
+
+use faultline_model::block_diagram::{Block, BlockPath};
+use yew::prelude::*;
+
+use super::crashes::{carries_requests, n_crashed};
+use super::settings::AvailabilityConfig;
+use super::strings;
+use super::view_model::{BlockBox, ViewModel};
+
+/// Returns a block's unique key.
+pub fn key(path: &BlockPath) -> String {
+    path.0.iter().map(|step| format!(".{step}")).collect()
+}
+
+/// Renders centred text. The space separates a block's texts when they are read as one string.
+pub fn text(class: &'static str, (x, y): (i32, i32), size: i32, text: String) -> Html {
+    html! { <>{ " " }<text {class} x={x.to_string()} y={y.to_string()} font-size={size.to_string()}>{ text }</text></> }
+}
+
+/// Renders a path.
+pub fn path(class: &'static str, d: String) -> Html {
+    html! { <path {class} {d} /> }
+}
+
+/// Renders the wires and the two terminals. Wires that carry no requests are drawn dashed.
+pub fn wires(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
+    let mut data = [String::new(), String::new()];
+    for (owner, wire) in &vm.wires {
+        data[usize::from(carries_requests(config, owner))] += wire;
+    }
+    let [idle, live] = data;
+    let terminals = vm
+        .ends
+        .map(|(x, y)| format!("M{} {y}a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0", x - 4))
+        .concat();
+    html! { <g class="wires" aria-hidden="true">{ path("idle", idle) }{ path("live", live) }{ path("port", terminals) }</g> }
+}
+
+/// Renders a block: a component's box, or a group's frame.
+pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig) -> Html {
+    let BlockBox {
+        x,
+        y,
+        width,
+        height,
+        ..
+    } = *block;
+    let rectangle =
+        |[x, y, width, height]: [i32; 4]| format!("M{x} {y}h{width}v{height}h-{width}z");
+    let inside = match config.diagram.block(&block.path) {
+        Some(Block::Component(name)) => {
+            let (size, (centre, middle)) = (vm.metrics.font_size, block.centre());
+            let (n_down, n) = n_crashed(config, name);
+            let value = match n_down {
+                0 => config
+                    .diagram
+                    .spec(name)
+                    .map(strings::spec_short)
+                    .unwrap_or_default(),
+                _ => strings::n_down(n_down, n),
+            };
+            let label = strings::shorten(&strings::component_label(name), 16);
+            let fitted =
+                |text: &str| size.min(width * 19 / 10 / text.chars().count().max(1) as i32);
+            html! {
+                <g class={classes!((n_down == n).then_some("crashed"))}>
+                    { path("box", rectangle([x, y, width, height])) }
+                    { path("thin", format!("M{} {y}h{}M{x} {}v{}", x - 4, width + 8, y - 4, height + 8)) }
+                    { path("thick", format!("M{} {}h{}M{} {}v{}", x - 4, y + height, width + 8, x + width, y - 4, height + 8)) }
+                    { text("name", (centre, middle - 3), fitted(&label), label) }
+                    { text(if n_down > 0 { "value down" } else { "value" }, (centre, middle + size), fitted(&value) - 1, value) }
+                </g>
+            }
+        }
+        Some(Block::Replicas { .. }) => {
+            let (top, height) = (y + vm.metrics.header, height - vm.metrics.header);
+            let copies =
+                [8, 4, 0].map(|shift| rectangle([x + 6 + shift, top + shift, width - 12, height]));
+            copies.into_iter().map(|copy| path("copy", copy)).collect()
+        }
+        _ => Html::default(),
+    };
+    html! { <>{ inside }{ path("outline", rectangle([x - 7, y - 7, width + 14, height + 14])) }</> }
+}

@@ -1,0 +1,353 @@
+//! The lab's picture: Ana, the block diagram with its term labels, the toolbar's row and the working.
+
+use faultline_model::block_diagram::{Block, BlockKind, Diagram};
+use faultline_model::maths::probability::Probability;
+use yew::prelude::*;
+
+use super::context::EditorContext;
+use super::crashes::{is_single_point_of_failure, survives};
+use super::diagram::block_tree;
+use super::draw::{path, text, wires};
+use super::strings;
+use super::view_model::{BlockBox, Direction, Metrics, ViewModel, view_model};
+use super::working::{Step, decimal, dependence, k_of_n, steps};
+use crate::ui::term::with_terms;
+use crate::ui::widgets::dynamic_text;
+use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
+use crate::viz::cluster::labels::{Term, Tone, term_label};
+
+const SERIES: Term = Term {
+    text: "in series",
+    id: "series",
+    tone: Tone::Plain,
+};
+const PARALLEL: Term = Term {
+    text: "in parallel",
+    id: "parallel",
+    tone: Tone::Plain,
+};
+const K_OF_N: Term = Term {
+    text: "k of n",
+    id: "k-of-n",
+    tone: Tone::Plain,
+};
+const SINGLE_POINT: Term = Term {
+    text: "single point of failure",
+    id: "single-point-of-failure",
+    tone: Tone::Highlight,
+};
+const OUTAGE: Term = Term {
+    text: "outage",
+    id: "downtime",
+    tone: Tone::Anomaly,
+};
+
+/// The widest diagram that a phone draws from left to right, and the widest that a desktop draws with large boxes.
+const ACROSS_MAX: i32 = 490;
+const LARGE_MAX: i32 = 860;
+
+/// A diagram's place in the picture.
+pub struct Scene {
+    pub vm: ViewModel,
+    is_narrow: bool,
+    /// Left, top, width and height of the view box.
+    view: [i32; 4],
+}
+
+impl Scene {
+    /// Chooses the direction and the sizes, and makes room for Ana.
+    pub fn new(diagram: &Diagram, is_narrow: bool) -> Scene {
+        let mut vm = view_model(
+            diagram,
+            Direction::Across,
+            if is_narrow {
+                Metrics::COMPACT
+            } else {
+                Metrics::WIDE
+            },
+        );
+        if is_narrow && vm.width > ACROSS_MAX {
+            vm = view_model(diagram, Direction::Down, Metrics::COMPACT);
+        } else if vm.width > LARGE_MAX || vm.height > 400 {
+            vm = view_model(diagram, Direction::Across, Metrics::COMPACT);
+        }
+        // Ana's width, the usual size of the picture, and the usual space above the wire.
+        let (ana, [width_min, height_min], above) = if is_narrow {
+            (46, [390, 176], 114)
+        } else {
+            (150, [856, 246], 156)
+        };
+        let view = if vm.direction == Direction::Down {
+            let width = width_min.max(vm.width);
+            [(vm.width - width) / 2, -76, width, vm.height + 76]
+        } else {
+            let top = (vm.ends[0].1 - above).min(0);
+            let height = height_min.max(vm.height - top);
+            // Scale a tall diagram down a little, so that its working stays in view.
+            let width = width_min.max(vm.width + ana).max(if is_narrow {
+                0
+            } else {
+                (height * 3).min(1_150)
+            });
+            [(vm.width - ana - width) / 2, top, width, height]
+        };
+        Scene {
+            vm,
+            is_narrow,
+            view,
+        }
+    }
+
+    /// Renders the picture. `system` is the exact result, or `None` if it is hidden or unknown.
+    pub fn view(
+        &self,
+        context: &EditorContext,
+        system: Option<Probability>,
+        toolbar: Html,
+    ) -> Html {
+        let (config, [left, top, width, height]) = (&context.session.config, self.view);
+        let (steps, dependence) = (steps(&config.diagram), dependence(config));
+        let inner_steps = steps
+            .iter()
+            .filter(|step| dependence.is_none() && step.path.depth() > 0);
+        let (mut beside, mut listed) = (Vec::new(), Vec::new());
+        for step in inner_steps {
+            self.place_step(step, &config.diagram, &mut beside, &mut listed);
+        }
+        let root = config.diagram.root();
+        let (formula, reason) = match (&dependence, steps.last()) {
+            (Some(dependence), Some(step)) => (
+                "A",
+                strings::dependence(dependence, config, system.and(Some(step.value))),
+            ),
+            (_, step) => (step.map_or("A", |step| &step.formula), strings::rule(root)),
+        };
+        let formula = format!("{formula} = ");
+        let leader = context
+            .selection
+            .as_ref()
+            .and_then(|path| self.vm.blocks.iter().find(|block| block.path == *path));
+        let leader = leader.filter(|_| self.vm.direction == Direction::Across);
+        let leader = leader.map(|block| {
+            format!(
+                "M{} {}V{}",
+                block.centre().0,
+                block.y + block.height,
+                top + height
+            )
+        });
+        // A diagram that would be illegible at the page's width scrolls instead.
+        let is_wide = width > if self.is_narrow { 560 } else { 1_300 };
+        let drawn_width = (width * 7 / 10).to_string();
+        html! {
+            <div class="scene">
+                <div class={classes!("picture", is_wide.then_some("wide"))}>
+                    <div>
+                        <svg class="diagram" width={drawn_width.clone()} viewBox={format!("{left} {top} {width} {height}")}>
+                            { path("leader", leader.unwrap_or_default()) }
+                            { wires(&self.vm, config) }
+                            { self.ana(survives(&config.diagram, &config.crashed)) }
+                            { block_tree(&self.vm, context) }
+                            <g>{ for beside }</g>
+                            <g>{ for self.labels(&config.diagram, system.is_some()) }</g>
+                        </svg>
+                        <div class="toolbar-row">{ toolbar }</div>
+                        <svg class="diagram bracket" width={drawn_width} viewBox={format!("{left} 0 {width} 30")}>
+                            { for (root.kind() == BlockKind::Series).then(|| self.bracket()) }
+                        </svg>
+                    </div>
+                </div>
+                <section class="calculation" aria-label={strings::WORKING}>
+                    <ul>{ for listed }</ul>
+                    <p class={classes!("formula", (formula.chars().count() > 30).then_some("long"))}>
+                        { dynamic_text(formula) }<b>{ dynamic_text(system.map_or_else(|| "?".to_owned(), decimal)) }</b>
+                    </p>
+                    <p class={classes!("reason", dependence.map(|_| "lit"))}>{ with_terms(&reason) }</p>
+                </section>
+            </div>
+        }
+    }
+
+    /// Writes a group's working above the group if it fits there, and otherwise in the list below the diagram.
+    fn place_step(
+        &self,
+        step: &Step,
+        diagram: &Diagram,
+        beside: &mut Vec<Html>,
+        listed: &mut Vec<Html>,
+    ) {
+        let Metrics {
+            font_size,
+            header,
+            gap,
+            ..
+        } = self.vm.metrics;
+        let block = self.vm.blocks.iter().find(|block| block.path == step.path);
+        let Some((block, group)) = block.zip(diagram.block(&step.path)) else {
+            return;
+        };
+        let line = format!("{} = {}", step.formula, decimal(step.value));
+        let room = block.width + if step.path.depth() == 1 { gap / 2 } else { 0 };
+        let size = font_size.min(room * 9 / 4 / line.chars().count() as i32);
+        let fits = block.kind != BlockKind::Series && size >= font_size * 3 / 4;
+        if !fits {
+            listed.push(html! { <li>{ dynamic_text(format!("{}: {line}", strings::group_name(group))) }</li> });
+        }
+        if block.kind != BlockKind::Series {
+            let (size, line) = if fits {
+                (size, line)
+            } else {
+                (font_size, decimal(step.value))
+            };
+            beside.push(text(
+                "step",
+                (block.centre().0, block.y + header - 12),
+                size,
+                line,
+            ));
+        }
+    }
+
+    fn label(&self, term: &Term, (x, y): (i32, i32)) -> Html {
+        let [left, _, width, _] = self.view;
+        let font_size = if self.is_narrow { 13.0 } else { 15.0 };
+        let label = term_label(
+            term,
+            (f64::from(x - left), f64::from(y)),
+            font_size,
+            f64::from(width),
+        );
+        html! { <g transform={format!("translate({left})")}>{ label }</g> }
+    }
+
+    /// Labels each redundant group, and the first single point of failure next to one.
+    fn labels(&self, diagram: &Diagram, shows_outcome: bool) -> Vec<Html> {
+        let mut labels = Vec::new();
+        let mut single_point = None;
+        for block in &self.vm.blocks {
+            let (x, y) = (block.centre().0, block.y + 12);
+            match diagram.block(&block.path) {
+                Some(Block::Component(name)) => {
+                    if single_point.is_none()
+                        && self.has_room_above(block)
+                        && is_single_point_of_failure(diagram, name)
+                    {
+                        single_point = Some((x, block.y - 23));
+                    }
+                }
+                Some(Block::Parallel(_)) => labels.push(self.label(&PARALLEL, (x, y))),
+                Some(Block::Series(_)) | None => {}
+                Some(group) => {
+                    let (k, n) = k_of_n(group);
+                    let count = text(
+                        "count",
+                        (x - 46, y + 6),
+                        self.vm.metrics.font_size,
+                        format!("{k} of {n}"),
+                    );
+                    let (term, offset) = if k == 1 {
+                        (&PARALLEL, 40)
+                    } else {
+                        (&K_OF_N, 26)
+                    };
+                    labels.extend([count, self.label(term, (x + offset, y))]);
+                }
+            }
+        }
+        if shows_outcome && !labels.is_empty() {
+            labels.extend(single_point.map(|at| self.label(&SINGLE_POINT, at)));
+        }
+        labels
+    }
+
+    /// Returns whether a label above a component would cover neither another component nor a group's working.
+    fn has_room_above(&self, block: &BlockBox) -> bool {
+        self.vm.blocks.iter().all(|other| {
+            let is_near = other.x < block.x + block.width && block.x < other.x + other.width;
+            match other.kind {
+                BlockKind::Component => {
+                    !is_near || !(0..40).contains(&(block.y - other.y - other.height))
+                }
+                BlockKind::KOfN => !block.path.0.starts_with(&other.path.0),
+                _ => true,
+            }
+        })
+    }
+
+    /// Renders the bracket under the stages of the whole system.
+    fn bracket(&self) -> Html {
+        let width = self.vm.width;
+        html! { <>{ path("brace", format!("M14 3v12H{}v-12", width - 14)) }{ self.label(&SERIES, (width / 2, 15)) }</> }
+    }
+
+    /// Renders Ana, whose request enters at the first terminal.
+    fn ana(&self, is_up: bool) -> Html {
+        let (x, y) = self.vm.ends[0];
+        let (expression, words) = if is_up {
+            (Expression::Good, "It works")
+        } else {
+            (Expression::Bad, "It’s down")
+        };
+        let bubble = |at, size, side, font_size| {
+            speech_bubble(
+                at,
+                size,
+                side,
+                expression,
+                font_size,
+                [words.into(), AttrValue::default()],
+            )
+        };
+        let (at, scale, name, bubble, outage) = match (self.vm.direction, self.is_narrow) {
+            (Direction::Down, _) => {
+                let bubble = bubble([x + 92, y - 46], [100, 32], SpeakerSide::Left, 16);
+                (
+                    [x, y - 42],
+                    "0.62",
+                    (x - 44, y - 36),
+                    bubble,
+                    (x - 110, y - 42),
+                )
+            }
+            (_, true) => (
+                [x - 28, y - 2],
+                "0.58",
+                (x - 28, y - 31),
+                Html::default(),
+                (x - 28, y + 46),
+            ),
+            (_, false) => {
+                let bubble = bubble([x - 76, y - 86], [136, 50], SpeakerSide::Below, 20);
+                (
+                    [x - 76, y + 4],
+                    "1.15",
+                    (x - 76, y + 78),
+                    bubble,
+                    (x - 76, y - 132),
+                )
+            }
+        };
+        html! {
+            <g>
+                <g class="people-picture" aria-hidden="true">
+                    { avatar(0, at, scale, expression) }
+                    { text("", name, if self.is_narrow { 14 } else { 18 }, "Ana".to_owned()) }
+                    { bubble }
+                </g>
+                { for (!is_up).then(|| self.label(&OUTAGE, outage)) }
+            </g>
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_label_is_in_the_glossary() {
+        for term in [SERIES, PARALLEL, K_OF_N, SINGLE_POINT, OUTAGE] {
+            assert!(crate::content::term(term.id).is_some(), "{}", term.id);
+        }
+    }
+}

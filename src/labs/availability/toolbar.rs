@@ -1,0 +1,199 @@
+//! The toolbar at the selected block, and the edits behind its buttons.
+
+use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name};
+use yew::prelude::*;
+
+use super::context::EditorContext;
+use super::controls::names_in;
+use super::crashes::instance_ids;
+use super::strings;
+use crate::platform::query_values::parse_builtin;
+use crate::ui::icon::{self, icon};
+use crate::ui::widgets::{dynamic_text, placeholder};
+
+pub const SERIES_ICON: &str = "M-11 0H-9M-2 0H2M9 0H11M-9-4H-2V4H-9ZM2-4H9V4H2Z";
+pub const PARALLEL_ICON: &str =
+    "M-11 0H-8M8 0H11M-4-5H-8V5H-4M4-5H8V5H4M-4-8H4V-2H-4ZM-4 2H4V8H-4Z";
+const REMOVE_ICON: &str = "M-6-6 6 6M6-6-6 6";
+const MORE_ICON: &str = "M-7 0h.01M0 0h.01M7 0h.01";
+
+/// Names for new components, in the order in which "Add in series" uses them.
+pub const NEW_NAMES: [&str; 7] = [
+    "load_balancer",
+    "cache",
+    "payments",
+    "queue",
+    "web_server",
+    "database",
+    "component",
+];
+
+/// Applies an edit.
+///
+/// # Errors
+/// Says why the edit is not possible.
+pub fn apply((diagram, edit): &(Diagram, Edit)) -> Result<Edited, String> {
+    diagram.apply(edit).map_err(|error| error.to_string())
+}
+
+/// Renders the toolbar, if a block is selected.
+pub fn toolbar(context: &EditorContext) -> Html {
+    let Some((path, block)) = context.selected() else {
+        return placeholder();
+    };
+    let config = &context.session.config;
+    let diagram = &config.diagram;
+    let tool = |[name, text]: [&'static str; 2],
+                shape,
+                is_possible: bool,
+                onclick: Callback<MouseEvent>| {
+        let text = if context.is_narrow { text } else { name };
+        html! {
+            <button type="button" aria-label={name} aria-disabled={(!is_possible).to_string()} {onclick}>
+                { icon(shape) }{ dynamic_text(text) }
+            </button>
+        }
+    };
+    let edit_tool = |names, shape, edit: Edit| {
+        tool(
+            names,
+            shape,
+            diagram.apply(&edit).is_ok(),
+            context.on_edit.reform(move |_| edit.clone()),
+        )
+    };
+    let crash = match block {
+        Block::Component(name) => {
+            let ids = instance_ids(diagram, name);
+            let running = ids.iter().find(|id| !config.crashed.contains(id)).cloned();
+            let (name, shape) = if running.is_some() {
+                (strings::CRASH, icon::CRASH)
+            } else {
+                (strings::RESTART, icon::RESTART)
+            };
+            let context = context.clone();
+            let onclick = Callback::from(move |_| {
+                let (ids, running) = (ids.clone(), running.clone());
+                context.change(false, move |config| match running {
+                    Some(id) => config.crashed.push(id),
+                    None => config.crashed.retain(|id| !ids.contains(id)),
+                });
+            });
+            tool([name; 2], shape, true, onclick)
+        }
+        _ => placeholder(),
+    };
+    let shows_fields = context.shows_fields.clone();
+    let is_expanded = shows_fields.to_string();
+    html! {
+        <div class="toolbar" role="group" aria-label={strings::TOOLBAR_LABEL} data-key="d">
+            { edit_tool([strings::ADD_IN_SERIES, "series"], SERIES_ICON, add_in_series(diagram, path, block)) }
+            { edit_tool([strings::ADD_IN_PARALLEL, "parallel"], PARALLEL_ICON, add_in_parallel(diagram, path, block)) }
+            { crash }
+            { edit_tool([strings::REMOVE, ""], REMOVE_ICON, Edit::Remove { path: path.clone() }) }
+            <button type="button" class="more block-editor" aria-label={strings::MORE} title={strings::MORE}
+                aria-expanded={is_expanded} onclick={move |_| shows_fields.set(!*shows_fields)}>{ icon(MORE_ICON) }</button>
+        </div>
+    }
+}
+
+/// Creates a component with a fresh name, as available as the first component of `like`.
+pub fn new_component(diagram: &Diagram, stem: &Name, like: &Block) -> ComponentRef {
+    let spec = diagram
+        .spec(&names_in(like)[0])
+        .cloned()
+        .unwrap_or_else(|| parse_builtin("99%"));
+    ComponentRef::New(diagram.fresh_name(stem), spec)
+}
+
+/// Returns the replica group that a block is or directly belongs to, with its k and n.
+fn replica_group(diagram: &Diagram, path: &BlockPath) -> Option<(BlockPath, u8, u8)> {
+    let candidates = [Some(path.clone()), path.parent().map(|(parent, _)| parent)];
+    candidates
+        .into_iter()
+        .flatten()
+        .find_map(|path| match diagram.block(&path)? {
+            Block::Replicas { k, n, .. } => Some((path, *k, *n)),
+            _ => None,
+        })
+}
+
+fn add_in_series(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
+    let names = NEW_NAMES.map(parse_builtin::<Name>);
+    let stem = names
+        .iter()
+        .find(|name| diagram.spec(name).is_none())
+        .unwrap_or(&names[NEW_NAMES.len() - 1]);
+    let path = replica_group(diagram, path).map_or_else(|| path.clone(), |(group, ..)| group);
+    Edit::InsertAfter {
+        path,
+        part: new_component(diagram, stem, block),
+    }
+}
+
+/// Adds a spare: one more replica, or a numbered copy of the block's first component.
+fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
+    if let Some((path, k, n)) = replica_group(diagram, path) {
+        return Edit::Replicate {
+            path,
+            k,
+            n: n.saturating_add(1),
+        };
+    }
+    if let Block::Series(_) = block {
+        return Edit::Replicate {
+            path: path.clone(),
+            k: 1,
+            n: 2,
+        };
+    }
+    let name = names_in(block).swap_remove(0);
+    let numbered = format!("{name}_2")
+        .parse()
+        .ok()
+        .filter(|_| !name.as_str().ends_with(|c: char| c.is_ascii_digit()));
+    Edit::AddBeside {
+        path: path.clone(),
+        part: new_component(diagram, &numbered.unwrap_or(name), block),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn after(tool: fn(&Diagram, &BlockPath, &Block) -> Edit, text: &str, path: &[u8]) -> String {
+        let (diagram, path): (Diagram, _) = (parse_builtin(text), BlockPath(path.to_vec()));
+        let edit = tool(&diagram, &path, diagram.block(&path).expect("a block"));
+        diagram
+            .apply(&edit)
+            .expect("a valid edit")
+            .diagram
+            .to_string()
+    }
+
+    #[test]
+    fn a_spare_is_a_copy_of_the_selected_block() {
+        assert_eq!(
+            after(add_in_parallel, "web 90% > db 99%", &[1]),
+            "web 90% > (db 99% | db_2 99%)"
+        );
+        assert_eq!(after(add_in_parallel, "db1 99%", &[]), "db1 99% | db2 99%");
+        assert_eq!(
+            after(add_in_parallel, "2 of 3 app 99%", &[0]),
+            "2 of 4 app 99%"
+        );
+        assert_eq!(
+            after(add_in_parallel, "web 90% > db 99%", &[]),
+            "1 of 2 (web 90% > db 99%)"
+        );
+    }
+
+    #[test]
+    fn a_new_stage_follows_a_replica_group_instead_of_joining_it() {
+        assert_eq!(
+            after(add_in_series, "2 of 3 app 99%", &[0]),
+            "2 of 3 app 99% > load_balancer 99%"
+        );
+    }
+}

@@ -1,0 +1,314 @@
+//! The working for a diagram: one formula for each group, as a student would write it in an exam. Pure.
+//!
+//! The formulas assume independent failures. [`Dependence`] says when that does not hold.
+
+use faultline_model::block_diagram::{Block, BlockPath, Diagram};
+use faultline_model::maths::probability::Probability;
+
+use super::run::shared_components;
+use super::settings::AvailabilityConfig;
+
+/// A longer sum of binomial terms is written with Σ.
+const TERMS_MAX: usize = 4;
+/// The combinations of a larger group of unequal members are not written out.
+const MEMBERS_MAX: usize = 4;
+
+/// The calculation for one group.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Step {
+    pub path: BlockPath,
+    pub formula: String,
+    pub value: Probability,
+}
+
+/// The reason why components do not fail independently.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Dependence {
+    /// The name of a component that appears more than once.
+    Shared(String),
+    CommonCause,
+}
+
+/// Returns why the formulas do not apply to a configuration, if they do not.
+pub fn dependence(config: &AvailabilityConfig) -> Option<Dependence> {
+    let shared = shared_components(&config.diagram)
+        .into_iter()
+        .next()
+        .map(|(name, _)| Dependence::Shared(name));
+    let has_common_cause =
+        config.beta.digits() > 0 && !config.diagram.structure().groups.is_empty();
+    shared.or(has_common_cause.then_some(Dependence::CommonCause))
+}
+
+/// Returns a step for each group, innermost first. The last one is the whole system, unless that is one component.
+pub fn steps(diagram: &Diagram) -> Vec<Step> {
+    let mut steps = Vec::new();
+    evaluate(diagram, diagram.root(), BlockPath::default(), &mut steps);
+    steps
+}
+
+fn evaluate(
+    diagram: &Diagram,
+    block: &Block,
+    path: BlockPath,
+    steps: &mut Vec<Step>,
+) -> Probability {
+    if let Block::Component(name) = block {
+        return diagram
+            .spec(name)
+            .map_or(Probability::UP, Probability::from_spec);
+    }
+    let (k, n) = k_of_n(block);
+    let mut members = Vec::new();
+    for (i, member) in block.children().iter().enumerate() {
+        members.push(evaluate(diagram, member, path.child(i), steps));
+    }
+    // A replica group has one child for all its members.
+    members.resize(n, members[0]);
+    let value = Probability::at_least(k, &members);
+    let formula = match block {
+        Block::Series(_) => product(members.iter().copied()),
+        _ => at_least(k, &members),
+    };
+    steps.push(Step {
+        path,
+        formula,
+        value,
+    });
+    value
+}
+
+/// Returns how many of a block's members must be up, and how many it has.
+pub fn k_of_n(block: &Block) -> (usize, usize) {
+    match block {
+        Block::Component(_) => (1, 1),
+        Block::Series(members) => (members.len(), members.len()),
+        Block::Parallel(members) => (1, members.len()),
+        Block::KOfN { k, members } => (usize::from(*k), members.len()),
+        Block::Replicas { k, n, .. } => (usize::from(*k), usize::from(*n)),
+    }
+}
+
+/// Writes the probability that at least `k` members are up.
+fn at_least(k: usize, members: &[Probability]) -> String {
+    let (n, are_equal) = (
+        members.len(),
+        members.iter().all(|member| *member == members[0]),
+    );
+    let (up, down) = (decimal(members[0]), decimal(members[0].inverted()));
+    let mut terms = Vec::new();
+    match (k, are_equal) {
+        (1, true) => return format!("1 − {}", power(&down, n)),
+        (1, false) => {
+            return format!(
+                "1 − {}",
+                product(members.iter().map(|member| member.inverted()))
+            );
+        }
+        (_, true) if n - k >= TERMS_MAX => {
+            return format!("Σ C({n}, i) × {up}ⁱ × {down}^({n} − i) for i ≥ {k}");
+        }
+        (_, true) => {
+            terms.push(power(&up, n));
+            let mut n_ways = 1;
+            for n_down in 1..=n - k {
+                n_ways = n_ways * (n - n_down + 1) / n_down;
+                terms.push(format!(
+                    "{n_ways} × {} × {}",
+                    power(&up, n - n_down),
+                    power(&down, n_down)
+                ));
+            }
+        }
+        _ if k == n => terms.push(product(members.iter().copied())),
+        _ if n > MEMBERS_MAX => {
+            return format!("the sum over all combinations with at least {k} of {n} up");
+        }
+        _ => {
+            for failed in (0..1_u32 << n).filter(|failed| failed.count_ones() as usize <= n - k) {
+                let state = |i: usize| {
+                    if failed >> i & 1 == 1 {
+                        members[i].inverted()
+                    } else {
+                        members[i]
+                    }
+                };
+                terms.push(product((0..n).map(state)));
+            }
+        }
+    }
+    terms.join(" + ")
+}
+
+fn product(factors: impl Iterator<Item = Probability>) -> String {
+    factors.map(decimal).collect::<Vec<_>>().join(" × ")
+}
+
+const SUPERSCRIPTS: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹'];
+
+fn power(base: &str, exponent: usize) -> String {
+    let mut text = base.to_owned();
+    if exponent > 1 {
+        text.extend(
+            exponent
+                .to_string()
+                .bytes()
+                .map(|digit| SUPERSCRIPTS[usize::from(digit - b'0')]),
+        );
+    }
+    text
+}
+
+/// Formats a probability as a decimal fraction, with the same digits as its percentage: `0.9801`.
+pub fn decimal(probability: Probability) -> String {
+    let percent = probability.percent();
+    if !percent.is_ascii() {
+        // Beyond 24 nines, the percentage is in scientific notation.
+        return format!("({percent})\u{a0}%");
+    }
+    let (whole, fraction) = percent.split_once('.').unwrap_or((&percent, ""));
+    let digits = format!("{whole:0>3}{fraction}");
+    format!("{}.{}", &digits[..1], &digits[1..])
+        .trim_end_matches('0')
+        .trim_end_matches('.')
+        .to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::expect;
+    use proptest::prelude::*;
+
+    use super::super::run::AvailabilityRun;
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::platform::query::encode_query;
+
+    fn config(query: &str) -> AvailabilityConfig {
+        let (config, warnings) = AvailabilityConfig::from_query(&encode_query(query));
+        assert_eq!(warnings, Vec::new(), "{query}");
+        config
+    }
+
+    fn exact(config: &AvailabilityConfig) -> Probability {
+        AvailabilityRun::new(config)
+            .exact
+            .expect("a small diagram")
+            .system
+    }
+
+    /// Works out a printed formula, as a student with a calculator would.
+    fn calculate(formula: &str) -> f64 {
+        let factor = |text: &str| {
+            let base = text.trim_end_matches(SUPERSCRIPTS);
+            let digit = |c| {
+                SUPERSCRIPTS
+                    .iter()
+                    .position(|other| *other == c)
+                    .expect("a superscript") as i32
+            };
+            let exponent = text[base.len()..]
+                .chars()
+                .fold(0, |number, c| number * 10 + digit(c));
+            base.parse::<f64>().expect("a number").powi(exponent.max(1))
+        };
+        match formula.strip_prefix("1 − ") {
+            Some(rest) => 1.0 - calculate(rest),
+            None => formula
+                .split(" + ")
+                .map(|term| term.split(" × ").map(factor).product::<f64>())
+                .sum(),
+        }
+    }
+
+    #[test]
+    fn each_kind_of_group_has_its_textbook_formula() {
+        let text = "d=(a 99% | b 99%) > (c 90% | d 99% > e 99%) > 2 of 3 f 99% > 2 of (g 90% | h 80% | i 50%) > 5 of 9 j 50%";
+        let line = |step: &Step| format!("{} = {}\n", step.formula, decimal(step.value));
+        expect![[r#"
+            1 − 0.01² = 0.9999
+            0.99 × 0.99 = 0.9801
+            1 − 0.1 × 0.0199 = 0.99801
+            0.99³ + 3 × 0.99² × 0.01 = 0.999702
+            0.9 × 0.8 × 0.5 + 0.1 × 0.8 × 0.5 + 0.9 × 0.2 × 0.5 + 0.9 × 0.8 × 0.5 = 0.85
+            Σ C(9, i) × 0.5ⁱ × 0.5^(9 − i) for i ≥ 5 = 0.5
+            0.9999 × 0.99801 × 0.999702 × 0.85 × 0.5 = 0.424
+        "#]]
+        .assert_eq(
+            &steps(&config(text).diagram)
+                .iter()
+                .map(line)
+                .collect::<String>(),
+        );
+    }
+
+    #[test]
+    fn dependence_is_reported_exactly_where_the_formulas_fail() {
+        for (query, expected) in [
+            (
+                "d=(a 99% > db 99%) | (b 99% > db)",
+                Some(Dependence::Shared("db".to_owned())),
+            ),
+            ("d=a 99% | b 99%&beta=5", Some(Dependence::CommonCause)),
+            ("d=a 99% > b 99%&beta=5", None),
+            ("d=a 99% | b 99%", None),
+        ] {
+            let config = config(query);
+            let by_formula = steps(&config.diagram).last().expect("a group").value;
+            assert_eq!(
+                by_formula.percent() == exact(&config).percent(),
+                expected.is_none(),
+                "{query}"
+            );
+            assert_eq!(dependence(&config), expected, "{query}");
+        }
+    }
+
+    /// Generates diagrams in which `@` stands for a name.
+    fn notation() -> impl Strategy<Value = String> {
+        let component = prop::sample::select(vec![
+            "@ 0%",
+            "@ 80%",
+            "@ 99%",
+            "@ 99.95%",
+            "@ 2.5 nines",
+            "@ 100%",
+        ]);
+        component
+            .prop_map(str::to_owned)
+            .prop_recursive(2, 12, 4, |member| {
+                (prop::collection::vec(member, 2..=4), 0..4, 1..=4_usize).prop_map(
+                    |(members, kind, k)| match kind {
+                        0 => format!("({})", members.join(" > ")),
+                        1 | 2 if members.iter().all(|member| member.starts_with('@')) => {
+                            format!("{} of ({})", k.min(members.len()), members.join(" | "))
+                        }
+                        1 | 2 => format!(
+                            "2 of ({} | {})",
+                            members[0],
+                            members[1].replace("1 of (", "2 of (")
+                        ),
+                        _ => format!("{k} of 4 ({})", members[0]),
+                    },
+                )
+            })
+    }
+
+    proptest! {
+        #[test]
+        fn the_working_gives_the_models_exact_result(text in notation()) {
+            let named: String = text.split('@').enumerate()
+                .map(|(i, rest)| if i == 0 { rest.to_owned() } else { format!("c{i}{rest}") })
+                .collect();
+            let config = config(&format!("d=first 99% > {named}"));
+            let steps = steps(&config.diagram);
+            let (system, exact) = (steps.last().expect("a series").value, exact(&config));
+            prop_assert!((system.down - exact.down).abs() <= exact.down * 1e-9, "{system:?} {exact:?}");
+            for step in steps.iter().filter(|step| !step.formula.starts_with("the sum") && !step.formula.contains('%')) {
+                // Each printed factor is rounded to four significant digits.
+                let tolerance = step.value.down * 5e-3 + 1e-12 + if step.formula.contains('+') { 5e-4 } else { 0.0 };
+                prop_assert!((calculate(&step.formula) - step.value.up).abs() <= tolerance, "{step:?}");
+            }
+        }
+    }
+}

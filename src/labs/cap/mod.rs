@@ -1,16 +1,22 @@
 //! The CAP lab: the same requests and the same partition under a CP system, which refuses, and an AP system, which
 //! answers anyway.
 //!
-//! `settings` maps the URL to a configuration, `run` simulates each system, and `strings` describes the results. `view`
-//! shows the systems with a shared playhead, `panels` has the tabs' content, and `live` is live mode.
+//! `settings` maps the URL to a configuration. `live` is live mode, with the workloads `register` and `bank`; `run`
+//! simulates finite scenarios, and `strings` describes their results. `layout` and `triangle` make the picture,
+//! `controls` stand beside it, and `panels` has the tabs' content.
 
+mod bank;
 mod challenge;
+mod controls;
+mod layout;
 mod live;
 mod panels;
+mod register;
 mod run;
 mod settings;
 mod strings;
 mod tabs;
+mod triangle;
 mod view;
 
 use super::{LabDescriptor, Report, StaticViewProps};

@@ -6,16 +6,17 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::run::exact_latency;
-use super::settings::{CapConfig, Show, Side};
+use super::settings::{CapConfig, Show, Side, Story, Workload};
 use super::strings;
 use super::tabs::CapTabProps;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::client_stats::ClientStats;
+use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::strings as labels;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, hint, panel, paragraph, status};
+use crate::ui::widgets::{button, hint, panel, paragraph, select, status};
 
 /// The slider's maximum timeout, in milliseconds.
 const SLIDER_MAX_MS: i32 = 200;
@@ -34,11 +35,12 @@ pub fn ca(props: &CapTabProps) -> Html {
     panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(strings::ca(&props.all_runs().ca))])
 }
 
-/// Returns a click handler that changes the configuration and resets the playhead.
+/// Returns a click handler that opens a changed finite scenario.
 fn change_config(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callback<MouseEvent> {
     let session = session.clone();
     Callback::from(move |_| {
         session.change(false, move |config| {
+            *config = config.finite();
             config.scenario.at = None;
             change(config);
         });
@@ -87,7 +89,7 @@ pub fn pacelc(props: &CapTabProps) -> Html {
     let line =
         |name: &'static str, metric: fn(&ClientStats) -> String| row(name, vec![metric(&cp.stats), metric(&ap.stats)]);
     let mut rows = vec![line(strings::MEDIAN, labels::median), line(strings::SLOWEST, labels::slowest)];
-    if let Some((cp, ap)) = exact_latency(&props.session().config) {
+    if let Some((cp, ap)) = exact_latency(&props.session().config.finite()) {
         rows.push(row(strings::EXACT, vec![labels::duration(cp), labels::duration(ap)]));
     }
     let columns = head(&[strings::TIMES, strings::side(Side::Cp), strings::side(Side::Ap)]);
@@ -156,6 +158,31 @@ pub fn known_systems() -> Html {
 
 /// Renders the settings that have no control elsewhere.
 pub fn settings(props: &CapTabProps) -> Html {
-    let keys = ["nodes", "merge", "lat", "timeout", "sync", "seed"];
-    panel("settings", strings::SETTINGS, vec![fields(props.session(), "", &keys)])
+    let session = props.session();
+    let parts = match session.config.scenario.live.until {
+        Some(_) => vec![
+            live_example(session),
+            fields(session, "", &["merge", "lat", "timeout", "sync", "seed"]),
+            html! { <p class="actions">{ button(strings::AS_SCENARIO, change_config(session, |_| {})) }</p> },
+        ],
+        None => vec![fields(session, "", &["story", "side", "nodes", "merge", "lat", "timeout", "sync", "seed"])],
+    };
+    panel("settings", strings::SETTINGS, parts)
+}
+
+/// Renders the choice of example in a live run. The cart exists only as a finite scenario.
+fn live_example(session: &Session<CapConfig>) -> Html {
+    let stories = [("value", Story::Register), ("bank", Story::Bank), ("cart", Story::Cart)];
+    let options = stories.map(|(value, story)| (value.to_owned(), strings::story(story).to_owned())).into();
+    let selected = if session.config.workload == Workload::Bank { "bank" } else { "value" };
+    let session = session.clone();
+    let on_select = Callback::from(move |value: String| {
+        let start = CapConfig { show: session.config.show, ..initial_config() };
+        match value.as_str() {
+            "cart" => session.edit(CapConfig::default().with(start.nodes, Story::Cart)),
+            "bank" => session.restart(CapConfig { workload: Workload::Bank, ..start }),
+            _ => session.restart(start),
+        }
+    });
+    html! { <div class="fields">{ select(strings::STORY, options, selected, on_select) }</div> }
 }

@@ -2,7 +2,7 @@
 
 use faultline_model::checks::{Finding, Property};
 use faultline_model::counterexample::SearchSpec;
-use faultline_model::history::{Command, Operation, Value};
+use faultline_model::history::{Command, Operation};
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::leaderless::Conflicts;
@@ -13,7 +13,7 @@ use faultline_model::trace::DeliveryStatus;
 use super::settings::{CapConfig, Side};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::conflicts::CausalProtocol;
-use crate::lab_kit::sim::{Experiment, fingerprint, stored_at};
+use crate::lab_kit::sim::{fingerprint, stored_at};
 
 /// The runs of the displayed systems, from left to right.
 #[derive(Clone, PartialEq)]
@@ -53,11 +53,6 @@ impl CapRun {
     /// Runs the displayed systems.
     pub fn new(config: &CapConfig) -> CapRun {
         CapRun { sides: config.show.sides().iter().map(|side| SideRun::new(config, *side)).collect() }
-    }
-
-    /// Runs the displayed systems without the checkers, for the first render.
-    pub fn unchecked(config: &CapConfig) -> CapRun {
-        CapRun { sides: config.show.sides().iter().map(|side| SideRun::unchecked(config, *side)).collect() }
     }
 
     /// Returns the combined fingerprint of all runs.
@@ -117,15 +112,6 @@ impl SideRun {
         }
     }
 
-    fn unchecked(config: &CapConfig, side: Side) -> SideRun {
-        let (setup, merges) = (config.setup(), config.merge == Conflicts::Merge);
-        let experiment = match side {
-            Side::Cp | Side::Strong => Experiment::simulate(&config.consensus(), &setup, config.nodes),
-            _ => Experiment::simulate(&config.leaderless(side), &setup, config.nodes),
-        };
-        SideRun { side, stats: ClientStats::without_conflicts(experiment.with_merging(merges)) }
-    }
-
     fn simulate<P: CausalProtocol + 'static>(protocol: &P, config: &CapConfig, side: Side) -> SideRun {
         let stats = ClientStats::simulate(protocol, &config.setup(), config.nodes, config.merge == Conflicts::Merge);
         SideRun { side, stats }
@@ -143,20 +129,6 @@ impl SideRun {
             _ => 0,
         };
         self.stats.operations().iter().map(paid).sum()
-    }
-
-    /// Returns the totals withdrawn and deposited up to `at`.
-    pub fn paid_out_of(&self, at: Tick) -> [u64; 2] {
-        let mut sums = [0, 0];
-        for operation in self.stats.operations().iter().filter(|it| it.returned.is_some_and(|it| it <= at)) {
-            match &operation.action {
-                _ if !operation.outcome.is_done() => {}
-                Command::Withdraw(amount) => sums[0] += u64::from(*amount),
-                Command::Write(Value::Number(amount)) => sums[1] += amount.unsigned_abs(),
-                _ => {}
-            }
-        }
-        sums
     }
 
     /// Returns which of C, A and P the run exhibited.

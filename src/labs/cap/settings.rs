@@ -1,10 +1,11 @@
 //! The CAP lab's settings and their URL parameters.
 
+use faultline_model::ids::Endpoint;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
-use faultline_model::scenario::{Action, Step, parse_steps};
+use faultline_model::scenario::{Action, Links, Step, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
@@ -21,6 +22,8 @@ use crate::platform::query_values::{Choices, format_sync, n_clients, parse_count
 const NODES_MIN: u8 = 3;
 const NODES_MAX: u8 = 5;
 const TIMEOUT_MAX: Tick = Tick(10_000_000);
+/// The live bank, which released links select with `live=on`.
+const BANK_QUERY: &str = "live=130ms&story=bank&lat=3ms&timeout=14ms&do=";
 
 const SHOWS: Choices<Show> = &[
     ("both", Show::Both),
@@ -30,6 +33,7 @@ const SHOWS: Choices<Show> = &[
     ("levels", Show::Levels),
 ];
 const STORIES: Choices<Story> = &[("register", Story::Register), ("bank", Story::Bank), ("cart", Story::Cart)];
+const WORKLOADS: Choices<Workload> = &[("bank", Workload::Bank), ("value", Workload::Value)];
 const MERGES: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 
@@ -64,7 +68,16 @@ pub enum Show {
     Levels,
 }
 
-/// The workload.
+/// What the clients do in a live run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Workload {
+    /// Ana and Ben withdraw from one account. This is the default, because released live links rely on it.
+    Bank,
+    /// Ana writes a value, and Ben reads it.
+    Value,
+}
+
+/// The default steps of a finite scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Story {
     /// A register that is written and read.
@@ -83,6 +96,7 @@ pub struct CapConfig {
     pub nodes: u8,
     pub latency: Latency,
     pub story: Story,
+    pub workload: Workload,
     /// How AP resolves concurrent writes.
     pub merge: Conflicts,
     /// How long to wait for a replica before treating it as partitioned.
@@ -95,6 +109,14 @@ pub struct CapConfig {
 }
 
 impl Show {
+    /// Returns the systems of a live run, which has only CP and AP.
+    pub fn live_sides(self) -> &'static [Side] {
+        match self {
+            Show::Only(Side::Cp | Side::Ap) => self.sides(),
+            _ => Show::Both.sides(),
+        }
+    }
+
     /// Returns the systems from left to right.
     pub fn sides(self) -> &'static [Side] {
         match self {
@@ -145,6 +167,7 @@ impl Default for CapConfig {
             nodes,
             latency: Latency::Constant(Tick(5_000)),
             story,
+            workload: Workload::Bank,
             merge: Conflicts::LastWriteWins,
             timeout: Tick(50_000),
             sync: None,
@@ -204,6 +227,27 @@ impl CapConfig {
         fault_free
     }
 
+    /// Returns the configuration as a finite scenario. A live run becomes its example's default steps.
+    pub fn finite(&self) -> Self {
+        if self.scenario.live.until.is_none() {
+            return self.clone();
+        }
+        let story = if self.workload == Workload::Bank { Story::Bank } else { Story::Register };
+        let scenario = Scenario { seed: self.scenario.seed, ..Scenario::from_steps(&story.steps(self.nodes)) };
+        CapConfig { story, scenario, workload: CapConfig::default().workload, ..self.clone() }
+    }
+
+    /// Returns the links that "Partition the network" cuts.
+    pub fn partition(&self) -> Links {
+        use Endpoint::{Client, Replica};
+        let majority = self.nodes / 2 + 1;
+        Links::Between(match (self.scenario.live.until, self.workload) {
+            (Some(_), Workload::Bank) => vec![vec![Replica(0), Client(0)], vec![Replica(1), Replica(2), Client(1)]],
+            (Some(_), Workload::Value) => vec![vec![Replica(0), Replica(1)], vec![Replica(2)]],
+            (None, _) => [0..majority, majority..self.nodes].map(|side| side.map(Replica).collect()).into(),
+        })
+    }
+
     /// Returns only what the runs depend on, without the choice of systems and the playhead.
     pub fn run_key(&self) -> Self {
         CapConfig { show: Show::Both, ..self.without_playhead() }
@@ -221,7 +265,7 @@ impl CapConfig {
 }
 
 impl SimConfig for CapConfig {
-    const LIVE_QUERY: &'static str = "live=130ms&story=bank&lat=3ms&timeout=14ms&do=";
+    const LIVE_QUERY: &'static str = "live=48ms&workload=value&lat=3ms&timeout=14ms&do=";
 
     fn scenario(&self) -> &Scenario {
         &self.scenario
@@ -238,6 +282,27 @@ impl SimConfig for CapConfig {
     /// Just before the partition heals, which is the interesting part, or the end if it never does.
     fn default_playhead(&self, end: Tick) -> Tick {
         before_healing(&self.scenario.steps).unwrap_or(end)
+    }
+}
+
+/// The `live` setting, for which `on` means the bank rather than [`SimConfig::LIVE_QUERY`].
+struct LiveValue;
+
+impl SettingValue<CapConfig> for LiveValue {
+    fn read(&self, config: &mut CapConfig, text: &str) -> Result<(), String> {
+        match text {
+            "on" | "" => *config = CapConfig::from_query(BANK_QUERY).0,
+            text => live_params::live_setting().value.read(config, text)?,
+        }
+        Ok(())
+    }
+
+    fn write(&self, config: &CapConfig) -> String {
+        live_params::live_setting().value.write(config)
+    }
+
+    fn control(&self, _: &CapConfig) -> Control {
+        Control::Hidden
     }
 }
 
@@ -264,7 +329,7 @@ impl SettingValue<CapConfig> for NodesValue {
 impl Config for CapConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::live_setting(),
+        row("live", "", &LiveValue),
         row("side", strings::SHOW, &ChoiceSetting { lens: lens!(show), choices: SHOWS, name: strings::show }),
         row("nodes", strings::NODES, &NodesValue),
         row(
@@ -301,6 +366,11 @@ impl Config for CapConfig {
             &IntegerSetting { lens: lens!(each), min: 10, max: 100, stops: &[20, 40, 50, 60, 80, 100] },
         ),
         live_params::changes_setting(),
+        row(
+            "workload",
+            strings::WORKLOAD,
+            &ChoiceSetting { lens: lens!(workload), choices: WORKLOADS, name: strings::workload },
+        ),
     ];
 
     fingerprint_field!(scenario.trace);
@@ -345,7 +415,7 @@ mod tests {
                 seed: expected a whole number such as 7, not `-1`; used 1 instead
                 do: step 1, `5 cut r0`: expected an action such as `crash r2`, not `cut`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 at: expected a time such as 10ms or 2s, not `x`; used the opening instead
-                c: this page has no such setting and ignored it; it knows live, side, nodes, lat, story, merge, timeout, sync, seed, do, at, each, set, trace"#]],
+                c: this page has no such setting and ignored it; it knows live, side, nodes, lat, story, merge, timeout, sync, seed, do, at, each, set, workload, trace"#]],
         );
     }
 

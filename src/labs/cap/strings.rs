@@ -4,16 +4,18 @@ use faultline_model::checks::{Finding, Property};
 use faultline_model::protocols::leaderless::Conflicts;
 
 use super::run::{AllRuns, CapRun, SideRun};
-use super::settings::{CapConfig, Show, Side, Story};
+use super::settings::{CapConfig, Show, Side, Story, Workload};
 use crate::lab_kit::sim::strings::{self, answered, duration, median, slowest};
 
-pub const EACH: &str = "Ana and Ben each want";
+pub const EACH: &str = "Ana and Ben each withdraw";
 
 pub const STAGE: &str = "The same requests under each system";
 pub const FORK_HINT: &str =
-    "What you do happens at the time shown, in all systems. Later faults are removed. Later requests still run.";
+    "Your action applies to every system at the current time. Later faults are removed, and later requests still run.";
 pub const SHOW: &str = "Systems";
 pub const STORY: &str = "Example";
+pub const WORKLOAD: &str = "Workload of a live run";
+pub const AS_SCENARIO: &str = "Open as a scenario with editable steps";
 pub const NODES: &str = "Servers";
 
 pub const WRITE: &str = "Write x";
@@ -24,48 +26,49 @@ pub const ADD_TEA: &str = "Add tea";
 pub const ADD_JAM: &str = "Add jam";
 pub const READ_CART: &str = "Read the cart";
 
-pub const CA: &str = "“Consistent and available, please”";
+pub const CA: &str = "Why not “CA”?";
 pub const CA_HINT: &str = "Every write waits for all servers, so any server can answer reads.";
-pub const ASK_FOR_CA: &str = "1. Ask for CA";
-pub const PARTITION_CA: &str = "2. Cut the network";
+pub const ASK_FOR_CA: &str = "1. Try a “CA” system";
+pub const PARTITION_CA: &str = "2. Partition its network";
 
-pub const DELAY: &str = "A delay that looks like a cut";
-pub const DELAY_HINT: &str = "Here nothing is cut, and no message is lost. But a waiting server cannot tell a late message from a lost one. The time-out decides.";
-pub const TIMEOUT_SLIDER: &str = "Time-out";
-pub const SLOW_DOWN: &str = "Try slow messages without a cut";
+pub const DELAY: &str = "A delay that looks like a partition";
+pub const DELAY_HINT: &str = "Here there is no partition, and no message is lost. But a waiting server cannot tell a late message from a lost one. The timeout decides.";
+pub const TIMEOUT_SLIDER: &str = "Timeout";
+pub const SLOW_DOWN: &str = "Try slow messages without a partition";
 
-pub const PACELC: &str = "Without a cut: latency or consistency";
+pub const PACELC: &str = "Without a partition: PACELC";
 pub const PACELC_HINT: &str = "PACELC (Abadi, 2012): if there is a partition, choose availability or consistency; else, choose latency or consistency. The formula holds if requests for the same key do not overlap.";
-pub const MEDIAN: &str = "Median answer";
-pub const SLOWEST: &str = "Slowest answer";
+pub const MEDIAN: &str = "Median latency";
+pub const SLOWEST: &str = "Maximum latency";
 pub const EXACT: &str = "By formula";
 
-pub const LEVELS: &str = "Weak, eventual, strong";
-pub const LEVELS_HINT: &str = "The same requests run under three promises. Weak: servers that missed a write never catch up. Eventual: they catch up later. Strong: a majority agrees first.";
+pub const LEVELS: &str = "Weak, eventual and strong consistency";
+pub const LEVELS_HINT: &str = "The same requests run under three consistency models. Weak: servers that missed a write never catch up. Eventual: they catch up later. Strong: a majority agrees first.";
 pub const RUN_LEVELS: &str = "Run the three side by side";
 pub const TIMES: &str = "Time";
-pub const LEVEL_COLUMNS: [&str; 6] = ["Promise", "Stale", "Answered", "Conflicts", "Median answer", "Converged"];
+pub const LEVEL_COLUMNS: [&str; 6] = ["Model", "Stale reads", "Answered", "Conflicts", "Median latency", "Converged"];
 
-pub const DEFINITIONS: &str = "C, A and P, exactly";
+pub const DEFINITIONS: &str = "C, A and P, precisely";
 pub const DEFINITIONS_HINT: &str = "In the theorem: Gilbert and Lynch, 2002.";
-pub const DEFINITION_COLUMNS: [&str; 5] = ["Word", "Loosely", "In the theorem", "CP, in this run", "AP, in this run"];
+pub const DEFINITION_COLUMNS: [&str; 5] =
+    ["Property", "In plain words", "In the theorem", "CP, in the example", "AP, in the example"];
 pub const DEFINED: [[&str; 3]; 3] = [
-    ["Consistent", "everybody sees the same data at the same time", "linearizable: as if there were one copy"],
+    ["Consistency", "every read gets the latest write", "linearizability: the system behaves like a single copy"],
     [
-        "Available",
+        "Availability",
         "every request gets a response",
         "every request received by a replica that does not fail is answered",
     ],
-    ["Partition-tolerant", "it works even if the network is cut", "the network may lose any number of messages"],
+    ["Partition tolerance", "the system copes when the network splits", "the network may lose any number of messages"],
 ];
 
 pub const SYSTEMS: &str = "CP or AP: what real systems do";
 pub const SYSTEMS_HINT: &str = "The letters belong to a request and its settings, not to a product.";
-pub const SYSTEM_COLUMNS: [&str; 4] = ["System", "During a cut, by default", "What changes that", "Source"];
+pub const SYSTEM_COLUMNS: [&str; 4] = ["System", "During a partition, by default", "What changes that", "Source"];
 pub const KNOWN_SYSTEMS: [[&str; 4]; 7] = [
     [
         "ZooKeeper",
-        "C: writes need a majority; any server answers reads, which may be old",
+        "C: writes need a majority; any server answers reads, which may be stale",
         "sync before a read",
         "Programmer’s Guide",
     ],
@@ -82,43 +85,48 @@ pub const KNOWN_SYSTEMS: [[&str; 4]; 7] = [
         "Reference Guide",
     ],
     ["MongoDB, majority", "C: a primary without a majority steps down", "w: 1, or reading from secondaries", "Manual"],
-    ["Cassandra", "A at ONE: each side goes on, the later stamp wins", "QUORUM; SERIAL for one order", "Documentation"],
+    [
+        "Cassandra",
+        "A at ONE: both sides carry on, and the last write wins",
+        "QUORUM; SERIAL for one order",
+        "Documentation",
+    ],
     [
         "DynamoDB",
-        "default reads may be old",
+        "default reads may be stale",
         "ConsistentRead; global tables accept writes everywhere",
         "Developer Guide",
     ],
     [
         "Riak",
-        "A: stand-ins count, both sides go on",
-        "pr and pw count proper replicas only; allow_mult keeps siblings",
+        "A: sloppy quorums let both sides carry on",
+        "pr and pw count primary replicas only; allow_mult keeps siblings",
         "Riak KV documentation",
     ],
 ];
 
-pub const SETTINGS: &str = "Settings";
+pub const SETTINGS: &str = "Example and network";
 pub const LATENCY: &str = "Latency between servers";
 pub const LATENCY_HINT: &str = "5ms, 2ms..8ms, exp 5ms, lnkd-ssd, wan";
 pub const MERGE: &str = "AP: conflicting writes";
-pub const TIMEOUT: &str = "Time-out";
+pub const TIMEOUT: &str = "Timeout";
 pub const TIMEOUT_HINT: &str = "After this time, CP gives up, and AP treats a silent server as cut off.";
-pub const SYNC: &str = "AP: servers compare their data every";
+pub const SYNC: &str = "AP: anti-entropy interval";
 pub const SYNC_HINT: &str = "A time such as 50ms, or off. Hints are delivered in any case.";
 
 pub const GOAL_OPERATIONS: &str = "Requests";
-pub const GOAL_PARTITION: &str = "Milliseconds in which two servers cannot talk";
+pub const GOAL_PARTITION: &str = "Milliseconds with a cut link";
 pub const GOAL_IN_PARTITION: &str = "Requests during that time";
-pub const GOAL_CP_REFUSED: &str = "CP, requests without an answer";
-pub const GOAL_AP_REFUSED: &str = "AP, requests without an answer";
-pub const GOAL_CP_ANSWERED: &str = "CP, percent of received requests answered";
+pub const GOAL_CP_REFUSED: &str = "CP, failed requests";
+pub const GOAL_AP_REFUSED: &str = "AP, failed requests";
+pub const GOAL_CP_ANSWERED: &str = "CP, per cent of received requests answered";
 pub const GOAL_CONFLICTS: &str = "AP, conflicting writes";
-pub const GOAL_LOST: &str = "AP, confirmed writes lost";
+pub const GOAL_LOST: &str = "AP, acknowledged writes lost";
 pub const GOAL_STALE: &str = "AP, stale reads";
-pub const GOAL_CONVERGED: &str = "AP, all servers agree at the end";
+pub const GOAL_CONVERGED: &str = "AP, the replicas converge";
 pub const GOAL_PAID_OUT: &str = "AP, paid out";
 pub const GOAL_CP_PAID_OUT: &str = "CP, paid out";
-pub const GOAL_SLOWEST: &str = "CP, the slowest answer in milliseconds";
+pub const GOAL_SLOWEST: &str = "CP, maximum latency in milliseconds";
 
 /// Returns a system's name.
 pub fn side(side: Side) -> &'static str {
@@ -132,31 +140,37 @@ pub fn side(side: Side) -> &'static str {
     }
 }
 
-/// Returns the heading above a system's cluster view, which says in plain words what it does under a partition.
+/// Returns the heading above a live system, which says in plain words what it does during a partition.
 pub fn heading(side: Side) -> &'static str {
-    match side {
-        Side::Cp => "Refuses if unsure",
-        Side::Ap => "Always answers",
-        side => self::side(side),
-    }
+    if side == Side::Cp { "CP system: refuses if unsure" } else { "AP system: always answers" }
+}
+
+/// Returns the heading above a live bank.
+pub fn bank_heading(side: Side) -> &'static str {
+    if side == Side::Cp { "CP bank: refuses if unsure" } else { "AP bank: always answers" }
 }
 
 /// Returns the drop-down label for a choice of systems.
 pub fn show(show: Show) -> &'static str {
     match show {
-        Show::Both => "one refuses, one always answers",
-        Show::Only(Side::Cp) => "the one that refuses (CP)",
-        Show::Only(Side::Ca) => "only “CA”",
-        Show::Only(_) => "the one that always answers (AP)",
-        Show::Levels => "weak, eventual, strong",
+        Show::Both => "CP and AP side by side",
+        Show::Only(Side::Cp) => "CP: refuses if unsure",
+        Show::Only(Side::Ca) => "“CA”: writes wait for every server",
+        Show::Only(_) => "AP: always answers",
+        Show::Levels => "weak, eventual and strong consistency",
     }
+}
+
+/// Returns the drop-down label for a live workload.
+pub fn workload(workload: Workload) -> &'static str {
+    story(if workload == Workload::Bank { Story::Bank } else { Story::Register })
 }
 
 /// Returns the drop-down label for a story.
 pub fn story(story: Story) -> &'static str {
     match story {
-        Story::Register => "a value",
-        Story::Bank => "a bank account",
+        Story::Register => "a single value",
+        Story::Bank => "a bank account (CP bank and AP bank)",
         Story::Cart => "a shopping cart",
     }
 }
@@ -168,11 +182,6 @@ pub fn merge(merge: Conflicts) -> &'static str {
         Conflicts::Siblings => "keep both, as siblings",
         Conflicts::Merge => "merge them, if they are sets",
     }
-}
-
-/// Formats a bank's withdrawals against its deposits: `160 paid out of 100`.
-pub fn paid(paid: u64, deposited: u64) -> String {
-    format!("{paid} paid out of {deposited}")
 }
 
 /// Describes how a system serves requests.
@@ -222,7 +231,8 @@ fn lines(config: &CapConfig, run: &SideRun) -> Vec<String> {
 /// Summarises a run in one line.
 pub fn score(config: &CapConfig, run: &SideRun) -> String {
     let mut score = format!(
-        "Whole run: {} answered · {} stale · {} {}",
+        "{}: {} answered · {} stale · {} {}",
+        side(run.side),
         answered(&run.stats),
         run.stats.n_violations(Property::NoStaleRead),
         run.stats.conflicts.len(),
@@ -263,22 +273,22 @@ pub fn ca(run: &SideRun) -> String {
     match (properties.was_partitioned, properties.is_consistent == Finding::Holds, properties.is_available) {
         (false, true, true) => {
             format!(
-                "Nothing is cut, so you get both. {} requests are answered, and no answer is wrong.",
+                "There is no partition, so you get both. {} requests are answered, and no answer is wrong.",
                 answered(&run.stats)
             )
         }
         (false, ..) => format!("The system is {}.", self::cap_summary(run)),
-        (true, true, true) => "The network is cut, but no request needed the other side.".to_owned(),
+        (true, true, true) => "The network is partitioned, but no request needed the other side.".to_owned(),
         (true, true, false) => format!(
-            "The network is cut, and {unanswered} got no answer. So the system is not available, although nobody chose that.{differ}"
+            "The network is partitioned, and {unanswered} got no answer. So the system is not available, although nobody chose that.{differ}"
         ),
         (true, false, true) => {
             format!(
-                "The network is cut, and the answers do not match a single copy. So the system is not consistent.{differ}"
+                "The network is partitioned, and the answers do not match a single copy. So the system is not consistent.{differ}"
             )
         }
         (true, false, false) => format!(
-            "The network is cut, and the system loses both. {unanswered} got no answer, and the other answers do not match a single copy.{differ}"
+            "The network is partitioned, and the system loses both. {unanswered} got no answer, and the other answers do not match a single copy.{differ}"
         ),
     }
 }
@@ -288,12 +298,12 @@ pub fn delay(config: &CapConfig, all: &AllRuns) -> String {
     let (cp, timeout) = (&all.fault_free.0, duration(config.timeout));
     match cp.stats.n_refused() {
         0 => format!(
-            "CP answers {}. The slowest answer took {}, and the time-out is {timeout}.",
+            "CP answers {}. The slowest answer took {}, and the timeout is {timeout}.",
             answered(&cp.stats),
             slowest(&cp.stats)
         ),
         n => format!(
-            "CP does not answer {n} of {}. Its servers waited {timeout} for a majority, as they do in a cut. AP answers {}.",
+            "CP does not answer {n} of {}. Its servers waited {timeout} for a majority, as they do in a partition. AP answers {}.",
             requests(cp.stats.counts.n_asked),
             answered(&all.fault_free.1.stats)
         ),
@@ -316,7 +326,7 @@ pub fn cap_evidence(run: &SideRun) -> [String; 3] {
             counts.n_received,
             answered(&run.stats)
         ),
-        format!("{} messages lost to the cut", run.n_dropped()),
+        format!("{} messages lost to the partition", run.n_dropped()),
     ]
 }
 
@@ -336,7 +346,7 @@ mod tests {
 
     /// Breaks text into one clause per line.
     fn lines(text: &str) -> String {
-        text.replace(". ", ".\n").replace(": ", ":\n").replace("t, ", "t,\n")
+        text.replace(". ", ".\n").replace(": ", ":\n")
     }
 
     #[test]
@@ -378,23 +388,20 @@ mod tests {
         check(
             "do=0 write c0 x=1;20 read c1 x",
             expect![[r#"
-                Nothing is cut,
-                so you get both.
+                There is no partition, so you get both.
                 2 of 2 requests are answered, and no answer is wrong."#]],
         );
         check(
             "",
             expect![[r#"
-                The network is cut,
-                and 3 requests got no answer.
+                The network is partitioned, and 3 requests got no answer.
                 So the system is not available, although nobody chose that.
                 The servers differ, because some writes reached only one side."#]],
         );
         check(
             "do=0 write c0 x=1;30 partition r0 c0 | r1 r2 c1;40 write c0 x=2;100 read c0 x;110 read c1 x;120 read c0 x",
             expect![[r#"
-                The network is cut,
-                and the system loses both.
+                The network is partitioned, and the system loses both.
                 1 request got no answer, and the other answers do not match a single copy.
                 The servers differ, because some writes reached only one side."#]],
         );
@@ -410,20 +417,20 @@ mod tests {
             "do=0 write c0 x=1",
             expect![[r#"
                 CP answers 1 of 1.
-                The slowest answer took 22 ms, and the time-out is 50 ms."#]],
+                The slowest answer took 22 ms, and the timeout is 50 ms."#]],
         );
         check(
             "do=0 write c0 x=1&lat=20ms",
             expect![[r#"
                 CP does not answer 1 of 1 request.
-                Its servers waited 50 ms for a majority, as they do in a cut.
+                Its servers waited 50 ms for a majority, as they do in a partition.
                 AP answers 1 of 1."#]],
         );
         check(
             "do=0 write c0 x=1&lat=20ms&timeout=100ms",
             expect![[r#"
                 CP answers 1 of 1.
-                The slowest answer took 82 ms, and the time-out is 100 ms."#]],
+                The slowest answer took 82 ms, and the timeout is 100 ms."#]],
         );
     }
 }

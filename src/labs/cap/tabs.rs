@@ -17,11 +17,10 @@ use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
-use crate::ui::widgets::{hint, placeholder};
+use crate::ui::widgets::{hint, paragraph};
 use crate::viz::fault_menu::{ClientOpButton, MenuOptions};
 use crate::viz::playback::Playhead;
 
@@ -45,14 +44,14 @@ pub struct CapTabProps {
 
 impl CapTabProps {
     fn new(page: &SimPage<CapConfig>) -> CapTabProps {
-        let config = CapConfig { show: page.config().show, ..page.config().run_key() };
+        let config = CapConfig { show: page.config().show, ..page.config().finite().run_key() };
         CapTabProps { page: page.clone(), run: DISPLAYED_RUN.with(|cache| cache.get_or_compute(&config, CapRun::new)) }
     }
 
     /// Returns the runs of all systems. Only the tabs need them, so they are computed on demand and never delay a
     /// control.
     pub fn all_runs(&self) -> Rc<AllRuns> {
-        ALL_RUNS.with(|cache| cache.get_or_compute(&self.page.config().run_key(), AllRuns::new))
+        ALL_RUNS.with(|cache| cache.get_or_compute(&self.page.config().finite().run_key(), AllRuns::new))
     }
 
     pub fn session(&self) -> &Session<CapConfig> {
@@ -73,26 +72,21 @@ thread_local! {
     static ALL_RUNS: LastResult<CapConfig, AllRuns> = const { LastResult::new() };
 }
 
-/// Renders a one-line summary below each system, except during the story.
-pub fn scores(page: &SimPage<CapConfig>) -> Html {
-    // Compute the verdicts, so that the cluster views can mark violations.
-    for system in page.systems.iter() {
-        system.experiment.verdicts();
-    }
-    let props = CapTabProps::new(page);
-    let score = |side: &SideRun| html! { <p class="score">{ strings::score(page.config(), side) }</p> };
-    html! { <div class={format!("systems n{}", props.run.sides.len())}>{ for props.run.sides.iter().map(score) }</div> }
+/// Renders a one-line summary of each system's run.
+fn scores(props: &CapTabProps) -> Html {
+    let score = |side: &SideRun| paragraph(strings::score(props.page.config(), side));
+    html! { <div>{ for props.run.sides.iter().map(score) }</div> }
 }
 
 static TABS: TabSet<CapTabProps> = TabSet {
     sections: &[
         challenges_section(render_challenges),
-        section(Tab::Run, labels::RESULTS, results_tab),
-        section(Tab::Run, labels::VERDICTS, guarantees),
-        section(Tab::Theory, strings::LEVELS, levels_tab),
-        section(Tab::Theory, strings::DELAY, delay_tab),
-        section(Tab::Theory, strings::DEFINITIONS, definitions_tab),
-        section(Tab::Settings, labels::SETTINGS, settings),
+        section(Tab::Run, "Results", results_tab),
+        section(Tab::Run, "Guarantees", guarantees),
+        section(Tab::Theory, "Definitions", definitions_tab),
+        section(Tab::Theory, "PACELC", delay_tab),
+        section(Tab::Theory, "Consistency models", levels_tab),
+        section(Tab::Settings, "Bank or cart · Network", settings),
     ],
     report: |props| strings::report(props.page.config(), &props.run),
 };
@@ -103,7 +97,13 @@ pub fn render_tabs(page: &SimPage<CapConfig>) -> Html {
 }
 
 fn results_tab(props: &CapTabProps) -> Html {
-    html! { <div class="results-of-sides">{ results_table(&props.named_stats(), props.playhead()) }{ conflicts_panel(&props.named_stats()) }</div> }
+    let stats = props.named_stats();
+    html! {
+        <>
+            <div class="results-of-sides">{ results_table(&stats, props.playhead()) }{ conflicts_panel(&stats) }</div>
+            { scores(props) }
+        </>
+    }
 }
 
 /// Renders each system's verdicts, with counterexample search.

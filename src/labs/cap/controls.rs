@@ -1,0 +1,77 @@
+//! The CAP lab's controls beside the picture: the system, the network, and what the theorem says about them.
+
+use faultline_model::scenario::Action;
+use yew::prelude::*;
+
+use super::settings::{CapConfig, Show, Side, Workload};
+use super::triangle::is_partitioned;
+use crate::lab_kit::controls::{field, wrapper_classes};
+use crate::lab_kit::live::{Participant, UserActionKind};
+use crate::lab_kit::session::Session;
+use crate::ui::term::with_terms;
+use crate::ui::text_field::InputValue;
+use crate::viz::cluster::actions::is_link_down;
+use crate::viz::cluster::view_model::NEVER;
+
+/// Renders the controls.
+pub fn controls(session: &Session<CapConfig>) -> Html {
+    let (config, actions) = (&session.config, session.actions_so_far());
+    let is_live = config.scenario.live.until.is_some();
+    let n_servers = if is_live { 3 } else { config.nodes };
+    let is_split = is_partitioned(actions, NEVER, n_servers, &|_| true);
+    let servers = || (0..n_servers).map(Participant::Server);
+    let is_healthy = !servers().any(|one| servers().any(|other| is_link_down(actions, NEVER, one, other)));
+    let sides = if is_live { config.show.live_sides() } else { config.show.sides() };
+    let system = |name, value: &'static str, show: Show| {
+        let session = session.clone();
+        let choose = move |_| session.set("side", InputValue { text: value.to_owned(), is_gesture: false });
+        (name, sides == show.sides(), Callback::from(choose))
+    };
+    let network = |name, is_chosen, action: Action| {
+        let session = session.clone();
+        (name, is_chosen, Callback::from(move |_| session.act(action.clone())))
+    };
+    let partition = config.partition();
+    let has_other_cuts = actions
+        .iter()
+        .any(|action| matches!(&action.kind, UserActionKind::Step(Action::Partition(links)) if *links != partition));
+    let systems = vec![
+        system("CP", "cp", Show::Only(Side::Cp)),
+        system("AP", "ap", Show::Only(Side::Ap)),
+        system("Side by side", "both", Show::Both),
+    ];
+    let networks = vec![
+        network("Healthy", is_healthy, Action::Heal((!has_other_cuts).then(|| partition.clone()))),
+        network("Partitioned", is_split, Action::Partition(partition)),
+    ];
+    let (choice, reason) = match (is_split, sides) {
+        (false, _) if is_healthy => ("C and A", "Without a partition, a system can offer both."),
+        (false, _) => ("C and A", "A link is cut, but another route remains."),
+        (true, [Side::Cp]) => ("C or A", "During a [partition](term:network-partition), CP keeps C and may lose A."),
+        (true, [Side::Ap]) => ("C or A", "During a [partition](term:network-partition), AP keeps A and may lose C."),
+        (true, [Side::Cp, _]) => ("C or A", "During a [partition](term:network-partition), CP keeps C and AP keeps A."),
+        (true, _) => ("C or A", "During a [partition](term:network-partition), no system can guarantee both."),
+    };
+    let amount = (is_live && config.workload == Workload::Bank).then(|| field(session, "each"));
+    html! {
+        <>
+            <div class={wrapper_classes(session, "side")}>{ switch("System", systems) }</div>
+            <div class="setting">{ switch("Network", networks) }</div>
+            <div>{ for amount }</div>
+            <p class={classes!("working", is_split.then_some("lit"))}><b>{ choice }</b><span>{ with_terms(reason) }</span></p>
+        </>
+    }
+}
+
+/// Renders a row of radio buttons. Each option has a name, whether it is chosen, and its handler.
+fn switch(label: &'static str, options: Vec<(&'static str, bool, Callback<Event>)>) -> Html {
+    let option = |(name, checked, onchange): (&'static str, bool, Callback<Event>)| {
+        html! { <label><input type="radio" name={label} {checked} {onchange} /><span>{ name }</span></label> }
+    };
+    html! {
+        <div class="switch" role="radiogroup" aria-label={label}>
+            <span aria-hidden="true">{ label }</span>
+            <div>{ for options.into_iter().map(option) }</div>
+        </div>
+    }
+}

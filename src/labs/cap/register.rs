@@ -1,0 +1,173 @@
+//! The CAP lab's main live run: Ana writes 1, 2, 3 and so on, and Ben reads after each write.
+//!
+//! Both systems get each request at the same moment, because a request has a fixed slot that is longer than the client's
+//! timeout.
+
+use std::rc::Rc;
+
+use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use faultline_model::history::Outcome;
+use faultline_model::protocol::Protocol;
+use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
+use faultline_model::world::Setup;
+
+use super::settings::{CapConfig, Side};
+use super::strings;
+use super::triangle::UNAVAILABLE;
+use crate::lab_kit::live::{
+    ClientResult, CompletedOp, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant,
+    Speech, TimeSeries, ValueStyle, client_history, combined_fingerprint, labelled_hops, participant_name,
+    single_value_server, user_actions, with_clients,
+};
+use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::actions::{UserAction, is_link_down};
+
+/// The servers that Ana and Ben use.
+const COORDINATORS: [u8; 2] = [0, 2];
+/// One-way latency between a client and its server.
+const CLIENT_DELAY: Tick = Tick(3_000);
+
+/// One system's run.
+struct SystemRun {
+    side: Side,
+    panel: Panel,
+    ops: Vec<(CompletedOp, ClientResult)>,
+    fingerprint: Rc<dyn Fn() -> String>,
+}
+
+/// Simulates the displayed systems up to `until`.
+pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
+    let run = |side: &Side| match side {
+        Side::Cp => run_system(config, *side, config.consensus(), until),
+        _ => run_system(config, *side, config.leaderless(*side), until),
+    };
+    let mut systems: Vec<SystemRun> = config.show.live_sides().iter().map(run).collect();
+    systems[0].panel.narration = narration(&systems);
+    let (actions, n_systems) = (user_actions(config), systems.len());
+    let mut marks: Vec<(ClientResult, (Side, CompletedOp))> = Vec::new();
+    for (nth, system) in systems.iter().enumerate() {
+        for (op, result) in &system.ops {
+            // Ana's row shows each write once. Side by side, a refusal belongs to the system that refused.
+            let row = match op.is_read || result.has_refusal && n_systems > 1 {
+                true => nth as u8 + 1,
+                false if nth + 1 == n_systems => 0,
+                false => continue,
+            };
+            marks.push((ClientResult { row, ..result.clone() }, (system.side, *op)));
+        }
+    }
+    marks.sort_by_key(|(result, _)| result.returned);
+    let results = marks.iter().map(|(result, _)| result.clone()).collect();
+    let (panels, fingerprints): (Vec<Panel>, Vec<_>) =
+        systems.into_iter().map(|system| (system.panel, system.fingerprint)).unzip();
+    let fingerprint = move || combined_fingerprint(fingerprints.iter().map(|compute| compute()).collect())();
+    let explain = move |nth: usize| {
+        let (result, (side, op)) = &marks[nth];
+        format!("{} {}{}.", strings::side(*side), outcome(op, result), cause(op, result, &actions))
+    };
+    LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), Rc::new(fingerprint)) }
+}
+
+fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, protocol: P, until: Tick) -> SystemRun {
+    // A refusal must arrive before its client gives up.
+    let client_timeout = config.timeout + CLIENT_DELAY + CLIENT_DELAY + Tick::MILLISECOND;
+    let setup = Setup { n_replicas: 3, ..with_clients(config.setup(), 2, CLIENT_DELAY, client_timeout) };
+    let phase = Phase { from: Tick::ZERO, protocol: protocol.clone(), round: round(client_timeout + Tick(3_000)) };
+    let mut servers = vec![TimeSeries::default(); 3];
+    let run = play(&setup, &[phase], until, &mut |snapshot| {
+        let server = single_value_server(&protocol, snapshot, ValueStyle::Latest);
+        servers[usize::from(snapshot.replica)].push(snapshot.at, server);
+    });
+    let trace = run.trace;
+    let history = client_history(&trace.operations, 2, |client| client, &|_| None);
+    let mut ops: Vec<_> = history.ops.into_iter().zip(history.results).collect();
+    for (op, result) in &mut ops {
+        result.has_refusal =
+            matches!(trace.operations[op.op].outcome, Outcome::Refused { .. } | Outcome::Failed { .. });
+        result.caption = format!("{} {}", strings::side(side), outcome(op, result));
+    }
+    let speech = history.speech.iter().map(|speech| with_refusals(speech, &ops)).collect();
+    // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
+    let is_shown = |hop: &MessageHop| match (hop.from, hop.to) {
+        (Participant::Server(_), Participant::Server(_)) => {
+            side == Side::Cp || matches!(hop.glyph, MessageGlyph::Value(_))
+        }
+        _ => true,
+    };
+    let hops = labelled_hops(&trace).into_iter().filter(is_shown).collect();
+    let title = strings::heading(side);
+    let panel = Panel { title, hops, servers, newest: history.newest, speech, ..Panel::default() };
+    SystemRun { side, panel, ops, fingerprint: Rc::new(move || trace.fingerprint()) }
+}
+
+/// Returns the workload: a slot for Ana's write, then a slot for Ben's read.
+fn round(slot: Tick) -> Round {
+    let turn = |client: u8, request, start: Tick| RoundRequest {
+        client,
+        whom: RequestTarget::Replica(COORDINATORS[usize::from(client)]),
+        key: parse_builtin("x"),
+        request,
+        after: None,
+        pause: start + Tick(2_000),
+    };
+    let turns = vec![turn(0, Request::Count, Tick::ZERO), turn(1, Request::Read, slot)];
+    Round { turns, period: slot + slot, ..Round::default() }
+}
+
+/// Returns a client's speech bubbles, with refusals told apart from timeouts.
+fn with_refusals(speech: &TimeSeries<Speech>, ops: &[(CompletedOp, ClientResult)]) -> TimeSeries<Speech> {
+    let refused = Speech { term: Some(&UNAVAILABLE), ..Speech::from_text("Refused", Expression::Bad) };
+    let mut all = TimeSeries::default();
+    for at in speech.times() {
+        let found = ops.binary_search_by_key(&at, |(_, result)| result.returned);
+        let is_refusal = found.is_ok_and(|nth| ops[nth].1.has_refusal);
+        all.push(at, if is_refusal { refused } else { speech.at(at).copied().unwrap_or_default() });
+    }
+    all
+}
+
+/// Compares the two systems' responses to each read, and to each write that they treated differently.
+fn narration(systems: &[SystemRun]) -> TimeSeries<String> {
+    let mut sentences = TimeSeries::default();
+    let [cp, ap] = systems else { return sentences };
+    for ((cp_op, cp_result), (ap_op, ap_result)) in cp.ops.iter().zip(&ap.ops) {
+        let sentence = match (outcome(cp_op, cp_result), outcome(ap_op, ap_result)) {
+            (cp, ap) if cp != ap => format!("CP {cp}. AP {ap}."),
+            (both, _) if cp_op.status == OpStatus::Ok => format!("Both systems {both}."),
+            _ => continue,
+        };
+        sentences.push(cp_result.returned.max(ap_result.returned), sentence);
+    }
+    sentences
+}
+
+/// Says what a system did with a request, as a predicate: `refused Ben`.
+fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
+    let (who, value) = (participant_name(Participant::Client(op.client)), op.value());
+    match op.status {
+        OpStatus::Failed if result.has_refusal => format!("refused {who}"),
+        OpStatus::Failed => format!("did not answer {who}"),
+        OpStatus::Anomaly if value == 0 => format!("gave {who} no value instead of {}", op.newest),
+        OpStatus::Anomaly => format!("gave {who} the old {value} instead of {}", op.newest),
+        OpStatus::Ok if op.is_read => format!("gave {who} the latest value, {value}"),
+        OpStatus::Ok => format!("saved {who}’s {value}"),
+    }
+}
+
+/// Returns the clause that explains a bad outcome, or nothing for a good one.
+fn cause(op: &CompletedOp, result: &ClientResult, actions: &[UserAction]) -> String {
+    let [writer, reader] = COORDINATORS.map(Participant::Server);
+    let server = participant_name(if op.is_read { reader } else { writer });
+    match op.status {
+        OpStatus::Ok => String::new(),
+        OpStatus::Failed if result.has_refusal => {
+            format!(", because server {server} could not reach a [majority](term:majority) in time")
+        }
+        OpStatus::Failed => format!(", because server {server} is down or slow. CAP is only about running servers"),
+        OpStatus::Anomaly if is_link_down(actions, result.invoked, writer, reader) => {
+            format!(", because the write could not cross the cut link to server {server}")
+        }
+        OpStatus::Anomaly => format!(", because the write had not reached server {server} yet"),
+    }
+}

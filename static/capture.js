@@ -8,9 +8,14 @@
 
 /** What has no place in a picture that nobody can operate. */
 const OPERATED =
-  "details, button:not(.name button), select, textarea, .timeline, .fields, .toolbar, .tools, .deeds, .work, [hidden]";
+  "details, button:not(.name button), select, textarea, .timeline, .fields, .toolbar, .tools, .deeds, .work, [hidden], " +
+  ".controls-row, .server-menu, .menu, .guide";
+/** Parts of a drawing that only invite a press. */
+const AFFORDANCES = ".hand:is(.more, .box, .wire)";
+/** Sentences of a label that say how to operate a drawing. */
+const INSTRUCTIONS = / (Arrow keys|Press) [^.]*\./g;
 /** A box of the page that is one picture. */
-const BOX = "figure, .cluster, .strategy";
+const BOX = "figure, .cluster, .strategy, .living .scene";
 /** The smallest picture, in pixels: what is smaller is a sign. */
 const WIDTH_MIN = 100;
 const HEIGHT_MIN = 60;
@@ -59,7 +64,8 @@ function commonAncestor(elements) {
 }
 
 function labelOf(svg) {
-  return svg.getAttribute("aria-label") ?? svg.querySelector("[role=tree]")?.getAttribute("aria-label") ?? "";
+  const label = svg.getAttribute("aria-label") ?? svg.querySelector("[role=tree]")?.getAttribute("aria-label") ?? "";
+  return label.replace(INSTRUCTIONS, "");
 }
 
 /** The title above a box within its section, if it has one. */
@@ -75,7 +81,7 @@ function titleAbove(box, section) {
 function named(box, svgs) {
   const around = box.closest("section[aria-label]");
   const section = around?.getAttribute("aria-label") ?? "";
-  const beginning = labelOf(svgs[0]).split(/[.:] /)[0];
+  const beginning = labelOf(svgs[0]).split(/[.:] /)[0].replace(/\.$/, "");
   const own = titleAbove(box, around) || (beginning.length <= OWN_MAX ? beginning : "");
   return { box, section, own, shows: sentences(svgs.map(labelOf)) };
 }
@@ -92,9 +98,11 @@ export function pictures() {
     const box = svg.closest(BOX) ?? svg;
     boxes.set(box, [...(boxes.get(box) ?? []), svg]);
   }
-  const found = [...boxes].map(([box, svgs]) => named(box, svgs));
+  const all = [...boxes].map(([box, svgs]) => named(box, svgs));
   const stage = document.getElementById("picture");
-  const staged = found.filter(({ box }) => stage?.contains(box));
+  const staged = all.filter(({ box }) => stage?.contains(box));
+  // The sidebar precedes the stage in the DOM.
+  const found = [...staged, ...all.filter((picture) => !staged.includes(picture))];
   if (staged.length > 1) {
     const shows = sentences(staged.map((picture) => picture.shows));
     found.unshift({ box: commonAncestor(drawings(stage)), section: stage.getAttribute("aria-label"), own: "", shows });
@@ -123,7 +131,7 @@ function plainColour(value) {
 /** The same element without the page: what the style sheet said of it becomes attributes. `outer` is said already. */
 function standalone(element, outer) {
   const style = getComputedStyle(element);
-  if (style.display === "none") return null;
+  if (style.display === "none" || element.matches(AFFORDANCES)) return null;
   const copy = element.cloneNode(false);
   for (const { name } of [...copy.attributes]) {
     if (/^(class|style|role|tabindex|data-.*|aria-.*|on.*)$/.test(name)) copy.removeAttribute(name);

@@ -25,6 +25,8 @@
     list: ".all-cards",
     panels: ".drawers",
   };
+  /** What `hide=beside` hides. The challenges are beside the picture too, but have names of their own. */
+  const SIDEBAR = ".beside > :is(.story, .play, .controls), .modes > :not(:last-child)";
   /** Those of a challenge to write a program. */
   const PARTS_OF_TASK = { hint: ".hint-of-task", solution: ".solution" };
   /** What a press of a button counts as if its text is asked for. As in src/ui/take.rs. */
@@ -262,10 +264,12 @@
     const all = new Map([...Object.entries(PARTS), ...Object.entries(isTask ? PARTS_OF_TASK : {}), ...parts]);
     locked = knownNames("lock", [...keys.keys()]);
     lockedLabels = locked.map((key) => keys.get(key));
+    if (all.has("beside")) all.set("beside", SIDEBAR);
     const hidden = knownNames("hide", [...all.keys()]).map((name) => all.get(name));
+    if (hidden.includes(SIDEBAR)) root.dataset.noSidebar = "";
     if (hidden.includes(".act")) hidden.push(".menu", ".deeds-of-lab");
     // The questions open states of their own, which locks would bend. So do numbers that take the place of locked settings.
-    if (locked.length) hidden.push(".own-numbers-begin", ".predictions", ".challenges .button", "[aria-controls=drawer-predict]");
+    if (locked.length) hidden.push(".own-numbers-begin", ".predictions");
     hide(hidden);
     hiddenParts = hidden.join();
     if (asked.has("goal")) await readGoals();

@@ -1,4 +1,4 @@
-// "Save a picture": a dialog with the pictures of the page, to be saved as SVG or PNG with a caption and their source.
+// "Save picture": a dialog with the pictures of the page, to be saved as SVG or PNG with a caption and their source.
 //
 // Fetched when it is asked for. The pictures are read off the page; its buttons tell the link of what it shows, with
 // the fingerprint, and the report. Whatever comes from a link stands in text nodes and attributes only.
@@ -131,7 +131,7 @@ export default async function offer() {
     preview.src = asAddress(text);
     preview.alt = `${heading}. ${all[list.value].shows}`;
   };
-  const dialog = dialogOf("Save a picture", [
+  const dialog = dialogOf("Save picture", [
     element("p", { class: "field" }, [element("label", { for: "picture-choice" }, ["Picture"]), list]),
     themes,
     preview,

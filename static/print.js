@@ -26,6 +26,12 @@ function labelOf(control) {
   return (label?.querySelector("span")?.textContent || label?.textContent || "").trim();
 }
 
+/** The name of a radio button's group. */
+function groupLabelOf(control) {
+  const group = control.closest("fieldset, [role=radiogroup]");
+  return (group?.getAttribute("aria-label") ?? group?.querySelector("legend")?.textContent ?? "").trim();
+}
+
 /** What a control says now. */
 function valueOf(control) {
   if (control.type === "checkbox") return control.checked ? "yes" : "no";
@@ -40,8 +46,9 @@ function valueOf(control) {
 export function settings() {
   const pairs = new Map();
   for (const control of document.querySelectorAll("main :is(input, select, textarea)")) {
-    const isSetting = !control.closest(NO_SETTING) && !/^(file|radio|search)$/.test(control.type);
-    const [label, value] = [labelOf(control), valueOf(control).trim()];
+    const isRadio = control.type === "radio";
+    const isSetting = !control.closest(NO_SETTING) && (isRadio ? control.checked : !/^(file|search)$/.test(control.type));
+    const [label, value] = isRadio ? [groupLabelOf(control), labelOf(control)] : [labelOf(control), valueOf(control).trim()];
     if (isSetting && label && value && !pairs.has(label)) pairs.set(label, value);
   }
   return [...pairs];

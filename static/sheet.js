@@ -8,11 +8,10 @@ export function element(name, attributes, content = []) {
   return made;
 }
 
-/** The page's name, and the question beside it: in a lab both are in its heading. */
+/** The page's name, and the question beside it. */
 export function pageHeading() {
-  const [all, name] = [document.querySelector("h1"), document.querySelector("h1 .name")];
-  if (!name) return [all?.textContent || document.title, document.querySelector("main .lead")?.textContent ?? ""];
-  return [name.textContent, all.textContent.slice(name.textContent.length).trim()];
+  const question = document.querySelector("main :is(.lab-head > p, .lead)");
+  return [document.querySelector("h1")?.textContent || document.title, question?.textContent ?? ""];
 }
 
 /** What a press of a button counts as if its text is asked for. As in src/ui/take.rs. */

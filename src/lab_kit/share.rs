@@ -9,23 +9,27 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::platform::browser;
 use crate::platform::navigation::Site;
-use crate::platform::permalink;
 use crate::platform::route::Route;
+use crate::platform::{browser, embed, permalink};
 use crate::ui::notice::notice;
-use crate::ui::presenter_link::{self, present_button, present_callback};
+use crate::ui::presenter_link::{self, PRESENT, present_callback};
 
 /// The panel's title.
 pub const SHARE: &str = "Share";
-pub const COPY_RESULT: &str = "Copy the result";
-pub const COPY_LINK: &str = "Copy the link";
+const COPY_RESULT: &str = "Copy result";
+const COPY_LINK: &str = "Copy link";
 const EMBED: &str = "Embed";
-const SAVE_PICTURE: &str = "Save a picture";
+const SAVE_PICTURE: &str = "Save picture";
 const PRINT: &str = "Print";
 const COPIED_RESULT: &str = "Result copied";
 const COPIED_LINK: &str = "Link copied";
 const NOT_COPIED: &str = "The browser did not allow copying. Copy the text here:";
+
+/// The heading and the description of each group of buttons.
+const RUN_GROUP: [&str; 2] = ["This exact run", "The link replays the same run, with your settings and faults."];
+const TEACHING_GROUP: [&str; 2] = ["For teaching", "Show this run on a projector, or put it in your course page."];
+const NOTES_GROUP: [&str; 2] = ["For your notes", "Keep the picture, the result in words, or a printed sheet."];
 
 /// `detail` of a synthetic click from a script. The text is then sent to the script instead of the clipboard.
 const SCRIPT_CLICK: i32 = -1;
@@ -59,31 +63,46 @@ pub fn share_panel(
             });
         })
     };
-    let embed =
+    let builder =
         site.href(&Route::EmbedBuilder, &format!("lab={lab}&{}", presenter_link::split(&site.location.query).0));
     let query = Rc::new(query);
     let present = {
         let query = query.clone();
-        present_button(present_callback(site, lab, move || query(), presenter_link::ON))
+        present_callback(site, lab, move || query(), presenter_link::ON)
     };
+    // The host of an embed controls the screen, and has embedded the lab already.
+    let teaching = (!embed::is_embedded()).then(|| {
+        group(TEACHING_GROUP, html! {
+            <><button type="button" onclick={present}>{ PRESENT }</button><a class="button" href={builder}>{ EMBED }</a></>
+        })
+    });
     let site = site.clone();
     let link = copy(Rc::new(move || browser::absolute_url(&site.href(&Route::lab(lab), &query()))), COPIED_LINK);
     html! {
         <div class="take">
-            <p class="actions">
-                <button type="button" name="link" onclick={link} class="primary">{ COPY_LINK }</button>
-                <button type="button" name="report" onclick={copy(Rc::new(report), COPIED_RESULT)}>{ COPY_RESULT }</button>
-                <button type="button" name="picture">{ SAVE_PICTURE }</button>
-                <button type="button" name="print">{ PRINT }</button>
-                <a class="button embed-it" href={embed}>{ EMBED }</a>
-                { present }
-            </p>
+            <div class="share-groups">
+                { group(RUN_GROUP, html! {
+                    <button type="button" name="link" onclick={link} class="primary">{ COPY_LINK }</button>
+                }) }
+                { for teaching }
+                { group(NOTES_GROUP, html! {
+                    <>
+                        <button type="button" name="picture">{ SAVE_PICTURE }</button>
+                        <button type="button" name="report" onclick={copy(Rc::new(report), COPIED_RESULT)}>{ COPY_RESULT }</button>
+                        <button type="button" name="print">{ PRINT }</button>
+                    </>
+                }) }
+            </div>
             <div role="status">
                 <p class="hint">{ &copied.0 }</p>
                 <pre hidden={copied.1.is_empty()}>{ &copied.1 }</pre>
             </div>
         </div>
     }
+}
+
+fn group([heading, text]: [&'static str; 2], buttons: Html) -> Html {
+    html! { <div><h2>{ heading }</h2><p>{ text }</p><p class="actions">{ buttons }</p></div> }
 }
 
 /// Renders a notice if the fingerprint or version in the URL differs from the current run's. `actual` is called only if

@@ -13,36 +13,31 @@ pub struct Viewport {
     pub is_low: bool,
 }
 
+/// Matches a fitted embed whose stage, beside the sidebar, is too small for a wide layout.
+const SMALL_FRAME: &str = "(max-width: 62rem)";
+
+fn measure() -> Viewport {
+    if !browser::has_root_attribute("data-fit") {
+        return Viewport { is_narrow: browser::is_narrow(), is_low: browser::is_short() };
+    }
+    // A slide gives the stage at least two thirds of the screen, where the wide layout is the larger one.
+    let is_presented = browser::has_root_attribute("data-presented");
+    let is_narrow = if is_presented { browser::is_narrow() } else { browser::matches_media(SMALL_FRAME) };
+    Viewport { is_narrow, is_low: false }
+}
+
 /// Returns the viewport's size class; wide when prerendering.
-///
-/// A lab that must fit the window counts as narrow: its visualisation gets half the width, and its text must be legible
-/// from a distance.
 #[hook]
 pub fn use_viewport() -> Viewport {
-    use_measured(|| browser::has_root_attribute("data-fit"))
-}
-
-/// Like [`use_viewport`], for a visualisation that keeps the full width when the lab must fit the window.
-#[hook]
-pub fn use_full_viewport() -> Viewport {
-    use_measured(|| false)
-}
-
-#[hook]
-fn use_measured(is_half: fn() -> bool) -> Viewport {
-    let measured = move || match is_half() {
-        true => Viewport { is_narrow: true, is_low: false },
-        false => Viewport { is_narrow: browser::is_narrow(), is_low: browser::is_short() },
-    };
-    let viewport = use_state_eq(|| if browser::IS_BROWSER { measured() } else { Viewport::default() });
+    let viewport = use_state_eq(|| if browser::IS_BROWSER { measure() } else { Viewport::default() });
     {
         let viewport = viewport.setter();
         use_effect_with((), move |()| {
-            let measure = move || viewport.set(measured());
+            let update = move || viewport.set(measure());
             // This render may have entered presenter mode.
-            measure();
+            update();
             let listener =
-                web_sys::window().map(|window| gloo::events::EventListener::new(&window, "resize", move |_| measure()));
+                web_sys::window().map(|window| gloo::events::EventListener::new(&window, "resize", move |_| update()));
             move || drop(listener)
         });
     }

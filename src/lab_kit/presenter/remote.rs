@@ -1,5 +1,8 @@
 //! Keyboard handling for presentation remotes, which send ordinary key presses. Each key clicks a button on the page.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
@@ -7,22 +10,25 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// Selectors of the next, back and pause buttons, in a story and in live mode.
-const NEXT: &str = "[data-hall=next], .living .transport button";
-const BACK: &str = "[data-hall=back], .living .transport .plain";
-const PAUSE: &str = "[data-hall=pause]:not([hidden]), .player button, .living .transport button";
+/// Selectors of the slide's buttons.
+const NEXT: &str = "[data-hall=next]";
+const BACK: &str = "[data-hall=back]";
+const PAUSE: &str = "[data-hall=pause]:not([hidden]), .player button, .bench:has(.own) .living .play";
+const REWIND: &str = "[data-hall=rewind]";
 const FULLSCREEN: &str = "[data-hall=fill]";
 const COPY_LINK: &str = "[data-hall=link]";
 /// Selectors of the elements that consume typed text, and of those that Space or Enter activates.
 const TEXT_INPUTS: &str = "input[type=text], textarea, select";
 const ACTIVATABLE: &str = "button, a, input, summary, [role=button]";
+/// Selector of what Escape closes.
+const POPUPS: &str = ".term-popup, .server-menu, .menu";
 /// Selector of the vote count inputs.
 const VOTE: &str = "[data-vote]";
 /// Attribute set on the root element while the screen is blanked.
 const BLANK_ATTR: &str = "data-dark";
 
 /// Handles the remote's keys until the returned listeners are dropped. `on_end` is called on Escape.
-pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
+pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 3]> {
     let window = web_sys::window()?;
     // After a mouse click, move the focus back to "next" so that the remote keeps working.
     let clicks = EventListener::new(&window, "click", |event| {
@@ -31,10 +37,17 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
             browser::focus(NEXT);
         }
     });
+    let had_popup = Rc::new(Cell::new(false));
+    // In the capture phase, because Escape has closed the pop-up by the time that it bubbles to the window.
+    let popups = EventListener::new_with_options(&window, "keydown", EventListenerOptions::run_in_capture_phase(), {
+        let had_popup = had_popup.clone();
+        move |_| had_popup.set(query_selector(POPUPS).is_some())
+    });
     let options = EventListenerOptions::enable_prevent_default();
     let keys = EventListener::new_with_options(&window, "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        // The picture and the history strip handle the arrow keys themselves.
+        if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
         let key = event.key();
@@ -44,6 +57,8 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
                 unblank_screen();
                 true
             }
+            // Escape closes a definition or a menu first.
+            "Escape" if had_popup.get() => false,
             "Escape" => {
                 on_end.emit(());
                 true
@@ -58,7 +73,7 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
             event.prevent_default();
         }
     });
-    Some([clicks, keys])
+    Some([clicks, popups, keys])
 }
 
 pub fn unblank_screen() {
@@ -81,6 +96,7 @@ fn handle_shortcut(key: &str, event: &KeyboardEvent) -> bool {
             true
         }
         "p" | "P" => click(PAUSE),
+        "r" | "R" => click(REWIND),
         "f" | "F" | "F5" => click(FULLSCREEN),
         "l" | "L" => click(COPY_LINK),
         _ => false,

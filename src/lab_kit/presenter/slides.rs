@@ -1,20 +1,22 @@
 //! A lab's story as lecture slides: ask, vote, watch the run, reveal the answer.
 //!
 //! ```text
-//! question ──Show it──▶ run ──(skip, or one moment back)──▶ answer ──▶ next question
+//! question ──Show it──▶ run ──(Skip)──▶ answer ──▶ … ──▶ What you learned ──▶ the presets' questions
 //! ```
 //!
-//! One button always advances. Another goes back: first through the run, then to the question, then to the previous
-//! step. So a two-key remote is enough. Outside the story, the slide shows the lecturer's own run below an editable
-//! question.
+//! One button always advances and another always opens the previous slide, so a two-key remote is enough. Outside the
+//! story, the slide shows the lecturer's own run below an editable question.
+
 use faultline_model::tick::Tick;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::votes::{Ballot, Votes};
-use crate::content::{self, Step};
-use crate::platform::navigation::Site;
+use crate::content::{self, Preset, Step};
+use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
+use crate::platform::route::Route;
+use crate::ui::icon::{self, icon};
 use crate::ui::presenter_link;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, placeholder};
@@ -22,19 +24,23 @@ use crate::viz::playback::{PlaySegment, Playhead};
 
 const SHOW_IT: &str = "Show it";
 const SKIP: &str = "Skip";
-const GO_ON: &str = "Go on";
+const RESUME: &str = "Resume";
 const AGAIN: &str = "Play";
 const BACK: &str = "Back";
 const PAUSE: &str = "Pause";
+const REWIND: &str = "Rewind";
+const LEARNED: &str = "What you learned";
 const NEXT_QUESTION: &str = "Next question";
-const YOUR_QUESTION: &str = "Your question to the hall";
+const YOUR_QUESTION: &str = "Your question for the audience";
 
 /// Maximum headline lengths, in characters, for the large and medium font sizes.
 const LARGE_CHARS_MAX: usize = 80;
 const MEDIUM_CHARS_MAX: usize = 130;
 
-/// The number of "back" presses that rewind a whole run.
+/// The number of presses that rewind a whole step or finite run.
 const N_REWIND_STEPS: u64 = 5;
+/// How far one press rewinds a run that has no end, in seconds of playback at normal speed.
+const LIVE_REWIND_S: u64 = 2;
 
 /// The lab-independent data needed to render a slide.
 #[derive(Clone)]
@@ -43,6 +49,10 @@ pub struct Presentation {
     pub steps: Vec<&'static Step>,
     /// The current step, or `None` for the lecturer's own run.
     pub current: Option<usize>,
+    /// The step at which the lecturer left the story, if any.
+    pub last_opened: Option<usize>,
+    /// Whether the summary is open, beside the last step's run.
+    pub is_at_summary: bool,
     /// Whether the step changed a setting, whose control is then shown in the sidebar.
     pub has_highlights: bool,
     pub votes: UseStateHandle<Votes>,
@@ -53,7 +63,7 @@ pub struct Presentation {
     pub choice_order: fn(&Step) -> Vec<usize>,
     /// The segment that the current step plays.
     pub segment: Option<PlaySegment>,
-    /// Opens a step.
+    /// Opens a step, or the summary for the index after the last step.
     pub on_go: Callback<usize>,
 }
 
@@ -73,11 +83,13 @@ struct SlideContent {
     next: Option<(&'static str, Callback<MouseEvent>)>,
     back: Option<Callback<MouseEvent>>,
     pause: Option<Callback<MouseEvent>>,
+    rewind: Option<Callback<MouseEvent>>,
 }
 
 /// Renders the current slide.
 pub fn render(presentation: &Presentation) -> Html {
     let content = match presentation.current {
+        Some(at) if presentation.is_at_summary => presentation.summary(at),
         Some(at) if presentation.steps[at].is_question() => presentation.question(at),
         Some(at) => presentation.step(at),
         None => presentation.custom(),
@@ -91,14 +103,16 @@ impl Presentation {
     }
 
     fn question(&self, at: usize) -> SlideContent {
+        // A preset's question is about its own run, which is already loaded. Only a paused playhead hides the result.
+        let is_hidden = self.preset_index().is_some() && self.playhead.is_none();
         SlideContent {
             headline: headline(self.steps[at].say),
             sidebar: self.choices(at, true, false),
-            // Without a playhead, a preset's visualisation would reveal the answer.
-            class: if at == 0 && self.playhead.is_none() { "hall asks unseen" } else { "hall asks" },
+            class: if is_hidden { "hall asks unseen" } else { "hall asks" },
             next: Some((SHOW_IT, self.open_step(at + 1))),
-            back: at.checked_sub(1).map(|before| self.open_step(before)),
+            back: self.before_step(at),
             pause: None,
+            rewind: None,
         }
     }
 
@@ -107,29 +121,51 @@ impl Presentation {
         let run = self.run_state();
         let question = at.checked_sub(1).filter(|before| self.steps[*before].is_question());
         let is_finished = run == RunState::Finished;
-        let text = if is_finished && !step.then.is_empty() { step.then } else { step.say };
         let next = match run {
             RunState::Playing => Some((SKIP, self.skip_to_end())),
-            RunState::Paused => Some((GO_ON, self.resume())),
-            RunState::Finished if at + 1 < self.steps.len() => Some((step.next, self.open_step(at + 1))),
-            RunState::Finished => self.next_after_last(),
+            RunState::Paused => Some((RESUME, self.resume())),
+            RunState::Finished if self.preset_index().is_some() => self.next_question(),
+            RunState::Finished => Some((step.next, self.open_step(at + 1))),
         };
         SlideContent {
-            headline: headline(text),
+            headline: cause_and_result(step, is_finished),
             sidebar: question.map_or_else(placeholder, |question| self.choices(question, false, is_finished)),
-            class: "hall",
+            class: if question.is_some() { "hall polls" } else { "hall" },
             next,
-            back: self.rewind().or_else(|| at.checked_sub(1).map(|before| self.open_step(before))),
+            back: self.before_step(at),
             pause: self.pause(run),
+            rewind: self.rewind(),
+        }
+    }
+
+    fn summary(&self, last: usize) -> SlideContent {
+        let sentences = content::story(self.lab).into_iter().flat_map(|story| &story.learned);
+        SlideContent {
+            headline: html! {
+                <div class="learned">
+                    <h2>{ LEARNED }</h2>
+                    <ol>{ for sentences.map(|sentence| html! { <li>{ with_terms(sentence) }</li> }) }</ol>
+                </div>
+            },
+            sidebar: placeholder(),
+            class: "hall sums-up",
+            next: self.next_question(),
+            back: Some(self.open_step(last)),
+            pause: None,
+            rewind: None,
         }
     }
 
     /// Builds the slide for the lecturer's own run and question, or for a challenge.
     fn custom(&self) -> SlideContent {
         let run = self.run_state();
-        let next = self.playhead.as_ref().map(|_| match run {
+        let next = self.playhead.clone().map(|playhead| match run {
+            // A live run has no end to skip to.
+            _ if playhead.is_open_ended() => {
+                (if playhead.is_playing { PAUSE } else { RESUME }, Callback::from(move |_| playhead.toggle()))
+            }
             RunState::Playing => (SKIP, self.skip_to_end()),
-            RunState::Paused => (GO_ON, self.resume()),
+            RunState::Paused => (RESUME, self.resume()),
             RunState::Finished => (AGAIN, self.resume()),
         });
         let slide = presenter_link::current_slide(&self.site).unwrap_or_default();
@@ -141,8 +177,9 @@ impl Presentation {
             sidebar: placeholder(),
             class: "hall own",
             next,
-            back: self.rewind(),
-            pause: self.pause(run),
+            back: self.last_opened.map(|step| self.open_step(step)).or_else(|| self.rewind()),
+            pause: self.pause(run).filter(|_| !self.is_endless()),
+            rewind: self.last_opened.and_then(|_| self.rewind()),
         }
     }
 
@@ -153,7 +190,9 @@ impl Presentation {
             let text = text.replace(char::is_control, " ");
             presenter_link::set_slide(&site, Some(if text.trim().is_empty() { presenter_link::ON } else { &text }));
         });
-        let value = if slide == presenter_link::ON { String::new() } else { slide.to_owned() };
+        // The number of the step that the lecturer has left is not a question.
+        let is_blank = slide == presenter_link::ON || self.last_opened.is_some() && slide.parse::<usize>().is_ok();
+        let value = if is_blank { String::new() } else { slide.to_owned() };
         let class = size_class(&value);
         html! {
             <textarea {class} rows="2" maxlength="200" aria-label={YOUR_QUESTION} placeholder={YOUR_QUESTION}
@@ -174,24 +213,48 @@ impl Presentation {
         ballot.view()
     }
 
-    /// Returns the "next" button after the last step, which opens the next preset.
-    fn next_after_last(&self) -> Option<(&'static str, Callback<MouseEvent>)> {
-        let presets = content::presets_of(self.lab);
-        let slide = presenter_link::current_slide(&self.site);
-        let next = presets.iter().position(|preset| Some(preset.id) == slide.as_deref()).map_or(0, |at| at + 1);
-        let preset = presets.get(next)?;
-        Some((
-            NEXT_QUESTION,
-            presenter_link::present_callback(
-                &self.site,
-                preset.lab,
-                || query::encode_query(preset.scenario),
-                preset.id,
-            ),
-        ))
+    /// Returns the index of the preset whose question is being presented, if any.
+    fn preset_index(&self) -> Option<usize> {
+        let slide = presenter_link::current_slide(&self.site)?;
+        content::presets_of(self.lab).iter().position(|preset| preset.id == slide)
+    }
+
+    /// Returns a callback that navigates to a slide. `query` is unencoded.
+    fn open_slide(&self, query: &'static str, slide: String) -> Callback<MouseEvent> {
+        let lab = self.lab;
+        self.site.push_in_page.reform(move |_| Location {
+            route: Route::lab(lab),
+            query: presenter_link::with_slide(&query::encode_query(query), Some(&slide)),
+        })
+    }
+
+    fn open_preset(&self, preset: &Preset) -> Callback<MouseEvent> {
+        self.open_slide(preset.scenario, preset.id.to_owned())
+    }
+
+    /// Returns the "next" button after the summary or a preset's answer, which opens the next preset.
+    fn next_question(&self) -> Option<(&'static str, Callback<MouseEvent>)> {
+        let preset = content::presets_of(self.lab).get(self.preset_index().map_or(0, |at| at + 1))?;
+        Some((NEXT_QUESTION, self.open_preset(preset)))
+    }
+
+    /// Returns a callback that opens the slide before the step `at`: a step, a preset or the story's last step.
+    fn before_step(&self, at: usize) -> Option<Callback<MouseEvent>> {
+        if let Some(before) = at.checked_sub(1) {
+            return Some(self.open_step(before));
+        }
+        Some(match self.preset_index()?.checked_sub(1) {
+            Some(before) => self.open_preset(&content::presets_of(self.lab)[before]),
+            None => self.open_slide("", content::story_steps(self.lab).len().to_string()),
+        })
     }
 
     // --- Playback
+
+    /// Returns whether the slide shows a live run that no step bounds.
+    fn is_endless(&self) -> bool {
+        self.segment.is_none() && self.playhead.as_ref().is_some_and(Playhead::is_open_ended)
+    }
 
     fn end_time(&self, playhead: &Playhead) -> Tick {
         self.segment.and_then(|segment| segment.until).unwrap_or(playhead.end).min(playhead.end)
@@ -240,7 +303,10 @@ impl Presentation {
     fn rewind(&self) -> Option<Callback<MouseEvent>> {
         let playhead = self.playhead.clone()?;
         let (from, until) = (self.start_time(), self.end_time(&playhead));
-        let by = Tick((until.0.saturating_sub(from.0) / N_REWIND_STEPS).max(1));
+        let by = Tick(match self.is_endless() {
+            true => LIVE_REWIND_S * playhead.normal_speed(),
+            false => (until.0.saturating_sub(from.0) / N_REWIND_STEPS).max(1),
+        });
         (playhead.at > from).then(|| Callback::from(move |_| playhead.go_back(by, from)))
     }
 
@@ -256,16 +322,23 @@ impl Presentation {
     // --- Rendering
 
     fn view(&self, content: SlideContent) -> Html {
+        let open = if self.is_at_summary { Some(self.steps.len()) } else { self.current };
         let number = |nth: usize| {
-            let (current, label) = ((self.current == Some(nth)).then_some("step"), format!("Step {}", nth + 1));
+            let (label, face) = match nth < self.steps.len() {
+                true => (format!("Step {}", nth + 1), dynamic_text((nth + 1).to_string())),
+                false => (LEARNED.to_owned(), icon(icon::TICK)),
+            };
             html! {
                 <li key={nth}>
-                    <button type="button" aria-current={current} aria-label={label} onclick={self.open_step(nth)}>
-                        { nth + 1 }
+                    <button type="button" aria-current={(open == Some(nth)).then_some("step")} aria-label={label}
+                        onclick={self.open_step(nth)}>
+                        <i>{ face }</i>
                     </button>
                 </li>
             }
         };
+        let n_slides = self.steps.len() + usize::from(self.preset_index().is_none());
+        let pause = if self.run_state() == RunState::Playing { PAUSE } else { RESUME };
         let (label, on_next) = content.next.unwrap_or_default();
         let is_last = label.is_empty();
         html! {
@@ -278,13 +351,16 @@ impl Presentation {
                             { dynamic_text(label) }
                         </button>
                         <button type="button" data-hall="pause" hidden={content.pause.is_none()} onclick={content.pause}>
-                            { PAUSE }
+                            { dynamic_text(pause) }
+                        </button>
+                        <button type="button" data-hall="rewind" hidden={content.rewind.is_none()} onclick={content.rewind}>
+                            { REWIND }
                         </button>
                         <button type="button" data-hall="back" hidden={content.back.is_none()} onclick={content.back}>
                             { BACK }
                         </button>
                     </p>
-                    <ol class="story-steps" aria-label="Steps">{ for (0..self.steps.len()).map(number) }</ol>
+                    <ol class="story-steps" aria-label="Steps">{ for (0..n_slides).map(number) }</ol>
                 </div>
             </section>
         }
@@ -295,9 +371,19 @@ fn headline(text: &'static str) -> Html {
     html! { <p class={size_class(text)}>{ with_terms(text) }</p> }
 }
 
+/// Renders a step's two sentences. The result's space is reserved while the run plays, so that nothing moves.
+fn cause_and_result(step: &Step, is_finished: bool) -> Html {
+    html! {
+        <p class={size_class(&[step.say, step.then].concat())}>
+            { with_terms(step.say) }{ " " }
+            <span class={classes!("result", (!is_finished).then_some("pending"))}>{ with_terms(step.then) }</span>
+        </p>
+    }
+}
+
 /// Returns the font size class for a headline: the longer, the smaller.
 fn size_class(text: &str) -> &'static str {
-    match text.chars().count() {
+    match content::split_terms(text).map(|(words, _)| words.chars().count()).sum::<usize>() {
         n if n <= LARGE_CHARS_MAX => "large",
         n if n <= MEDIUM_CHARS_MAX => "medium",
         _ => "small",

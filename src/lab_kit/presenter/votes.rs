@@ -96,7 +96,7 @@ impl Ballot<'_> {
     fn tally(&self, counts: &[u16]) -> String {
         let total: u32 = counts.iter().copied().map(u32::from).sum();
         match self.correct {
-            Some(right) if total > 0 => format!("{} of {total} saw it coming.", counts[right]),
+            Some(right) if total > 0 => format!("{} of {total} answered correctly.", counts[right]),
             _ => String::new(),
         }
     }
@@ -126,13 +126,13 @@ impl Ballot<'_> {
         // The shortcut key that focuses this input.
         let key = char::from(b'a' + index.min(25) as u8);
         html! {
-            <span class="hands">
-                <button type="button" tabindex="-1" aria-label={format!("One hand less for {name}")} onclick={less}>
+            <span class="counter">
+                <button type="button" tabindex="-1" aria-label={format!("One vote fewer for {name}")} onclick={less}>
                     { "−" }
                 </button>
                 <input type="text" inputmode="numeric" autocomplete="off" data-vote={key.to_string()}
-                    aria-label={format!("Hands for {name}")} value={format_count(n)} {oninput} />
-                <button type="button" tabindex="-1" aria-label={format!("One hand more for {name}")} onclick={more}>
+                    aria-label={format!("Votes for {name}")} value={format_count(n)} {oninput} />
+                <button type="button" tabindex="-1" aria-label={format!("One more vote for {name}")} onclick={more}>
                     { "+" }
                 </button>
             </span>

@@ -4,7 +4,7 @@ import { expect } from "../support/faultline.js";
 
 /** Returns the locators and actions of the image dialog for a lab's page object. */
 export function imageDialog({ page, share }) {
-  const dialog = page.getByRole("dialog", { name: "Save a picture" });
+  const dialog = page.getByRole("dialog", { name: "Save picture" });
   const pictures = dialog.getByLabel("Picture");
   return {
     dialog,

@@ -21,7 +21,7 @@ use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::{Playhead, use_playhead};
 
 const STAGE_LABEL: &str = "The run";
-const KEYBOARD_HELP: &str = "The run. Space plays and pauses, the arrow keys go on and back.";
+const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
 const RESET: &str = "Start over";
 /// Label of the sidebar and of the settings tab.
 pub const SETTINGS: &str = "Settings";
@@ -46,6 +46,8 @@ pub struct TimelinePageSpec<C: 'static> {
 pub struct TimelinePage {
     pub layout: LabLayout,
     pub playhead: Playhead,
+    /// Whether the story is asking for a prediction, which the page must not give away.
+    pub is_asking: bool,
     trace_index: Rc<TraceIndex>,
     story: StoryPanel,
     /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
@@ -58,11 +60,11 @@ pub struct TimelinePage {
 /// The rendered parts of a run.
 pub struct TimelineSlots {
     pub visualisation: Html,
-    /// A progress bar, for slow runs.
+    /// Shown below the playback controls: the caption, and a progress bar for slow runs.
     pub progress_bar: Html,
     /// Whether the run matches the current settings.
     pub is_settled: bool,
-    /// The run's guarantees, hidden until `is_checked`.
+    /// A verdict or a formula below the controls, hidden until `is_checked`.
     pub guarantees: Html,
     pub is_checked: bool,
     pub tabs: Html,
@@ -87,9 +89,10 @@ pub fn use_timeline_page<C: Config>(
         (spec.at.set)(&mut config, playhead.at);
         Rc::new(move || config.to_permalink_query(&trace_index.recording().fingerprint()))
     };
+    let is_asking = story.is_asking();
     let story = story.view(session, Some(&playhead), &layout);
     let memo_key = format!("{} {}", trace_index.id(), session.memo_key()).into();
-    TimelinePage { layout, playhead, trace_index: trace_index.clone(), story, memo_key, permalink }
+    TimelinePage { layout, playhead, is_asking, trace_index: trace_index.clone(), story, memo_key, permalink }
 }
 
 impl TimelinePage {

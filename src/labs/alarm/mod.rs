@@ -2,12 +2,15 @@
 //! engineer, how long it takes to reset, and how often it is a false positive.
 //!
 //! `settings` maps the configuration to the query string. `run` runs the model and extracts metrics, `view_model`
-//! computes what is drawn, `strings` holds the UI strings and `challenge` checks goals. These modules are pure. The
-//! rest is Yew: `view` (the page), `svg`, `curve_editor`, and the lazy-loaded `tabs` with `false_alerts`.
+//! computes what is drawn, `strings`, `caption` and `report` hold the text, and `challenge` checks goals. These
+//! modules are pure. The rest is Yew: `view` (the page), `svg`, `curve_editor`, and
+//! the lazy-loaded `tabs` with `false_alerts`.
 
+mod caption;
 mod challenge;
 mod curve_editor;
 mod false_alerts;
+mod report;
 mod run;
 mod settings;
 mod strings;
@@ -76,6 +79,6 @@ fn report(query: &str) -> Report {
     let (config, warnings) = AlarmConfig::from_query(query);
     let outcome = run::outcome(&config.run);
     let metrics = run::metrics(&config.run, &outcome);
-    let text = strings::report(&config.run, &outcome, &metrics, &run::false_alerts_per_month(&config.run));
+    let text = report::report(&config.run, &outcome, &metrics, &run::false_alerts_per_month(&config.run));
     Report { text, fingerprint: outcome.fingerprint(), warnings }
 }

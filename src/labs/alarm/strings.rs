@@ -1,4 +1,4 @@
-//! UI strings of the alerting lab: labels, descriptions, verdicts and the text report.
+//! UI strings of the alerting lab: labels, descriptions, verdicts and results.
 
 use faultline_model::alerting::{AlertOutcome, AlertRule, ClosedForm, RULES as ALL, Settings};
 use faultline_model::maths::confidence::Mean;
@@ -13,9 +13,9 @@ use crate::lab_kit::service_inputs::DerivedMetrics;
 use crate::ui::format::{fixed, format_thousands};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const ERRORS: &str = "Requests that fail";
-pub const CURVE: &str = "Errors over time (or draw them into the chart)";
-pub const OTHER_CURVE: &str = "As drawn or written";
+pub const ERRORS: &str = "Error rate: requests that fail";
+pub const CURVE: &str = "Error rate over time (or draw it on the chart)";
+pub const OTHER_CURVE: &str = "Custom";
 /// Preset error curves, as (notation, label).
 pub const CURVES: &[(&str, &str)] = &[
     ("10m 100%", "All"),
@@ -24,39 +24,40 @@ pub const CURVES: &[(&str, &str)] = &[
     ("10m 0.5%", "One in two hundred"),
     ("0s 0.05%", "One in two thousand, all the time"),
     ("10m 100%; 20m 0%", "All, for ten minutes"),
-    ("10m 0.2%; 20m 0.5%; 30m 1%; 40m 2%; 50m 5%; 1h 10%; 1h10m 20%", "More and more"),
+    ("10m 0.2%; 20m 0.5%; 30m 1%; 40m 2%; 50m 5%; 1h 10%; 1h10m 20%", "Rising steadily"),
     ("10m 100%; 10m20s 0%; 30m 100%; 30m20s 0%; 50m 100%; 50m20s 0%", "All, for 20 seconds, three times"),
 ];
-pub const LOAD: &str = "Requests an hour";
-pub const OBJECTIVE: &str = "Requests that must succeed";
+pub const LOAD: &str = "Requests per hour";
+pub const OBJECTIVE: &str = "SLO: requests that must succeed";
 pub const RULES: [&str; 3] = [
-    "Wake her if an hour uses up 2 % of a month’s errors",
-    "Wake her if 6 hours use up 5 % of a month’s errors",
-    "Write a ticket if 3 days use up 10 % of a month’s errors",
+    "Page if 2 % of the error budget burns in 1 hour",
+    "Page if 5 % of the error budget burns in 6 hours",
+    "Open a ticket if 10 % of the error budget burns in 3 days",
 ];
-pub const SHORT: &str = "Each rule has a short window, too";
-pub const MIN_FAILURES: &str = "Failed requests that an alarm needs";
+pub const SHORT: &str = "Multi-window: check a short window too";
+pub const MIN_FAILURES: &str = "Minimum failed requests for an alert";
 pub const LENGTH: &str = "Length of the run";
 pub const SEED: &str = "Seed";
 
-pub const SERVICE: &str = "The service";
-pub const ALARMS: &str = "The alarms";
-pub const RESULTS_HEAD: [&str; 2] = ["Of this run", "Result"];
-pub const BY_RULE: &str = "When each rule rings";
-pub const BY_RULE_HEAD: [&str; 3] = ["Rule", "Rang after", "Formula"];
-pub const BY_RULE_HINT: &str = "The formula is: long window × burn rate × allowed share / share of errors.";
+pub const GUARANTEES: &str = "Guarantees";
+pub const SERVICE: &str = "Service and SLO";
+pub const ALARMS: &str = "Alert rules";
+pub const RESULTS_HEAD: [&str; 2] = ["Measure", "This run"];
+pub const BY_RULE: &str = "Detection time of each rule";
+pub const BY_RULE_HEAD: [&str; 3] = ["Rule", "Fired after", "Formula"];
+pub const BY_RULE_HINT: &str = "Detection time = long window × burn-rate threshold × (1 − SLO) ÷ error rate.";
 
 // Labels in the visualisation.
-pub const FAILING: &str = "Requests that fail";
-pub const MAY_FAIL: &str = "may fail";
-pub const BUDGET: &str = "May fail this month";
+pub const FAILING: &str = "Error rate (1 − SLI)";
+pub const MAY_FAIL: &str = "SLO limit";
+pub const BUDGET: &str = "Error budget";
 pub const LEFT: &str = "left";
 pub const BEN: &str = "Ben";
 pub const FAILS: &str = "It fails";
 pub const SOME_FAIL: &str = "Mostly fine";
 pub const WORKS: &str = "It works";
 /// Rule actions. They also label the bars below the chart.
-pub const RINGS: &str = "rings";
+pub const PAGE: &str = "page";
 pub const TICKET: &str = "ticket";
 
 pub fn objective(allowed_ppm: u32) -> &'static str {
@@ -113,20 +114,20 @@ fn window_name(window: Tick) -> &'static str {
 pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
     let rules = ALL.iter().zip(settings.has_rule);
     let Some((rule, _)) = rules.into_iter().find(|(rule, is_enabled)| rule.is_page && *is_enabled) else {
-        return DerivedMetrics { headline: "Nobody is woken.".to_owned(), is_bad: true, detail: NO_RULE.to_owned() };
+        return DerivedMetrics { headline: "Nobody is paged.".to_owned(), is_bad: true, detail: NO_RULE.to_owned() };
     };
     let hours = rule.long.0 / Tick::HOUR.0;
     let failed = u64::from(settings.per_hour) * hours * u64::from(threshold_ppm(settings, rule)) / 1_000_000;
-    let headline = format!("{} failures in {} wake somebody.", format_thousands(failed), long_window(rule.long));
+    let headline = format!("{} failures in {} trigger a page.", format_thousands(failed), long_window(rule.long));
     DerivedMetrics { headline, is_bad: false, detail: explain_burn_rate(settings, rule) }
 }
 
 /// Describes a rule's condition, in terms of budget spent, and its action.
 pub fn rule_status(rule: &AlertRule, has_short: bool, is_firing: bool) -> [String; 2] {
-    let condition = format!("{}\u{a0}% gone in {}", budget_spent_percent(rule), long_window(rule.long));
+    let condition = format!("{}\u{a0}% burnt in {}", budget_spent_percent(rule), long_window(rule.long));
     let action = match (rule.is_page, is_firing) {
-        (true, true) => RINGS,
-        (true, false) => "ring",
+        (true, true) => "paging Ana",
+        (true, false) => PAGE,
         (false, _) => TICKET,
     };
     match has_short {
@@ -137,10 +138,10 @@ pub fn rule_status(rule: &AlertRule, has_short: bool, is_firing: bool) -> [Strin
 
 /// Describes the visualisation at time `at` for screen readers.
 pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, rules: &[RuleStatus]) -> String {
-    let phone = if is_paged { "Ana’s phone rings" } else { "Ana sleeps" };
+    let phone = if is_paged { "Ana is being paged" } else { "Ana is asleep" };
     let left = budget_left(left_permille);
     let mut description = format!(
-        "After {}, {} of the requests fail. {left} of the errors are left that may happen in a month. {phone}.",
+        "After {}, {} of requests are failing, and {left} of the error budget is left. {phone}.",
         span(at),
         share(failing_ppm)
     );
@@ -163,7 +164,7 @@ pub fn budget(settings: &Settings) -> String {
 /// Returns the chart label for the first page.
 pub fn page_label(metrics: &AlertMetrics) -> String {
     match (metrics.n_false_alerts, metrics.detection_time) {
-        (0, after) => format!("rings after {}", span(after.unwrap_or_default())),
+        (0, after) => format!("paged after {}", span(after.unwrap_or_default())),
         (1, _) => "a false alarm".to_owned(),
         (n, _) => format!("{n} false alarms"),
     }
@@ -172,7 +173,7 @@ pub fn page_label(metrics: &AlertMetrics) -> String {
 // --- Events
 
 pub fn error_rate_changed(ppm: u32) -> String {
-    format!("{} of the requests fail from now on", share(ppm))
+    format!("the error rate changes to {}", share(ppm))
 }
 
 /// Names a rule by its long window and burn rate.
@@ -183,15 +184,15 @@ fn rule_name(rule: &AlertRule) -> String {
 }
 
 pub fn alert_fired(rule: &AlertRule) -> String {
-    let action = if rule.is_page { "wakes Ana" } else { "writes a ticket" };
+    let action = if rule.is_page { "pages Ana" } else { "opens a ticket" };
     format!("the rule for the last {} {action}", window_name(rule.long))
 }
 
 pub fn alert_resolved(rule: &AlertRule) -> String {
-    format!("the rule for the last {} is quiet again", window_name(rule.long))
+    format!("the rule for the last {} stops firing", window_name(rule.long))
 }
 
-// --- Verdicts and the report
+// --- Verdicts and results
 
 /// Share of the 30-day error budget, in thousandths, that may be spent without a page.
 const USED_MAX: u64 = 100;
@@ -209,11 +210,11 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
     let status_of = |holds: bool| if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
     let used = permille(metrics.used_permille);
     let (detection, finding) = match (metrics.incident, metrics.detection_time) {
-        (None, _) => (VerdictStatus::NotTested, "No more requests fail than may.".to_owned()),
-        (_, Some(after)) => (VerdictStatus::Holds, format!("Somebody was woken after {}.", span(after))),
+        (None, _) => (VerdictStatus::NotTested, "The error rate stayed within the SLO.".to_owned()),
+        (_, Some(after)) => (VerdictStatus::Holds, format!("Ana was paged after {}.", span(after))),
         (_, None) => (
             status_of(metrics.used_permille <= USED_MAX),
-            format!("Nobody was woken. The errors used up {used} of what may fail in 30 days."),
+            format!("Nobody was paged, and the errors spent {used} of the error budget."),
         ),
     };
     let reset = match metrics.reset_time {
@@ -223,17 +224,17 @@ pub fn verdicts(metrics: &AlertMetrics) -> Vec<VerdictLine> {
     };
     let false_alert_at = metrics.pages.iter().map(|[from, _]| *from).find(|_| metrics.n_false_alerts > 0);
     let mut lines = vec![
-        line("Much trouble wakes somebody", detection, finding, metrics.incident.map(|[_, until]| until)),
+        line("A serious incident triggers a page", detection, finding, metrics.incident.map(|[_, until]| until)),
         line(
-            "The alarm ends soon after the errors",
+            "The alert resets soon after the errors stop",
             reset,
-            format!("It rang on for: {}.", reset_time(metrics)),
+            format!("Reset time: {}.", metrics.reset_time.map_or_else(|| "none".to_owned(), span)),
             metrics.incident.map(|[_, until]| until),
         ),
         line(
             "There are no false alarms",
             status_of(metrics.n_false_alerts == 0),
-            format!("False alarms, while no more requests failed than may: {}.", metrics.n_false_alerts),
+            format!("Pages while the error rate was within the SLO: {}.", metrics.n_false_alerts),
             false_alert_at,
         ),
     ];
@@ -257,11 +258,11 @@ pub fn results(settings: &Settings, metrics: &AlertMetrics) -> Vec<[String; 2]> 
         (_, Some(after)) => format!("after {}", span(after)),
     };
     let all = [
-        ("Somebody is woken", detection),
-        ("The alarm rings on after the errors for", reset_time(metrics)),
+        ("Paged (detection time)", detection),
+        ("Keeps firing after the errors (reset time)", reset_time(metrics)),
         ("False alarms", metrics.n_false_alerts.to_string()),
-        ("Used up of what may fail in 30 days", permille(metrics.used_permille)),
-        ("Requests that may fail in 30 days", (settings.budget_millionths() / 1_000_000).to_string()),
+        ("Error budget spent", permille(metrics.used_permille)),
+        ("Error budget: failed requests in 30 days", (settings.budget_millionths() / 1_000_000).to_string()),
     ];
     all.map(|(name, result)| [name.to_owned(), result]).into()
 }
@@ -294,31 +295,17 @@ pub fn by_rule(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetri
         .collect()
 }
 
-/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
-pub fn report(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, false_alerts: &[u32]) -> String {
-    let results = results(settings, metrics).into_iter().map(|[name, result]| format!("{name}: {result}"));
-    let rules = by_rule(settings, outcome, metrics);
-    let rules = rules.into_iter().map(|[rule, after, formula]| format!("{rule}: {after} (formula: {formula})"));
-    let false_alerts = format!(
-        "{FALSE_ALERTS_PER_MONTH}: {} (formula: {})",
-        pages_per_month(false_alerts),
-        pages_closed_form(settings)
-    );
-    // Content files use ordinary spaces.
-    results.chain(rules).chain([false_alerts]).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
-}
-
 // --- False alerts
 
 pub const FALSE_ALERTS: &str = "False alarms";
-pub const FALSE_ALERTS_HINT: &str = "A hundred months in which half as many requests fail as may. So every call is a false alarm. The number is a mean with its 95 % interval.";
-pub const FALSE_ALERTS_HEAD: [&str; 3] = ["Requests an hour", "False alarms a month", "Formula"];
-pub const FALSE_ALERTS_PER_MONTH: &str = "False alarms a month";
+pub const FALSE_ALERTS_HINT: &str = "The table simulates 100 months at half the error rate that the SLO allows, so every page is a false \
+    alarm. ± is the 95 % confidence interval of the mean.";
+pub const FALSE_ALERTS_HEAD: [&str; 3] = ["Requests per hour", "False alarms per month", "Formula"];
 pub const FALSE_ALERTS_JOB: crate::platform::jobs::ProgressStrings = crate::platform::jobs::ProgressStrings {
-    running: "Living through a hundred months …",
-    stopped: "Stopped. The table is not complete.",
+    running: "Simulating 100 months …",
+    stopped: "Stopped. The table is incomplete.",
     stop: "Stop",
-    resume: "Go on",
+    resume: "Resume",
 };
 
 /// Formats the mean number of pages per month. With no pages at all, gives the upper bound 3/n (the rule of three).
@@ -345,9 +332,10 @@ pub fn pages_closed_form(settings: &Settings) -> String {
 
 // --- Mean or percentile
 
-pub const SLOW: &str = "Would the response time have rung?";
-pub const SLOW_HINT: &str = "Suppose those requests do not fail, but take 2 s instead of 10 ms. An alarm on the mean or the median may see nothing. A high percentile does.";
-pub const SLOW_HEAD: [&str; 2] = ["Response time at the worst moment", "Result"];
+pub const SLOW: &str = "Would a latency alert have fired?";
+pub const SLOW_HINT: &str = "Suppose that those requests took 2 s instead of 10 ms, rather than failing. An alert on the mean or \
+    the median can miss that, whereas an alert on a high percentile catches it.";
+pub const SLOW_HEAD: [&str; 2] = ["Response time at the worst moment", "Value"];
 
 /// Returns the mean and percentiles of latency when `slow_ppm` of a million requests take 2 s and the rest take 10 ms.
 pub fn response_times(slow_ppm: u32) -> Vec<[String; 2]> {
@@ -367,20 +355,22 @@ pub fn response_times(slow_ppm: u32) -> Vec<[String; 2]> {
 // --- Prometheus rule export
 
 pub const EXPORT: &str = "Prometheus";
-pub const EXPORT_HINT: &str = "The three alarms that the Site Reliability Workbook advises, as a rule file for Prometheus. Replace the metric http_requests_total and the label code by those of your service. Prometheus looks at the rules once a minute by default, so an alarm may come a minute later than here.";
+pub const EXPORT_HINT: &str = "The three alerts that the Site Reliability Workbook recommends, as a Prometheus rule file. Replace the \
+    metric http_requests_total and the label code with those of your service. By default, Prometheus evaluates rules \
+    once a minute, so an alert may fire up to a minute later than it does here.";
 pub const SAVE: &str = "Save the rules";
-pub const ONLY_CHOSEN: &str = "Only the alarms that this run has";
-const NO_RULE: &str = "Choose an alarm in the settings.";
+pub const ONLY_CHOSEN: &str = "Only the rules enabled in this run";
+const NO_RULE: &str = "Enable a paging rule under Settings.";
 
 // --- Challenge conditions
 
 pub fn goal_detection_time(max: &str, now: Option<Tick>) -> String {
-    let now = now.map_or_else(|| "nobody is woken".to_owned(), |after| format!("after {}", span(after)));
-    format!("Somebody is woken within {max} minutes (now: {now})")
+    let now = now.map_or_else(|| "no page".to_owned(), |after| format!("after {}", span(after)));
+    format!("Ana is paged within {max} minutes (now: {now})")
 }
 
 pub fn goal_reset_time(max: &str, now: &AlertMetrics) -> String {
-    format!("The alarm rings on for at most {max} minutes (now: {})", reset_time(now))
+    format!("The alert keeps firing for at most {max} minutes after the errors (now: {})", reset_time(now))
 }
 
 pub fn goal_false_alerts(max: &str, now: usize) -> String {
@@ -388,21 +378,21 @@ pub fn goal_false_alerts(max: &str, now: usize) -> String {
 }
 
 pub fn goal_pages(max: &str, now: usize) -> String {
-    format!("At most {max} calls (now {now})")
+    format!("At most {max} pages (now {now})")
 }
 
 pub fn goal_used(min: &str, now: u64) -> String {
-    format!("The errors use up at least {min} % of what may fail in 30 days (now {})", permille(now))
+    format!("The errors spend at least {min} % of the error budget (now {})", permille(now))
 }
 
 pub fn goal_load(max: &str) -> String {
-    format!("At most {max} requests an hour")
+    format!("At most {max} requests per hour")
 }
 
 pub fn goal_objective(min: &str) -> String {
-    format!("At least {min} % of the requests must succeed")
+    format!("The SLO is at least {min} %")
 }
 
 pub fn goal_outage(min: &str) -> String {
-    format!("More requests fail than may, for at least {min} minutes")
+    format!("The error rate exceeds the SLO limit for at least {min} minutes")
 }

@@ -142,7 +142,7 @@ impl AlertRenderer {
                 { lines }
                 { text("end soft halo", [right - 6, allowed_y - 6], size, strings::MAY_FAIL) }
                 { for levels.iter().map(level) }
-                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 5], 13, strings::RINGS) }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 5], 13, strings::PAGE) }
                 { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 5], 13, ticket) }
                 { for times.iter().map(time) }
                 { now }

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the alerting lab: the verdicts and the tabs below the visualisation.
+//! Lazy-loaded chunk of the alerting lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -9,17 +9,17 @@ use super::challenge::condition;
 use super::false_alerts::FalseAlerts;
 use super::run::{AlertMetrics, false_alerts_per_month};
 use super::settings::AlarmConfig;
-use super::strings;
+use super::{report, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
-use crate::lab_kit::prometheus_rules;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::lab_kit::timeline_page::{RESULTS, SETTINGS, TimelineTabProps};
+use crate::lab_kit::timeline_page::{RESULTS, TimelineTabProps};
+use crate::lab_kit::{prometheus_rules, service_inputs};
 use crate::platform::browser;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel, paragraph, placeholder};
-use crate::viz::verdicts::collapsible_verdicts;
+use crate::viz::verdicts::verdicts;
 
 /// A run together with the session that produced it.
 #[derive(Clone)]
@@ -32,26 +32,26 @@ pub struct AlarmRun {
 /// Props of the lazy-loaded views.
 pub type AlarmTabProps = TimelineTabProps<AlarmRun>;
 
-/// Renders the collapsible verdict summary.
-pub fn guarantees(props: &AlarmTabProps) -> Html {
-    props.memo(|props| collapsible_verdicts(&strings::verdicts(&props.run.metrics), &props.page.playhead))
-}
-
 static TABS: TabSet<AlarmTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, strings::FALSE_ALERTS, false_alerts_tab),
         challenges_section(render_challenges),
+        section(Tab::Run, strings::GUARANTEES, |props| {
+            let list = verdicts(&strings::verdicts(&props.run.metrics), &props.page.playhead);
+            panel("guarantees", strings::GUARANTEES, vec![list])
+        }),
         section(Tab::Run, RESULTS, results_tab),
         section(
             Tab::Share,
             strings::EXPORT,
             |props| html! { <RuleFile settings={props.run.session.config.run.clone()} /> },
         ),
-        section(Tab::Settings, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, strings::ALARMS, |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, service_inputs::SUMMARY, |props| service_inputs::own_numbers(&props.run.session)),
     ],
     report: |AlarmTabProps { run, .. }| {
         let settings = &run.session.config.run;
-        strings::report(settings, &run.outcome, &run.metrics, &false_alerts_per_month(settings))
+        report::report(settings, &run.outcome, &run.metrics, &false_alerts_per_month(settings))
     },
 };
 

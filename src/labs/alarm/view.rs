@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_model::alerting::AlertOutcome;
 use yew::prelude::*;
 
+use super::caption::{caption, working};
 use super::curve_editor::curve_editor;
 use super::run::{AlertMetrics, metrics, outcome, trace_index};
 use super::settings::{AT, AlarmConfig};
@@ -13,14 +14,14 @@ use super::tabs::{self, AlarmRun, AlarmTabProps};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
-use crate::ui::widgets::placeholder;
+use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
     TimelinePageSpec { class: "simulated alarm", at: AT, sidebar_keys: &["errors", "load", "short"] };
 
-lazy_view! { static GUARANTEES: AlarmTabProps = alarm_tabs::alarm_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: AlarmTabProps = alarm_tabs::alarm_tabs(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
@@ -41,18 +42,20 @@ pub fn AlarmLab() -> Html {
         let renderer = AlertRenderer::new(run, &outcome, &metrics, *is_narrow);
         PreparedRun { trace_index: trace_index(run, &outcome), metrics: Rc::new(metrics), renderer, outcome }
     });
-    let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let tabs = use_lazy_idle(&LAZY_TABS);
     let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let playhead = &page.playhead;
     let visualisation = prepared.renderer.render(playhead.at, Some(playhead), |layout| curve_editor(&session, layout));
+    let caption = caption(&session.config.run, &prepared.metrics, playhead.at);
+    let working = working(&session.config.run);
     let run = AlarmRun { session, outcome: prepared.outcome.clone(), metrics: prepared.metrics.clone() };
     let props = AlarmTabProps { run, page: page.clone() };
     let slots = TimelineSlots {
         visualisation,
-        progress_bar: placeholder(),
+        progress_bar: html! { <p class="stage-caption" role="status">{ with_terms(&caption) }</p> },
         is_settled: true,
-        guarantees: guarantees.render(&props),
-        is_checked: !playhead.is_playing,
+        is_checked: working.is_some() && !page.is_asking,
+        guarantees: html! { <p class="working">{ dynamic_text(working.unwrap_or_default()) }</p> },
         tabs: tabs.render(&props),
     };
     page.view(&props.run.session, &PAGE_SPEC, slots)

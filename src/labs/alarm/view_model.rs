@@ -95,8 +95,8 @@ pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapsh
     let failing_ppm = settings.failing_ppm(at);
     let is_bad = failing_ppm > settings.allowed_ppm;
     let (mood, speech) = match (is_paged, is_bad) {
-        (true, true) => (Expression::Bad, ["It rings!", ""]),
-        (true, false) => (Expression::Bad, ["It rings!", "all is well"]),
+        (true, true) => (Expression::Bad, ["Paged!", ""]),
+        (true, false) => (Expression::Bad, ["Paged!", "But it’s over"]),
         (false, _) if is_on(&outcome.rings[2]) => (Expression::Calm, ["Zzz …", "a ticket waits"]),
         (false, _) => (Expression::Calm, ["Zzz …", ""]),
     };
@@ -234,7 +234,7 @@ mod tests {
     #[test]
     fn without_a_short_window_the_alert_outlasts_the_incident() {
         let errors = "errors=10m 100%25; 20m 0%25&short=off&ticket=off";
-        assert_eq!(at(errors, Tick::HOUR).speech, ["It rings!", "all is well"]);
+        assert_eq!(at(errors, Tick::HOUR).speech, ["Paged!", "But it’s over"]);
         assert_eq!(at(&errors.replace("short=off", "short=on"), Tick::HOUR).speech[0], "Zzz …");
     }
 

@@ -3,10 +3,12 @@
 //! avoids both.
 //!
 //! The lab uses no randomness. It tries a coordinator crash before each protocol step and shows one row per crash
-//! point. `settings` maps the configuration to the query string, `strings` holds the UI strings and `challenge` checks
-//! goals. `svg`, `view` and the lazy-loaded `tabs` are Yew.
+//! point. `settings` maps the configuration to the query string, `strings`, `caption` and `report` hold the text, and
+//! `challenge` checks goals. `svg`, `view` and the lazy-loaded `tabs` are Yew.
 
+mod caption;
 mod challenge;
+mod report;
 mod settings;
 mod strings;
 mod svg;
@@ -58,7 +60,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = commit_static::commit_sta
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {
     let config = CommitConfig::from_query(&props.query).0;
-    svg::render(&config.plan, &runs(&config), props.viewport.is_narrow)
+    svg::render(&config.plan, &runs(&config), props.viewport.is_narrow, false)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
@@ -83,7 +85,7 @@ fn runs(config: &CommitConfig) -> Vec<CommitRun> {
 fn report(query: &str) -> Report {
     let (config, warnings) = CommitConfig::from_query(query);
     let runs = runs(&config);
-    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), warnings }
+    Report { text: report::report(&config, &runs), fingerprint: fingerprint(&runs), warnings }
 }
 
 /// Returns a short hash of both participants' final states in all runs.

@@ -1,4 +1,4 @@
-//! UI strings and text report of the two-phase commit lab.
+//! UI strings of the two-phase commit lab.
 
 use faultline_model::maths::commit::{any_in_doubt, in_doubt, span};
 use faultline_model::two_phase_commit::{
@@ -8,45 +8,56 @@ use faultline_model::two_phase_commit::{
 use super::settings::CommitConfig;
 use crate::ui::format::fixed;
 
-pub const VISUALISATION: &str = "What the banks do";
-pub const CONTROLS: &str = "Story and rules";
-pub const RULES: &str = "All rules";
-pub const RULES_HINT: &str = "What happens to the payment, for each place of a crash and each rule.";
-pub const BLOCKING: &str = "How many wait";
-pub const BLOCKING_HINT: &str = "A payment is in doubt for two messages and one forced write. So at a crash there are, on \
-    average, rate × that time. Beside the closed form: simulated crashes, with their 95 % interval.";
-pub const BLOCKING_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
-pub const IN_DOUBT: &str = "Payments in doubt at a crash";
-pub const ANY_IN_DOUBT: &str = "Crashes with at least one in doubt";
-pub const SETTINGS: &str = "Settings";
+pub const VISUALISATION: &str = "Outcome at each crash point";
+pub const CONTROLS: &str = "Story and controls";
+pub const RULES: &str = "All policies";
+pub const RULES_HINT: &str =
+    "The outcome of the transaction for each crash point (rows) and each policy of an in-doubt participant (columns).";
+pub const BLOCKING: &str = "Blocked transactions";
+pub const BLOCKING_HINT: &str = "A transaction is in doubt for two message delays and one fsync. By Little’s law, a crash therefore \
+    blocks rate × that time transactions on average. The simulated figures are 95 % confidence intervals.";
+pub const BLOCKING_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
+pub const IN_DOUBT: &str = "Transactions in doubt per crash";
+pub const ANY_IN_DOUBT: &str = "Crashes that block at least one";
+pub const SETTINGS: &str = "Crashes and votes";
+pub const GUARANTEES: &str = "Guarantees";
 pub const RESET: &str = "Start over";
 
 pub const CRASH_LABEL: &str = "The coordinator can crash";
-pub const DECISION_STORE_LABEL: &str = "The decision is kept by";
-pub const IN_DOUBT_POLICY_LABEL: &str = "A bank that has voted yes and hears nothing";
+pub const DECISION_STORE_LABEL: &str = "The decision is stored on";
+pub const IN_DOUBT_POLICY_LABEL: &str = "After a timeout, a participant in doubt";
 pub const REFUSE_LABEL: &str = "Bank B votes no";
-pub const RATE_LABEL: &str = "Payments a second";
-pub const LATENCY_LABEL: &str = "A message takes";
-pub const FORCE_LABEL: &str = "A forced write takes";
+pub const RATE_LABEL: &str = "Transactions per second";
+pub const LATENCY_LABEL: &str = "Message delay";
+pub const FORCE_LABEL: &str = "Time per fsync";
 
-pub const ATOMICITY: &str = "Both banks change, or neither";
-pub const NON_BLOCKING: &str = "Nobody waits";
+pub const ATOMICITY: &str = "Atomicity: both banks commit, or neither does";
+pub const NON_BLOCKING: &str = "Non-blocking: no bank is left in doubt";
+
+/// Shown in place of the outcomes while the story asks for a prediction.
+pub const ASKING: &str = "Each row is the same transaction, with the coordinator crashing at a different point.";
+/// Headings of the coordinator's steps.
+pub const PHASES: [&str; 3] = ["prepare", "decide", "tell"];
+pub const COORDINATOR: &str = "Coordinator";
+pub const REPLICAS: &str = "Replicas";
+/// Legend of the three kinds of step.
+pub const LEGEND: [&str; 3] = ["Phase 1: prepare and vote", "Log the decision", "Phase 2: commit or abort"];
 
 /// Names the place where the commit decision is stored.
 pub fn decision_store(decision_store: DecisionStore) -> &'static str {
     match decision_store {
         DecisionStore::Coordinator => "the coordinator alone",
-        DecisionStore::Majority => "most of three servers",
+        DecisionStore::Majority => "a majority of three servers",
     }
 }
 
 /// Names the action of an in-doubt participant that hears nothing from the coordinator.
 pub fn in_doubt_policy(in_doubt_policy: InDoubtPolicy) -> &'static str {
     match in_doubt_policy {
-        InDoubtPolicy::Wait => "waits",
-        InDoubtPolicy::Ask => "asks the other bank",
-        InDoubtPolicy::Abort => "gives up",
-        InDoubtPolicy::Commit => "goes ahead",
+        InDoubtPolicy::Wait => "waits (standard 2PC)",
+        InDoubtPolicy::Ask => "asks the other participant",
+        InDoubtPolicy::Abort => "aborts",
+        InDoubtPolicy::Commit => "commits",
     }
 }
 
@@ -58,28 +69,28 @@ pub fn letter(participant: Participant) -> &'static str {
     }
 }
 
-/// Names a protocol step: `ask A`.
+/// Names a protocol step: `preparing A`.
 pub fn step(step: Step) -> String {
     match step {
-        Step::Ask(participant) => format!("ask {}", letter(participant)),
-        Step::Decide => "decide".to_owned(),
-        Step::Tell(participant) => format!("tell {}", letter(participant)),
+        Step::Ask(participant) => format!("preparing {}", letter(participant)),
+        Step::Decide => "the decision".to_owned(),
+        Step::Tell(participant) => format!("telling {}", letter(participant)),
     }
 }
 
 /// Summarises the outcome of a transaction in a word or two.
 pub fn outcome(run: &CommitRun) -> &'static str {
     match run.fates {
-        [TxnState::Waits, TxnState::Waits] => "both wait",
-        [TxnState::Waits, _] => "A waits",
-        [_, TxnState::Waits] => "B waits",
-        [TxnState::Changed, TxnState::Changed] => "both",
-        [TxnState::Unchanged, TxnState::Unchanged] => "neither",
-        _ => "only one",
+        [TxnState::Waits, TxnState::Waits] => "both blocked",
+        [TxnState::Waits, _] => "A blocked",
+        [_, TxnState::Waits] => "B blocked",
+        [TxnState::Changed, TxnState::Changed] => "both commit",
+        [TxnState::Unchanged, TxnState::Unchanged] => "both abort",
+        _ => "not atomic",
     }
 }
 
-/// Formats one run: `Crash before decide: both wait`.
+/// Formats one run: `Crash before the decision: both blocked`.
 pub fn line(run: &CommitRun) -> String {
     format!("{}: {}", crash_point(run.crash), outcome(run))
 }
@@ -90,7 +101,7 @@ fn crash_point(crash: Option<usize>) -> String {
 
 /// Describes the visualisation for screen readers.
 pub fn describe(runs: &[CommitRun]) -> String {
-    format!("Which banks change. {}.", runs.iter().map(line).collect::<Vec<_>>().join(". "))
+    format!("Outcome at each crash point. {}.", runs.iter().map(line).collect::<Vec<_>>().join(". "))
 }
 
 /// Returns the two guarantees, atomicity and non-blocking, each with a run that violates it, if any.
@@ -106,7 +117,7 @@ pub fn policy_table(plan: &Plan) -> (Vec<&'static str>, Vec<(String, Vec<String>
         rules.map(|rule| (in_doubt_policy(rule), Plan { silence: rule, keeper: DecisionStore::Coordinator, ..*plan }));
     let all: Vec<(&str, Plan)> = unreplicated
         .into_iter()
-        .chain([("a majority keeps it", Plan { keeper: DecisionStore::Majority, ..*plan })])
+        .chain([("replicated decision", Plan { keeper: DecisionStore::Majority, ..*plan })])
         .collect();
     let tables: Vec<Vec<CommitRun>> = all.iter().map(|(_, plan)| table(plan)).collect();
     let row = |at: usize| {
@@ -122,31 +133,15 @@ pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
     [fixed(in_doubt(config.rate, span), 2), format!("{} %", fixed(any_in_doubt(config.rate, span) * 100.0, 1))]
 }
 
-/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
-pub fn report(config: &CommitConfig, runs: &[CommitRun]) -> String {
-    let mut lines: Vec<String> = runs.iter().map(line).collect();
-    lines.extend(guarantees(runs).map(|(name, violation)| {
-        let verdict = if violation.is_none() { "kept" } else { "broken" };
-        format!("{name}: {verdict}")
-    }));
-    // With a replicated decision, another server announces it immediately, so nothing stays in doubt.
-    if config.plan.keeper == DecisionStore::Coordinator {
-        let [mean, any] = in_doubt_closed_forms(config);
-        lines.push(format!("{IN_DOUBT}: {mean}"));
-        lines.push(format!("{ANY_IN_DOUBT}: {any}"));
-    }
-    lines.join("\n")
-}
-
 /// Describes the challenge condition that limits the number of blocking runs.
 pub fn goal_waiting(n: usize) -> String {
-    format!("Rows in which somebody waits: at most {n}")
+    format!("Crash points that block a bank: at most {n}")
 }
 
 pub fn goal_not_atomic() -> String {
-    "In at least one row, only one bank changes".to_owned()
+    "At some crash point, one bank commits and the other aborts".to_owned()
 }
 
 pub fn goal_decision_store(name: &str) -> String {
-    format!("The decision is kept by {name}")
+    format!("{DECISION_STORE_LABEL} {name}")
 }

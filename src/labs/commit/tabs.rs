@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::CommitConfig;
-use super::{fingerprint, runs, strings};
+use super::{fingerprint, report, runs, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
@@ -15,6 +15,7 @@ use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, placeholder};
+use crate::viz::primitives::guarantee_list;
 
 /// Number of crashes in the Monte Carlo estimate.
 const N_CRASHES: u32 = 20_000;
@@ -37,9 +38,13 @@ static TABS: TabSet<CommitTabProps> = TabSet {
         section(Tab::Theory, strings::BLOCKING, |props| {
             blocking_tab(&props.session, props.layout.is_open(Tab::Theory))
         }),
+        section(Tab::Run, strings::GUARANTEES, |props| {
+            let list = guarantee_list(strings::guarantees(&runs(&props.session.config)));
+            panel("guarantees", strings::GUARANTEES, vec![list])
+        }),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
-    report: |props| strings::report(&props.session.config, &runs(&props.session.config)),
+    report: |props| report::report(&props.session.config, &runs(&props.session.config)),
 };
 
 pub fn render_tabs(props: &CommitTabProps) -> Html {
@@ -51,7 +56,7 @@ pub fn render_tabs(props: &CommitTabProps) -> Html {
 /// Renders the outcome of every policy at every crash point.
 fn policies_tab(config: &CommitConfig) -> Html {
     let (names, rows) = strings::policy_table(&config.plan);
-    let columns: Vec<&str> = std::iter::once("Rule").chain(names).collect();
+    let columns: Vec<&str> = std::iter::once("Crash point").chain(names).collect();
     let rows = rows.into_iter().map(|(crash_point, outcomes)| row(crash_point, outcomes)).collect();
     panel("rules", strings::RULES, vec![hint(strings::RULES_HINT), table(strings::RULES, &head(&columns), rows)])
 }
@@ -90,10 +95,6 @@ fn in_doubt_table(config: &CommitConfig) -> Html {
 }
 
 fn settings_tab(session: &Session<CommitConfig>) -> Html {
-    html! {
-        <div class="panel">
-            { fields(session, "many", &["crash", "refuse"]) }
-            <p class="tools">{ session_tools(session, strings::RESET) }</p>
-        </div>
-    }
+    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["crash", "refuse"]), tools])
 }

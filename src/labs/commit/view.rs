@@ -3,16 +3,17 @@
 
 use yew::prelude::*;
 
+use super::caption::caption;
 use super::settings::CommitConfig;
 use super::svg::render;
 use super::tabs::{self, CommitTabProps};
 use super::{fingerprint, runs, strings};
-use crate::lab_kit::controls::field;
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::layout::{PageSlots, use_layout};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::viz::primitives::guarantee_list;
+use crate::ui::term::with_terms;
 
 lazy_view! { static LAZY_TABS: CommitTabProps = commit_tabs::commit_tabs(tabs::render_tabs); }
 
@@ -29,17 +30,18 @@ pub fn CommitLab() -> Html {
     let initial_key = use_state(|| rows_key.clone());
     let changed = (*initial_key != rows_key).then_some("changed");
     let props = CommitTabProps { session: session.clone(), layout: layout.clone() };
+    let is_asking = story.is_asking();
+    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(&config.plan, &runs) };
     let stage = html! {
-        <div key={rows_key} class={classes!("squared", changed)}>
-            { render(&config.plan, &runs, layout.viewport.is_narrow) }
-        </div>
-    };
-    let controls = html! {
         <>
-            <div class="fields">{ field(&session, "silence") }{ field(&session, "keeper") }</div>
-            { guarantee_list(strings::guarantees(&runs)) }
+            <div key={rows_key} class={classes!("squared", changed)}>
+                { render(&config.plan, &runs, layout.viewport.is_narrow, is_asking) }
+            </div>
+            <p key="caption" class="stage-caption" role="status">{ with_terms(&caption) }</p>
         </>
     };
+    // The selected policy would give away the answer to the story's question.
+    let controls = html! { <div hidden={is_asking}>{ fields(&session, "", &["silence", "keeper"]) }</div> };
     let page = PageSlots {
         class: "commit simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],

@@ -19,17 +19,18 @@ struct BitGrid {
 /// Bits per row.
 const ROW: u32 = N_BITS;
 
-/// Renders a message of `length` bits.
-pub fn render(length: u32, is_narrow: bool) -> Html {
+/// Renders a message of `length` bits. What CRC-32 detects and misses is left out if `is_asking`.
+pub fn render(length: u32, is_narrow: bool, is_asking: bool) -> Html {
     let n = length + Code::Crc.n_check();
     let n_rows = n.div_ceil(ROW) as i32;
     let grid = match is_narrow {
-        true => BitGrid { size: [390, 480], top: 40, left: 35, pitch: [5, (370 / n_rows).min(6)], font_size: 13 },
+        true => BitGrid { size: [390, 384], top: 40, left: 35, pitch: [5, (290 / n_rows).min(6)], font_size: 13 },
         false => BitGrid { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], font_size: 20 },
     };
     let [width, height] = grid.size;
     let [heading, detected, missed] = strings::crc_captions(length);
-    let pattern = undetected_error(length).unwrap_or_default();
+    let [detected, missed] = if is_asking { Default::default() } else { [detected, missed] };
+    let pattern = undetected_error(length).filter(|_| !is_asking).unwrap_or_default();
     let line = grid.font_size * 4 / 3;
     let below = grid.top + grid.pitch[1] * n_rows + line * 3 / 2;
     html! {

@@ -2,12 +2,14 @@
 //! damage. It compares a parity bit, an additive checksum, CRC-32, a Hamming code (ECC memory) and Reed–Solomon.
 //!
 //! The verdicts involve neither time nor randomness. `settings` maps the configuration to the query string, `run`
-//! decodes the message with each code, `strings` holds the UI strings and `challenge` checks goals. These modules are
-//! pure. `svg`, `crc_view`, `bits`, `view` and the lazy-loaded `tabs` are Yew.
+//! decodes the message with each code, `strings`, `caption` and `report` hold the text, and `challenge` checks
+//! goals. These modules are pure. `svg`, `crc_view`, `bits`, `view` and the lazy-loaded `tabs` are Yew.
 
 mod bits;
+mod caption;
 mod challenge;
 mod crc_view;
+mod report;
 mod run;
 mod settings;
 mod strings;
@@ -52,7 +54,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = flips_static::flips_stati
 fn render_static(props: &StaticViewProps) -> Html {
     let config = FlipsConfig::from_query(&props.query).0;
     match config.is_long() {
-        true => crc_view::render(config.length, props.viewport.is_narrow),
+        true => crc_view::render(config.length, props.viewport.is_narrow, false),
         false => svg::render(&config, &run::decode_all(&config), props.viewport.is_narrow),
     }
 }
@@ -69,5 +71,5 @@ const HIDEABLE: &[EmbedOption] = &[
 
 fn report(query: &str) -> Report {
     let (config, warnings) = FlipsConfig::from_query(query);
-    Report { text: strings::report(&config), fingerprint: run::fingerprint(&config), warnings }
+    Report { text: report::report(&config), fingerprint: run::fingerprint(&config), warnings }
 }

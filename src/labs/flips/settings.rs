@@ -83,7 +83,7 @@ fn parse_message(text: &str) -> Result<u64, String> {
     let is_valid =
         !text.is_empty() && text.len() <= N_CHARACTERS as usize && text.bytes().all(|byte| is_printable(&byte));
     if !is_valid {
-        return Err(format!("expected 1 to 8 English letters, digits or signs, not `{}`", truncate(text)));
+        return Err(format!("expected 1 to 8 ASCII characters, not `{}`", truncate(text)));
     }
     let bytes = text.bytes().chain(std::iter::repeat(b' ')).take(N_CHARACTERS as usize);
     Ok(bytes.fold(0, |message, byte| message << 8 | u64::from(byte)))
@@ -106,7 +106,7 @@ fn parse_flips(text: &str) -> Result<u64, String> {
     };
     let mut numbers = text.split('-').filter(|_| !text.is_empty());
     numbers.try_fold(0, add).ok_or_else(|| {
-        format!("expected numbers of bits from 0 to 63, each once, such as `47-55`, not `{}`", truncate(text))
+        format!("expected bit positions from 0 to 63, each once, such as `47-55`, not `{}`", truncate(text))
     })
 }
 
@@ -139,8 +139,8 @@ mod tests {
             "message=Zahle 100 €&flips=1-1&lost=9&length=1",
             expect![[r#"
 
-            message: expected 1 to 8 English letters, digits or signs, not `Zahle 100 €`; used Pay $100 instead
-            flips: expected numbers of bits from 0 to 63, each once, such as `47-55`, not `1-1`; ignored
+            message: expected 1 to 8 ASCII characters, not `Zahle 100 €`; used Pay $100 instead
+            flips: expected bit positions from 0 to 63, each once, such as `47-55`, not `1-1`; ignored
             lost: expected a number from 0 to 5, not `9`; used 0 instead
             length: expected a whole number from 64 to 12000, not `1`; used 64 instead"#]],
         );

@@ -1,56 +1,58 @@
-//! UI strings and text report of the error-codes lab.
+//! UI strings of the error-codes lab.
 
 use faultline_model::error_codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
 use faultline_model::maths::codes::Fraction;
 
-use super::run::{CodeResult, decode_all, undetected_error};
+use super::run::{CodeResult, undetected_error};
 use super::settings::{FlipsConfig, is_printable};
 use crate::ui::format::{fixed, format_thousands};
 
-pub const VISUALISATION: &str = "What arrives";
-pub const CONTROLS: &str = "Story and verdicts";
-pub const BITS: &str = "Bits of the message. Arrow keys move, Enter changes a bit.";
-pub const RESTORE: &str = "Undo all changes to the bits";
+pub const VISUALISATION: &str = "The message and the five codes";
+pub const CONTROLS: &str = "Story and controls";
+pub const BITS: &str = "Bits of the message. The arrow keys move, and Enter flips a bit.";
+pub const RESTORE: &str = "Undo all flips";
 pub const SENT: &str = "Sent";
-pub const ARRIVES: &str = "Arrives";
-pub const READS: &str = "The bank reads";
-pub const FOOLED: &str = "Fooled in";
-pub const ASKS: &str = "asks again";
-pub const PATTERNS: &str = "All ways";
-pub const PATTERNS_HINT: &str = "What comes of all ways to change as many bits, check bits included. A range is the 95 % \
-    interval of 10,000 random ways; everything else is exact.";
-pub const PATTERNS_HEAD: [&str; 5] = ["Check", "Extra bits", "Repaired", "Noticed", "Fooled"];
+pub const ARRIVES: &str = "Arrived";
+pub const READS: &str = "Bank accepts";
+pub const FOOLED: &str = "Miss rate";
+pub const ASKS: &str = "resend";
+pub const PATTERNS: &str = "All error patterns";
+pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check bits. A range \
+    is the 95 % confidence interval of 10,000 random patterns; all other figures are exact.";
+pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected", "Missed or miscorrected"];
 pub const LONG: &str = "Long messages";
-pub const LONG_HINT: &str = "The longest message, in bits, in which the checksum notices every change of so many bits. \
-    CRC-32 protects Ethernet and zip files, CRC-32C the file systems ext4 and Btrfs.";
-pub const LONG_HEAD: [&str; 3] = ["Changed bits", "CRC-32", "CRC-32C"];
-pub const SETTINGS: &str = "Settings";
+pub const LONG_HINT: &str = "The longest message, in bits, in which the CRC detects every error with that many flipped bits. \
+    Ethernet and ZIP use CRC-32; the file systems ext4 and Btrfs use CRC-32C.";
+pub const LONG_HEAD: [&str; 3] = ["Flipped bits", "CRC-32", "CRC-32C"];
+pub const SETTINGS: &str = "Message and length";
+pub const GUARANTEES: &str = "Guarantees";
 pub const RESET: &str = "Start over";
 
 pub const MESSAGE_LABEL: &str = "Message";
-pub const MESSAGE_HINT: &str = "Up to 8 English letters, digits and signs.";
-pub const FLIPS_LABEL: &str = "Changed bits";
-pub const LOST_LABEL: &str = "Last characters that never arrive";
-pub const LENGTH_LABEL: &str = "Length of the message in bits";
+pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters.";
+pub const FLIPS_LABEL: &str = "Flipped bits";
+pub const LOST_LABEL: &str = "Erasures: characters lost at the end";
+pub const LENGTH_LABEL: &str = "Message length in bits";
 
 /// Returns the display name of a code.
 pub fn code(code: Code) -> &'static str {
     match code {
         Code::Parity => "Parity bit",
-        Code::Sum => "Sum",
+        Code::Sum => "Checksum",
         Code::Crc => "CRC-32",
         Code::Hamming => "ECC memory",
         Code::ReedSolomon => "Reed–Solomon",
     }
 }
 
-/// Returns the receiver's verdict. An undetected error looks the same as no error.
+/// Names the outcome of decoding.
 pub fn verdict(outcome: CheckOutcome) -> &'static str {
     match outcome {
-        CheckOutcome::Unchanged | CheckOutcome::Unnoticed => "nothing is wrong",
-        CheckOutcome::Noticed => "something is wrong",
-        CheckOutcome::Repaired => "repaired",
-        CheckOutcome::Misrepaired => "repaired, wrongly",
+        CheckOutcome::Unchanged => "no error",
+        CheckOutcome::Unnoticed => "missed the error",
+        CheckOutcome::Noticed => "error detected",
+        CheckOutcome::Repaired => "corrected",
+        CheckOutcome::Misrepaired => "miscorrected",
     }
 }
 
@@ -97,7 +99,7 @@ pub fn bits(n: u32) -> String {
 
 /// Returns the caption of the rates beside the verdicts.
 pub fn rates_caption(config: &FlipsConfig) -> String {
-    format!("of all ways to change {}", bits(config.arriving_flips().count_ones()))
+    format!("Miss rate: over all {}-bit errors", config.arriving_flips().count_ones())
 }
 
 /// Prefixes a verdict with a symbol that shows whether it is correct.
@@ -113,17 +115,8 @@ pub fn verdict_with_symbol(outcome: CheckOutcome) -> String {
 /// Describes a code's verdict and the message that the receiver accepts.
 pub fn line(result: &CodeResult) -> String {
     let accepted =
-        result.accepted.map_or_else(|| "asks Ana again".to_owned(), |text| format!("reads “{}”", message(text)));
-    format!("{}: {}, the bank {accepted}", code(result.code), verdict(result.outcome))
-}
-
-/// Summarises how many codes were fooled.
-pub fn summary(all: &[CodeResult]) -> String {
-    let n = all.iter().filter(|result| result.outcome.is_silent_corruption()).count();
-    match n {
-        0 => "No check is fooled".to_owned(),
-        n => format!("{n} of {} checks fooled", all.len()),
-    }
+        result.accepted.map_or_else(|| "asks Ana to resend".to_owned(), |text| format!("accepts “{}”", message(text)));
+    format!("{}: {}; the bank {accepted}", code(result.code), verdict(result.outcome))
 }
 
 /// Describes the visualisation for screen readers.
@@ -136,11 +129,11 @@ pub fn describe(config: &FlipsConfig, all: &[CodeResult]) -> String {
 /// Returns the captions of the CRC-32 view: its heading, the errors that are always detected, and the one that is
 /// missed.
 pub fn crc_captions(length: u32) -> [String; 3] {
-    let detected = |n| format!("CRC-32 notices every change of up to {}.", bits(n));
+    let detected = |n| format!("CRC-32 detects every error of up to {}.", bits(n));
     let [detected, missed] = match undetected_error(length) {
         Some(positions) => {
             let n = positions.len() as u32;
-            [detected(n - 1), format!("But it misses these {n} changed bits.")]
+            [detected(n - 1), format!("But it misses these {n} bit flips.")]
         }
         None => [detected(5), String::new()],
     };
@@ -152,41 +145,25 @@ pub fn up_to(length: Option<u32>) -> String {
     length.map_or_else(|| "any length".to_owned(), |length| format_thousands(length.into()))
 }
 
-/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
-pub fn report(config: &FlipsConfig) -> String {
-    if config.is_long() {
-        return crc_captions(config.length).join("\n").trim_end().to_owned();
-    }
-    let all = decode_all(config);
-    let mut lines = vec![format!("Sent: {}", message(config.message)), format!("Arrives: {}", arriving(config))];
-    lines.extend(all.iter().map(line));
-    let fooled = |result: &CodeResult| Some(format!("{}: {}", code(result.code), rate(result.rates?.fooled)));
-    if all.iter().any(|result| result.rates.is_some()) {
-        lines.push(format!("{FOOLED} … {}:", rates_caption(config)));
-        lines.extend(all.iter().filter_map(fooled));
-    }
-    lines.join("\n")
-}
-
-/// Describes the challenge condition that `codes` are fooled.
+/// Describes the challenge condition that `codes` accept a corrupt message.
 pub fn goal_fooled(codes: &[Code]) -> String {
-    format!("Fooled: {}", names(codes))
+    format!("Missed or miscorrected by: {}", names(codes))
 }
 
 pub fn goal_repaired(codes: &[Code]) -> String {
-    format!("Repaired by: {}", names(codes))
+    format!("Corrected by: {}", names(codes))
 }
 
 pub fn goal_detected(codes: &[Code]) -> String {
-    format!("Noticed, but not repaired, by: {}", names(codes))
+    format!("Detected, but not corrected, by: {}", names(codes))
 }
 
 pub fn goal_min_flips(n: u32) -> String {
-    format!("Changed bits: at least {n}")
+    format!("{FLIPS_LABEL}: at least {n}")
 }
 
 pub fn goal_max_flips(n: u32) -> String {
-    format!("Changed bits: at most {n}")
+    format!("{FLIPS_LABEL}: at most {n}")
 }
 
 fn names(codes: &[Code]) -> String {

@@ -3,7 +3,7 @@
 //! Flipped bits are solid. A correctly accepted message is a solid card, and a corrupt one that was accepted is
 //! outlined.
 
-use faultline_model::error_codes::{CheckOutcome, N_CHARACTERS};
+use faultline_model::error_codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
 use faultline_model::maths::codes::Fraction;
 use yew::prelude::*;
 
@@ -51,21 +51,21 @@ const WIDE: Geometry = Geometry {
     font_sizes: [16, 18, 19, 20],
 };
 const NARROW: Geometry = Geometry {
-    size: [390, 480],
-    bits: [39, 24],
-    pitch: [39, 30],
-    characters: [19, 368],
-    checks: [8, 384, 312],
-    check_pitch: 34,
+    size: [390, 384],
+    bits: [39, 22],
+    pitch: [39, 24],
+    characters: [19, 366],
+    checks: [8, 384, 246],
+    check_pitch: 26,
     name: [0, 4],
     verdict: [99, 4],
     card: 269,
-    card_size: [70, 22],
-    bar: 15,
-    font_sizes: [13, 13, 13, 15],
+    card_size: [70, 20],
+    bar: 13,
+    font_sizes: [13, 13, 13, 14],
 };
 
-/// Renders the message and the codes' results.
+/// Renders the message and the codes' results. Without results, each code shows a question mark.
 pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
     let [width, height] = geometry.size;
@@ -75,6 +75,9 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool) -> 
             { geometry.headings(config) }
             { for (0..N_CHARACTERS).map(|at| geometry.character(config, at)) }
             { for results.iter().enumerate().map(|(at, result)| geometry.code_row(result, at)) }
+            if results.is_empty() {
+                { geometry.hidden_rows() }
+            }
         </svg>
     }
 }
@@ -151,6 +154,21 @@ impl Geometry {
                 { text("", [x, y + size / 3 + 1], size, digit) }
             </g>
         }
+    }
+
+    /// Renders the codes' names without their results.
+    fn hidden_rows(&self) -> Html {
+        let ([left, _, first], [dx, dy], size) = (self.checks, self.name, self.font_sizes[1]);
+        let row = |(at, code): (i32, Code)| {
+            let y = first + self.check_pitch * at;
+            html! {
+                <g key={at}>
+                    { text("start", [left + dx, y + dy], size, strings::code(code)) }
+                    { text("soft", [self.card, y + dy], size, "?") }
+                </g>
+            }
+        };
+        html! { <g>{ for (0..).zip(CODES).map(row) }</g> }
     }
 
     /// Renders a code's verdict, the accepted message and the rate of undetected errors.

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::run::{CodeResult, ERROR_WEIGHTS, fingerprint, max_protected_lengths};
 use super::settings::FlipsConfig;
-use super::strings;
+use super::{report, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
@@ -15,7 +15,7 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{hint, panel, placeholder};
+use crate::ui::widgets::{dynamic_text, hint, panel, placeholder};
 
 /// Props of the lazy-loaded tabs.
 #[derive(Clone)]
@@ -32,15 +32,29 @@ static TABS: TabSet<FlipsTabProps> = TabSet {
         }),
         section(Tab::Theory, strings::PATTERNS, |props| patterns_tab(&props.results)),
         section(Tab::Theory, strings::LONG, |props| long_messages_tab(props.layout.is_open(Tab::Theory))),
+        section(Tab::Run, strings::GUARANTEES, |props| guarantees_tab(&props.results)),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
-    report: |props| strings::report(&props.session.config),
+    report: |props| report::report(&props.session.config),
 };
 
 pub fn render_tabs(props: &FlipsTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {
         props.session.config.to_permalink_query(&fingerprint(&props.session.config))
     })
+}
+
+/// Lists each code's outcome, and marks those that accept a corrupt message.
+fn guarantees_tab(all: &[CodeResult]) -> Html {
+    let verdict = |result: &CodeResult| {
+        let (class, sign) = if result.outcome.is_silent_corruption() { ("broken", "✗") } else { ("holds", "✓") };
+        html! {
+            <li key={strings::code(result.code)} {class}>
+                <span class="sign" aria-hidden="true">{ sign }</span><div>{ dynamic_text(strings::line(result)) }</div>
+            </li>
+        }
+    };
+    panel("guarantees", strings::GUARANTEES, vec![html! { <ul class="verdicts">{ for all.iter().map(verdict) }</ul> }])
 }
 
 /// Renders each code's outcomes over all error patterns with the current number of flipped bits.
@@ -75,10 +89,6 @@ fn long_messages_tab(is_open: bool) -> Html {
 }
 
 fn settings_tab(session: &Session<FlipsConfig>) -> Html {
-    html! {
-        <div class="panel">
-            { fields(session, "many", &["message", "lost", "length"]) }
-            <p class="tools">{ session_tools(session, strings::RESET) }</p>
-        </div>
-    }
+    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["message", "lost", "length"]), tools])
 }

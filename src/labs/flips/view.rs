@@ -4,7 +4,8 @@
 use yew::prelude::*;
 
 use super::bits::Bits;
-use super::run::{CodeResult, decode_all, fingerprint};
+use super::caption::{caption, question};
+use super::run::{decode_all, fingerprint};
 use super::settings::FlipsConfig;
 use super::svg::render;
 use super::tabs::{self, FlipsTabProps};
@@ -27,13 +28,21 @@ pub fn FlipsLab() -> Html {
     let config = &session.config;
     let results = use_memo(config.clone(), decode_all);
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
+    let is_asking = story.is_asking();
+    let caption = if is_asking { question(config) } else { caption(config, &results) };
+    let shown = if is_asking { &[] } else { &results[..] };
     let svg = if config.is_long() {
-        crc_view::render(config.length, layout.viewport.is_narrow)
+        crc_view::render(config.length, layout.viewport.is_narrow, is_asking)
     } else {
-        html! { <>{ render(config, &results, layout.viewport.is_narrow) }<Bits session={session.clone()} /></> }
+        html! { <>{ render(config, shown, layout.viewport.is_narrow) }<Bits session={session.clone()} /></> }
     };
-    let stage = html! { <div class="squared"><div class="with-bits">{ svg }</div></div> };
-    let controls = if config.is_long() { field(&session, "length") } else { verdicts(&session, &results) };
+    let stage = html! {
+        <>
+            <div class="squared"><div class="with-bits">{ svg }</div></div>
+            <p class="stage-caption" role="status">{ dynamic_text(caption) }</p>
+        </>
+    };
+    let controls = if config.is_long() { field(&session, "length") } else { restore_button(&session) };
     let page = PageSlots {
         class: "flips simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
@@ -47,32 +56,11 @@ pub fn FlipsLab() -> Html {
     layout.view(&session, page)
 }
 
-/// Renders the collapsible verdict summary and the button that restores the original message.
-fn verdicts(session: &Session<FlipsConfig>, all: &[CodeResult]) -> Html {
-    let style = |is_fooled: bool| if is_fooled { ("broken", "✗") } else { ("holds", "✓") };
-    let (class, sign) = style(all.iter().any(|result| result.outcome.is_silent_corruption()));
-    let verdict = |result: &CodeResult| {
-        let (class, sign) = style(result.outcome.is_silent_corruption());
-        html! {
-            <li key={strings::code(result.code)} {class}>
-                <span class="sign" aria-hidden="true">{ sign }</span><div>{ dynamic_text(strings::line(result)) }</div>
-            </li>
-        }
-    };
+/// Renders the button that restores the original message.
+fn restore_button(session: &Session<FlipsConfig>) -> Html {
     let restore = {
         let session = session.clone();
         Callback::from(move |_| session.change(false, |config| config.flips = 0))
     };
-    html! {
-        <>
-            <p class="tools">{ tool_button(strings::RESTORE, session.config.flips != 0, restore) }</p>
-            <details class={classes!("promises-line", class)}>
-                <summary>
-                    <span class="sign" aria-hidden="true">{ sign }</span>
-                    <span role="status">{ dynamic_text(strings::summary(all)) }</span>
-                </summary>
-                <ul class="verdicts">{ for all.iter().map(verdict) }</ul>
-            </details>
-        </>
-    }
+    html! { <p class="tools">{ tool_button(strings::RESTORE, session.config.flips != 0, restore) }</p> }
 }

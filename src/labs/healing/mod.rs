@@ -3,11 +3,13 @@
 //! autoscaling.
 //!
 //! `settings` maps the configuration to the query string, and `run` runs the model and builds the playback index.
-//! `view_model` and `pods` compute what is drawn, `strings` holds the UI strings and `challenge` checks goals. The rest
-//! is Yew: `view` (the page), `svg` and the lazy-loaded `tabs`.
+//! `view_model` and `pods` compute what is drawn, `strings`, `caption` and `report` hold the text, and `challenge`
+//! checks goals. The rest is Yew: `view` (the page), `svg` and the lazy-loaded `tabs`.
 
+mod caption;
 mod challenge;
 mod pods;
+mod report;
 mod run;
 mod settings;
 mod strings;
@@ -71,5 +73,5 @@ const HIDEABLE: &[EmbedOption] = &[
 fn report(query: &str) -> Report {
     let (config, warnings) = HealingConfig::from_query(query);
     let outcome = run::outcome(&config.run);
-    Report { text: strings::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), warnings }
+    Report { text: report::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), warnings }
 }

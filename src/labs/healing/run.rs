@@ -6,6 +6,7 @@ use std::rc::Rc;
 use faultline_model::kubernetes::{KubernetesOutcome, Settings, run};
 
 use super::settings::seconds;
+use super::strings;
 use crate::lab_kit::last_result::LastResult;
 use crate::viz::playback::event_list;
 use crate::viz::playback::trace_index::TraceIndex;
@@ -21,6 +22,6 @@ pub fn outcome(settings: &Settings) -> Rc<KubernetesOutcome> {
 
 /// Builds the playback index, with a stop at each event.
 pub fn trace_index(settings: &Settings, outcome: &KubernetesOutcome) -> Rc<TraceIndex> {
-    let stops = outcome.events.iter().map(|event| (seconds(event.at_s), event.what.to_string()));
+    let stops = outcome.events.iter().map(|event| (seconds(event.at_s), strings::event(&event.what)));
     event_list::index_from_events(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))
 }

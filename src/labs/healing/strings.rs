@@ -1,55 +1,62 @@
-//! UI strings and text report of the self-healing lab.
+//! UI strings of the self-healing lab.
 
 use faultline_model::kubernetes::closed_form::{recovery_s, replaced_s, rollout_limits, scale_up_s};
-use faultline_model::kubernetes::{INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot, Version};
+use faultline_model::kubernetes::{
+    EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot, Version,
+};
+use faultline_model::placement::ring::node_label;
 use faultline_model::tick::Tick;
 
 use super::settings::seconds;
 use super::view_model::Activity;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const BUSY: &str = "How busy each pod is, in %";
-pub const INCIDENT: &str = "What happens after a minute";
-pub const LOAD_FACTOR: &str = "More requests: so many times as before";
+pub const BUSY: &str = "Utilisation of each pod (%)";
+pub const INCIDENT: &str = "Incident after one minute";
+pub const LOAD_FACTOR: &str = "Load spike: multiple of the normal load";
 pub const VERSION: &str = "The new version";
-pub const SLOW: &str = "The database is slow for, in seconds";
+pub const SLOW: &str = "Duration of the database slowdown (s)";
 pub const NODES: &str = "Nodes";
-pub const PODS: &str = "Pods that are wanted";
-pub const LIMIT: &str = "Processors that a pod may use; it asks for one";
-pub const START: &str = "A pod needs to start, in seconds";
-pub const GRACE: &str = "A node may be silent for, in seconds";
-pub const EARLY_DETECTION: &str = "Noticed earlier by luck, in seconds";
-pub const TOLERATION: &str = "Wait before its pods are replaced, in seconds";
+pub const PODS: &str = "Desired pods (replicas)";
+pub const LIMIT: &str = "CPU limit per pod (its request is 1)";
+pub const START: &str = "Pod start-up time (s)";
+pub const GRACE: &str = "Grace period without a heartbeat (s)";
+pub const EARLY_DETECTION: &str = "Earlier detection through lucky timing (s)";
+pub const TOLERATION: &str = "Toleration: wait before eviction (s)";
 pub const READINESS: &str = "Readiness probe";
-pub const PROBE_DATABASE: &str = "Liveness probe asks the database";
-pub const PROBE: &str = "Seconds between two liveness probes";
-pub const FAILURES: &str = "Failed probes until a restart";
-pub const SURGE: &str = "During an update: more pods, in %";
-pub const UNAVAILABLE: &str = "During an update: fewer pods, in %";
-pub const TARGET: &str = "Autoscaler: how busy pods should be";
-pub const RUN: &str = "Length of the run, in minutes";
+pub const PROBE_DATABASE: &str = "Liveness probe queries the database";
+pub const PROBE: &str = "Liveness probe interval (s)";
+pub const FAILURES: &str = "Failed probes before a restart";
+pub const SURGE: &str = "Rolling update: maximum surge (%)";
+pub const UNAVAILABLE: &str = "Rolling update: maximum unavailable (%)";
+pub const TARGET: &str = "Autoscaler: target utilisation";
+pub const RUN: &str = "Length of the run (minutes)";
 
 pub const CLUSTER: &str = "Nodes and pods";
-pub const NODE_FAILURE: &str = "When a node is silent";
+pub const NODE_FAILURE: &str = "Node failure";
 pub const PROBES: &str = "Probes";
-pub const CHANGES: &str = "Updates and autoscaler";
-pub const INCIDENT_PANEL: &str = "What happens";
+pub const CHANGES: &str = "Updates and autoscaling";
+pub const INCIDENT_PANEL: &str = "Incident";
+
+pub const GUARANTEES: &str = "Guarantees";
+/// Summary of the Settings tab.
+pub const SETTINGS: &str = "Cluster · Probes";
 
 // Labels in the visualisation.
 pub const KUBERNETES: &str = "Kubernetes";
-pub const ANSWERED: &str = "answered";
+pub const ANSWERED: &str = "all served";
 pub const ALL: &str = "all";
 pub const NONE: &str = "none";
 pub const NEW_VERSION: &str = "new version";
 
-pub const RESULTS_HEAD: [&str; 3] = ["Of this run", "Result", "Closed form"];
+pub const RESULTS_HEAD: [&str; 3] = ["Measure", "This run", "Formula"];
 
 pub fn incident(incident: Incident) -> &'static str {
     match incident {
-        Incident::Silent => "A node falls silent",
-        Incident::Load => "More requests come",
-        Incident::Update => "A new version is rolled out",
-        Incident::Database => "The database is slow",
+        Incident::Silent => "A node fails",
+        Incident::Load => "The load spikes",
+        Incident::Update => "A rolling update starts",
+        Incident::Database => "The database slows down",
         Incident::Bug => "A bug crashes every pod",
     }
 }
@@ -57,14 +64,14 @@ pub fn incident(incident: Incident) -> &'static str {
 pub fn version(version: Version) -> &'static str {
     match version {
         Version::Good => "works",
-        Version::Slow => "needs twice the work for each request",
-        Version::Broken => "never gets ready",
+        Version::Slow => "needs twice the CPU per request",
+        Version::Broken => "never becomes ready",
     }
 }
 
 pub fn target(target: Option<u8>) -> &'static str {
     match target {
-        None => "there is none",
+        None => "no autoscaler",
         Some(50) => "50 %",
         Some(60) => "60 %",
         Some(70) => "70 %",
@@ -77,7 +84,7 @@ pub fn target(target: Option<u8>) -> &'static str {
 pub fn node(letter: &str, is_silent: bool, is_narrow: bool) -> String {
     match (is_narrow, is_silent) {
         (true, _) => letter.to_owned(),
-        (false, true) => format!("Node {letter} is silent"),
+        (false, true) => format!("Node {letter} is down"),
         (false, false) => format!("Node {letter}"),
     }
 }
@@ -109,11 +116,11 @@ pub fn activity_labels(activity: Activity, for_s: u32) -> [String; 3] {
     let short = format!("{for_s}\u{a0}s");
     let long = if for_s.is_multiple_of(60) && for_s > 60 { format!("{} minutes", for_s / 60) } else { short.clone() };
     match activity {
-        Activity::Detecting => [format!("notices nothing for {long}"), short.clone(), short],
-        Activity::Tolerating => [format!("waits {long} before it makes new pods"), format!("waits {long}"), short],
-        Activity::Creating { n } => [format!("makes {n} pods"), format!("+{n}"), String::new()],
+        Activity::Detecting => [format!("detects it after {long}"), short.clone(), short],
+        Activity::Tolerating => [format!("waits {long} before evicting the pods"), format!("waits {long}"), short],
+        Activity::Creating { n } => [format!("starts {n} pods"), format!("+{n}"), String::new()],
         Activity::Restarting => ["restarts pods".to_owned(), "restarts".to_owned(), String::new()],
-        Activity::BackingOff => [format!("waits {long} before it restarts them"), format!("waits {long}"), short],
+        Activity::BackingOff => [format!("backs off for {long} before a restart"), format!("waits {long}"), short],
         Activity::WaitingForReady => {
             ["waits until the new pods are ready".to_owned(), "waits".to_owned(), String::new()]
         }
@@ -127,9 +134,9 @@ pub fn describe(settings: &Settings, snapshot: &Snapshot) -> String {
     let unreachable = snapshot.pods.iter().find(|pod| pod.stage == PodPhase::Unreachable);
     if let Some(pod) = unreachable {
         let requests = if pod.is_asked { "still get requests" } else { "get no more requests" };
-        description += &format!(" One node is silent, and its {} pods {requests}.", count(PodPhase::Unreachable));
+        description += &format!(" One node is down, and its {} pods {requests}.", count(PodPhase::Unreachable));
     }
-    for (phase, activity) in [(PodPhase::Starting, "are starting"), (PodPhase::Paused, "wait for their next start")] {
+    for (phase, activity) in [(PodPhase::Starting, "are starting"), (PodPhase::Paused, "are in restart back-off")] {
         let n = count(phase);
         if n > 0 {
             description += &format!(" {n} {activity}.");
@@ -137,13 +144,15 @@ pub fn describe(settings: &Settings, snapshot: &Snapshot) -> String {
     }
     let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
     match working.map(|pod| pod.load_percent).max() {
-        Some(load) => description += &format!(" {} work, with {load} % of what they can do.", count(PodPhase::Working)),
-        None => description += " None works.",
+        Some(load) => {
+            description += &format!(" {} are working, at {load} % of their capacity.", count(PodPhase::Working))
+        }
+        None => description += " No pod is working.",
     }
     format!("{description} {}.", failure_rate(snapshot.failed_permille()))
 }
 
-// --- Verdicts and the report
+// --- Verdicts and results
 
 /// Formats milliseconds as seconds with one decimal, rounded down.
 fn format_seconds(ms: u32) -> String {
@@ -173,15 +182,19 @@ fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static st
 }
 
 /// Explains why the cluster has not recovered by the end of the run.
-fn no_recovery_reason(settings: &Settings) -> &'static str {
+pub fn no_recovery_reason(settings: &Settings) -> &'static str {
     match (settings.trouble, settings.version) {
         (Incident::Load, _) if settings.target_percent.is_none() => {
-            "There is no autoscaler. Choose one in the settings."
+            "No autoscaler adds pods. You can choose one under Settings."
         }
-        (Incident::Update, Version::Broken) => "Kubernetes waits for the new pods, and never goes back by itself.",
-        (Incident::Update, Version::Slow) => "The new pods are ready, but too slow. Kubernetes does not look at that.",
-        (Incident::Bug, _) => "A restart does not cure a bug.",
-        _ => "At the end, requests still fail or pods are missing.",
+        (Incident::Update, Version::Broken) => {
+            "The new pods never become ready, so the update stalls. Kubernetes does not roll back by itself."
+        }
+        (Incident::Update, Version::Slow) => {
+            "The new pods are too slow, but they pass their probes, so Kubernetes keeps them."
+        }
+        (Incident::Bug, _) => "Every restart hits the same bug, so the pods stay in a crash loop.",
+        _ => "The run ends while requests are still failing or pods are missing.",
     }
 }
 
@@ -196,15 +209,17 @@ pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<Verdict
     };
     let downtime = match downtime_ms {
         0 => "No request failed.".to_owned(),
-        _ => format!("It felt as if everything had been down for {}.", format_seconds(downtime_ms)),
+        _ => format!("The failed requests are equivalent to {} of full downtime.", format_seconds(downtime_ms)),
     };
     let is_healed = restored.is_some() && outcome.errors_end_after_s().is_some();
     let healed = match restored.filter(|_| is_healed) {
-        Some(after_s) => format!("As many pods as wanted work {}.", after(Some(after_s))),
+        Some(after_s) => format!("The desired number of pods was working after {after_s}\u{a0}s."),
         None => no_recovery_reason(settings).to_owned(),
     };
-    let mut lines =
-        vec![line("Users feel nothing", downtime_ms == 0, downtime), line("It heals by itself", is_healed, healed)];
+    let mut lines = vec![
+        line("No request fails", downtime_ms == 0, downtime),
+        line("The cluster recovers by itself", is_healed, healed),
+    ];
     lines.sort_by_key(|line| line.status != VerdictStatus::Violated);
     lines
 }
@@ -230,17 +245,17 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
         outcome.moments.iter().flat_map(|snapshot| &snapshot.pods).filter(|pod| pod.stage == PodPhase::Working);
     let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
     let all = [
-        ("Felt as if all had been down for", format_seconds(outcome.equivalent_downtime_ms()), String::new()),
-        ("Every request is answered", after(outcome.errors_end_after_s()), answered),
-        ("As many pods as wanted", after(outcome.converged_after_s()), restored),
-        ("Who did it", recovered_by(settings, outcome).to_owned(), String::new()),
+        ("Equivalent full downtime", format_seconds(outcome.equivalent_downtime_ms()), String::new()),
+        ("No request fails", after(outcome.errors_end_after_s()), answered),
+        ("Desired number of pods restored", after(outcome.converged_after_s()), restored),
+        ("Recovered by", recovered_by(settings, outcome).to_owned(), String::new()),
         (
-            "Fewest pods that could answer",
+            "Fewest working pods",
             outcome.n_working_min().to_string(),
             if is_update { left.to_string() } else { String::new() },
         ),
         (
-            "Most work for a pod",
+            "Peak load on a pod",
             format!("{load}\u{a0}%"),
             if is_update && settings.version != Version::Slow {
                 format!(
@@ -260,16 +275,32 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
     all.map(|(name, result, closed_form)| [name.to_owned(), result, closed_form]).into()
 }
 
-/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
-pub fn report(settings: &Settings, outcome: &KubernetesOutcome) -> String {
-    let results =
-        results(settings, outcome).into_iter().map(|[name, result, closed_form]| match closed_form.as_str() {
-            "" => format!("{name}: {result}"),
-            closed_form => format!("{name}: {result} (closed form: {closed_form})"),
-        });
-    let events = outcome.events.iter().map(|event| event.to_string());
-    // Content files use ordinary spaces.
-    results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
+/// Describes an event for the log.
+pub fn event(kind: &EventKind) -> String {
+    match *kind {
+        EventKind::Trouble { trouble: Incident::Silent, node, .. } => {
+            format!("node {} fails and stops sending heartbeats", node_label(node.into()))
+        }
+        EventKind::Trouble { trouble: Incident::Load, times, .. } => format!("the load rises {times}-fold"),
+        EventKind::DatabaseWell => "the database recovers".to_owned(),
+        EventKind::Noticed { node } => {
+            format!("node {} is marked NotReady and receives no more requests", node_label(node.into()))
+        }
+        EventKind::Deleted { node, n } => {
+            format!("Kubernetes evicts {} from node {}", pods(n.into()), node_label(node.into()))
+        }
+        EventKind::Scaled { from, to, busy_percent } => {
+            format!("the autoscaler measures {busy_percent}\u{a0}% utilisation and scales from {from} to {to} pods")
+        }
+        EventKind::Made { n } => format!("Kubernetes schedules {}", pods(n.into())),
+        EventKind::Started { n } => format!("{} finished starting", pods(n.into())),
+        _ => kind.to_string(),
+    }
+}
+
+/// Formats a number of pods: `1 pod`, `3 pods`.
+pub fn pods(n: usize) -> String {
+    format!("{n} pod{}", if n == 1 { "" } else { "s" })
 }
 
 /// Formats an event's time for its button in the event log.
@@ -280,25 +311,25 @@ pub fn time(at: Tick) -> String {
 // --- Challenge conditions
 
 pub fn goal_downtime(max: &str, now_ms: u32) -> String {
-    format!("It feels like at most {max} s without any answer (now {})", format_seconds(now_ms))
+    format!("Equivalent full downtime of at most {max} s (now {})", format_seconds(now_ms))
 }
 
 pub fn goal_healed(max: &str, now: Option<u32>) -> String {
-    format!("As many pods as wanted work after at most {max} s (now {})", after(now))
+    format!("The desired number of pods is restored within {max} s (now: {})", after(now))
 }
 
 pub fn goal_answered(max: &str, now: Option<u32>) -> String {
-    format!("Every request is answered after at most {max} s (now {})", after(now))
+    format!("Requests stop failing within {max} s (now: {})", after(now))
 }
 
 pub fn goal_incident(required: Incident) -> String {
-    format!("What happens: {}", incident(required))
+    format!("Incident: {}", incident(required))
 }
 
 pub fn goal_busy(min: &str) -> String {
-    format!("Before that, each pod is at least {min} % busy")
+    format!("Utilisation before the incident: at least {min} %")
 }
 
 pub fn goal_load_factor(min: &str) -> String {
-    format!("At least {min} times as many requests come")
+    format!("The load rises at least {min}-fold")
 }

@@ -1,4 +1,4 @@
-//! Lazy-loaded chunk of the self-healing lab: the verdicts and the tabs below the visualisation.
+//! Lazy-loaded chunk of the self-healing lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -7,15 +7,15 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::HealingConfig;
-use super::strings;
+use super::{report, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
-use crate::lab_kit::timeline_page::{LOG, RESULTS, SETTINGS, TimelineTabProps};
+use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, panel};
-use crate::viz::verdicts::collapsible_verdicts;
+use crate::viz::verdicts::verdicts;
 
 /// A run together with the session that produced it.
 #[derive(Clone)]
@@ -27,21 +27,15 @@ pub struct HealingRun {
 /// Props of the lazy-loaded views.
 pub type HealingTabProps = TimelineTabProps<HealingRun>;
 
-/// Renders the collapsible verdict summary.
-pub fn guarantees(props: &HealingTabProps) -> Html {
-    props.memo(|HealingTabProps { run, page }| {
-        collapsible_verdicts(&strings::verdicts(&run.session.config.run, &run.outcome), &page.playhead)
-    })
-}
-
 static TABS: TabSet<HealingTabProps> = TabSet {
     sections: &[
         challenges_section(render_challenges),
+        section(Tab::Run, strings::GUARANTEES, guarantees_tab),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(strings::time)),
-        section(Tab::Settings, SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, strings::SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
     ],
-    report: |props| strings::report(&props.run.session.config.run, &props.run.outcome),
+    report: |props| report::report(&props.run.session.config.run, &props.run.outcome),
 };
 
 pub fn render_tabs(props: &HealingTabProps) -> Html {
@@ -50,6 +44,11 @@ pub fn render_tabs(props: &HealingTabProps) -> Html {
 
 fn render_challenges(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.outcome))
+}
+
+fn guarantees_tab(HealingTabProps { run, page }: &HealingTabProps) -> Html {
+    let lines = strings::verdicts(&run.session.config.run, &run.outcome);
+    panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &page.playhead)])
 }
 
 fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {

@@ -2,24 +2,25 @@
 
 use std::rc::Rc;
 
-use faultline_model::kubernetes::{INCIDENT_S, KubernetesOutcome};
+use faultline_model::kubernetes::KubernetesOutcome;
 use yew::prelude::*;
 
+use super::caption::{caption, working};
 use super::run::{outcome, trace_index};
-use super::settings::{AT, HealingConfig, seconds};
+use super::settings::{AT, HealingConfig};
 use super::svg::HealingRenderer;
 use super::tabs::{self, HealingRun, HealingTabProps};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
-use crate::ui::widgets::placeholder;
+use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
     TimelinePageSpec { class: "simulated healing", at: AT, sidebar_keys: &["busy", "trouble"] };
 
-lazy_view! { static GUARANTEES: HealingTabProps = healing_tabs::healing_guarantees(tabs::guarantees); }
 lazy_view! { static LAZY_TABS: HealingTabProps = healing_tabs::healing_tabs(tabs::render_tabs); }
 
 /// A run with everything derived from it for rendering.
@@ -41,20 +42,19 @@ pub fn HealingLab() -> Html {
             outcome,
         }
     });
-    let (guarantees, tabs) = (use_lazy_idle(&GUARANTEES), use_lazy_idle(&LAZY_TABS));
+    let tabs = use_lazy_idle(&LAZY_TABS);
     let page = use_timeline_page(&session, &prepared.trace_index, &PAGE_SPEC);
     let outcome = prepared.outcome.clone();
-    // Show the verdicts only after recovery, since its duration is not known earlier.
-    let healed_s = outcome.converged_after_s().max(outcome.errors_end_after_s()).unwrap_or(u32::MAX / 2);
-    let verdict_at = seconds(INCIDENT_S + healed_s).min(session.config.end());
+    let caption = caption(&session.config.run, &outcome, page.playhead.at);
+    let working = working(&session.config.run, &outcome);
     let props = HealingTabProps { run: HealingRun { session, outcome }, page: page.clone() };
     let playhead = &page.playhead;
     let slots = TimelineSlots {
         visualisation: prepared.renderer.render(playhead.at, Some(playhead)),
-        progress_bar: placeholder(),
+        progress_bar: html! { <p class="stage-caption" role="status">{ with_terms(&caption) }</p> },
         is_settled: true,
-        guarantees: guarantees.render(&props),
-        is_checked: playhead.at >= verdict_at,
+        is_checked: working.is_some() && !page.is_asking,
+        guarantees: html! { <p class="working">{ dynamic_text(working.unwrap_or_default()) }</p> },
         tabs: tabs.render(&props),
     };
     page.view(&props.run.session, &PAGE_SPEC, slots)

@@ -117,7 +117,7 @@ fn spans<T: PartialEq>(snapshots: &[Snapshot], key: impl Fn(usize, &Snapshot) ->
 }
 
 /// Returns what Kubernetes is doing or waiting for in a snapshot, if anything.
-fn activity_in(settings: &Settings, snapshot: &Snapshot) -> Option<Activity> {
+pub fn activity_in(settings: &Settings, snapshot: &Snapshot) -> Option<Activity> {
     let find = |phase: PodPhase| snapshot.pods.iter().find(|pod| pod.stage == phase);
     if let Some(pod) = find(PodPhase::Unreachable) {
         return Some(if pod.is_asked { Activity::Detecting } else { Activity::Tolerating });
@@ -177,7 +177,7 @@ mod tests {
 
     #[test]
     fn chart_labels_what_kubernetes_waits_for() {
-        assert_eq!(bar_labels(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before it makes new pods", "+3"]);
+        assert_eq!(bar_labels(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before evicting the pods", "+3"]);
         assert_eq!(bar_labels(&SILENT, &TALL), ["55\u{a0}s", "waits 5 minutes", ""]);
         let busy = Settings { busy_permille: 800, ..SILENT };
         let notes = curves(&busy, &run(&busy), &WIDE).notes;

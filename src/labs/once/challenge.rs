@@ -2,9 +2,10 @@
 
 use faultline_model::delivery_semantics::DeliveryRun;
 
-use super::settings::OnceConfig;
-use super::strings;
+use super::settings::{OnceConfig, STEPS, TRANSACTIONS};
+use super::{report, strings};
 use crate::lab_kit::challenges::Condition;
+use crate::platform::query_values::parse_choice;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryRun]) -> Option<Condition> {
@@ -17,9 +18,13 @@ pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryR
         ("crashes", Ok(n)) => (strings::goal_crashes(n), plan.crashes == n),
         ("last", _) => {
             let last = plan.units().pop().and_then(|mut steps| steps.pop());
-            (strings::goal_last(value), last.map(strings::step_name) == Some(value))
+            let required = parse_choice(value, STEPS).ok()?;
+            (strings::goal_last(strings::step_name(required)), last == Some(required))
         }
-        ("not_together", _) => (strings::goal_not_transaction(value), strings::transaction(plan.tied) != value),
+        ("not_together", _) => {
+            let (_, excluded) = TRANSACTIONS.iter().find(|(_, steps)| report::transaction(*steps) == value)?;
+            (strings::goal_not_transaction(strings::transaction(*excluded)), plan.tied != *excluded)
+        }
         _ => return None,
     };
     Some(Condition { text: label, is_met })

@@ -1,6 +1,6 @@
-//! Controls beside the visualisation: the reorderable processing steps and the verdict summary.
+//! Controls beside the visualisation: the order of the processing steps, and the transaction.
 
-use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
+use faultline_model::delivery_semantics::{Plan, Step};
 use yew::prelude::*;
 
 use super::settings::OnceConfig;
@@ -11,7 +11,6 @@ use crate::lab_kit::controls::{field, wrapper_classes};
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
 use crate::ui::widgets::dynamic_text;
-use crate::viz::primitives::guarantee_list;
 
 type OnceSession = Session<OnceConfig>;
 
@@ -79,14 +78,6 @@ fn swapped(plan: &Plan, at: usize) -> [Step; 3] {
     let mut steps: Vec<Step> = units.into_iter().flatten().collect();
     steps.extend(plan.order.into_iter().filter(|step| !steps.contains(step)).collect::<Vec<_>>());
     steps.try_into().unwrap_or(plan.order)
-}
-
-/// Renders the collapsible summary of both guarantees.
-pub fn verdicts(plan: &Plan, runs: &[DeliveryRun]) -> Html {
-    guarantee_list(
-        strings::guarantees(runs)
-            .map(|(name, violations)| (name, violations.first().map(|run| strings::line(plan, run)))),
-    )
 }
 
 #[cfg(test)]

@@ -3,11 +3,14 @@
 //! transactions decide how often the customer is charged.
 //!
 //! The runs use no randomness: the lab tries every crash point and shows one row for each. `settings` maps the
-//! configuration to the query string, `view_model` computes each row, `strings` holds the UI strings and `challenge`
-//! checks goals. These modules are pure. `svg`, `controls`, `view` and the lazy-loaded `tabs` are Yew.
+//! configuration to the query string, `view_model` computes each row, `strings`, `caption` and `report` hold the
+//! text, and `challenge` checks goals. These modules are pure.
+//! `svg`, `controls`, `view` and the lazy-loaded `tabs` are Yew.
 
+mod caption;
 mod challenge;
 mod controls;
+mod report;
 mod settings;
 mod strings;
 mod svg;
@@ -52,7 +55,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = once_static::once_static(
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {
     let config = OnceConfig::from_query(&props.query).0;
-    svg::render(&config.plan, &table(&config.plan), props.viewport.is_narrow, None)
+    svg::render(&config.plan, &table(&config.plan), props.viewport.is_narrow, None, false)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
@@ -69,7 +72,7 @@ const HIDEABLE: &[EmbedOption] = &[
 fn report(query: &str) -> Report {
     let (config, warnings) = OnceConfig::from_query(query);
     let runs = table(&config.plan);
-    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), warnings }
+    Report { text: report::report(&config, &runs), fingerprint: fingerprint(&runs), warnings }
 }
 
 /// Returns a short hash of the events in all runs.

@@ -1,88 +1,94 @@
-//! UI strings and text report of the delivery semantics lab.
+//! UI strings of the delivery semantics lab.
 
 use faultline_model::delivery_semantics::{
     self, DeliveryEventKind, DeliveryRun, Event, FirstTry, KeyScope, Plan, Step, table,
 };
 use faultline_model::tick::Tick;
 
-use super::settings::{OnceConfig, STEPS};
-use crate::platform::query_values::choice_name;
-
-pub const VISUALISATION: &str = "What Ana pays";
-pub const CONTROLS: &str = "Story and steps";
-pub const EVENT_LOG: &str = "What happened";
-pub const EVENT_LOG_HINT: &str = "Choose a row of the picture, or one of these.";
-pub const ORDERS: &str = "All orders";
-pub const ORDERS_HINT: &str = "The worst that a crash can do, for each order (rows) and each transaction (columns). The other settings are yours.";
-pub const REDELIVERY: &str = "How often it comes again";
-pub const REDELIVERY_HINT: &str = "The rows above need no luck. These figures do: each closed form, and beside it \
-    50,000 simulated messages with their 95 % interval.";
-pub const REDELIVERY_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
-pub const DELIVERIES: &str = "Deliveries of a message";
-pub const SETTINGS: &str = "Settings";
+pub const VISUALISATION: &str = "Charges at each crash point";
+pub const CONTROLS: &str = "Story and controls";
+pub const EVENT_LOG: &str = "Event log";
+pub const EVENT_LOG_HINT: &str = "Choose a crash point here or in the picture.";
+pub const ORDERS: &str = "All orderings";
+pub const ORDERS_HINT: &str = "How many times Ana is charged in the worst case, for each ordering of the steps (rows) and each \
+    transaction (columns), with your other settings.";
+pub const REDELIVERY: &str = "Redelivery rate";
+pub const REDELIVERY_HINT: &str = "Lost messages and slow consumers cause redeliveries even without a crash. The simulated figures \
+    are 95 % confidence intervals from 50,000 messages.";
+pub const REDELIVERY_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
+pub const DELIVERIES: &str = "Mean deliveries per message";
+pub const SETTINGS: &str = "Keys and timeouts";
+pub const GUARANTEES: &str = "Guarantees";
 pub const RESET: &str = "Start over";
 
 pub const ORDER_LABEL: &str = "Order of the steps";
 pub const TRANSACTION_LABEL: &str = "In one transaction";
-pub const KEY_SCOPE_LABEL: &str = "A new number for";
-pub const ERROR_LABEL: &str = "The first attempt to take the money";
-pub const VISIBILITY_TIMEOUT_LABEL: &str = "The queue waits for “done”";
-pub const VISIBILITY_TIMEOUT_HINT: &str = "Amazon SQS waits 30 s unless you change it, and 12 h at most.";
-pub const WORK_LABEL: &str = "Taking the money takes";
-pub const RETENTION_LABEL: &str = "Numbers are kept for";
-pub const RETENTION_HINT: &str = "A time, or forever. Stripe keeps its idempotency keys for at least 24 h.";
-pub const TRIES_LABEL: &str = "Tries before the queue gives up";
-pub const CRASHES_LABEL: &str = "Servers that crash at the same place";
-pub const LOSS_LABEL: &str = "Lost messages, in percent";
+pub const KEY_SCOPE_LABEL: &str = "Idempotency key";
+pub const ERROR_LABEL: &str = "The first charge";
+pub const VISIBILITY_TIMEOUT_LABEL: &str = "Visibility timeout: wait for an ack";
+pub const VISIBILITY_TIMEOUT_HINT: &str = "In Amazon SQS, the default is 30 s and the maximum is 12 h.";
+pub const WORK_LABEL: &str = "Time per charge";
+pub const RETENTION_LABEL: &str = "Keys expire after";
+pub const RETENTION_HINT: &str = "A duration, or “forever”. Stripe keeps idempotency keys for at least 24 h.";
+pub const TRIES_LABEL: &str = "Deliveries before dead-lettering";
+pub const CRASHES_LABEL: &str = "Consumers that crash at the same point";
+pub const LOSS_LABEL: &str = "Message loss (%)";
 
-pub const AT_MOST_ONCE: &str = "Nobody pays twice";
-pub const AT_LEAST_ONCE: &str = "No payment is lost";
+pub const AT_MOST_ONCE: &str = "At-most-once: Ana is never charged twice";
+pub const AT_LEAST_ONCE: &str = "At-least-once: no payment is lost";
+
+/// Shown in place of the outcomes while the story asks for a prediction.
+pub const ASKING: &str = "Each row is the same payment, with consumer A crashing at a different point.";
 
 /// Names the steps that form a transaction.
 pub fn transaction(steps: Option<[Step; 2]>) -> &'static str {
     match steps {
         None => "nothing",
-        Some([Step::Pay, Step::Note]) => "pay and note",
-        Some([Step::Pay, _]) => "pay and done",
-        Some(_) => "note and done",
+        Some([Step::Pay, Step::Note]) => "charge + store key",
+        Some([Step::Pay, _]) => "charge + ack",
+        Some(_) => "store key + ack",
     }
 }
 
 /// Names the scope of an idempotency key.
 pub fn key_scope(key_scope: KeyScope) -> &'static str {
     match key_scope {
-        KeyScope::Payment => "each payment",
-        KeyScope::Try => "each try",
-        KeyScope::Nothing => "nothing: there are no numbers",
+        KeyScope::Payment => "one per payment",
+        KeyScope::Try => "a new one per delivery",
+        KeyScope::Nothing => "none",
     }
 }
 
 /// Describes the outcome of the first payment attempt.
 pub fn first_try(first: FirstTry) -> &'static str {
     match first {
-        FirstTry::Works => "works",
-        FirstTry::FailsAndIsNoted => "ends in an error, which is noted",
-        FirstTry::Fails => "ends in an error, and nothing is noted",
+        FirstTry::Works => "succeeds",
+        FirstTry::FailsAndIsNoted => "fails, and the error is stored",
+        FirstTry::Fails => "fails, and nothing is stored",
     }
 }
 
 /// Returns a step's short name, as shown on its card.
 pub fn step_name(step: Step) -> &'static str {
-    choice_name(step, STEPS)
+    match step {
+        Step::Pay => "charge",
+        Step::Note => "store key",
+        Step::Confirm => "ack",
+    }
 }
 
 /// Returns a step's description.
 pub fn step_description(step: Step) -> &'static str {
     match step {
-        Step::Pay => "Take the money",
-        Step::Note => "Note the number",
-        Step::Confirm => "Say “done”",
+        Step::Pay => "Charge Ana",
+        Step::Note => "Store the payment’s key",
+        Step::Confirm => "Acknowledge (ack)",
     }
 }
 
 /// Names a group of steps that run atomically.
 pub fn unit(steps: &[Step]) -> String {
-    steps.iter().map(|step| step_name(*step)).collect::<Vec<_>>().join(" and ")
+    steps.iter().map(|step| step_name(*step)).collect::<Vec<_>>().join(" + ")
 }
 
 /// Returns the letter that names a server.
@@ -105,7 +111,7 @@ pub fn crash_point(plan: &Plan, run: &DeliveryRun) -> String {
     run.crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", unit(&plan.units()[at])))
 }
 
-/// Formats one run: `Crash before note: twice`.
+/// Formats one run: `Crash before store key: twice`.
 pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
     format!("{}: {}", crash_point(plan, run), paid(run.n_paid))
 }
@@ -113,7 +119,7 @@ pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
 /// Describes the visualisation for screen readers.
 pub fn describe(plan: &Plan, runs: &[DeliveryRun]) -> String {
     let lines: Vec<String> = runs.iter().map(|run| line(plan, run)).collect();
-    format!("How often Ana pays. {}.", lines.join(". "))
+    format!("How many times Ana is charged. {}.", lines.join(". "))
 }
 
 /// Returns the note below a row's last server, whose index is `last`.
@@ -121,15 +127,15 @@ pub fn last_server_note(run: &DeliveryRun, last: u8) -> String {
     let end_of_first = run.events.iter().rev().find(|event| event.server == 0).map(|event| event.at);
     let is_early = run.events.iter().any(|event| event.server == 1 && Some(event.at) < end_of_first);
     let note = match last {
-        0 if run.crash.is_some() => "The queue thinks it is done".to_owned(),
-        1 if is_early => "A was still at work".to_owned(),
+        0 if run.crash.is_some() => "Not redelivered".to_owned(),
+        1 if is_early => "A was still working".to_owned(),
         0 | 1 => String::new(),
-        2 => "B had it, too".to_owned(),
-        n => format!("B to {} had it, too", server(n - 1)),
+        2 => "B also received it".to_owned(),
+        n => format!("B to {} also received it", server(n - 1)),
     };
     match run.events.iter().any(|event| event.what == DeliveryEventKind::PutAside) {
-        true if note.is_empty() => "Then the queue gives up".to_owned(),
-        true => format!("{note}. The queue gives up"),
+        true if note.is_empty() => "Then dead-lettered".to_owned(),
+        true => format!("{note}; dead-lettered"),
         false => note,
     }
 }
@@ -142,7 +148,7 @@ pub fn guarantees(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2
 
 /// Labels the probability of redelivery when the processing time is random with mean `work`.
 pub fn redelivery_label(work: Tick) -> String {
-    format!("A second server gets it, if the work takes {work} on average")
+    format!("Redelivered if processing takes {work} on average")
 }
 
 /// Formats the worst outcomes among the runs: `once`, `twice`, `never or twice`.
@@ -160,25 +166,27 @@ fn worst(runs: &[DeliveryRun]) -> String {
 pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
     let name = server(*nth);
     match what {
-        DeliveryEventKind::Taken if *nth == 0 => format!("The queue hands the payment to {name}."),
-        DeliveryEventKind::Taken => format!("The queue has not heard “done”, and hands the payment to {name}."),
+        DeliveryEventKind::Taken if *nth == 0 => format!("The queue delivers the message to {name}."),
+        DeliveryEventKind::Taken => {
+            format!("The visibility timeout expires, so the queue redelivers the message to {name}.")
+        }
         DeliveryEventKind::Known { is_error: false } => {
-            format!("{name} finds the number: this payment has been dealt with.")
+            format!("{name} finds the key and skips the duplicate.")
         }
         DeliveryEventKind::Known { is_error: true } => {
-            format!("{name} finds the number with an error, and gives the same error.")
+            format!("{name} finds the key with a stored error, and returns that error.")
         }
-        DeliveryEventKind::Did(Step::Pay) => format!("{name} takes 80 from Ana."),
-        DeliveryEventKind::Did(Step::Note) => format!("{name} notes the number."),
-        DeliveryEventKind::Did(Step::Confirm) => format!("{name} tells the queue: “done”."),
-        DeliveryEventKind::Failed => format!("{name} tries to take the money, and gets an error."),
+        DeliveryEventKind::Did(Step::Pay) => format!("{name} charges Ana 80."),
+        DeliveryEventKind::Did(Step::Note) => format!("{name} stores the key."),
+        DeliveryEventKind::Did(Step::Confirm) => format!("{name} acknowledges the message."),
+        DeliveryEventKind::Failed => format!("{name} tries to charge Ana, but the charge fails."),
         DeliveryEventKind::Undone if plan.tied.is_some() => {
-            format!("Another server was quicker, so the transaction of {name} is undone.")
+            format!("Another consumer committed first, so {name}’s transaction is rolled back.")
         }
-        DeliveryEventKind::Undone => format!("{name} finds that another server has noted the number."),
-        DeliveryEventKind::Crashed { before } => format!("{name} crashes before {}.", unit(&plan.units()[*before])),
+        DeliveryEventKind::Undone => format!("{name} finds that another consumer has already stored the key."),
+        DeliveryEventKind::Crashed { before } => format!("{name} crashes before “{}”.", unit(&plan.units()[*before])),
         DeliveryEventKind::PutAside => {
-            "The queue gives up and puts the payment aside. A person must look at it.".to_owned()
+            "The queue moves the message to the dead-letter queue for someone to inspect.".to_owned()
         }
     }
 }
@@ -201,7 +209,8 @@ pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
     run.events.iter().map(|it| (format_time(it.at), event(plan, it))).collect()
 }
 
-fn format_time(at: Tick) -> String {
+/// Formats an event's time.
+pub fn format_time(at: Tick) -> String {
     if at == Tick::ZERO { "0 s".to_owned() } else { at.to_string() }
 }
 
@@ -210,50 +219,38 @@ pub fn worst_of(plan: &Plan, order: [Step; 3], tied: Option<[Step; 2]>) -> Strin
     worst(&table(&Plan { order, tied, crashes: plan.crashes.max(1), ..*plan }))
 }
 
-/// Says how many orders of non-transactional steps always charge exactly once.
-pub fn safe_orders(plan: &Plan) -> String {
-    let is_safe = |order| worst_of(plan, order, None) == paid(1);
-    match delivery_semantics::ORDERS.into_iter().filter(|order| is_safe(*order)).count() {
-        0 => "Orders of separate steps that always charge once: none of 6".to_owned(),
-        n => format!("Orders of separate steps that always charge once: {n} of 6"),
-    }
+/// Counts the orderings of non-transactional steps that always charge exactly once.
+pub fn n_safe_orders(plan: &Plan) -> usize {
+    delivery_semantics::ORDERS.into_iter().filter(|order| worst_of(plan, *order, None) == paid(1)).count()
 }
 
-/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
-pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
-    let plan = &config.plan;
-    let units: Vec<String> = plan.units().iter().map(|steps| unit(steps)).collect();
-    let mut lines = vec![format!("Steps: {}", units.join(", then "))];
-    lines.extend(runs.iter().map(|run| line(plan, run)));
-    lines.extend(guarantees(runs).iter().map(|(name, violations)| {
-        let verdict = if violations.is_empty() { "kept" } else { "broken" };
-        format!("{name}: {verdict}")
-    }));
-    lines.push(safe_orders(plan));
-    if let Some(run) = config.selected_run(runs) {
-        lines.push(format!("{}, step by step:", crash_point(plan, run)));
-        lines.extend(run_lines(plan, run).into_iter().map(|(at, sentence)| format!("{at}: {sentence}")));
-    }
-    lines.join("\n").replace('\u{a0}', " ")
+/// Says how many orderings need no transaction.
+pub fn safe_orders(plan: &Plan) -> String {
+    format!("Without a transaction, {} of the 6 orderings always charge exactly once.", n_safe_orders(plan))
+}
+
+/// Formats a number of charges as a predicate: `never charged`, `charged twice`.
+pub fn charged(n: u8) -> String {
+    if n == 0 { "never charged".to_owned() } else { format!("charged {}", paid(n)) }
 }
 
 /// Describes the challenge condition that every run charges `n` times.
 pub fn goal_always(n: u8) -> String {
-    format!("Ana pays {} in every row", paid(n))
+    format!("Ana is charged {} in every row", paid(n))
 }
 
 pub fn goal_sometimes(n: u8) -> String {
-    format!("In at least one row, Ana pays {}", paid(n))
+    format!("In at least one row, Ana is {}", charged(n))
 }
 
 pub fn goal_crashes(n: u8) -> String {
-    format!("Servers that crash at the same place: {n}")
+    format!("{CRASHES_LABEL}: {n}")
 }
 
 pub fn goal_last(step: &str) -> String {
-    format!("The last step is {step}")
+    format!("The last step is “{step}”")
 }
 
 pub fn goal_not_transaction(steps: &str) -> String {
-    format!("“{steps}” is not the transaction")
+    format!("The transaction is not “{steps}”")
 }

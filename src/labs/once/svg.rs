@@ -6,6 +6,7 @@
 use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
 
+use super::caption::focus;
 use super::strings;
 use super::view_model::{RowVm, ServerVm, StepStatus, row, transaction_start};
 use crate::viz::avatar::{Expression, face};
@@ -38,9 +39,9 @@ struct Geometry {
 
 const WIDE: Geometry = Geometry {
     width: 900,
-    height: 584,
-    head: 48,
-    pitch: 136,
+    height: 560,
+    head: 44,
+    pitch: 129,
     servers: [158, 458],
     ana: 668,
     server: [262, 84],
@@ -54,12 +55,12 @@ const WIDE: Geometry = Geometry {
 };
 const NARROW: Geometry = Geometry {
     width: 390,
-    height: 402,
-    head: 30,
-    pitch: 92,
+    height: 330,
+    head: 26,
+    pitch: 76,
     servers: [74, 214],
-    ana: 312,
-    server: [130, 54],
+    ana: 306,
+    server: [130, 44],
     first_card: 44,
     step: 34,
     card: 25,
@@ -69,22 +70,30 @@ const NARROW: Geometry = Geometry {
     scale: "scale(.56)",
 };
 
-/// Renders the table of runs. Rows are clickable if `rows` is given.
-pub fn render(plan: &Plan, runs: &[DeliveryRun], is_narrow: bool, rows: Option<&RowSelection>) -> Html {
+/// Renders the table of runs. Rows are clickable if `rows` is given. The outcomes are left out if `is_asking`.
+pub fn render(
+    plan: &Plan,
+    runs: &[DeliveryRun],
+    is_narrow: bool,
+    rows: Option<&RowSelection>,
+    is_asking: bool,
+) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
     let Geometry { width, height, head, servers, server, ana, .. } = *geometry;
     let heads = [
-        (servers[0] - server[0] / 2, if is_narrow { "First server" } else { "The first server" }),
-        (servers[1] - server[0] / 2, if is_narrow { "The next one" } else { "The next server" }),
-        (ana - geometry.card * 6 / 7, "Ana pays"),
+        (servers[0] - server[0] / 2, "First consumer"),
+        (servers[1] - server[0] / 2, "Next consumer"),
+        (ana - geometry.card * 6 / 7, "Ana is charged"),
     ];
+    let description = if is_asking { strings::ASKING.to_owned() } else { strings::describe(plan, runs) };
+    let focus = focus(runs).filter(|_| !is_asking);
     let has_next = runs.len() > 1 || runs.iter().any(|run| row(plan, run).last.is_some());
     let heads = heads.into_iter().filter(|(x, _)| has_next || *x != heads[1].0);
     html! {
         <svg class="people-picture crash-picture" role={if rows.is_some() { "group" } else { "img" }}
-            aria-label={strings::describe(plan, runs)} viewBox={format!("0 0 {width} {height}")}>
+            aria-label={description} viewBox={format!("0 0 {width} {height}")}>
             { for heads.map(|(x, name)| geometry.text("start soft", [x, head - 10], 0, name)) }
-            { for runs.iter().enumerate().map(|(at, run)| geometry.row(plan, run, at, rows)) }
+            { for runs.iter().enumerate().map(|(at, run)| geometry.row(plan, run, at, rows, focus == Some(at), is_asking)) }
             { if runs.len() == 1 { geometry.legend(plan) } else { geometry.no_crash_between(plan, runs.len()) } }
         </svg>
     }
@@ -136,19 +145,35 @@ impl Geometry {
         self.head + self.pitch * at as i32 + self.server[1] / 2 + self.pitch / 10
     }
 
-    fn row(&self, plan: &Plan, run: &DeliveryRun, at: usize, rows: Option<&RowSelection>) -> Html {
+    fn row(
+        &self,
+        plan: &Plan,
+        run: &DeliveryRun,
+        at: usize,
+        rows: Option<&RowSelection>,
+        is_focus: bool,
+        is_asking: bool,
+    ) -> Html {
         let (vm, y) = (row(plan, run), self.middle(at));
-        let hit_area = [[4, y - self.server[1] / 2 - self.pitch / 10], [self.width - 8, self.pitch - 8]];
+        let hit_area = [[4, y - self.server[1] / 2 - self.pitch / 10], [self.width - 8, self.pitch - 4]];
         let below_last = [self.servers[1], y + self.server[1] / 2 + self.font_sizes[0] + 3];
+        let [[x, top], [width, height]] = hit_area.map(|pair| pair.map(|n| n.to_string()));
         let content = html! {
             <>
+                if is_focus {
+                    <rect class="focus" {x} y={top} {width} {height} rx="6" />
+                }
                 <path class="cable" d={format!("M{} {y}H{}", self.servers[0], self.ana)} />
                 { self.server(plan, &vm.first, [self.servers[0], y]) }
-                <g class="later">
-                    { vm.last.as_ref().map(|last| self.server(plan, last, [self.servers[1], y])).unwrap_or_default() }
-                    { self.text("soft halo", below_last, 0, vm.note.clone()) }
-                    { self.payments(&vm, y) }
-                </g>
+                if is_asking {
+                    { self.text("soft halo", [self.ana + self.card / 3, y + self.font_sizes[1] / 3], 1, "?") }
+                } else {
+                    <g class="later">
+                        { vm.last.as_ref().map(|last| self.server(plan, last, [self.servers[1], y])).unwrap_or_default() }
+                        { self.text("soft halo", below_last, 0, vm.note.clone()) }
+                        { self.payments(&vm, y) }
+                    </g>
+                }
             </>
         };
         selectable_row(at, rows, strings::line(plan, run), hit_area, content)
@@ -218,7 +243,7 @@ impl Geometry {
             let size = self.card * 2;
             let (position, text) = match is_wide {
                 true => ([170 + 280 * at, 330], [170 + 280 * at, 330 + size]),
-                false => ([72, 170 + 76 * at], [118, 176 + 76 * at]),
+                false => ([72, 140 + 68 * at], [112, 146 + 68 * at]),
             };
             let class = if is_wide { "" } else { "start" };
             let label = self.text(class, text, 2, strings::step_description(step));
@@ -231,7 +256,7 @@ impl Geometry {
     fn no_crash_between(&self, plan: &Plan, n_rows: usize) -> Html {
         let unit = plan.units().into_iter().find(|unit| unit.len() > 1);
         let Some(unit) = unit.filter(|_| n_rows < 4) else { return Html::default() };
-        let sentence = format!("No crash fits between {} any more.", strings::unit(&unit));
+        let sentence = format!("No crash can split “{}”.", strings::unit(&unit));
         self.text("start soft", [self.servers[0] - self.server[0] / 2, self.middle(n_rows)], 2, sentence)
     }
 }

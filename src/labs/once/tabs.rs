@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::{OnceConfig, TRANSACTIONS};
-use super::{fingerprint, strings};
+use super::{fingerprint, report, strings};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{field, fields, session_tools};
 use crate::lab_kit::layout::LabLayout;
@@ -19,6 +19,7 @@ use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{dynamic_text, hint, panel, paragraph, placeholder};
+use crate::viz::primitives::guarantee_list;
 
 /// Number of messages in each Monte Carlo estimate.
 const N_MESSAGES: u32 = 50_000;
@@ -38,6 +39,7 @@ static TABS: TabSet<OnceTabProps> = TabSet {
         challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.runs))
         }),
+        section(Tab::Run, strings::GUARANTEES, guarantees_tab),
         section(Tab::Run, strings::EVENT_LOG, event_log_tab),
         section(Tab::Theory, strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
         section(Tab::Theory, strings::REDELIVERY, |props| {
@@ -45,13 +47,19 @@ static TABS: TabSet<OnceTabProps> = TabSet {
         }),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
-    report: |props| strings::report(&props.session.config, &props.runs),
+    report: |props| report::report(&props.session.config, &props.runs),
 };
 
 pub fn render_tabs(props: &OnceTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {
         props.session.config.to_permalink_query(&fingerprint(&props.runs))
     })
+}
+
+fn guarantees_tab(OnceTabProps { session, runs, .. }: &OnceTabProps) -> Html {
+    let all = strings::guarantees(runs)
+        .map(|(name, violations)| (name, violations.first().map(|run| strings::line(&session.config.plan, run))));
+    panel("guarantees", strings::GUARANTEES, vec![guarantee_list(all)])
 }
 
 /// Renders a button for each run, and the event log of the selected one.
@@ -88,7 +96,7 @@ fn orders_tab(plan: &Plan) -> Html {
         row(order.map(strings::step_name).join(", "), TRANSACTIONS.iter().map(worst).collect())
     };
     let columns: Vec<&str> =
-        std::iter::once("Order").chain(TRANSACTIONS.iter().map(|(_, tied)| strings::transaction(*tied))).collect();
+        std::iter::once("Ordering").chain(TRANSACTIONS.iter().map(|(_, tied)| strings::transaction(*tied))).collect();
     panel(
         "orders",
         strings::ORDERS,
@@ -133,10 +141,6 @@ fn redelivery_table(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
 
 fn settings_tab(session: &Session<OnceConfig>) -> Html {
     let keys = ["number", "error", "wait", "work", "keep", "tries", "crashes"];
-    html! {
-        <div class="panel">
-            { fields(session, "many", &keys) }
-            <p class="tools">{ session_tools(session, strings::RESET) }</p>
-        </div>
-    }
+    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
+    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &keys), tools])
 }

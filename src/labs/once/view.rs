@@ -4,7 +4,8 @@
 use faultline_model::delivery_semantics::table;
 use yew::prelude::*;
 
-use super::controls::{steps, verdicts};
+use super::caption::caption;
+use super::controls::steps;
 use super::settings::OnceConfig;
 use super::svg::render;
 use super::tabs::{self, OnceTabProps};
@@ -14,6 +15,7 @@ use crate::lab_kit::session::use_session;
 use crate::lab_kit::story::use_story;
 use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
+use crate::ui::term::with_terms;
 use crate::viz::primitives::RowSelection;
 
 lazy_view! { static LAZY_TABS: OnceTabProps = once_tabs::once_tabs(tabs::render_tabs); }
@@ -38,13 +40,18 @@ pub fn OnceLab() -> Html {
     let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
     let rows = RowSelection { selected, on_select: on_select.clone() };
     let props = OnceTabProps { session: session.clone(), runs: runs.clone(), on_select, layout: layout.clone() };
+    let is_asking = story.is_asking();
+    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(&config.plan, &runs) };
     let stage = html! {
-        <div key={format!("{:?}", config.plan.order)}
-            class={classes!("squared", (*initial_plan != config.plan).then_some("changed"))}>
-            { render(&config.plan, &runs, layout.viewport.is_narrow, Some(&rows)) }
-        </div>
+        <>
+            <div key={format!("{:?}", config.plan.order)}
+                class={classes!("squared", (*initial_plan != config.plan).then_some("changed"))}>
+                { render(&config.plan, &runs, layout.viewport.is_narrow, (!is_asking).then_some(&rows), is_asking) }
+            </div>
+            <p key="caption" class="stage-caption" role="status">{ with_terms(&caption) }</p>
+        </>
     };
-    let controls = html! { <>{ steps(&session) }{ verdicts(&config.plan, &runs) }</> };
+    let controls = steps(&session);
     let page = PageSlots {
         class: "once simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],

@@ -4,7 +4,8 @@ use faultline_model::maths::durability::saved_per_second;
 use faultline_model::storage::power_cut::{CrashPoint, FsyncMode, Step};
 
 use super::settings::SavedConfig;
-use super::strings;
+use super::step_order::STEPS;
+use super::{report, strings};
 use crate::lab_kit::challenges::Condition;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
@@ -12,7 +13,7 @@ pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[CrashPoi
     let steps = &config.order.steps;
     let [is_atomic, is_durable] =
         strings::guarantees(&config.plan(), cuts).map(|(_, violation)| violation.is_none() && !cuts.is_empty());
-    let has_step = || steps.iter().any(|step| strings::step(*step) == value);
+    let named_step = || STEPS.iter().map(|(_, step)| *step).find(|step| report::step(*step) == value);
     let (label, is_met) = match name {
         "whole" => (strings::ATOMICITY.to_owned(), is_atomic),
         "kept" => (strings::DURABILITY.to_owned(), is_durable && steps.contains(&Step::Tell)),
@@ -24,8 +25,10 @@ pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[CrashPoi
             (strings::GOAL_FORCED.to_owned(), is_forced && config.force == FsyncMode::Works)
         }
         "takes" => (strings::goal_force_time(value), config.force_time.compact() == value),
-        "does" => (strings::goal_has_step(value), has_step()),
-        "leaves_out" => (strings::goal_omits_step(value), !has_step()),
+        "does" => named_step().map(|step| (strings::goal_has_step(strings::step(step)), steps.contains(&step)))?,
+        "leaves_out" => {
+            named_step().map(|step| (strings::goal_omits_step(strings::step(step)), !steps.contains(&step)))?
+        }
         "forces_max" => {
             let max = value.parse().ok()?;
             let forces = steps.iter().filter(|step| matches!(step, Step::ForceLog | Step::ForcePages));

@@ -3,11 +3,13 @@
 //!
 //! The runs use no randomness: the lab tries every crash point and every disk state that it can leave. `settings` maps
 //! the configuration to the query string, and `step_order` holds the order of the steps. `view_model` computes each
-//! row, `strings` holds the UI strings and `challenge` checks goals. These modules are pure. `svg`, `disks`, `view` and
-//! the lazy-loaded `tabs` are Yew.
+//! row, `strings`, `caption` and `report` hold the text, and `challenge` checks goals. These modules are pure. `svg`,
+//! `disks`, `view` and the lazy-loaded `tabs` are Yew.
 
+mod caption;
 mod challenge;
 mod disks;
+mod report;
 mod settings;
 mod step_order;
 mod strings;
@@ -54,7 +56,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = saved_static::saved_stati
 fn render_static(props: &StaticViewProps) -> Html {
     let config = SavedConfig::from_query(&props.query).0;
     let plan = config.plan();
-    svg::render(&plan, &cuts(&plan, config.has_cut), props.viewport.is_narrow, None)
+    svg::render(&plan, &cuts(&plan, config.has_cut), props.viewport.is_narrow, None, false)
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).
@@ -77,7 +79,7 @@ fn report(query: &str) -> Report {
     let (config, warnings) = SavedConfig::from_query(query);
     let plan = config.plan();
     let cuts = cuts(&plan, config.has_cut);
-    Report { text: strings::report(&config, &cuts), fingerprint: fingerprint(&plan, &cuts), warnings }
+    Report { text: report::report(&config, &cuts), fingerprint: fingerprint(&plan, &cuts), warnings }
 }
 
 /// Returns a short hash of all possible disk states and their recovery results.

@@ -8,7 +8,7 @@ use crate::platform::query_values::{Choices, choice_name, parse_choice};
 use crate::study::shuffle::moved;
 
 /// Steps with their names in the query string, in the safe order.
-const STEPS: Choices<Step> = &[
+pub const STEPS: Choices<Step> = &[
     ("log", Step::Log),
     ("forcelog", Step::ForceLog),
     ("saved", Step::Tell),
@@ -98,6 +98,16 @@ impl StepOrder {
         self.n_forces_before_ack() == Some(0)
     }
 
+    /// Returns the standard order with or without a log, keeping an early acknowledgement early.
+    pub fn with_log(&self, has_log: bool) -> StepOrder {
+        let in_place = || StepOrder {
+            steps: vec![Step::Pages, Step::ForcePages, Step::Tell],
+            omitted: vec![Step::Log, Step::ForceLog, Step::Clear],
+        };
+        let order = if has_log { StepOrder::default() } else { in_place() };
+        order.with_ack(self.acks_early())
+    }
+
     /// Returns the order with the acknowledgement just before or just after the first forced write.
     pub fn with_ack(&self, is_early: bool) -> StepOrder {
         let mut order = self.clone();
@@ -156,6 +166,8 @@ mod tests {
         assert_eq!(early.format(), "log-saved-forcelog-pages-forcepages-clear");
         assert_eq!((early.acks_early(), logged.acks_early()), (true, false));
         assert_eq!(early.with_ack(false), logged);
+        assert_eq!(early.with_log(false), order("pages-saved-forcepages"));
+        assert_eq!(logged.with_log(false).with_log(true), logged);
         assert_eq!(order("log-pages").with_ack(false).format(), "log-pages-saved");
         assert_eq!(order("log-pages").n_forces_before_ack(), None);
     }

@@ -1,4 +1,4 @@
-//! UI strings and text report of the crash recovery lab.
+//! UI strings of the crash recovery lab.
 
 use faultline_model::maths::durability::{checkpoint_cost, lost_max, lost_mean, saved_per_second};
 use faultline_model::maths::estimates::checkpoint_interval;
@@ -6,59 +6,62 @@ use faultline_model::storage::power_cut::{CrashPoint, Disk, FsyncMode, Page, Pla
 
 use super::settings::SavedConfig;
 use super::step_order::format_steps;
-use super::view_model::without_power_cut;
+use super::view_model::tally;
 use crate::ui::format::{fixed, format_thousands};
 
-pub const VISUALISATION: &str = "What a power cut leaves";
-pub const CONTROLS: &str = "Story and promises";
-pub const STEPS: &str = "The steps";
-pub const END: &str = "The program ends here. It leaves out the steps below.";
-pub const DISKS: &str = "The disks";
-pub const DISKS_HINT: &str = "Choose a row of the picture, or one of these. The worst disks come first.";
-pub const DISKS_HEAD: [&str; 4] =
-    ["Pages on the disk", "Log on the disk", "Pages after the restart", "So the change is"];
-pub const METRICS: &str = "Speed and loss";
-pub const METRICS_HINT: &str = "The rows above need no luck. These figures do: each closed form, and beside it up to \
-    10,000 simulated power cuts or failures, with their 95 % interval.";
-pub const METRICS_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
-pub const SETTINGS: &str = "Settings";
+pub const VISUALISATION: &str = "Disk states after each power cut";
+pub const CONTROLS: &str = "Story and controls";
+pub const STEPS: &str = "Order of steps";
+pub const END: &str = "The program ends here and skips the steps below.";
+pub const DISKS: &str = "Disk states";
+pub const DISKS_HINT: &str = "Choose a power cut here or in the picture. The worst states are listed first.";
+pub const DISKS_HEAD: [&str; 4] = ["Pages on disk", "Log on disk", "Pages after recovery", "Result"];
+pub const METRICS: &str = "Throughput and loss";
+pub const METRICS_HINT: &str = "Group commit shares one fsync between changes, and periodic flushing trades durability for speed. \
+    The simulated figures are 95 % confidence intervals from up to 10,000 power cuts or failures.";
+pub const METRICS_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
+pub const SETTINGS: &str = "Pages and disk";
+pub const GUARANTEES: &str = "Guarantees";
 pub const RESET: &str = "Start over";
+/// Shown in place of the outcomes while the story asks for a prediction.
+pub const ASKING: &str = "Each row is the same change, with the power failing after a different step.";
 /// Shown in place of the rows while power cuts are disabled.
 pub const NO_POWER_CUT: &str = "The power stays on";
 
 pub const ORDER_LABEL: &str = "Order of the steps";
-pub const ACK_EARLY: &str = "Say “saved” before the force";
+pub const USE_LOG: &str = "Use a write-ahead log";
+pub const ACK_EARLY: &str = "Acknowledge before the fsync";
 pub const CUT_LABEL: &str = "The power can fail";
-pub const PAGES_LABEL: &str = "Pages that change together";
-pub const PAGES_HINT: &str = "A disk writes one page completely or not at all.";
-pub const CHECKSUM_LABEL: &str = "The log entry has a checksum";
-pub const FORCE_LABEL: &str = "When the program forces something to disk";
-pub const GROUP_SIZE_LABEL: &str = "Changes that share a force";
-pub const FORCE_TIME_LABEL: &str = "A force takes";
-pub const RATE_LABEL: &str = "Changes a second, if they don’t wait for a force";
-pub const FLUSH_INTERVAL_LABEL: &str = "They are forced every";
+pub const PAGES_LABEL: &str = "Pages per change";
+pub const PAGES_HINT: &str = "The disk writes each single page atomically.";
+pub const CHECKSUM_LABEL: &str = "Log entries have a checksum";
+pub const FORCE_LABEL: &str = "Behaviour of fsync";
+pub const GROUP_SIZE_LABEL: &str = "Group commit: changes per fsync";
+pub const FORCE_TIME_LABEL: &str = "Time per fsync";
+pub const RATE_LABEL: &str = "Periodic flushing: changes per second";
+pub const FLUSH_INTERVAL_LABEL: &str = "Periodic flushing: interval";
 pub const FLUSH_INTERVAL_HINT: &str =
-    "Redis does it every second, if its log is on and its settings are the default ones.";
-pub const CHECKPOINT_LABEL: &str = "A checkpoint takes";
-pub const MTBF_LABEL: &str = "Time between failures";
+    "By default, Redis fsyncs its append-only file once a second, if that file is enabled.";
+pub const CHECKPOINT_LABEL: &str = "Time per checkpoint";
+pub const MTBF_LABEL: &str = "Mean time between failures (MTBF)";
 
-pub const ATOMICITY: &str = "A change is there completely, or not at all";
-pub const DURABILITY: &str = "What was called saved is there";
+pub const ATOMICITY: &str = "Atomicity: a change is applied completely or not at all";
+pub const DURABILITY: &str = "Durability: every acknowledged change survives";
 
-pub const PER_SECOND: &str = "Changes a second";
-pub const LOST_MEAN: &str = "Changes that a power cut loses, on average";
-pub const LOST_MAX: &str = "Changes that a power cut loses, at worst";
-pub const INTERVAL: &str = "Best time between checkpoints, by Young’s formula";
-pub const COST: &str = "Time that checkpoints and repeated work cost";
+pub const PER_SECOND: &str = "Durable changes per second";
+pub const LOST_MEAN: &str = "Changes lost per power cut, on average";
+pub const LOST_MAX: &str = "Changes lost per power cut, at worst";
+pub const INTERVAL: &str = "Best checkpoint interval (Young’s formula)";
+pub const COST: &str = "Time spent on checkpoints and redone work";
 
 /// Names a step.
 pub fn step(step: Step) -> &'static str {
     match step {
         Step::Log => "write the log",
-        Step::ForceLog => "force the log",
-        Step::Tell => "say “saved”",
+        Step::ForceLog => "fsync the log",
+        Step::Tell => "acknowledge",
         Step::Pages => "write the pages",
-        Step::ForcePages => "force the pages",
+        Step::ForcePages => "fsync the pages",
         Step::Clear => "clear the log",
     }
 }
@@ -66,50 +69,41 @@ pub fn step(step: Step) -> &'static str {
 /// Returns a step's legend entry.
 pub fn legend(step: Step) -> &'static str {
     match step {
-        Step::Log => "Write a log first",
-        Step::ForceLog | Step::ForcePages => "Force: wait for the disk",
-        Step::Tell => "Say “saved”",
+        Step::Log => "Write the log",
+        Step::ForceLog | Step::ForcePages => "fsync: flush to disk",
+        Step::Tell => "Acknowledge",
         Step::Pages => "Write the pages",
         Step::Clear => "Clear the log",
     }
 }
 
-/// Describes how a forced write behaves.
+/// Describes how fsync behaves.
 pub fn force(force: FsyncMode) -> &'static str {
     match force {
-        FsyncMode::Works => "all of it reaches the disk",
-        FsyncMode::FailsOnce => "the first try fails, the second one succeeds",
-        FsyncMode::Lies => "the disk says “done”, and has it only in a cache",
+        FsyncMode::Works => "works: the data reaches the disk",
+        FsyncMode::FailsOnce => "fails once, then reports success",
+        FsyncMode::Lies => "lies: the data stays in the disk’s cache",
     }
 }
 
-/// Summarises the recovery results of a power cut: `6 of 8 half changed`.
+/// Summarises the recovery results of a power cut: `6 of 8 torn`.
 pub fn outcome(results: &mut dyn Iterator<Item = RecoveryResult>) -> String {
-    let (mut n, mut n_new, mut n_half, mut n_lost) = (0, 0, 0, 0);
-    for result in results {
-        n += 1;
-        match result {
-            RecoveryResult::Old => {}
-            RecoveryResult::New => n_new += 1,
-            RecoveryResult::Half => n_half += 1,
-            RecoveryResult::Lost => n_lost += 1,
-        }
-    }
+    let [n, n_new, n_half, n_lost] = tally(results);
     match (n_half, n_lost) {
         (0, 0) if n_new == n => "all new".to_owned(),
         (0, 0) if n_new == 0 => "all old".to_owned(),
         (0, 0) => "all old or all new".to_owned(),
-        (0, 1) if n == 1 => "saved, but gone".to_owned(),
-        (0, _) => format!("{n_lost} of {n} gone"),
-        (_, 0) => format!("{n_half} of {n} half changed"),
-        _ => format!("{n_half} half, {n_lost} gone"),
+        (0, 1) if n == 1 => "lost".to_owned(),
+        (0, _) => format!("{n_lost} of {n} lost"),
+        (_, 0) => format!("{n_half} of {n} torn"),
+        _ => format!("{n_half} torn, {n_lost} lost"),
     }
 }
 
-/// Formats one row: `Power cut after write the pages: 6 of 8 half changed`.
+/// Formats one row: `Power cut after “write the pages”: 6 of 8 torn`.
 pub fn line(plan: &Plan, cut: &CrashPoint) -> String {
     format!(
-        "Power cut after {}: {}",
+        "Power cut after “{}”: {}",
         step(cut.after),
         outcome(&mut cut.disks.iter().map(|disk| disk.recovery_result(plan)))
     )
@@ -121,7 +115,7 @@ pub fn describe(plan: &Plan, cuts: &[CrashPoint]) -> String {
         return format!("{NO_POWER_CUT}. The steps: {}.", format_steps(&plan.steps));
     }
     let lines: Vec<String> = cuts.iter().map(|cut| line(plan, cut)).collect();
-    format!("What the disk can hold. {}.", lines.join(". "))
+    format!("Possible disk states after recovery. {}.", lines.join(". "))
 }
 
 /// Returns the two guarantees, atomicity and durability, each with the first row that violates it, if any.
@@ -136,13 +130,13 @@ pub fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
     let disks = all_disks(cuts);
     let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
     let (n_half, n_lost) = (n_with(RecoveryResult::Half), n_with(RecoveryResult::Lost));
-    format!("Different disks: {}. Half changed: {n_half}. Saved, but gone: {n_lost}", disks.len())
+    format!("Distinct disk states: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.", disks.len())
 }
 
 /// Returns a disk state's table row: its pages, its log, the pages after recovery and the result.
 pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
     let format_blocks = |has: fn(Disk, u8) -> bool, missing: &str| {
-        let blocks = (0..plan.n_pages).map(|page| if has(disk, page) { "2" } else { missing });
+        let blocks = (0..plan.n_pages).map(|page| if has(disk, page) { "new" } else { missing });
         blocks.collect::<Vec<_>>().join(" ")
     };
     let log = format_blocks(Disk::has_logged, "–");
@@ -150,18 +144,18 @@ pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
     let result = match disk.recovery_result(plan) {
         RecoveryResult::Old => "all old",
         RecoveryResult::New => "all new",
-        RecoveryResult::Half => "half changed",
-        RecoveryResult::Lost => "saved, but gone",
+        RecoveryResult::Half => "torn",
+        RecoveryResult::Lost => "lost",
     };
-    let log = if disk.has_end() { format!("{log} end") } else { log };
-    [format_blocks(Disk::has_page, "1"), log, after, result.to_owned()]
+    let log = if disk.has_end() { format!("{log}, commit record") } else { log };
+    [format_blocks(Disk::has_page, "old"), log, after, result.to_owned()]
 }
 
 /// Returns the symbol of a page after recovery.
 pub fn page(page: Page) -> &'static str {
     match page {
-        Page::Old => "1",
-        Page::New => "2",
+        Page::Old => "old",
+        Page::New => "new",
         Page::Garbage => "?",
     }
 }
@@ -196,44 +190,26 @@ pub fn percent(share: f64) -> String {
     format!("{} %", fixed(share * 100.0, 1))
 }
 
-/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
-pub fn report(config: &SavedConfig, cuts: &[CrashPoint]) -> String {
-    let plan = config.plan();
-    let mut lines = vec![format!("Steps: {}", format_steps(&plan.steps))];
-    if cuts.is_empty() {
-        lines.push(format!("{NO_POWER_CUT}: {}", outcome(&mut std::iter::once(without_power_cut(&plan).result))));
-    } else {
-        lines.extend(cuts.iter().map(|cut| line(&plan, cut)));
-        lines.push(total(&plan, cuts));
-        lines.extend(guarantees(&plan, cuts).map(|(name, violation)| {
-            let verdict = if violation.is_none() { "kept" } else { "broken" };
-            format!("{name}: {verdict}")
-        }));
-    }
-    lines.extend(closed_forms(config).map(|(name, value)| format!("{name}: {value}")));
-    lines.join("\n").replace('\u{a0}', " ")
-}
-
 /// Describes the challenge condition that limits the number of forced writes.
 pub fn goal_forces(n: u32) -> String {
-    format!("Forces to disk: at most {n}")
+    format!("Calls of fsync: at most {n}")
 }
 
 pub fn goal_has_step(name: &str) -> String {
-    format!("The program does “{name}”")
+    format!("The steps include “{name}”")
 }
 
 pub fn goal_omits_step(name: &str) -> String {
-    format!("The program doesn’t “{name}”")
+    format!("The steps do not include “{name}”")
 }
 
 pub fn goal_per_second(n: u64) -> String {
     format!("{PER_SECOND}: at least {}", format_thousands(n))
 }
 
-pub const GOAL_LOST: &str = "In at least one row, the change is saved, but gone";
-pub const GOAL_FORCED: &str = "The log is forced before “saved”, and every force works";
+pub const GOAL_LOST: &str = "Some power cut loses an acknowledged change";
+pub const GOAL_FORCED: &str = "The log is fsynced before the acknowledgement, and fsync works";
 
 pub fn goal_force_time(value: &str) -> String {
-    format!("{FORCE_TIME_LABEL} {value}")
+    format!("{FORCE_TIME_LABEL}: {value}")
 }

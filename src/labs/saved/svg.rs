@@ -6,6 +6,7 @@
 use faultline_model::storage::power_cut::{CrashPoint, Page, Plan, Step};
 use yew::prelude::*;
 
+use super::caption::focus;
 use super::disks::disks;
 use super::strings;
 use super::view_model::{RecoveredDisk, recover, without_power_cut, worst};
@@ -34,7 +35,7 @@ struct Geometry {
 
 const WIDE: Geometry = Geometry {
     width: 900,
-    height: 584,
+    height: 560,
     head: 44,
     pitch: 166,
     program: [27, 284, 66],
@@ -42,50 +43,66 @@ const WIDE: Geometry = Geometry {
     ana: Some(652),
     outcome_x: 698,
     font_sizes: [17, 18],
-    heads: ["The power fails", "Each possible disk, restarted", "What Ana finds"],
+    heads: ["The power fails after …", "Possible states after recovery", "What Ana finds"],
 };
 const NARROW: Geometry = Geometry {
     width: 390,
-    height: 424,
-    head: 28,
+    height: 362,
+    head: 26,
     pitch: 96,
     program: [9, 150, 40],
     disks: [182, 200],
     ana: None,
     outcome_x: 182,
     font_sizes: [13, 14],
-    heads: ["The power fails", "Each disk, restarted", ""],
+    heads: ["The power fails after …", "Possible states after recovery", ""],
 };
 
 /// Contents of one row: the number of steps before the power cut, if any, the note below the steps, and the recovered
-/// disks.
+/// disks, unless they are hidden.
 struct Row<'a> {
     cut: Option<usize>,
     note: &'static str,
-    recovered: &'a [RecoveredDisk],
+    recovered: Option<&'a [RecoveredDisk]>,
 }
 
-/// Renders the table of power cuts. Rows are clickable if `rows` is given.
-pub fn render(plan: &Plan, cuts: &[CrashPoint], is_narrow: bool, rows: Option<&RowSelection>) -> Html {
+/// Renders the table of power cuts. Rows are clickable if `rows` is given. The outcomes are left out if
+/// `is_asking`.
+pub fn render(plan: &Plan, cuts: &[CrashPoint], is_narrow: bool, rows: Option<&RowSelection>, is_asking: bool) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
     let Geometry { width, height, head, pitch, program, disks, outcome_x, font_sizes, heads, .. } = *geometry;
     let heads = heads.into_iter().zip([program[0], disks[0], outcome_x]).filter(|(name, _)| !name.is_empty());
     let heads = heads.map(|(name, x)| text("start soft", [x, head - 10], font_sizes[0], name));
     let pitch = pitch.min((height - head) / cuts.len().max(1) as i32);
+    let focus = focus(plan, cuts).filter(|_| !is_asking);
+    let description = if is_asking { strings::ASKING.to_owned() } else { strings::describe(plan, cuts) };
     let row = |(at, cut): (usize, &CrashPoint)| {
         let top = head + pitch * at as i32;
         let recovered = recover(plan, &cut.disks);
         let content = geometry.row(
             plan,
-            &Row { cut: Some(at + 1), note: strings::step(cut.after), recovered: &recovered },
+            &Row {
+                cut: Some(at + 1),
+                note: strings::step(cut.after),
+                recovered: (!is_asking).then_some(&recovered[..]),
+            },
             top,
             pitch,
         );
+        let content = html! {
+            <>
+                if focus == Some(at) {
+                    <rect class="focus" x="3" y={top.to_string()} width={(width - 6).to_string()}
+                        height={(pitch - 2).to_string()} rx="6" />
+                }
+                { content }
+            </>
+        };
         selectable_row(at, rows, strings::line(plan, cut), [[3, top], [width - 6, pitch - 2]], content)
     };
     html! {
         <svg class="people-picture crash-picture" role={if rows.is_some() { "group" } else { "img" }}
-            aria-label={strings::describe(plan, cuts)} viewBox={format!("0 0 {width} {height}")}>
+            aria-label={description} viewBox={format!("0 0 {width} {height}")}>
             if cuts.is_empty() {
                 { geometry.without_power_cut(plan) }
             } else {
@@ -109,10 +126,14 @@ impl Geometry {
                 <path class="cable" d={format!("M{} {y}H{}", x + size[0], self.ana.unwrap_or(self.disks[0]))} />
                 { program(plan, row.cut, [x, y], size) }
                 { text("start soft", [x, y + size[1] / 2 + note + 2], note, row.note) }
-                <g class="later">
-                    { disks(row.recovered, [self.disks[0], y], [self.disks[1], height]) }
-                    { self.outcome(row.recovered, y, height) }
-                </g>
+                if let Some(recovered) = row.recovered {
+                    <g class="later">
+                        { disks(recovered, [self.disks[0], y], [self.disks[1], height]) }
+                        { self.outcome(recovered, y, height) }
+                    </g>
+                } else {
+                    { text("soft halo", [self.disks[0] + note, y + note * 2 / 3], note * 2, "?") }
+                }
             </>
         }
     }
@@ -161,12 +182,13 @@ impl Geometry {
             let middle = across * at + across / 2;
             let (position, label_at, size, class) = match self.ana {
                 Some(_) => ([middle, 350], [middle, 420], 72, ""),
-                None => ([44, 170 + 50 * at], [82, 175 + 50 * at], 38, "start"),
+                None => ([44, 150 + 46 * at], [82, 155 + 46 * at], 38, "start"),
             };
             let label = text(class, label_at, self.font_sizes[1], strings::legend(*step));
             html! { <g key={at}>{ icon(*step, position, size, true) }{ label }</g> }
         };
-        let row = Row { cut: None, note: strings::NO_POWER_CUT, recovered: &[without_power_cut(plan)] };
+        let recovered = [without_power_cut(plan)];
+        let row = Row { cut: None, note: strings::NO_POWER_CUT, recovered: Some(&recovered) };
         html! {
             <>
                 { self.row(plan, &row, self.head, self.pitch) }
@@ -220,15 +242,21 @@ fn icon(step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
         ]),
         Step::Clear => path(&[('M', -20, -20), ('L', 20, 20), ('M', 20, -20), ('L', -20, 20)]),
         Step::Tell => path(&[('M', -19, 2), ('L', -5, 16), ('L', 21, -15)]),
-        Step::Pages => String::new(),
+        // A sheet with a folded corner.
+        Step::Pages => path(&[
+            ('M', 6, -30),
+            ('L', -22, -30),
+            ('L', -22, 30),
+            ('L', 22, 30),
+            ('L', 22, -14),
+            ('L', 6, -30),
+            ('L', 6, -14),
+            ('L', 22, -14),
+        ]),
     };
     let (class, symbol) = match step {
         _ if !is_done => ("", card("free")),
         Step::Tell => ("word saved", html! { <><circle r={scaled(46).to_string()} /><path d={lines} /></> }),
-        Step::Pages => {
-            let font_size = scaled(55).max(13);
-            ("value", html! { <>{ card("") }{ text("", [0, font_size * 7 / 20], font_size, "2") }</> })
-        }
         _ => ("value", html! { <>{ card("") }<path class="written" d={lines} /></> }),
     };
     html! { <g {class} transform={format!("translate({x} {y})")}>{ symbol }</g> }
@@ -245,7 +273,7 @@ fn page_card(page: Page, [x, y]: [i32; 2], size: i32) -> Html {
     html! {
         <g {class} transform={format!("translate({x} {y})")}>
             <rect x={at.clone()} y={at} width={side.clone()} height={side} rx="3" />
-            { text("", [0, size / 5], size * 11 / 20, strings::page(page)) }
+            { text("", [0, size / 7], size * 9 / 20, strings::page(page)) }
         </g>
     }
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::SavedConfig;
-use super::{fingerprint, strings};
+use super::{fingerprint, report, strings};
 use crate::content::Inline;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::{fields, session_tools};
@@ -21,6 +21,7 @@ use crate::ui::flashcard::ordering::sortable_list;
 use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, paragraph, placeholder};
+use crate::viz::primitives::guarantee_list;
 
 /// Maximum number of disk states listed, worst first.
 const N_LISTED_MAX: usize = 16;
@@ -46,11 +47,15 @@ static TABS: TabSet<SavedTabProps> = TabSet {
         challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.cuts))
         }),
+        section(Tab::Run, strings::GUARANTEES, |props| {
+            let list = guarantee_list(strings::guarantees(&props.session.config.plan(), &props.cuts));
+            panel("guarantees", strings::GUARANTEES, vec![list])
+        }),
         section(Tab::Run, strings::DISKS, |props| disks_tab(props, &props.session.config.plan())),
         section(Tab::Theory, strings::METRICS, |props| metrics_tab(&props.session, props.layout.is_open(Tab::Theory))),
         section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
     ],
-    report: |props| strings::report(&props.session.config, &props.cuts),
+    report: |props| report::report(&props.session.config, &props.cuts),
 };
 
 pub fn render_tabs(props: &SavedTabProps) -> Html {
@@ -137,10 +142,10 @@ fn metrics_table(config: &SavedConfig) -> Html {
 }
 
 fn settings_tab(session: &Session<SavedConfig>) -> Html {
-    html! {
-        <div class="panel">
-            { fields(session, "many", &["force", "checksum", "pages", "cut"]) }
-            <p class="tools">{ session_tools(session, strings::RESET) }</p>
-        </div>
-    }
+    let tools = html! { <p class="tools">{ session_tools(session, strings::RESET) }</p> };
+    panel(
+        "more-settings",
+        strings::SETTINGS,
+        vec![fields(session, "many", &["force", "checksum", "pages", "cut"]), tools],
+    )
 }

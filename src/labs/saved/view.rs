@@ -1,11 +1,13 @@
-//! Page component of the crash recovery lab: the table of power cuts, with the story and verdicts beside it and the
+//! Page component of the crash recovery lab: the table of power cuts, with the story and controls beside it and the
 //! tabs below.
 
-use faultline_model::storage::power_cut::{CrashPoint, Plan};
+use faultline_model::storage::power_cut::{CrashPoint, Plan, Step};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::caption::caption;
 use super::settings::SavedConfig;
+use super::step_order::StepOrder;
 use super::svg::render;
 use super::tabs::{self, SavedTabProps};
 use super::{cuts, fingerprint, strings};
@@ -15,7 +17,8 @@ use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::story::use_story;
 use crate::lab_kit::tabs::Tab;
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::viz::primitives::{RowSelection, guarantee_list};
+use crate::ui::term::with_terms;
+use crate::viz::primitives::RowSelection;
 
 lazy_view! { static LAZY_TABS: SavedTabProps = saved_tabs::saved_tabs(tabs::render_tabs); }
 
@@ -39,19 +42,26 @@ pub fn SavedLab() -> Html {
         })
     };
     let selected = layout.is_open(Tab::Run).then_some(usize::from(config.row));
-    let rows = (!cuts.is_empty()).then(|| RowSelection { selected, on_select: on_select.clone() });
+    let is_asking = story.is_asking();
+    let rows = (!cuts.is_empty() && !is_asking).then(|| RowSelection { selected, on_select: on_select.clone() });
     let plan = &inputs.0;
     let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), on_select, layout: layout.clone() };
+    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(plan, &cuts) };
     let stage = html! {
-        <div key={run_id.clone()} class={classes!("squared", (*initial_run != run_id).then_some("changed"))}>
-            { render(plan, &cuts, layout.viewport.is_narrow, rows.as_ref()) }
-        </div>
+        <>
+            <div key={run_id.clone()} class={classes!("squared", (*initial_run != run_id).then_some("changed"))}>
+                { render(plan, &cuts, layout.viewport.is_narrow, rows.as_ref(), is_asking) }
+            </div>
+            <p key="caption" class="stage-caption" role="status">{ with_terms(&caption) }</p>
+        </>
     };
     let controls = html! {
-        <>
-            <div class="fields" role="group" aria-label={strings::ORDER_LABEL}>{ ack_early_checkbox(&session) }</div>
-            { guarantee_list(strings::guarantees(plan, &cuts)) }
-        </>
+        <div class="fields" role="group" aria-label={strings::ORDER_LABEL}>
+            <div class={wrapper_classes(&session, "order")}>
+                { order_checkbox(&session, strings::USE_LOG, plan.steps.contains(&Step::Log), StepOrder::with_log) }
+                { order_checkbox(&session, strings::ACK_EARLY, config.order.acks_early(), StepOrder::with_ack) }
+            </div>
+        </div>
     };
     let page = PageSlots {
         class: "saved simulated",
@@ -66,22 +76,17 @@ pub fn SavedLab() -> Html {
     layout.view(&session, page)
 }
 
-/// Renders the checkbox that moves the acknowledgement before the first forced write.
-fn ack_early_checkbox(session: &Session<SavedConfig>) -> Html {
-    let onchange = {
-        let session = session.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            let is_early = field.checked();
-            session.change(false, move |config| config.order = config.order.with_ack(is_early));
-        })
-    };
-    html! {
-        <div class={wrapper_classes(session, "order")}>
-            <label class="field check">
-                <input type="checkbox" checked={session.config.order.acks_early()} {onchange} />
-                <span>{ strings::ACK_EARLY }</span>
-            </label>
-        </div>
-    }
+/// Renders a checkbox that rearranges the steps with `reorder`.
+fn order_checkbox(
+    session: &Session<SavedConfig>,
+    label: &'static str,
+    checked: bool,
+    reorder: fn(&StepOrder, bool) -> StepOrder,
+) -> Html {
+    let session = session.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let is_checked = event.target_unchecked_into::<HtmlInputElement>().checked();
+        session.change(false, move |config| config.order = reorder(&config.order, is_checked));
+    });
+    html! { <label class="field check"><input type="checkbox" {checked} {onchange} /><span>{ label }</span></label> }
 }

@@ -34,3 +34,18 @@ pub fn worst(recovered: &[RecoveredDisk]) -> Option<&RecoveredDisk> {
         .find(|recovered| recovered.result == result)
         .filter(|recovered| recovered.result >= RecoveryResult::Half)
 }
+
+/// Counts recovery results as `[all, new, torn, lost]`.
+pub fn tally(results: &mut dyn Iterator<Item = RecoveryResult>) -> [usize; 4] {
+    let (mut n, mut n_new, mut n_half, mut n_lost) = (0, 0, 0, 0);
+    for result in results {
+        n += 1;
+        match result {
+            RecoveryResult::Old => {}
+            RecoveryResult::New => n_new += 1,
+            RecoveryResult::Half => n_half += 1,
+            RecoveryResult::Lost => n_lost += 1,
+        }
+    }
+    [n, n_new, n_half, n_lost]
+}

@@ -1,0 +1,56 @@
+//! Plain-text report of the two-phase commit lab. Cards, lessons and stories cite its lines, so they must not change.
+
+use faultline_model::two_phase_commit::{CommitRun, DecisionStore, STEPS, Step, TxnState};
+
+use super::settings::CommitConfig;
+use super::strings::{guarantees, in_doubt_closed_forms, letter};
+
+const GUARANTEES: [&str; 2] = ["Both banks change, or neither", "Nobody waits"];
+const IN_DOUBT: &str = "Payments in doubt at a crash";
+const ANY_IN_DOUBT: &str = "Crashes with at least one in doubt";
+
+/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
+pub fn report(config: &CommitConfig, runs: &[CommitRun]) -> String {
+    let mut lines: Vec<String> = runs.iter().map(line).collect();
+    lines.extend(GUARANTEES.into_iter().zip(guarantees(runs)).map(|(name, (_, violation))| {
+        let verdict = if violation.is_none() { "kept" } else { "broken" };
+        format!("{name}: {verdict}")
+    }));
+    // With a replicated decision, another server announces it immediately, so nothing stays in doubt.
+    if config.plan.keeper == DecisionStore::Coordinator {
+        let [mean, any] = in_doubt_closed_forms(config);
+        lines.push(format!("{IN_DOUBT}: {mean}"));
+        lines.push(format!("{ANY_IN_DOUBT}: {any}"));
+    }
+    lines.join("\n")
+}
+
+/// Formats one run: `Crash before decide: both wait`.
+fn line(run: &CommitRun) -> String {
+    format!("{}: {}", crash_point(run.crash), outcome(run))
+}
+
+fn crash_point(crash: Option<usize>) -> String {
+    crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", step(STEPS[at])))
+}
+
+/// Names a protocol step: `ask A`.
+fn step(step: Step) -> String {
+    match step {
+        Step::Ask(participant) => format!("ask {}", letter(participant)),
+        Step::Decide => "decide".to_owned(),
+        Step::Tell(participant) => format!("tell {}", letter(participant)),
+    }
+}
+
+/// Summarises the outcome of a transaction in a word or two.
+fn outcome(run: &CommitRun) -> &'static str {
+    match run.fates {
+        [TxnState::Waits, TxnState::Waits] => "both wait",
+        [TxnState::Waits, _] => "A waits",
+        [_, TxnState::Waits] => "B waits",
+        [TxnState::Changed, TxnState::Changed] => "both",
+        [TxnState::Unchanged, TxnState::Unchanged] => "neither",
+        _ => "only one",
+    }
+}

@@ -1,0 +1,81 @@
+//! Caption of the error-codes lab: which codes cope with the damage, and why the others do not.
+
+use faultline_model::error_codes::{CheckOutcome, Code};
+
+use super::run::{CodeResult, undetected_error};
+use super::settings::FlipsConfig;
+use super::strings::{arriving, bits, message};
+
+/// Describes the damage without giving away any code's outcome.
+pub fn question(config: &FlipsConfig) -> String {
+    match config.is_long() {
+        true => format!("The message is {} long, and CRC-32 protects it.", bits(config.length)),
+        false => format!("Ana sends “{}”, and “{}” arrives.", message(config.message), arriving(config)),
+    }
+}
+
+/// Explains the outcomes in one or two sentences.
+pub fn caption(config: &FlipsConfig, results: &[CodeResult]) -> String {
+    if config.is_long() {
+        let distance = undetected_error(config.length).map_or("at least 6".to_owned(), |flips| flips.len().to_string());
+        let length = bits(config.length);
+        return format!(
+            "At {length}, CRC-32 has a Hamming distance of {distance}: it detects any error with fewer flips."
+        );
+    }
+    let damage = match (config.arriving_flips().count_ones(), config.lost) {
+        (0, 0) => return "No bit is flipped, so every code accepts the message. Press a bit to flip it.".to_owned(),
+        (1, 0) => "1 flipped bit".to_owned(),
+        (n, 0) => format!("{n} flipped bits"),
+        (0, lost) => format!("{lost} of 8 characters lost"),
+        (n, lost) => format!("{} flipped and {lost} of 8 characters lost", bits(n)),
+    };
+    let mut failed = results.iter().filter(|result| result.outcome.is_silent_corruption());
+    // The codes are listed weakest first, and the strongest one that fails is the most instructive.
+    if let Some(strongest) = failed.next_back() {
+        let n_failed = 1 + failed.count();
+        let accept = if n_failed == 1 { "code accepts" } else { "codes accept" };
+        return format!("With {damage}, {n_failed} {accept} a corrupt message. {}", cause_of_miss(strongest.code));
+    }
+    let corrects = |code| results.iter().any(|result| result.code == code && result.outcome == CheckOutcome::Repaired);
+    let correction = match (corrects(Code::Hamming), corrects(Code::ReedSolomon)) {
+        (true, true) => "ECC memory and Reed–Solomon can also locate the error, so they correct it.",
+        (true, false) => "ECC memory can also locate the error, so it corrects it.",
+        (false, true) => "Reed–Solomon has enough check characters to correct it.",
+        (false, false) => "None has enough check bits to correct it.",
+    };
+    format!("With {damage}, every code detects the error. {correction}")
+}
+
+fn cause_of_miss(code: Code) -> &'static str {
+    match code {
+        Code::Parity => "An even number of flips leaves the parity unchanged.",
+        Code::Sum => "The changes cancel out, so the checksum stays the same.",
+        Code::Crc => "The damaged message happens to have the same CRC.",
+        Code::Hamming => "ECC memory is only reliable for up to 2 flipped bits.",
+        Code::ReedSolomon => "The damage is more than Reed–Solomon can correct.",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::flips::run::decode_all;
+
+    #[test]
+    fn caption_names_the_cause() {
+        for (query, expected) in [
+            ("", "No bit is flipped"),
+            ("flips=44", "so they correct it"),
+            ("flips=55-63", "1 code accepts a corrupt message. An even number"),
+            ("flips=47-55", "2 codes accept a corrupt message. The changes cancel out"),
+            ("flips=44-52-55", "ECC memory is only reliable"),
+            ("length=2975", "Hamming distance of 4"),
+        ] {
+            let config = FlipsConfig::from_query(query).0;
+            let caption = caption(&config, &decode_all(&config));
+            assert!(caption.contains(expected), "{query}: {caption}");
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! Caption of the self-healing lab: what is happening at the playhead, or how the incident ended, and why.
+
+use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot};
+use faultline_model::tick::Tick;
+
+use super::strings::{no_recovery_reason, pods};
+use super::view_model::{Activity, activity_in};
+
+/// Explains the run at time `at`. The text may link to the glossary.
+pub fn caption(settings: &Settings, outcome: &KubernetesOutcome, at: Tick) -> String {
+    let second = (at.0 / Tick::SECOND.0) as u32;
+    if second < INCIDENT_S {
+        let (pods, busy) = (pods(settings.n_pods.into()), settings.busy_permille / 10);
+        return format!(
+            "The load is spread over {pods}, at {busy}\u{a0}% [utilisation](term:utilisation). No request fails."
+        );
+    }
+    match outcome.moments.get(second as usize).filter(|_| second < u32::from(settings.end_s)) {
+        Some(snapshot) if snapshot.failed > 0 || activity_in(settings, snapshot).is_some() => {
+            ongoing(settings, snapshot)
+        }
+        _ if second < u32::from(settings.end_s) && !has_recovered(outcome, second) => {
+            "The working pods can carry the load, so no request is failing.".to_owned()
+        }
+        _ => summary(settings, outcome),
+    }
+}
+
+fn has_recovered(outcome: &KubernetesOutcome, second: u32) -> bool {
+    let recovery = outcome.converged_after_s().zip(outcome.errors_end_after_s());
+    recovery.is_some_and(|(pods_s, errors_s)| second >= INCIDENT_S + pods_s.max(errors_s))
+}
+
+fn ongoing(settings: &Settings, snapshot: &Snapshot) -> String {
+    let activity = activity_in(settings, snapshot);
+    let cause = match activity {
+        Some(Activity::Detecting) => {
+            "Kubernetes has not detected the failure yet, so it still sends requests to the dead node."
+        }
+        Some(Activity::Tolerating) => "Kubernetes avoids the dead node, but has not evicted its pods yet.",
+        Some(Activity::Creating { .. }) => "New pods are starting and cannot serve requests yet.",
+        Some(Activity::WaitingForReady) => "The new pods never become ready, so the update has stalled.",
+        Some(Activity::Restarting) => "Kubernetes is restarting pods, which cannot serve requests meanwhile.",
+        Some(Activity::BackingOff) => {
+            "The pods are in a [crash loop](term:crash-loop), waiting for their next restart."
+        }
+        None => "The load exceeds the capacity of the pods.",
+    };
+    let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
+    let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
+    let failing = match snapshot.failed_permille() {
+        0 if snapshot.failed == 0 => "no request fails".to_owned(),
+        0..=9 => "a few requests fail".to_owned(),
+        permille => format!("{}\u{a0}% of requests fail", (permille + 5) / 10),
+    };
+    match activity {
+        Some(Activity::Tolerating) if load > 0 => format!("{cause} The others run at {load}\u{a0}%, so {failing}."),
+        _ => format!("{cause} At the moment, {failing}."),
+    }
+}
+
+fn summary(settings: &Settings, outcome: &KubernetesOutcome) -> String {
+    let Some((pods_s, errors_s)) = outcome.converged_after_s().zip(outcome.errors_end_after_s()) else {
+        return no_recovery_reason(settings).to_owned();
+    };
+    let failed = format!("Requests failed until {errors_s}\u{a0}s after the incident began");
+    let detected = outcome.events.iter().find(|event| matches!(event.what, EventKind::Noticed { .. }));
+    let is_overloaded = detected.is_some_and(|event| INCIDENT_S + errors_s > event.at_s);
+    match (settings.trouble, errors_s) {
+        (Incident::Silent, _) if is_overloaded => {
+            format!(
+                "Requests failed for {errors_s}\u{a0}s: the other nodes lacked the headroom to cope until new pods were ready."
+            )
+        }
+        (Incident::Silent, _) => format!(
+            "Requests failed for {errors_s}\u{a0}s, until Kubernetes detected the failure. All pods were back after {pods_s}\u{a0}s."
+        ),
+        (Incident::Load, 0) => "No request failed, because the pods had enough headroom for the spike.".to_owned(),
+        (Incident::Load, _) => format!("{failed}, when the [autoscaler](term:hpa) had added enough pods."),
+        (Incident::Update, 0) => {
+            "No request failed, because enough pods kept working throughout the update.".to_owned()
+        }
+        (Incident::Update, _) if settings.has_readiness => {
+            format!("{failed}, because the update left too little capacity.")
+        }
+        (Incident::Update, _) => {
+            format!("{failed}: without a [readiness probe](term:readiness-probe), pods get requests while they start.")
+        }
+        (Incident::Database, 0) => {
+            "Responses were slow, but enough pods kept working, so no request failed.".to_owned()
+        }
+        (Incident::Database, _) => {
+            format!("{failed}, because the [liveness probe](term:liveness-probe) restarted healthy pods.")
+        }
+        (Incident::Bug, _) => format!("{failed}, because the pods kept crashing."),
+    }
+}
+
+/// Works out the load on the pods that survive a node failure. Returns `None` for other incidents.
+pub fn working(settings: &Settings, outcome: &KubernetesOutcome) -> Option<String> {
+    let n_left = outcome.moments.get(INCIDENT_S as usize + 1)?.n_working();
+    let (busy, n) = (usize::from(settings.busy_permille / 10), usize::from(settings.n_pods));
+    let load = (busy * n).checked_div(n_left).filter(|_| settings.trouble == Incident::Silent)?;
+    Some(format!("With one node down: {busy}\u{a0}% × {n} ÷ {} = {load}\u{a0}%", pods(n_left)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::healing::{run::outcome, settings::HealingConfig};
+
+    #[test]
+    fn caption_names_the_cause() {
+        for (query, expected) in [
+            ("pods=9&at=50s", "9 pods, at 60"),
+            ("pods=9&at=75s", "has not detected the failure"),
+            ("pods=9&busy=80&at=5m", "run at 120 %, so 17 % of requests fail"),
+            ("pods=9", "failed for 55 s, until Kubernetes detected"),
+            ("pods=9&busy=80", "failed for 385 s: the other nodes lacked the headroom"),
+            ("trouble=update&ready=off", "readiness probe"),
+            ("trouble=bug", "crash loop"),
+        ] {
+            let config = HealingConfig::from_query(query).0;
+            let caption = caption(&config.run, &outcome(&config.run), config.initial_time()).replace('\u{a0}', " ");
+            assert!(caption.contains(expected), "{query}: {caption}");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Plain-text report of the crash recovery lab. Cards, lessons and stories cite its lines, so they must not change.
+
+use faultline_model::storage::power_cut::{CrashPoint, Plan, RecoveryResult, Step, all_disks};
+
+use super::settings::SavedConfig;
+use super::strings::{closed_forms, guarantees};
+use super::view_model::{tally, without_power_cut};
+
+const GUARANTEES: [&str; 2] = ["A change is there completely, or not at all", "What was called saved is there"];
+const METRICS: [&str; 5] = [
+    "Changes a second",
+    "Changes that a power cut loses, on average",
+    "Changes that a power cut loses, at worst",
+    "Best time between checkpoints, by Young’s formula",
+    "Time that checkpoints and repeated work cost",
+];
+
+/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
+pub fn report(config: &SavedConfig, cuts: &[CrashPoint]) -> String {
+    let plan = config.plan();
+    let mut lines = vec![format!("Steps: {}", plan.steps.iter().copied().map(step).collect::<Vec<_>>().join(", "))];
+    if cuts.is_empty() {
+        lines.push(format!("The power stays on: {}", outcome(&mut std::iter::once(without_power_cut(&plan).result))));
+    } else {
+        lines.extend(cuts.iter().map(|cut| line(&plan, cut)));
+        lines.push(total(&plan, cuts));
+        lines.extend(GUARANTEES.into_iter().zip(guarantees(&plan, cuts)).map(|(name, (_, violation))| {
+            let verdict = if violation.is_none() { "kept" } else { "broken" };
+            format!("{name}: {verdict}")
+        }));
+    }
+    lines.extend(METRICS.into_iter().zip(closed_forms(config)).map(|(name, (_, value))| format!("{name}: {value}")));
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+/// Names a step in the report and in challenge conditions.
+pub fn step(step: Step) -> &'static str {
+    match step {
+        Step::Log => "write the log",
+        Step::ForceLog => "force the log",
+        Step::Tell => "say “saved”",
+        Step::Pages => "write the pages",
+        Step::ForcePages => "force the pages",
+        Step::Clear => "clear the log",
+    }
+}
+
+/// Formats one row: `Power cut after write the pages: 6 of 8 half changed`.
+fn line(plan: &Plan, cut: &CrashPoint) -> String {
+    format!(
+        "Power cut after {}: {}",
+        step(cut.after),
+        outcome(&mut cut.disks.iter().map(|disk| disk.recovery_result(plan)))
+    )
+}
+
+/// Summarises the recovery results of a power cut: `6 of 8 half changed`.
+fn outcome(results: &mut dyn Iterator<Item = RecoveryResult>) -> String {
+    let [n, n_new, n_half, n_lost] = tally(results);
+    match (n_half, n_lost) {
+        (0, 0) if n_new == n => "all new".to_owned(),
+        (0, 0) if n_new == 0 => "all old".to_owned(),
+        (0, 0) => "all old or all new".to_owned(),
+        (0, 1) if n == 1 => "saved, but gone".to_owned(),
+        (0, _) => format!("{n_lost} of {n} gone"),
+        (_, 0) => format!("{n_half} of {n} half changed"),
+        _ => format!("{n_half} half, {n_lost} gone"),
+    }
+}
+
+/// Counts the distinct disk states and those that violate a guarantee.
+fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
+    let disks = all_disks(cuts);
+    let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
+    let (n_half, n_lost) = (n_with(RecoveryResult::Half), n_with(RecoveryResult::Lost));
+    format!("Different disks: {}. Half changed: {n_half}. Saved, but gone: {n_lost}", disks.len())
+}

@@ -11,21 +11,13 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 
 /// Evaluates one condition.
-pub fn condition(
-    name: &str,
-    value: &str,
-    config: &AvailabilityConfig,
-    run: &AvailabilityRun,
-) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<Condition> {
     let limit = || value.parse::<Decimal>().ok();
     let probability = || Some(Probability::from_spec(&Spec::percent(limit()?).ok()?));
     let (text, is_met) = match name {
         "availability_min" => {
             let goal = probability()?;
-            let system = run
-                .exact
-                .as_ref()
-                .map_or(Probability::DOWN, |exact| exact.system);
+            let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
             (strings::goal_availability(value), system.down <= goal.down)
         }
         "components_max" => {
@@ -45,21 +37,14 @@ pub fn condition(
         }
         "needs" => {
             let needed: Vec<&str> = value.split(',').map(str::trim).collect();
-            let is_met = needed.iter().all(|stem| is_needed(stem, config))
-                || has_stages(needed.len(), config);
+            let is_met = needed.iter().all(|stem| is_needed(stem, config)) || has_stages(needed.len(), config);
             (strings::goal_needs(&needed), is_met)
         }
         "crashes_survived_min" => {
             let min: usize = value.parse().ok()?;
-            (
-                strings::goal_crashes(min),
-                config.crashed.len() >= min && survives(&config.diagram, &config.crashed),
-            )
+            (strings::goal_crashes(min), config.crashed.len() >= min && survives(&config.diagram, &config.crashed))
         }
-        "beta_min" => (
-            strings::goal_beta(value),
-            is_at_least(config.beta, limit()?),
-        ),
+        "beta_min" => (strings::goal_beta(value), is_at_least(config.beta, limit()?)),
         _ => return None,
     };
     Some(Condition { text, is_met })
@@ -75,13 +60,8 @@ fn has_stages(n: usize, config: &AvailabilityConfig) -> bool {
 /// Returns whether there are components with this name prefix, and the system is down when all of them are.
 fn is_needed(stem: &str, config: &AvailabilityConfig) -> bool {
     let structure = config.diagram.structure();
-    let matches =
-        |name: &str| name.starts_with(stem) || stem == "db" && name.starts_with("database");
-    let is_up: Vec<bool> = structure
-        .instances
-        .iter()
-        .map(|instance| !matches(instance.name.as_str()))
-        .collect();
+    let matches = |name: &str| name.starts_with(stem) || stem == "db" && name.starts_with("database");
+    let is_up: Vec<bool> = structure.instances.iter().map(|instance| !matches(instance.name.as_str())).collect();
     is_up.contains(&false) && !structure.is_up(&is_up)
 }
 
@@ -99,48 +79,28 @@ mod tests {
     fn is_met(name: &str, value: &str, query: &str) -> bool {
         let (config, warnings) = AvailabilityConfig::from_query(&encode_query(query));
         assert_eq!(warnings, Vec::new(), "{query}");
-        condition(name, value, &config, &AvailabilityRun::new(&config))
-            .expect("a known condition")
-            .is_met
+        condition(name, value, &config, &AvailabilityRun::new(&config)).expect("a known condition").is_met
     }
 
     #[test]
     fn two_needed_components_are_recognised_by_structure_or_by_name() {
         for (diagram, expected) in [
-            (
-                "(web 99.9% | spare 99.9%) > (database 99.9% | replica 99.9%)",
-                true,
-            ),
-            (
-                "web_server 99% > database 99% | web_server_2 99% > database_2 99%",
-                true,
-            ),
+            ("(web 99.9% | spare 99.9%) > (database 99.9% | replica 99.9%)", true),
+            ("web_server 99% > database 99% | web_server_2 99% > database_2 99%", true),
             ("web 99% | db 99%", false),
             ("web 99% > db 99% | replica 99%", false),
             ("2 of 6 server 99%", false),
             ("(a 99% | b 99%) > (a | b)", false),
         ] {
-            assert_eq!(
-                is_met("needs", "web, db", &format!("d={diagram}")),
-                expected,
-                "{diagram}"
-            );
+            assert_eq!(is_met("needs", "web, db", &format!("d={diagram}")), expected, "{diagram}");
         }
         assert!(!is_met("needs", "cache", "d=web 99% > db 99%"));
     }
 
     #[test]
     fn a_crash_counts_only_if_the_system_survives_it() {
-        assert!(is_met(
-            "crashes_survived_min",
-            "1",
-            "d=2 of 3 a 99%&down=a#2"
-        ));
-        assert!(!is_met(
-            "crashes_survived_min",
-            "1",
-            "d=2 of 3 a 99%&down=a#2,a#3"
-        ));
+        assert!(is_met("crashes_survived_min", "1", "d=2 of 3 a 99%&down=a#2"));
+        assert!(!is_met("crashes_survived_min", "1", "d=2 of 3 a 99%&down=a#2,a#3"));
         assert!(!is_met("crashes_survived_min", "1", "d=2 of 3 a 99%"));
     }
 }

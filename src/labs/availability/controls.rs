@@ -20,15 +20,9 @@ const STOPS: [&str; 8] = ["90", "95", "99", "99.5", "99.9", "99.95", "99.99", "9
 /// Renders the controls. `system` is the exact result, or `None` if it is hidden or unknown.
 pub fn controls(context: &EditorContext, system: Option<Probability>) -> Html {
     let config = &context.session.config;
-    let figure = |format: fn(Probability) -> String| {
-        dynamic_text(system.map_or_else(|| "?".to_owned(), format))
-    };
+    let figure = |format: fn(Probability) -> String| dynamic_text(system.map_or_else(|| "?".to_owned(), format));
     let verdict = system.filter(|_| config.target.is_some()).map(|system| {
-        let class = if strings::is_met(system, config) {
-            "target met"
-        } else {
-            "target missed"
-        };
+        let class = if strings::is_met(system, config) { "target met" } else { "target missed" };
         html! { <p {class}>{ dynamic_text(strings::target_verdict(system, config)) }</p> }
     });
     html! {
@@ -63,22 +57,12 @@ fn availability_fields(context: &EditorContext) -> Html {
     let specs: Vec<&Spec> = names.iter().filter_map(|name| diagram.spec(name)).collect();
     let first = Probability::from_spec(specs[0]);
     let value = match specs[0] {
-        _ if specs
-            .iter()
-            .any(|spec| Probability::from_spec(spec) != first) =>
-        {
-            String::new()
-        }
+        _ if specs.iter().any(|spec| Probability::from_spec(spec) != first) => String::new(),
         Spec::Percent { up, .. } => up.to_string(),
         _ => first.percent(),
     };
     let is_reached = |stop: &&&str| {
-        Probability::from_spec(&Spec::Percent {
-            up: parse_builtin(stop),
-            mttr: None,
-        })
-        .down
-            >= first.down
+        Probability::from_spec(&Spec::Percent { up: parse_builtin(stop), mttr: None }).down >= first.down
     };
     let position = STOPS.iter().filter(is_reached).count().saturating_sub(1);
     let on_input = {
@@ -93,25 +77,15 @@ fn availability_fields(context: &EditorContext) -> Html {
         })
     };
     let on_slide = on_input.reform(|(at, is_gesture): (i32, bool)| InputValue {
-        text: STOPS
-            .get(at as usize)
-            .copied()
-            .unwrap_or_default()
-            .to_owned(),
+        text: STOPS.get(at as usize).copied().unwrap_or_default().to_owned(),
         is_gesture,
     });
     // The field is empty while the components differ.
     let validate: Validator = Rc::new(|text| match text.trim() {
         "" => Ok(String::new()),
-        _ => parse_percent(text)
-            .map(|up| up.to_string())
-            .map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
+        _ => parse_percent(text).map(|up| up.to_string()).map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
     });
-    let value_text = if value.is_empty() {
-        strings::MIXED.to_owned()
-    } else {
-        format!("{value} %")
-    };
+    let value_text = if value.is_empty() { strings::MIXED.to_owned() } else { format!("{value} %") };
     let stops = Slider {
         id: "availability",
         label,
@@ -133,17 +107,7 @@ fn availability_fields(context: &EditorContext) -> Html {
 fn with_percent(diagram: &Diagram, names: &[Name], percent: &str) -> Option<Diagram> {
     let up = parse_percent(percent).ok()?;
     let specs = diagram.specs().iter().map(|(name, spec)| {
-        (
-            name.clone(),
-            if names.contains(name) {
-                Spec::Percent {
-                    up,
-                    mttr: spec.mttr(),
-                }
-            } else {
-                spec.clone()
-            },
-        )
+        (name.clone(), if names.contains(name) { Spec::Percent { up, mttr: spec.mttr() } } else { spec.clone() })
     });
     Diagram::new(diagram.root().clone(), specs).ok()
 }
@@ -155,15 +119,9 @@ mod tests {
     #[test]
     fn a_percentage_may_have_a_point_a_comma_or_a_percent_sign() {
         let diagram: Diagram = parse_builtin("a mtbf 100h mttr 2h > b 99%");
-        let set = |text| {
-            with_percent(&diagram, &[parse_builtin("a")], text).map(|diagram| diagram.to_string())
-        };
+        let set = |text| with_percent(&diagram, &[parse_builtin("a")], text).map(|diagram| diagram.to_string());
         for text in ["99.9", "99,9", " 99,9 %"] {
-            assert_eq!(
-                set(text).as_deref(),
-                Some("a 99.9% mttr 2h > b 99%"),
-                "{text}"
-            );
+            assert_eq!(set(text).as_deref(), Some("a 99.9% mttr 2h > b 99%"), "{text}");
         }
         assert_eq!(["", "101", "-1", "many"].map(set), [const { None }; 4]);
     }

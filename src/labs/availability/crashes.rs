@@ -28,18 +28,10 @@ pub fn carries_requests(config: &AvailabilityConfig, path: &BlockPath) -> bool {
 fn is_up(block: &Block, suffix: &str, crashed: &[String]) -> bool {
     let (k, n) = k_of_n(block);
     let is_member_up = |i: &usize| match block {
-        Block::Component(name) => !crashed
-            .iter()
-            .any(|id| id.strip_prefix(name.as_str()) == Some(suffix)),
-        Block::Replicas { of, .. } => is_up(
-            of,
-            &format!(
-                "{suffix}{}{}",
-                if suffix.is_empty() { '#' } else { '.' },
-                i + 1
-            ),
-            crashed,
-        ),
+        Block::Component(name) => !crashed.iter().any(|id| id.strip_prefix(name.as_str()) == Some(suffix)),
+        Block::Replicas { of, .. } => {
+            is_up(of, &format!("{suffix}{}{}", if suffix.is_empty() { '#' } else { '.' }, i + 1), crashed)
+        }
         _ => is_up(&block.children()[*i], suffix, crashed),
     };
     crashed.is_empty() || (0..n).filter(is_member_up).count() >= k
@@ -47,12 +39,7 @@ fn is_up(block: &Block, suffix: &str, crashed: &[String]) -> bool {
 
 /// Returns the ids of a component's instances.
 pub fn instance_ids(diagram: &Diagram, name: &Name) -> Vec<String> {
-    diagram
-        .instances()
-        .into_iter()
-        .filter(|instance| instance.name == *name)
-        .map(|instance| instance.id)
-        .collect()
+    diagram.instances().into_iter().filter(|instance| instance.name == *name).map(|instance| instance.id).collect()
 }
 
 /// Returns how many of a component's instances are down, and how many it has.
@@ -61,15 +48,12 @@ pub fn n_crashed(config: &AvailabilityConfig, name: &Name) -> (usize, usize) {
         return (0, 1);
     }
     let ids = instance_ids(&config.diagram, name);
-    (
-        ids.iter().filter(|id| config.crashed.contains(id)).count(),
-        ids.len(),
-    )
+    (ids.iter().filter(|id| config.crashed.contains(id)).count(), ids.len())
 }
 
-/// Returns whether a component is not replicated, and its crash alone brings the system down.
+/// Returns whether the crash of one instance of a component brings the system down.
 pub fn is_single_point_of_failure(diagram: &Diagram, name: &Name) -> bool {
-    !survives(diagram, &[name.to_string()])
+    !survives(diagram, &instance_ids(diagram, name)[..1])
 }
 
 #[cfg(test)]
@@ -79,27 +63,17 @@ mod tests {
 
     #[test]
     fn every_set_of_crashes_agrees_with_the_model() {
-        let diagram: Diagram =
-            parse_builtin("(a 99% > db 99% | b 99% > db) > 1 of 2 (2 of 3 c 99% > d 99%)");
+        let diagram: Diagram = parse_builtin("(a 99% > db 99% | b 99% > db) > 1 of 2 (2 of 3 c 99% > d 99%)");
         let structure = diagram.structure();
         let n = structure.instances.len();
         for bits in 0..1 << n {
             let is_up: Vec<bool> = (0..n).map(|i| bits >> i & 1 == 1).collect();
-            let crashed: Vec<_> = (0..n)
-                .filter(|i| !is_up[*i])
-                .map(|i| structure.instances[i].id.clone())
-                .collect();
-            assert_eq!(
-                survives(&diagram, &crashed),
-                structure.is_up(&is_up),
-                "{crashed:?}"
-            );
+            let crashed: Vec<_> = (0..n).filter(|i| !is_up[*i]).map(|i| structure.instances[i].id.clone()).collect();
+            assert_eq!(survives(&diagram, &crashed), structure.is_up(&is_up), "{crashed:?}");
         }
         let names = diagram.names();
-        let single: Vec<_> = names
-            .iter()
-            .filter(|name| is_single_point_of_failure(&diagram, name))
-            .collect();
+        let single: Vec<_> = names.iter().filter(|name| is_single_point_of_failure(&diagram, name)).collect();
         assert_eq!(single, [&parse_builtin::<Name>("db")]);
+        assert!(is_single_point_of_failure(&parse_builtin("3 of 3 a 99%"), &parse_builtin("a")));
     }
 }

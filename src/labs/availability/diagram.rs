@@ -22,12 +22,7 @@ const FIRST_TOOL: &str = ".availability .toolbar-row button";
 /// Renders the blocks.
 pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
     let config = &context.session.config;
-    let first = || {
-        vm.blocks
-            .iter()
-            .find(|block| block.is_component())
-            .map(|block| block.path.clone())
-    };
+    let first = || vm.blocks.iter().find(|block| block.is_component()).map(|block| block.path.clone());
     let tab_stop = context.selection.clone().or_else(first).unwrap_or_default();
     let onkeydown = {
         let (blocks, context, tab_stop) = (vm.blocks.clone(), context.clone(), tab_stop.clone());
@@ -48,16 +43,10 @@ pub fn block_tree(vm: &ViewModel, context: &EditorContext) -> Html {
     let item = |block: &BlockBox| {
         let is_selected = context.selection.as_ref() == Some(&block.path);
         let next_selection = (!is_selected).then(|| block.path.clone());
-        let onclick = context
-            .on_select
-            .reform(move |_: MouseEvent| next_selection.clone());
+        let onclick = context.on_select.reform(move |_: MouseEvent| next_selection.clone());
         let name = config.diagram.block(&block.path).map(|it| {
             let name = strings::block_name(&config.diagram, it, block.path.depth() == 0);
-            match if let Block::Component(name) = it {
-                n_crashed(config, name)
-            } else {
-                (0, 1)
-            } {
+            match if let Block::Component(name) = it { n_crashed(config, name) } else { (0, 1) } {
                 (0, _) => name,
                 (n_down, n) => format!("{name}, {}", strings::n_down(n_down, n)),
             }
@@ -96,15 +85,10 @@ pub fn after_render(was_edited: bool) {
     let Some(row) = find(TOOLBAR_ROW).and_then(|row| row.dyn_into::<HtmlElement>().ok()) else {
         return;
     };
-    let (block, bounds) = (
-        block.get_bounding_client_rect(),
-        row.get_bounding_client_rect(),
-    );
+    let (block, bounds) = (block.get_bounding_client_rect(), row.get_bounding_client_rect());
     // A percentage stays right when the window is resized.
     let percent = (block.left() + block.width() / 2.0 - bounds.left()) / bounds.width() * 100.0;
-    let _ = row
-        .style()
-        .set_property("--anchor", &format!("{}%", percent.round() as i32));
+    let _ = row.style().set_property("--anchor", &format!("{}%", percent.round() as i32));
 }
 
 /// The effect of a key press.
@@ -117,45 +101,22 @@ enum KeyCommand {
 }
 
 /// Maps a key to a command. Arrows move to the nearest component on screen, and Page Up to the enclosing group.
-fn key_command(
-    blocks: &[BlockBox],
-    selection: &BlockPath,
-    key: &str,
-    is_alt: bool,
-) -> Option<KeyCommand> {
+fn key_command(blocks: &[BlockBox], selection: &BlockPath, key: &str, is_alt: bool) -> Option<KeyCommand> {
     let here = blocks.iter().find(|block| block.path == *selection)?;
-    let inside = || {
-        blocks
-            .iter()
-            .find(|block| block.is_component() && block.path.0.starts_with(&selection.0))
-    };
-    let select =
-        |found: Option<&BlockBox>| found.map(|found| KeyCommand::Select(found.path.clone()));
-    let movement = |toward| {
-        Some(KeyCommand::Edit(Edit::Move {
-            path: selection.clone(),
-            toward,
-        }))
-    };
+    let inside = || blocks.iter().find(|block| block.is_component() && block.path.0.starts_with(&selection.0));
+    let select = |found: Option<&BlockBox>| found.map(|found| KeyCommand::Select(found.path.clone()));
+    let movement = |toward| Some(KeyCommand::Edit(Edit::Move { path: selection.clone(), toward }));
     match (key, is_alt) {
         ("ArrowUp" | "ArrowLeft", true) => movement(Toward::Start),
         ("ArrowDown" | "ArrowRight", true) => movement(Toward::End),
         ("ArrowUp" | "ArrowLeft" | "ArrowDown" | "ArrowRight", false) => {
-            select(if here.is_component() {
-                next(blocks, here, key).or(Some(here))
-            } else {
-                inside()
-            })
+            select(if here.is_component() { next(blocks, here, key).or(Some(here)) } else { inside() })
         }
         ("Enter" | " ", false) => Some(KeyCommand::Press),
-        ("PageUp", false) => selection
-            .parent()
-            .map(|(parent, _)| KeyCommand::Select(parent)),
+        ("PageUp", false) => selection.parent().map(|(parent, _)| KeyCommand::Select(parent)),
         ("Home", false) => select(blocks.first()),
         ("End", false) => select(blocks.iter().rfind(|block| block.is_component())),
-        ("Delete" | "Backspace", false) => Some(KeyCommand::Edit(Edit::Remove {
-            path: selection.clone(),
-        })),
+        ("Delete" | "Backspace", false) => Some(KeyCommand::Edit(Edit::Remove { path: selection.clone() })),
         _ => None,
     }
 }
@@ -173,10 +134,7 @@ fn next<'a>(blocks: &'a [BlockBox], here: &BlockBox, key: &str) -> Option<&'a Bl
         };
         (ahead > 0 && aside <= 2 * ahead).then_some(ahead + 2 * aside)
     };
-    blocks
-        .iter()
-        .filter(|block| block.is_component() && distance(block).is_some())
-        .min_by_key(distance)
+    blocks.iter().filter(|block| block.is_component() && distance(block).is_some()).min_by_key(distance)
 }
 
 #[cfg(test)]
@@ -190,11 +148,7 @@ mod tests {
         let diagram: Diagram = "a 99% > (b 99% | c 99%) > d 99%".parse().expect("notation");
         let blocks = view_model(&diagram, Direction::Across, Metrics::WIDE).blocks;
         let command = key_command(&blocks, &BlockPath(path.to_vec()), key, false);
-        assert_eq!(
-            command,
-            expected.map(|path| KeyCommand::Select(BlockPath(path.to_vec()))),
-            "{key} from {path:?}"
-        );
+        assert_eq!(command, expected.map(|path| KeyCommand::Select(BlockPath(path.to_vec()))), "{key} from {path:?}");
     }
 
     #[test]

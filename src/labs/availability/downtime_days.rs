@@ -52,10 +52,8 @@ fn downtime_calendar(system: Probability, before: Probability, is_narrow: bool) 
         };
         html! { <text key={at} x={x.to_string()} y={y.to_string()}>{ name }</text> }
     };
-    let [ordinary, down, saved] = squares(
-        [system, before].map(|availability| availability.downtime(Period::Year)),
-        is_narrow,
-    );
+    let [ordinary, down, saved] =
+        squares([system, before].map(|availability| availability.downtime(Period::Year)), is_narrow);
     html! {
         <figure class={classes!("days", is_narrow.then_some("tall"))}>
             <figcaption>{ strings::AS_DAYS }</figcaption>
@@ -115,24 +113,15 @@ mod tests {
         let days = |n: u64| Tick(n * DAY + DAY / 2);
         for is_narrow in [false, true] {
             let [ordinary, red, saved] = squares([days(3), days(7)], is_narrow);
-            assert_eq!(
-                [&ordinary, &red, &saved].map(|path| path.matches('M').count()),
-                [361, 4, 4]
-            );
-            assert_eq!(
-                red.matches(&format!("v{SIDE}h")).count(),
-                3,
-                "three whole days: {red}"
-            );
+            assert_eq!([&ordinary, &red, &saved].map(|path| path.matches('M').count()), [361, 4, 4]);
+            assert_eq!(red.matches(&format!("v{SIDE}h")).count(), 3, "three whole days: {red}");
         }
     }
 
     #[test]
     fn days_do_not_overlap() {
         for is_narrow in [false, true] {
-            let mut positions: Vec<_> = (0..N_DAYS)
-                .map(|day| day_position(day, is_narrow))
-                .collect();
+            let mut positions: Vec<_> = (0..N_DAYS).map(|day| day_position(day, is_narrow)).collect();
             positions.sort_unstable();
             positions.dedup();
             assert_eq!(positions.len(), 365);

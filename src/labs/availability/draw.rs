@@ -30,39 +30,24 @@ pub fn wires(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
         data[usize::from(carries_requests(config, owner))] += wire;
     }
     let [idle, live] = data;
-    let terminals = vm
-        .ends
-        .map(|(x, y)| format!("M{} {y}a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0", x - 4))
-        .concat();
+    let terminals = vm.ends.map(|(x, y)| format!("M{} {y}a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0", x - 4)).concat();
     html! { <g class="wires" aria-hidden="true">{ path("idle", idle) }{ path("live", live) }{ path("port", terminals) }</g> }
 }
 
 /// Renders a block: a component's box, or a group's frame.
 pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig) -> Html {
-    let BlockBox {
-        x,
-        y,
-        width,
-        height,
-        ..
-    } = *block;
-    let rectangle =
-        |[x, y, width, height]: [i32; 4]| format!("M{x} {y}h{width}v{height}h-{width}z");
+    let BlockBox { x, y, width, height, .. } = *block;
+    let rectangle = |[x, y, width, height]: [i32; 4]| format!("M{x} {y}h{width}v{height}h-{width}z");
     let inside = match config.diagram.block(&block.path) {
         Some(Block::Component(name)) => {
             let (size, (centre, middle)) = (vm.metrics.font_size, block.centre());
             let (n_down, n) = n_crashed(config, name);
             let value = match n_down {
-                0 => config
-                    .diagram
-                    .spec(name)
-                    .map(strings::spec_short)
-                    .unwrap_or_default(),
+                0 => config.diagram.spec(name).map(strings::spec_short).unwrap_or_default(),
                 _ => strings::n_down(n_down, n),
             };
             let label = strings::shorten(&strings::component_label(name), 16);
-            let fitted =
-                |text: &str| size.min(width * 19 / 10 / text.chars().count().max(1) as i32);
+            let fitted = |text: &str| size.min(width * 19 / 10 / text.chars().count().max(1) as i32);
             html! {
                 <g class={classes!((n_down == n).then_some("crashed"))}>
                     { path("box", rectangle([x, y, width, height])) }
@@ -75,8 +60,7 @@ pub fn block_shape(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig
         }
         Some(Block::Replicas { .. }) => {
             let (top, height) = (y + vm.metrics.header, height - vm.metrics.header);
-            let copies =
-                [8, 4, 0].map(|shift| rectangle([x + 6 + shift, top + shift, width - 12, height]));
+            let copies = [8, 4, 0].map(|shift| rectangle([x + 6 + shift, top + shift, width - 12, height]));
             copies.into_iter().map(|copy| path("copy", copy)).collect()
         }
         _ => Html::default(),

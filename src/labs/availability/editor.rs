@@ -2,9 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::block_diagram::{
-    Block, BlockPath, ComponentRef, Diagram, Edit, Name, Spec, Toward,
-};
+use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Name, Spec, Toward};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -41,68 +39,27 @@ pub fn block_editor(context: &EditorContext) -> Html {
 
 fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
     let diagram = &context.session.config.diagram;
-    let (k, n) = if let Block::Replicas { k, n, .. } = block {
-        (*k, n.saturating_add(1))
-    } else {
-        (1, 2)
-    };
+    let (k, n) = if let Block::Replicas { k, n, .. } = block { (*k, n.saturating_add(1)) } else { (1, 2) };
     let edits = [
-        (
-            strings::REPLICATE,
-            Edit::Replicate {
-                path: path.clone(),
-                k,
-                n,
-            },
-        ),
+        (strings::REPLICATE, Edit::Replicate { path: path.clone(), k, n }),
         (strings::UNWRAP, Edit::Unwrap { path: path.clone() }),
-        (
-            strings::EARLIER,
-            Edit::Move {
-                path: path.clone(),
-                toward: Toward::Start,
-            },
-        ),
-        (
-            strings::LATER,
-            Edit::Move {
-                path: path.clone(),
-                toward: Toward::End,
-            },
-        ),
+        (strings::EARLIER, Edit::Move { path: path.clone(), toward: Toward::Start }),
+        (strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
     ];
     let edit_tool = |(name, edit): (&'static str, Edit)| {
-        tool_button(
-            name,
-            diagram.apply(&edit).is_ok(),
-            context.on_edit.reform(move |_| edit.clone()),
-        )
+        tool_button(name, diagram.apply(&edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
     };
-    let parent = path
-        .parent()
-        .map_or_else(|| path.clone(), |(parent, _)| parent);
-    let select_group = tool_button(
-        strings::SELECT_GROUP,
-        parent != *path,
-        context.on_select.reform(move |_| Some(parent.clone())),
-    );
+    let parent = path.parent().map_or_else(|| path.clone(), |(parent, _)| parent);
+    let select_group =
+        tool_button(strings::SELECT_GROUP, parent != *path, context.on_select.reform(move |_| Some(parent.clone())));
     let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
-    let options = std::iter::once((String::new(), strings::CHOOSE.to_owned()))
-        .chain(names)
-        .collect();
+    let options = std::iter::once((String::new(), strings::CHOOSE.to_owned())).chain(names).collect();
     let on_insert = {
         let (context, path, block) = (context.clone(), path.clone(), block.clone());
         Callback::from(move |name: String| {
             if NEW_NAMES.contains(&name.as_str()) {
-                let part = new_component(
-                    &context.session.config.diagram,
-                    &parse_builtin(&name),
-                    &block,
-                );
-                context.on_edit.emit(Edit::InsertBefore {
-                    path: path.clone(),
-                    part,
-                });
+                let part = new_component(&context.session.config.diagram, &parse_builtin(&name), &block);
+                context.on_edit.emit(Edit::InsertBefore { path: path.clone(), part });
             }
         })
     };
@@ -128,25 +85,14 @@ pub fn play_panel(context: &EditorContext) -> Html {
 /// Renders the redundancy prompts. Each answer edits the diagram.
 fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
     let question = |(at, prompt): (usize, RedundancyPrompt)| {
-        let options = (1..=prompt.n).map(|needed| {
-            (
-                needed.to_string(),
-                strings::answer(needed, prompt.n, !prompt.warning.is_empty()),
-            )
-        });
+        let options = (1..=prompt.n)
+            .map(|needed| (needed.to_string(), strings::answer(needed, prompt.n, !prompt.warning.is_empty())));
         let (options, needed) = (options.collect(), prompt.needed.to_string());
-        let class = if prompt.needed == 1 && !prompt.warning.is_empty() {
-            "doubtful"
-        } else {
-            ""
-        };
+        let class = if prompt.needed == 1 && !prompt.warning.is_empty() { "doubtful" } else { "" };
         let (warning, on_edit) = (prompt.warning, context.on_edit.clone());
         let label = prompt.question.clone();
         let on_select = Callback::from(move |needed: String| {
-            needed
-                .parse()
-                .into_iter()
-                .for_each(|needed| on_edit.emit(prompt.answer(needed)));
+            needed.parse().into_iter().for_each(|needed| on_edit.emit(prompt.answer(needed)));
         });
         let warning = (!warning.is_empty()).then(|| hint(warning));
         html! { <li key={at} {class}>{ select(label, options, &needed, on_select) }{ for warning }</li> }
@@ -159,25 +105,12 @@ fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
 }
 
 /// Renders the k and n fields of a k-of-n group.
-fn k_of_n_fields(
-    context: &EditorContext,
-    path: &BlockPath,
-    k: u8,
-    n: usize,
-    has_replicas: bool,
-) -> Html {
+fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, has_replicas: bool) -> Html {
     let path = path.clone();
     let n = u8::try_from(n).unwrap_or(u8::MAX);
     let edit = move |k: u8, n: u8| match has_replicas {
-        true => Edit::Replicate {
-            path: path.clone(),
-            k: k.min(n),
-            n,
-        },
-        false => Edit::SetK {
-            path: path.clone(),
-            k,
-        },
+        true => Edit::Replicate { path: path.clone(), k: k.min(n), n },
+        false => Edit::SetK { path: path.clone(), k },
     };
     let edit_k = edit.clone();
     html! {
@@ -201,13 +134,7 @@ fn number_field(
 ) -> Html {
     let on_edit = context.on_edit.clone();
     let (min, max) = (range.start().to_string(), range.end().to_string());
-    let validate = move |field: &HtmlInputElement| {
-        field
-            .value()
-            .parse::<u8>()
-            .ok()
-            .filter(|n| range.contains(n))
-    };
+    let validate = move |field: &HtmlInputElement| field.value().parse::<u8>().ok().filter(|n| range.contains(n));
     let onchange = {
         let validate = validate.clone();
         Callback::from(move |event: Event| {
@@ -250,16 +177,11 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
         Callback::from(move |id: String| {
             let mode = InputMode::ALL.into_iter().find(|mode| mode.id() == id);
             if let Some(Ok(spec)) = mode.map(|mode| mode.format(&spec, mttr).parse::<Spec>()) {
-                context.on_edit.emit(Edit::SetSpec {
-                    name: name.clone(),
-                    spec,
-                });
+                context.on_edit.emit(Edit::SetSpec { name: name.clone(), spec });
             }
         })
     };
-    let modes = InputMode::ALL
-        .map(|mode| (mode.id().to_owned(), strings::input_mode(mode).to_owned()))
-        .to_vec();
+    let modes = InputMode::ALL.map(|mode| (mode.id().to_owned(), strings::input_mode(mode).to_owned())).to_vec();
     html! {
         <div key={format!("component {name}")} class="fields">
             { name_field(context, name) }
@@ -278,33 +200,20 @@ fn name_field(context: &EditorContext, name: &Name) -> Html {
             // Names in the notation have no spaces, but users type "load balancer".
             let name = text.split_whitespace().collect::<Vec<_>>().join("_");
             let to = name.parse::<Name>().map_err(|error| error.to_string())?;
-            let edit = Edit::Rename {
-                from: from.clone(),
-                to,
-            };
+            let edit = Edit::Rename { from: from.clone(), to };
             match name == from.as_str() {
                 true => Ok(edit),
-                false => diagram
-                    .apply(&edit)
-                    .map(|_| edit)
-                    .map_err(|error| error.to_string()),
+                false => diagram.apply(&edit).map(|_| edit).map_err(|error| error.to_string()),
             }
         }
     };
     let validate: Validator = {
         let rename = rename.clone();
-        Rc::new(move |text| {
-            rename(text)
-                .map(|_| text.trim().to_owned())
-                .map_err(error_sentence)
-        })
+        Rc::new(move |text| rename(text).map(|_| text.trim().to_owned()).map_err(error_sentence))
     };
     let on_edit = context.on_edit.clone();
-    let on_input = Callback::from(move |input: InputValue| {
-        rename(&input.text)
-            .into_iter()
-            .for_each(|edit| on_edit.emit(edit))
-    });
+    let on_input =
+        Callback::from(move |input: InputValue| rename(&input.text).into_iter().for_each(|edit| on_edit.emit(edit)));
     html! {
         <TextField id="block-name" label={strings::NAME} value={strings::component_label(name)} {validate} {on_input} chars_max=24 />
     }
@@ -312,25 +221,16 @@ fn name_field(context: &EditorContext, name: &Name) -> Html {
 
 /// Renders the availability field. Invalid input shows an error and keeps the last valid value.
 fn value_field(context: &EditorContext, name: &Name, spec: &Spec) -> Html {
-    let validate: Validator = Rc::new(|text| {
-        normalise(text)
-            .parse::<Spec>()
-            .map(|spec| spec.to_string())
-            .map_err(error_sentence)
-    });
+    let validate: Validator =
+        Rc::new(|text| normalise(text).parse::<Spec>().map(|spec| spec.to_string()).map_err(error_sentence));
     let on_input = {
         let (context, name) = (context.clone(), name.clone());
         Callback::from(move |input: InputValue| {
             let spec = input.text.parse().ok();
-            let edit = spec.map(|spec| Edit::SetSpec {
-                name: name.clone(),
-                spec,
-            });
+            let edit = spec.map(|spec| Edit::SetSpec { name: name.clone(), spec });
             let edited = edit.and_then(|edit| context.session.config.diagram.apply(&edit).ok());
             if let Some(edited) = edited {
-                context.change(input.is_gesture, move |config| {
-                    config.diagram = edited.diagram
-                });
+                context.change(input.is_gesture, move |config| config.diagram = edited.diagram);
             }
         })
     };
@@ -341,34 +241,18 @@ fn value_field(context: &EditorContext, name: &Name, spec: &Spec) -> Html {
 }
 
 /// Renders the drop-down that replaces this block with an existing component, so that one component appears twice.
-fn same_component(
-    context: &EditorContext,
-    diagram: &Diagram,
-    path: &BlockPath,
-    name: &Name,
-) -> Html {
-    let others: Vec<Name> = diagram
-        .names()
-        .into_iter()
-        .filter(|other| other != name)
-        .collect();
+fn same_component(context: &EditorContext, diagram: &Diagram, path: &BlockPath, name: &Name) -> Html {
+    let others: Vec<Name> = diagram.names().into_iter().filter(|other| other != name).collect();
     if others.is_empty() {
         return placeholder();
     }
-    let names = others
-        .iter()
-        .map(|other| (other.to_string(), other.to_string()));
-    let options = std::iter::once((String::new(), strings::NO_OTHER.to_owned()))
-        .chain(names)
-        .collect();
+    let names = others.iter().map(|other| (other.to_string(), other.to_string()));
+    let options = std::iter::once((String::new(), strings::NO_OTHER.to_owned())).chain(names).collect();
     let on_select = {
         let (context, path, others) = (context.clone(), path.clone(), others.clone());
         Callback::from(move |value: String| {
             if let Some(other) = others.iter().find(|other| other.as_str() == value) {
-                let edit = Edit::Replace {
-                    path: path.clone(),
-                    with: ComponentRef::Existing(other.clone()),
-                };
+                let edit = Edit::Replace { path: path.clone(), with: ComponentRef::Existing(other.clone()) };
                 context.on_edit.emit(edit);
             }
         })

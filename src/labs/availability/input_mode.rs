@@ -17,12 +17,7 @@ pub enum InputMode {
 }
 
 impl InputMode {
-    pub const ALL: [InputMode; 4] = [
-        InputMode::Percent,
-        InputMode::Nines,
-        InputMode::Downtime,
-        InputMode::Mtbf,
-    ];
+    pub const ALL: [InputMode; 4] = [InputMode::Percent, InputMode::Nines, InputMode::Downtime, InputMode::Mtbf];
 
     /// Returns the mode in which `spec` is written.
     pub fn from_spec(spec: &Spec) -> InputMode {
@@ -48,25 +43,15 @@ impl InputMode {
     pub fn format(self, spec: &Spec, default_mttr: Tick) -> String {
         let availability = Probability::from_spec(spec);
         let mttr = spec.mttr().unwrap_or(default_mttr);
-        let mttr_suffix = spec
-            .mttr()
-            .map(|mttr| format!(" mttr {}", mttr.compact()))
-            .unwrap_or_default();
+        let mttr_suffix = spec.mttr().map(|mttr| format!(" mttr {}", mttr.compact())).unwrap_or_default();
         match self {
             InputMode::Percent => format!("{}%{mttr_suffix}", availability.percent()),
-            InputMode::Nines => format!(
-                "{} nines{mttr_suffix}",
-                fixed(availability.nines().min(18.0), 2)
-            ),
+            InputMode::Nines => format!("{} nines{mttr_suffix}", fixed(availability.nines().min(18.0), 2)),
             InputMode::Downtime => {
-                format!(
-                    "down {}/year{mttr_suffix}",
-                    rounded(availability.downtime(Period::Year)).compact()
-                )
+                format!("down {}/year{mttr_suffix}", rounded(availability.downtime(Period::Year)).compact())
             }
             InputMode::Mtbf => {
-                let mtbf = mtbf::at_repair_time(availability, mttr)
-                    .map_or(Tick::MAX_TYPED, |rates| rates.mtbf);
+                let mtbf = mtbf::at_repair_time(availability, mttr).map_or(Tick::MAX_TYPED, |rates| rates.mtbf);
                 format!("mtbf {} mttr {}", rounded(mtbf).compact(), mttr.compact())
             }
         }
@@ -75,10 +60,6 @@ impl InputMode {
 
 /// Rounds to a millisecond below one minute, and to a second above.
 fn rounded(tick: Tick) -> Tick {
-    let unit = if tick < Tick::MINUTE {
-        Tick::MILLISECOND
-    } else {
-        Tick::SECOND
-    };
+    let unit = if tick < Tick::MINUTE { Tick::MILLISECOND } else { Tick::SECOND };
     Tick((tick.0 + unit.0 / 2) / unit.0 * unit.0).max(Tick::MILLISECOND)
 }

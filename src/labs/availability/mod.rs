@@ -49,9 +49,7 @@ const LAB: Lab = content::rows::AVAILABILITY;
 /// The lab's descriptor.
 pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     lab: LAB,
-    lockable: &lockable::<_, { n_lockable(AvailabilityConfig::SETTINGS) }>(
-        AvailabilityConfig::SETTINGS,
-    ),
+    lockable: &lockable::<_, { n_lockable(AvailabilityConfig::SETTINGS) }>(AvailabilityConfig::SETTINGS),
     hideable: HIDEABLE,
     view: || html! { <view::AvailabilityLab /> },
     report,
@@ -60,10 +58,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     pinned_links: &[
         ("", "9pf9z79"),
         ("d=a+99%25+|+b+99%25&seed=7", "9162x80"),
-        (
-            "d=2+of+3+app+mtbf+1000h+mttr+4h+>+db+3+nines&beta=5&mttr=30m&seed=42",
-            "6dct6jc",
-        ),
+        ("d=2+of+3+app+mtbf+1000h+mttr+4h+>+db+3+nines&beta=5&mttr=30m&seed=42", "6dct6jc"),
     ],
 };
 
@@ -71,11 +66,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = availability_static::avai
 
 /// Renders a scenario without interaction.
 fn render_static(props: &StaticViewProps) -> Html {
-    let direction = if props.viewport.is_narrow {
-        Direction::Down
-    } else {
-        Direction::Across
-    };
+    let direction = if props.viewport.is_narrow { Direction::Down } else { Direction::Across };
     static_view::static_diagram(&AvailabilityConfig::from_query(&props.query).0, direction)
 }
 
@@ -97,9 +88,5 @@ const HIDEABLE: &[EmbedOption] = &[
 fn report(query: &str) -> Report {
     let (config, warnings) = AvailabilityConfig::from_query(query);
     let run = AvailabilityRun::new(&config);
-    Report {
-        text: strings::report(&config, &run),
-        fingerprint: run.fingerprint(),
-        warnings,
-    }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), warnings }
 }

@@ -18,10 +18,7 @@ const EXAMPLES: [(&str, &str); 4] = [
     ("web 99% > db 99%", "in series"),
     ("web1 99% | web2 99%", "in parallel"),
     ("web 99% > (db1 99% | db2 99%)", "both, with brackets"),
-    (
-        "2 of 3 server 99%",
-        "three replicas, of which two are needed",
-    ),
+    ("2 of 3 server 99%", "three replicas, of which two are needed"),
 ];
 
 /// Rewrites decimal commas as points, and adds the percent sign to a number that ends a value: `web 99,9` becomes
@@ -33,18 +30,12 @@ pub fn normalise(text: &str) -> String {
     for (at, c) in text.char_indices() {
         let rest = &text[at + c.len_utf8()..];
         let continues = rest.starts_with(|c: char| c.is_ascii_digit());
-        let c = if c == ',' && continues && normal.ends_with(|c: char| c.is_ascii_digit()) {
-            '.'
-        } else {
-            c
-        };
+        let c = if c == ',' && continues && normal.ends_with(|c: char| c.is_ascii_digit()) { '.' } else { c };
         is_number = c.is_ascii_digit() && (is_number || is_word_start) || c == '.' && is_number;
         is_word_start = c.is_whitespace();
         normal.push(c);
         let next = rest.trim_start();
-        if is_number
-            && (next.is_empty() || next.starts_with(['>', '|', ')']) || next.starts_with("mttr"))
-        {
+        if is_number && (next.is_empty() || next.starts_with(['>', '|', ')']) || next.starts_with("mttr")) {
             normal.push('%');
         }
     }
@@ -80,11 +71,7 @@ pub fn notation_panel(context: &EditorContext) -> Html {
             is_live=true is_multiline=true />
     };
     let examples = html! { <ul class="examples" aria-label="Examples" data-key="d">{ for EXAMPLES.map(example) }</ul> };
-    panel(
-        "notation",
-        strings::NOTATION,
-        vec![field, examples, hint(strings::DIAGRAM_HINT)],
-    )
+    panel("notation", strings::NOTATION, vec![field, examples, hint(strings::DIAGRAM_HINT)])
 }
 
 /// Converts a character position in `normalise(text)` to one in `text`.
@@ -101,20 +88,12 @@ fn typed_position(text: &str, position: usize) -> usize {
 fn error_excerpt(text: &str, error: &NotationError) -> Html {
     const AROUND: usize = 24;
     let chars: Vec<char> = text.chars().collect();
-    let (from, to) = (
-        typed_position(text, error.at.start),
-        typed_position(text, error.at.end),
-    );
+    let (from, to) = (typed_position(text, error.at.start), typed_position(text, error.at.end));
     let (first, last) = (from.saturating_sub(AROUND), (to + AROUND).min(chars.len()));
-    let part =
-        |range: std::ops::Range<usize>| chars[range].iter().collect::<String>().replace('\n', " ");
+    let part = |range: std::ops::Range<usize>| chars[range].iter().collect::<String>().replace('\n', " ");
     let before = if first > 0 { "… " } else { "" };
     let after = if last < chars.len() { " …" } else { "" };
-    let marked = if from == to {
-        "▯".to_owned()
-    } else {
-        part(from..to)
-    };
+    let marked = if from == to { "▯".to_owned() } else { part(from..to) };
     html! {
         <>
             <code class="excerpt">
@@ -133,14 +112,8 @@ mod tests {
     fn numbers_may_have_a_decimal_comma_and_no_percent_sign() {
         for (typed, expected) in [
             ("web 99,9% > db2 99,95", "web 99.9% > db2 99.95%"),
-            (
-                "(web 1 99.9|web2 99) > 2 of 3 db 3,5 nines",
-                "(web 1 99.9%|web2 99%) > 2 of 3 db 3.5 nines",
-            ),
-            (
-                "a 99 mttr 1,5h > b mtbf 100h mttr 4h | db2",
-                "a 99% mttr 1.5h > b mtbf 100h mttr 4h | db2",
-            ),
+            ("(web 1 99.9|web2 99) > 2 of 3 db 3,5 nines", "(web 1 99.9%|web2 99%) > 2 of 3 db 3.5 nines"),
+            ("a 99 mttr 1,5h > b mtbf 100h mttr 4h | db2", "a 99% mttr 1.5h > b mtbf 100h mttr 4h | db2"),
         ] {
             assert_eq!(normalise(typed), expected);
         }
@@ -156,9 +129,7 @@ mod tests {
     #[test]
     fn an_error_is_located_in_the_typed_text() {
         let text = "a 99 > b 99 > & c";
-        let error = normalise(text)
-            .parse::<Diagram>()
-            .expect_err("a stray character");
+        let error = normalise(text).parse::<Diagram>().expect_err("a stray character");
         assert_eq!(Some(typed_position(text, error.at.start)), text.find('&'));
     }
 }

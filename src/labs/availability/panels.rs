@@ -24,44 +24,28 @@ pub fn improve(run: &AvailabilityRun) -> Html {
         return placeholder();
     };
     let ranks = 1..=exact.components.len();
-    let by_rank = ranks.flat_map(|rank| {
-        exact
-            .components
-            .iter()
-            .filter(move |component| component.gain_rank == rank)
-    });
+    let by_rank = ranks.flat_map(|rank| exact.components.iter().filter(move |component| component.gain_rank == rank));
     let component = |component: &ComponentResult| {
-        row(
-            strings::component_name(component),
-            vec![strings::gain(component), significant(component.importance)],
-        )
+        row(strings::component_name(component), vec![strings::gain(component), significant(component.importance)])
     };
     let columns = head(&[strings::COMPONENT, strings::GAIN, strings::IMPORTANCE]);
     panel(
         "improve",
         strings::IMPROVE,
-        vec![
-            table(strings::IMPROVE, &columns, by_rank.map(component).collect()),
-            hint(strings::IMPROVE_HINT),
-        ],
+        vec![table(strings::IMPROVE, &columns, by_rank.map(component).collect()), hint(strings::IMPROVE_HINT)],
     )
 }
 
 /// Renders the field for the availability target.
 pub fn target_panel(context: &EditorContext) -> Html {
-    panel(
-        "replicas",
-        strings::TARGET,
-        vec![fields(&context.session, "inline", &["target"])],
-    )
+    panel("replicas", strings::TARGET, vec![fields(&context.session, "inline", &["target"])])
 }
 
 /// Renders the repair time, the seed and β. Each has the class of the section with which an embed's `hide=` removes it.
 pub fn failure_settings(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let n_groups = run.exact.as_ref().map_or(0, |exact| exact.groups.len());
     let beta = html! { <div class="improve">{ beta_field(context, n_groups) }</div> };
-    let year =
-        html! { <div class="year">{ fields(&context.session, "inline", &["mttr", "seed"]) }</div> };
+    let year = html! { <div class="year">{ fields(&context.session, "inline", &["mttr", "seed"]) }</div> };
     panel("failures", strings::FAILURES, vec![year, beta])
 }
 
@@ -77,14 +61,7 @@ fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
         })
     };
     let (value, value_text) = (beta.to_string(), format!("{beta} %"));
-    let beta = Slider {
-        id: "beta",
-        label: strings::BETA_LABEL,
-        min: 0,
-        max: 100,
-        value,
-        value_text,
-    };
+    let beta = Slider { id: "beta", label: strings::BETA_LABEL, min: 0, max: 100, value, value_text };
     html! {
         <>
             { slider(beta, &context.session.drag, on_slide) }
@@ -100,22 +77,12 @@ pub fn replicas(context: &EditorContext) -> Html {
     let Some(name) = config.chosen_component().or_else(|| names.first().cloned()) else {
         return placeholder();
     };
-    let component = config
-        .diagram
-        .spec(&name)
-        .map_or(Probability::UP, Probability::from_spec);
+    let component = config.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
     let target = strings::target(config);
     let answer = replicas_for_target(component, config.needed, common_cause(config), target);
     let count = |(n, availability): &(u8, Probability)| {
-        let reached = if availability.down <= target.down {
-            strings::REACHED
-        } else {
-            ""
-        };
-        row(
-            strings::k_of_n(config.needed, *n),
-            vec![strings::percent(*availability), reached.to_owned()],
-        )
+        let reached = if availability.down <= target.down { strings::REACHED } else { "" };
+        row(strings::k_of_n(config.needed, *n), vec![strings::percent(*availability), reached.to_owned()])
     };
     let columns = head(&[strings::N_REPLICAS, super::LAB.title, strings::TARGET]);
     panel(
@@ -123,27 +90,15 @@ pub fn replicas(context: &EditorContext) -> Html {
         strings::REPLICAS,
         vec![
             replicas_fields(context, &name, names),
-            status(strings::replicas_needed(
-                answer.needed,
-                &name,
-                config.needed,
-                config,
-            )),
-            table(
-                strings::REPLICAS,
-                &columns,
-                answer.table.iter().map(count).collect(),
-            ),
+            status(strings::replicas_needed(answer.needed, &name, config.needed, config)),
+            table(strings::REPLICAS, &columns, answer.table.iter().map(count).collect()),
             hint(strings::replicas_hint(config)),
         ],
     )
 }
 
 fn replicas_fields(context: &EditorContext, name: &Name, names: Vec<Name>) -> Html {
-    let options = names
-        .iter()
-        .map(|name| (name.to_string(), name.to_string()))
-        .collect();
+    let options = names.iter().map(|name| (name.to_string(), name.to_string())).collect();
     let on_select = {
         let context = context.clone();
         Callback::from(move |value: String| {
@@ -169,32 +124,17 @@ pub fn reliability_panel(run: &AvailabilityRun) -> Html {
         Some(rates) => {
             let month = reliability(rates.mtbf, Tick::MONTH);
             let times = [rates.mttr, rates.mtbf].map(|tick| tick.to_string());
-            row(
-                name,
-                times
-                    .into_iter()
-                    .chain([strings::percent_rounded(month)])
-                    .collect(),
-            )
+            row(name, times.into_iter().chain([strings::percent_rounded(month)]).collect())
         }
         None => row(name, vec![strings::NONE.to_owned(); 3]),
     };
-    let columns = head(&[
-        strings::OUTAGES,
-        strings::MTTR_EACH,
-        strings::MTBF_BETWEEN,
-        strings::MONTH_WITHOUT,
-    ]);
+    let columns = head(&[strings::OUTAGES, strings::MTTR_EACH, strings::MTBF_BETWEEN, strings::MONTH_WITHOUT]);
     panel(
         "rhythms",
         strings::RELIABILITY,
         vec![
             paragraph(strings::reliability_intro(system)),
-            table(
-                strings::RELIABILITY,
-                &columns,
-                strings::RATES.into_iter().map(rate).collect(),
-            ),
+            table(strings::RELIABILITY, &columns, strings::RATES.into_iter().map(rate).collect()),
             hint(strings::RELIABILITY_HINT),
         ],
     )
@@ -209,25 +149,17 @@ pub fn nines(run: &AvailabilityRun) -> Html {
         Row {
             class: if is_here { "here" } else { "" },
             name: text(strings::nines_row(availability, is_here)),
-            cells: Period::ALL
-                .map(|period| text(strings::nines_cell(n, availability, period)))
-                .to_vec(),
+            cells: Period::ALL.map(|period| text(strings::nines_cell(n, availability, period))).to_vec(),
         }
     };
     let periods = Period::ALL.map(|period| text(strings::per(period)));
-    let columns: Vec<Html> = std::iter::once(text(super::LAB.title))
-        .chain(periods)
-        .collect();
+    let columns: Vec<Html> = std::iter::once(text(super::LAB.title)).chain(periods).collect();
     panel(
         "nines",
         strings::NINES,
         vec![
             table(strings::NINES, &columns, (1..=6).map(nines).collect()),
-            hint(format!(
-                "{} {}",
-                strings::NINES_HINT,
-                strings::YEAR_CONVENTION
-            )),
+            hint(format!("{} {}", strings::NINES_HINT, strings::YEAR_CONVENTION)),
         ],
     )
 }

@@ -33,23 +33,10 @@ enum Role {
 
 /// Name prefixes and suffixes that identify each role.
 const ROLE_NAMES: [(Role, &[&str]); 3] = [
-    (
-        Role::Cache,
-        &["cache", "redis", "memcached", "varnish", "cdn"],
-    ),
+    (Role::Cache, &["cache", "redis", "memcached", "varnish", "cdn"]),
     (
         Role::Database,
-        &[
-            "database",
-            "db",
-            "postgres",
-            "postgresql",
-            "mysql",
-            "mariadb",
-            "mongo",
-            "mongodb",
-            "cassandra",
-        ],
+        &["database", "db", "postgres", "postgresql", "mysql", "mariadb", "mongo", "mongodb", "cassandra"],
     ),
     (Role::Queue, &["queue", "kafka", "rabbitmq", "sqs"]),
 ];
@@ -59,42 +46,25 @@ impl Role {
         let name = name.as_str().to_lowercase();
         let mut words = name.split(|c: char| !c.is_alphabetic());
         let has_affix = |word: &str, affix: &&str| word.starts_with(affix) || word.ends_with(affix);
-        let found = words.find_map(|word| {
-            ROLE_NAMES
-                .iter()
-                .find(|(_, all)| all.iter().any(|affix| has_affix(word, affix)))
-        });
+        let found =
+            words.find_map(|word| ROLE_NAMES.iter().find(|(_, all)| all.iter().any(|affix| has_affix(word, affix))));
         found.map_or(Role::Other, |(role, _)| *role)
     }
 }
 
 /// Returns all prompts for a diagram, in reading order.
 pub fn redundancy_prompts(diagram: &Diagram) -> Vec<RedundancyPrompt> {
-    diagram
-        .blocks()
-        .into_iter()
-        .filter_map(|at| prompt_for(at.path, at.block))
-        .collect()
+    diagram.blocks().into_iter().filter_map(|at| prompt_for(at.path, at.block)).collect()
 }
 
 fn prompt_for(path: BlockPath, block: &Block) -> Option<RedundancyPrompt> {
     let (needed, n, (question, warning)) = match block {
         Block::Parallel(members) => (1, members.len(), group_question(members)),
         Block::KOfN { k, members } => (*k, members.len(), group_question(members)),
-        Block::Replicas { k, n, of } => (
-            *k,
-            usize::from(*n),
-            (strings::ask_replicas(&first_component(of)), ""),
-        ),
+        Block::Replicas { k, n, of } => (*k, usize::from(*n), (strings::ask_replicas(&first_component(of)), "")),
         Block::Component(_) | Block::Series(_) => return None,
     };
-    (n <= MEMBERS_MAX).then_some(RedundancyPrompt {
-        path,
-        question,
-        warning,
-        needed,
-        n: n as u8,
-    })
+    (n <= MEMBERS_MAX).then_some(RedundancyPrompt { path, question, warning, needed, n: n as u8 })
 }
 
 /// Returns the question for a parallel group, and a warning if its members have different roles.
@@ -102,12 +72,8 @@ fn group_question(members: &[Block]) -> (String, &'static str) {
     let names: Vec<Name> = members.iter().map(first_component).collect();
     let find = |role: Role| names.iter().find(|name| Role::from_name(name) == role);
     match (find(Role::Cache), find(Role::Queue), find(Role::Database)) {
-        (Some(cache), _, Some(database)) => {
-            (strings::ask_spare(cache, database), strings::CACHE_WARNING)
-        }
-        (None, Some(queue), Some(database)) => {
-            (strings::ask_spare(queue, database), strings::QUEUE_WARNING)
-        }
+        (Some(cache), _, Some(database)) => (strings::ask_spare(cache, database), strings::CACHE_WARNING),
+        (None, Some(queue), Some(database)) => (strings::ask_spare(queue, database), strings::QUEUE_WARNING),
         _ => (strings::ask_members(&names), ""),
     }
 }
@@ -123,10 +89,7 @@ fn first_component(block: &Block) -> Name {
 impl RedundancyPrompt {
     /// Returns the edit for the answer that `needed` members must work.
     pub fn answer(&self, needed: u8) -> Edit {
-        Edit::SetK {
-            path: self.path.clone(),
-            k: needed,
-        }
+        Edit::SetK { path: self.path.clone(), k: needed }
     }
 }
 
@@ -137,10 +100,7 @@ mod tests {
 
     fn questions(text: &str) -> Vec<String> {
         let diagram: Diagram = text.parse().expect("notation");
-        redundancy_prompts(&diagram)
-            .into_iter()
-            .map(|prompt| prompt.question)
-            .collect()
+        redundancy_prompts(&diagram).into_iter().map(|prompt| prompt.question).collect()
     }
 
     #[test]
@@ -155,10 +115,7 @@ mod tests {
                 "Is redis a spare for postgres, or does postgres need it?"
             ]
         );
-        assert_eq!(
-            questions("2 of 3 app 99%"),
-            ["How many replicas of app must be up to carry the load?"]
-        );
+        assert_eq!(questions("2 of 3 app 99%"), ["How many replicas of app must be up to carry the load?"]);
         assert_eq!(questions("2 of 30 app 99%"), Vec::<String>::new());
     }
 
@@ -166,45 +123,20 @@ mod tests {
     fn an_answer_changes_the_diagram() {
         let diagram: Diagram = parse_builtin("cache 99% | database 99%");
         let first_prompt = &redundancy_prompts(&diagram)[0];
+        assert_eq!((first_prompt.needed, first_prompt.n, first_prompt.warning), (1, 2, strings::CACHE_WARNING));
+        let both = diagram.apply(&first_prompt.answer(2)).expect("both are needed").diagram;
         assert_eq!(
-            (first_prompt.needed, first_prompt.n, first_prompt.warning),
-            (1, 2, strings::CACHE_WARNING)
-        );
-        let both = diagram
-            .apply(&first_prompt.answer(2))
-            .expect("both are needed")
-            .diagram;
-        assert_eq!(
-            (
-                both.to_string().as_str(),
-                redundancy_prompts(&both)[0].needed
-            ),
+            (both.to_string().as_str(), redundancy_prompts(&both)[0].needed),
             ("2 of (cache 99% | database 99%)", 2)
         );
-        assert_eq!(
-            both.apply(&redundancy_prompts(&both)[0].answer(1))
-                .expect("one is enough")
-                .diagram,
-            diagram
-        );
+        assert_eq!(both.apply(&redundancy_prompts(&both)[0].answer(1)).expect("one is enough").diagram, diagram);
     }
 
     #[test]
     fn roles_are_guessed_from_names() {
-        let names = [
-            "postgres-main",
-            "userdb",
-            "Redis",
-            "cache_2",
-            "feedback",
-            "app",
-            "orders.queue",
-        ];
+        let names = ["postgres-main", "userdb", "Redis", "cache_2", "feedback", "app", "orders.queue"];
         let found = names.map(|name| Role::from_name(&parse_builtin(name)));
         use Role::{Cache, Database, Other, Queue};
-        assert_eq!(
-            found,
-            [Database, Database, Cache, Cache, Other, Other, Queue]
-        );
+        assert_eq!(found, [Database, Database, Cache, Cache, Other, Other, Queue]);
     }
 }

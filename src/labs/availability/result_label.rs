@@ -28,9 +28,7 @@ pub struct LabelLayout {
 
 /// Returns the result's two lines. They are empty if the diagram is too large to evaluate.
 pub fn lines(system: Option<Probability>) -> [String; 2] {
-    system
-        .map(|system| [strings::percent(system), strings::down_a_year(system)])
-        .unwrap_or_default()
+    system.map(|system| [strings::percent(system), strings::down_a_year(system)]).unwrap_or_default()
 }
 
 /// Places the result next to or below the diagram's end. The page scales a large diagram down, so the font size grows
@@ -40,9 +38,8 @@ pub fn label_layout(vm: &ViewModel, direction: Direction, lines: &[String; 2]) -
         Direction::Across => [(vm.width / 18).max(42), (vm.width / 36).max(20)],
         Direction::Down => [(vm.width / 10).max(34), (vm.width / 20).max(18)],
     };
-    let widths = [0, 1].map(|nth| {
-        lines[nth].chars().count().max(CHARS_MIN[nth]) as i32 * sizes[nth] * CHAR_WIDTH / 100
-    });
+    let widths =
+        [0, 1].map(|nth| lines[nth].chars().count().max(CHARS_MIN[nth]) as i32 * sizes[nth] * CHAR_WIDTH / 100);
     let text_width = widths[0].max(widths[1]);
     let (end_x, end_y) = vm.ends[1];
     match direction {
@@ -52,24 +49,14 @@ pub fn label_layout(vm: &ViewModel, direction: Direction, lines: &[String; 2]) -
             let top = (vm.height - height) / 2;
             // Centre the two lines vertically on the diagram's end.
             let first = end_y + (sizes[0] - sizes[1]) / 4;
-            LabelLayout {
-                view: [0, top, x + text_width, height],
-                sizes,
-                x,
-                y: [first, first + sizes[1] * 5 / 4],
-            }
+            LabelLayout { view: [0, top, x + text_width, height], sizes, x, y: [first, first + sizes[1] * 5 / 4] }
         }
         Direction::Down => {
             let width = vm.width.max(text_width);
             let first = end_y + GAP + sizes[0];
             let second = first + sizes[1] * 5 / 4;
             let view = [(vm.width - width) / 2, 0, width, second + sizes[1] / 2];
-            LabelLayout {
-                view,
-                sizes,
-                x: end_x,
-                y: [first, second],
-            }
+            LabelLayout { view, sizes, x: end_x, y: [first, second] }
         }
     }
 }
@@ -77,11 +64,7 @@ pub fn label_layout(vm: &ViewModel, direction: Direction, lines: &[String; 2]) -
 /// Renders the result.
 pub fn render(layout: &LabelLayout, direction: Direction, lines: &[String; 2]) -> Html {
     let LabelLayout { sizes, x, y, .. } = layout;
-    let class = if direction == Direction::Down {
-        "outcome below"
-    } else {
-        "outcome"
-    };
+    let class = if direction == Direction::Down { "outcome below" } else { "outcome" };
     let line = |nth: usize, class: &'static str| {
         html! {
             <text {class} x={x.to_string()} y={y[nth].to_string()} font-size={sizes[nth].to_string()}>
@@ -106,43 +89,16 @@ mod tests {
     #[test]
     fn the_result_is_legible_at_any_diagram_size() {
         let chain = ["part 99.9%"; 12].join(" > ").replacen("part", "first", 1);
-        let beside = (0..8)
-            .map(|nth| format!("part{nth} 99.9%"))
-            .collect::<Vec<_>>()
-            .join(" | ");
-        for text in [
-            "a 99%",
-            "a 99% > b 99%",
-            "a 99% | b 99%",
-            "2 of 3 a 99%",
-            &chain,
-            &beside,
-        ] {
+        let beside = (0..8).map(|nth| format!("part{nth} 99.9%")).collect::<Vec<_>>().join(" | ");
+        for text in ["a 99%", "a 99% > b 99%", "a 99% | b 99%", "2 of 3 a 99%", &chain, &beside] {
             let diagram: Diagram = text.parse().expect("notation");
             for (direction, page_width) in PAGE_WIDTHS {
                 let lines = ["99.9999 %", "down 3 d 15 h 39 min a year"].map(str::to_owned);
-                let LabelLayout {
-                    view: [_, top, width, height],
-                    sizes,
-                    y,
-                    ..
-                } = label_layout(
-                    &view_model(&diagram, direction, Metrics::FIGURE),
-                    direction,
-                    &lines,
-                );
-                assert!(
-                    sizes[1] * page_width / width >= LEGIBLE,
-                    "{text}, {direction:?}: {sizes:?} in {width}"
-                );
-                assert!(
-                    y[0] - top > sizes[0] * 3 / 4,
-                    "{text}, {direction:?}: {y:?} from {top}"
-                );
-                assert!(
-                    y[1] < top + height,
-                    "{text}, {direction:?}: {y:?} in {height}"
-                );
+                let LabelLayout { view: [_, top, width, height], sizes, y, .. } =
+                    label_layout(&view_model(&diagram, direction, Metrics::FIGURE), direction, &lines);
+                assert!(sizes[1] * page_width / width >= LEGIBLE, "{text}, {direction:?}: {sizes:?} in {width}");
+                assert!(y[0] - top > sizes[0] * 3 / 4, "{text}, {direction:?}: {y:?} from {top}");
+                assert!(y[1] < top + height, "{text}, {direction:?}: {y:?} in {height}");
             }
         }
     }

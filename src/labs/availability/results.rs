@@ -15,19 +15,10 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let mut parts = match &run.exact {
         Ok(exact) => {
             let system = exact.system;
-            let row = |period| {
-                row(
-                    strings::per(period),
-                    vec![strings::downtime(system, period)],
-                )
-            };
+            let row = |period| row(strings::per(period), vec![strings::downtime(system, period)]);
             vec![
                 paragraph(strings::nines_sentence(system)),
-                table(
-                    strings::DOWNTIME,
-                    &head(&[strings::PERIOD, strings::DOWNTIME]),
-                    Period::ALL.map(row).to_vec(),
-                ),
+                table(strings::DOWNTIME, &head(&[strings::PERIOD, strings::DOWNTIME]), Period::ALL.map(row).to_vec()),
                 hint(strings::YEAR_CONVENTION),
                 html! { <DowntimeCalendar {system} is_narrow={context.is_narrow} /> },
             ]

@@ -23,20 +23,10 @@ impl AvailabilityRun {
     /// Computes the exact result and simulates the first year.
     pub fn new(config: &AvailabilityConfig) -> AvailabilityRun {
         let common_cause = common_cause(config);
-        let settings = Settings {
-            default_mttr: config.mttr,
-            common_cause,
-            ..Settings::new(config.seed)
-        };
+        let settings = Settings { default_mttr: config.mttr, common_cause, ..Settings::new(config.seed) };
         AvailabilityRun {
             exact: evaluate(&config.diagram, common_cause),
-            first_year: simulate(
-                &config.diagram,
-                &Settings {
-                    years_max: 1,
-                    ..settings
-                },
-            ),
+            first_year: simulate(&config.diagram, &Settings { years_max: 1, ..settings }),
             diagram: config.diagram.clone(),
             settings,
             all_years: OnceCell::new(),
@@ -45,15 +35,12 @@ impl AvailabilityRun {
 
     /// Returns the simulation of all years, running it on first use.
     pub fn simulated(&self) -> &Result<Simulation, SimulateError> {
-        self.all_years
-            .get_or_init(|| simulate(&self.diagram, &self.settings))
+        self.all_years.get_or_init(|| simulate(&self.diagram, &self.settings))
     }
 
     /// Returns the fingerprint of the simulation, or `-` if there is none.
     pub fn fingerprint(&self) -> String {
-        self.simulated()
-            .as_ref()
-            .map_or_else(|_| "-".to_owned(), Simulation::fingerprint_text)
+        self.simulated().as_ref().map_or_else(|_| "-".to_owned(), Simulation::fingerprint_text)
     }
 }
 
@@ -72,10 +59,7 @@ pub fn shared_components(diagram: &Diagram) -> Vec<(String, usize)> {
         };
         blocks.iter().filter(|at| is_mention(at.block)).count()
     };
-    let counted = diagram
-        .names()
-        .into_iter()
-        .map(|name| (name.to_string(), mentions(name.as_str())));
+    let counted = diagram.names().into_iter().map(|name| (name.to_string(), mentions(name.as_str())));
     counted.filter(|(_, n)| *n > 1).collect()
 }
 
@@ -86,14 +70,8 @@ mod tests {
     #[test]
     fn the_strip_shows_the_first_year_of_the_full_simulation() {
         let run = AvailabilityRun::new(&AvailabilityConfig::default());
-        let (first, all) = (
-            run.first_year.as_ref().expect("a year"),
-            run.simulated().as_ref().expect("all years"),
-        );
+        let (first, all) = (run.first_year.as_ref().expect("a year"), run.simulated().as_ref().expect("all years"));
         assert!(first.n_years() == 1 && all.n_years() > 1);
-        assert_eq!(
-            (&first.system, &first.instances),
-            (&all.system, &all.instances)
-        );
+        assert_eq!((&first.system, &first.instances), (&all.system, &all.instances));
     }
 }

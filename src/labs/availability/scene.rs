@@ -16,35 +16,17 @@ use crate::ui::widgets::dynamic_text;
 use crate::viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use crate::viz::cluster::labels::{Term, Tone, term_label};
 
-const SERIES: Term = Term {
-    text: "in series",
-    id: "series",
-    tone: Tone::Plain,
-};
-const PARALLEL: Term = Term {
-    text: "in parallel",
-    id: "parallel",
-    tone: Tone::Plain,
-};
-const K_OF_N: Term = Term {
-    text: "k of n",
-    id: "k-of-n",
-    tone: Tone::Plain,
-};
-const SINGLE_POINT: Term = Term {
-    text: "single point of failure",
-    id: "single-point-of-failure",
-    tone: Tone::Highlight,
-};
-const OUTAGE: Term = Term {
-    text: "outage",
-    id: "downtime",
-    tone: Tone::Anomaly,
-};
+const SERIES: Term = Term { text: "in series", id: "series", tone: Tone::Plain };
+const PARALLEL: Term = Term { text: "in parallel", id: "parallel", tone: Tone::Plain };
+const K_OF_N: Term = Term { text: "k of n", id: "k-of-n", tone: Tone::Plain };
+const SINGLE_POINT: Term =
+    Term { text: "single point of failure", id: "single-point-of-failure", tone: Tone::Highlight };
+const OUTAGE: Term = Term { text: "outage", id: "downtime", tone: Tone::Anomaly };
 
-/// The widest diagram that a phone draws from left to right, and the widest that a desktop draws with large boxes.
+/// The widest diagram that a phone draws from left to right.
 const ACROSS_MAX: i32 = 490;
-const LARGE_MAX: i32 = 860;
+/// The larger sizes for a wide page, each with the widest diagram that is drawn in it.
+const SIZES: [(Metrics, i32); 2] = [(Metrics::WIDE, 700), (Metrics::MEDIUM, 960)];
 
 /// A diagram's place in the picture.
 pub struct Scene {
@@ -57,85 +39,55 @@ pub struct Scene {
 impl Scene {
     /// Chooses the direction and the sizes, and makes room for Ana.
     pub fn new(diagram: &Diagram, is_narrow: bool) -> Scene {
-        let mut vm = view_model(
-            diagram,
-            Direction::Across,
-            if is_narrow {
-                Metrics::COMPACT
-            } else {
-                Metrics::WIDE
-            },
-        );
-        if is_narrow && vm.width > ACROSS_MAX {
-            vm = view_model(diagram, Direction::Down, Metrics::COMPACT);
-        } else if vm.width > LARGE_MAX || vm.height > 400 {
-            vm = view_model(diagram, Direction::Across, Metrics::COMPACT);
-        }
-        // Ana's width, the usual size of the picture, and the usual space above the wire.
-        let (ana, [width_min, height_min], above) = if is_narrow {
-            (46, [390, 176], 114)
-        } else {
-            (150, [856, 246], 156)
+        let fitted = |(metrics, width_max): (Metrics, i32)| {
+            Some(view_model(diagram, Direction::Across, metrics)).filter(|vm| vm.width <= width_max && vm.height <= 400)
         };
+        let vm = SIZES.into_iter().filter(|_| !is_narrow).find_map(fitted).unwrap_or_else(|| {
+            let across = view_model(diagram, Direction::Across, Metrics::COMPACT);
+            if is_narrow && across.width > ACROSS_MAX {
+                view_model(diagram, Direction::Down, Metrics::COMPACT)
+            } else {
+                across
+            }
+        });
+        // Ana's width, the usual size of the picture, and the usual space above the wire.
+        let (ana, [width_min, height_min], above) =
+            if is_narrow { (46, [390, 176], 114) } else { (150, [856, 246], 156) };
         let view = if vm.direction == Direction::Down {
             let width = width_min.max(vm.width);
-            [(vm.width - width) / 2, -76, width, vm.height + 76]
+            [(vm.width - width) / 2, -80, width, vm.height + 80]
         } else {
             let top = (vm.ends[0].1 - above).min(0);
             let height = height_min.max(vm.height - top);
             // Scale a tall diagram down a little, so that its working stays in view.
-            let width = width_min.max(vm.width + ana).max(if is_narrow {
-                0
-            } else {
-                (height * 3).min(1_150)
-            });
+            let width = width_min.max(vm.width + ana).max(if is_narrow { 0 } else { (height * 3).min(1_150) });
             [(vm.width - ana - width) / 2, top, width, height]
         };
-        Scene {
-            vm,
-            is_narrow,
-            view,
-        }
+        Scene { vm, is_narrow, view }
     }
 
     /// Renders the picture. `system` is the exact result, or `None` if it is hidden or unknown.
-    pub fn view(
-        &self,
-        context: &EditorContext,
-        system: Option<Probability>,
-        toolbar: Html,
-    ) -> Html {
+    pub fn view(&self, context: &EditorContext, system: Option<Probability>, toolbar: Html) -> Html {
         let (config, [left, top, width, height]) = (&context.session.config, self.view);
         let (steps, dependence) = (steps(&config.diagram), dependence(config));
-        let inner_steps = steps
-            .iter()
-            .filter(|step| dependence.is_none() && step.path.depth() > 0);
+        let inner_steps = steps.iter().filter(|step| dependence.is_none() && step.path.depth() > 0);
         let (mut beside, mut listed) = (Vec::new(), Vec::new());
         for step in inner_steps {
             self.place_step(step, &config.diagram, &mut beside, &mut listed);
         }
         let root = config.diagram.root();
+        let is_series = root.kind() == BlockKind::Series;
         let (formula, reason) = match (&dependence, steps.last()) {
-            (Some(dependence), Some(step)) => (
-                "A",
-                strings::dependence(dependence, config, system.and(Some(step.value))),
-            ),
+            (Some(dependence), Some(step)) => {
+                ("A", strings::dependence(dependence, config, system.and(Some(step.value))))
+            }
             (_, step) => (step.map_or("A", |step| &step.formula), strings::rule(root)),
         };
         let formula = format!("{formula} = ");
-        let leader = context
-            .selection
-            .as_ref()
-            .and_then(|path| self.vm.blocks.iter().find(|block| block.path == *path));
+        let leader =
+            context.selection.as_ref().and_then(|path| self.vm.blocks.iter().find(|block| block.path == *path));
         let leader = leader.filter(|_| self.vm.direction == Direction::Across);
-        let leader = leader.map(|block| {
-            format!(
-                "M{} {}V{}",
-                block.centre().0,
-                block.y + block.height,
-                top + height
-            )
-        });
+        let leader = leader.map(|block| format!("M{} {}V{}", block.centre().0, block.y + block.height, top + height));
         // A diagram that would be illegible at the page's width scrolls instead.
         let is_wide = width > if self.is_narrow { 560 } else { 1_300 };
         let drawn_width = (width * 7 / 10).to_string();
@@ -152,8 +104,8 @@ impl Scene {
                             <g>{ for self.labels(&config.diagram, system.is_some()) }</g>
                         </svg>
                         <div class="toolbar-row">{ toolbar }</div>
-                        <svg class="diagram bracket" width={drawn_width} viewBox={format!("{left} 0 {width} 30")}>
-                            { for (root.kind() == BlockKind::Series).then(|| self.bracket()) }
+                        <svg class="diagram bracket" width={drawn_width} viewBox={format!("{left} 0 {width} {}", if is_series { 30 } else { 1 })}>
+                            { for is_series.then(|| self.bracket()) }
                         </svg>
                     </div>
                 </div>
@@ -169,19 +121,8 @@ impl Scene {
     }
 
     /// Writes a group's working above the group if it fits there, and otherwise in the list below the diagram.
-    fn place_step(
-        &self,
-        step: &Step,
-        diagram: &Diagram,
-        beside: &mut Vec<Html>,
-        listed: &mut Vec<Html>,
-    ) {
-        let Metrics {
-            font_size,
-            header,
-            gap,
-            ..
-        } = self.vm.metrics;
+    fn place_step(&self, step: &Step, diagram: &Diagram, beside: &mut Vec<Html>, listed: &mut Vec<Html>) {
+        let Metrics { font_size, header, gap, .. } = self.vm.metrics;
         let block = self.vm.blocks.iter().find(|block| block.path == step.path);
         let Some((block, group)) = block.zip(diagram.block(&step.path)) else {
             return;
@@ -194,29 +135,15 @@ impl Scene {
             listed.push(html! { <li>{ dynamic_text(format!("{}: {line}", strings::group_name(group))) }</li> });
         }
         if block.kind != BlockKind::Series {
-            let (size, line) = if fits {
-                (size, line)
-            } else {
-                (font_size, decimal(step.value))
-            };
-            beside.push(text(
-                "step",
-                (block.centre().0, block.y + header - 12),
-                size,
-                line,
-            ));
+            let (size, line) = if fits { (size, line) } else { (font_size, decimal(step.value)) };
+            beside.push(text("step", (block.centre().0, block.y + header - 12), size, line));
         }
     }
 
     fn label(&self, term: &Term, (x, y): (i32, i32)) -> Html {
         let [left, _, width, _] = self.view;
         let font_size = if self.is_narrow { 13.0 } else { 15.0 };
-        let label = term_label(
-            term,
-            (f64::from(x - left), f64::from(y)),
-            font_size,
-            f64::from(width),
-        );
+        let label = term_label(term, (f64::from(x - left), f64::from(y)), font_size, f64::from(width));
         html! { <g transform={format!("translate({left})")}>{ label }</g> }
     }
 
@@ -228,28 +155,17 @@ impl Scene {
             let (x, y) = (block.centre().0, block.y + 12);
             match diagram.block(&block.path) {
                 Some(Block::Component(name)) => {
-                    if single_point.is_none()
-                        && self.has_room_above(block)
-                        && is_single_point_of_failure(diagram, name)
+                    if single_point.is_none() && self.has_room_above(block) && is_single_point_of_failure(diagram, name)
                     {
-                        single_point = Some((x, block.y - 23));
+                        single_point = Some((x, block.y - 20));
                     }
                 }
                 Some(Block::Parallel(_)) => labels.push(self.label(&PARALLEL, (x, y))),
                 Some(Block::Series(_)) | None => {}
                 Some(group) => {
                     let (k, n) = k_of_n(group);
-                    let count = text(
-                        "count",
-                        (x - 46, y + 6),
-                        self.vm.metrics.font_size,
-                        format!("{k} of {n}"),
-                    );
-                    let (term, offset) = if k == 1 {
-                        (&PARALLEL, 40)
-                    } else {
-                        (&K_OF_N, 26)
-                    };
+                    let count = text("count", (x - 46, y + 6), self.vm.metrics.font_size, format!("{k} of {n}"));
+                    let (term, offset) = if k == 1 { (&PARALLEL, 40) } else { (&K_OF_N, 26) };
                     labels.extend([count, self.label(term, (x + offset, y))]);
                 }
             }
@@ -265,10 +181,8 @@ impl Scene {
         self.vm.blocks.iter().all(|other| {
             let is_near = other.x < block.x + block.width && block.x < other.x + other.width;
             match other.kind {
-                BlockKind::Component => {
-                    !is_near || !(0..40).contains(&(block.y - other.y - other.height))
-                }
-                BlockKind::KOfN => !block.path.0.starts_with(&other.path.0),
+                BlockKind::Component => !is_near || !(0..40).contains(&(block.y - other.y - other.height)),
+                BlockKind::KOfN | BlockKind::Replicas => !block.path.0.starts_with(&other.path.0),
                 _ => true,
             }
         })
@@ -276,55 +190,26 @@ impl Scene {
 
     /// Renders the bracket under the stages of the whole system.
     fn bracket(&self) -> Html {
-        let width = self.vm.width;
-        html! { <>{ path("brace", format!("M14 3v12H{}v-12", width - 14)) }{ self.label(&SERIES, (width / 2, 15)) }</> }
+        let (width, inset) = (self.vm.width, self.vm.metrics.lead * 3 / 4);
+        html! { <>{ path("brace", format!("M{inset} 3v12H{}v-12", width - inset)) }{ self.label(&SERIES, (width / 2, 15)) }</> }
     }
 
     /// Renders Ana, whose request enters at the first terminal.
     fn ana(&self, is_up: bool) -> Html {
         let (x, y) = self.vm.ends[0];
-        let (expression, words) = if is_up {
-            (Expression::Good, "It works")
-        } else {
-            (Expression::Bad, "It’s down")
-        };
+        let (expression, words) = if is_up { (Expression::Good, "It works") } else { (Expression::Bad, "It’s down") };
         let bubble = |at, size, side, font_size| {
-            speech_bubble(
-                at,
-                size,
-                side,
-                expression,
-                font_size,
-                [words.into(), AttrValue::default()],
-            )
+            speech_bubble(at, size, side, expression, font_size, [words.into(), AttrValue::default()])
         };
         let (at, scale, name, bubble, outage) = match (self.vm.direction, self.is_narrow) {
             (Direction::Down, _) => {
-                let bubble = bubble([x + 92, y - 46], [100, 32], SpeakerSide::Left, 16);
-                (
-                    [x, y - 42],
-                    "0.62",
-                    (x - 44, y - 36),
-                    bubble,
-                    (x - 110, y - 42),
-                )
+                let bubble = bubble([x + 92, y - 52], [100, 32], SpeakerSide::Left, 16);
+                ([x, y - 48], "0.62", (x - 44, y - 42), bubble, (x - 110, y - 47))
             }
-            (_, true) => (
-                [x - 28, y - 2],
-                "0.58",
-                (x - 28, y - 31),
-                Html::default(),
-                (x - 28, y + 46),
-            ),
+            (_, true) => ([x - 28, y - 2], "0.58", (x - 28, y - 31), Html::default(), (x - 28, y + 46)),
             (_, false) => {
                 let bubble = bubble([x - 76, y - 86], [136, 50], SpeakerSide::Below, 20);
-                (
-                    [x - 76, y + 4],
-                    "1.15",
-                    (x - 76, y + 78),
-                    bubble,
-                    (x - 76, y - 132),
-                )
+                ([x - 76, y + 4], "1.15", (x - 76, y + 78), bubble, (x - 76, y - 132))
             }
         };
         html! {
@@ -343,11 +228,13 @@ impl Scene {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::content::TextBundle;
 
     #[test]
     fn every_label_is_in_the_glossary() {
+        let glossary = TextBundle::Glossary.texts().expect("the glossary is embedded");
         for term in [SERIES, PARALLEL, K_OF_N, SINGLE_POINT, OUTAGE] {
-            assert!(crate::content::term(term.id).is_some(), "{}", term.id);
+            assert!(glossary.terms.iter().any(|entry| entry.id == term.id), "{}", term.id);
         }
     }
 }

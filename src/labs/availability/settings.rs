@@ -6,8 +6,7 @@ use faultline_model::tick::{Tick, parse_duration};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Config, Control, SeedSetting, Setting, SettingValue, TEXT_FIELD, TextSetting,
-    fingerprint_field, lens, row,
+    Config, Control, SeedSetting, Setting, SettingValue, TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{parse_builtin, parse_count, parse_percent};
@@ -64,16 +63,13 @@ impl AvailabilityConfig {
     /// Replaces the diagram, and forgets crashes of components that it no longer has.
     pub fn set_diagram(&mut self, diagram: Diagram) {
         let instances = diagram.instances();
-        self.crashed
-            .retain(|id| instances.iter().any(|instance| instance.id == *id));
+        self.crashed.retain(|id| instances.iter().any(|instance| instance.id == *id));
         self.diagram = diagram;
     }
 
     /// Returns the replica calculator's component, if the diagram still has it.
     pub fn chosen_component(&self) -> Option<Name> {
-        self.part
-            .clone()
-            .filter(|part| self.diagram.names().contains(part))
+        self.part.clone().filter(|part| self.diagram.names().contains(part))
     }
 }
 
@@ -103,12 +99,7 @@ impl Config for AvailabilityConfig {
         row(
             "mttr",
             strings::MTTR_LABEL,
-            &TextSetting {
-                lens: lens!(mttr),
-                parse: parse_mttr,
-                format: |mttr| mttr.compact(),
-                control: TEXT_FIELD,
-            },
+            &TextSetting { lens: lens!(mttr), parse: parse_mttr, format: |mttr| mttr.compact(), control: TEXT_FIELD },
         ),
         row(
             "target",
@@ -116,11 +107,7 @@ impl Config for AvailabilityConfig {
             &TextSetting {
                 lens: lens!(target),
                 parse: |text| {
-                    if text.trim().is_empty() {
-                        Ok(None)
-                    } else {
-                        parse_percent(text).map(Some)
-                    }
+                    if text.trim().is_empty() { Ok(None) } else { parse_percent(text).map(Some) }
                 },
                 format: |target| target.as_ref().map(Decimal::to_string).unwrap_or_default(),
                 control: TEXT_FIELD,
@@ -129,11 +116,7 @@ impl Config for AvailabilityConfig {
         .hint(strings::TARGET_HINT),
         row("part", strings::COMPONENT, &ComponentValue),
         row("need", strings::NEEDED, &NeededValue),
-        row(
-            "seed",
-            strings::SEED_LABEL,
-            &SeedSetting { lens: lens!(seed) },
-        ),
+        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }),
         row("down", "", &CrashedValue),
     ];
 
@@ -157,23 +140,14 @@ struct ComponentValue;
 
 impl SettingValue<AvailabilityConfig> for ComponentValue {
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
-        let part = config
-            .diagram
-            .names()
-            .into_iter()
-            .find(|name| name.as_str() == text);
-        let part =
-            part.ok_or_else(|| format!("the diagram has no component `{}`", truncate(text)))?;
+        let part = config.diagram.names().into_iter().find(|name| name.as_str() == text);
+        let part = part.ok_or_else(|| format!("the diagram has no component `{}`", truncate(text)))?;
         config.part = Some(part);
         Ok(())
     }
 
     fn write(&self, config: &AvailabilityConfig) -> String {
-        config
-            .chosen_component()
-            .as_ref()
-            .map(Name::to_string)
-            .unwrap_or_default()
+        config.chosen_component().as_ref().map(Name::to_string).unwrap_or_default()
     }
 
     fn control(&self, _: &AvailabilityConfig) -> Control {
@@ -263,12 +237,8 @@ mod tests {
 
     #[test]
     fn query_omits_a_removed_component() {
-        let (config, _) =
-            AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
-        let edited = AvailabilityConfig {
-            diagram: parse_builtin("a 99%"),
-            ..config
-        };
+        let (config, _) = AvailabilityConfig::from_query(&query::encode_query("d=a 99% > b 99%&part=b"));
+        let edited = AvailabilityConfig { diagram: parse_builtin("a 99%"), ..config };
         assert_eq!(edited.to_query(), "d=a+99%25");
     }
 

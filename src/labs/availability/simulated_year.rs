@@ -27,28 +27,16 @@ pub fn simulated_year(context: &EditorContext, run: &AvailabilityRun) -> Html {
         Ok(simulation) => simulated(run, simulation, year_width(context.is_narrow)),
         Err(error) => error_message(error.to_string()),
     };
-    panel(
-        "year",
-        strings::YEAR,
-        vec![result, hint(strings::YEAR_HINT)],
-    )
+    panel("year", strings::YEAR, vec![result, hint(strings::YEAR_HINT)])
 }
 
 fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html {
-    let agreement = run
-        .exact
-        .as_ref()
-        .map_or("", |exact| strings::agreement(exact.system, simulation));
-    let rows: Vec<&OutageTimeline> = std::iter::once(&simulation.system)
-        .chain(&simulation.instances)
-        .collect();
+    let agreement = run.exact.as_ref().map_or("", |exact| strings::agreement(exact.system, simulation));
+    let rows: Vec<&OutageTimeline> = std::iter::once(&simulation.system).chain(&simulation.instances).collect();
     let columns = head(&[strings::COMPONENT, strings::OUTAGES, strings::DOWN]);
-    let bars = rows.iter().map(|bars| {
-        row(
-            strings::bars_name(&bars.id),
-            vec![bars.n_outages.to_string(), bars.down_total.to_string()],
-        )
-    });
+    let bars = rows
+        .iter()
+        .map(|bars| row(strings::bars_name(&bars.id), vec![bars.n_outages.to_string(), bars.down_total.to_string()]));
     html! {
         <>
             { outage_chart(simulation, &rows, width) }

@@ -14,32 +14,15 @@ use super::view_model::{BlockBox, Direction, Metrics, view_model};
 /// Renders a configuration's diagram and result.
 pub fn static_diagram(config: &AvailabilityConfig, direction: Direction) -> Html {
     let vm = view_model(&config.diagram, direction, Metrics::FIGURE);
-    let lines = result_label::lines(
-        evaluate(&config.diagram, common_cause(config))
-            .ok()
-            .map(|exact| exact.system),
-    );
+    let lines = result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system));
     let layout = result_label::label_layout(&vm, direction, &lines);
     let [left, top, width, height] = layout.view;
-    let label = format!(
-        "{}: {}. {}",
-        strings::DIAGRAM_LABEL,
-        config.diagram,
-        lines.join(", ")
-    );
+    let label = format!("{}: {}. {}", strings::DIAGRAM_LABEL, config.diagram, lines.join(", "));
     let block = |block: &BlockBox| {
-        let group = config
-            .diagram
-            .block(&block.path)
-            .filter(|it| !matches!(it, Block::Component(_) | Block::Series(_)));
-        let header = group.map(|group| {
-            text(
-                "label",
-                (block.centre().0, block.y + 13),
-                14,
-                strings::arrangement(group),
-            )
-        });
+        let group =
+            config.diagram.block(&block.path).filter(|it| !matches!(it, Block::Component(_) | Block::Series(_)));
+        let header =
+            group.map(|group| text("label", (block.centre().0, block.y + 13), 14, strings::arrangement(group)));
         html! { <g key={key(&block.path)}>{ block_shape(block, &vm, config) }{ for header }</g> }
     };
     html! {

@@ -21,7 +21,8 @@ pub const DIAGRAM_LABEL: &str = "Block diagram";
 pub const DIAGRAM_HINT: &str = "In the picture, the arrow keys select a component and Page Up selects its group. Enter goes to the toolbar and Esc closes it. Alt with an arrow key moves the selection, and Delete removes it.";
 pub const NOTATION: &str = "Type your own system";
 pub const NOTATION_LABEL: &str = "The same diagram as text";
-pub const NOTATION_HINT: &str = "Give each component a name and an availability, such as 99.9% or 3 nines. Press an example to try it.";
+pub const NOTATION_HINT: &str =
+    "Give each component a name and an availability, such as 99.9% or 3 nines. Press an example to try it.";
 pub const ADD_IN_SERIES: &str = "Add in series";
 pub const ADD_IN_PARALLEL: &str = "Add in parallel";
 pub const ADD_BEFORE: &str = "Add in front";
@@ -53,12 +54,7 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
             Some(spec) if spec_long(spec) == spec_short(spec) => {
                 format!("{}, {}", component_label(name), spec_short(spec))
             }
-            Some(spec) => format!(
-                "{}, {}: {}",
-                component_label(name),
-                spec_short(spec),
-                spec_long(spec)
-            ),
+            Some(spec) => format!("{}, {}: {}", component_label(name), spec_short(spec), spec_long(spec)),
             None => component_label(name),
         },
         Block::Series(members) if is_root => {
@@ -117,9 +113,7 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
         Err(error) => lines.push(format!("Availability: not computed, {error}")),
     }
     for (name, n) in shared_components(&config.diagram) {
-        lines.push(format!(
-            "Shared: {name} appears {n} times and is one component"
-        ));
+        lines.push(format!("Shared: {name} appears {n} times and is one component"));
     }
     match run.simulated() {
         Ok(simulation) => lines.push(simulated_line(config, simulation)),
@@ -133,11 +127,7 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
 /// Returns the components with the highest gain; several if they tie.
 pub fn weakest(exact: &Evaluation) -> impl Iterator<Item = &Name> {
     let is_first = |component: &&ComponentResult| component.gain_rank == 1 && component.gain > 0.0;
-    exact
-        .components
-        .iter()
-        .filter(is_first)
-        .map(|component| &component.name)
+    exact.components.iter().filter(is_first).map(|component| &component.name)
 }
 
 /// Formats a component's name for display, with spaces for underscores.
@@ -152,18 +142,8 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
         format!("Unavailability: {}", significant(system.down)),
         format!("Nines: {}", nines(system)),
     ];
-    lines.extend(Period::ALL.map(|period| {
-        format!(
-            "Downtime per {}: {}",
-            period.word(),
-            system.downtime(period)
-        )
-    }));
-    if let Some(first) = exact
-        .components
-        .iter()
-        .find(|component| component.gain_rank == 1 && component.gain > 0.0)
-    {
+    lines.extend(Period::ALL.map(|period| format!("Downtime per {}: {}", period.word(), system.downtime(period))));
+    if let Some(first) = exact.components.iter().find(|component| component.gain_rank == 1 && component.gain > 0.0) {
         let gain = Probability::from_down(first.gain).downtime(Period::Year);
         let names: Vec<String> = weakest(exact).map(component_label).collect();
         lines.push(format!(
@@ -175,15 +155,8 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
         let groups = pluralise(exact.groups.len(), "redundant group");
         lines.push(format!("Common cause: β = {} % in {groups}", config.beta));
     }
-    let verdict = if is_met(system, config) {
-        "met"
-    } else {
-        "missed"
-    };
-    lines.push(format!(
-        "Target: {} % is {verdict}",
-        config.target_or_default()
-    ));
+    let verdict = if is_met(system, config) { "met" } else { "missed" };
+    lines.push(format!("Target: {} % is {verdict}", config.target_or_default()));
     lines
 }
 
@@ -194,8 +167,7 @@ pub fn is_met(system: Probability, config: &AvailabilityConfig) -> bool {
 
 /// Returns the target as a probability.
 pub fn target(config: &AvailabilityConfig) -> Probability {
-    Spec::percent(config.target_or_default())
-        .map_or(Probability::UP, |spec| Probability::from_spec(&spec))
+    Spec::percent(config.target_or_default()).map_or(Probability::UP, |spec| Probability::from_spec(&spec))
 }
 
 fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> String {
@@ -211,17 +183,10 @@ fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> Strin
 /// Formats the simulated mean with its confidence interval.
 pub fn interval(simulation: &Simulation) -> String {
     let mean = percent(simulation.mean());
-    let outages = pluralise(
-        usize::try_from(simulation.n_outages).unwrap_or(usize::MAX),
-        "outage",
-    );
+    let outages = pluralise(usize::try_from(simulation.n_outages).unwrap_or(usize::MAX), "outage");
     match simulation.interval {
         Interval::Student { low, high } => {
-            format!(
-                "{outages}, mean {mean}, 95 % interval {} to {}",
-                percent(low),
-                percent(high)
-            )
+            format!("{outages}, mean {mean}, 95 % interval {} to {}", percent(low), percent(high))
         }
         Interval::NoOutageSeen { rate_max_per_year } => {
             format!(
@@ -245,20 +210,13 @@ pub fn agreement(exact: Probability, simulation: &Simulation) -> &'static str {
         Interval::Student { .. } => {
             "The formula’s result lies outside the interval. That happens with 1 seed in 20. Try another seed."
         }
-        Interval::NoOutageSeen { .. } => {
-            "Outages are too rare for a simulation. Trust the formula."
-        }
+        Interval::NoOutageSeen { .. } => "Outages are too rare for a simulation. Trust the formula.",
         Interval::OneYearOnly => "",
     }
 }
 
 /// Formats the replica calculator's answer.
-pub fn replicas_needed(
-    needed: ReplicasNeeded,
-    name: &Name,
-    k: u8,
-    config: &AvailabilityConfig,
-) -> String {
+pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &AvailabilityConfig) -> String {
     let target = config.target_or_default();
     match needed {
         ReplicasNeeded::Enough(n) if n == k => {
@@ -293,21 +251,12 @@ pub fn yearly_downtime(system: Probability) -> String {
     if exact == Tick::ZERO && system.down > 0.0 {
         return "under 1 µs".to_owned();
     }
-    exact
-        .to_string()
-        .split(' ')
-        .take(4)
-        .collect::<Vec<_>>()
-        .join(" ")
+    exact.to_string().split(' ').take(4).collect::<Vec<_>>().join(" ")
 }
 
 /// Formats the yearly downtime as a phrase: `down 17 h 31 min a year`.
 pub fn down_a_year(system: Probability) -> String {
-    if system.down > 0.0 {
-        format!("down {} a year", yearly_downtime(system))
-    } else {
-        "never down".to_owned()
-    }
+    if system.down > 0.0 { format!("down {} a year", yearly_downtime(system)) } else { "never down".to_owned() }
 }
 
 // --- The picture and the controls
@@ -339,11 +288,7 @@ pub fn shorten(text: &str, chars_max: usize) -> String {
 
 /// Says how many of a component's `n` instances have crashed.
 pub fn n_down(n_down: usize, n: usize) -> String {
-    if n == 1 {
-        "down".to_owned()
-    } else {
-        format!("{n_down} of {n} down")
-    }
+    if n == 1 { "down".to_owned() } else { format!("{n_down} of {n} down") }
 }
 
 /// Names a group's arrangement: `in series`, `in parallel` or `2 of 3`.
@@ -371,28 +316,17 @@ pub fn rule(block: &Block) -> String {
 }
 
 /// Explains why the formulas do not apply. `by_formula` is the result that they would give, unless it is hidden.
-pub fn dependence(
-    dependence: &Dependence,
-    config: &AvailabilityConfig,
-    by_formula: Option<Probability>,
-) -> String {
+pub fn dependence(dependence: &Dependence, config: &AvailabilityConfig, by_formula: Option<Probability>) -> String {
     let cause = match dependence {
         Dependence::Shared(name) => {
-            format!("The same {} appears more than once", name.replace('_', " "))
+            format!("“{}” is shared", name.replace('_', " "))
         }
         Dependence::CommonCause => {
-            format!(
-                "A [common cause](term:common-cause) accounts for {}\u{a0}% of the downtime",
-                config.beta
-            )
+            format!("A [common cause](term:common-cause) accounts for {}\u{a0}% of the downtime", config.beta)
         }
     };
-    let wrong = by_formula
-        .map(|value| format!(" It would give {}.", decimal(value)))
-        .unwrap_or_default();
-    format!(
-        "{cause}, so failures are not independent and the simple product does not apply.{wrong}"
-    )
+    let wrong = by_formula.map(|value| format!(" It would give {}.", decimal(value))).unwrap_or_default();
+    format!("{cause}, so failures are not independent and the simple product does not apply.{wrong}")
 }
 
 /// Turns an error from the model into a sentence.
@@ -401,11 +335,7 @@ pub fn refusal(reason: &str) -> String {
 }
 
 /// Returns the caption. `exact` is `None` while a question hides the outcome.
-pub fn caption(
-    config: &AvailabilityConfig,
-    exact: Option<&Evaluation>,
-    selected: Option<&Block>,
-) -> String {
+pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected: Option<&Block>) -> String {
     let diagram = &config.diagram;
     if let Some(last) = config.crashed.last() {
         let subject = match config.crashed.len() {
@@ -416,9 +346,7 @@ pub fn caption(
             true => {
                 format!("{subject} crashed, but [redundancy](term:redundancy) keeps the system up.")
             }
-            false => format!(
-                "{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime)."
-            ),
+            false => format!("{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime)."),
         };
     }
     let Some(exact) = exact else {
@@ -427,29 +355,18 @@ pub fn caption(
     let weakest: Vec<&Name> = weakest(exact).collect();
     let detail = match (selected, &weakest[..]) {
         (Some(Block::Component(name)), _) if is_single_point_of_failure(diagram, name) => {
-            "This component is a [single point of failure](term:single-point-of-failure)."
-                .to_owned()
+            "This component is a [single point of failure](term:single-point-of-failure).".to_owned()
         }
-        (Some(Block::Component(_)), _) => {
-            "This component has [redundancy](term:redundancy).".to_owned()
-        }
+        (Some(Block::Component(_)), _) => "This component has [redundancy](term:redundancy).".to_owned(),
         (Some(Block::Series(_)), _) => "These blocks are [in series](term:series).".to_owned(),
-        (Some(Block::Parallel(_)), _) => {
-            "These blocks are [in parallel](term:parallel).".to_owned()
-        }
-        (Some(group), _) => format!(
-            "This group needs [{}](term:k-of-n) to be up.",
-            arrangement(group)
-        ),
+        (Some(Block::Parallel(_)), _) => "These blocks are [in parallel](term:parallel).".to_owned(),
+        (Some(group), _) => format!("This group needs [{}](term:k-of-n) to be up.", arrangement(group)),
         (None, [name]) if exact.components.len() > 1 => {
             format!("Improve “{}” first.", component_label(name))
         }
         (None, _) => "Press a component to change it.".to_owned(),
     };
-    format!(
-        "The system is up {} of the time. {detail}",
-        percent(exact.system)
-    )
+    format!("The system is up {} of the time. {detail}", percent(exact.system))
 }
 
 /// Counts the system's outages in the simulated year, unless they are hidden.
@@ -457,12 +374,11 @@ pub fn year_tally(system: Option<&OutageTimeline>) -> String {
     let Some(system) = system else {
         return "One simulated year".to_owned();
     };
-    let outages = pluralise(system.n_outages as usize, "outage");
-    let omitted = if system.n_not_kept() > 0 {
-        ", too many to draw"
-    } else {
-        ""
-    };
+    if system.n_outages == 0 {
+        return "One simulated year: no outages".to_owned();
+    }
+    let outages = pluralise(system.n_outages as usize, "outage").replace(' ', "\u{a0}");
+    let omitted = if system.n_not_kept() > 0 { ", too many to draw" } else { "" };
     format!("One simulated year: [{outages}](term:downtime){omitted}")
 }
 
@@ -482,17 +398,11 @@ fn join_names(names: &[Name]) -> String {
 }
 
 pub fn ask_members(names: &[Name]) -> String {
-    format!(
-        "How many of {} must be up to carry the load?",
-        join_names(names)
-    )
+    format!("How many of {} must be up to carry the load?", join_names(names))
 }
 
 pub fn ask_replicas(name: &Name) -> String {
-    format!(
-        "How many replicas of {} must be up to carry the load?",
-        component_label(name)
-    )
+    format!("How many replicas of {} must be up to carry the load?", component_label(name))
 }
 
 pub fn ask_spare(one: &Name, other: &Name) -> String {
@@ -513,7 +423,8 @@ pub fn answer(needed: u8, n: u8, is_about_spare: bool) -> String {
 
 pub const TOOLBAR_LABEL: &str = "Edit the diagram";
 pub const SELECTED: &str = "Selected";
-pub const SERIES_HINT: &str = "A series is up only while every block in it is up. Select a block in the picture to change it.";
+pub const SERIES_HINT: &str =
+    "A series is up only while every block in it is up. Select a block in the picture to change it.";
 pub const NEEDED: &str = "How many are needed";
 pub const N_REPLICAS: &str = "Replicas";
 pub const NAME: &str = "Name";
@@ -530,7 +441,7 @@ pub fn of_members(n: u8) -> String {
 /// Returns the label of an input mode.
 pub fn input_mode(input_mode: InputMode) -> &'static str {
     match input_mode {
-        InputMode::Percent => "Availability in percent",
+        InputMode::Percent => "Percentage",
         InputMode::Nines => "Number of nines",
         InputMode::Downtime => "Downtime",
         InputMode::Mtbf => "MTBF and MTTR",
@@ -540,7 +451,7 @@ pub fn input_mode(input_mode: InputMode) -> &'static str {
 /// Returns example input for a mode.
 pub fn input_mode_hint(mode: InputMode) -> &'static str {
     match mode {
-        InputMode::Percent => "such as 99.9% or 99.9% mttr 30m",
+        InputMode::Percent => "such as 99.9% mttr 30m",
         InputMode::Nines => "such as 3 nines or 3.5 nines",
         InputMode::Downtime => "such as down 5m/week; year, month, week or day",
         InputMode::Mtbf => "such as mtbf 1000h mttr 4h",
@@ -552,26 +463,16 @@ pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
     let probability = Probability::from_spec(spec);
     let mttr = spec.mttr().unwrap_or(default_mttr);
     let failure_text = match at_repair_time(probability, mttr) {
-        Some(failure_text) => format!(
-            "fails every {}, repaired in {mttr} on average",
-            failure_text.mtbf
-        ),
+        Some(failure_text) => format!("fails every {}, repaired in {mttr} on average", failure_text.mtbf),
         None => "never fails".to_owned(),
     };
     let down = downtime(probability, Period::Year);
-    format!(
-        "{} · {} nines · down {down} a year · {failure_text}",
-        percent(probability),
-        nines(probability)
-    )
+    format!("{} · {} nines · down {down} a year · {failure_text}", percent(probability), nines(probability))
 }
 
 /// Formats a notation error with its position.
 pub fn notation_error(at: usize, error: &NotationError) -> String {
-    format!(
-        "Character {}: {error}. The picture shows the last valid diagram.",
-        at + 1
-    )
+    format!("Character {}: {error}. The picture shows the last valid diagram.", at + 1)
 }
 
 pub const RESULT: &str = "Result";
@@ -602,7 +503,8 @@ pub const RELIABILITY_HINT: &str = "All rows have the same availability, A = MTB
 pub const NONE: &str = "–";
 pub const NINES: &str = "The table of nines";
 pub const HERE: &str = " ← this system";
-pub const NINES_HINT: &str = "* Some tables say 1 min 5 s a week for four nines. But 604,800 s × 0.0001 is 60.48 s: 1 min 0.5 s.";
+pub const NINES_HINT: &str =
+    "* Some tables say 1 min 5 s a week for four nines. But 604,800 s × 0.0001 is 60.48 s: 1 min 0.5 s.";
 
 /// Outage frequencies for the reliability table, with their rates per year.
 pub const RATES: [(&str, f64); 6] = [
@@ -622,11 +524,7 @@ pub fn per(period: Period) -> String {
 /// Formats the result's number of nines.
 pub fn nines_sentence(probability: Probability) -> String {
     match probability.down > 0.0 {
-        true => format!(
-            "An availability of {} is {} nines.",
-            percent(probability),
-            nines(probability)
-        ),
+        true => format!("An availability of {} is {} nines.", percent(probability), nines(probability)),
         false => "The system is never down.".to_owned(),
     }
 }
@@ -636,14 +534,8 @@ pub fn target_verdict(system: Probability, config: &AvailabilityConfig) -> Strin
     let target = target(config);
     let budget = downtime(target, Period::Year);
     match is_met(system, config) {
-        true => format!(
-            "✓ Meets the target of {}\u{a0}% ({budget} a year)",
-            config.target_or_default()
-        ),
-        false => format!(
-            "✗ Misses the target of {}\u{a0}% ({budget} a year)",
-            config.target_or_default()
-        ),
+        true => format!("✓ Meets the target of {}\u{a0}% ({budget} a year)", config.target_or_default()),
+        false => format!("✗ Misses the target of {}\u{a0}% ({budget} a year)", config.target_or_default()),
     }
 }
 
@@ -666,10 +558,7 @@ pub fn gain(component: &ComponentResult) -> String {
 pub fn beta_hint(n_groups: usize) -> String {
     match n_groups {
         0 => format!("{BETA_HINT} This diagram has no redundant group, so β changes nothing."),
-        n => format!(
-            "{BETA_HINT} It applies to {} here.",
-            pluralise(n, "redundant group")
-        ),
+        n => format!("{BETA_HINT} It applies to {} here.", pluralise(n, "redundant group")),
     }
 }
 
@@ -683,20 +572,12 @@ pub fn component_name(component: &ComponentResult) -> String {
 
 /// Formats a row header of the table of nines.
 pub fn nines_row(probability: Probability, is_here: bool) -> String {
-    format!(
-        "{}{}",
-        percent(probability),
-        if is_here { HERE } else { "" }
-    )
+    format!("{}{}", percent(probability), if is_here { HERE } else { "" })
 }
 
 /// Formats a cell of the table of nines, with an asterisk on the one that is often misprinted.
 pub fn nines_cell(n: u32, probability: Probability, period: Period) -> String {
-    let mark = if n == 4 && period == Period::Week {
-        "*"
-    } else {
-        ""
-    };
+    let mark = if n == 4 && period == Period::Week { "*" } else { "" };
     format!("{}{mark}", downtime(probability, period))
 }
 
@@ -716,23 +597,13 @@ pub fn month(at: i32) -> String {
 /// Returns the text alternative of the simulated year.
 pub fn year_label(simulation: &Simulation) -> String {
     let system = &simulation.system;
-    let outages = pluralise(
-        usize::try_from(system.n_outages).unwrap_or(usize::MAX),
-        "outage",
-    );
-    format!(
-        "The first simulated year: the system has {outages} and is down for {} in all",
-        system.down_total
-    )
+    let outages = pluralise(usize::try_from(system.n_outages).unwrap_or(usize::MAX), "outage");
+    format!("The first simulated year: the system has {outages} and is down for {} in all", system.down_total)
 }
 
 /// Summarises all simulated years.
 pub fn years_sentence(simulation: &Simulation) -> String {
-    format!(
-        "{}: {}.",
-        pluralise(simulation.n_years() as usize, "simulated year"),
-        interval(simulation)
-    )
+    format!("{}: {}.", pluralise(simulation.n_years() as usize, "simulated year"), interval(simulation))
 }
 
 /// States the exact result, for comparison with the simulation.
@@ -756,10 +627,7 @@ pub fn k_of_n(k: u8, n: u8) -> String {
 pub fn replicas_hint(config: &AvailabilityConfig) -> String {
     let assumption = match config.beta.digits() {
         0 => "This assumes that the replicas fail independently.".to_owned(),
-        _ => format!(
-            "Common causes make up {}\u{a0}% of each replica’s unavailability (β).",
-            config.beta
-        ),
+        _ => format!("Common causes make up {}\u{a0}% of each replica’s unavailability (β).", config.beta),
     };
     format!("{assumption} Set your own target and the common cause β under Settings.")
 }
@@ -780,10 +648,7 @@ pub fn reliability_intro(system: Probability) -> String {
 
 /// Returns 10⁻ⁿ, for the rows of the table of nines.
 pub fn ten_to_the_minus(n: u32) -> f64 {
-    [1.0, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6]
-        .get(n as usize)
-        .copied()
-        .unwrap_or(1e-7)
+    [1.0, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6].get(n as usize).copied().unwrap_or(1e-7)
 }
 
 /// Returns the whole number of nines, if the table has a row for it.

@@ -28,45 +28,23 @@ pub struct AvailabilityTabProps {
 static TABS: TabSet<AvailabilityTabProps> = TabSet {
     sections: &[
         challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| {
-                condition(name, value, &props.context.session.config, &props.run)
-            })
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.context.session.config, &props.run))
         }),
         section(Tab::Theory, "What to improve", |props| improve(&props.run)),
         section(Tab::Theory, "Replicas", |props| replicas(&props.context)),
-        section(
-            Tab::Theory,
-            "Nines",
-            |props| html! { <>{ nines(&props.run) }{ reliability_panel(&props.run) }</> },
-        ),
-        section(Tab::Run, "Downtime", |props| {
-            results(&props.context, &props.run)
-        }),
-        section(Tab::Run, "Simulated year", |props| {
-            simulated_year(&props.context, &props.run)
-        }),
-        section(Tab::Settings, "As text", |props| {
-            notation_panel(&props.context)
-        }),
-        section(Tab::Settings, "Target", |props| {
-            target_panel(&props.context)
-        }),
-        section(Tab::Settings, "Failures", |props| {
-            failure_settings(&props.context, &props.run)
-        }),
+        section(Tab::Theory, "Nines", |props| html! { <>{ nines(&props.run) }{ reliability_panel(&props.run) }</> }),
+        section(Tab::Run, "Downtime", |props| results(&props.context, &props.run)),
+        section(Tab::Run, "Simulated year", |props| simulated_year(&props.context, &props.run)),
+        section(Tab::Settings, "As text", |props| notation_panel(&props.context)),
+        section(Tab::Settings, "Target", |props| target_panel(&props.context)),
+        section(Tab::Settings, "Failures", |props| failure_settings(&props.context, &props.run)),
     ],
     report: |props| strings::report(&props.context.session.config, &props.run),
 };
 
 /// Renders the tabs.
 pub fn render_tabs(props: &AvailabilityTabProps) -> Html {
-    props
-        .layout
-        .render_tabs(props, &TABS, &props.context.session.memo_key(), |props| {
-            props
-                .context
-                .session
-                .config
-                .to_permalink_query(&props.run.fingerprint())
-        })
+    props.layout.render_tabs(props, &TABS, &props.context.session.memo_key(), |props| {
+        props.context.session.config.to_permalink_query(&props.run.fingerprint())
+    })
 }

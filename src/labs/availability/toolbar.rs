@@ -12,21 +12,12 @@ use crate::ui::icon::{self, icon};
 use crate::ui::widgets::{dynamic_text, placeholder};
 
 pub const SERIES_ICON: &str = "M-11 0H-9M-2 0H2M9 0H11M-9-4H-2V4H-9ZM2-4H9V4H2Z";
-pub const PARALLEL_ICON: &str =
-    "M-11 0H-8M8 0H11M-4-5H-8V5H-4M4-5H8V5H4M-4-8H4V-2H-4ZM-4 2H4V8H-4Z";
+pub const PARALLEL_ICON: &str = "M-11 0H-8M8 0H11M-4-5H-8V5H-4M4-5H8V5H4M-4-8H4V-2H-4ZM-4 2H4V8H-4Z";
 const REMOVE_ICON: &str = "M-6-6 6 6M6-6-6 6";
 const MORE_ICON: &str = "M-7 0h.01M0 0h.01M7 0h.01";
 
 /// Names for new components, in the order in which "Add in series" uses them.
-pub const NEW_NAMES: [&str; 7] = [
-    "load_balancer",
-    "cache",
-    "payments",
-    "queue",
-    "web_server",
-    "database",
-    "component",
-];
+pub const NEW_NAMES: [&str; 7] = ["load_balancer", "cache", "payments", "queue", "web_server", "database", "component"];
 
 /// Applies an edit.
 ///
@@ -43,10 +34,7 @@ pub fn toolbar(context: &EditorContext) -> Html {
     };
     let config = &context.session.config;
     let diagram = &config.diagram;
-    let tool = |[name, text]: [&'static str; 2],
-                shape,
-                is_possible: bool,
-                onclick: Callback<MouseEvent>| {
+    let tool = |[name, text]: [&'static str; 2], shape, is_possible: bool, onclick: Callback<MouseEvent>| {
         let text = if context.is_narrow { text } else { name };
         html! {
             <button type="button" aria-label={name} aria-disabled={(!is_possible).to_string()} {onclick}>
@@ -55,22 +43,14 @@ pub fn toolbar(context: &EditorContext) -> Html {
         }
     };
     let edit_tool = |names, shape, edit: Edit| {
-        tool(
-            names,
-            shape,
-            diagram.apply(&edit).is_ok(),
-            context.on_edit.reform(move |_| edit.clone()),
-        )
+        tool(names, shape, diagram.apply(&edit).is_ok(), context.on_edit.reform(move |_| edit.clone()))
     };
     let crash = match block {
         Block::Component(name) => {
             let ids = instance_ids(diagram, name);
             let running = ids.iter().find(|id| !config.crashed.contains(id)).cloned();
-            let (name, shape) = if running.is_some() {
-                (strings::CRASH, icon::CRASH)
-            } else {
-                (strings::RESTART, icon::RESTART)
-            };
+            let (name, shape) =
+                if running.is_some() { (strings::CRASH, icon::CRASH) } else { (strings::RESTART, icon::RESTART) };
             let context = context.clone();
             let onclick = Callback::from(move |_| {
                 let (ids, running) = (ids.clone(), running.clone());
@@ -87,8 +67,8 @@ pub fn toolbar(context: &EditorContext) -> Html {
     let is_expanded = shows_fields.to_string();
     html! {
         <div class="toolbar" role="group" aria-label={strings::TOOLBAR_LABEL} data-key="d">
-            { edit_tool([strings::ADD_IN_SERIES, "series"], SERIES_ICON, add_in_series(diagram, path, block)) }
-            { edit_tool([strings::ADD_IN_PARALLEL, "parallel"], PARALLEL_ICON, add_in_parallel(diagram, path, block)) }
+            { edit_tool([strings::ADD_IN_SERIES, "+ series"], SERIES_ICON, add_in_series(diagram, path, block)) }
+            { edit_tool([strings::ADD_IN_PARALLEL, "+ parallel"], PARALLEL_ICON, add_in_parallel(diagram, path, block)) }
             { crash }
             { edit_tool([strings::REMOVE, ""], REMOVE_ICON, Edit::Remove { path: path.clone() }) }
             <button type="button" class="more block-editor" aria-label={strings::MORE} title={strings::MORE}
@@ -99,63 +79,37 @@ pub fn toolbar(context: &EditorContext) -> Html {
 
 /// Creates a component with a fresh name, as available as the first component of `like`.
 pub fn new_component(diagram: &Diagram, stem: &Name, like: &Block) -> ComponentRef {
-    let spec = diagram
-        .spec(&names_in(like)[0])
-        .cloned()
-        .unwrap_or_else(|| parse_builtin("99%"));
+    let spec = diagram.spec(&names_in(like)[0]).cloned().unwrap_or_else(|| parse_builtin("99%"));
     ComponentRef::New(diagram.fresh_name(stem), spec)
 }
 
 /// Returns the replica group that a block is or directly belongs to, with its k and n.
 fn replica_group(diagram: &Diagram, path: &BlockPath) -> Option<(BlockPath, u8, u8)> {
     let candidates = [Some(path.clone()), path.parent().map(|(parent, _)| parent)];
-    candidates
-        .into_iter()
-        .flatten()
-        .find_map(|path| match diagram.block(&path)? {
-            Block::Replicas { k, n, .. } => Some((path, *k, *n)),
-            _ => None,
-        })
+    candidates.into_iter().flatten().find_map(|path| match diagram.block(&path)? {
+        Block::Replicas { k, n, .. } => Some((path, *k, *n)),
+        _ => None,
+    })
 }
 
 fn add_in_series(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
     let names = NEW_NAMES.map(parse_builtin::<Name>);
-    let stem = names
-        .iter()
-        .find(|name| diagram.spec(name).is_none())
-        .unwrap_or(&names[NEW_NAMES.len() - 1]);
+    let stem = names.iter().find(|name| diagram.spec(name).is_none()).unwrap_or(&names[NEW_NAMES.len() - 1]);
     let path = replica_group(diagram, path).map_or_else(|| path.clone(), |(group, ..)| group);
-    Edit::InsertAfter {
-        path,
-        part: new_component(diagram, stem, block),
-    }
+    Edit::InsertAfter { path, part: new_component(diagram, stem, block) }
 }
 
 /// Adds a spare: one more replica, or a numbered copy of the block's first component.
 fn add_in_parallel(diagram: &Diagram, path: &BlockPath, block: &Block) -> Edit {
     if let Some((path, k, n)) = replica_group(diagram, path) {
-        return Edit::Replicate {
-            path,
-            k,
-            n: n.saturating_add(1),
-        };
+        return Edit::Replicate { path, k, n: n.saturating_add(1) };
     }
     if let Block::Series(_) = block {
-        return Edit::Replicate {
-            path: path.clone(),
-            k: 1,
-            n: 2,
-        };
+        return Edit::Replicate { path: path.clone(), k: 1, n: 2 };
     }
     let name = names_in(block).swap_remove(0);
-    let numbered = format!("{name}_2")
-        .parse()
-        .ok()
-        .filter(|_| !name.as_str().ends_with(|c: char| c.is_ascii_digit()));
-    Edit::AddBeside {
-        path: path.clone(),
-        part: new_component(diagram, &numbered.unwrap_or(name), block),
-    }
+    let numbered = format!("{name}_2").parse().ok().filter(|_| !name.as_str().ends_with(|c: char| c.is_ascii_digit()));
+    Edit::AddBeside { path: path.clone(), part: new_component(diagram, &numbered.unwrap_or(name), block) }
 }
 
 #[cfg(test)]
@@ -165,35 +119,19 @@ mod tests {
     fn after(tool: fn(&Diagram, &BlockPath, &Block) -> Edit, text: &str, path: &[u8]) -> String {
         let (diagram, path): (Diagram, _) = (parse_builtin(text), BlockPath(path.to_vec()));
         let edit = tool(&diagram, &path, diagram.block(&path).expect("a block"));
-        diagram
-            .apply(&edit)
-            .expect("a valid edit")
-            .diagram
-            .to_string()
+        diagram.apply(&edit).expect("a valid edit").diagram.to_string()
     }
 
     #[test]
     fn a_spare_is_a_copy_of_the_selected_block() {
-        assert_eq!(
-            after(add_in_parallel, "web 90% > db 99%", &[1]),
-            "web 90% > (db 99% | db_2 99%)"
-        );
+        assert_eq!(after(add_in_parallel, "web 90% > db 99%", &[1]), "web 90% > (db 99% | db_2 99%)");
         assert_eq!(after(add_in_parallel, "db1 99%", &[]), "db1 99% | db2 99%");
-        assert_eq!(
-            after(add_in_parallel, "2 of 3 app 99%", &[0]),
-            "2 of 4 app 99%"
-        );
-        assert_eq!(
-            after(add_in_parallel, "web 90% > db 99%", &[]),
-            "1 of 2 (web 90% > db 99%)"
-        );
+        assert_eq!(after(add_in_parallel, "2 of 3 app 99%", &[0]), "2 of 4 app 99%");
+        assert_eq!(after(add_in_parallel, "web 90% > db 99%", &[]), "1 of 2 (web 90% > db 99%)");
     }
 
     #[test]
     fn a_new_stage_follows_a_replica_group_instead_of_joining_it() {
-        assert_eq!(
-            after(add_in_series, "2 of 3 app 99%", &[0]),
-            "2 of 3 app 99% > load_balancer 99%"
-        );
+        assert_eq!(after(add_in_series, "2 of 3 app 99%", &[0]), "2 of 3 app 99% > load_balancer 99%");
     }
 }

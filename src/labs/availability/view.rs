@@ -37,11 +37,8 @@ pub fn AvailabilityLab() -> Html {
     // The reason why an edit was refused, with the diagram that it was tried on.
     let refusal = use_state(|| None::<(Diagram, String)>);
     let (layout, tabs) = (use_layout(super::LAB.id), use_lazy_idle(&LAZY_TABS));
-    let (toolbar, fields, play) = (
-        use_lazy_idle(&LAZY_TOOLBAR),
-        use_lazy_idle(&LAZY_FIELDS),
-        use_lazy_idle(&LAZY_PLAY),
-    );
+    let (toolbar, fields, play) =
+        (use_lazy_idle(&LAZY_TOOLBAR), use_lazy_idle(&LAZY_FIELDS), use_lazy_idle(&LAZY_PLAY));
     let apply = use_lazy_fn(&LAZY_APPLY, selection.is_some()).ok();
     let story = use_story(&session);
     let config = &session.config;
@@ -60,22 +57,15 @@ pub fn AvailabilityLab() -> Html {
         })
     };
     let on_edit = {
-        let (session, story, on_select, refusal) = (
-            session.clone(),
-            story.clone(),
-            on_select.clone(),
-            refusal.setter(),
-        );
+        let (session, story, on_select, refusal) =
+            (session.clone(), story.clone(), on_select.clone(), refusal.setter());
         Callback::from(move |edit: Edit| {
             let (Some(apply), diagram) = (apply, &session.config.diagram) else {
                 return;
             };
             match apply(&(diagram.clone(), edit)) {
                 Ok(edited) => {
-                    let mut next = AvailabilityConfig {
-                        trace: None,
-                        ..session.config.clone()
-                    };
+                    let mut next = AvailabilityConfig { trace: None, ..session.config.clone() };
                     next.set_diagram(edited.diagram);
                     had_focus.replace(true);
                     on_select.emit(Some(edited.selection));
@@ -92,9 +82,7 @@ pub fn AvailabilityLab() -> Html {
     let context = EditorContext {
         session: session.clone(),
         // Undo or navigation can remove the selected block.
-        selection: (*selection)
-            .clone()
-            .filter(|path| config.diagram.block(path).is_some()),
+        selection: (*selection).clone().filter(|path| config.diagram.block(path).is_some()),
         is_narrow: layout.viewport.is_narrow,
         shows_fields,
         on_select,

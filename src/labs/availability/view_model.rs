@@ -23,37 +23,23 @@ pub struct Metrics {
     pub gap: i32,
     /// Space above a redundant group, for its label and its working.
     pub header: i32,
+    /// Length of the wire between a terminal and the diagram.
+    pub lead: i32,
     pub font_size: i32,
 }
 
 impl Metrics {
-    pub const WIDE: Metrics = Metrics {
-        component: [156, 62],
-        gap: 88,
-        header: 60,
-        font_size: 19,
-    };
-    pub const COMPACT: Metrics = Metrics {
-        component: [104, 48],
-        gap: 44,
-        header: 52,
-        font_size: 15,
-    };
+    pub const WIDE: Metrics = Metrics { component: [156, 62], gap: 112, header: 60, lead: 64, font_size: 19 };
+    pub const MEDIUM: Metrics = Metrics { component: [128, 58], gap: 72, header: 58, lead: 36, font_size: 18 };
+    pub const COMPACT: Metrics = Metrics { component: [104, 48], gap: 44, header: 52, lead: 18, font_size: 15 };
     /// For lessons, where a group has only a small label.
-    pub const FIGURE: Metrics = Metrics {
-        component: [124, 56],
-        gap: 36,
-        header: 22,
-        font_size: 15,
-    };
+    pub const FIGURE: Metrics = Metrics { component: [124, 56], gap: 36, header: 22, lead: 18, font_size: 15 };
 }
 
 /// Gap between parallel blocks.
 const CROSS_GAP: i32 = 18;
 /// Distance from a group's edge to its members, for the fork or the frame.
 const FORK: i32 = 16;
-/// Length of the wire between a terminal and the diagram.
-const LEAD: i32 = 18;
 /// Margin around the diagram.
 const MARGIN: i32 = 8;
 
@@ -106,21 +92,14 @@ struct Extent {
 
 /// Lays out a diagram.
 pub fn view_model(diagram: &Diagram, direction: Direction, metrics: Metrics) -> ViewModel {
-    let mut vm = ViewModel {
-        direction,
-        metrics,
-        width: 0,
-        height: 0,
-        wires: Vec::new(),
-        ends: [(0, 0); 2],
-        blocks: Vec::new(),
-    };
+    let mut vm =
+        ViewModel { direction, metrics, width: 0, height: 0, wires: Vec::new(), ends: [(0, 0); 2], blocks: Vec::new() };
     let (root, path) = (diagram.root(), BlockPath::default());
     let extent = vm.extent(root, 0);
-    let (axis, end) = (MARGIN + extent.before, MARGIN + 2 * LEAD + extent.main);
-    vm.wire(&path, &[(MARGIN, axis), (MARGIN + LEAD, axis)]);
-    vm.wire(&path, &[(end - LEAD, axis), (end, axis)]);
-    vm.place(root, path, (MARGIN + LEAD, axis), (1, 1));
+    let (axis, end) = (MARGIN + extent.before, MARGIN + 2 * metrics.lead + extent.main);
+    vm.wire(&path, &[(MARGIN, axis), (MARGIN + metrics.lead, axis)]);
+    vm.wire(&path, &[(end - metrics.lead, axis), (end, axis)]);
+    vm.place(root, path, (MARGIN + metrics.lead, axis), (1, 1));
     (vm.width, vm.height) = vm.to_xy((end + MARGIN, axis + extent.after + MARGIN));
     vm.ends = [vm.to_xy((MARGIN, axis)), vm.to_xy((end, axis))];
     vm
@@ -136,34 +115,19 @@ impl ViewModel {
     }
 
     fn gap(&self, depth: usize) -> i32 {
-        if depth == 0 {
-            self.metrics.gap
-        } else {
-            self.metrics.gap / 2
-        }
+        if depth == 0 { self.metrics.gap } else { self.metrics.gap / 2 }
     }
 
     fn extent(&self, block: &Block, depth: usize) -> Extent {
         match block {
             Block::Component(_) => {
                 let (main, cross) = self.to_xy(self.metrics.component.into());
-                Extent {
-                    main,
-                    before: cross / 2,
-                    after: cross / 2,
-                }
+                Extent { main, before: cross / 2, after: cross / 2 }
             }
             Block::Series(members) => {
-                let mut all = Extent {
-                    main: -self.gap(depth),
-                    ..Extent::default()
-                };
+                let mut all = Extent { main: -self.gap(depth), ..Extent::default() };
                 for member in members {
-                    let Extent {
-                        main,
-                        before,
-                        after,
-                    } = self.extent(member, depth + 1);
+                    let Extent { main, before, after } = self.extent(member, depth + 1);
                     all.main += main + self.gap(depth);
                     (all.before, all.after) = (all.before.max(before), all.after.max(after));
                 }
@@ -171,21 +135,9 @@ impl ViewModel {
             }
             _ => {
                 let (header_main, header_cross) = self.to_xy((0, self.metrics.header));
-                let padding = if block.kind() == BlockKind::Replicas {
-                    MARGIN
-                } else {
-                    0
-                };
+                let padding = if block.kind() == BlockKind::Replicas { MARGIN } else { 0 };
                 let mut all = Extent::default();
-                for (
-                    offset,
-                    Extent {
-                        main,
-                        before,
-                        after,
-                    },
-                ) in self.branches(block, depth)
-                {
+                for (offset, Extent { main, before, after }) in self.branches(block, depth) {
                     all.main = all.main.max(main + 2 * FORK + header_main);
                     all.before = all.before.max(before - offset + padding + header_cross);
                     all.after = all.after.max(after + offset + padding);
@@ -200,15 +152,11 @@ impl ViewModel {
         let mut branches: Vec<(i32, Extent)> = Vec::new();
         for member in group.children() {
             let extent = self.extent(member, depth + 1);
-            let offset = branches.last().map_or(0, |(offset, last)| {
-                offset + last.after + CROSS_GAP + extent.before
-            });
+            let offset = branches.last().map_or(0, |(offset, last)| offset + last.after + CROSS_GAP + extent.before);
             branches.push((offset, extent));
         }
         let middle = branches.last().map_or(0, |(offset, _)| offset / 2);
-        branches
-            .iter_mut()
-            .for_each(|(offset, _)| *offset -= middle);
+        branches.iter_mut().for_each(|(offset, _)| *offset -= middle);
         branches
     }
 
@@ -254,26 +202,12 @@ impl ViewModel {
             }
             return;
         }
-        let (fork, join) = (
-            start + self.to_xy((0, self.metrics.header)).0,
-            start + extent.main,
-        );
+        let (fork, join) = (start + self.to_xy((0, self.metrics.header)).0, start + extent.main);
         for (i, (offset, member)) in self.branches(block, depth).into_iter().enumerate() {
             let (main, cross) = ((fork + join - member.main) / 2, axis + offset);
-            self.wire(
-                &path.child(i),
-                &[(start, axis), (fork, axis), (fork, cross), (main, cross)],
-            );
-            self.wire(
-                &path.child(i),
-                &[(main + member.main, cross), (join, cross), (join, axis)],
-            );
-            self.place(
-                &members[i],
-                path.child(i),
-                (main, cross),
-                (i + 1, members.len()),
-            );
+            self.wire(&path.child(i), &[(start, axis), (fork, axis), (fork, cross), (main, cross)]);
+            self.wire(&path.child(i), &[(main + member.main, cross), (join, cross), (join, axis)]);
+            self.place(&members[i], path.child(i), (main, cross), (i + 1, members.len()));
         }
     }
 }
@@ -288,22 +222,12 @@ mod tests {
         let diagram: Diagram = text.parse().expect("notation");
         for direction in [Direction::Across, Direction::Down] {
             let vm = view_model(&diagram, direction, Metrics::COMPACT);
-            let boxes: Vec<_> = vm
-                .blocks
-                .iter()
-                .filter(|block| block.is_component())
-                .collect();
+            let boxes: Vec<_> = vm.blocks.iter().filter(|block| block.is_component()).collect();
             assert_eq!(boxes.len(), 10);
             for (i, a) in boxes.iter().enumerate() {
-                assert!(
-                    a.x > 0 && a.y > 0 && a.x + a.width < vm.width && a.y + a.height < vm.height,
-                    "{a:?}"
-                );
+                assert!(a.x > 0 && a.y > 0 && a.x + a.width < vm.width && a.y + a.height < vm.height, "{a:?}");
                 for b in &boxes[..i] {
-                    assert!(
-                        (a.x - b.x).abs() > a.width || (a.y - b.y).abs() > a.height,
-                        "{a:?} {b:?}"
-                    );
+                    assert!((a.x - b.x).abs() > a.width || (a.y - b.y).abs() > a.height, "{a:?} {b:?}");
                 }
             }
         }

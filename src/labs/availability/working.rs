@@ -31,12 +31,8 @@ pub enum Dependence {
 
 /// Returns why the formulas do not apply to a configuration, if they do not.
 pub fn dependence(config: &AvailabilityConfig) -> Option<Dependence> {
-    let shared = shared_components(&config.diagram)
-        .into_iter()
-        .next()
-        .map(|(name, _)| Dependence::Shared(name));
-    let has_common_cause =
-        config.beta.digits() > 0 && !config.diagram.structure().groups.is_empty();
+    let shared = shared_components(&config.diagram).into_iter().next().map(|(name, _)| Dependence::Shared(name));
+    let has_common_cause = config.beta.digits() > 0 && !config.diagram.structure().groups.is_empty();
     shared.or(has_common_cause.then_some(Dependence::CommonCause))
 }
 
@@ -47,16 +43,9 @@ pub fn steps(diagram: &Diagram) -> Vec<Step> {
     steps
 }
 
-fn evaluate(
-    diagram: &Diagram,
-    block: &Block,
-    path: BlockPath,
-    steps: &mut Vec<Step>,
-) -> Probability {
+fn evaluate(diagram: &Diagram, block: &Block, path: BlockPath, steps: &mut Vec<Step>) -> Probability {
     if let Block::Component(name) = block {
-        return diagram
-            .spec(name)
-            .map_or(Probability::UP, Probability::from_spec);
+        return diagram.spec(name).map_or(Probability::UP, Probability::from_spec);
     }
     let (k, n) = k_of_n(block);
     let mut members = Vec::new();
@@ -70,11 +59,7 @@ fn evaluate(
         Block::Series(_) => product(members.iter().copied()),
         _ => at_least(k, &members),
     };
-    steps.push(Step {
-        path,
-        formula,
-        value,
-    });
+    steps.push(Step { path, formula, value });
     value
 }
 
@@ -91,19 +76,13 @@ pub fn k_of_n(block: &Block) -> (usize, usize) {
 
 /// Writes the probability that at least `k` members are up.
 fn at_least(k: usize, members: &[Probability]) -> String {
-    let (n, are_equal) = (
-        members.len(),
-        members.iter().all(|member| *member == members[0]),
-    );
+    let (n, are_equal) = (members.len(), members.iter().all(|member| *member == members[0]));
     let (up, down) = (decimal(members[0]), decimal(members[0].inverted()));
     let mut terms = Vec::new();
     match (k, are_equal) {
         (1, true) => return format!("1 − {}", power(&down, n)),
         (1, false) => {
-            return format!(
-                "1 − {}",
-                product(members.iter().map(|member| member.inverted()))
-            );
+            return format!("1 − {}", product(members.iter().map(|member| member.inverted())));
         }
         (_, true) if n - k >= TERMS_MAX => {
             return format!("Σ C({n}, i) × {up}ⁱ × {down}^({n} − i) for i ≥ {k}");
@@ -113,11 +92,7 @@ fn at_least(k: usize, members: &[Probability]) -> String {
             let mut n_ways = 1;
             for n_down in 1..=n - k {
                 n_ways = n_ways * (n - n_down + 1) / n_down;
-                terms.push(format!(
-                    "{n_ways} × {} × {}",
-                    power(&up, n - n_down),
-                    power(&down, n_down)
-                ));
+                terms.push(format!("{n_ways} × {} × {}", power(&up, n - n_down), power(&down, n_down)));
             }
         }
         _ if k == n => terms.push(product(members.iter().copied())),
@@ -127,11 +102,7 @@ fn at_least(k: usize, members: &[Probability]) -> String {
         _ => {
             for failed in (0..1_u32 << n).filter(|failed| failed.count_ones() as usize <= n - k) {
                 let state = |i: usize| {
-                    if failed >> i & 1 == 1 {
-                        members[i].inverted()
-                    } else {
-                        members[i]
-                    }
+                    if failed >> i & 1 == 1 { members[i].inverted() } else { members[i] }
                 };
                 terms.push(product((0..n).map(state)));
             }
@@ -149,12 +120,7 @@ const SUPERSCRIPTS: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', 
 fn power(base: &str, exponent: usize) -> String {
     let mut text = base.to_owned();
     if exponent > 1 {
-        text.extend(
-            exponent
-                .to_string()
-                .bytes()
-                .map(|digit| SUPERSCRIPTS[usize::from(digit - b'0')]),
-        );
+        text.extend(exponent.to_string().bytes().map(|digit| SUPERSCRIPTS[usize::from(digit - b'0')]));
     }
     text
 }
@@ -168,10 +134,7 @@ pub fn decimal(probability: Probability) -> String {
     }
     let (whole, fraction) = percent.split_once('.').unwrap_or((&percent, ""));
     let digits = format!("{whole:0>3}{fraction}");
-    format!("{}.{}", &digits[..1], &digits[1..])
-        .trim_end_matches('0')
-        .trim_end_matches('.')
-        .to_owned()
+    format!("{}.{}", &digits[..1], &digits[1..]).trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 #[cfg(test)]
@@ -191,39 +154,27 @@ mod tests {
     }
 
     fn exact(config: &AvailabilityConfig) -> Probability {
-        AvailabilityRun::new(config)
-            .exact
-            .expect("a small diagram")
-            .system
+        AvailabilityRun::new(config).exact.expect("a small diagram").system
     }
 
     /// Works out a printed formula, as a student with a calculator would.
     fn calculate(formula: &str) -> f64 {
         let factor = |text: &str| {
             let base = text.trim_end_matches(SUPERSCRIPTS);
-            let digit = |c| {
-                SUPERSCRIPTS
-                    .iter()
-                    .position(|other| *other == c)
-                    .expect("a superscript") as i32
-            };
-            let exponent = text[base.len()..]
-                .chars()
-                .fold(0, |number, c| number * 10 + digit(c));
+            let digit = |c| SUPERSCRIPTS.iter().position(|other| *other == c).expect("a superscript") as i32;
+            let exponent = text[base.len()..].chars().fold(0, |number, c| number * 10 + digit(c));
             base.parse::<f64>().expect("a number").powi(exponent.max(1))
         };
         match formula.strip_prefix("1 − ") {
             Some(rest) => 1.0 - calculate(rest),
-            None => formula
-                .split(" + ")
-                .map(|term| term.split(" × ").map(factor).product::<f64>())
-                .sum(),
+            None => formula.split(" + ").map(|term| term.split(" × ").map(factor).product::<f64>()).sum(),
         }
     }
 
     #[test]
     fn each_kind_of_group_has_its_textbook_formula() {
-        let text = "d=(a 99% | b 99%) > (c 90% | d 99% > e 99%) > 2 of 3 f 99% > 2 of (g 90% | h 80% | i 50%) > 5 of 9 j 50%";
+        let text =
+            "d=(a 99% | b 99%) > (c 90% | d 99% > e 99%) > 2 of 3 f 99% > 2 of (g 90% | h 80% | i 50%) > 5 of 9 j 50%";
         let line = |step: &Step| format!("{} = {}\n", step.formula, decimal(step.value));
         expect![[r#"
             1 − 0.01² = 0.9999
@@ -234,64 +185,37 @@ mod tests {
             Σ C(9, i) × 0.5ⁱ × 0.5^(9 − i) for i ≥ 5 = 0.5
             0.9999 × 0.99801 × 0.999702 × 0.85 × 0.5 = 0.424
         "#]]
-        .assert_eq(
-            &steps(&config(text).diagram)
-                .iter()
-                .map(line)
-                .collect::<String>(),
-        );
+        .assert_eq(&steps(&config(text).diagram).iter().map(line).collect::<String>());
     }
 
     #[test]
     fn dependence_is_reported_exactly_where_the_formulas_fail() {
         for (query, expected) in [
-            (
-                "d=(a 99% > db 99%) | (b 99% > db)",
-                Some(Dependence::Shared("db".to_owned())),
-            ),
+            ("d=(a 99% > db 99%) | (b 99% > db)", Some(Dependence::Shared("db".to_owned()))),
             ("d=a 99% | b 99%&beta=5", Some(Dependence::CommonCause)),
             ("d=a 99% > b 99%&beta=5", None),
             ("d=a 99% | b 99%", None),
         ] {
             let config = config(query);
             let by_formula = steps(&config.diagram).last().expect("a group").value;
-            assert_eq!(
-                by_formula.percent() == exact(&config).percent(),
-                expected.is_none(),
-                "{query}"
-            );
+            assert_eq!(by_formula.percent() == exact(&config).percent(), expected.is_none(), "{query}");
             assert_eq!(dependence(&config), expected, "{query}");
         }
     }
 
     /// Generates diagrams in which `@` stands for a name.
     fn notation() -> impl Strategy<Value = String> {
-        let component = prop::sample::select(vec![
-            "@ 0%",
-            "@ 80%",
-            "@ 99%",
-            "@ 99.95%",
-            "@ 2.5 nines",
-            "@ 100%",
-        ]);
-        component
-            .prop_map(str::to_owned)
-            .prop_recursive(2, 12, 4, |member| {
-                (prop::collection::vec(member, 2..=4), 0..4, 1..=4_usize).prop_map(
-                    |(members, kind, k)| match kind {
-                        0 => format!("({})", members.join(" > ")),
-                        1 | 2 if members.iter().all(|member| member.starts_with('@')) => {
-                            format!("{} of ({})", k.min(members.len()), members.join(" | "))
-                        }
-                        1 | 2 => format!(
-                            "2 of ({} | {})",
-                            members[0],
-                            members[1].replace("1 of (", "2 of (")
-                        ),
-                        _ => format!("{k} of 4 ({})", members[0]),
-                    },
-                )
+        let component = prop::sample::select(vec!["@ 0%", "@ 80%", "@ 99%", "@ 99.95%", "@ 2.5 nines", "@ 100%"]);
+        component.prop_map(str::to_owned).prop_recursive(2, 12, 4, |member| {
+            (prop::collection::vec(member, 2..=4), 0..4, 1..=4_usize).prop_map(|(members, kind, k)| match kind {
+                0 => format!("({})", members.join(" > ")),
+                1 | 2 if members.iter().all(|member| member.starts_with('@')) => {
+                    format!("{} of ({})", k.min(members.len()), members.join(" | "))
+                }
+                1 | 2 => format!("2 of ({} | {})", members[0], members[1].replace("1 of (", "2 of (")),
+                _ => format!("{k} of 4 ({})", members[0]),
             })
+        })
     }
 
     proptest! {

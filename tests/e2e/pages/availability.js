@@ -4,14 +4,28 @@ import { labPage } from "./lab.js";
 /** Returns the locators and actions of the availability lab in `page`. */
 export function availabilityLab(page) {
   const tree = page.getByRole("tree", { name: "Block diagram" });
+  const lab = labPage(page, "availability");
+  const toolbar = page.getByRole("group", { name: "Edit the diagram" });
+  const block = (name) => tree.getByRole("treeitem", { name });
   return {
-    ...labPage(page, "availability"),
+    ...lab,
     tree,
+    toolbar,
+    block,
+    /** The formulas under the diagram. */
+    calculation: page.getByRole("region", { name: "Working" }),
+    percent: page.getByLabel("Availability in percent"),
     result: page.getByRole("region", { name: "Result" }),
     text: page.getByLabel("The same diagram as text"),
-    block: (name) => tree.getByRole("treeitem", { name }),
     selected: tree.getByRole("treeitem", { selected: true }),
-    tool: (name) => page.getByRole("group", { name: "Edit the diagram" }).getByRole("button", { name, exact: true }),
+    /** Any button on the sheet: in the toolbar, behind its "…", or under the simulated year. */
+    tool: (name) => lab.stage.getByRole("button", { name, exact: true }),
+    /** Selects a block and opens its fields. */
+    async openFields(name) {
+      await block(name).click();
+      const more = toolbar.getByRole("button", { name: /^More/ });
+      if ((await more.getAttribute("aria-expanded")) !== "true") await more.click();
+    },
     /** The fields of the selected block. */
     editor: page.getByRole("region", { name: "Selected" }),
   };

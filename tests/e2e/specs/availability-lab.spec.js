@@ -9,6 +9,62 @@ const PAIR = "d=a 99.9% | b 99.9%";
 
 const yearSentence = (page) => page.getByRole("status").filter({ hasText: "simulated years:" });
 
+test("the story names each arrangement, shows its working and hides only the outcome of its question", async ({ page }) => {
+  const lab = availabilityLab(page);
+  const { story, calculation, result, terms } = lab;
+  await lab.open();
+  await expect(calculation).toContainText("0.99 × 0.99 = 0.9801");
+  await expect(result).not.toContainText("target");
+  await terms.inPicture("series").click();
+  await expect(terms.definition).toContainText("availabilities multiply");
+  await page.keyboard.press("Escape");
+
+  // Adding the spare by hand counts as pressing the main button.
+  await lab.block("database, 99 %").click();
+  await lab.tool("Add in parallel").click();
+  await expect(story.choices).toHaveCount(3);
+  await expect(terms.inPicture("parallel")).toBeVisible();
+  await expect(lab.picture).toContainText("1 − 0.01² = 0.9999");
+  await expect(calculation).toContainText("0.99 × 0.9999 = ?");
+  await expect(page.locator(".bench")).not.toContainText(/98\.99|3 d 16 h|single point|outages/);
+
+  await story.follow("Half");
+  await expect(result).toContainText("3 d 16 h");
+  await expect(terms.inPicture("single-point-of-failure")).toBeVisible();
+  await story.follow("Add a second web server");
+  await expect(terms.inPicture("single-point-of-failure")).toBeHidden();
+  await expect(result).toContainText("1 h 45 min");
+  await story.follow("Sum it up");
+  await expect(story.summary).toContainText("A = 1 − (1 − a)(1 − b)");
+});
+
+test("the working covers k of n and nested groups, and says when it does not apply", async ({ page }) => {
+  const lab = await openAvailabilityLab(page);
+  for (const [query, ...lines] of [
+    ["d=2 of 3 a 99%", "0.99³ + 3 × 0.99² × 0.01 = 0.999702"],
+    ["d=a 99% > b 99% | c 90%", "a and b, in series: 0.99 × 0.99 = 0.9801", "1 − 0.0199 × 0.1 = 0.99801"],
+    ["d=a 99% > db 99% | b 99% > db", "A = 0.9899", "“db” is shared", "simple product does not apply"],
+    [`${PAIR}&beta=5`, "A = 0.9999491", "common cause", "It would give 0.999999."],
+  ]) {
+    await lab.reopen(query);
+    for (const line of lines) await expect(lab.calculation).toContainText(line);
+  }
+});
+
+test("the slider and the number field set the selected component, or all of them", async ({ page }) => {
+  const lab = await openAvailabilityLab(page, "d=a 99% > b 99%");
+  const { percent, text, result } = lab;
+  await percent.fill("99,9");
+  await expect(result).toContainText("99.8001 %");
+  await percent.fill("101");
+  await expect(percent).toHaveAccessibleDescription(/from 0 to 100/);
+  await percent.fill("99.5");
+  await lab.block("b, 99.5 %").click();
+  await lab.slider("Availability of this component").press("ArrowRight");
+  await expect(text).toHaveValue("a 99.5% > b 99.9%");
+  await expect(percent).toHaveValue("99.9");
+});
+
 test("the diagram is edited as text", async ({ page }) => {
   const lab = await openAvailabilityLab(page, "d=web 99% > db 99%");
   await test.step("a syntax error is located and keeps the last valid diagram", async () => {
@@ -24,6 +80,14 @@ test("the diagram is edited as text", async ({ page }) => {
     await expect(text).toHaveAttribute("aria-invalid", "false");
     await expect(text).not.toHaveAccessibleDescription(/Character/);
     await expect(result).toContainText("99 %");
+  });
+
+  await test.step("numbers may have a comma and no percent sign, and examples can be pressed", async () => {
+    await lab.text.fill("web 99,9% > db 99,9");
+    await expect(lab.result).toContainText("99.8001 %");
+    await lab.text.blur();
+    await lab.button("web 99% > (db1 99% | db2 99%)").click();
+    await expect(lab.block("db2, 99 %")).toBeInViewport();
   });
 
   await test.step("more than 64 components are rejected", async () => {
@@ -64,21 +128,43 @@ test("the diagram is edited by pointer", async ({ page }) => {
       await tool(name).click();
       await expect(text).toHaveValue(then);
     };
-    await block("b, 99 %").click();
-    await step("Add after", "a 99% > b 99% > part 99.9%");
-    await step("Add in parallel", "a 99% > b 99% > (part 99.9% | part2 99.9%)");
-    await step("Move earlier", "a 99% > b 99% > (part2 99.9% | part 99.9%)");
-    await step("Replicate", "a 99% > b 99% > (1 of 2 part2 99.9% | part 99.9%)");
-    await step("Replicate", "a 99% > b 99% > (1 of 3 part2 99.9% | part 99.9%)");
-    await step("Ungroup", "a 99% > b 99% > (part2 99.9% | part 99.9%)");
+    await lab.openFields("b, 99 %");
+    await step("Add in series", "a 99% > b 99% > load_balancer 99%");
+    await step("Remove", "a 99% > b 99%");
+    await step("Add in parallel", "a 99% > (b 99% | b_2 99%)");
+    await step("Move earlier", "a 99% > (b_2 99% | b 99%)");
+    await step("Replicate", "a 99% > (1 of 2 b_2 99% | b 99%)");
+    await step("Replicate", "a 99% > (1 of 3 b_2 99% | b 99%)");
+    await step("Ungroup", "a 99% > (b_2 99% | b 99%)");
     await block("a, 99 %").click();
-    await step("Move later", "b 99% > a 99% > (part2 99.9% | part 99.9%)");
-    await step("Remove", "b 99% > (part2 99.9% | part 99.9%)");
-    await step("Undo", "b 99% > a 99% > (part2 99.9% | part 99.9%)");
-    await step("Undo", "a 99% > b 99% > (part2 99.9% | part 99.9%)");
-    await step("Redo", "b 99% > a 99% > (part2 99.9% | part 99.9%)");
-    await step("Start over", "web_server 99% > database 99%");
-    await step("Undo", "b 99% > a 99% > (part2 99.9% | part 99.9%)");
+    await step("Move later", "(b_2 99% | b 99%) > a 99%");
+    await step("Undo", "a 99% > (b_2 99% | b 99%)");
+    await step("Redo", "(b_2 99% | b 99%) > a 99%");
+    await step("Start again", "web_server 99% > database 99%");
+    await step("Undo", "(b_2 99% | b 99%) > a 99%");
+  });
+
+  await test.step("the toolbar is in view, points at the selected block and covers nothing", async () => {
+    await lab.reopen("d=a 99% > (b 99% | c 99% | d 99%)");
+    const before = await lab.calculation.boundingBox();
+    await lab.block("b, 99 %").click();
+    await expect(lab.toolbar).toBeInViewport({ ratio: 1 });
+    const [toolbar, lowest] = [await lab.toolbar.boundingBox(), await lab.block("d, 99 %").boundingBox()];
+    expect(toolbar.y).toBeGreaterThan(lowest.y + lowest.height);
+    expect(toolbar.x + toolbar.width).toBeGreaterThan(lowest.x + lowest.width / 2);
+    expect(toolbar.y + toolbar.height).toBeLessThan(before.y);
+    expect(await lab.calculation.boundingBox()).toEqual(before);
+  });
+
+  await test.step("a crash is an outage only without a spare", async () => {
+    await lab.tool("Crash").click();
+    await expect(lab.caption).toContainText("redundancy keeps the system up");
+    await lab.block("a, 99 %").click();
+    await lab.tool("Crash").click();
+    await expect(lab.caption).toContainText("Ana sees an outage");
+    await lab.expectParameter("down", "b,a");
+    await lab.tool("Restart all").click();
+    await expect(lab.picture).toContainText("It works");
   });
 
   await test.step("a disabled tool says why", async () => {
@@ -94,14 +180,14 @@ test("the diagram is edited by pointer", async ({ page }) => {
   await test.step("components and spares are added in the picture", async () => {
     await lab.reopen("d=app 99% > postgres 99%");
     const { text, block, editor, result } = lab;
-    await page.getByRole("button", { name: "Add a part before app, 99 %" }).click();
-    await page.getByRole("button", { name: "Load balancer" }).click();
-    await expect(text).toHaveValue("load_balancer 99.9% > app 99% > postgres 99%");
+    await lab.openFields("app, 99 %");
+    await editor.getByLabel("Add in front").selectOption("load balancer");
+    await expect(text).toHaveValue("load_balancer 99% > app 99% > postgres 99%");
     await block("app, 99 %").click();
-    await editor.getByRole("button", { name: "Add a spare" }).click();
-    await expect(text).toHaveValue("load_balancer 99.9% > (app 99% | app2 99%) > postgres 99%");
-    await lab.setting("How many of app and app2 must work").selectOption({ label: "Both are needed" });
-    await expect(text).toHaveValue("load_balancer 99.9% > 2 of (app 99% | app2 99%) > postgres 99%");
+    await lab.tool("Add in parallel").click();
+    await expect(text).toHaveValue("load_balancer 99% > (app 99% | app_2 99%) > postgres 99%");
+    await lab.setting("How many of app and app 2 must be up").selectOption({ label: "Both are needed" });
+    await expect(text).toHaveValue("load_balancer 99% > 2 of (app 99% | app_2 99%) > postgres 99%");
 
     await text.fill("redis 99% | postgres main 99%");
     await expect(block("postgres main, 99 %")).toBeVisible();
@@ -120,13 +206,13 @@ test("the diagram is navigated and edited by keyboard", async ({ page }) => {
     await expect(tree.getByRole("treeitem", { name, selected: true })).toBeFocused();
   };
   const isInTree = () => tree.evaluate((element) => element.contains(document.activeElement));
-  for (let stops = 0; stops < 20 && !(await isInTree()); stops += 1) await page.keyboard.press("Tab");
-  await expect(selected).toBeFocused();
+  for (let stops = 0; stops < 40 && !(await isInTree()); stops += 1) await page.keyboard.press("Tab");
+  await expect(lab.block("a, 99 %")).toBeFocused();
 
   await press("Home", "the whole system, 3 blocks in series");
   await press("ArrowDown", "a, 99 %");
   await press("ArrowDown ArrowRight", "b, 99 %");
-  await press("Escape", "2 blocks in parallel, one is enough");
+  await press("PageUp", "2 blocks in parallel, one is enough");
   await press("End", "d, 99 %");
   await press("Home ArrowDown", "a, 99 %");
 
@@ -140,30 +226,35 @@ test("the diagram is navigated and edited by keyboard", async ({ page }) => {
   await expect(text).toHaveValue("(b 99% | c 99%) > d 99%");
   expect(await isInTree()).toBe(true);
 
-  // The tree is one tab stop.
-  await page.keyboard.press("Tab");
-  expect(await isInTree()).toBe(false);
-  await tool("Add after").focus();
+  await press("End", "d, 99 %");
   await page.keyboard.press("Enter");
-  await expect(text).toHaveValue(/part 99\.9%/);
-  await expect(tool("Add after")).toBeFocused();
+  await expect(tool("Add in series")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(text).toHaveValue(/load_balancer 99%$/);
+  await expect(tool("Add in series")).toBeFocused();
+  await page.keyboard.press("Escape");
+  await expect(lab.toolbar).toBeHidden();
+  expect(await isInTree()).toBe(true);
+
+  // The picture is one tab stop.
+  await expect(lab.stage.locator("svg [tabindex='0']")).toHaveCount(1);
 });
 
 test("the selected block is edited in its fields", async ({ page }) => {
   const lab = await openAvailabilityLab(page, "d=a 99.9%");
   await test.step("a value has four equivalent notations", async () => {
-    const { block, editor, result } = lab;
-    await block("a, 99.9 %").click();
+    const { editor, result } = lab;
+    await lab.openFields("a, 99.9 %");
     const value = editor.getByLabel("Value");
     for (const [unit, expected] of [
       ["Number of nines", "3 nines"],
       ["Downtime", "down 8h45m57s/year"],
       ["MTBF and MTTR", /^mtbf \S+ mttr 1h$/],
-      ["Availability in percent", /^99\.9\d*%( mttr 1h)?$/],
+      ["Percentage", /^99\.9\d*%( mttr 1h)?$/],
     ]) {
       await editor.getByLabel("Enter as").selectOption(unit);
       await expect(value).toHaveValue(expected);
-      await expect(result).toContainText("3.00 nines");
+      await expect(lab.region("Expected downtime").first()).toContainText("3.00 nines");
     }
     await value.fill("mtbf 365d mttr 7d");
     await expect(result).toContainText("98.118 %");
@@ -174,8 +265,8 @@ test("the selected block is edited in its fields", async ({ page }) => {
 
   await test.step("a rename keeps the value and rejects a name in use", async () => {
     await lab.reopen("d=a 99% > b 99.9%");
-    const { block, editor, text } = lab;
-    await block("a, 99 %").click();
+    const { editor, text } = lab;
+    await lab.openFields("a, 99 %");
     await editor.getByLabel("Name").fill("b");
     await expect(editor.getByLabel("Name")).toHaveAccessibleDescription(/b/);
     await editor.getByLabel("Name").fill("web");
@@ -185,19 +276,19 @@ test("the selected block is edited in its fields", async ({ page }) => {
 
   await test.step("a shared component counts once", async () => {
     await lab.reopen("d=(web1 99.9% > db1 99.9%) | (web2 99.9% > db2 99.9%)");
-    const { block, editor, text, result } = lab;
-    await block("db2, 99.9 %").click();
+    const { editor, text, result } = lab;
+    await lab.openFields("db2, 99.9 %");
     await editor.getByLabel("Same component as").selectOption("db1");
     await expect(text).toHaveValue("web1 99.9% > db1 99.9% | web2 99.9% > db1");
-    await expect(result).toContainText("db1 appears 2 times and is one component");
+    await expect(lab.region("Expected downtime").first()).toContainText("db1 appears 2 times and is one component");
     await expect(result).toContainText("99.8999 %");
   });
 
   await test.step("k and n of a group can be set", async () => {
     await lab.reopen("d=2 of 3 a 99% > b 99%");
-    const { editor, text, block } = lab;
-    // Click the group's label, not the component inside it.
-    await block(/replicas of a/).click({ position: { x: 20, y: 14 } });
+    const { editor, text } = lab;
+    await lab.openFields("a, 99 %");
+    await lab.tool("Select its group").click();
     await editor.getByLabel("Replicas").fill("5");
     await page.keyboard.press("Tab");
     await expect(text).toHaveValue("2 of 5 a 99% > b 99%");
@@ -227,6 +318,9 @@ test("the settings drive the results", async ({ page }) => {
     await lab.reopen(PAIR);
     const { result } = lab;
     const target = lab.setting("Target, in percent");
+    await expect(result).not.toContainText("target");
+    await target.fill("99,99");
+    await page.keyboard.press("Tab");
     await expect(result).toContainText("Meets the target of 99.99 %");
     await target.fill("99.9999999");
     await page.keyboard.press("Tab");
@@ -240,7 +334,7 @@ test("the settings drive the results", async ({ page }) => {
 
   await test.step("the simulated year has a table with the same figures", async () => {
     await lab.reopen("seed=1");
-    const label = await page.getByRole("img", { name: /first simulated year/ }).getAttribute("aria-label");
+    const label = await lab.stage.getByRole("img", { name: /first simulated year/ }).getAttribute("aria-label");
     await page.getByText("The first year as a table").click();
     const [, outages, down] = label.match(/has (\d+) outages? and is down for (.+) in all/);
     const row = page.getByRole("row").filter({ has: page.getByRole("rowheader", { name: "system", exact: true }) });
@@ -266,52 +360,32 @@ test("the settings drive the results", async ({ page }) => {
 
 test("predictions and challenges follow the diagram", async ({ page }) => {
   const lab = await openAvailabilityLab(page);
-  await test.step("a prediction locks and opens its run, and Back returns", async () => {
-    const { text, result } = lab;
-    const before = await text.inputValue();
-    await lab.predictions.question("Twins fall together").click();
-    await expect(lab.predictions.region).not.toContainText("Right:");
-    await lab.predictions.choices.filter({ hasText: "99.9995 %" }).click();
-    await expect(lab.predictions.choices.filter({ hasText: "99.9995 %" })).toContainText("Not quite:");
-    await expect(lab.predictions.choices.filter({ hasText: "Right:" })).toContainText("99.995 %");
-    for (const choice of await lab.predictions.choices.all()) await expect(choice).toBeDisabled();
-    await expect(lab.predictions.region).toContainText("If one failure in twenty hits both");
+  const { text, result, challenges } = lab;
+  await test.step("a prediction opens its run", async () => {
+    await challenges.select("Correlated failures");
+    await challenges.choices.filter({ hasText: "99.9995 %" }).click();
+    await expect(challenges.verdict).toContainText("Correct: “99.995 %”");
     await expect(result).toContainText("99.99491 %");
     await lab.expectParameter("beta", "5");
-
-    await page.goBack();
-    await expect(text).toHaveValue(before);
-    await expect(lab.predictions.choices.first()).toBeDisabled();
-    await lab.predictions.watch.click();
-    await expect(result).toContainText("99.99491 %");
   });
 
-  await test.step("each answer stays in view and leads to its diagram", async () => {
-    await lab.reopen("seed=1");
-    for (const [preset, claim, drawn] of [
-      ["One spare", "Both servers must be down at once", "2 blocks in parallel, one is enough"],
-      ["Three of three", "Replicas that are all needed are a series", /replicas of replica/],
-    ]) {
-      await lab.predictions.question(preset).click();
-      await lab.predictions.choices.first().click();
-      await expect(lab.predictions.region.getByText(claim)).toBeInViewport();
-      await lab.predictions.watch.click();
-      await expect(lab.block(drawn)).toBeInViewport();
-    }
-  });
-
-  await test.step("a challenge is judged as the diagram changes", async () => {
-    await lab.reopen("seed=1");
-    const { text, result } = lab;
-    const { card: challenge, start } = lab.challenge("Four nines from three");
-    await start.click();
+  await test.step("a challenge judges the structure, whatever the names", async () => {
+    await challenges.select("Four nines from three");
     await expect(text).toHaveValue("web 99.9% > db 99.9%");
-    await expect(challenge).toContainText("○ At least 99.99 % available");
-    await text.fill("2 of 2 web 99.9% > (db1 99.9% | db2 99.9%)");
-    await expect(challenge.getByRole("status")).toHaveText("");
-    await text.fill("(web1 99.9% | web2 99.9%) > (db1 99.9% | db2 99.9%)");
-    await expect(challenge.getByRole("status")).toContainText("Solved");
-    await expect(result).toContainText("99.9998 %");
+    await text.fill("web 99.9% | db 99.9%");
+    await expect(challenges.metConditions).toHaveCount(3);
+    await expect(challenges.reached).toBeHidden();
+    await text.fill("(web 99.9% | spare 99.9%) > (database 99.9% | replica 99.9%)");
+    await expect(challenges.reached).toBeVisible();
+    await text.blur();
+  });
+
+  await test.step("every solution reaches its goal", async () => {
+    for (const title of ["Survive a crash", "Four nines from three", "Beat a common cause", "Six cheap components"]) {
+      await challenges.select(title);
+      expect(await challenges.showSolution(), title).toBe(true);
+      await expect(challenges.reached, title).toBeVisible();
+    }
   });
 });
 
@@ -362,14 +436,16 @@ test("problems with a link are reported until the diagram changes", async ({ pag
     await open(page, `labs/availability/?${query}`);
     for (const message of messages) await expect(lab.linkWarnings).toContainText(message);
     await expect(lab.result).toContainText("99.98968 %");
+    await lab.tabs.open("Settings");
     await lab.text.fill("a 99%");
-    await expect(lab.result).toContainText("3 d 15 h 39 min");
+    await expect(lab.result).toContainText("3 d 15 h");
     await expect(lab.linkWarnings).toBeHidden();
   }
 
   await lab.reopen("d=a 99% | b 99%&trace=elsewhere");
   await expect(lab.fingerprintWarning).toBeVisible();
   await expect(lab.result).toContainText("99.99 %");
+  await lab.tabs.open("Settings");
   await lab.text.fill("a 99%");
   await expect(lab.fingerprintWarning).toBeHidden();
   await lab.expectParameter("trace", null);
@@ -378,8 +454,9 @@ test("problems with a link are reported until the diagram changes", async ({ pag
 test("Back and Forward restore the edited diagram", async ({ page }) => {
   await open(page, "topics/reliability/");
   await follow(page, page.getByRole("link", { name: "99.6016 %" }).first(), /labs/);
-  const { text, result, expectParameter } = availabilityLab(page);
+  const { text, result, tabs, expectParameter } = availabilityLab(page);
   await expect(result).toContainText("99.6016 %");
+  await tabs.open("Settings");
   await text.fill("x 99%");
   await expectParameter("d", "x 99%");
   await page.goBack();
@@ -395,21 +472,21 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
     expect((await lab.block("a, 99 %").boundingBox()).width).toBeGreaterThan(75);
   });
 
-  await test.step("the diagram is on the first screen", async () => {
+  await test.step("the diagram and its working are on the first screen", async () => {
     await lab.reopen();
-    const { y, height } = await lab.tree.boundingBox();
-    expect(Math.min(height, page.viewportSize().height - y)).toBeGreaterThan(150);
+    await expect(lab.picture).toBeInViewport({ ratio: 0.99 });
+    await expect(lab.calculation).toBeInViewport({ ratio: 0.99 });
   });
 
-  await test.step("a series runs downwards", async () => {
-    await lab.reopen("d=a 99% > b 99% > c 99%");
+  await test.step("a long series runs downwards", async () => {
+    await lab.reopen("d=a 99% > b 99% > c 99% > d 99%");
     const [a, b] = [await lab.block("a, 99 %").boundingBox(), await lab.block("b, 99 %").boundingBox()];
     expect(b.y).toBeGreaterThan(a.y + a.height - 1);
   });
 
   await test.step("the labels of the simulated year are legible", async () => {
     await lab.reopen("seed=1");
-    const name = page.getByRole("img", { name: /first simulated year/ }).getByText("system");
+    const name = lab.stage.getByRole("img", { name: /first simulated year/ }).getByText("the system");
     expect((await name.boundingBox()).height).toBeGreaterThan(9);
   });
 
@@ -418,9 +495,10 @@ test("on a phone the diagram fits, is legible and is edited by touch", { tag: "@
     const { block, tool, text, editor, result } = lab;
     await block("b, 99 %").tap();
     await tool("Add in parallel").tap();
-    await expect(text).toHaveValue("a 99% > (b 99% | part 99.9%)");
+    await expect(text).toHaveValue("a 99% > (b 99% | b_2 99%)");
+    await tool(/^More/).tap();
     await editor.getByLabel("Enter as").selectOption("Number of nines");
-    await expect(text).toHaveValue("a 99% > (b 99% | part 3 nines)");
+    await expect(text).toHaveValue("a 99% > (b 99% | b_2 2 nines)");
     await tool("Remove").tap();
     await expect(result).toContainText("98.01 %");
   });

@@ -1,329 +1,246 @@
-//! Live mode of the Raft lab: Ana writes 1, 2, 3, … to the leader, Ben reads after each write, and the user can disable
-//! safety rules.
+//! The Raft lab's live run: Ana writes 1, 2, 3, … to the leader and Ben reads after each write. In a run from given
+//! logs they take turns to write instead, so that the logs stay short.
 
-use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::rc::Rc;
 
-use faultline_model::closed_loop::{Phase, play};
-use faultline_model::history::Value;
+use faultline_model::closed_loop::{Phase, Request, Round, play};
+use faultline_model::ids::Endpoint;
 use faultline_model::leadership::leadership_intervals;
-use faultline_model::protocols::raft::{AppendResult, Message, Raft, Role, SafetyRule, SafetyRules};
+use faultline_model::protocols::raft::{AppendResult, Message, Raft, RaftWithLogs, SafetyRules};
+use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
+use faultline_model::trace::{Recording, Trace};
+use yew::Html;
 
-use super::settings::RaftConfig;
+use super::history::ClusterHistory;
+use super::layout::cluster_layout;
+use super::narration::{self, name};
+use super::settings::{RULES, RaftConfig};
+use crate::content::strip_terms;
 use crate::lab_kit::live::{
-    Band, Bubble, ClientResult, ClientSlot, ClusterLayout, Goal, GoalContext, LiveLab, LiveStrings, LiveViewModel,
-    LogRecorder, LogState, MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard,
-    ValueStyle, leader_workload, participant_name, with_clients,
+    Band, ClientHistory, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, Panel,
+    READ_WRITE_GUARANTEES, ValueCard, ValueStyle, client_history, leader_workload, message_hops, with_clients,
 };
+use crate::lab_kit::sim::live_params::phases;
+use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::view_model::LabData;
 
-/// Number of log entries shown on a wide screen and on a phone.
-const N_ENTRIES_SHOWN: (usize, usize) = (6, 5);
-/// The client timeout. `PERIOD` is the interval between rounds.
 const CLIENT_TIMEOUT: Tick = Tick(40_000);
+/// The interval between rounds of requests.
 const PERIOD: Tick = Tick(36_000);
-/// The safety rules offered in live mode: URL key, rule, and label in the timeline.
-const RULES: [(&str, SafetyRule, &str); 4] = [
-    ("majority", SafetyRule::Majority, "majority"),
-    ("newest", SafetyRule::NewestLog, "newest log"),
-    ("log", SafetyRule::KeepLog, "log"),
-    ("vote", SafetyRule::KeepVote, "vote"),
-];
+/// In a run from given logs, the think time before the first write, which leaves time for an election, and before each
+/// later write.
+const FIRST_PAUSE: Tick = Tick(50_000);
+const PAUSE: Tick = Tick(18_000);
+/// The row of the history chart that shows the leaders.
+const LEADER_ROW: u8 = 2;
 
 impl LiveLab for RaftConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
-        rows: &["Ana saved", "Ben got", "Leads", "Missing", "You"],
-        label: "Ana, Ben and three servers with their logs",
-        hint: "The servers choose their leader. Press it to crash it.",
+        rows: &["Ana", "Ben", "Leader", "You"],
+        label: "The servers and their logs",
+        hint: "The outline around each follower is its election timer. A heartbeat resets it.",
         guarantees: READ_WRITE_GUARANTEES,
         has_wide_marks: false,
         explains_every_result: false,
         time_scale: 1,
     };
-    const SETTING_KEYS: &'static [&'static str] = &["majority", "newest", "log", "vote"];
-    const GOALS: &'static [Goal] = &[
-        Goal {
-            title: "",
-            text: "Crash the leader. Is anything lost?",
-            hint: "Press the server that leads. Then watch who takes over.",
-            why: "",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| {
-                let is_failover = |(at, server): (Tick, u8)| {
-                    let was_leader = attempt.model.panels[0].leader.at(Tick(at.0 - 1)) == Some(&server);
-                    let is_served = attempt
-                        .results()
-                        .any(|result| result.is_read && result.status == OpStatus::Ok && result.invoked > at);
-                    was_leader && is_served && !attempt.has_lost_write(at)
-                };
-                u32::from(attempt.crashes().any(is_failover))
-            },
-            solution: "do=205 crash r0",
-        },
-        Goal {
-            title: "",
-            text: "Take one rule away, and lose a write that was saved.",
-            hint: "Switch off “A crash doesn’t erase the log”. Then crash two servers, start them again, and crash the third.",
-            why: "",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| u32::from(attempt.has_lost_write(attempt.since)),
-            solution: "set=160ms log=off&do=250 crash r1;250 crash r2;254 crash r0;260 restart r1;260 restart r2",
-        },
-        Goal {
-            title: "",
-            text: "Put all rules back. Crash two servers, and start them again. What is lost?",
-            hint: "While two are down, nothing can be saved. Start one, and go on.",
-            why: "",
-            start: "",
-            n_needed: 1,
-            n_reached: |attempt| u32::from(recovers(attempt)),
-            solution: "do=200 crash r1;200 crash r2;300 restart r1;300 restart r2",
-        },
-    ];
+    const SETTING_KEYS: &'static [&'static str] = RULES;
+    const GOALS: &'static [Goal] = super::goals::GOALS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let rules: Vec<(Tick, SafetyRules)> = phases.iter().map(|(from, config)| (*from, config.rules)).collect();
-        let phases: Vec<Phase<Raft>> = phases
-            .iter()
-            .map(|(from, config)| Phase { from: *from, protocol: config.protocol(), round: leader_workload(PERIOD) })
-            .collect();
-        let mut logs = LogRecorder::new(config.servers);
-        let mut committed_at: BTreeMap<i64, Tick> = BTreeMap::new();
+        let phase = |from, current: &Self, pause| {
+            // The size of the cluster cannot change during a run.
+            let protocol =
+                RaftWithLogs { raft: Raft { n: config.servers, ..current.protocol() }, logs: config.logs.clone() };
+            Phase { from, protocol, round: workload(config, pause) }
+        };
+        let first = config.logs.as_ref().map(|_| phase(Tick::ZERO, config, FIRST_PAUSE));
+        let phases: Vec<_> =
+            first.into_iter().chain(phases.iter().map(|(from, current)| phase(*from, current, PAUSE))).collect();
         let setup = with_clients(config.setup(), 2, Tick(6_000), CLIENT_TIMEOUT);
-        let run = play(&setup, &phases, until, &mut |snapshot| {
-            let replica = snapshot.state;
-            let committed = &replica.entries()[..(replica.n_committed() as usize).min(replica.entries().len())];
-            // Scan from the newest entry back to the first that was already known to be committed.
-            for value in committed.iter().rev().filter_map(|entry| entry.value.as_ref()) {
-                let value = Value::number(Some(value));
-                if committed_at.contains_key(&value) {
-                    break;
-                }
-                committed_at.insert(value, snapshot.at);
-            }
-            let leads = snapshot.is_up && matches!(replica.role(), Role::Leader { .. });
-            let term = replica.term();
-            let values = replica.entries().iter().rev().filter_map(|entry| entry.value.as_ref());
-            let entries = LogState::newest(values.map(|value| Value::number(Some(value))));
-            let notes = leads.then(|| "leads".to_owned()).into_iter().chain([format!("term {term}")]).collect();
-            let log = LogState { is_down: !snapshot.is_up, is_leader: leads, notes, entries };
-            let ops = replica.entries().iter().map(|entry| entry.op);
-            logs.observe(snapshot.at, snapshot.replica, log, leads.then_some(term), ops);
-        });
-        let bands = bands(&run.trace, &rules);
-        LiveViewModel {
-            bands,
-            ..logs.into_view_model(run.trace, N_ENTRIES_SHOWN.0, message_glyph, |_| committed_at, explain_result)
-        }
+        let (mut history, raft) = (ClusterHistory::new(&phases[0].protocol, &setup), config.protocol());
+        let run = play(&setup, &phases, until, &mut |it| history.observe(&raft, it.at, it.replica, it.state, it.is_up));
+        history.add_notes(&run.trace);
+        view_model(Rc::new(run.trace), Rc::new(history))
     }
 
-    fn layout(&self, model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
-        cluster_layout(self.servers, model.panels[0].leader.at(at).copied().unwrap_or_default(), is_tall)
+    fn layout(&self, model: &LiveViewModel, _: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
+        let panel = &model.panels[0];
+        let routes = panel.leader.at(at).map(|leader| [(0, *leader), (1, *leader)]);
+        cluster_layout(panel.servers.len() as u8, 2, routes.as_ref().map_or(&[], |routes| routes), is_narrow)
+    }
+
+    fn overlay(context: &OverlayContext) -> Html {
+        super::overlay::overlay(context)
     }
 
     fn explain_settings(&self) -> String {
-        match RULES.iter().filter(|(_, rule, _)| !self.rules.has(*rule)).count() {
-            0 => "With all rules a saved write is never lost.".to_owned(),
-            1 => "One rule is missing. A saved write can be lost.".to_owned(),
-            n => format!("{n} rules are missing. A saved write can be lost."),
+        match self.rules == SafetyRules::ALL {
+            true => "With every rule on, Raft never loses an acknowledged write.",
+            false => "With a rule switched off, an acknowledged write can be lost.",
         }
+        .to_owned()
     }
 
     fn describe_change(key: &str, value: &str) -> (String, String) {
-        let is_on = value == "on";
-        let sentence = match (key, is_on) {
-            ("majority", false) => "One server is enough now, for a vote and for a write.",
-            ("majority", true) => "It takes a majority again.",
-            ("newest", false) => "Any server may lead now, even with an old log.",
-            ("newest", true) => "Only the newest log may lead again.",
-            ("log", false) => "A crash erases the log now.",
-            ("log", true) => "A crash no longer erases the log.",
-            (_, false) => "After a crash a server forgets its vote now.",
-            (_, true) => "A crash no longer erases the vote.",
+        let (label, off, on) = match key {
+            "majority" => (
+                "majority",
+                "One server is now enough to win an election or commit an entry.",
+                "Elections and commits need a majority again.",
+            ),
+            "newest" => (
+                "up to date",
+                "Servers now vote for a candidate even if its log is out of date.",
+                "Servers vote only for an up-to-date log again.",
+            ),
+            "own" => (
+                "current term",
+                "A leader now commits any entry that a majority holds, even from an earlier term.",
+                "A leader commits only via entries of its own term again.",
+            ),
+            "first" => (
+                "commit first",
+                "The leader now acknowledges a write before it is committed.",
+                "The leader acknowledges only committed writes again.",
+            ),
+            "match" => (
+                "check",
+                "Followers now append entries without the consistency check.",
+                "Followers check the preceding entry again.",
+            ),
+            "log" => ("log", "A crash now erases the server’s log.", "The log survives a crash again."),
+            "vote" => {
+                ("vote", "A crash now erases the server’s term and vote.", "The term and vote survive a crash again.")
+            }
+            _ => {
+                return (format!("The setting “{key}” is now {value}."), key.to_owned());
+            }
         };
-        let name = RULES.iter().find(|(rule_key, ..)| *rule_key == key).map_or(key, |(_, _, name)| name);
-        (sentence.to_owned(), format!("{}{name}", if is_on { "+ " } else { "− " }))
+        if value == "on" { (on.to_owned(), format!("+ {label}")) } else { (off.to_owned(), format!("− {label}")) }
+    }
+
+    fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
+        let others = (0..self.servers).filter(|other| *other != server).map(Endpoint::Replica).collect();
+        let links = Links::Between(vec![vec![Endpoint::Replica(server)], others]);
+        let is_slow = steps.iter().rev().find_map(|step| match step.deed {
+            Action::Slow(slow, by) if slow == server => Some(by > Tick::ZERO),
+            _ => None,
+        });
+        vec![
+            ("Time out now", Action::Stand(server)),
+            ("Cut all its links", Action::Partition(links.clone())),
+            ("Reconnect it", Action::Heal(Some(links))),
+            match is_slow {
+                Some(true) => ("Back to normal speed", Action::Slow(server, Tick::ZERO)),
+                _ => ("Slow it down", Action::Slow(server, Tick(5_000))),
+            },
+        ]
     }
 }
 
-/// Returns whether writes resumed without loss, with all rules enabled, after two servers had been down.
-fn recovers(attempt: &GoalContext) -> bool {
-    let has_all_rules = |at| RULES.iter().all(|(key, ..)| attempt.value_at(at, key) != Some("off"));
-    let stalled = attempt.results().find(|result| {
-        result.status == OpStatus::Failed && has_all_rules(result.invoked) && attempt.n_down(result.returned) > 1
-    });
-    stalled.is_some_and(|stalled: &ClientResult| {
-        let mut writes = attempt
-            .results()
-            .filter(|result| !result.is_read && result.invoked > stalled.returned && has_all_rules(result.returned));
-        writes.any(|result| result.status == OpStatus::Ok) && !attempt.has_lost_write(stalled.invoked)
-    })
+/// Returns a round of requests. `pause` is the think time before Ana's write in a run from given logs.
+fn workload(config: &RaftConfig, pause: Tick) -> Round {
+    let mut round = leader_workload(PERIOD);
+    if let (Some(_), [ana, ben]) = (&config.logs, &mut round.turns[..]) {
+        (ana.pause, ben.pause, ben.request) = (pause, PAUSE, Request::Count);
+    }
+    round
 }
 
-/// Returns the timeline bands that show the leader and the disabled rules.
-fn bands(trace: &Trace<Raft>, rules: &[(Tick, SafetyRules)]) -> Vec<Band> {
-    let interval = |interval: &faultline_model::leadership::LeadershipInterval| Band {
-        row: 2,
-        from: interval.from,
-        to: interval.to,
-        text: format!("{} term {}", participant_name(Participant::Server(interval.replica)), interval.term),
-        is_fault: false,
+fn view_model(trace: Rc<Trace<RaftWithLogs>>, history: Rc<ClusterHistory>) -> LiveViewModel {
+    let lost_at = |op: usize| history.lost_in(&trace.operations[op]).map(|election| election.at);
+    let ClientHistory { ops, results, speech, .. } = client_history(&trace.operations, 2, |client| client, &lost_at);
+    let panel = Panel {
+        hops: message_hops(&*trace, message_glyph),
+        servers: history.server_views(),
+        leader: history.leader(),
+        speech,
+        labels: narration::labels(&history),
+        narration: narration::narrate(&trace, &history),
+        lab_data: LabData::new(history.clone()),
+        ..Panel::default()
     };
-    let mut bands: Vec<Band> = leadership_intervals(trace).iter().map(interval).collect();
-    // Where two leaders overlap, show the newer one.
-    for index in 1..bands.len() {
-        let from = bands[index].from;
-        if bands[index - 1].to.is_none_or(|to| to > from) {
-            bands[index - 1].to = Some(from);
-        }
+    let (fingerprinted, bands) = (trace.clone(), leader_bands(&*trace));
+    LiveViewModel {
+        results,
+        bands,
+        explain: Rc::new(move |nth| narration::explain(&ops[nth], &trace.operations[ops[nth].op], &history)),
+        ..LiveViewModel::new(vec![panel], Vec::new(), Rc::new(move || fingerprinted.fingerprint()))
     }
-    for (index, (from, enabled)) in rules.iter().enumerate() {
-        let missing: Vec<&str> =
-            RULES.iter().filter(|(_, rule, _)| !enabled.has(*rule)).map(|(_, _, name)| *name).collect();
-        if !missing.is_empty() {
-            let to = rules.get(index + 1).map(|(to, _)| *to);
-            bands.push(Band { row: 3, from: *from, to, text: missing.join(", "), is_fault: true });
+}
+
+/// Returns a band for each leader's term, and one for each gap between two leaders.
+fn leader_bands(recording: &dyn Recording) -> Vec<Band> {
+    let (mut bands, mut led_until) = (Vec::<Band>::new(), Some(Tick::ZERO));
+    let gap = |from, to| Band { row: LEADER_ROW, from, to, text: "none".to_owned(), is_fault: true };
+    for interval in leadership_intervals(recording) {
+        match (led_until.filter(|until| *until < interval.from), bands.last_mut()) {
+            (Some(until), _) => bands.push(gap(until, Some(interval.from))),
+            // Where two leaders overlap, show the newer one.
+            (None, Some(last)) => last.to = Some(interval.from),
+            (None, None) => {}
         }
+        let text = format!("{}, term {}", name(interval.replica), interval.term);
+        bands.push(Band { row: LEADER_ROW, from: interval.from, to: interval.to, text, is_fault: false });
+        led_until = interval.to;
     }
+    bands.extend(led_until.map(|until| gap(until, None)));
     bands
 }
 
-/// Returns the glyph for a message between servers, and whether the message is part of a write.
+/// Returns the glyph for a message between servers, and whether the message is part of a write. AppendEntries shows the
+/// term of its last entry, as the logs do.
 fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
-    match message {
-        Message::Append { entries, .. } => {
-            let value = entries.iter().rev().find_map(|entry| entry.value.as_ref());
-            Some(match value {
-                Some(value) => (
-                    MessageGlyph::Value(ValueCard { value: Value::number(Some(value)), style: ValueStyle::Latest }),
-                    true,
-                ),
-                None if entries.is_empty() => return None,
-                None => (MessageGlyph::Request, false),
-            })
+    Some(match message {
+        Message::Append { entries, .. } => match entries.last() {
+            Some(entry) => {
+                (MessageGlyph::Value(ValueCard { value: entry.term.into(), style: ValueStyle::Uncommitted }), true)
+            }
+            None => (MessageGlyph::Heartbeat, true),
+        },
+        Message::Appended { reply: AppendResult::Stored, .. } => (MessageGlyph::Ack, true),
+        Message::Appended { reply: AppendResult::Refused, .. } => (MessageGlyph::Nack, true),
+        Message::Appended { reply: AppendResult::Heard, .. } => return None,
+        Message::Forward(_) | Message::Would { .. } | Message::Ask { .. } => (MessageGlyph::Request, false),
+        Message::Sure { is_yes, .. } | Message::Vote { is_yes, .. } => {
+            (if *is_yes { MessageGlyph::Ack } else { MessageGlyph::Nack }, false)
         }
-        Message::Appended { reply: AppendResult::Stored, .. } => Some((MessageGlyph::Ack, true)),
-        Message::Ask { .. } => Some((MessageGlyph::Request, false)),
-        Message::Vote { is_yes, .. } => Some((if *is_yes { MessageGlyph::Ack } else { MessageGlyph::Nack }, false)),
-        _ => None,
-    }
+    })
 }
 
-fn explain_result((result, at, lost_at): OpToExplain, logs: &LogRecorder) -> String {
-    let value = result.value();
-    let leader = |at| participant_name(Participant::Server(logs.leader_at(at)));
-    if let Some(lost_at) = lost_at {
-        return format!(
-            "{} leads now, and does not have the {value}. So it is gone, though Ana was told that it is saved.",
-            leader(lost_at)
-        );
+/// Returns the servers' part of a live run's report: the narration, and each server's log at `until`.
+pub fn server_report(config: &RaftConfig, until: Tick) -> String {
+    let model = RaftConfig::simulate(&phases(config), until);
+    let (narration, mut text) = (&model.panels[0].narration, "Servers:\n".to_owned());
+    for (at, sentence) in narration.times().filter_map(|at| narration.entry_at(at)) {
+        let _ = writeln!(text, "  {}: {}", at.compact(), strip_terms(sentence));
     }
-    match (result.is_read, result.status) {
-        (true, OpStatus::Ok) => format!("{} leads, and gave Ben the newest value, {value}.", leader(at)),
-        (true, OpStatus::Anomaly) => format!("{} leads without the {}, so Ben got {value}.", leader(at), result.newest),
-        (true, OpStatus::Failed) => "Ben got no answer: no leader could reach a majority in time.".to_owned(),
-        (false, OpStatus::Failed) => {
-            format!("Ana’s {value} is not confirmed: no leader could reach a majority in time. Nothing older is lost.")
-        }
-        (false, _) => format!("Two of three servers have the {value}, so {} told Ana that it is saved.", leader(at)),
-    }
-}
-
-/// Lays out the cluster: clients on the left, a row per server's log, and replication links on the right.
-fn cluster_layout(n: u8, leader: u8, is_tall: bool) -> ClusterLayout {
-    let mut layout = ClusterLayout {
-        is_narrow: is_tall,
-        n_cards: if is_tall { N_ENTRIES_SHOWN.1 } else { N_ENTRIES_SHOWN.0 },
-        ..ClusterLayout::default()
+    let Some(history) = ClusterHistory::of(&model) else {
+        return text;
     };
-    let (ana, ben, leader_node) = (Participant::Client(0), Participant::Client(1), Participant::Server(leader));
-    let n_servers = f64::from(n);
-    if is_tall {
-        let (step, height) = if n <= 3 { (70.0, 56.0) } else { (212.0 / n_servers, 212.0 / n_servers - 8.0) };
-        layout.size = (390.0, 344.0);
-        layout.clients = vec![
-            Some(ClientSlot {
-                at: (36.0, 36.0),
-                scale: 0.72,
-                bubble: Bubble::new((82.0, 10.0), (158.0, 50.0), 17.0, (70.0, 35.0)),
-            }),
-            Some(ClientSlot {
-                at: (36.0, 308.0),
-                scale: 0.72,
-                bubble: Bubble::new((82.0, 284.0), (158.0, 50.0), 17.0, (70.0, 309.0)),
-            }),
-        ];
-        let y = |server: u8| 172.0 + (f64::from(server) - (n_servers - 1.0) / 2.0) * step;
-        layout.servers = (0..n).map(|server| Rect::new((203.0, y(server)), (266.0, height))).collect();
-        layout.ports = vec![(364.0, 35.0), (364.0, 309.0)];
-        layout.stems = "M240 35H364M240 309H364";
-        let to = y(leader);
-        layout.add_link(ana, leader_node, [(364.0, 35.0), (372.0, 60.0), (374.0, to - 9.0), (336.0, to - 9.0)], false);
-        layout.add_link(
-            ben,
-            leader_node,
-            [(364.0, 309.0), (372.0, 284.0), (374.0, to + 9.0), (336.0, to + 9.0)],
-            false,
-        );
-        for (one, other) in pairs(n) {
-            let out = 70.0 - 36.0 * f64::from(other - one);
-            let shift = 8.0 - 16.0 * f64::from(u8::from(other - one > 1));
-            let (a, b) = (y(one) + shift, y(other) - shift);
-            layout.add_link(
-                Participant::Server(one),
-                Participant::Server(other),
-                [(70.0, a), (out, a), (out, b), (70.0, b)],
-                true,
-            );
-        }
-        return layout;
+    for (server, state) in (0..config.servers).filter_map(|server| Some((server, history.state(server, until)?))) {
+        let terms: Vec<String> =
+            (1..=state.log_len).filter_map(|index| Some(state.entry(index)?.0.to_string())).collect();
+        let (server, term, commit_index) = (name(server), state.term, state.commit_index);
+        let _ = writeln!(text, "{server}: term {term}, log ends [{}], commit index {commit_index}", terms.join(" "));
     }
-    let (step, height) = if n <= 3 { (121.0, 86.0) } else { (350.0 / n_servers, 350.0 / n_servers - 10.0) };
-    layout.size = (900.0, 358.0);
-    layout.clients = vec![
-        Some(ClientSlot {
-            at: (92.0, 126.0),
-            scale: 0.98,
-            bubble: Bubble::new((14.0, 12.0), (156.0, 62.0), 21.0, (92.0, 83.0)),
-        }),
-        Some(ClientSlot {
-            at: (92.0, 304.0),
-            scale: 0.98,
-            bubble: Bubble::new((14.0, 190.0), (156.0, 62.0), 21.0, (92.0, 261.0)),
-        }),
-    ];
-    let y = |server: u8| 179.0 + (f64::from(server) - (n_servers - 1.0) / 2.0) * step;
-    layout.servers = (0..n).map(|server| Rect::new((474.0, y(server)), (440.0, height))).collect();
-    layout.ports = vec![(152.0, 130.0), (152.0, 308.0)];
-    let to = y(leader);
-    layout.add_link(ana, leader_node, [(152.0, 130.0), (206.0, 130.0), (200.0, to - 12.0), (254.0, to - 12.0)], false);
-    layout.add_link(ben, leader_node, [(152.0, 308.0), (206.0, 308.0), (200.0, to + 14.0), (254.0, to + 14.0)], false);
-    for (one, other) in pairs(n) {
-        let out = 694.0 + 96.0 + 132.0 * f64::from(other - one - 1).min(1.3);
-        let shift = if other - one > 1 { -14.0 } else { 11.0 };
-        let (a, b) = (y(one) + shift, y(other) - shift);
-        layout.add_link(
-            Participant::Server(one),
-            Participant::Server(other),
-            [(694.0, a), (out, a), (out, b), (694.0, b)],
-            true,
-        );
-    }
-    layout
-}
-
-/// Returns all unordered pairs of `n` servers.
-fn pairs(n: u8) -> impl Iterator<Item = (u8, u8)> {
-    (0..n).flat_map(move |one| (one + 1..n).map(move |other| (one, other)))
+    text
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::scenario::SimConfig;
+
+    fn config(more: &str) -> RaftConfig {
+        RaftConfig::from_query(&format!("{}{more}", RaftConfig::LIVE_QUERY)).0
+    }
 
     #[test]
     fn each_goal_needs_its_solution() {
@@ -333,5 +250,28 @@ mod tests {
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
         check_run_cache::<RaftConfig>();
+    }
+
+    #[test]
+    fn an_election_is_narrated_in_order() {
+        let report = server_report(&config("160 crash r0"), Tick(300_000));
+        let parts =
+            ["election timeout expires", "becomes a candidate in term 2", "votes for", "wins the election with 2 of 3"];
+        let positions = parts.map(|part| report.find(part).unwrap_or_else(|| panic!("no `{part}` in\n{report}")));
+        assert!(positions.is_sorted(), "{report}");
+    }
+
+    #[test]
+    fn a_write_that_returns_with_a_later_leader_is_not_lost() {
+        // With the majority rule off, the isolated C elects itself without the latest writes. Then A takes over again.
+        let is_lost = |more: &str| {
+            let config = config(&format!(
+                "100 partition r2 | r0 r1;140 crash r2;190 restart r2;191 stand r2{more}&set=185ms majority=off"
+            ));
+            let model = RaftConfig::simulate(&phases(&config), Tick(400_000));
+            model.results.iter().any(|result| result.returned < Tick(190_000) && result.lost_at.is_some())
+        };
+        assert!(is_lost(""));
+        assert!(!is_lost(";240 crash r2;240 crash r0;250 stand r1"));
     }
 }

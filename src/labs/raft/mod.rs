@@ -1,18 +1,25 @@
 //! The Raft lab: a Raft cluster whose safety rules can be disabled one at a time.
 //!
-//! `settings` is the configuration in the URL, and `run` simulates it. `snapshot` extracts the cluster's state at the
-//! playhead, and `svg` renders it: servers with their logs, and clients with their responses. `live` is live mode, and
-//! `trials` shows the 1,000 fault-injection runs. `strings` has the UI strings and `challenge` the challenge
-//! conditions; `view` and `tabs` are the Yew components.
+//! `settings` is the configuration in the URL. `live` simulates a live run, and `run` and `finite` a finite scenario.
+//! Both record a `history` of the servers, which `overlay` draws into the shared picture and `narration` puts into words.
+//! `log_editor` is "Set up the logs", and `trials` shows the 1,000 fault-injection runs.
 
 mod challenge;
+mod controls;
+mod finite;
+mod goals;
+mod history;
+mod layout;
 mod live;
+mod log_analysis;
+mod log_editor;
+mod narration;
+mod overlay;
 mod run;
 mod settings;
-mod snapshot;
 mod strings;
-mod svg;
 mod tabs;
+mod theory;
 mod trials;
 mod view;
 
@@ -52,7 +59,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = raft_static::raft_static(
 /// Renders a scenario as a static visualisation.
 fn render_static(request: &StaticViewProps) -> Html {
     crate::lab_kit::live::render_static::<RaftConfig>(request)
-        .unwrap_or_else(|| view::render_static(&RaftConfig::from_query(&request.query).0, request.viewport))
+        .unwrap_or_else(|| finite::render_static(&RaftConfig::from_query(&request.query).0, request.viewport))
 }
 
 /// The sections that an embed can hide, each with its CSS class and heading.
@@ -73,10 +80,12 @@ const HIDEABLE: &[EmbedOption] = &[
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::lab_kit::live::live_report::<RaftConfig>(query) {
-        return report;
-    }
     let (config, warnings) = RaftConfig::from_query(query);
+    if let Some((report, until)) =
+        crate::lab_kit::live::live_report::<RaftConfig>(query).zip(config.scenario.live.until)
+    {
+        return Report { text: report.text + &live::server_report(&config, until), ..report };
+    }
     let experiment = run::experiment(&config);
     Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), warnings }
 }

@@ -29,21 +29,11 @@ pub fn search_spec(config: &RaftConfig, property: Property) -> SearchSpec<Raft> 
     SearchSpec { scope, long: Some(DeepSearch::new(heartbeat)), ..spec }
 }
 
-/// Simulates the configuration and checks its guarantees.
+/// Simulates the configuration and checks its guarantees, including the absence of a split brain.
 pub fn experiment(config: &RaftConfig) -> Experiment {
-    let experiment = unchecked(config);
-    check(&experiment);
-    experiment
-}
-
-/// Simulates the configuration without checking it.
-pub fn unchecked(config: &RaftConfig) -> Experiment {
-    Experiment::simulate(&config.protocol(), &config.setup(), config.servers)
-}
-
-/// Checks a run's guarantees, including the split-brain check.
-pub fn check(experiment: &Experiment) {
+    let experiment = Experiment::simulate(&config.protocol_with_logs(), &config.setup(), config.servers);
     experiment.verdicts_with(|| vec![one_leader::check(&*experiment.recording)]);
+    experiment
 }
 
 impl ElectionStats {

@@ -3,14 +3,16 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::raft::{Raft, SafetyRule, SafetyRules, trials};
+use faultline_model::protocols::raft::{
+    InitialLogs, ParseLogsError, Raft, RaftWithLogs, SafetyRule, SafetyRules, trials,
+};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    BoolSetting, ChoiceSetting, Config, DurationSetting, Lens, PercentSetting, Setting, SliderSetting, TEXT_FIELD,
-    TextSetting, fingerprint_field, lens, row,
+    BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, PercentSetting, Setting, SliderSetting,
+    TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
@@ -22,6 +24,22 @@ const CLIENT_TIMEOUT: Tick = Tick(500_000);
 pub const STEPS: &str = "0 write c0 r0 x=1;20 write c0 r0 x=2;45 partition r0 | r2;50 write c0 r0 x=3;70 crash r0;\
                          80 stand r2;120 stand r1";
 
+/// The keys of the safety rules, in the order of their switches.
+pub const RULES: &[&str] = &["majority", "newest", "own", "first", "match", "log", "vote"];
+
+/// The log editor's examples: the logs and their name.
+pub const EXAMPLES: &[(&str, &str)] = &[
+    ("1 1 2 2;1 1 2;1 1 2;1 1 1 1 1;1", "A typical exam question"),
+    (
+        "1 1 1 4 4 5 5 6 6 6;1 1 1 4 4 5 5 6 6;1 1 1 4;1 1 1 4 4 5 5 6 6 6 6;1 1 1 4 4 5 5 6 6 6 7 7;1 1 1 4 4 4 4;\
+         1 1 1 2 2 2 3 3 3 3 3",
+        "Raft paper, Figure 7",
+    ),
+    ("1 2 4;1 2;1 2;1;1 3", "Raft paper, Figure 8 (c)"),
+    ("1 2 4;1 2 4;1 2 4;1;1 3", "Raft paper, Figure 8 (e)"),
+    ("1 1 2 3;1 2 2 3;1 1;1 1 2;1", "Logs that cannot occur"),
+];
+
 /// Minimum and maximum heartbeat interval. The maximum also bounds the election timeout settings.
 const HEARTBEAT_RANGE: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
 
@@ -32,6 +50,8 @@ const BYSTANDER: Choices<Option<u8>> = &[("none", None), ("r0", Some(0)), ("r1",
 pub struct RaftConfig {
     /// 3 to [`SERVERS_MAX`].
     pub servers: u8,
+    /// The logs from which the servers start, one each. Without them, A starts as the leader of term 1.
+    pub logs: Option<InitialLogs>,
     pub rules: SafetyRules,
     pub has_pre_vote: bool,
     /// A server whose election timer never starts an election.
@@ -51,6 +71,7 @@ impl Default for RaftConfig {
     fn default() -> Self {
         RaftConfig {
             servers: 3,
+            logs: None,
             rules: SafetyRules::ALL,
             has_pre_vote: false,
             bystander: None,
@@ -77,6 +98,40 @@ impl RaftConfig {
         }
     }
 
+    /// Returns the protocol configuration with the initial logs.
+    pub fn protocol_with_logs(&self) -> RaftWithLogs {
+        RaftWithLogs { raft: self.protocol(), logs: self.logs.clone() }
+    }
+
+    /// Sets the initial logs, and with them the number of servers.
+    pub fn set_logs(&mut self, logs: Option<InitialLogs>) {
+        self.servers = logs.as_ref().map_or(self.servers, InitialLogs::n_servers);
+        self.logs = logs;
+    }
+
+    fn set_servers(&mut self, n_servers: u8) {
+        self.servers = n_servers;
+        self.logs.iter_mut().for_each(|logs| logs.resize(n_servers));
+    }
+
+    /// Returns whether the log editor is open: logs are given without a run to go with them, or are impossible.
+    pub fn is_setting_up(&self) -> bool {
+        self.logs.as_ref().is_some_and(|logs| !self.has_own_run() || logs.check().is_err())
+    }
+
+    fn has_own_run(&self) -> bool {
+        self.scenario.live.until.is_some() || steps_param(&self.scenario.steps, STEPS).is_some()
+    }
+
+    /// Returns the configuration for the fault-injection trials. They start from empty logs, and a live run's timing
+    /// would not suit their faults.
+    pub fn for_trials(&self) -> RaftConfig {
+        match self.scenario.live.until {
+            Some(_) => RaftConfig { servers: self.servers, rules: self.rules, ..RaftConfig::default() },
+            None => RaftConfig { logs: None, ..self.clone() },
+        }
+    }
+
     /// Returns the setup for the fault-injection trials, which supply their own steps.
     pub fn trials_setup(&self) -> Setup {
         let scenario = Scenario { seed: 0, steps: trials::steps(0, self.servers), ..Scenario::from_steps("") };
@@ -96,7 +151,8 @@ impl RaftConfig {
             routing: Routing::Own,
             // Leave time for an election after the last step, and for its consequences.
             settle: self.election_timeout + self.election_jitter + Tick(100_000),
-            steps: self.scenario.steps.clone(),
+            // The default steps assume that A is the leader.
+            steps: if self.logs.is_some() && !self.has_own_run() { Vec::new() } else { self.scenario.steps.clone() },
             ..Setup::default()
         }
     }
@@ -123,6 +179,10 @@ impl SimConfig for RaftConfig {
         let is_default = steps_param(&self.scenario.steps, STEPS).is_none();
         if is_default { Tick(69_000) } else { end }
     }
+}
+
+fn parse_logs(text: &str) -> Result<Option<InitialLogs>, String> {
+    (!text.is_empty()).then(|| text.parse()).transpose().map_err(|error: ParseLogsError| error.to_string())
 }
 
 /// Defines the on/off setting for a safety rule.
@@ -153,7 +213,25 @@ impl Config for RaftConfig {
         rule!("match", strings::RULE_MATCHING, Matching),
         rule!("majority", strings::RULE_MAJORITY, Majority),
         rule!("own", strings::RULE_OWN_TERM, OwnTerm),
-        row("servers", strings::SERVERS, &SliderSetting { lens: lens!(servers), min: 3, max: |_| SERVERS_MAX }),
+        row(
+            "logs",
+            strings::INITIAL_LOGS,
+            &TextSetting {
+                lens: Lens { get: |config: &Self| config.logs.clone(), set: Self::set_logs },
+                parse: parse_logs,
+                format: |logs| logs.as_ref().map(InitialLogs::to_string).unwrap_or_default(),
+                control: Control::Hidden,
+            },
+        ),
+        row(
+            "servers",
+            strings::SERVERS,
+            &SliderSetting {
+                lens: Lens { get: |config: &Self| config.servers, set: Self::set_servers },
+                min: 3,
+                max: |_| SERVERS_MAX,
+            },
+        ),
         row("prevote", strings::PRE_VOTE, &BoolSetting { lens: lens!(has_pre_vote), is_inverted: false }),
         row(
             "never",
@@ -230,10 +308,21 @@ mod tests {
         );
     }
 
+    #[test]
+    fn logs_set_the_number_of_servers_and_open_the_editor() {
+        let config = |query| RaftConfig::from_query(query).0;
+        let given = config("logs=1 2;1;-;1");
+        assert_eq!((given.servers, given.is_setting_up()), (4, true));
+        assert_eq!(config(&given.to_query()), given);
+        assert_eq!(config("logs=1;1;1&servers=5"), config("logs=1;1;1;-;-"));
+        let queries = ["", "live=0ms&logs=1;1;1", "logs=1;1;1&do=0 stand r1", "live=0ms&logs=2 1;1;1"];
+        assert_eq!(queries.map(|query| RaftConfig::from_query(query).0.is_setting_up()), [false, false, false, true]);
+    }
+
     proptest! {
         #[test]
         fn any_query_round_trips(
-            query in "((newest|first|log|vote|match|majority|own|servers|prevote|never|beat|wait|spread|lat|loss|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
+            query in "((newest|first|log|vote|match|majority|own|logs|servers|prevote|never|beat|wait|spread|lat|loss|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
         ) {
             testing::assert_query_round_trip::<RaftConfig>(&query)?;
         }

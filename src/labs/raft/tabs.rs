@@ -1,23 +1,20 @@
 //! The lazy-loaded parts of the Raft lab: guarantees, fault-injection trials, the action menu and the tabs.
 
 use faultline_model::history::Command;
+use faultline_model::protocols::raft::Role;
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
+use faultline_model::world::run_until;
 use yew::prelude::*;
 
 use super::challenge::condition;
 use super::settings::RaftConfig;
-use super::snapshot::{Server, Snapshot};
-use super::svg::layout;
 use super::trials::TrialsPanel;
-use super::{run, strings};
+use super::{run, strings, theory};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
-use crate::lab_kit::sim::panels;
-use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::platform::query_values::parse_builtin;
 use crate::ui::lazy::lazy_view;
@@ -29,8 +26,7 @@ type RaftPage = SimPage<RaftConfig>;
 lazy_view! { static SEARCH: SearchRequest<RaftConfig> = raft_search::raft_search(render_search); }
 
 /// Renders the guarantees, each with a button that searches for a counterexample.
-pub fn guarantees(page: &RaftPage) -> Html {
-    run::check(&page.systems[0].experiment);
+fn guarantees(page: &RaftPage) -> Html {
     searchable_verdicts(page, &SEARCH)
 }
 
@@ -40,30 +36,31 @@ fn render_search(request: &SearchRequest<RaftConfig>) -> Html {
 }
 
 /// Renders the fault-injection trials.
-pub fn trials(page: &RaftPage) -> Html {
+fn trials(page: &RaftPage) -> Html {
     let session = page.session.clone();
     client_only(|| html! { <TrialsPanel {session} /> })
 }
 
 static TABS: TabSet<RaftPage> = TabSet {
     sections: &[
+        section(Tab::Theory, "Voting · Committing · Cluster size", |_| theory::view()),
         section(Tab::Run, "Guarantees", guarantees),
+        section(Tab::Run, "1,000 runs", trials).also_live(),
         challenges_section(render_challenges),
-        section(Tab::Settings, labels::SETTINGS, settings),
+        section(Tab::Settings, "Timers · Network", settings),
     ],
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
 };
 
 /// Renders the lab's tabs.
 pub fn render_tabs(page: &RaftPage) -> Html {
-    run::check(&page.systems[0].experiment);
     page.tabs(page.clone(), &TABS)
 }
 
 /// Renders the tab of advanced settings.
 fn settings(page: &RaftPage) -> Html {
     let session = &page.session;
-    let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "never", "own"]);
+    let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "never"]);
     html! {
         <div class="panels">
             { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(page.config()))]) }
@@ -87,30 +84,17 @@ pub fn action_menu(page: &RaftPage) -> Html {
         ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
     ];
     let options = MenuOptions { operations: &buttons, slow: Tick(20_000), skew_us: None };
-    let (system, at) = (&page.systems[0], page.playhead.at);
-    let selected = page.controls(system).selected();
-    if selected.is_none() && page.controls(system).partition().is_none() {
-        return placeholder();
-    }
-    let snapshot = Snapshot::at(page.config(), at);
-    let can_campaign = |replica: u8| snapshot.servers.get(usize::from(replica)).is_some_and(Server::can_campaign);
-    let extra_button = match selected {
-        Some(Selection::Replica(replica)) if can_campaign(replica) => election_button(page, replica),
+    let can_campaign = |server: u8| {
+        let run = run_until(&page.config().protocol_with_logs(), &page.config().setup(), page.playhead.at);
+        let state = run.replicas.get(usize::from(server));
+        state.is_some_and(|(replica, is_up)| *is_up && !matches!(replica.role(), Role::Leader { .. }))
+    };
+    let election_button = match page.selection.selected {
+        Some(Selection::Replica(server)) if can_campaign(server) => {
+            let onclick = page.on_action().reform(move |_| Action::Stand(server));
+            html! { <div class="deeds">{ button(strings::START_ELECTION, onclick) }</div> }
+        }
         _ => placeholder(),
     };
-    page.action_menu(&options, extra_button)
-}
-
-/// Renders the button that fires a server's election timer.
-fn election_button(page: &RaftPage, replica: u8) -> Html {
-    let (session, playhead) = (page.session.clone(), page.playhead.clone());
-    let onclick = Callback::from(move |_| {
-        let playhead = playhead.clone();
-        session.change(false, move |config| {
-            let scenario = config.scenario_mut();
-            scenario.steps = panels::forked(&scenario.steps, playhead.at, Action::Stand(replica));
-            scenario.at = Some(playhead.at);
-        });
-    });
-    html! { <div class="deeds">{ button(strings::START_ELECTION, onclick) }</div> }
+    page.action_menu(&options, election_button)
 }

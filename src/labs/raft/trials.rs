@@ -34,7 +34,7 @@ impl PartialEq for TrialsPanelProps {
 /// Runs the trials for the current settings, ignoring the scenario's steps. A button opens a run that lost a write.
 #[component]
 pub fn TrialsPanel(TrialsPanelProps { session }: &TrialsPanelProps) -> Html {
-    let config = &session.config;
+    let config = &session.config.for_trials();
     let (protocol, setup) = (config.protocol(), config.trials_setup());
     let job = use_job((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
     job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
@@ -45,18 +45,18 @@ pub fn TrialsPanel(TrialsPanelProps { session }: &TrialsPanelProps) -> Html {
     };
     let next = next_losing_seed(&lost, config);
     let onclick = {
-        let session = session.clone();
+        let (session, base) = (session.clone(), config.clone());
         Callback::from(move |_: MouseEvent| {
             let Some(seed) = next else { return };
-            session.change(false, move |config| {
-                let steps = steps(seed, config.servers);
-                let scenario = config.scenario_mut();
-                (scenario.seed, scenario.steps, scenario.at) = (seed.into(), steps, None);
-            });
+            let mut config = base.clone();
+            let (steps, scenario) = (steps(seed, config.servers), config.scenario_mut());
+            (scenario.seed, scenario.steps, scenario.at, scenario.trace) = (seed.into(), steps, None, None);
+            session.edit(config);
         })
     };
     html! {
-        <section class="trials" aria-label={strings::TRIALS}>
+        <section class="panel trials" aria-label={strings::TRIALS}>
+            <h2>{ strings::TRIALS }</h2>
             <p class={classes!("trials-said", (!lost.is_empty()).then_some("lost"))}>
                 <strong role="status">{ dynamic_text(verdict) }</strong>
                 if next.is_some() { { button(strings::OPEN_LOST, onclick) } }

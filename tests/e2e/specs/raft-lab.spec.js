@@ -4,27 +4,69 @@ import { expect, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
+const logOf = (lab, server) => lab.stage.getByRole("img", { name: new RegExp(`^${server}: `) });
+
+test("the story names the election, the commit index and log repair", async ({ page }) => {
+  const lab = await openLab(page, "raft");
+  await expect(lab.terms.inPicture("leader-election")).toContainText("candidate");
+  await lab.story.follow("Count the votes");
+  await expect(lab.caption).toContainText("A wins the election with 3 of 5 votes");
+  await lab.story.follow("Let Ana write");
+  await expect(logOf(lab, "E")).toHaveAccessibleName(/commit index 1/);
+  await lab.story.follow("Cut A off");
+  await expect(lab.terms.inPicture("leader-term")).toContainText("stale leader");
+  await lab.story.next.click();
+  await expect(logOf(lab, "A")).toHaveAccessibleName(/: 1 1$/);
+  await lab.story.choices.filter({ hasText: "from term 2" }).click();
+  await expect(lab.terms.inPicture("log-repair")).toBeVisible();
+  await expect(logOf(lab, "A")).toHaveAccessibleName(/follower, term 2, commit index 2.*: 1 2$/);
+});
+
+test("logs can be typed, are part of the link, and can be played on", async ({ page }) => {
+  const lab = await openLab(page, "raft", "live=on");
+  const editor = page.getByRole("group", { name: "Set up the logs" });
+  await lab.button("Set up the logs").click();
+  await expect(editor).toContainText("A, B and C can become leader. Entries up to index 3 may be committed");
+
+  await lab.setting("B’s log").fill("1 2 1");
+  await expect(lab.controls).toContainText("In B’s log, term 1 comes after term 2");
+  await expect(lab.button(/^Play on/)).toBeDisabled();
+  await lab.setting("B’s log").fill("1 x");
+  await expect(editor).toContainText("expected a term from 1 to 99");
+
+  await lab.setting("B’s log").fill("S1: 1 1; S2: 1 2; S3: 1");
+  await lab.expectParameter("logs", "1 1;1 2;1");
+  await lab.button(/^C gets 1 of 3: cannot win/).click();
+  await expect(lab.controls).toContainText("last term 2 > 1");
+  await lab.button(/^B gets 3 of 3/).click();
+  await lab.button("Play on: B times out first").click();
+  await lab.expectParameter("do", "2 stand r1");
+  await expect(logOf(lab, "A")).toHaveAccessibleName(/: 1 1$/);
+  await lab.playback.stepForward.click();
+  await expect(logOf(lab, "A")).toHaveAccessibleName(/term 3.*: 1 2$/);
+});
+
 test("the thousand runs follow the rules, and a run that lost a write can be opened", async ({ page }) => {
   test.slow();
-  const lab = await openLabWithAllTabs(page, "raft");
+  const lab = await openLabWithAllTabs(page, "raft", "live=on");
   const runs = lab.region("A thousand runs");
-  await expect(runs).toContainText("Nothing confirmed was lost in 1,000 runs", { timeout: 40_000 });
-  await lab.setting("A crash doesn’t erase the vote").uncheck();
-  await expect(runs).toContainText(/Confirmed writes were lost in \d\.\d % of 1,000 runs/, { timeout: 40_000 });
-  await lab.button("Watch one that lost").click();
-  await lab.expectParameter("seed", expect.any(String));
-  await expect(lab.verdicts.violated("No confirmed write is lost")).toBeAttached();
+  await expect(runs).toContainText("No acknowledged write was lost in 1,000 runs", { timeout: 40_000 });
+  await lab.setting("The term and vote survive a crash").click();
+  await expect(runs).toContainText(/Acknowledged writes were lost in \d\.\d % of 1,000 runs/, { timeout: 40_000 });
+  await lab.button("Watch a run that lost a write").click();
+  await lab.expectParameter("vote", "off");
+  await expect(lab.verdicts.violated(/write is lost/)).toBeAttached();
 });
 
 test("the fault menu starts an election and drops a message in flight", async ({ page }) => {
   const lab = await openLab(page, "raft", "at=30ms&do=0 write c0 x=1");
-  await lab.openFaultMenu("r1");
-  await lab.button("Start an election here").click();
+  await lab.openFaultMenu("B");
+  await lab.button("Time out now").click();
   await lab.expectParameter("do", "0 write c0 x=1;30 stand r1");
 
   // Messages take 10 ms, so at 6 ms the leader's two copies of the write are in flight.
   await lab.reopen("lat=10ms&at=6ms&do=0 write c0 r0 x=1");
-  const menu = await lab.openFaultMenu("A message on its way");
+  const menu = await lab.openFaultMenu("A", "A message on its way");
   await menu.getByRole("button", { name: "Drop", exact: true }).click();
   await lab.expectParameter("do", expect.stringMatching(/^0 write c0 r0 x=1;6 drop m\d+$/));
 });

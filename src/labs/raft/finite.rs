@@ -1,0 +1,51 @@
+//! A finite Raft scenario in the shared renderer, with the same layout and log table as a live run.
+
+use std::rc::Rc;
+
+use faultline_model::world::World;
+use yew::prelude::*;
+
+use super::history::ClusterHistory;
+use super::layout::cluster_layout;
+use super::overlay::overlay;
+use super::settings::RaftConfig;
+use super::{narration, run};
+use crate::lab_kit::sim::finite::FiniteRun;
+use crate::lab_kit::sim::message_styles::RAFT;
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::sim::stored_at;
+use crate::lab_kit::sim::system::System;
+use crate::ui::viewport::Viewport;
+use crate::viz::cluster::view_model::LabData;
+
+/// Runs a finite scenario.
+pub fn finite_run((config, is_narrow): &(RaftConfig, bool)) -> FiniteRun {
+    let experiment = run::experiment(config);
+    let (protocol, setup) = (config.protocol_with_logs(), config.setup());
+    // A trace does not record the servers' states, so replay the run and observe them after each event.
+    let (mut history, mut world) = (ClusterHistory::new(&protocol, &setup), World::new(&protocol, &setup));
+    for events in experiment.recording.events().chunk_by(|one, other| one.at == other.at) {
+        world.advance(events[0].at);
+        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+            history.observe(&protocol.raft, events[0].at, server, replica, is_up);
+        }
+    }
+    history.add_notes(&world.finish().trace);
+    let mut routes: Vec<(u8, u8)> =
+        experiment.recording.operations().iter().map(|op| (op.client, op.replica)).collect();
+    routes.sort_unstable();
+    routes.dedup();
+    let layout = cluster_layout(config.servers, setup.n_clients, &routes, *is_narrow);
+    let system = System::new(super::LAB.title, experiment, RAFT, Rc::new(move |at| stored_at(&protocol, &setup, at)));
+    let mut finite = FiniteRun::new(vec![system], *is_narrow);
+    let panel = finite.panel_mut(0);
+    (panel.servers, panel.labels) = (history.server_views(), narration::labels(&history));
+    panel.lab_data = LabData::new(Rc::new(history));
+    FiniteRun { layouts: vec![Rc::new(layout)], ..finite }
+}
+
+/// Renders a scenario without interaction.
+pub fn render_static(config: &RaftConfig, viewport: Viewport) -> Html {
+    let finite = finite_run(&(config.clone(), viewport.is_narrow));
+    finite.static_view_with(config.initial_playhead(finite.timeline.end()), overlay)
+}

@@ -1,0 +1,145 @@
+//! The geometry of the Raft picture: clients on top, the servers in a ring, and the log table beside or below them.
+
+use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
+use crate::viz::cluster::labels::Anchor;
+use crate::viz::cluster::layout::Point;
+
+/// The height of a row of clients on a phone.
+const CLIENT_ROW: f64 = 66.0;
+/// The height of the table's header, and of its legend in the wide layout.
+pub const HEADER: f64 = 20.0;
+const LEGEND: f64 = 34.0;
+
+/// The rows of the log table.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct TableArea {
+    pub left: f64,
+    pub right: f64,
+    /// The top of the first row.
+    pub top: f64,
+    pub row_height: f64,
+    /// The x at which the entries begin.
+    pub entries_left: f64,
+    pub is_narrow: bool,
+}
+
+impl TableArea {
+    pub fn of(layout: &ClusterLayout) -> TableArea {
+        let (n, is_narrow) = (layout.servers.len() as f64, layout.is_narrow);
+        if is_narrow {
+            let row_height = narrow_row_height(n);
+            let top = layout.size.1 - 4.0 - n * row_height;
+            return TableArea { left: 4.0, right: 386.0, top, row_height, entries_left: 112.0, is_narrow };
+        }
+        let top = if layout.clients.len() > 2 { 132.0 } else { 62.0 };
+        let row_height = ((layout.size.1 - 8.0 - LEGEND - top) / n).min(72.0);
+        TableArea { left: 472.0, right: 850.0, top, row_height, entries_left: 586.0, is_narrow }
+    }
+}
+
+fn narrow_row_height(n_servers: f64) -> f64 {
+    (108.0 / n_servers).max(22.0)
+}
+
+/// Lays out a cluster. `routes` lists the (client, server) pairs that get a link; at most four clients are drawn.
+pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narrow: bool) -> ClusterLayout {
+    let (n, n_clients) = (f64::from(n_servers), n_clients.min(4));
+    let mut layout = ClusterLayout { is_narrow, n_cards: 1, ..ClusterLayout::default() };
+    let slot = |client: u8| {
+        let ((x, y), scale, width, font_size) = match is_narrow {
+            true => {
+                (([24.0, 258.0][usize::from(client % 2)], 24.0 + f64::from(client / 2) * CLIENT_ROW), 0.44, 102.0, 14.5)
+            }
+            false => (([34.0, 312.0, 520.0, 700.0][usize::from(client)], 34.0), 0.6, 116.0, 17.0),
+        };
+        let (left, height) = (x + 60.0 * scale, font_size * 2.7);
+        let bubble = Bubble::new((left, y - height / 2.0), (width, height), font_size, (left - 7.0, y));
+        Some(ClientSlot { at: (x, y), scale, bubble })
+    };
+    layout.clients = (0..n_clients).map(slot).collect();
+    // The ring spans the same height whether or not a server lies at its very bottom.
+    let extra = if is_narrow && n_clients > 2 { CLIENT_ROW } else { 0.0 };
+    let (x, radius_x, top, bottom, size) = match is_narrow {
+        true if n_servers > 5 => (195.0, 156.0, 52.0 + extra, 220.0 + extra, (56.0, 45.0)),
+        true => (195.0, 150.0, 38.0 + extra, 166.0 + extra, (56.0, 45.0)),
+        false => (236.0, 172.0, 84.0, 326.0, (72.0, 58.0)),
+    };
+    let lowest = -direction(n_servers / 2, n_servers).1;
+    let radius_y = (bottom - top) / (1.0 - lowest);
+    let centre = |server| {
+        let (dx, dy) = direction(server, n_servers);
+        (x + radius_x * dx, top + radius_y * (1.0 + dy))
+    };
+    layout.servers = (0..n_servers).map(|server| Rect::new(centre(server), size)).collect();
+    layout.size = if is_narrow { (390.0, bottom + 52.0 + HEADER + n * narrow_row_height(n)) } else { (856.0, 400.0) };
+    for one in 0..n_servers {
+        let rect = layout.servers[usize::from(one)];
+        let spot = (rect.centre.0, rect.bottom() + if is_narrow { 15.0 } else { 22.0 });
+        layout.label_spots.push((Anchor::Server(one), Some(spot)));
+        for other in one + 1..n_servers {
+            // The cracks show a partition; its label would cover other links.
+            layout.label_spots.push((Anchor::Link(layout.links.len()), None));
+            let ends = [edge(rect, centre(other)), edge(layout.servers[usize::from(other)], rect.centre)];
+            layout.add_link(Participant::Server(one), Participant::Server(other), line(ends), true);
+        }
+    }
+    for &(client, server) in routes {
+        let (Some(Some(slot)), Some(rect)) =
+            (layout.clients.get(usize::from(client)), layout.servers.get(usize::from(server)))
+        else {
+            continue;
+        };
+        let Bubble { corner, size, .. } = slot.bubble;
+        let from = if client % 2 == 0 {
+            (corner.0 + size.0, corner.1 + size.1)
+        } else {
+            (slot.at.0 - 38.0 * slot.scale, slot.at.1 + 14.0)
+        };
+        let curve = line([from, edge(*rect, from)]);
+        layout.label_spots.push((Anchor::Link(layout.links.len()), None));
+        layout.ports.push(from);
+        layout.add_link(Participant::Client(client), Participant::Server(server), curve, false);
+    }
+    layout
+}
+
+/// Returns the unit vector from the centre of the ring to a server, clockwise from the top.
+fn direction(server: u8, n_servers: u8) -> Point {
+    // The cosine and sine of a full turn divided by 3 to 7. A table keeps trigonometry out of the first chunk.
+    const TURNS: [Point; 5] =
+        [(-0.5, 0.866_025), (0.0, 1.0), (0.309_017, 0.951_057), (0.5, 0.866_025), (0.623_49, 0.781_831)];
+    let (cos, sin) = TURNS[usize::from(n_servers.clamp(3, 7)) - 3];
+    (0..server).fold((0.0, -1.0), |(x, y), _| (x * cos - y * sin, x * sin + y * cos))
+}
+
+/// Returns the point at which the line from a box's centre towards `to` leaves the box.
+fn edge(rect: Rect, to: Point) -> Point {
+    let (dx, dy) = (to.0 - rect.centre.0, to.1 - rect.centre.1);
+    let scale = 0.5 / (dx.abs() / rect.size.0).max(dy.abs() / rect.size.1);
+    (rect.centre.0 + dx * scale, rect.centre.1 + dy * scale)
+}
+
+fn line([from, to]: [Point; 2]) -> [Point; 4] {
+    [0.0, 1.0, 2.0, 3.0].map(|nth| (from.0 + (to.0 - from.0) * nth / 3.0, from.1 + (to.1 - from.1) * nth / 3.0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn servers_overlap_neither_each_other_nor_the_table() {
+        for (n, is_narrow) in (3..=7).flat_map(|n| [(n, false), (n, true)]) {
+            let layout = cluster_layout(n, 2, &[], is_narrow);
+            let table = TableArea::of(&layout);
+            for (nth, one) in layout.servers.iter().enumerate() {
+                let is_clear = if is_narrow { one.bottom() < table.top - HEADER } else { one.right() < table.left };
+                assert!(is_clear && one.left() > 0.0 && one.right() < layout.size.0, "{n} {is_narrow}: {one:?}");
+                for other in &layout.servers[..nth] {
+                    let (dx, dy) = (one.centre.0 - other.centre.0, one.centre.1 - other.centre.1);
+                    assert!(dx.abs() > one.size.0 || dy.abs() > one.size.1, "{n} {is_narrow}: {one:?}, {other:?}");
+                }
+            }
+        }
+    }
+}

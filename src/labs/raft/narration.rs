@@ -1,0 +1,218 @@
+//! Puts a Raft run into words: captions for elections and log repair, labels for roles, and each client's result.
+
+use faultline_model::history::Operation;
+use faultline_model::protocols::raft::{Note, RaftWithLogs, VoteRejection};
+use faultline_model::tick::Tick;
+use faultline_model::trace::{EventKind, Trace};
+
+use super::history::{ClusterHistory, Election, Status};
+use crate::lab_kit::live::{CompletedOp, OpStatus, Participant, TimeSeries, participant_name};
+use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
+
+const CANDIDATE: Term = Term { text: "candidate", id: "leader-election", tone: Tone::Highlight };
+const LEADER: Term = Term { text: "leader", id: "leader", tone: Tone::Plain };
+const STALE_LEADER: Term = Term { text: "stale leader", id: "leader-term", tone: Tone::Failure };
+const SPLIT_BRAIN: Term = Term { text: "split brain", id: "split-brain", tone: Tone::Anomaly };
+const LOG_REPAIR: Term = Term { text: "log repair", id: "log-repair", tone: Tone::Highlight };
+
+/// How long a follower keeps the label "log repair".
+const REPAIR_DURATION: Tick = Tick(20_000);
+
+pub fn name(server: u8) -> &'static str {
+    participant_name(Participant::Server(server))
+}
+
+/// Returns a sentence for each step of an election, each new leader's first commit, and each log repair.
+pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSeries<String> {
+    let mut sentences = TimeSeries::default();
+    let (n, mut new_leader) = (history.n_servers(), None);
+    for event in trace.events.iter().filter(|event| event.at > Tick::ZERO) {
+        let at = event.at;
+        let sentence = match event.what {
+            EventKind::Leads { replica, .. } => {
+                new_leader = Some(replica);
+                let mut elections = history.elections.iter();
+                elections.find(|it| (it.at, it.leader) == (at, replica)).map(|election| elected(election, history))
+            }
+            EventKind::Follows { replica } => history.state(replica, at).map(|state| {
+                format!("{} learns of term {} and steps down to follower.", name(replica), state.term)
+            }),
+            EventKind::Noted { replica, note } => match trace.notes[note as usize] {
+                Note::Commits { index, n_holders, .. } => new_leader.take_if(|leader| *leader == replica).map(|_| {
+                    let leader = name(replica);
+                    format!("Entry {index} is on {n_holders} of {n} servers, so {leader} advances its [commit index](term:commit-index) to {index}.")
+                }),
+                ref note => describe_note(note, replica, at, history),
+            },
+            _ => None,
+        };
+        if let Some(sentence) = sentence {
+            sentences.push(at, sentence);
+        }
+    }
+    sentences
+}
+
+fn describe_note(note: &Note, server: u8, at: Tick, history: &ClusterHistory) -> Option<String> {
+    let me = name(server);
+    // Once the election is decided, its late votes are no news.
+    let is_running = |candidate| history.state(candidate, at).is_some_and(|state| state.status != Status::Leader);
+    Some(match *note {
+        Note::Wonders { .. } => {
+            format!("{me}’s election timeout expires. {me} first asks whether it could win (pre-vote).")
+        }
+        Note::Stands { term } => format!(
+            "{me} has timed out and becomes a [candidate](term:leader-election) in term {term}. It votes for itself and sends RequestVote."
+        ),
+        Note::Votes { candidate, term } if is_running(candidate) => {
+            let voters: Vec<u8> = (0..history.n_servers())
+                .filter(|voter| {
+                    let vote = (Status::Follower { voted_for: Some(candidate) }, term);
+                    *voter == server
+                        || history.state(*voter, at).is_some_and(|state| (state.status, state.term) == vote)
+                })
+                .collect();
+            let verb = if voters.len() == 1 { "votes" } else { "vote" };
+            format!("{} {verb} for {} in term {term}.", crate::lab_kit::live::server_list(&voters), name(candidate))
+        }
+        Note::Refuses { candidate, why } if is_running(candidate) => {
+            let reason = match why {
+                VoteRejection::OldTerm { term } => format!("term {term} has already begun"),
+                VoteRejection::HasVoted { candidate } if candidate == server => "it has voted for itself".to_owned(),
+                VoteRejection::HasVoted { candidate } => {
+                    format!("it has already voted for {}", name(candidate))
+                }
+                VoteRejection::NewerLog { own, theirs } if own.term > theirs.term => {
+                    format!("its own log is more up to date (last term {} > {})", own.term, theirs.term)
+                }
+                VoteRejection::NewerLog { own, theirs } => {
+                    format!("its own log is more up to date (same last term, length {} > {})", own.index, theirs.index)
+                }
+                VoteRejection::HearsLeader => "it still hears from a leader".to_owned(),
+            };
+            format!("{me} refuses to vote for {}, because {reason}.", name(candidate))
+        }
+        Note::Discards { leader, .. } => {
+            let first = history.overwritten.iter().find(|entry| (entry.at, entry.server) == (at, server))?;
+            format!(
+                "[Log repair](term:log-repair): {me}’s entry {} from term {} conflicts with {}’s log, so {me} overwrites its log from there.",
+                first.index,
+                first.term,
+                name(leader)
+            )
+        }
+        _ => return None,
+    })
+}
+
+fn elected(election: &Election, history: &ClusterHistory) -> String {
+    let Election { at, leader, term, n_votes, .. } = *election;
+    let n = history.n_servers();
+    let rival = (0..n).find(|server| *server != leader && leads(history, *server, at).is_some());
+    let more = match rival {
+        None => "Its heartbeats reset the other timers.".to_owned(),
+        Some(rival) if is_split_brain(history, at) => {
+            format!("{} is a leader too: that is a [split brain](term:split-brain).", name(rival))
+        }
+        Some(rival) => format!("{} still acts as leader, but cannot commit.", name(rival)),
+    };
+    format!("{} wins the election with {n_votes} of {n} votes and is the leader of term {term}. {more}", name(leader))
+}
+
+/// Returns the term in which a server acts as leader at `at`, if it does.
+fn leads(history: &ClusterHistory, server: u8, at: Tick) -> Option<u16> {
+    history.state(server, at).filter(|state| state.status == Status::Leader).map(|state| state.term)
+}
+
+/// Returns whether two leaders can both commit: they share a term, or the latest was elected without a majority.
+fn is_split_brain(history: &ClusterHistory, at: Tick) -> bool {
+    let terms: Vec<u16> = (0..history.n_servers()).filter_map(|server| leads(history, server, at)).collect();
+    let latest = history.elections[..history.elections.partition_point(|election| election.at <= at)].last();
+    let lacks_majority = latest.is_some_and(|election| election.n_votes * 2 <= history.n_servers().into());
+    terms.len() > 1 && (lacks_majority || (1..terms.len()).any(|nth| terms[..nth].contains(&terms[nth])))
+}
+
+/// Returns the labels for candidates, leaders and repaired logs.
+pub fn labels(history: &ClusterHistory) -> TimeSeries<Vec<Label>> {
+    let repairs_end = history.overwritten.iter().map(|entry| entry.at + REPAIR_DURATION);
+    let mut times: Vec<Tick> = history.servers.iter().flat_map(TimeSeries::times).chain(repairs_end).collect();
+    times.sort_unstable();
+    let mut labels = TimeSeries::default();
+    for at in times {
+        let highest = (0..history.n_servers()).filter_map(|server| leads(history, server, at)).max();
+        let overwritten = &history.overwritten[..history.overwritten.partition_point(|entry| entry.at <= at)];
+        let label = |server: u8| {
+            let state = history.state(server, at)?;
+            let mut recent = overwritten.iter().rev().take_while(|entry| at < entry.at + REPAIR_DURATION);
+            let term = match state.status {
+                Status::Candidate { .. } => &CANDIDATE,
+                Status::Leader if is_split_brain(history, at) => &SPLIT_BRAIN,
+                Status::Leader if Some(state.term) < highest => &STALE_LEADER,
+                Status::Leader => &LEADER,
+                Status::Follower { .. } if recent.any(|entry| entry.server == server) => &LOG_REPAIR,
+                _ => return None,
+            };
+            Some(Label { term, anchor: Anchor::Server(server) })
+        };
+        labels.push(at, (0..history.n_servers()).filter_map(label).collect());
+    }
+    labels
+}
+
+/// Explains a client's result by what happened to its log entry.
+pub fn explain(result: &CompletedOp, operation: &Operation, history: &ClusterHistory) -> String {
+    let (client, value) = (participant_name(Participant::Client(result.client)), result.value());
+    let request = if result.is_read { format!("{client}’s read") } else { format!("{client}’s write of {value}") };
+    if let Some(election) = history.lost_in(operation) {
+        let leader = name(election.leader);
+        return format!(
+            "{request} was acknowledged, but the new leader, {leader}, does not have it: a [lost write](term:lost-write)."
+        );
+    }
+    let returned = operation.returned.unwrap_or_default();
+    let Some(entry) = history.appended.get(&operation.id).filter(|entry| entry.at <= returned) else {
+        let cause = match operation.received {
+            None => format!("it never reached {}, which is down or cut off", name(operation.replica)),
+            Some(_) => format!("{} could not pass it to a leader in time", name(operation.replica)),
+        };
+        return format!("{request} timed out: {cause}.");
+    };
+    let (leader, index, n) = (name(entry.leader), entry.index, history.n_servers());
+    let later = &history.commits[history.commits.partition_point(|commit| commit.at < entry.at)..];
+    let mut in_time = later.iter().take_while(|commit| commit.at <= returned);
+    match (result.status, in_time.find(|commit| commit.leader == entry.leader && commit.index >= index)) {
+        (OpStatus::Failed, None) => {
+            format!(
+                "{request} timed out: {leader} appended it as entry {index}, but could not commit it without a [majority](term:majority)."
+            )
+        }
+        (OpStatus::Failed, Some(_)) => {
+            format!("{request} was committed, but the reply did not arrive in time.")
+        }
+        (OpStatus::Anomaly, _) => {
+            format!(
+                "{client} got {value}, a [stale read](term:stale-read): the leader, {leader}, lacks the acknowledged {}.",
+                result.newest
+            )
+        }
+        (OpStatus::Ok, _) if result.is_read => {
+            format!("{client} got {value} from {leader}. The read is entry {index} of the log.")
+        }
+        (OpStatus::Ok, Some(commit)) => {
+            format!("{leader} committed {request} as entry {index} once {} of {n} servers held it.", commit.n_holders)
+        }
+        (OpStatus::Ok, None) => format!("{leader} acknowledged {request} before it was committed."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_label_is_in_the_glossary() {
+        for term in [CANDIDATE, LEADER, STALE_LEADER, SPLIT_BRAIN, LOG_REPAIR] {
+            assert!(crate::content::term(term.id).is_some(), "{}", term.id);
+        }
+    }
+}

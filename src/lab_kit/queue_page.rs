@@ -7,6 +7,7 @@ use faultline_model::tick::Tick;
 use web_sys::Node;
 use yew::prelude::*;
 
+use super::challenges::{Condition, challenges};
 use super::controls::{fields, session_tools};
 use super::layout::{LabLayout, PageSlots, pending_stage, use_layout, use_prerendered_view};
 use super::service_inputs::sidebar_controls;
@@ -42,6 +43,8 @@ pub struct QueueTabProps<C: Config, R> {
     pub session: Session<C>,
     pub layout: LabLayout,
     pub run: Rc<R>,
+    /// Whether `run` belongs to the current settings.
+    pub is_settled: bool,
     pub playhead: Playhead,
 }
 
@@ -96,7 +99,13 @@ impl<C: Config, R> QueuePage<C, R> {
     pub fn view(self, spec: QueuePageSpec<R>) -> Html {
         let QueuePageSpec { run, setup, run_id: name, view_key: look, at, draw, .. } = spec;
         let look = format!("{look} {}", self.is_asking);
-        let props = QueueTabProps { session: self.session, layout: self.layout, run, playhead: self.playhead };
+        let props = QueueTabProps {
+            session: self.session,
+            layout: self.layout,
+            run,
+            is_settled: spec.is_settled,
+            playhead: self.playhead,
+        };
         let stage = html! {
             <>
                 <Player run={name} {look} {at} end={window_length(setup)} drag={props.session.drag.clone()} {draw} />
@@ -120,7 +129,16 @@ impl<C: Config, R> QueuePage<C, R> {
 impl<C: Config, R> QueueTabProps<C, R> {
     /// Returns a memoisation key for the settings and the run.
     pub fn memo_key(&self) -> String {
-        format!("{} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize)
+        format!("{} {} {}", self.session.memo_key(), Rc::as_ptr(&self.run) as usize, self.is_settled)
+    }
+
+    /// Renders the challenges. No condition is met while the run lags behind the settings, because new settings with
+    /// the old run could satisfy a goal that neither satisfies alone.
+    pub fn challenges(&self, condition: fn(&str, &str, &C, &R) -> Option<Condition>) -> Html {
+        challenges(C::LAB, |name, value| {
+            let condition = condition(name, value, &self.session.config, &self.run)?;
+            Some(Condition { is_met: condition.is_met && self.is_settled, ..condition })
+        })
     }
 
     /// Renders the verdicts on the run's guarantees.

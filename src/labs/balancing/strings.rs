@@ -149,7 +149,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
         line(NO_ERRORS, failed == 0.0, format!("{} of the requests fail.", percent(failed))),
     ];
     if result.setup.rule != BalancingPolicy::Random {
-        let sentence = format!("Random assignment: {}", outcome(random));
+        let sentence = format!("Compare random assignment. {}", outcome(random));
         lines.push(line(BEATS_RANDOM, result.is_better_than(random), sentence));
     }
     lines

@@ -8,7 +8,6 @@ use super::challenge::condition;
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES};
 use super::strings;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::field;
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
@@ -22,9 +21,7 @@ pub type BalancingTabProps = QueueTabProps<BalancingConfig, BalancingRun>;
 
 static TABS: TabSet<BalancingTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
-        }),
+        challenges_section(|props| props.challenges(condition)),
         section(Tab::Theory, strings::LIMITS, rate_limits_tab),
         section(Tab::Run, "All algorithms", |props| comparison(props.session.config.rule, &props.run)),
         section(Tab::Run, GUARANTEES, |props| {

@@ -12,7 +12,7 @@ use super::settings::Source;
 use super::strategies::strategies;
 use super::strings;
 use super::view::PlacementState;
-use crate::lab_kit::challenges::challenges;
+use crate::lab_kit::challenges::{Condition, challenges};
 use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
@@ -26,6 +26,8 @@ pub struct PlacementTabProps {
     /// The measure shown in the visualisation, and its setter.
     pub measure: (Measure, UseStateSetter<Option<Measure>>),
     pub layout: LabLayout,
+    /// Whether the run belongs to the current settings.
+    pub is_settled: bool,
     /// Handle for running the placement job in Web Workers. It is used here, to keep the worker code out of the lab's
     /// first chunk.
     pub offload: Offload<PlacementResult>,
@@ -33,7 +35,7 @@ pub struct PlacementTabProps {
 
 static TABS: TabSet<PlacementTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| render_challenges(&props.state)),
+        challenges_section(render_challenges),
         dynamic_section(Tab::Theory, strings::STRATEGIES, strategies),
         section(Tab::Run, "Load · Fan-out · Salting", |props| details_tab(&props.state)),
         section(Tab::Settings, "Shards · Your own keys", |props| import_tab(&props.state)),
@@ -50,7 +52,7 @@ pub fn render_tabs(props: &PlacementTabProps) -> Html {
     if config.source != Source::Imported {
         props.offload.single(task(config));
     }
-    let memo_key = format!("{} {}", props.state.session.memo_key(), props.state.run.fingerprint());
+    let memo_key = format!("{} {} {}", props.state.session.memo_key(), props.state.run.fingerprint(), props.is_settled);
     props.layout.render_tabs(props, &TABS, &memo_key, |props| {
         props.state.config().to_permalink_query(&props.state.run.fingerprint())
     })
@@ -64,6 +66,10 @@ fn import_tab(state: &PlacementState) -> Html {
     client_only(|| html! { <div class="panels">{ more(&state.session) }{ import_panel(state) }</div> })
 }
 
-fn render_challenges(state: &PlacementState) -> Html {
-    challenges(super::LAB.id, |name, value| condition(name, value, state.config(), &state.run))
+/// Renders the challenges. No condition is met while the run lags behind the settings.
+fn render_challenges(PlacementTabProps { state, is_settled, .. }: &PlacementTabProps) -> Html {
+    challenges(super::LAB.id, |name, value| {
+        let condition = condition(name, value, state.config(), &state.run)?;
+        Some(Condition { is_met: condition.is_met && *is_settled, ..condition })
+    })
 }

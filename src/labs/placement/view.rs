@@ -75,7 +75,13 @@ pub fn PlacementLab() -> Html {
         }
     });
     let render_tabs = |state: PlacementState| {
-        tabs.render(&PlacementTabProps { state, measure, layout: layout.clone(), offload: job.offload.clone() })
+        tabs.render(&PlacementTabProps {
+            state,
+            measure,
+            layout: layout.clone(),
+            is_settled: job.is_settled,
+            offload: job.offload.clone(),
+        })
     };
     let stage = html! { <>{ visualisation.unwrap_or_else(placeholder) }{ jobs::progress_bar(&job.progress, &PROGRESS_STRINGS) }</> };
     let controls = client_only(|| settings(&session));

@@ -7,7 +7,6 @@ use super::panels::{arrangements, latency_distribution, queue_length, scalabilit
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::strings;
-use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::queue_page::{GUARANTEES, QueueTabProps};
 use crate::lab_kit::service_inputs;
 use crate::lab_kit::setting::Config;
@@ -18,9 +17,7 @@ pub type QueuesTabProps = QueueTabProps<QueuesConfig, QueuesRun>;
 
 static TABS: TabSet<QueuesTabProps> = TabSet {
     sections: &[
-        challenges_section(|props| {
-            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config, &props.run))
-        }),
+        challenges_section(|props| props.challenges(condition)),
         section(Tab::Run, GUARANTEES, |props| props.guarantees(&strings::verdicts(&props.session.config, &props.run))),
         section(Tab::Run, "Percentiles", latency_tab),
         section(Tab::Theory, "Three designs", |props| arrangements(&props.run)),

@@ -83,7 +83,7 @@ pub fn RebalancingLab() -> Html {
     };
     let stage = html! {
         <>
-            <div class={classes!("scene", "squared", (!job.is_settled && job.progress.is_slow).then_some("stale"))}>{ picture }</div>
+            <div class={classes!("key-picture", "squared", (!job.is_settled && job.progress.is_slow).then_some("stale"))}>{ picture }</div>
             <p class="stage-caption" role="status">{ with_terms(&caption) }</p>
             { jobs::progress_bar(&job.progress, &JOB_STRINGS) }
         </>

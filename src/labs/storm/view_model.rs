@@ -234,8 +234,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
     levels.extend((has_storm && storm <= y_max).then(|| (storm.to_string(), y(storm))));
     Curves {
-        // The area closes below the axis: Chromium fills a triangle if the line runs along the closing edge.
-        answered_area: format!("M{left} {floor}L{}L{end_x} {floor}z", line(&answered), floor = bottom + 1),
+        answered_area: format!("M{left} {bottom}L{}L{end_x} {bottom}z", line(&answered)),
         missing: missing.collect(),
         sent: format!("M{}", line(&sent)),
         answered: format!("M{}", line(&answered)),

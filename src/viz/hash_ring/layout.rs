@@ -14,8 +14,8 @@ pub const EDGE: i32 = 420;
 pub const N_STYLES: usize = 24;
 /// Laps with more arcs have no token ticks, because they would overlap.
 const TICKS_MAX: usize = 256;
-/// Laps with at most this many arcs show each server at its position instead of labelling its arc.
-const MARKERS_MAX: usize = 16;
+/// Servers are shown at their positions if every arc covers at least 1/`MARKER_PART` of the ring, so that none overlap.
+const MARKER_PART: u64 = 32;
 /// An arc is labelled if it covers at least 1/`LABEL_PART` of the ring.
 const LABEL_PART: u64 = 44;
 
@@ -71,7 +71,7 @@ pub struct RingLayout {
     /// The tokens of both laps as one path; empty if there are too many.
     pub ticks: String,
     pub labels: Vec<Label>,
-    /// The servers at their positions, if there are few enough.
+    /// The servers at their positions, if they do not overlap.
     pub markers: Vec<Label>,
     pub keys: Vec<KeyVm>,
 }
@@ -101,7 +101,8 @@ pub fn ring_layout(before: &[Arc], after: &[Arc], handovers: &[Handover], keys: 
     for segment in merged(handovers.iter().map(|it| Segment { from: it.start, to: it.end, owner: 0 })) {
         curve(&mut moved, segment, MOVED);
     }
-    let (is_single, has_markers) = (before == after && handovers.is_empty(), after.len() <= MARKERS_MAX);
+    let is_single = before == after && handovers.is_empty();
+    let has_markers = after.iter().all(|arc| arc.end.wrapping_sub(arc.start).wrapping_sub(1) >= u64::MAX / MARKER_PART);
     let marker = |arc: &Arc| {
         let (x, y) = point(arc.end, AFTER + 4.0);
         Label { node: arc.node, x, y }

@@ -6,17 +6,33 @@ test.use(STILL);
 
 test("the story and the settings drive the picture and the tables", async ({ page }) => {
   const lab = await openLab(page, "balancing");
-  const rule = lab.setting("The next request goes");
-  await lab.story.follow("Look at two servers first", "0.3 seconds", "Ask all servers, but once a second");
-  await lab.story.follow("Look at two servers again");
+  const rule = lab.controls.getByRole("combobox", { name: "Algorithm" });
+  await lab.story.follow("Let the servers take turns", "Compare two servers each time");
   await expect(rule).toHaveValue("two");
-  await expect(lab.story.region).toContainText("even with old figures");
+  await expect(lab.picture).toContainText("? ms");
+  await expect(lab.stage).not.toContainText("301");
+  await lab.story.follow("300 ms", "Check all servers, once a second");
+  await expect(lab.caption).toContainText("the herd effect");
+  await lab.story.follow("Go back to two choices");
+  await expect(rule).toHaveValue("two");
+  await expect(lab.story.region).toContainText("No herd forms");
 
   await lab.reopen("trouble=slow&busy=60");
   await lab.tabs.showAll();
-  await rule.selectOption({ label: "to each server in turn" });
-  await expect(lab.region("The servers and their queues")).toContainText("A queue grows without end.");
+  await rule.selectOption({ label: "Round robin" });
+  await expect(lab.caption).toContainText(/the slow server gets as much as the others.*grows without bound/);
   await lab.expectParameter("rule", "turns");
-  await expect(page.getByRole("row", { name: /to the server with the fewest requests/ })).toContainText(/1\d\d ± \d+ ms/);
+  await expect(page.getByRole("row", { name: /Least connections/ })).toContainText(/1\d\d ± \d+ ms/);
   await expect(page.getByRole("row", { name: /fixed window/ }).getByRole("cell").first()).toHaveText("200");
+});
+
+test("a challenge is not judged on the previous run", async ({ page }) => {
+  // The story's run has fresh load data, with which least connections would meet the first goal.
+  const { challenges, caption } = await openLab(page, "balancing");
+  await expect(caption).toContainText("Random assignment");
+  await challenges.open();
+  await expect(caption).toContainText("the herd effect");
+  await expect(challenges.reached).toBeHidden();
+  await challenges.showSolution();
+  await expect(challenges.reached).toBeVisible();
 });

@@ -7,22 +7,22 @@ test.use(STILL);
 test("the story, a slider and typed requests drive the picture", async ({ page }) => {
   const lab = await openLab(page, "cache");
   const { story } = lab;
-  const picture = lab.region("Readers, cache and database").getByRole("img");
-  await expect(picture).toHaveAccessibleName(/100\s% of the readers are answered in time/);
-  await story.follow("Empty the cache", "Wait four minutes", "All of them");
-  await expect(story.region).toContainText("✗ Not quite: All of them");
-  await expect(story.region).toContainText("only 56 of 100 people get their photo");
-  await expect(picture).toHaveAccessibleName(/After 270\ss, 56\s% of the readers are answered/);
-  await story.follow("Refuse what would wait too long");
-  await expect(lab.setting("Refuse what would wait too long")).toBeChecked();
-  await expect(story.region).toContainText("After a few seconds, all is well");
-  await expect(picture).toHaveAccessibleName(/After 270\ss, 100\s% of the readers are answered/);
+  const picture = lab.region("Users, cache and database").getByRole("img");
+  await expect(picture).toHaveAccessibleName(/100\s% of requests succeed/);
+  await story.follow("Restart the cache", "Wait four minutes", "All of them");
+  await expect(story.verdict).toContainText("You said “All of them”");
+  await expect(lab.caption).toContainText("too late to be cached");
+  await expect(picture).toHaveAccessibleName(/After 270\ss, 56\s% of requests succeed/);
+  await story.follow("Turn on load shedding");
+  await expect(lab.setting("Load shedding: reject excess queries")).toBeChecked();
+  await expect(lab.caption).toContainText("recovered 5 s after the restart");
+  await expect(picture).toHaveAccessibleName(/After 270\ss, 100\s% of requests succeed/);
 
-  await test.step("the capacity changes the hit rates", async () => {
+  await test.step("the cache size changes the hit ratios", async () => {
     await lab.reopen("show=rules");
     await lab.tabs.showAll();
     await expect(picture).toHaveAccessibleName(/LRU 67\.\d\s%.*SIEVE 73\.\d\s%/);
-    await lab.slider("Room in the cache, photos").press("ArrowLeft");
+    await lab.slider("Cache size, in photos").press("ArrowLeft");
     await lab.expectParameter("room", "700");
     await expect(picture).not.toHaveAccessibleName(/LRU 67\.\d\s%/);
   });
@@ -30,9 +30,17 @@ test("the story, a slider and typed requests drive the picture", async ({ page }
   await test.step("typed requests are validated and replayed", async () => {
     await lab.reopen("show=steps");
     await expect(picture).toHaveAccessibleName("LRU: 0 of 10 requests are hits.");
-    await enter(lab.setting("Your requests"), "a b a photo");
+    await enter(lab.setting("Your requests", { exact: true }), "a b a photo");
     await expect(page.getByText(/up to 3 letters or digits/)).toBeVisible();
-    await enter(lab.setting("Your requests"), "a b a");
+    await enter(lab.setting("Your requests", { exact: true }), "a b a");
     await expect(picture).toHaveAccessibleName("LRU: 1 of 3 requests are hits.");
   });
+});
+
+test("a presented question hides the hit ratios until it is answered", async ({ page }) => {
+  const lab = await openLab(page, "cache", "show=rules&present=cache-best-possible");
+  await expect(lab.picture).toContainText("Optimal");
+  await expect(lab.picture).not.toContainText("%");
+  await page.keyboard.press("PageDown");
+  await expect(lab.picture).toContainText(/8\d\.\d\s%/);
 });

@@ -1,12 +1,23 @@
 // The sharding lab: the same keys under five placement strategies.
-import { enter, labPage, openLabWithAllTabs } from "../pages/lab.js";
+import { enter, labPage, openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, open, parameter, STILL, test } from "../support/faultline.js";
 import { asPhone } from "../support/page-checks.js";
 
 test.use(STILL);
 
-const strategies = (lab) => lab.region("The same keys, placed by five strategies");
+const strategies = (lab) => lab.region("The same keys under five partitioning strategies");
 const chart = (lab, strategy) => strategies(lab).getByRole("img", { name: new RegExp(`^${strategy}:`) });
+
+test("the caption names the measure and the cause, and a question hides the load", async ({ page }) => {
+  const lab = await openLab(page, "placement");
+  await expect(lab.caption).toContainText("Server F gets 6 times its fair share of the writes");
+  await lab.story.follow("Partition by hash", "Add a celebrity");
+  await expect(lab.picture).toHaveAccessibleName(/stays hidden/);
+  await lab.story.follow("No, they go to one");
+  await expect(lab.caption).toContainText("because one hot key receives");
+  await lab.stage.getByRole("button", { name: "Data" }).click();
+  await expect(lab.caption).toContainText(/nearly even.*of the data/);
+});
 
 test("strategies, servers and salting are changed by keyboard", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "placement");
@@ -14,9 +25,9 @@ test("strategies, servers and salting are changed by keyboard", async ({ page })
   const compound = strategies(lab).getByRole("button", { name: "Compound key", exact: true });
   await compound.press("Enter");
   await expect(compound).toHaveAttribute("aria-pressed", "true");
-  await expect(lab.region("The chosen strategy").getByRole("status")).toContainText("Compound key: data");
+  await expect(lab.region("Load per server").getByRole("status")).toContainText("Compound key: data");
   await lab.expectParameter("show", "compound");
-  const fanOut = (name) => lab.region("What a request touches").getByRole("row", { name }).getByRole("cell").nth(2);
+  const fanOut = (name) => lab.region("Query fan-out").getByRole("row", { name }).getByRole("cell").nth(2);
   await expect(fanOut(/^Compound key/)).toContainText("1 server");
   await expect(fanOut(/^Hash of key/)).toContainText("6 servers");
 
@@ -30,16 +41,16 @@ test("strategies, servers and salting are changed by keyboard", async ({ page })
   await test.step("a phone shows one measure at a time", () =>
     asPhone(page, async () => {
       await lab.reopen("seed=1");
-      await page.getByRole("group", { name: "Measure" }).getByRole("button", { name: "Reads" }).click();
+      await page.getByRole("group", { name: "Load to compare" }).getByRole("button", { name: "Reads" }).click();
       await expect(strategies(lab).getByText(/6\.00\s× on all/)).toBeVisible();
     }));
 
   await test.step("salting spreads the writes and multiplies the reads", async () => {
     await lab.reopen("data=users&access=celebrity");
     const salting = lab.region("Hot keys and salting");
-    await expect(salting.getByText("Nothing is salted yet.")).toBeVisible();
-    await lab.slider("Number of hot names to salt").press("ArrowRight");
-    await expect(salting.getByText("over 10 sub-keys each; a read of one asks for 10")).toBeVisible();
+    await expect(salting.getByText("No key is salted yet.")).toBeVisible();
+    await lab.slider("Salting: hot keys to split").press("ArrowRight");
+    await expect(salting.getByText("Salting splits 1 hot key into 10 sub-keys each")).toBeVisible();
     const byHash = salting.getByRole("row", { name: /^Hash of key/ }).getByRole("cell");
     await expect(byHash).toHaveText([/2\.51\s× → 6\.10\s×/, /2\.51\s× → 1\.24\s×/]);
   });
@@ -74,7 +85,7 @@ test("placing a million keys can be stopped and continued", async ({ page }) => 
   await expect(chart(lab, "Hash of key")).toBeVisible({ timeout: 25_000 });
   await enter(lab.setting("Seed", { exact: true }), "2");
   await lab.button("Stop", { exact: true }).click();
-  await expect(page.getByText("Stopped. You still see the results of the old settings.")).toBeVisible();
+  await expect(page.getByText("Stopped. The picture still shows the previous settings.")).toBeVisible();
   await lab.button("Continue", { exact: true }).click();
   await expect(lab.button("Continue", { exact: true })).toHaveCount(0);
 });

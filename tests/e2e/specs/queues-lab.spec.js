@@ -9,28 +9,33 @@ test.use(STILL);
 test("the story, the load and a user's own numbers drive the picture and the verdicts", async ({ page }) => {
   const lab = await openLab(page, "queues");
   const { story } = lab;
-  const stage = lab.region("The queue and its servers");
-  await expect(stage).toContainText(/(19|20)\d(\.\d)? ms on average/);
-  await story.follow("Make it 75 % busy", "300 ms");
-  await expect(story.region).toContainText("✗ Not quite: 300 ms");
-  await story.follow("Make it 95 % busy", "Buy ten servers", "Let them share one queue");
-  await expect(lab.setting("They queue")).toHaveValue("one");
-  await expect(story.region).toContainText("Nobody waits while a server is free");
+  const queues = lab.controls.getByRole("combobox", { name: "Queues" });
+  await expect(lab.caption).toContainText("201 ms: 101 ms in the queue plus 100 ms of service");
+  await story.follow("Send more requests");
+  await expect(lab.slider("Utilisation")).toHaveAttribute("aria-valuetext", "75");
+  await expect(lab.picture).toContainText("? ms");
+  await expect(page.locator(".by-load, .working")).toHaveCount(0);
+  await story.follow("300 ms");
+  await expect(story.verdict).toContainText("You said “300 ms”. Correct: “400 ms”.");
+  await expect(lab.working).toContainText("R = 100 ms / (1 − 0.75) = 400 ms");
+  await story.follow("Raise the utilisation to 95 %", "Grow to ten servers", "Share one queue");
+  await expect(queues).toHaveValue("one");
+  await expect(story.region).toContainText("No request waits while a server is idle");
 
   await test.step("a shared queue solves a challenge", async () => {
-    await lab.reopen("n=10&busy=90&line=chance");
-    await lab.tabs.open("Challenges");
-    await lab.setting("They queue").selectOption({ label: "in one queue for all servers" });
-    await expect(page.getByText("✓ Solved")).toBeVisible();
+    await lab.challenges.open();
+    await expect(queues).toHaveValue("chance");
+    await expect(lab.challenges.reached).toBeHidden();
+    await queues.selectOption({ label: "One shared queue" });
+    await expect(lab.challenges.reached).toBeVisible();
     await lab.expectParameter("line", null);
   });
 
   await test.step("overload violates a guarantee, and the chart has a table", async () => {
     await lab.reopen("busy=110");
     await lab.tabs.showAll();
-    await expect(stage).toContainText("The queue grows without end.");
-    await expect(lab.verdicts.summary).toContainText(/promises? broken/);
-    await expect(page.getByText("More requests arrive than all servers together can do.").first()).toBeVisible();
+    await expect(lab.caption).toContainText("the queue grows without bound");
+    await expect(lab.verdicts.violated("The queue is stable")).toContainText("Requests arrive at least as fast");
     const chart = page.locator(".by-load");
     await chart.getByText("Show as a table").click();
     await expect(chart.getByRole("columnheader", { name: "formula" })).toBeVisible();
@@ -39,18 +44,19 @@ test("the story, the load and a user's own numbers drive the picture and the ver
   await test.step("a user's own numbers replace the settings", async () => {
     await lab.reopen("seed=1");
     await atSize(page, { width: 320, height: 640 }, () => expect(() => expectToFit(page)).toPass({ timeout: 5_000 }));
+    await lab.tabs.open("Settings");
     await lab.button("Use your own numbers").click();
-    const load = page.getByRole("textbox", { name: "Requests a second" });
+    const load = page.getByRole("textbox", { name: "Requests per second" });
     await expect(load).toBeFocused();
     await load.fill("300");
     const service = lab.region("Your own service");
-    await service.getByRole("textbox", { name: "Time that a request needs by itself" }).fill("40");
+    await service.getByRole("textbox", { name: "Mean service time" }).fill("40");
     await service.getByRole("textbox", { name: "Servers", exact: true }).fill("8");
-    await expect(page.getByText("The servers are 150 % busy.")).toBeVisible();
+    await expect(page.getByText("Utilisation is 150 %.")).toBeVisible();
     await expect(page.getByText("You need at least 13, better 16.")).toBeVisible();
-    await expect(stage).toContainText("The queue grows without end.");
+    await expect(lab.caption).toContainText("the queue grows without bound");
     await lab.expectParameter("load", "300");
-    await story.follow("Start with the story");
-    await expect(lab.slider("Servers are busy, in percent of the time")).toBeVisible();
+    await lab.modes.open("Story");
+    await expect(lab.slider("Utilisation")).toBeVisible();
   });
 });

@@ -38,7 +38,7 @@ impl TableArea {
 }
 
 fn narrow_row_height(n_servers: f64) -> f64 {
-    (108.0 / n_servers).max(22.0)
+    (105.0 / n_servers).max(20.0)
 }
 
 /// Lays out a cluster. `routes` lists the (client, server) pairs that get a link; at most four clients are drawn.
@@ -57,6 +57,10 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
         Some(ClientSlot { at: (x, y), scale, bubble })
     };
     layout.clients = (0..n_clients).map(slot).collect();
+    if is_narrow {
+        // A client's label would cover a server, and its bubble says the same.
+        layout.label_spots.extend((0..n_clients).map(|client| (Anchor::Client(client), None)));
+    }
     // The ring spans the same height whether or not a server lies at its very bottom.
     let extra = if is_narrow && n_clients > 2 { CLIENT_ROW } else { 0.0 };
     let (x, radius_x, top, bottom, size) = match is_narrow {
@@ -71,7 +75,7 @@ pub fn cluster_layout(n_servers: u8, n_clients: u8, routes: &[(u8, u8)], is_narr
         (x + radius_x * dx, top + radius_y * (1.0 + dy))
     };
     layout.servers = (0..n_servers).map(|server| Rect::new(centre(server), size)).collect();
-    layout.size = if is_narrow { (390.0, bottom + 52.0 + HEADER + n * narrow_row_height(n)) } else { (856.0, 400.0) };
+    layout.size = if is_narrow { (390.0, bottom + 50.0 + HEADER + n * narrow_row_height(n)) } else { (856.0, 400.0) };
     for one in 0..n_servers {
         let rect = layout.servers[usize::from(one)];
         let spot = (rect.centre.0, rect.bottom() + if is_narrow { 15.0 } else { 22.0 });

@@ -30,9 +30,11 @@ struct LogTable {
     /// For each server and column, what the entry there does.
     texts: Vec<Vec<String>>,
     overwritten: Vec<Overwritten>,
+    /// The labels of each server's other faults, such as `slow`, for which its box has no room.
+    faults: Vec<String>,
 }
 
-pub fn overlay(&OverlayContext { run, layout, at, .. }: &OverlayContext) -> Html {
+pub fn overlay(&OverlayContext { run, layout, snapshot, at, .. }: &OverlayContext) -> Html {
     let Some(history) = ClusterHistory::of(&run.model) else {
         return Html::default();
     };
@@ -46,6 +48,7 @@ pub fn overlay(&OverlayContext { run, layout, at, .. }: &OverlayContext) -> Html
     let past = &history.overwritten[..history.overwritten.partition_point(|entry| entry.at <= at)];
     let overwritten = past[past.len().saturating_sub(OVERWRITTEN_MAX)..].to_vec();
     let (area, boxes, texts) = (TableArea::of(layout), layout.servers.clone(), servers.iter().map(texts).collect());
+    let faults = snapshot.servers.iter().map(|server| server.notes.join(", ")).collect();
     let timer = |(server, rect): (u8, &Rect)| {
         let left = history.timer_left(server, at).unwrap_or_default();
         let (x, y, gap) = (coord(rect.centre.0), coord(rect.top() - 5.0), 5.0);
@@ -58,7 +61,7 @@ pub fn overlay(&OverlayContext { run, layout, at, .. }: &OverlayContext) -> Html
     html! {
         <>
             <g>{ for (0..).zip(&layout.servers).map(timer) }</g>
-            { memo(LogTable { area, boxes, first, n_slots, servers, texts, overwritten }, LogTable::view) }
+            { memo(LogTable { area, boxes, first, n_slots, servers, texts, overwritten, faults }, LogTable::view) }
         </>
     }
 }
@@ -119,6 +122,11 @@ impl LogTable {
             Status::Candidate { n_votes } => ("candidate", format!("{n_votes} of {} votes", self.servers.len())),
             Status::Leader => ("leader", "leader".to_owned()),
         };
+        let role = match (state.status, self.faults.get(usize::from(server)).filter(|faults| !faults.is_empty())) {
+            (Status::Leader, Some(faults)) if faults == "slow" => "slow leader".to_owned(),
+            (Status::Follower { .. }, Some(faults)) => faults.clone(),
+            _ => role,
+        };
         let terms: Vec<String> = self.indexes().filter_map(|index| Some(state.entry(index)?.0.to_string())).collect();
         let log = if terms.is_empty() { "none".to_owned() } else { terms.join(" ") };
         let label = format!(
@@ -138,7 +146,7 @@ impl LogTable {
         let own_box = self.boxes.get(usize::from(server)).filter(|_| state.status != Status::Down);
         let term = own_box.map(|own| {
             text(
-                "term",
+                "current-term",
                 (own.centre.0, own.bottom() - if is_narrow { 5.0 } else { 9.0 }),
                 if is_narrow { 13.0 } else { 16.0 },
                 format!("term {}", state.term),
@@ -151,7 +159,7 @@ impl LogTable {
                 { text("start role", (left + 30.0, y + 5.0), if is_narrow { 13.0 } else { 14.5 }, role) }
                 <g>{ for self.indexes().zip(&self.texts[usize::from(server)]).map(|(index, what)| self.entry(state, index, what, y, height)) }</g>
                 <path class="commit-marker" d={marker} />
-                <g>{ for overwritten.map(|entry| overwritten_mark(entry, (self.x(entry.index) + self.pitch() / 2.0 - 5.0, y - height / 2.0 + 2.0))) }</g>
+                <g>{ for overwritten.map(|entry| overwritten_mark(entry, (self.x(entry.index) + self.pitch() / 2.0 - 3.0, y - height / 2.0 - 2.0))) }</g>
                 <g>{ for term }</g>
             </g>
         }

@@ -310,7 +310,7 @@ mod tests {
 
     #[test]
     fn logs_set_the_number_of_servers_and_open_the_editor() {
-        let config = |query| RaftConfig::from_query(query).0;
+        let config = |query: &str| RaftConfig::from_query(query).0;
         let given = config("logs=1 2;1;-;1");
         assert_eq!((given.servers, given.is_setting_up()), (4, true));
         assert_eq!(config(&given.to_query()), given);

@@ -41,7 +41,8 @@ pub fn CommitLab() -> Html {
         </>
     };
     // The selected policy would give away the answer to the story's question.
-    let controls = html! { <div hidden={is_asking}>{ fields(&session, "", &["silence", "keeper"]) }</div> };
+    let class = if is_asking { "concealed" } else { "" };
+    let controls = fields(&session, class, &["silence", "keeper"]);
     let page = PageSlots {
         class: "commit simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],

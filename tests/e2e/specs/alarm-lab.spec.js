@@ -8,29 +8,31 @@ test.use(STILL);
 test("the story drives the picture, the settings and the verdicts", async ({ page }) => {
   const lab = await openLab(page, "alarm");
   const { story } = lab;
-  await expect(story.region).toContainText("Her phone rings after 52 seconds");
-  await expect(lab.region("The run").getByRole("img").first()).toHaveAccessibleName(/Ana’s phone rings/);
-  await story.follow("Let only one in a hundred fail");
-  await expect(story.region).toContainText("rings after 3.6 hours");
-  await story.follow("Let all fail, but only for 10 minutes", "For an hour");
-  await expect(story.region).toContainText("✓ Right: For an hour");
-  await expect(lab.verdicts.summary).toContainText("1 promise broken");
-  await story.follow("Look at the last 5 minutes, too");
-  await expect(lab.setting("Each rule has a short window, too")).toBeChecked();
-  await expect(story.region).toContainText("quiet five minutes after the errors");
-  await story.follow("Let Ana sleep");
-  await expect(page.getByRole("heading", { name: "Let her sleep" })).toBeVisible();
+  await story.follow("Make every request fail");
+  await expect(lab.picture).toHaveAccessibleName(/98\s% of the error budget is left. Ana is being paged/);
+  await expect(lab.caption).toContainText("Ana is paged after 52 s");
+  await story.follow("Make only 1 in 100 fail");
+  await expect(lab.caption).toContainText("burn rate of 10, so Ana is paged after 3.6 h");
+  await story.follow("Try a ten-minute outage");
+  await expect(lab.caption).toContainText("the alert is still firing");
+  await story.follow("An hour");
+  await expect(story.verdict).toHaveText("You predicted it.");
+  await lab.tabs.open("This run");
+  await expect(lab.verdicts.violated("The alert resets soon")).toBeVisible();
+  await story.follow("Add a short window");
+  await expect(lab.setting("Multi-window: check a short window too")).toBeChecked();
+  await expect(lab.caption).toContainText("reset 4.9 min after the errors");
 
   await test.step("only a small service has false alarms", async () => {
     await lab.reopen();
-    await lab.tabs.open("False alarms");
+    await lab.tabs.open("Theory");
     await expect(page.getByRole("row", { name: /^10 3\.\d ± 0\.\d 3\.6/ })).toBeVisible({ timeout: 60_000 });
     await expect(page.getByRole("row", { name: /^1,000 0 / })).toBeVisible();
   });
 
   await test.step("the Prometheus export has all rules, or only those of the run", async () => {
     await lab.reopen("short=off&ticket=off");
-    await lab.tabs.open("Prometheus");
+    await lab.tabs.open("Share");
     const save = async () => {
       const download = page.waitForEvent("download");
       await lab.button("Save the rules").click();
@@ -41,7 +43,7 @@ test("the story drives the picture, the settings and the verdicts", async ({ pag
     const all = await save();
     expect(all).toContain("ratio_rate1h > 14.4 * 0.001");
     expect(all).toContain("ErrorBudgetBurn3d");
-    await lab.setting("Only the alarms that this run has").check();
+    await lab.setting("Only the rules enabled in this run").check();
     const own = await save();
     expect(own).toContain("ratio_rate1h > 14.4 * 0.001");
     expect(own).not.toContain("ratio_rate5m");

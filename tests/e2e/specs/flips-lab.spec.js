@@ -6,16 +6,20 @@ test.use(STILL);
 
 test("the story drives the picture, and bits are flipped by pointer and by keyboard", async ({ page }) => {
   const lab = await openLab(page, "flips");
-  const picture = lab.region("What arrives").getByRole("img");
+  const { picture } = lab;
   const firstBit = lab.button("Bit 1 of character 1, “P”");
   await expect(picture).toHaveAccessibleName(/“Pay \$900” arrives/);
-  await lab.story.follow("Change two bits", "No, it is the same");
-  await expect(picture).toHaveAccessibleName(/Sum: nothing is wrong, the bank reads “Pay \$010”/);
-  await lab.story.follow("Change three bits");
-  await expect(picture).toHaveAccessibleName(/ECC memory: repaired, wrongly/);
-  await lab.story.follow("Change bits yourself");
+  await lab.story.follow("Flip two bits");
+  await expect(picture).toHaveAccessibleName(/“Pay \$010” arrives/);
+  await expect(picture).not.toContainText("missed");
+  await lab.story.follow("No");
+  await expect(picture).toHaveAccessibleName(/Checksum: missed the error; the bank accepts “Pay \$010”/);
+  await lab.story.follow("Flip three bits");
+  await expect(picture).toHaveAccessibleName(/ECC memory: miscorrected/);
+  await lab.story.follow("Flip ten bits close together");
   await firstBit.click();
-  await expect(picture).toHaveAccessibleName(/Reed–Solomon: something is wrong/);
+  await expect(picture).toHaveAccessibleName(/Reed–Solomon: error detected/);
+  await expect(lab.caption).toContainText("With 11 flipped bits");
 
   await lab.reopen("lost=0");
   await lab.tabs.showAll();
@@ -25,6 +29,6 @@ test("the story drives the picture, and bits are flipped by pointer and by keybo
   await expect(flipped).toBeFocused();
   await expect(flipped).toHaveAttribute("aria-pressed", "true");
   await lab.expectParameter("flips", "9");
-  await lab.button("Undo all changes to the bits").click();
+  await lab.button("Undo all flips").click();
   await expect(flipped).toHaveAttribute("aria-pressed", "false");
 });

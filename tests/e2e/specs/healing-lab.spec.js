@@ -7,17 +7,17 @@ test.use(STILL);
 test("the story drives the picture, and the arrow keys step from event to event", async ({ page }) => {
   const lab = await openLab(page, "healing");
   const { story } = lab;
-  await expect(story.region).toContainText("Nine pods on three nodes");
-  await story.follow("Silence node C");
-  await expect(story.region).toContainText("They all fail.");
-  const picture = lab.region("The run").getByRole("img").first();
-  await expect(picture).toHaveAccessibleName(/its 3 pods still get requests.*1 in 3 fails/);
-  await story.follow("Does Kubernetes notice?", "For 55 seconds");
-  await expect(story.region).toContainText("New pods come five minutes later.");
-  await expect(lab.verdicts.summary).toBeVisible();
+  await story.follow("Crash node C");
+  await expect(lab.picture).toHaveAccessibleName(/its 3 pods still get requests.*1 in 3 fails/);
+  await expect(lab.caption).toContainText("has not detected the failure");
+  await story.follow("55 seconds");
+  await expect(lab.caption).toContainText("so no request fails");
+  await story.follow("Wait for new pods");
+  await expect(lab.caption).toContainText("All pods were back after 385 s");
   await story.follow("Make the pods 80 % busy");
   await expect(story.region).toContainText("one request in six fails");
-  await lab.setting("How busy each pod is").press("ArrowLeft");
+  await expect(lab.caption).toContainText("17 % of requests fail");
+  await lab.setting("Utilisation of each pod").press("ArrowLeft");
   await lab.expectParameter("busy", "75");
 
   await lab.reopen("pods=8&at=10s");

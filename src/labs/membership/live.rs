@@ -1,297 +1,232 @@
-//! Live mode of the failure-detector lab: nodes exchange heartbeats ten times a second and declare a peer dead after a
-//! timeout. Simulated time runs ten times as fast as in the other labs.
+//! Live mode of the failure-detector lab: servers send heartbeats ten times a second, either to one monitor or to each
+//! other. Simulated time runs ten times as fast as in the other labs.
 
 use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Round, play};
-use faultline_model::protocols::membership::{MembershipViews, Message, State};
-use faultline_model::scenario::{AT_MAX, Action, Step};
+use faultline_model::ids::Endpoint;
+use faultline_model::protocols::membership::{MembershipViews, Message};
+use faultline_model::scenario::{AT_MAX, Action, HoldTarget, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::{EVENTS_MAX, Setup};
+use yew::Html;
 
-use super::settings::MembershipConfig;
+use super::monitor::{self, MONITOR, Monitor};
+use super::monitor_picture::{self, monitor_layout};
+use super::observations::{LATE, ROWS, downtime_bands, last_transition};
+use super::ring::{self, ring_layout};
+use super::settings::{DetectorKind, MembershipConfig, Watcher};
+use super::strings::milliseconds;
 use crate::lab_kit::live::{
-    Band, ClientResult, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus, Panel,
-    Participant, READ_WRITE_GUARANTEES, Rect, ServerView, TimeSeries, UserActionKind, message_hops, participant_name,
+    ClientResult, ClusterLayout, Goal, GoalContext, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus, Panel,
+    Participant, ServerView, TimeSeries, message_hops,
+};
+use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::view_model::LabData;
+
+const ONE_MONITOR: LiveStrings = LiveStrings {
+    rows: ROWS,
+    label: "Three servers send heartbeats to a monitor",
+    hint: "Every heartbeat that arrives sets its server’s bar back to zero.",
+    guarantees: &[("Accuracy: no [false positives](term:false-positive)", |result, _| {
+        result.status == OpStatus::Anomaly
+    })],
+    has_wide_marks: true,
+    explains_every_result: true,
+    time_scale: 10,
 };
 
 impl LiveLab for MembershipConfig {
-    const STRINGS: &'static LiveStrings = &LiveStrings {
-        rows: &["Down", "Noticed", "Wrongly", "You"],
-        label: "Servers that send each other signs of life",
-        hint: "Each server tells the others that it lives. Press one to crash it, and see who notices.",
-        guarantees: READ_WRITE_GUARANTEES,
-        has_wide_marks: true,
-        explains_every_result: true,
-        time_scale: 10,
-    };
+    const STRINGS: &'static LiveStrings = &ONE_MONITOR;
     const SETTING_KEYS: &'static [&'static str] = &["silence"];
     const GOALS: &'static [Goal] = &[
         Goal {
-            title: "",
-            text: "Crash a server. How long until all others know?",
-            hint: "Press a server, and wait for the mark in the row “Noticed”.",
-            why: "",
+            title: "Detect a crash",
+            text: "Crash a server. How long does the monitor take to declare it dead?",
+            hint: "Press a server, and watch its bar.",
+            why: "The detection time is about one [timeout](term:time-out), counted from the last heartbeat that arrived.",
             start: "",
             n_needed: 1,
-            n_reached: |attempt| u32::from(attempt.results().any(|result| result.status == OpStatus::Ok)),
-            solution: "do=1100 crash r2",
+            n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Ok)),
+            solution: "do=310 crash r2",
         },
         Goal {
-            title: "",
-            text: "Have a server taken for dead that lives.",
-            hint: "Choose a short time-out. Or slow a server down: three dots lead to that.",
-            why: "",
-            start: "",
+            title: "A false positive",
+            text: "Make a healthy server look dead, although the network is reliable.",
+            hint: "Press a link to cut it.",
+            why: "The monitor sees only silence, so it cannot tell a cut link from a crash.",
+            start: "loss=0",
             n_needed: 1,
-            n_reached: |attempt| u32::from(attempt.results().any(|result| result.status == OpStatus::Anomaly)),
-            solution: "do=1100 slow r1 500",
+            n_reached: |context| u32::from(context.results().any(|result| result.status == OpStatus::Anomaly)),
+            solution: "loss=0&do=310 partition r1 | r3",
         },
         Goal {
-            title: "",
-            text: "Choose a time-out that notices a crash, and wrongs nobody for five seconds.",
-            hint: "A long time-out errs less, and notices later. Start all servers, then crash one.",
-            why: "",
+            title: "Late, not lost",
+            text: "Make a healthy server look dead without losing a single heartbeat.",
+            hint: "Look behind a server’s “…”.",
+            why: "The heartbeats were only delayed, but until they arrive, late looks the same as lost.",
+            start: "loss=0",
+            n_needed: 1,
+            n_reached: |context| u32::from(context.results().any(|result| result.caption.ends_with(LATE))),
+            solution: "loss=0&do=310 hold r1 | r3",
+        },
+        Goal {
+            title: "Quick and careful",
+            text: "Choose a timeout under 400 ms with fewer than 50 false positives an hour. Then crash a server.",
+            hint: "Read both rows of the table under the slider.",
+            why: "At 350 ms, it takes three lost heartbeats in a row to fool the monitor. Each extra 100 ms makes \
+                  that ten times rarer.",
             start: "",
             n_needed: 1,
-            n_reached: |attempt| {
-                let last_change = attempt
-                    .actions
-                    .iter()
-                    .rev()
-                    .find(|action| matches!(action.kind, UserActionKind::Set(..)) && action.at <= attempt.now);
-                let is_accurate_since = |since: Tick| {
-                    let is_wrong =
-                        |result: &&ClientResult| result.status == OpStatus::Anomaly && result.returned > since;
-                    attempt.now > since + Tick(500_000)
-                        && !attempt
-                            .model
-                            .results
-                            .iter()
-                            .filter(|result| result.returned <= attempt.now)
-                            .any(|result| is_wrong(&result))
-                        && attempt.results().any(|result| result.status == OpStatus::Ok && result.returned > since)
-                };
-                u32::from(last_change.is_some_and(|action| is_accurate_since(action.at)))
-            },
-            solution: "set=1.1s silence=500ms&do=1200 crash r2",
+            n_reached: |context| u32::from(context.results().any(|result| is_quick_and_careful(context, result))),
+            solution: "set=305ms silence=350ms&do=420 crash r2",
         },
     ];
 
+    fn strings(&self) -> &'static LiveStrings {
+        match self.has_monitor() {
+            true => &ONE_MONITOR,
+            false => &LiveStrings {
+                label: "Servers that watch each other",
+                hint: "Every server watches the others. Press one to crash it, and see who notices.",
+                ..ONE_MONITOR
+            },
+        }
+    }
+
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        let config = &phases[0].1;
-        let phases: Vec<Phase<_>> = phases
+        let (config, steps) = (&phases[0].1, &phases[0].1.scenario.steps);
+        let has_monitor = config.watcher == Watcher::Monitor;
+        let simulated = |config: &Self| match has_monitor {
+            true => MembershipConfig { servers: MONITOR + 1, detector: DetectorKind::Timeout, ..config.clone() },
+            false => config.clone(),
+        };
+        let protocols: Vec<Phase<_>> = phases
             .iter()
-            .map(|(from, config)| Phase { from: *from, protocol: config.protocol(), round: Round::default() })
+            .map(|(from, config)| Phase {
+                from: *from,
+                protocol: simulated(config).protocol(),
+                round: Round::default(),
+            })
             .collect();
-        let setup = Setup { settle: AT_MAX, n_events_max: EVENTS_MAX, ..config.setup() };
-        let run = play(&setup, &phases, until, &mut |_| {});
-        let trace = run.trace;
+        let setup = Setup { settle: AT_MAX, n_events_max: EVENTS_MAX, ..simulated(config).setup() };
+        let trace = play(&setup, &protocols, until, &mut |_| {}).trace;
         let views = MembershipViews::from_trace(&trace);
-        let hops = message_hops(&trace, |message| match message {
-            Message::Beat | Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
+        let mut hops = message_hops(&trace, |message| match message {
+            Message::Beat => Some((MessageGlyph::Heartbeat, false)),
+            Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
             Message::Ping { .. } => Some((MessageGlyph::Request, false)),
             _ => None,
         });
-        let servers = servers(&views, &config.scenario.steps, config.servers);
-        let panel = Panel { hops, servers, ..Panel::default() };
-        let fingerprint = Rc::new(move || trace.fingerprint());
-        let view_model = LiveViewModel::new(vec![panel], marks(&views, config.servers), fingerprint);
-        LiveViewModel { bands: downtime_bands(&config.scenario.steps), ..view_model }
+        hops.retain(|hop| !has_monitor || hop.to == Participant::Server(MONITOR));
+        let servers = (0..setup.n_replicas).map(|server| server_views(steps, server)).collect();
+        let mut panel = Panel { hops, servers, time_scale: ONE_MONITOR.time_scale, ..Panel::default() };
+        let marks = if has_monitor {
+            let (monitor, marks, narration) = monitor::observe(phases, &views, &trace.journeys, until);
+            (panel.lab_data, panel.narration) = (LabData::new(monitor), narration);
+            marks
+        } else {
+            let marks = ring::marks(&views, config.detector, &trace.journeys, steps);
+            panel.lab_data = LabData::new(views);
+            marks
+        };
+        let view_model = LiveViewModel::new(vec![panel], marks, Rc::new(move || trace.fingerprint()));
+        LiveViewModel { bands: downtime_bands(steps), ..view_model }
     }
 
-    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
-        ring_layout(self.servers, is_tall)
+    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
+        match model.panels[0].lab_data.get::<Monitor>() {
+            Some(_) => monitor_layout(is_narrow),
+            None => ring_layout(model.panels[0].servers.len() as u8, is_narrow),
+        }
+    }
+
+    fn overlay(context: &OverlayContext) -> Html {
+        let data = &context.run.model.panels[context.index].lab_data;
+        match (data.get::<Monitor>(), data.get::<MembershipViews>()) {
+            (Some(monitor), _) => monitor_picture::overlay(monitor, context),
+            (_, Some(views)) => ring::overlay(views, context),
+            _ => Html::default(),
+        }
     }
 
     fn explain_settings(&self) -> String {
-        format!(
-            "Each server sends a sign of life every {} ms. The time-out is {} ms.",
-            self.interval.0 / 1_000,
-            self.heartbeat_timeout.0 / 1_000
-        )
+        let [interval, timeout] = [self.interval, self.heartbeat_timeout].map(milliseconds);
+        format!("Each server sends a heartbeat every {interval}, and is declared dead after {timeout} of silence.")
     }
 
     fn describe_change(_: &str, value: &str) -> (String, String) {
-        let sentence = format!("A server that is silent for {value} is now taken for dead.");
-        (sentence, value.to_owned())
+        (format!("The timeout is now {value}, from each server’s next heartbeat on."), value.to_owned())
     }
 
     fn choices(_: &str) -> &'static [(&'static str, &'static str)] {
         &[
-            ("110ms", "0.11 s"),
-            ("150ms", "0.15 s"),
-            ("200ms", "0.2 s"),
-            ("300ms", "0.3 s"),
-            ("500ms", "0.5 s"),
+            ("110ms", "110 ms"),
+            ("150ms", "150 ms"),
+            ("200ms", "200 ms"),
+            ("300ms", "300 ms"),
+            ("500ms", "500 ms"),
             ("1s", "1 s"),
         ]
     }
 
     fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
-        let is_slow = steps.iter().rev().find_map(|step| match step.deed {
-            Action::Slow(slow, by) if slow == server => Some(by > Tick::ZERO),
+        let links = Links::Between(vec![vec![Endpoint::Replica(server)], vec![Endpoint::Replica(MONITOR)]]);
+        let (target, is_watched) = (HoldTarget::Links(links), self.has_monitor() && server != MONITOR);
+        let is_delayed = steps.iter().rev().find_map(|step| match &step.deed {
+            Action::Hold(held) if is_watched && *held == target => Some(true),
+            Action::Release(held) if is_watched && held.as_ref().is_none_or(|held| *held == target) => Some(false),
+            Action::Slow(slow, by) if !is_watched && *slow == server => Some(*by > Tick::ZERO),
             _ => None,
         });
-        match is_slow {
-            Some(true) => vec![("Make it quick again", Action::Slow(server, Tick::ZERO))],
-            _ => vec![("Messages to it take 0.5 s longer", Action::Slow(server, Tick(500_000)))],
-        }
+        vec![match (is_watched, is_delayed.unwrap_or(false)) {
+            (true, true) => ("Deliver its heartbeats", Action::Release(Some(target))),
+            (true, false) => ("Delay its heartbeats", Action::Hold(target)),
+            (false, true) => ("Back to normal speed", Action::Slow(server, Tick::ZERO)),
+            (false, false) => ("Delay messages to it by 500 ms", Action::Slow(server, Tick(500_000))),
+        }]
     }
 
     fn summarise_results(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
-        let detection_times_ms: Vec<i64> = results
-            .iter()
-            .filter(|result| result.status == OpStatus::Ok)
-            .filter_map(|result| result.values[0])
-            .collect();
-        let n_false_positives = results.iter().filter(|result| result.status == OpStatus::Anomaly).count();
-        let crashes = match detection_times_ms.as_slice() {
-            [] => "No crash was noticed so far".to_owned(),
-            all => format!("All others knew of a crash after {} ms", all.iter().sum::<i64>() / all.len() as i64),
+        let latest = results.iter().rev().find_map(|result| result.values[0]);
+        let detection = latest.map_or_else(|| "No crash detected".to_owned(), |ms| format!("Detection time {ms} ms"));
+        let false_positives = match results.iter().filter(|result| result.status == OpStatus::Anomaly).count() {
+            0 => ("no false positives".to_owned(), false),
+            n => (format!("[{n} false positive{}](term:false-positive)", if n == 1 { "" } else { "s" }), true),
         };
-        let false_positives = match n_false_positives {
-            0 => "nobody was taken for dead wrongly".to_owned(),
-            1 => "one server was taken for dead that lived".to_owned(),
-            n => format!("{n} times a server was taken for dead that lived"),
-        };
-        vec![(crashes + ", and ", false), (false_positives, n_false_positives > 0), (".".to_owned(), false)]
+        vec![(detection + " · ", false), false_positives]
     }
 }
 
-/// Returns a history-chart band for each interval in which a node was down.
-fn downtime_bands(steps: &[Step]) -> Vec<Band> {
-    let mut bands: Vec<(u8, Band)> = Vec::new();
-    for step in steps {
-        match step.deed {
-            Action::Crash(server) if !bands.iter().any(|(node, band)| *node == server && band.to.is_none()) => {
-                let text = participant_name(Participant::Server(server)).to_owned();
-                bands.push((server, Band { row: 0, from: step.at, to: None, text, is_fault: true }));
-            }
-            Action::Restart(server) => {
-                for (_, band) in bands.iter_mut().filter(|(node, band)| *node == server && band.to.is_none()) {
-                    band.to = Some(step.at);
-                }
-            }
-            _ => {}
-        }
-    }
-    bands.into_iter().map(|(_, band)| band).collect()
+/// Returns whether a result is a crash that was detected with a timeout of three to four heartbeat intervals.
+fn is_quick_and_careful(context: &GoalContext, result: &ClientResult) -> bool {
+    let Some(monitor) = context.model.panels[0].lab_data.get::<Monitor>() else { return false };
+    let is_right = |timeout: &Tick| timeout.0 / monitor.interval.0 == 3;
+    result.status == OpStatus::Ok && monitor.timeout.at(result.invoked).is_some_and(is_right)
 }
 
-/// Returns a time series for each node: whether it is down, and which peers it considers dead.
-fn servers(views: &MembershipViews, steps: &[Step], n: u8) -> Vec<TimeSeries<ServerView>> {
-    let mut times: Vec<Tick> =
-        views.changes.iter().map(|change| change.at).chain(steps.iter().map(|step| step.at)).collect();
-    times.push(Tick::ZERO);
+/// Returns when a server is up and when it is down.
+fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
+    let mut times: Vec<Tick> = steps.iter().map(|step| step.at).chain([Tick::ZERO]).collect();
     times.sort_unstable();
-    times.dedup();
-    let mut servers = vec![TimeSeries::default(); usize::from(n)];
+    let mut views = TimeSeries::default();
     for at in times {
-        let matrix = views.at(at);
-        for (node, server) in servers.iter_mut().enumerate() {
-            let is_down = steps.iter().rev().filter(|step| step.at <= at).find_map(|step| match step.deed {
-                Action::Crash(target) if usize::from(target) == node => Some(true),
-                Action::Restart(target) if usize::from(target) == node => Some(false),
-                _ => None,
-            });
-            let dead = (0..n).filter(|about| matrix[node * usize::from(n) + usize::from(*about)] == State::Dead);
-            let notes = dead.map(|about| format!("{} is dead", participant_name(Participant::Server(about)))).collect();
-            server.push(at, ServerView { is_down: is_down.unwrap_or(false), notes, ..ServerView::default() });
-        }
+        views.push(at, ServerView { is_down: last_transition(steps, server, at).1, ..ServerView::default() });
     }
-    servers
-}
-
-/// Returns a history-chart mark for each crash that all nodes have detected, and for each false positive.
-fn marks(views: &MembershipViews, n: u8) -> Vec<(ClientResult, String)> {
-    let mark = |row, start, end, status, value, sentence: String| {
-        let caption = sentence.trim_end_matches('.').to_owned();
-        let result = ClientResult {
-            row,
-            is_read: false,
-            invoked: start,
-            returned: end,
-            status,
-            values: [value, None],
-            wait: None,
-            lost_at: None,
-            has_refusal: false,
-            caption,
-        };
-        (result, sentence)
-    };
-    let mut all = Vec::new();
-    for crash in &views.deaths {
-        if let Some(known) = crash.known {
-            let after = (known - crash.at).0 / 1_000;
-            let first = crash.declared.map_or(after, |declared| (declared - crash.at).0 / 1_000);
-            let crashed = participant_name(Participant::Server(crash.replica));
-            let sentence =
-                format!("{crashed} crashed. The first server knew after {first} ms, and all of them after {after} ms.");
-            all.push(mark(1, crash.at, known, OpStatus::Ok, Some(after as i64), sentence));
-        }
-    }
-    // Mark only the first accusation of a live node, until all nodes consider it alive again.
-    let is_up = |server: u8, at: Tick| {
-        !views.deaths.iter().any(|crash| crash.replica == server && crash.at <= at && !crash.is_over)
-    };
-    let mut accused = vec![0_u32; usize::from(n)];
-    for change in &views.changes {
-        let bit = 1 << change.replica;
-        let accusers = &mut accused[usize::from(change.about)];
-        match change.state {
-            State::Dead => {
-                if *accusers == 0 && is_up(change.about, change.at) {
-                    let (by, about) = (
-                        participant_name(Participant::Server(change.replica)),
-                        participant_name(Participant::Server(change.about)),
-                    );
-                    let sentence =
-                        format!("{by} takes {about} for dead, but {about} lives. Its sign of life came too late.");
-                    all.push(mark(2, change.at, change.at, OpStatus::Anomaly, None, sentence));
-                }
-                *accusers |= bit;
-            }
-            _ => *accusers &= !bit,
-        }
-    }
-    all
-}
-
-/// Lays out the nodes in a ring, with a network link between every pair.
-fn ring_layout(n: u8, is_tall: bool) -> ClusterLayout {
-    let mut layout = ClusterLayout { is_narrow: is_tall, n_cards: 1, ..ClusterLayout::default() };
-    let (size, node_size) = if is_tall { ((390.0, 330.0), (104.0, 66.0)) } else { ((900.0, 360.0), (170.0, 76.0)) };
-    layout.size = size;
-    let (middle_x, middle_y) = (size.0 / 2.0, size.1 / 2.0);
-    let (radius_x, radius_y) = (middle_x - node_size.0 / 2.0 - 12.0, middle_y - node_size.1 / 2.0 - 12.0);
-    for server in 0..n {
-        let angle = std::f64::consts::TAU * (f64::from(server) / f64::from(n) - 0.25);
-        layout
-            .servers
-            .push(Rect::new((middle_x + radius_x * angle.cos(), middle_y + radius_y * angle.sin()), node_size));
-    }
-    for one in 0..n {
-        for other in one + 1..n {
-            let (from, to) = (layout.servers[usize::from(one)].centre, layout.servers[usize::from(other)].centre);
-            let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-            // Clip the link to the borders of the two boxes.
-            let edge = (node_size.0 / 2.0 / dx.abs().max(1.0)).min(node_size.1 / 2.0 / dy.abs().max(1.0));
-            let point = |k: f64| (from.0 + dx * k, from.1 + dy * k);
-            let third = (1.0 - 2.0 * edge) / 3.0;
-            let curve = [point(edge), point(edge + third), point(1.0 - edge - third), point(1.0 - edge)];
-            layout.add_link(Participant::Server(one), Participant::Server(other), curve, true);
-        }
-    }
-    layout
+    views
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lab_kit::live::live_report;
     use crate::lab_kit::live::testing::{check_goals, check_run_cache};
+    use crate::platform::query::encode_query;
+
+    fn report(query: &str) -> String {
+        live_report::<MembershipConfig>(&encode_query(query)).expect("a live run").text
+    }
 
     #[test]
     fn each_goal_needs_its_solution() {
@@ -301,5 +236,24 @@ mod tests {
     #[test]
     fn live_view_matches_a_replay_of_its_url() {
         check_run_cache::<MembershipConfig>();
+    }
+
+    #[test]
+    fn a_crash_is_no_false_positive_even_if_the_server_restarts_later() {
+        let text = report("live=3s&servers=5&way=timeout&every=100ms&silence=300ms&do=1100 crash r2;2000 restart r2");
+        assert!(text.contains("C crashed.") && !text.contains("is running, but"), "{text}");
+    }
+
+    #[test]
+    fn a_false_positive_names_its_cause() {
+        for (steps, cause) in [
+            ("500 partition r1 | r3", "lost at the cut link"),
+            ("500 hold r1 | r3", LATE),
+            ("500 slow r3 500", LATE),
+            ("500 crash r1;700 restart r1", "restarted too recently"),
+        ] {
+            let text = report(&format!("live=2s&watch=monitor&every=100ms&silence=250ms&lat=80ms&do={steps}"));
+            assert!(text.contains(cause), "{steps}: {text}");
+        }
     }
 }

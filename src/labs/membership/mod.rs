@@ -1,19 +1,22 @@
 //! Failure detection and group membership lab: compares fixed-timeout heartbeats, the phi accrual failure detector and
 //! SWIM gossip. It shows the trade-off between detection time and false positives.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs the model, which records each node's
-//! membership view over time. `svg` draws the nodes in a ring with flags towards the peers they suspect, and
-//! `view_matrix` shows all views. `large_cluster` simulates the same crash in a much larger cluster, and `live`
-//! implements live mode. `strings` holds the UI strings and `challenge` checks goals. `view` is the page, and `tabs` is
-//! lazy-loaded.
+//! `settings` maps the configuration to the query string, and `run` runs a finite scenario. `live` is live mode, in which
+//! either a `monitor` (drawn by `monitor_picture`) or the whole `ring` watches the servers; `observations` finds their
+//! detections and false positives. `view_matrix` shows all membership views, and `large_cluster` simulates a crash in a
+//! much larger cluster. `view` is the page, `controls` stand beside the picture, and `tabs` is lazy-loaded.
 
 mod challenge;
+mod controls;
 mod large_cluster;
 mod live;
+mod monitor;
+mod monitor_picture;
+mod observations;
+mod ring;
 mod run;
 mod settings;
 mod strings;
-mod svg;
 mod tabs;
 mod view;
 mod view_matrix;

@@ -12,8 +12,8 @@ use faultline_model::world::Setup;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, DurationSetting, IntegerSetting, PercentSetting, Setting, SliderSetting, TEXT_FIELD,
-    TextSetting, fingerprint_field, lens, row,
+    ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, PercentSetting, Setting, SettingValue,
+    SliderSetting, TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
@@ -36,11 +36,22 @@ const DETECTORS: Choices<DetectorKind> =
     &[("swim", DetectorKind::Swim), ("timeout", DetectorKind::Timeout), ("phi", DetectorKind::Accrual)];
 const INTERVALS: Choices<Intervals> = &[("normal", Intervals::Normal), ("exponential", Intervals::Exponential)];
 
+/// Who watches the servers of a live run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Watcher {
+    /// Every server watches the others. This is the default, because released live links rely on it.
+    All,
+    Monitor,
+}
+
+const WATCHERS: Choices<Watcher> = &[("all", Watcher::All), ("monitor", Watcher::Monitor)];
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct MembershipConfig {
     /// Number of nodes, from 3 to [`REPLICAS_MAX`].
     pub servers: u8,
     pub detector: DetectorKind,
+    pub watcher: Watcher,
     /// SWIM: number of nodes asked to probe indirectly.
     pub helpers: u8,
     /// SWIM: suspicion multiplier, which scales the minimum suspicion timeout in protocol periods.
@@ -69,6 +80,7 @@ impl Default for MembershipConfig {
         MembershipConfig {
             servers: 10,
             detector: DetectorKind::Swim,
+            watcher: Watcher::All,
             helpers: n_helpers,
             suspicion_multiplier: patience,
             interval: Tick::SECOND,
@@ -85,6 +97,16 @@ impl Default for MembershipConfig {
 }
 
 impl MembershipConfig {
+    /// Returns whether this is a live run with one monitor.
+    pub fn has_monitor(&self) -> bool {
+        self.watcher == Watcher::Monitor && self.scenario.live.until.is_some()
+    }
+
+    /// Returns the probability that a message is lost.
+    pub fn loss_probability(&self) -> f64 {
+        f64::from(millionths(self.loss)) / 1e6
+    }
+
     /// Returns SWIM's parameters.
     pub fn swim(&self) -> Swim {
         Swim {
@@ -131,7 +153,8 @@ impl MembershipConfig {
 }
 
 impl SimConfig for MembershipConfig {
-    const LIVE_QUERY: &'static str = "live=1s&servers=5&way=timeout&every=100ms&silence=300ms&lat=20ms..40ms&do=";
+    const LIVE_QUERY: &'static str =
+        "live=300ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=";
 
     fn scenario(&self) -> &Scenario {
         &self.scenario
@@ -153,10 +176,32 @@ impl SimConfig for MembershipConfig {
     }
 }
 
+/// The `live` setting, for which `on` means all-to-all heartbeats, as released links expect.
+struct LiveValue;
+
+impl SettingValue<MembershipConfig> for LiveValue {
+    fn read(&self, config: &mut MembershipConfig, text: &str) -> Result<(), String> {
+        const ALL_TO_ALL: &str = "live=1s&servers=5&way=timeout&every=100ms&silence=300ms&lat=20ms..40ms&do=";
+        match text {
+            "on" | "" => *config = MembershipConfig::from_query(ALL_TO_ALL).0,
+            text => live_params::live_setting().value.read(config, text)?,
+        }
+        Ok(())
+    }
+
+    fn write(&self, config: &MembershipConfig) -> String {
+        live_params::live_setting().value.write(config)
+    }
+
+    fn control(&self, _: &MembershipConfig) -> Control {
+        Control::Hidden
+    }
+}
+
 impl Config for MembershipConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live_params::live_setting(),
+        row("live", "", &LiveValue),
         row("servers", strings::SERVERS, &SliderSetting { lens: lens!(servers), min: 3, max: |_| REPLICAS_MAX }),
         row(
             "way",
@@ -216,6 +261,11 @@ impl Config for MembershipConfig {
         scenario::steps(),
         scenario::at(),
         live_params::changes_setting(),
+        row(
+            "watch",
+            strings::WATCHER,
+            &ChoiceSetting { lens: lens!(watcher), choices: WATCHERS, name: strings::watcher },
+        ),
     ];
 
     fingerprint_field!(scenario.trace);

@@ -12,49 +12,50 @@ use faultline_model::trace::Event;
 
 use super::large_cluster::{Means, sample_means};
 use super::run::MembershipRun;
-use super::settings::{DetectorKind, MembershipConfig};
-use super::svg::Snapshot;
+use super::settings::{DetectorKind, MembershipConfig, Watcher};
+use super::view_matrix::Snapshot;
 use crate::lab_kit::sim::{scenario, strings as labels};
 use crate::platform::jobs::ProgressStrings;
-use crate::platform::query_values::millionths;
 use crate::ui::format::{fixed, format_thousands};
 use crate::viz::strings::display_name;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
-pub const VISUALISATION: &str = "What the servers believe";
 pub const CONTROLS: &str = "Story and settings";
-pub const STAGES: &str = "How soon a crash is known";
-pub const LARGE_CLUSTER: &str = "More servers";
-pub const DETECTOR: &str = "How servers notice a silence";
+pub const STAGES: &str = "Detection time";
+pub const LARGE_CLUSTER: &str = "Gossip in larger clusters";
+pub const DETECTOR: &str = "Failure detector";
 pub const NETWORK: &str = "Network";
 
 pub const SERVERS: &str = "Servers";
-pub const DETECTOR_KIND: &str = "Who watches whom";
-pub const HELPERS: &str = "Helpers that also ask";
-pub const SUSPICION_MULTIPLIER: &str = "Patience with a suspect (× interval)";
-pub const EVERY: &str = "Ask, or send a heartbeat, every";
-pub const ACK_TIMEOUT: &str = "Ask the helpers after";
-pub const HEARTBEAT_TIMEOUT: &str = "Taken for dead after a silence of";
-pub const PHI: &str = "Taken for dead at φ";
+pub const WATCHER: &str = "Who watches whom";
+/// The choices of who watches whom: value and label.
+pub const EXAMPLES: [(&str, &str); 3] = [
+    ("monitor", "One monitor watches three servers"),
+    ("all", "Every server watches every other"),
+    ("gossip", "Gossip: each server probes one other"),
+];
+pub const DETECTOR_KIND: &str = "Protocol";
+pub const HELPERS: &str = "Indirect probes (helpers)";
+pub const SUSPICION_MULTIPLIER: &str = "Suspicion timeout (× interval)";
+pub const EVERY: &str = "Heartbeat or probe interval";
+pub const ACK_TIMEOUT: &str = "Probe timeout, before the helpers try";
+pub const HEARTBEAT_TIMEOUT: &str = "Timeout";
+pub const PHI: &str = "Threshold (φ)";
 pub const INTERVALS: &str = "Times between heartbeats are assumed to be";
-pub const LATENCY: &str = "A message takes";
-pub const LATENCY_HINT: &str = "10ms, 5ms..40ms (even), exp 10ms (exponential)";
-pub const LOSS: &str = "Messages lost, in percent";
+pub const LATENCY: &str = "Latency";
+pub const LATENCY_HINT: &str = "10ms, 5ms..40ms (uniform), exp 10ms (exponential)";
+pub const LOSS: &str = "Message loss (%)";
 pub const LARGE_CLUSTER_SIZE: &str = "Servers in the larger cluster";
 
 // Labels in the visualisation.
-pub const SUSPECTS: &str = "suspects";
-pub const SAYS_DEAD: &str = "says: it is dead";
-pub const IS_WRONG: &str = "is wrong";
-pub const HERE: &str = "I’m here!";
 /// Title of the tab with the view matrix.
 pub const VIEWS: &str = "Who believes what";
 pub const EACH_ROW: &str = "Each row is what one server believes";
 pub const ALIVE: &str = "alive";
 pub const SUSPECTED: &str = "suspected";
 pub const DEAD: &str = "dead";
-pub const WRONG: &str = "wrong";
-pub const STUCK: &str = "stuck";
+pub const WRONG: &str = "false positive";
+pub const STUCK: &str = "paused";
 pub const SLOW: &str = "slow";
 
 pub const FIRST_SUSPECTED: &str = "first suspected";
@@ -62,26 +63,28 @@ pub const FIRST_DECLARED: &str = "first declared dead";
 pub const ALL_KNOW: &str = "known to all";
 pub const NOT_YET: &str = "–";
 
-pub const HOLD: &str = "Hold up its messages";
-pub const RELEASE: &str = "Let its messages through";
+pub const HOLD: &str = "Delay its messages";
+pub const RELEASE: &str = "Deliver its messages";
 
-pub const SIMULATING: &str = "Crashing a server again and again …";
-pub const ONLY_SWIM: &str = "Only the servers that ask each other are tried in a larger cluster.";
-pub const JOB_STRINGS: ProgressStrings =
-    ProgressStrings {
-        running: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", resume: "Go on"
-    };
+pub const SIMULATING: &str = "Simulating crashes …";
+pub const ONLY_SWIM: &str = "This estimate is for SWIM. Choose gossip under Settings.";
+pub const JOB_STRINGS: ProgressStrings = ProgressStrings {
+    running: "Running …",
+    stopped: "Stopped: not all runs are done.",
+    stop: "Stop",
+    resume: "Resume",
+};
 
-pub const GOAL_FALSE_POSITIVES: &str = "Living servers taken for dead";
+pub const GOAL_FALSE_POSITIVES: &str = "False positives";
 pub const GOAL_CRASHES: &str = "Crashes";
-pub const GOAL_KNOWN: &str = "Crashes known to all, in ms";
-pub const GOAL_STUCK: &str = "A server’s messages held up, in ms";
+pub const GOAL_KNOWN: &str = "Time until all know of a crash, in ms";
+pub const GOAL_STUCK: &str = "A server’s messages delayed, in ms";
 
 pub fn detector(detector: DetectorKind) -> &'static str {
     match detector {
-        DetectorKind::Swim => "Each asks one other at a time (SWIM)",
-        DetectorKind::Timeout => "All listen to all, with a time-out",
-        DetectorKind::Accrual => "All listen to all, with φ",
+        DetectorKind::Swim => "SWIM: probes and gossip",
+        DetectorKind::Timeout => "Heartbeats with a fixed timeout",
+        DetectorKind::Accrual => "Heartbeats with φ accrual",
     }
 }
 
@@ -102,14 +105,18 @@ pub fn seconds(time: Tick) -> String {
     format!("{}.{} s", tenths / 10, tenths % 10)
 }
 
-/// Formats a count out of a total: `3 of 9`.
-pub fn n_of(n: usize, all: usize) -> String {
-    format!("{n} of {all}")
+/// Formats a duration in whole milliseconds: `250 ms`.
+pub fn milliseconds(time: Tick) -> String {
+    format!("{} ms", time.0 / 1_000)
 }
 
-/// Returns the caption under the count of nodes that declare `server` dead.
-pub fn declared_dead(server: usize) -> String {
-    format!("say: {} is dead", node_name(server))
+/// Formats a probability as a percentage with up to four decimals: `0.09%`.
+pub fn per_cent(probability: f64) -> String {
+    format!("{}%", fixed(100.0 * probability, 4).trim_end_matches('0').trim_end_matches('.'))
+}
+
+pub fn watcher(watcher: Watcher) -> &'static str {
+    EXAMPLES[usize::from(watcher == Watcher::All)].1
 }
 
 /// Names the crash from which the detection times are measured.
@@ -120,7 +127,7 @@ pub fn since(last: Option<&CrashDetection>) -> String {
     )
 }
 
-/// Describes a node and how the others see it: `D is down. Suspected by 3 of the others, taken for dead by 2`.
+/// Describes a node and how the others see it: `D is down. Suspected by 3 of the others, declared dead by 2`.
 pub fn describe_node(snapshot: &Snapshot, at: usize) -> String {
     let name = node_name(at);
     let state = match (snapshot.is_up(at), snapshot.fault_label(at)) {
@@ -132,8 +139,8 @@ pub fn describe_node(snapshot: &Snapshot, at: usize) -> String {
     match (count(State::Suspected), count(State::Dead)) {
         (0, 0) => format!("{name} {state}. Nobody suspects it"),
         (suspects, 0) => format!("{name} {state}. Suspected by {suspects} of the others"),
-        (0, dead) => format!("{name} {state}. Taken for dead by {dead} of the others"),
-        (suspects, dead) => format!("{name} {state}. Suspected by {suspects} of the others, taken for dead by {dead}"),
+        (0, dead) => format!("{name} {state}. Declared dead by {dead} of the others"),
+        (suspects, dead) => format!("{name} {state}. Suspected by {suspects} of the others, declared dead by {dead}"),
     }
 }
 
@@ -147,7 +154,7 @@ pub fn describe(snapshot: &Snapshot) -> String {
     let others: Vec<String> =
         (0..snapshot.n).filter(|at| !is_healthy(at)).map(|at| describe_node(snapshot, at)).collect();
     match others.len() {
-        0 => format!("{} servers take each other for alive.", snapshot.n),
+        0 => format!("{} servers consider each other alive.", snapshot.n),
         n if n == snapshot.n => others.join(". ") + ".",
         _ => others.join(". ") + ". The rest are up, and nobody suspects them.",
     }
@@ -159,31 +166,31 @@ pub fn describe(snapshot: &Snapshot) -> String {
 pub fn verdicts(views: &MembershipViews) -> Vec<VerdictLine> {
     let (complete, known) = match views.is_complete() {
         None => (VerdictStatus::NotTested, "No server has crashed for good.".to_owned()),
-        Some(true) => (VerdictStatus::Holds, "All others took each crashed server for dead.".to_owned()),
+        Some(true) => (VerdictStatus::Holds, "Every running server detected every crash.".to_owned()),
         Some(false) => (VerdictStatus::Violated, "Not all servers knew of each crash when the run ended.".to_owned()),
     };
     let first = views.alarms.first();
     let wrong = first.map_or_else(
-        || "No living server was taken for dead.".to_owned(),
+        || "No running server was declared dead.".to_owned(),
         |false_positive| {
             let (by, about) = (node_name(false_positive.by.into()), node_name(false_positive.about.into()));
             let others = match views.alarms.len() {
                 1 => String::new(),
-                n => format!(" So were {} others.", n - 1),
+                n => format!(" False positives about other servers: {}.", n - 1),
             };
-            format!("{about} was alive when {by} took it for dead.{others}")
+            format!("{about} was running when {by} declared it dead.{others}")
         },
     );
     let accurate = if first.is_some() { VerdictStatus::Violated } else { VerdictStatus::Holds };
     vec![
         VerdictLine {
-            name: "Every crash is noticed by all".to_owned(),
+            name: "Completeness: every crash is detected".to_owned(),
             status: complete,
             sentence: known,
             show_at: None,
         },
         VerdictLine {
-            name: "Nobody is buried alive".to_owned(),
+            name: "Accuracy: no false positives".to_owned(),
             status: accurate,
             sentence: wrong,
             show_at: first.map(|false_positive| false_positive.at),
@@ -264,7 +271,7 @@ pub fn large_cluster(n: u32, means: &Means) -> String {
 
 /// Describes the closed forms for the time until a crashed node is first probed and the time between false accusations.
 pub fn closed_forms(config: &MembershipConfig) -> String {
-    let loss = Probability::from_up(f64::from(millionths(config.loss)) / 1e6);
+    let loss = Probability::from_up(config.loss_probability());
     let every = between_false_positives(
         false_positive_probability(loss, config.helpers),
         config.large_cluster_size,
@@ -297,7 +304,8 @@ fn format_duration(seconds: f64) -> String {
 pub fn messages(config: &MembershipConfig) -> String {
     let n = u64::from(config.servers);
     match config.detector {
-        DetectorKind::Swim => format!("{n} servers ask {n} questions in each interval: one each."),
+        _ if config.has_monitor() => "Each server sends the monitor one heartbeat in each interval.".to_owned(),
+        DetectorKind::Swim => format!("{n} servers send {n} probes in each interval: one each."),
         _ => format!("{n} servers send {} heartbeats in each interval: {} each.", n * (n - 1), n - 1),
     }
 }

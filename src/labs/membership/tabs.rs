@@ -1,58 +1,71 @@
 //! Lazy-loaded chunk of the failure-detector lab: the verdicts, the action menu and the tabs below the visualisation.
 
 use faultline_model::ids::Endpoint;
+use faultline_model::protocols::membership::{CrashDetection, MembershipViews};
 use faultline_model::scenario::{Action, HoldTarget, Links};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
 use super::large_cluster::LargeCluster;
+use super::run::MembershipRun;
 use super::settings::{DetectorKind, MembershipConfig};
 use super::strings;
-use super::svg::{Snapshot, layout};
-use super::view::MembershipTabProps;
-use super::view_matrix::render_matrix;
+use super::view_matrix::{Snapshot, render_matrix};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::panels;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::sim::strings as labels;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, section};
-use crate::ui::widgets::{client_only, hint, panel, placeholder};
+use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder, select};
 use crate::viz::fault_menu::{MenuOptions, Selection};
 use crate::viz::fault_state::ClusterState;
 use crate::viz::verdicts::collapsible_verdicts;
 
-/// Renders the collapsible verdict summary.
-pub fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
+/// Inputs of the tabs: the page and its finite run.
+#[derive(Clone)]
+struct MembershipTabProps {
+    page: SimPage<MembershipConfig>,
+    run: MembershipRun,
+}
+
+/// Renders the verdicts on completeness and accuracy.
+fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let views = run.views.clone();
     page.memo("promises", move |page| collapsible_verdicts(&strings::verdicts(&views), &page.playhead))
 }
 
 thread_local! {
-    static LAST_RUN: LastResult<MembershipConfig, super::run::MembershipRun> = const { LastResult::new() };
+    static LAST_RUN: LastResult<MembershipConfig, MembershipRun> = const { LastResult::new() };
 }
 
 static TABS: TabSet<MembershipTabProps> = TabSet {
     sections: &[
         section(Tab::Run, "Guarantees", guarantees),
-        dynamic_section(Tab::Run, strings::VIEWS, views_tab),
-        section(Tab::Theory, strings::LARGE_CLUSTER, |props| {
+        dynamic_section(Tab::Run, "Who believes what", views_tab),
+        section(Tab::Theory, "Gossip in larger clusters", |props| {
             client_only(|| html! { <LargeCluster session={props.page.session.clone()} /> })
         }),
         challenges_section(|props| {
             challenges(super::LAB.id, |name, value| condition(name, value, props.page.config(), &props.run))
         }),
-        section(Tab::Settings, labels::SETTINGS, |props| settings_tab(&props.page)),
+        section(Tab::Settings, "Who watches whom · Network", |props| settings_tab(&props.page)),
     ],
     report: |props| strings::report(props.page.config(), &props.run),
 };
 
 pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
-    let run = LAST_RUN
-        .with(|cache| cache.get_or_compute(&page.config().without_playhead(), super::run::MembershipRun::compute));
+    let mut config = page.config().without_playhead();
+    // A live run shows none of the sections that need this run, so its actions must not recompute it.
+    if page.live.is_some() {
+        config = MembershipConfig::default();
+    }
+    let run = LAST_RUN.with(|cache| cache.get_or_compute(&config, MembershipRun::compute));
     page.tabs(MembershipTabProps { page: page.clone(), run: (*run).clone() }, &TABS)
 }
 
@@ -63,28 +76,70 @@ fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
         true => render_matrix(&Snapshot::new(&run.views, ClusterState::from_index(index, at), at)),
         false => placeholder(),
     };
-    html! { <section class="panel">{ views }</section> }
+    panel("views", strings::VIEWS, vec![detection_times(&run.views, at), views])
+}
+
+/// Renders the times from the latest crash until it was first suspected, first declared and known to all.
+fn detection_times(views: &MembershipViews, at: Tick) -> Html {
+    let last = views.deaths.iter().rev().find(|crash| crash.at <= at);
+    let after = |stage: fn(&CrashDetection) -> Option<Tick>| {
+        let crash = last?;
+        stage(crash).filter(|when| *when <= at).map(|when| when - crash.at)
+    };
+    let stages = [
+        (strings::FIRST_SUSPECTED, after(|crash| crash.suspected)),
+        (strings::FIRST_DECLARED, after(|crash| crash.declared)),
+        (strings::ALL_KNOW, after(|crash| crash.known)),
+    ];
+    let stage = |(name, after): (&'static str, Option<Tick>)| {
+        let label = after.map_or_else(|| strings::NOT_YET.to_owned(), strings::seconds);
+        html! { <div key={name} class={after.map(|_| "reached")}><dt>{ name }</dt><dd>{ dynamic_text(label) }</dd></div> }
+    };
+    html! {
+        <section class="stages" aria-label={strings::STAGES}>
+            <p>{ dynamic_text(strings::since(last)) }</p>
+            if !views.deaths.is_empty() { <dl>{ for stages.into_iter().map(stage) }</dl> }
+        </section>
+    }
 }
 
 /// Renders the less common settings.
 fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
     let (session, config) = (&page.session, page.config());
     let keys: &[&str] = match config.detector {
+        _ if config.has_monitor() => &["every"],
         DetectorKind::Swim => &["way", "every", "answer"],
         _ => &["way", "every"],
     };
     html! {
         <div class="panels">
-            { panel("detector", strings::DETECTOR, vec![fields(session, "", keys), hint(strings::messages(config))]) }
+            { panel("detector", strings::DETECTOR, vec![examples(session), fields(session, "", keys), hint(strings::messages(config))]) }
             { panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "seed"])]) }
         </div>
     }
 }
 
+/// Renders the choice between the monitor, all-to-all heartbeats and gossip. Each opens its own example.
+fn examples(session: &Session<MembershipConfig>) -> Html {
+    let options = strings::EXAMPLES.map(|(value, name)| (value.to_owned(), name.to_owned())).into();
+    let selected = match session.config.detector {
+        _ if session.config.has_monitor() => "monitor",
+        DetectorKind::Swim => "gossip",
+        _ => "all",
+    };
+    let session = session.clone();
+    let on_select = Callback::from(move |value: String| match value.as_str() {
+        "monitor" => session.restart(initial_config()),
+        "all" => session.restart(MembershipConfig::from_query("live=on").0),
+        _ => session.edit(MembershipConfig::default()),
+    });
+    html! { <div class="fields">{ select(strings::WATCHER, options, selected, on_select) }</div> }
+}
+
 /// Renders the menu of actions on the cluster at the playhead.
 pub fn action_menu(page: &SimPage<MembershipConfig>) -> Html {
     let actions = MenuOptions { operations: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
-    let (system, at) = (&page.systems[0], page.playhead.at);
+    let system = &page.systems[0];
     let n = usize::from(page.config().servers);
     let hold = match page.controls(system).selected() {
         Some(Selection::Replica(replica)) if usize::from(replica) < n => hold_button(page, replica),

@@ -7,11 +7,12 @@
 use std::fmt::Write;
 
 use faultline_model::ids::Endpoint;
-use faultline_model::protocols::membership::State;
+use faultline_model::protocols::membership::{MembershipViews, State};
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::strings;
-use super::svg::Snapshot;
+use crate::viz::fault_state::ClusterState;
 use crate::viz::primitives::text;
 use crate::viz::strings::display_name;
 
@@ -21,6 +22,41 @@ const TOP: i32 = 50;
 /// Width of the matrix. `LEGEND` is the height of the legend below it.
 const WIDTH: i32 = 360;
 const LEGEND: i32 = 32;
+
+/// State of the cluster at one instant.
+pub struct Snapshot {
+    pub n: usize,
+    /// Row-major matrix of membership views, with one row per observer.
+    pub matrix: Vec<State>,
+    pub state: ClusterState,
+}
+
+impl Snapshot {
+    pub fn new(views: &MembershipViews, state: ClusterState, at: Tick) -> Snapshot {
+        Snapshot { n: usize::from(views.n), matrix: views.at(at), state }
+    }
+
+    pub fn is_up(&self, server: usize) -> bool {
+        self.state.replicas[server].is_up
+    }
+
+    /// Returns how each running node other than `about` sees it.
+    pub fn views_of(&self, about: usize) -> impl Iterator<Item = State> {
+        let others = (0..self.n).filter(move |from| *from != about && self.is_up(*from));
+        others.map(move |from| self.matrix[from * self.n + about])
+    }
+
+    /// Returns a one-word label if the node's messages are held or slowed.
+    pub fn fault_label(&self, server: usize) -> &'static str {
+        let me = Endpoint::Replica(server as u8);
+        let is_held = |other: usize| self.state.is_held(Endpoint::Replica(other as u8), me);
+        match (0..self.n).filter(|other| *other != server).all(is_held) {
+            true => strings::STUCK,
+            false if self.state.replicas[server].slow > Tick::ZERO => strings::SLOW,
+            false => "",
+        }
+    }
+}
 
 /// Renders the matrix, with one SVG path for each kind of entry.
 pub fn render_matrix(snapshot: &Snapshot) -> Html {

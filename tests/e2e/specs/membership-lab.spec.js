@@ -4,19 +4,29 @@ import { expect, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
-test("the story and the settings drive the picture and the large-cluster estimate", async ({ page }) => {
+test("the story shows a suspicion, a detection and a false positive with its cause", async ({ page }) => {
   const lab = await openLab(page, "membership");
-  const { story } = lab;
-  await story.follow("When do all give D up?", "What if D is alive?", "Yes");
-  const picture = page.getByRole("img", { name: /D is/ });
-  await expect(picture).toHaveAccessibleName(/D is stuck. Taken for dead by 9 of the others/);
-  await story.follow("Wait twice as long");
-  await expect(lab.slider("Patience with a suspect")).toHaveValue("8");
-  await expect(story.region).toContainText("nobody takes it for dead");
+  const label = (term) => lab.stage.getByRole("button", { name: `${term}: show the definition` });
+  await lab.press("Crash A");
+  await expect(label("suspected")).toHaveCount(1);
+  await lab.story.follow("Keep waiting");
+  await expect(label("declared dead")).toHaveCount(1);
+  await lab.story.follow("Shorten the timeout to 150 ms");
+  await expect(lab.caption).toHaveText("The network has lost one of B’s heartbeats.");
+  await expect(label("false positive")).toHaveCount(0);
+  await lab.story.follow("Declare B dead");
+  await expect(label("false positive")).toHaveCount(1);
+  await lab.story.follow("Try 450 ms, and cut C’s link");
+  await expect(lab.caption).toContainText("lost at the cut link");
+});
+
+test("the settings of a gossip scenario drive the picture and the large-cluster estimate", async ({ page }) => {
+  const lab = await openLab(page, "membership", "at=9800ms&do=1300 hold r3 | r0 r1 r2 r4 r5 r6 r7 r8 r9;10300 release");
+  await expect(lab.stage.getByRole("img", { name: "D: false positive at 9 of 9" })).toBeVisible();
 
   await test.step("adding a server keeps the elements of the others", async () => {
     await lab.reopen("servers=4&do=");
-    const servers = page.locator(".beliefs-picture .server");
+    const servers = page.locator("#picture .server");
     const first = await servers.first().elementHandle();
     await page.getByRole("slider", { name: "Servers", exact: true }).press("ArrowRight");
     await expect(servers).toHaveCount(5);
@@ -26,15 +36,15 @@ test("the story and the settings drive the picture and the large-cluster estimat
   await test.step("the fault menu holds a server's messages", async () => {
     await lab.reopen("servers=4&at=2s&do=");
     await lab.tabs.showAll();
-    await lab.openFaultMenu("r1");
-    await lab.button("Hold up its messages").click();
+    await lab.openFaultMenu("B");
+    await lab.button("Delay its messages").click();
     await expect(lab.script).toHaveValue("2000 hold r1 | r0 r2 r3");
-    await expect(lab.button("Let its messages through")).toBeVisible();
+    await expect(lab.button("Deliver its messages")).toBeVisible();
   });
 
   await test.step("the estimate follows the cluster size", async () => {
     await lab.reopen("seed=1");
-    const estimate = lab.region("More servers");
+    const estimate = lab.region("Gossip in larger clusters");
     await estimate.getByRole("slider").fill("4");
     await lab.expectParameter("crowd", "1000");
     await expect(estimate).toContainText(/Among 1,000 servers, .* declared after 1[34]\.\d s/, { timeout: 40_000 });

@@ -1,0 +1,105 @@
+//! The failure-detector lab's controls beside the picture: the timeout with its trade-off, or the detector's settings.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::settings::{DetectorKind, MembershipConfig};
+use super::strings::{self, milliseconds, per_cent};
+use crate::lab_kit::cluster_page::timed_controls;
+use crate::lab_kit::controls::{fields, wrapper_classes};
+use crate::lab_kit::session::Session;
+use crate::ui::format::{fixed, format_thousands};
+use crate::ui::slider::{Slider, slider};
+use crate::ui::text_field::InputValue;
+
+/// The slider's longest timeout tolerates one lost heartbeat fewer than this.
+const N_STOPS: u32 = 5;
+
+/// Renders the controls.
+pub fn controls(session: &Session<MembershipConfig>) -> Html {
+    let config = &session.config;
+    let keys: &[&str] = match config.detector {
+        _ if config.has_monitor() => return timeout_controls(session),
+        DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session),
+        DetectorKind::Swim => &["servers", "helpers", "patience"],
+        DetectorKind::Timeout => &["servers", "silence"],
+        DetectorKind::Accrual => &["servers", "phi", "assume"],
+    };
+    fields(session, "beside", keys)
+}
+
+/// Returns the timeout that `n` lost heartbeats in a row exceed: n + ½ intervals.
+fn timeout_for(interval: Tick, n: u32) -> Tick {
+    Tick(interval.0 * u64::from(2 * n + 1) / 2)
+}
+
+/// Returns the expected false positives per server and hour, if it takes `n` lost heartbeats in a row to cause one.
+fn false_positives_per_hour(config: &MembershipConfig, n: u32) -> f64 {
+    let loss = config.loss_probability();
+    3.6e9 / config.interval.0 as f64 * (1.0 - loss) * loss.powi(n as i32)
+}
+
+fn timeout_controls(session: &Session<MembershipConfig>) -> Html {
+    let config = &session.config;
+    let (interval, timeout, loss) = (config.interval, config.heartbeat_timeout, config.loss_probability());
+    let n_losses = (timeout.0 / interval.0) as u32;
+    let on_slide = {
+        let session = session.clone();
+        Callback::from(move |(n, is_gesture): (i32, bool)| {
+            session.set("silence", InputValue { text: timeout_for(interval, n.unsigned_abs()).compact(), is_gesture });
+        })
+    };
+    let field = Slider {
+        id: "silence",
+        label: strings::HEARTBEAT_TIMEOUT,
+        min: 1,
+        max: N_STOPS as i32,
+        value: n_losses.to_string(),
+        value_text: milliseconds(timeout),
+    };
+    let row = |name: &'static str, cell: &dyn Fn(u32) -> String| {
+        let cell = |n| html! { <td class={classes!((n == n_losses).then_some("chosen"))}>{ cell(n) }</td> };
+        html! { <tr><th scope="row">{ name }</th>{ for (1..=N_STOPS).map(cell) }</tr> }
+    };
+    let rate = |n| match false_positives_per_hour(config, n) {
+        rate if rate >= 0.95 || rate == 0.0 => format_thousands(rate.round() as u64),
+        rate if rate >= 0.05 => fixed(rate, 1),
+        _ => "< 0.1".to_owned(),
+    };
+    let reason = match n_losses {
+        0 => "of gaps exceed the timeout, which is shorter than the interval.".to_owned(),
+        1 => "of gaps exceed the timeout. It takes just one loss.".to_owned(),
+        n => format!("of gaps exceed the timeout. It takes {n} losses in a row."),
+    };
+    html! {
+        <>
+            <div class={wrapper_classes(session, "silence")}>{ slider(field, &session.drag, on_slide) }</div>
+            <table class="trade-off" aria-label="The trade-off for each timeout">
+                <tbody>
+                    { row("Detection time, about (ms)", &|n| (timeout_for(interval, n).0 / 1_000).to_string()) }
+                    { row("False positives per hour", &rate) }
+                </tbody>
+            </table>
+            <p class="working">
+                <b>{ per_cent(loss) }<sup>{ n_losses }</sup>{ format!(" = {}", per_cent(loss.powi(n_losses as i32))) }</b>
+                <span>{ reason }</span>
+            </p>
+        </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::live::{LiveLab, OpStatus};
+    use crate::lab_kit::sim::live_params::initial_config;
+
+    #[test]
+    fn false_positive_rate_matches_the_simulation() {
+        let config = MembershipConfig { heartbeat_timeout: Tick(150_000), ..initial_config() };
+        let model = MembershipConfig::simulate(&[(Tick::ZERO, config.clone())], Tick::MINUTE);
+        let measured = model.results.iter().filter(|result| result.status == OpStatus::Anomaly).count() as f64;
+        let expected = 3.0 * false_positives_per_hour(&config, 1) / 60.0;
+        assert!((measured - expected).abs() < 3.0 * expected.sqrt(), "{measured} instead of {expected}");
+    }
+}

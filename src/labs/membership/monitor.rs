@@ -1,0 +1,165 @@
+//! The live run in which one monitor watches three servers: what it has heard, what it concludes, and why.
+//!
+//! The monitor is the fourth server of an ordinary run with fixed-timeout heartbeats. Only its own view is shown.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::protocols::membership::{MembershipViews, State};
+use faultline_model::scenario::{Action, Step};
+use faultline_model::tick::Tick;
+use faultline_model::trace::{DeliveryStatus, MessageRecord};
+
+use super::observations::{Mark, cause, detection, false_positive, last_transition, name};
+use super::settings::MembershipConfig;
+use crate::lab_kit::live::{TimeSeries, lost_at};
+
+/// The monitor's index, which is also the number of servers that it watches.
+pub const MONITOR: u8 = 3;
+
+/// What the monitor concludes about a server.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Verdict {
+    Alive,
+    /// A heartbeat is overdue, but the timeout has not run out.
+    Suspected,
+    /// Declared dead after it had crashed.
+    Dead,
+    /// Declared dead while it was running.
+    FalsePositive,
+}
+
+/// The monitor's knowledge of one server over time.
+#[derive(Default)]
+pub struct Watched {
+    /// The time from which the server's silence is counted.
+    pub silent_since: TimeSeries<Tick>,
+    pub verdict: TimeSeries<Verdict>,
+}
+
+/// The monitor's knowledge over time. It is the lab data of the panel.
+pub struct Monitor {
+    pub servers: Vec<Watched>,
+    pub interval: Tick,
+    pub timeout: TimeSeries<Tick>,
+    /// The probability that a heartbeat is lost.
+    pub loss: f64,
+}
+
+/// Returns the silence after which a heartbeat counts as overdue.
+pub fn overdue_after(interval: Tick) -> Tick {
+    Tick(interval.0 * 5 / 4)
+}
+
+/// An event that may change the monitor's verdict on a server.
+#[derive(Clone, Copy)]
+enum Event {
+    Heard,
+    /// The monitor has started, or has crashed and forgotten everything.
+    Reset,
+    Overdue,
+    Lost,
+    Declared(usize),
+}
+
+/// Derives the monitor's knowledge, the marks of the history chart and the captions from a run up to `until`.
+pub fn observe(
+    phases: &[(Tick, MembershipConfig)],
+    views: &MembershipViews,
+    messages: &[MessageRecord],
+    until: Tick,
+) -> (Monitor, Vec<Mark>, TimeSeries<String>) {
+    let config = &phases[0].1;
+    let (steps, interval) = (&config.scenario.steps[..], config.interval);
+    let (mut servers, mut marks, mut sentences) = (Vec::new(), Vec::new(), Vec::new());
+    for server in 0..MONITOR {
+        let (mut watched, mut verdict, who) = (Watched::default(), Verdict::Alive, name(server));
+        for (at, event) in events(server, views, messages, steps, (interval, until)) {
+            let (next, sentence) = match (event, verdict) {
+                (Event::Reset, _) | (Event::Heard, Verdict::Alive) => (Verdict::Alive, None),
+                (Event::Heard, Verdict::Suspected) => (
+                    Verdict::Alive,
+                    Some(format!("A heartbeat from {who} arrived before the timeout, so the suspicion is dropped.")),
+                ),
+                (Event::Heard, _) => (
+                    Verdict::Alive,
+                    Some(format!("A heartbeat from {who} has arrived, so the monitor counts it as alive again.")),
+                ),
+                (Event::Overdue, Verdict::Alive) => {
+                    (Verdict::Suspected, Some(format!("{who}’s heartbeat is overdue, so the monitor suspects {who}.")))
+                }
+                (Event::Lost, Verdict::Alive) => {
+                    (verdict, Some(format!("The network has lost one of {who}’s heartbeats.")))
+                }
+                (Event::Overdue | Event::Lost, _) => continue,
+                (Event::Declared(change), _) => {
+                    let (change, (crashed, is_down)) = (&views.changes[change], last_transition(steps, server, at));
+                    let mark = match is_down {
+                        true => {
+                            let ms = (at - crashed).0 / 1_000;
+                            detection(
+                                crashed,
+                                at,
+                                format!("The monitor has declared {who} dead, {ms} ms after the crash."),
+                            )
+                        }
+                        false => false_positive(change, &cause(change, messages, steps)),
+                    };
+                    let sentence = mark.1.clone();
+                    marks.push(mark);
+                    (if is_down { Verdict::Dead } else { Verdict::FalsePositive }, Some(sentence))
+                }
+            };
+            match event {
+                Event::Heard => watched.silent_since.push(at, at),
+                // The protocol allows one extra interval for the first heartbeat.
+                Event::Reset => watched.silent_since.push(at, at + interval),
+                _ => {}
+            }
+            verdict = next;
+            watched.verdict.push(at, verdict);
+            sentences.extend(sentence.map(|sentence| (at, sentence)));
+        }
+        servers.push(watched);
+    }
+    sentences.sort_by_key(|(at, _)| *at);
+    let (mut narration, mut timeout) = (TimeSeries::default(), TimeSeries::default());
+    sentences.into_iter().for_each(|(at, sentence)| narration.push(at, sentence));
+    phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
+    (Monitor { servers, interval, timeout, loss: config.loss_probability() }, marks, narration)
+}
+
+/// Returns the events that concern one server, in order.
+fn events(
+    server: u8,
+    views: &MembershipViews,
+    messages: &[MessageRecord],
+    steps: &[Step],
+    (interval, until): (Tick, Tick),
+) -> Vec<(Tick, Event)> {
+    let ends = (Endpoint::Replica(server), Endpoint::Replica(MONITOR));
+    let heartbeats = || messages.iter().filter(|record| (record.from, record.to) == ends);
+    let resets = steps.iter().filter(|step| {
+        matches!(step.deed, Action::Crash(MONITOR) | Action::Restart(MONITOR))
+            && last_transition(steps, MONITOR, step.at).0 == step.at
+    });
+    let mut all = vec![(Tick::ZERO, Event::Reset)];
+    all.extend(resets.map(|step| (step.at, Event::Reset)));
+    let delivered = heartbeats().filter(|record| record.fate == DeliveryStatus::Delivered);
+    all.extend(delivered.filter_map(|record| Some((record.ended?, Event::Heard))));
+    all.sort_by_key(|(at, _)| *at);
+    for nth in 0..all.len() {
+        let grace = if matches!(all[nth].1, Event::Reset) { interval } else { Tick::ZERO };
+        let overdue = all[nth].0 + grace + overdue_after(interval);
+        let next = all.get(nth + 1).filter(|(_, event)| !matches!(event, Event::Overdue)).map_or(until, |(at, _)| *at);
+        if overdue < next && !last_transition(steps, MONITOR, overdue).1 {
+            all.push((overdue, Event::Overdue));
+        }
+    }
+    let lost = heartbeats().filter(|record| record.fate == DeliveryStatus::Lost);
+    all.extend(lost.filter_map(|record| Some((lost_at(record, steps)?, Event::Lost))));
+    let declared = views.changes.iter().enumerate();
+    let declared =
+        declared.filter(|(_, change)| (change.replica, change.about, change.state) == (MONITOR, server, State::Dead));
+    all.extend(declared.map(|(nth, change)| (change.at, Event::Declared(nth))));
+    all.sort_by_key(|(at, _)| *at);
+    all
+}

@@ -1,0 +1,110 @@
+//! What a run shows about its failure detector: detected crashes, and false positives with their causes.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::protocols::membership::{State, StateChange};
+use faultline_model::scenario::{Action, Step};
+use faultline_model::tick::Tick;
+use faultline_model::trace::{DeliveryStatus, MessageRecord};
+
+use crate::lab_kit::live::{Band, ClientResult, OpStatus, Participant, participant_name};
+
+/// The rows of the history chart.
+pub const ROWS: &[&str] = &["Down", "Found after (ms)", "False positive", "You"];
+
+/// A mark of the history chart with its explanation.
+pub type Mark = (ClientResult, String);
+
+/// Returns a server's name.
+pub fn name(server: u8) -> &'static str {
+    participant_name(Participant::Server(server))
+}
+
+/// Returns when `server` last crashed or restarted up to `at`, and whether it is down.
+pub fn last_transition(steps: &[Step], server: u8, at: Tick) -> (Tick, bool) {
+    let mut state = (Tick::ZERO, false);
+    for step in steps.iter().filter(|step| step.at <= at) {
+        match step.deed {
+            Action::Crash(target) if target == server && !state.1 => state = (step.at, true),
+            Action::Restart(target) if target == server && state.1 => state = (step.at, false),
+            _ => {}
+        }
+    }
+    state
+}
+
+/// Returns a history-chart band for each interval in which a server was down.
+pub fn downtime_bands(steps: &[Step]) -> Vec<Band> {
+    let mut bands: Vec<Band> = Vec::new();
+    for step in steps {
+        let (Action::Crash(server) | Action::Restart(server)) = step.deed else { continue };
+        let open = bands.iter_mut().find(|band| band.text == name(server) && band.to.is_none());
+        match (&step.deed, open) {
+            (Action::Crash(_), None) => {
+                bands.push(Band { row: 0, from: step.at, to: None, text: name(server).to_owned(), is_fault: true });
+            }
+            (Action::Restart(_), Some(band)) => band.to = Some(step.at),
+            _ => {}
+        }
+    }
+    bands
+}
+
+/// Returns the mark of a crash at `crashed` that was detected at `detected`.
+pub fn detection(crashed: Tick, detected: Tick, sentence: String) -> Mark {
+    mark(1, (crashed, detected), OpStatus::Ok, Some(((detected - crashed).0 / 1_000) as i64), sentence)
+}
+
+/// Returns the mark of a running server that was declared dead, and why it was.
+pub fn false_positive(change: &StateChange, cause: &str) -> Mark {
+    let sentence =
+        format!("{} is running, but {} has declared it dead: {cause}.", name(change.about), name(change.replica));
+    mark(2, (change.at, change.at), OpStatus::Anomaly, None, sentence)
+}
+
+fn mark(row: u8, (invoked, returned): (Tick, Tick), status: OpStatus, value: Option<i64>, sentence: String) -> Mark {
+    let result = ClientResult {
+        row,
+        is_read: false,
+        invoked,
+        returned,
+        status,
+        values: [value, None],
+        wait: None,
+        lost_at: None,
+        has_refusal: false,
+        caption: sentence.trim_end_matches('.').to_owned(),
+    };
+    (result, sentence)
+}
+
+/// The cause of a false positive whose heartbeats were delayed rather than lost.
+pub const LATE: &str = "its heartbeats are late, but still on their way";
+
+/// Explains why an observer declared a running server dead. `heartbeats` holds the run's messages in the order sent.
+pub fn cause(change: &StateChange, heartbeats: &[MessageRecord], steps: &[Step]) -> String {
+    debug_assert_eq!(change.state, State::Dead);
+    let ends = (Endpoint::Replica(change.about), Endpoint::Replica(change.replica));
+    let sent = &heartbeats[..heartbeats.partition_point(|record| record.sent <= change.at)];
+    let has_arrived = |record: &MessageRecord| {
+        record.fate == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= change.at)
+    };
+    let on_link = || sent.iter().rev().filter(|record| (record.from, record.to) == ends);
+    let heard = on_link().find(|record| has_arrived(record)).map_or(Tick::ZERO, |record| record.sent);
+    let missing: Vec<&MessageRecord> = on_link().take_while(|record| !has_arrived(record)).collect();
+    // Only heartbeats that should have arrived by now count as lost.
+    let overdue = || missing.iter().filter(|record| record.due <= change.at);
+    let n_lost =
+        overdue().filter(|record| matches!(record.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped)).count();
+    match n_lost {
+        _ if overdue().any(|record| record.fate == DeliveryStatus::Cut) => "its heartbeats were lost at the cut link",
+        _ if last_transition(steps, change.about, change.at).0 > heard => {
+            "it restarted too recently for a heartbeat to arrive"
+        }
+        _ if overdue().any(|record| record.was_held) => LATE,
+        0 if missing.is_empty() => "the timeout ran out before its next heartbeat was sent",
+        0 => LATE,
+        1 => "one lost heartbeat was enough",
+        n => return format!("{n} heartbeats in a row were lost"),
+    }
+    .to_owned()
+}

@@ -16,9 +16,10 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::Setup;
 
+use super::layout::SERVER_NAMES;
 use super::settings::{CapConfig, Side};
 use super::strings;
-use super::triangle::{DECLINED, UNAVAILABLE};
+use super::triangle::{DECLINED, Responses, UNAVAILABLE};
 use crate::lab_kit::live::{
     ClientResult, Expression, LiveViewModel, MessageHop, OpStatus, Panel, ServerView, Speech, SpeechBuilder,
     TimeSeries, ValueStyle, combined_fingerprint, labelled_hops, single_value_server,
@@ -278,6 +279,7 @@ impl MonthsBuilder {
         let MonthsBuilder { panels, mut results, fingerprints, .. } = self;
         let panel = |((panel, builder), side): ((Panel, SpeechBuilder), Side)| {
             let mut panel = Panel { speech: builder.build(2), title: strings::bank_heading(side), ..panel };
+            (panel.lab_data, panel.server_names) = (Responses::from_speech(&panel.speech), SERVER_NAMES);
             panel.hops.sort_by_key(|hop| hop.sent);
             panel
         };

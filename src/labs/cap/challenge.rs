@@ -176,28 +176,8 @@ mod tests {
 
     #[test]
     fn every_challenge_starts_unsolved_and_has_a_solution() {
-        let partition = "30 partition r0 r1 c0 c1 | r2 c2;40 write c0 x=2;80 read c1 x;120 read c0 x;160 heal";
-        let solutions = [
-            ("unnoticed-cut", format!("side=cp&do=0 write c0 x=1;{partition};200 read c0 x;250 read c2 x")),
-            (
-                "available-and-nothing-lost",
-                format!("side=ap&merge=siblings&do=0 write c0 x=1;{partition};40 write c2 x=3"),
-            ),
-            (
-                "rob-the-bank",
-                "story=bank&do=0 write c0 balance=100;40 partition r0 c0 | r1 c1 | r2 c2;60 withdraw c0 balance=80;\
-                 60 withdraw c1 balance=80;60 withdraw c2 balance=80;180 heal"
-                    .to_owned(),
-            ),
-            (
-                "stale-and-sound",
-                "lat=20ms&timeout=200ms&do=0 write c0 x=1;10 read c1 x;200 write c0 x=2;210 read c1 x".to_owned(),
-            ),
-            ("no-answer-without-a-cut", "do=0 crash r1;0 crash r2;1 write c0 r0 x=1".to_owned()),
-        ];
         for challenge in crate::content::challenges_of(super::super::LAB.id) {
-            let (_, solution) =
-                solutions.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
+            let solution = challenge.solution;
             assert!(!is_solved(challenge, challenge.start), "{} is already solved at its start", challenge.id);
             assert!(is_solved(challenge, solution), "{}", challenge.id);
         }

@@ -18,7 +18,7 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
     let (config, actions) = (&session.config, session.actions_so_far());
     let is_live = config.scenario.live.until.is_some();
     let n_servers = if is_live { 3 } else { config.nodes };
-    let is_split = is_partitioned(actions, NEVER, n_servers, &|_| true);
+    let is_split = is_partitioned(actions, NEVER, n_servers);
     let servers = || (0..n_servers).map(Participant::Server);
     let is_healthy = !servers().any(|one| servers().any(|other| is_link_down(actions, NEVER, one, other)));
     let sides = if is_live { config.show.live_sides() } else { config.show.sides() };
@@ -46,7 +46,7 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
     ];
     let (choice, reason) = match (is_split, sides) {
         (false, _) if is_healthy => ("C and A", "Without a partition, a system can offer both."),
-        (false, _) => ("C and A", "A link is cut, but another route remains."),
+        (false, _) => ("C and A", "A link is cut, but the running servers are still connected."),
         (true, [Side::Cp]) => ("C or A", "During a [partition](term:network-partition), CP keeps C and may lose A."),
         (true, [Side::Ap]) => ("C or A", "During a [partition](term:network-partition), AP keeps A and may lose C."),
         (true, [Side::Cp, _]) => ("C or A", "During a [partition](term:network-partition), CP keeps C and AP keeps A."),

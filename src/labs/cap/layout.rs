@@ -7,6 +7,9 @@ use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect}
 use crate::viz::cluster::labels::Anchor;
 use crate::viz::cluster::layout::Point;
 
+/// The servers of a live run are numbered, so that A and C mean only availability and consistency.
+pub const SERVER_NAMES: &[&str] = &["S1", "S2", "S3"];
+
 /// Where the C/A/P diagram is, relative to its cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrangement {
@@ -117,7 +120,8 @@ pub fn cluster_layout(n_systems: usize, is_narrow: bool, is_ana_alone: bool, par
         clients: vec![None; 2],
         servers: vec![Rect::new((0.0, 0.0), geometry.server_size); 3],
         partition_links: Some(partition),
-        partition_y: Some(place(geometry.knob).1),
+        partition_knob: Some(place(geometry.knob)),
+        server_names: SERVER_NAMES,
         // The overlay names the partition, because one cut link is not yet a partition.
         label_spots: (2..5).map(|link| (Anchor::Link(link), None)).collect(),
         n_cards: 1,

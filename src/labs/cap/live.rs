@@ -5,7 +5,7 @@ use yew::Html;
 
 use super::layout::cluster_layout;
 use super::settings::{CapConfig, Side, Workload};
-use super::triangle::{self, Corners};
+use super::triangle::{self, is_partitioned};
 use super::{bank, register, strings};
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Goal, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus, streak,
@@ -167,8 +167,7 @@ fn panel_index(context: &GoalContext, title: &str) -> Option<usize> {
 fn streak_in_partition(context: &GoalContext, title: &str, first_row: usize) -> u32 {
     let Some(index) = panel_index(context, title) else { return 0 };
     streak(context.results().filter(|result| usize::from(result.row) == first_row + index).map(|result| {
-        let is_partitioned = Corners::at(&context.model.panels[index], context.actions, result.invoked).is_partitioned;
-        is_partitioned && result.status == OpStatus::Ok && !result.has_refusal
+        is_partitioned(context.actions, result.invoked, 3) && result.status == OpStatus::Ok && !result.has_refusal
     }))
 }
 

@@ -12,9 +12,10 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::Setup;
 
+use super::layout::SERVER_NAMES;
 use super::settings::{CapConfig, Side};
 use super::strings;
-use super::triangle::UNAVAILABLE;
+use super::triangle::{Responses, UNAVAILABLE};
 use crate::lab_kit::live::{
     ClientResult, CompletedOp, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant,
     Speech, TimeSeries, ValueStyle, client_history, combined_fingerprint, labelled_hops, participant_name,
@@ -87,7 +88,7 @@ fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, pro
             matches!(trace.operations[op.op].outcome, Outcome::Refused { .. } | Outcome::Failed { .. });
         result.caption = format!("{} {}", strings::side(side), outcome(op, result));
     }
-    let speech = history.speech.iter().map(|speech| with_refusals(speech, &ops)).collect();
+    let speech: Vec<_> = history.speech.iter().map(|speech| with_refusals(speech, &ops)).collect();
     // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
     let is_shown = |hop: &MessageHop| match (hop.from, hop.to) {
         (Participant::Server(_), Participant::Server(_)) => {
@@ -97,7 +98,9 @@ fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, pro
     };
     let hops = labelled_hops(&trace).into_iter().filter(is_shown).collect();
     let title = strings::heading(side);
-    let panel = Panel { title, hops, servers, newest: history.newest, speech, ..Panel::default() };
+    let (lab_data, server_names) = (Responses::from_speech(&speech), SERVER_NAMES);
+    let panel =
+        Panel { title, lab_data, server_names, hops, servers, newest: history.newest, speech, ..Panel::default() };
     SystemRun { side, panel, ops, fingerprint: Rc::new(move || trace.fingerprint()) }
 }
 
@@ -158,16 +161,16 @@ fn outcome(op: &CompletedOp, result: &ClientResult) -> String {
 /// Returns the clause that explains a bad outcome, or nothing for a good one.
 fn cause(op: &CompletedOp, result: &ClientResult, actions: &[UserAction]) -> String {
     let [writer, reader] = COORDINATORS.map(Participant::Server);
-    let server = participant_name(if op.is_read { reader } else { writer });
+    let server = SERVER_NAMES[usize::from(COORDINATORS[usize::from(op.client)])];
     match op.status {
         OpStatus::Ok => String::new(),
         OpStatus::Failed if result.has_refusal => {
-            format!(", because server {server} could not reach a [majority](term:majority) in time")
+            format!(", because {server} could not reach a [majority](term:majority) in time")
         }
-        OpStatus::Failed => format!(", because server {server} is down or slow. CAP is only about running servers"),
+        OpStatus::Failed => format!(", because {server} is down or slow. CAP is only about running servers"),
         OpStatus::Anomaly if is_link_down(actions, result.invoked, writer, reader) => {
-            format!(", because the write could not cross the cut link to server {server}")
+            format!(", because the write could not cross the cut link to {server}")
         }
-        OpStatus::Anomaly => format!(", because the write had not reached server {server} yet"),
+        OpStatus::Anomaly => format!(", because the write had not reached {server} yet"),
     }
 }

@@ -9,7 +9,6 @@ use crate::lab_kit::sim::strings::{self, answered, duration, median, slowest};
 
 pub const EACH: &str = "Ana and Ben each withdraw";
 
-pub const STAGE: &str = "The same requests under each system";
 pub const FORK_HINT: &str =
     "Your action applies to every system at the current time. Later faults are removed, and later requests still run.";
 pub const SHOW: &str = "Systems";

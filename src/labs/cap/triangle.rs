@@ -3,48 +3,77 @@
 //! P lights up while running servers cannot reach each other by any route. A is lost when a client is refused, and C
 //! when a client is served stale data. Each returns with that client's next good response.
 
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::layout::Arrangement;
-use crate::lab_kit::live::{Expression, Panel, Participant, Speech, TimeSeries, participant_name};
+use crate::lab_kit::live::{Expression, Panel, Participant, Speech, TimeSeries, UserActionKind, participant_name};
 use crate::ui::memo::memo;
 use crate::viz::cluster::actions::{UserAction, is_link_down};
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;
 use crate::viz::cluster::labels::{self, Term, Tone, term_label};
-use crate::viz::cluster::layout::{ClusterLayout, Point, bezier_point};
+use crate::viz::cluster::layout::{ClusterLayout, Point};
+use crate::viz::cluster::view_model::LabData;
 
 /// The label of a client whose request was refused.
 pub const UNAVAILABLE: Term = Term { text: "unavailable", id: "cp", tone: Tone::Anomaly };
 /// What a client says when a withdrawal is correctly declined. That is a response, although the client is not happy.
 pub const DECLINED: &str = "Declined";
 
+/// What a client's latest response says about the system.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Response {
+    /// Correct, or missing because the client's own server is down, which CAP does not count.
+    Harmless,
+    Refused,
+    Stale,
+    LostWrite,
+}
+
+/// The latest response to each client over time. It is the lab data of a panel.
+pub struct Responses(pub Vec<TimeSeries<Response>>);
+
+impl Responses {
+    /// Derives the responses from the speech bubbles of a live run.
+    pub fn from_speech(speech: &[TimeSeries<Speech>]) -> LabData {
+        let of_client = |speech: &TimeSeries<Speech>| {
+            let mut responses = TimeSeries::default();
+            for (at, said) in speech.times().filter_map(|at| Some((at, speech.at(at)?))) {
+                match said.term {
+                    Some(term) if *term == labels::STALE_READ => responses.push(at, Response::Stale),
+                    Some(term) if *term == UNAVAILABLE => responses.push(at, Response::Refused),
+                    _ if said.expression == Expression::Calm && said.text != DECLINED => {}
+                    _ => responses.push(at, Response::Harmless),
+                }
+            }
+            responses
+        };
+        LabData::new(Responses(speech.iter().map(of_client).collect()))
+    }
+}
+
 /// The state of the three corners at one time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Corners {
     pub is_partitioned: bool,
     /// The client that was served stale data or lost a write, and which of the two it was.
-    pub inconsistent: Option<(u8, &'static str)>,
+    pub inconsistent: Option<(u8, Response)>,
     /// The client that was refused.
     pub refused: Option<u8>,
 }
 
 impl Corners {
-    /// Returns the corners of a system at `at`.
-    pub fn at(panel: &Panel, actions: &[UserAction], at: Tick) -> Corners {
-        let is_up = |server: u8| !panel.servers[usize::from(server)].at(at).is_some_and(|server| server.is_down);
-        let mut corners = Corners {
-            is_partitioned: is_partitioned(actions, at, panel.servers.len() as u8, &is_up),
-            ..Corners::default()
-        };
-        for (client, speech) in (0..).zip(&panel.speech) {
-            match last_response(speech, at).and_then(|speech| speech.term) {
-                Some(term) if *term == labels::STALE_READ => corners.inconsistent = Some((client, "a stale value")),
-                Some(term) if *term == labels::LOST_WRITE => corners.inconsistent = Some((client, "a lost write")),
-                // A timeout means that the client's own server is down, which CAP does not count.
-                Some(term) if *term != labels::TIMEOUT => corners.refused = Some(client),
-                _ => {}
+    /// Returns the corners of a system of `n_servers` at `at`.
+    pub fn at(panel: &Panel, n_servers: u8, actions: &[UserAction], at: Tick) -> Corners {
+        let mut corners = Corners { is_partitioned: is_partitioned(actions, at, n_servers), ..Corners::default() };
+        let responses = panel.lab_data.get::<Responses>().into_iter().flat_map(|responses| &responses.0);
+        for (client, responses) in (0..).zip(responses) {
+            match responses.at(at) {
+                None | Some(Response::Harmless) => {}
+                Some(Response::Refused) => corners.refused = Some(client),
+                Some(response) => corners.inconsistent = Some((client, *response)),
             }
         }
         corners
@@ -52,8 +81,16 @@ impl Corners {
 }
 
 /// Returns whether some running servers cannot reach each other by any route at `at`.
-pub fn is_partitioned(actions: &[UserAction], at: Tick, n_servers: u8, is_up: &dyn Fn(u8) -> bool) -> bool {
-    let mut unreached: Vec<u8> = (0..n_servers).filter(|server| is_up(*server)).collect();
+pub fn is_partitioned(actions: &[UserAction], at: Tick, n_servers: u8) -> bool {
+    let is_up = |server: &u8| {
+        let latest = actions.iter().rev().filter(|action| action.at <= at).find_map(|action| match action.kind {
+            UserActionKind::Step(Action::Crash(target)) if target == *server => Some(false),
+            UserActionKind::Step(Action::Restart(target)) if target == *server => Some(true),
+            _ => None,
+        });
+        latest.unwrap_or(true)
+    };
+    let mut unreached: Vec<u8> = (0..n_servers).filter(is_up).collect();
     let mut frontier: Vec<u8> = unreached.pop().into_iter().collect();
     while let Some(from) = frontier.pop() {
         let is_linked = |to: &mut u8| !is_link_down(actions, at, Participant::Server(from), Participant::Server(*to));
@@ -62,27 +99,14 @@ pub fn is_partitioned(actions: &[UserAction], at: Tick, n_servers: u8, is_up: &d
     !unreached.is_empty()
 }
 
-/// Returns what a client said about its latest response, skipping any request that it has sent since.
-fn last_response(speech: &TimeSeries<Speech>, mut at: Tick) -> Option<&Speech> {
-    loop {
-        let (since, said) = speech.entry_at(at)?;
-        if said.expression != Expression::Calm || said.text == DECLINED {
-            return Some(said);
-        }
-        at = Tick(since.0.checked_sub(1)?);
-    }
-}
-
 /// Draws the partition line and the diagram.
 pub fn overlay(&OverlayContext { run, index, layout, snapshot, at }: &OverlayContext) -> Html {
     let (n_systems, size) = (run.model.panels.len(), layout.size);
-    let corners = Corners::at(&run.model.panels[index], &run.actions, at);
+    let corners = Corners::at(&run.model.panels[index], layout.servers.len() as u8, &run.actions, at);
     let arrangement = arrangement(layout, n_systems);
-    let line = layout.partition_links.as_ref().and_then(|_| {
-        let crosses_cut_links = snapshot.is_link_down.iter().rev().take(2).all(|is_down| *is_down);
-        let (x, _) = bezier_point(layout.links.last()?.curve, 0.5);
-        Some((x, crosses_cut_links))
-    });
+    // The last two links of a live layout cross the partition line.
+    let is_cut = snapshot.is_link_down.iter().rev().take(2).all(|is_down| *is_down);
+    let line = layout.partition_knob.map(|(x, _)| (x, is_cut));
     memo((corners, arrangement, size, line), |&(corners, arrangement, size, line)| {
         let line = line.map(|(x, is_cut)| partition_line(x, is_cut, arrangement, size));
         html! { <g><g>{ for line }</g>{ diagram(corners, arrangement, size) }</g> }
@@ -92,7 +116,7 @@ pub fn overlay(&OverlayContext { run, index, layout, snapshot, at }: &OverlayCon
 /// Recovers the arrangement from the shape of a layout.
 fn arrangement(layout: &ClusterLayout, n_systems: usize) -> Arrangement {
     match layout.size.0 > 2.0 * layout.size.1 {
-        true if n_systems == 2 && layout.partition_links.is_some() => Arrangement::Compact,
+        true if n_systems == 2 && layout.partition_knob.is_some() => Arrangement::Compact,
         _ if n_systems == 1 && !layout.is_narrow => Arrangement::Beside,
         _ => Arrangement::Below,
     }
@@ -179,7 +203,10 @@ fn diagram(corners: Corners, arrangement: Arrangement, size: Point) -> Html {
     let kept = |first: &str, second: &str| ("kept", [first.to_owned(), second.to_owned()]);
     let (c_state, c_lines) = inconsistent.map_or_else(
         || kept("every read gets", "the latest write"),
-        |(client, what)| ("broken", [format!("lost: {} had", who(client)), what.to_owned()]),
+        |(client, response)| match response {
+            Response::LostWrite => ("broken", [format!("lost: {}’s", who(client)), "write is gone".to_owned()]),
+            _ => ("broken", [format!("lost: {} got", who(client)), "a stale value".to_owned()]),
+        },
     );
     let (a_state, a_lines) = refused.map_or_else(
         || kept("every request", "gets an answer"),
@@ -216,7 +243,7 @@ mod tests {
         let query = format!("live=1s&workload=value&lat=3ms&timeout=14ms&do={steps}");
         let config = CapConfig::from_query(&encode_query(&query)).0;
         let model = CapConfig::simulate(&[(Tick::ZERO, config.clone())], Tick(1_000_000));
-        [0, 1].map(|system| Corners::at(&model.panels[system], &user_actions(&config), Tick(ms * 1_000)))
+        [0, 1].map(|system| Corners::at(&model.panels[system], 3, &user_actions(&config), Tick(ms * 1_000)))
     }
 
     #[test]
@@ -226,7 +253,7 @@ mod tests {
         assert_eq!(corners(steps, 46), [Corners::default(); 2]);
         assert_eq!(corners(steps, 70), [split; 2]);
         let lost =
-            [Corners { refused: Some(1), ..split }, Corners { inconsistent: Some((1, "a stale value")), ..split }];
+            [Corners { refused: Some(1), ..split }, Corners { inconsistent: Some((1, Response::Stale)), ..split }];
         assert_eq!(corners(steps, 95), lost);
         // Ben's next read is in flight.
         assert_eq!(corners(steps, 124), lost);

@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::protocol::StoredValue;
-use faultline_model::tick::Tick;
+use faultline_model::history::{Command, Outcome};
 use yew::prelude::*;
 
 use super::controls::controls;
@@ -12,15 +11,18 @@ use super::run::{CapRun, SideRun};
 use super::settings::{CapConfig, Side};
 use super::strings;
 use super::tabs;
+use super::triangle::{self, Response, Responses};
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::live::TimeSeries;
+use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
-use crate::lab_kit::sim::strings::stored_value;
-use crate::lab_kit::sim::system::{System, end, static_clusters, trace_indexes};
+use crate::lab_kit::sim::system::System;
 use crate::ui::lazy::lazy_view;
 use crate::ui::viewport::Viewport;
+use crate::viz::cluster::view_model::LabData;
 
 lazy_view! { static FINITE: (CapConfig, bool) => FiniteRun = cap_tabs::cap_finite(finite_run); }
 lazy_view! { static ACTION_MENU: SimPage<CapConfig> = cap_tabs::cap_action_menu(tabs::action_menu); }
@@ -44,7 +46,31 @@ fn finite_run((config, is_narrow): &(CapConfig, bool)) -> FiniteRun {
         let size = &mut Rc::make_mut(layout).size;
         *size = (size.0 + width, size.1 + height);
     }
+    for (index, system) in finite.systems.clone().iter().enumerate() {
+        finite.panel_mut(index).lab_data = LabData::new(responses(&system.experiment));
+    }
     finite
+}
+
+/// Returns what each response of a finished run says about consistency and availability.
+fn responses(experiment: &Experiment) -> Responses {
+    let (operations, violating) = (experiment.recording.operations(), experiment.violating_ops());
+    let mut events = Vec::new();
+    for operation in operations {
+        let Some(returned) = operation.returned else { continue };
+        let is_refused = matches!(operation.outcome, Outcome::Refused { .. } | Outcome::Failed { .. });
+        events.push((returned, operation.client, if is_refused { Response::Refused } else { Response::Harmless }));
+        if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && operation.outcome.is_answer()) {
+            let response = if operation.action == Command::Read { Response::Stale } else { Response::LostWrite };
+            events.push((returned.max(*at), operation.client, response));
+        }
+    }
+    events.sort_by_key(|(at, ..)| *at);
+    let mut clients = vec![TimeSeries::default(); experiment.recording.n_clients().into()];
+    for (at, client, response) in events {
+        clients[usize::from(client)].push(at, response);
+    }
+    Responses(clients)
 }
 
 /// Returns the displayed systems.
@@ -58,19 +84,8 @@ fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     run.sides.iter().map(system).collect()
 }
 
-/// Returns the values that each replica serves, without hints.
-fn served_lines(side: &SideRun, config: &CapConfig, at: Tick) -> Vec<Vec<String>> {
-    let replica_lines = |(stored, _): &(Vec<StoredValue>, bool)| {
-        stored.iter().filter(|entry| !entry.is_hint).map(stored_value).collect()
-    };
-    side.stored_at(config, at).iter().map(replica_lines).collect()
-}
-
 /// Renders a scenario without interaction.
 pub fn static_view(config: &CapConfig, viewport: Viewport) -> Html {
-    let run = CapRun::new(config);
-    let systems = systems(config, &run);
-    let at = config.initial_playhead(end(&trace_indexes(&systems)));
-    let lines: Vec<_> = run.sides.iter().map(|side| served_lines(side, config, at)).collect();
-    static_clusters(strings::STAGE, &systems, &lines, viewport, at)
+    let finite = finite_run(&(config.clone(), viewport.is_narrow));
+    finite.static_view_with(config.initial_playhead(finite.timeline.end()), triangle::overlay)
 }

@@ -1,5 +1,5 @@
 // The CAP lab: the same requests and the same partition under CP and AP.
-import { openLabWithAllTabs } from "../pages/lab.js";
+import { openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
@@ -14,7 +14,7 @@ test("the tables, the verdicts and the experiments follow the run", async ({ pag
   await expect(lab.playback.playhead).toHaveValue("62000");
 
   await test.step("another example brings its own requests", async () => {
-    await lab.setting("Example").selectOption("a bank account");
+    await lab.setting("Example").selectOption("bank");
     await lab.expectParameter("story", "bank");
     await expect(lab.region("Conflicting writes")).toContainText("did not know of each other");
     await expect(lab.script).toHaveValue(/withdraw/);
@@ -22,35 +22,64 @@ test("the tables, the verdicts and the experiments follow the run", async ({ pag
 
   await test.step("CA loses availability in a partition", async () => {
     await lab.reopen("seed=1");
-    const panel = page.getByRole("region", { name: /Consistent and available, please/ });
-    await panel.getByRole("button", { name: "1. Ask for CA" }).click();
+    const panel = page.getByRole("region", { name: /Why not “CA”/ });
+    await panel.getByRole("button", { name: "1. Try a “CA” system" }).click();
     await expect(page.getByRole("combobox", { name: "Systems" })).toHaveValue("ca");
-    await panel.getByRole("button", { name: "2. Cut the network" }).click();
+    await panel.getByRole("button", { name: "2. Partition its network" }).click();
     await expect(panel.getByRole("status")).toContainText("not available");
   });
 
   await test.step("a timeout cannot tell slow messages from a partition", async () => {
     await lab.reopen("seed=1");
-    const panel = lab.region("A delay that looks like a cut");
-    await panel.getByRole("button", { name: "Try slow messages without a cut" }).click();
+    const panel = lab.region("A delay that looks like a partition");
+    await panel.getByRole("button", { name: "Try slow messages without a partition" }).click();
     await expect(lab.script).not.toHaveValue(/partition/);
     await expect(responses).toContainText(/refused|failed/);
-    await panel.getByRole("slider", { name: "Time-out" }).fill("200");
+    await panel.getByRole("slider", { name: "Timeout" }).fill("200");
     await expect(responses).not.toContainText("refused");
   });
 
   await test.step("a prediction opens its run", async () => {
-    await lab.predictions.question("A cut, under CP").click();
-    await lab.predictions.choices.first().click();
-    await expect(lab.predictions.watch).toBeVisible();
+    await lab.challenges.select("A partition, under CP");
+    await lab.challenges.choices.first().click();
+    await expect(lab.challenges.verdict).toBeVisible();
     await expect(responses).toContainText("refused");
   });
 });
 
-test("a partition made by pointer is drawn in both pictures", async ({ page }) => {
+/** Returns the corners of the C/A/P diagrams whose accessible name starts with `text`. */
+const corners = (lab, text) => lab.stage.getByRole("img", { name: new RegExp(`^${text}`) });
+
+test("a partition costs CP availability and AP consistency, until it heals", async ({ page }) => {
+  const lab = await openLab(page, "cap");
+  await expect(corners(lab, "Partition: none")).toHaveCount(2);
+  await lab.press("Partition the network");
+  await expect(lab.story.choices).toHaveCount(3);
+  await expect(corners(lab, "Partition: the network is split")).toHaveCount(2);
+  await expect(corners(lab, "\\w+: lost")).toHaveCount(0);
+
+  await lab.story.follow("Neither", "Look at the CP system");
+  await expect(corners(lab, "\\w+: lost")).toHaveAccessibleName("Availability: lost: Ben was refused");
+  await page.getByRole("radio", { name: "AP", exact: true }).check();
+  await expect(corners(lab, "\\w+: lost")).toHaveAccessibleName("Consistency: lost: Ben got a stale value");
+
+  await page.getByRole("radio", { name: "Healthy" }).click();
+  await expect(lab.story.caption).toContainText("CAP theorem");
+  await expect(corners(lab, "\\w+: lost")).toHaveCount(0);
+});
+
+test("the bank is under Settings, and says why it declines Ben", async ({ page }) => {
+  const lab = await openLab(page, "cap");
+  await lab.tabs.open("Settings");
+  await lab.setting("Example").selectOption("bank");
+  await expect(lab.stage.getByRole("heading")).toHaveText([/^CP bank/, /^AP bank/]);
+  await lab.open("live=on&at=110ms");
+  await expect(lab.caption).toContainText("declined Ben (only 20 left)");
+});
+
+test("a partition of a finite scenario is drawn in both pictures", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "cap", "at=0ms&do=1 write c0 x=1;60 read c2 x");
-  await (await lab.openFaultMenu("r0")).getByRole("button", { name: "Cut the network …" }).click();
-  await lab.button("Cut here").click();
-  await expect(lab.script).toHaveValue(/^0 partition .+ \| .+$/m);
-  for (const system of ["CP", "AP"]) await expect(lab.region(system).getByRole("img")).toHaveAccessibleName(/cut/);
+  await page.getByRole("radio", { name: "Partitioned" }).click();
+  await expect(lab.script).toHaveValue(/^0 partition r0 r1 \| r2$/m);
+  await expect(corners(lab, "Partition: the network is split")).toHaveCount(2);
 });

@@ -1,9 +1,23 @@
 // Page object for everything that labs share. Tests reach the lab page through it, so a redesign changes this file.
 // Elements are selected by role and name; a class is used only where the page offers neither.
+import { readFileSync } from "node:fs";
 import { expect, open, parameter, ROUTES } from "../support/faultline.js";
 
 /** The ids of all labs in the built site. */
 export const LAB_IDS = ROUTES.filter((route) => /^labs\/./.test(route)).map((route) => route.split("/")[1]);
+
+const LABS_TOML = readFileSync(new URL("../../../content/labs.toml", import.meta.url), "utf8").split("[[lab]]");
+
+/** Returns a lab's `title`, `question` or `terms` from content/labs.toml. */
+export function labField(id, key) {
+  const entry = LABS_TOML.find((entry) => entry.includes(`\nid = "${id}"`));
+  return JSON.parse(new RegExp(`^${key} = (.*)$`, "m").exec(entry)[1]);
+}
+
+/** Returns the slider of the setting `key` in a page or a frame, whatever its label. */
+export function sliderOf(page, key) {
+  return page.locator(`input[type=range][id="${key}"]`);
+}
 
 /** Returns the path of a lab. `query` is written unescaped, as in the content files: `r=1&do=0 write c0 x=1`. */
 export function labPath(id, query = "") {
@@ -44,6 +58,7 @@ export function labPage(page, id) {
     region,
     heading: page.getByRole("heading", { level: 1 }),
     slider: (name) => page.getByRole("slider", { name }),
+    sliderOf: (key) => sliderOf(page, key),
     /** Any control, by its label. */
     setting: (label, options) => page.getByLabel(label, options),
     /** The controls that the current story step is about. */
@@ -62,7 +77,7 @@ export function labPage(page, id) {
     stageSelector: "#picture",
     picture: page.locator("#picture svg").first(),
     /** The picture of a simulator lab: the first one, if several systems are compared. */
-    cluster: page.locator("#picture .people-picture").first(),
+    cluster: page.locator("#picture .living .people-picture").first(),
     /** The sentence under the picture. */
     caption: page.locator("#picture :is(.caption p, .stage-caption)").first(),
     /** The controls beside the picture, and the formula or verdict under them. */
@@ -243,6 +258,12 @@ function playback(page) {
     speed: stage.getByRole("button", { name: /^Speed/ }),
     /** The element that takes the playback shortcuts. */
     keyboardTarget: page.getByRole("group", { name: /Space plays and pauses/ }),
+    /** Steps a paused live run forward until `check` passes. */
+    stepUntil: (check) =>
+      expect(async () => {
+        await stage.getByRole("button", { name: "Step forward" }).dispatchEvent("click");
+        await check();
+      }).toPass({ intervals: [20], timeout: 30_000 }),
     /** Returns the playhead's time in microseconds. */
     time: async () => Number(await playhead.inputValue()),
   };
@@ -290,7 +311,12 @@ function verdicts(page) {
   const summary = page.locator(".promises-line > summary");
   return {
     summary,
-    expand: () => summary.click(),
+    /** Shows the guarantees, which are in the tab "This run". */
+    async expand() {
+      await tabs(page).open("This run");
+      await page.locator(".verdicts").first().waitFor({ state: "attached" });
+      for (const closed of await page.locator(".promises-line:not([open]) > summary").all()) await closed.click();
+    },
     named: (name) => page.locator(".verdicts > li").filter({ hasText: name }),
     violated: (name) => page.locator(".verdicts > .broken").filter({ hasText: name }),
     /** The result of a search for a run that violates a guarantee. */

@@ -1,8 +1,7 @@
 // Page object for a lab in presenter mode.
-import { expect } from "../support/faultline.js";
 
 /** Returns the locators and actions of presenter mode for a lab's page object. */
-export function presenter({ page, story }) {
+export function presenter({ page }) {
   return {
     /** The button that a remote's forward key presses. */
     next: page.locator("[data-hall=next]"),
@@ -10,14 +9,6 @@ export function presenter({ page, story }) {
     correctOption: page.locator(".ballot .right .text"),
     challengeConditions: page.locator(".challenge.shown li"),
     layoutProblems: (minFontSize) => layoutProblems(page, minFontSize),
-
-    /** Presses the remote's back key, which first rewinds the current run, until the story is at `step`. */
-    async backTo(step) {
-      await expect(async () => {
-        if ((await story.currentStep.textContent()) !== String(step)) await page.keyboard.press("PageUp");
-        await expect(story.currentStep).toHaveText(String(step), { timeout: 100 });
-      }).toPass({ timeout: 10_000 });
-    },
 
     /** Starts watching the poll. The returned function tells whether the answer has been shown since, however briefly. */
     async watchForAnswer() {
@@ -39,7 +30,7 @@ function layoutProblems(page, minFontSize) {
     const isShown = (element) => element.checkVisibility({ visibilityProperty: true });
     const shown = (selector) => [...document.querySelectorAll(selector)].filter(isShown);
     const found = [];
-    const content = ".say > *, .ballot li, .tally, .stage svg, .beside .setting > *";
+    const content = ".say > *, .ballot li, .tally, .stage svg, .working, .beside .setting > *";
     const needed = shown(`${content}, .beside .marked, .hall-bar button`);
     for (const element of needed) {
       const { left, top, right, bottom, width } = element.getBoundingClientRect();
@@ -54,7 +45,7 @@ function layoutProblems(page, minFontSize) {
       if (height > 0 && bottom > bar.top + 1) found.push(`behind the buttons: ${describe(element)}`);
     }
     for (const element of shown(".say > *, .ballot .text, .beside .marked :is(label, output, span)")) {
-      const size = parseFloat(getComputedStyle(element).fontSize);
+      const size = parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom;
       if (element.textContent.trim() && size < minFontSize) found.push(`${size} px: ${describe(element)}`);
     }
     if (document.documentElement.scrollHeight > innerHeight + 1) found.push("the page scrolls");

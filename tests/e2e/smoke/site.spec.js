@@ -85,8 +85,8 @@ test("an embedded lab locks a setting and reports changes to its host page", asy
   const element = '<faultline-lab id="lab" lab="quorum" n="3" r="2" w="2" lock="n"></faultline-lab>';
   await page.goto(await host(`<script async src="${baseURL}embed.js"></script>${element}`));
   const lab = labPage(await frameOf(page, "#lab"), "quorum");
-  await expect(lab.slider("Copies of the data (N)")).toBeDisabled();
-  await lab.slider("Replies a read needs (R)").fill("1");
+  await expect(lab.sliderOf("n")).toBeDisabled();
+  await lab.sliderOf("r").fill("1");
   await expect.poll(async () => new URLSearchParams((await events("change")).at(-1)?.query).get("r")).toBe("1");
 });
 
@@ -106,7 +106,7 @@ test("the protocol editor reports an error at its line and stops an endless loop
 
 for (const [name, path, landmark] of [
   ["the home page", "", (page) => page.getByRole("heading", { name: "CAP and consistency" })],
-  ["the quorum lab", labPath("quorum"), (page) => labPage(page, "quorum").verdicts.summary],
+  ["the quorum lab", labPath("quorum"), (page) => labPage(page, "quorum").tabs.tab("Share")],
   ["a card", CHOICE_CARD.path, (page) => cardPage(page).question],
 ]) {
   test(`${name} has no accessibility violations`, async ({ page }) => {

@@ -52,15 +52,19 @@ check("the lab with a faulty link and a faulty text", "labs/availability/?beta=2
   await expect(page.getByRole("mark")).toHaveText("&");
 });
 check("the lab with a component selected and its value wrong", labLink("d=a 99% | b 99% > a"), async (page) => {
-  await lab(page).tabs.open("A simulated year");
+  await lab(page).tabs.open("This run");
   await lab(page).block("b, 99 %").click();
   await lab(page).editor.getByLabel("Value").fill("often");
   await page.getByText("The first year as a table").click();
 });
 check("the lab after a prediction", "labs/availability/", async (page) => {
-  await lab(page).tabs.open("Predict first");
-  await lab(page).predictions.choices.first().click();
-  await expect(lab(page).predictions.watch).toBeVisible();
+  await lab(page).challenges.selectPrediction(0);
+  await lab(page).challenges.choices.first().click();
+  await expect(lab(page).challenges.verdict).toBeVisible();
+});
+check("a lab with a definition open", "labs/quorum/", async (page) => {
+  await lab(page).terms.inText().click();
+  await expect(lab(page).terms.definition.getByRole("link")).toBeVisible();
 });
 check("a card that is studied, and the end of the day", "study/?topic=reliability", async (page) => {
   await page.evaluate(() => localStorage.setItem("faultline.progress", "faultline-progress,2\nsettings,1,retention=90,new=0\ncard,at,rating,how,misconception,zone\n"));

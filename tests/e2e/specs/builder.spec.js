@@ -1,6 +1,6 @@
 // The builder of embeds: what it shows is what readers get, and what it copies works on a page of another origin.
-import { openLabWithAllTabs } from "../pages/lab.js";
-import { follow, open, STILL } from "../support/faultline.js";
+import { labField, labPage, openLabWithAllTabs, sliderOf } from "../pages/lab.js";
+import { follow, knobsOf, open, STILL } from "../support/faultline.js";
 import { expect, frameOf, test } from "../support/host.js";
 import { expectToFit, violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -20,21 +20,23 @@ test("a lab's state goes by the builder into a page of another origin", async ({
   await openLabWithAllTabs(page, "quorum", "n=5&r=2");
   await follow(page, page.getByRole("link", { name: "Embed", exact: true }), /embed\/\?lab=quorum&n=5&r=2/);
   const { preview, text } = builder(page);
-  await expect(preview.getByLabel("Copies of the data (N)")).toHaveValue("5");
+  await expect(sliderOf(preview, "n")).toHaveValue("5");
 
   await page.getByText("Readers cannot change: nothing").click();
-  await page.getByRole("checkbox", { name: "Copies of the data (N)" }).check();
+  const [, , label] = knobsOf("quorum", "key").find(([, key]) => key === "n");
+  await page.getByRole("checkbox", { name: label }).check();
   await page.getByText("Not shown: nothing").click();
   await page.getByRole("checkbox", { name: "Challenges" }).check();
-  await expect(preview.getByLabel("Copies of the data (N)")).toBeDisabled();
+  await expect(sliderOf(preview, "n")).toBeDisabled();
   await expect(page).toHaveURL(/locked=n&hidden=challenges/);
 
   const html = await text("Element").textContent();
   await page.goto(await host(`<h1>A course</h1>${html}`));
   const lab = await frameOf(page, "faultline-lab");
-  await expect(lab.getByLabel("Copies of the data (N)")).toBeDisabled();
-  await expect(lab.getByLabel("Replies a read needs (R)")).toHaveValue("2");
-  await expect(lab.locator(".challenges")).toBeHidden();
+  await expect(sliderOf(lab, "n")).toBeDisabled();
+  await expect(sliderOf(lab, "r")).toHaveValue("2");
+  await labPage(lab, "quorum").waitUntilLoaded();
+  await expect(lab.locator(".challenge-host option")).toHaveCount(0);
 });
 
 test("the plain frame shows the same", async ({ page, host }) => {
@@ -42,9 +44,9 @@ test("the plain frame shows the same", async ({ page, host }) => {
   const html = await builder(page).text("Frame").textContent();
   await page.goto(await host(`<h1>A course</h1>${html}`));
   const lab = page.frameLocator("iframe");
-  await expect(lab.getByLabel("Copies of the data (N)")).toBeDisabled();
-  await expect(lab.getByLabel("Copies of the data (N)")).toHaveValue("5");
-  await expect(page.locator("iframe")).toHaveAttribute("title", /^Quorums: /);
+  await expect(sliderOf(lab, "n")).toBeDisabled();
+  await expect(sliderOf(lab, "n")).toHaveValue("5");
+  await expect(page.locator("iframe")).toHaveAttribute("title", /^Quorums\b.*: /);
 });
 
 test("a link that is pasted, a prediction, a goal and a card can be chosen", async ({ page }) => {
@@ -59,12 +61,12 @@ test("a link that is pasted, a prediction, a goal and a card can be chosen", asy
   await paste.fill("");
 
   await list("Light or dark").selectOption({ label: "Dark" });
-  await list("What to embed").selectOption({ label: "Quorums" });
+  await list("What to embed").selectOption({ label: labField("quorum", "title") });
   await expect(text("Element")).toContainText('theme="dark"'); // it is no matter of the lab
   await expect(list("Start with").getByRole("option").nth(1)).toHaveText(/^Predict: /);
   await list("Start with").selectOption({ index: 1 });
   await expect(text("Element")).toContainText(" preset=");
-  await expect(preview.getByRole("region", { name: "Predict first" })).toBeVisible();
+  await expect(labPage(preview, "quorum").challenges.choices.first()).toBeVisible();
 
   await list("Start with").selectOption({ index: 0 });
   await list("Goal to mark").selectOption({ label: "A catalogue" });

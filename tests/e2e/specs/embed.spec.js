@@ -1,12 +1,14 @@
 // Faultline in a page of another site: three frames by one script, each with its own wishes; hostile hosts and links.
 import { readFileSync } from "node:fs";
-import { labPage } from "../pages/lab.js";
+import { labField, labPage, openLab, sliderOf } from "../pages/lab.js";
 import { open, STILL } from "../support/faultline.js";
 import { expect, frameOf, listenToElements, test } from "../support/host.js";
 import { violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
 
 test.use(STILL);
+
+const TITLE = labField("quorum", "title");
 
 /** An element with these attributes, and its id for content. */
 function element(id, attributes) {
@@ -37,8 +39,8 @@ test("a page of another origin shows three frames, each as it was asked for", as
   await page.goto(await host(`${script(baseURL)}<h1>A course</h1>${QUORUM}${CARD}${GOAL}`));
 
   const quorum = await frameOf(page, "#a");
-  await expect(quorum.getByLabel("Copies of the data (N)")).toBeDisabled();
-  await expect(quorum.getByLabel("Confirmations a write needs (W)")).toBeEnabled();
+  await expect(sliderOf(quorum, "n")).toBeDisabled();
+  await expect(sliderOf(quorum, "w")).toBeEnabled();
   await expect(quorum.getByRole("heading", { level: 1 })).toHaveCount(0);
   await expect(quorum.getByRole("banner").or(quorum.getByRole("navigation"))).toHaveCount(0);
   const whole = quorum.getByRole("link", { name: "Open in Faultline" });
@@ -54,8 +56,8 @@ test("a page of another origin shows three frames, each as it was asked for", as
   const goal = await frameOf(page, "#c");
   await expect(goal.getByRole("region", { name: "Goal" }).getByRole("listitem")).toHaveCount(2);
   await expect(page.locator("#c iframe")).toHaveAttribute("title", "A goal");
-  await expect(page.locator("#a iframe")).toHaveAttribute("title", "Faultline: Quorums");
-  expect(await heard(told, "ready", "a")).toMatchObject({ faultline: 1, page: "labs/quorum/", title: "Quorums" });
+  await expect(page.locator("#a iframe")).toHaveAttribute("title", `Faultline: ${TITLE}`);
+  expect(await heard(told, "ready", "a")).toMatchObject({ faultline: 1, page: "labs/quorum/", title: TITLE });
   for (const id of ["a", "b", "c"]) await expect(page.locator(`#${id}`).getByText(id, { exact: true })).toBeHidden();
   expect(await told("error")).toEqual([]);
 });
@@ -64,16 +66,16 @@ test("a page that follows the first manual works unchanged", async ({ page, base
   const html = readFileSync(new URL("../../saved/embed-1.html", import.meta.url), "utf8");
   await page.goto(await host(html.replaceAll("https://your.host/faultline/", baseURL)));
   const element = await frameOf(page, "faultline-lab[lab]");
-  await expect(element.getByLabel("Copies of the data (N)")).toBeDisabled();
+  await expect(sliderOf(element, "n")).toBeDisabled();
   const told = (type) => page.evaluate((type) => told.findLast((it) => it.type === type || it.subject === type), type);
   const plain = page.locator("iframe").first();
   await plain.scrollIntoViewIfNeeded();
   // The frames are ready in any order.
-  const ready = expect.objectContaining({ type: "ready", page: "labs/quorum/", title: "Quorums" });
+  const ready = expect.objectContaining({ type: "ready", page: "labs/quorum/", title: TITLE });
   await expect.poll(() => page.evaluate(() => told)).toContainEqual(ready);
   await expect.poll(() => told("lti.frameResize")).toMatchObject({ height: expect.any(Number) });
   await page.evaluate(() => say({ type: "set", query: "n=3&w=3" }));
-  await expect(page.frameLocator("iframe[title=Quorums]").getByLabel("Confirmations a write needs (W)")).toHaveValue("3");
+  await expect(sliderOf(page.frameLocator("iframe[title=Quorums]"), "w")).toHaveValue("3");
   await page.evaluate(() => say({ type: "ask", what: "result" }));
   await expect.poll(() => told("result")).toMatchObject({ query: expect.stringContaining("w=3"), fingerprint: expect.any(String) });
   await page.evaluate(() => document.querySelector("faultline-lab").set({ n: 5, w: 3 }));
@@ -110,14 +112,14 @@ test("the host opens states and asks what came of them, and hears what changes",
   const told = await listenToElements(page);
   await page.goto(await host(`${script(baseURL)}${QUORUM}`));
   const lab = await frameOf(page, "#a");
-  await slide(lab.getByLabel("Replies a read needs (R)"), 1);
+  await slide(sliderOf(lab, "r"), 1);
   const changed = await heard(told, "change", "a");
   expect(new URLSearchParams(changed.query).get("r")).toBe("1");
 
   await page.locator("#a").evaluate((element) => element.set({ n: 3, w: 3, r: 1 }));
-  await expect(lab.getByLabel("Confirmations a write needs (W)")).toHaveValue("3");
+  await expect(sliderOf(lab, "w")).toHaveValue("3");
   await page.locator("#a").evaluate((element) => element.setAttribute("w", "1"));
-  await expect(lab.getByLabel("Confirmations a write needs (W)")).toHaveValue("1");
+  await expect(sliderOf(lab, "w")).toHaveValue("1");
 
   const result = await page.locator("#a").evaluate((element) => element.ask());
   expect(result.report).toContain("W=1");
@@ -129,17 +131,17 @@ test("the host opens states and asks what came of them, and hears what changes",
 test("what is locked stays, whatever the student does, and the host may change it", async ({ page, baseURL, host }) => {
   await page.goto(await host(`${script(baseURL)}${QUORUM}`));
   const lab = await frameOf(page, "#a");
-  const n = lab.getByLabel("Copies of the data (N)");
-  await slide(lab.getByLabel("Confirmations a write needs (W)"), 3);
-  await lab.getByRole("button", { name: "Start over" }).click();
-  await expect(lab.getByLabel("Confirmations a write needs (W)")).toHaveValue("2");
+  const n = sliderOf(lab, "n");
+  await slide(sliderOf(lab, "w"), 3);
+  await lab.getByRole("button", { name: "Start again" }).click();
+  await expect(sliderOf(lab, "w")).toHaveValue("2");
   await n.evaluate((slider) => {
     slider.disabled = false;
     slider.value = "5";
     slider.dispatchEvent(new InputEvent("input", { bubbles: true }));
   });
-  await slide(lab.getByLabel("Replies a read needs (R)"), 3);
-  await expect(lab.getByLabel("Replies a read needs (R)")).toHaveValue("3");
+  await slide(sliderOf(lab, "r"), 3);
+  await expect(sliderOf(lab, "r")).toHaveValue("3");
   await expect(n).toBeDisabled();
   await expect(n).toHaveValue("3");
   await page.locator("#a").evaluate((element) => element.setAttribute("n", "5"));
@@ -160,18 +162,45 @@ test("a goal is marked in the frame and told to the host", async ({ page, baseUR
   await expect(goal.getByRole("status")).toHaveText("✓ Goal reached.");
 });
 
-test("a preset's question is asked, and no other", async ({ page }) => {
-  await page.goto("labs/quorum/");
-  const tabs = page.locator(".presets button");
-  await expect(tabs.nth(1)).toBeAttached();
-  const title = await tabs.nth(1).textContent();
+test("a preset's question is asked, and its run appears only with the answer", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "embed=1&preset=stale-without-overlap");
+  const { menu, choices, verdict, region } = lab.challenges;
+  await expect(choices.first()).toBeVisible();
   const words = await page.evaluate(() => document.documentElement.dataset.words);
   const lines = (await (await page.request.get(`${words}lessons-quorum.txt`)).text()).split("\n");
-  const id = lines.map((line) => line.split("\t")).find((line) => line[2] === title)[1];
-  await open(page, `labs/quorum/?embed=1&preset=${id}`);
-  await expect(page.locator(".presets button[aria-pressed=true]")).toHaveText(title);
-  await expect(page.locator(".presets")).toBeHidden();
-  await expect(page.getByRole("list", { name: "Your prediction" })).toBeVisible();
+  const [, , title] = lines.map((line) => line.split("\t")).find((line) => line[1] === "stale-without-overlap");
+  await expect(region.locator("option:checked")).toContainText(title);
+  for (const hidden of [menu, lab.stage, lab.modes.button("Play")]) await expect(hidden).toBeHidden();
+  await choices.first().click();
+  await expect(verdict).toBeVisible();
+  await expect(lab.picture).toBeVisible();
+  await lab.expectParameter("r", "1");
+});
+
+test("hiding the sidebar leaves the challenges, and hiding the panels leaves the sidebar", async ({ page }) => {
+  const lab = await openLab(page, "quorum", "embed=1&hide=beside");
+  for (const hidden of [lab.story.region, lab.sliderOf("n"), lab.modes.button("Play")]) await expect(hidden).toBeHidden();
+  expect((await lab.stage.boundingBox()).width).toBeGreaterThan(page.viewportSize().width * 0.85);
+  await lab.challenges.open();
+  await expect(lab.challenges.text).toBeVisible();
+
+  await lab.open("embed=1&hide=panels");
+  await lab.story.goToSummary();
+  await expect(lab.story.summary).toBeVisible();
+  await expect(lab.sliderOf("n")).toBeVisible();
+  const hidden = [lab.tabs.tab("Share"), lab.modes.button("Challenges"), lab.story.button("Try a challenge")];
+  for (const part of hidden) await expect(part).toBeHidden();
+});
+
+test("with `fit`, the picture, the text and the buttons fit into the frame's height", async ({ page }) => {
+  for (const width of [760, 1100]) {
+    await page.setViewportSize({ width, height: 600 });
+    const lab = await openLab(page, "quorum", "embed=1&fit=600");
+    for (const part of [...lab.live.essentials, lab.story.caption, lab.story.next, lab.sliderOf("r")]) {
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    }
+    expect((await lab.picture.boundingBox()).height).toBeGreaterThan(300);
+  }
 });
 
 test("frames load when they are nearly in sight, and one that is broken leaves the others alone", async ({
@@ -224,7 +253,7 @@ test("a site whose host has “null” in its name is spoken to like any other",
   await page.goto(await host(`${script(address)}${QUORUM}`));
   const lab = await frameOf(page, "#a");
   await page.locator("#a").evaluate((element) => element.set("n=3&w=3&r=1"));
-  await expect(lab.getByLabel("Confirmations a write needs (W)")).toHaveValue("3");
+  await expect(sliderOf(lab, "w")).toHaveValue("3");
 });
 
 test("a host with a strict policy allows our script and our frames, and nothing else is needed", async ({
@@ -235,7 +264,7 @@ test("a host with a strict policy allows our script and our frames, and nothing 
   const { origin } = new URL(baseURL);
   const policy = `default-src 'none'; script-src ${origin}; frame-src ${origin}; require-trusted-types-for 'script'`;
   await page.goto(await host(`${script(baseURL)}${QUORUM}`, { "content-security-policy": policy }));
-  await expect((await frameOf(page, "#a")).getByLabel("Copies of the data (N)")).toBeVisible();
+  await expect(sliderOf(await frameOf(page, "#a"), "n")).toBeVisible();
 });
 
 test("in a sandbox without an origin a lab works, and its links leave the sandbox", async ({ page, host, site, context }) => {
@@ -244,10 +273,10 @@ test("in a sandbox without an origin a lab works, and its links leave the sandbo
   await page.goto(await host(script(address) + element("a", 'lab="quorum" n="3" w="2" sandbox')));
   const lab = await frameOf(page, "#a");
   await expect(page.locator("#a iframe")).toHaveAttribute("sandbox", /^allow-scripts allow-popups /);
-  await slide(lab.getByLabel("Confirmations a write needs (W)"), 3);
+  await slide(sliderOf(lab, "w"), 3);
   expect((await heard(told, "change", "a")).query).toContain("w=3");
   await page.locator("#a").evaluate((element) => element.set("n=5&w=4"));
-  await expect(lab.getByLabel("Copies of the data (N)")).toHaveValue("5");
+  await expect(sliderOf(lab, "n")).toHaveValue("5");
   const result = await page.locator("#a").evaluate((element) => element.ask());
   expect(result.report).toContain("W=4");
 
@@ -336,10 +365,10 @@ test("a frame adds nothing to the history of the page around it", async ({ page,
   await page.goto(await host(script(baseURL) + element("a", 'lab="quorum"')));
   const lab = await frameOf(page, "#a");
   const before = await page.evaluate(() => history.length);
-  const { tabs, predictions } = labPage(lab, "quorum");
-  await tabs.open("Predict first");
-  await predictions.choices.first().click();
-  await predictions.watch.click();
+  const { challenges } = labPage(lab, "quorum");
+  await challenges.selectPrediction(0);
+  await challenges.choices.first().click();
+  await expect(challenges.verdict).toBeVisible();
   expect(await page.evaluate(() => history.length)).toBe(before);
 });
 
@@ -370,9 +399,9 @@ test("a lab names the keys and parts that it does not have", async ({ page }) =>
   const notes = page.getByRole("status").filter({ hasText: "Not everything" }).getByRole("listitem");
   await expect(notes.filter({ hasText: "lock: there is no “nose” here; there is n, w" })).toHaveCount(1);
   await expect(notes.filter({ hasText: "hide: there is no “nose” here; there is title" })).toHaveCount(1);
-  const wrong = "goal: there is no “nothing_lost:kept”, “nose:1” here; there is current_at_once_min:90, latency:";
-  await expect(notes.filter({ hasText: wrong })).toHaveCount(1);
-  await expect(page.getByRole("button", { name: "Copy the link" })).toBeHidden();
+  const wrong = "goal: there is no “nothing_lost:kept”, “nose:1” here; there is ";
+  await expect(notes.filter({ hasText: wrong })).toContainText(/current_at_once_min:\d+/);
+  await expect(page.getByRole("button", { name: "Copy link" })).toBeHidden();
   await expect(page.getByRole("region", { name: "Goal" })).toBeHidden();
 });
 
@@ -450,10 +479,10 @@ test("the element and its frame accept only well-formed messages from each other
   // The frame's own messages may still come.
   expect(await page.locator("#a iframe").evaluate((frame) => frame.offsetHeight)).toBeGreaterThan(100);
   expect([...(await told("goal")), ...(await told("error"))]).toEqual([]);
-  await expect(page.locator("#a iframe")).toHaveAttribute("title", "Faultline: Quorums");
+  await expect(page.locator("#a iframe")).toHaveAttribute("title", `Faultline: ${TITLE}`);
 
   await test.step("a frame hears its host alone, and of that only messages of a known shape", async () => {
-    const w = lab.getByLabel("Confirmations a write needs (W)");
+    const w = sliderOf(lab, "w");
     const before = (await told("change", "a")).length;
     await page.evaluate((markup) => {
       const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;

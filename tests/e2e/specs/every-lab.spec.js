@@ -1,7 +1,7 @@
 // The checks that every lab must pass. Page loads dominate the running time, so each lab is loaded once as a page and
 // once as an embed, and a new check that applies to all labs belongs here as a step.
 import { finishPrinting, imageDialog, inspectSvg, print, rasterise } from "../pages/export.js";
-import { LAB_IDS, labPage, labPath, openLab } from "../pages/lab.js";
+import { LAB_IDS, labField, labPage, labPath, openLab } from "../pages/lab.js";
 import { presenter } from "../pages/presenter.js";
 import { expect, knobsOf, STILL, test } from "../support/faultline.js";
 import { expectNoViolations, expectToFit, smallLetters, violations } from "../support/look.js";
@@ -30,27 +30,27 @@ const PROJECTORS = [
   { size: { width: 1024, height: 768 }, minFontSize: 0 },
 ];
 
-/** The pictures that each lab must offer for export. */
+/** The labs that export their stage, each with the sections whose pictures it must offer too, by their `hide=` names. */
 const PICTURES = {
-  availability: ["Block diagram", "A simulated year"],
-  replication_log: ["The log and the tables"],
-  single_leader: ["The cluster", "Timeline diagram"],
-  multi_leader: ["The data centres", "Comparing versions", "Timeline diagram"],
-  quorum: ["The cluster", "How the quorums overlap", "Timeline diagram", "Chance of a stale read"],
-  cap: ["The same requests under each system", "CP", "AP", "Timeline diagram: CP", "Timeline diagram: AP"],
-  raft: ["The servers and their logs", "Timeline diagram"],
-  families: ["The same traffic under each family", "One leader", "Several leaders", "No leader"],
-  placement: ["What each server has to do", "Who knows where a shard is?"],
-  rebalancing: ["What moves", "How much moves when a server joins", "How evenly a ring spreads the keys"],
-  cache: ["Readers, cache and database", "In numbers"],
-  balancing: ["The servers and their queues"],
-  queues: ["The queue and its servers", "Who waits how long", "The queue over time", "More machines, less work"],
-  once: ["What Ana pays"],
-  commit: ["What the banks do"],
-  saved: ["What a power cut leaves"],
-  membership: ["What the servers believe", "Timeline diagram"],
-  healing: ["The run"],
-  alarm: ["The run"],
+  availability: ["year"],
+  replication_log: [],
+  single_leader: ["through-time"],
+  multi_leader: ["comparing", "through-time"],
+  quorum: ["through-time", "staleness"],
+  cap: ["through-time"],
+  raft: ["through-time"],
+  families: [],
+  placement: ["routing"],
+  rebalancing: ["moved-curve", "even-curve"],
+  cache: ["figures"],
+  balancing: [],
+  queues: ["times", "presence", "machines"],
+  once: [],
+  commit: [],
+  saved: [],
+  membership: ["through-time"],
+  healing: [],
+  alarm: [],
 };
 
 /** States that draw something the default state does not. They get their own accessibility and layout check. */
@@ -77,7 +77,7 @@ const WITHOUT_CONTROL = {
 const INLINE_SETTINGS = { balancing: "load=300", cache: "load=300&hits=90&db=400", queues: "load=300", storm: "work=40ms" };
 
 for (const id of LAB_IDS) {
-  test(`${id}: story, layout, presenter mode, export, accessibility, translation and embed`, async ({ page }) => {
+  test(`${id}: story, challenges, layout, presenter mode, export, accessibility, translation and embed`, async ({ page }) => {
     test.slow();
     const lab = labPage(page, id);
     await test.step("opens by its URL", async () => {
@@ -88,6 +88,7 @@ for (const id of LAB_IDS) {
       await expectNoAnimation(page);
     });
     await test.step("story by keyboard", () => checkStoryByKeyboard(lab));
+    await test.step("challenges", () => checkChallenges(lab));
     await test.step("story on a phone", () =>
       asPhone(page, async () => {
         await lab.reopen();
@@ -113,12 +114,13 @@ for (const id of CORE_LABS) {
   });
 }
 
-/** Checks the layout of each step, and calls `advance` to leave it. */
+/** Checks the layout of each step and calls `advance` to leave it. The story must name the lab's terms and sum up. */
 async function walkStory(lab, advance) {
   const { page, story } = lab;
   await expect(story.next).toBeVisible();
   const count = await story.steps.count();
   expect(count).toBeGreaterThan(2);
+  const texts = [];
   for (let step = 1; step <= count; step += 1) {
     await expect(story.currentStep).toHaveText(String(step));
     await Promise.all([
@@ -126,12 +128,16 @@ async function walkStory(lab, advance) {
       expect(story.next).toBeInViewport({ ratio: 1 }),
       expect(lab.stage).toBeInViewport({ ratio: 0.3 }),
     ]);
-    if (await story.highlightsSetting()) await expect(lab.highlightedSettings.first()).toBeVisible();
+    for (const setting of await lab.controls.locator(".marked").all()) await expect(setting).toBeVisible();
+    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
+    texts.push(await story.text());
     expect(await smallLetters(page, lab.stageSelector, MIN_PICTURE_FONT), `step ${step}`).toEqual([]);
     await advance(step);
   }
-  // The last button opens a tab or starts live mode.
-  await expect(lab.tabs.selected.or(lab.live.region).first()).toBeInViewport();
+  await expect(story.summary).toContainText("What you learned");
+  await expect(story.next).toBeInViewport();
+  const told = [...texts, await story.text()].join(" ").toLowerCase();
+  expect(labField(lab.id, "terms").filter((term) => !told.includes(term.toLowerCase())), "missing terms").toEqual([]);
 }
 
 async function checkStoryByKeyboard(lab) {
@@ -141,21 +147,39 @@ async function checkStoryByKeyboard(lab) {
     if (CORE_LABS.includes(lab.id)) expect(await violations(page, { within: story.selector }), `step ${step}`).toEqual([]);
     const isQuestion = (await story.choices.count()) > 0;
     await page.keyboard.press(isQuestion ? "1" : "Enter");
-    if (isQuestion) await expect(story.caption).toContainText(/✓ Right:|✗ Not quite:/);
+    if (isQuestion) await expect(story.verdict).toContainText(/You predicted it\.|Correct: /, { timeout: 20_000 });
     await expect(page.locator(":focus")).toBeVisible();
   });
 }
 
+/** Checks that no goal is reached at its start, and that every "Show me" reaches its goal. */
+async function checkChallenges(lab) {
+  const { page, challenges } = lab;
+  await challenges.open();
+  await expect(challenges.predictions.first()).toBeAttached();
+  for (const [index, title] of (await challenges.goals.allTextContents()).entries()) {
+    await challenges.selectGoal(index);
+    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
+    await expect(challenges.reached, title).toBeHidden();
+    const isLive = (await lab.live.tally.count()) > 0;
+    if (!(await challenges.showSolution())) continue;
+    // With reduced motion, a live run advances only by hand.
+    if (isLive) await lab.playback.stepUntil(async () => expect(await challenges.reached.isVisible(), title).toBe(true));
+    await expect(challenges.reached, title).toBeVisible({ timeout: 30_000 });
+  }
+}
+
 async function checkPresenterMode(lab) {
   const { page, story } = lab;
-  const { next, layoutProblems, backTo } = presenter(lab);
+  const { next, layoutProblems } = presenter(lab);
   await lab.reopen("present=1");
   await expect(next).toBeVisible();
   const count = await story.steps.count();
   expect(count).toBeGreaterThan(2);
   const projectors = [...PROJECTORS];
-  for (let step = 1; step <= count; step += 1) {
-    await expect(story.currentStep).toHaveText(String(step));
+  // The summary is the last slide.
+  for (let step = 1; step <= count + 1; step += 1) {
+    await expect(story.currentStep).toHaveAccessibleName(step <= count ? `Step ${step}` : "What you learned");
     for (const { size, minFontSize } of projectors) {
       await page.setViewportSize(size);
       const message = `step ${step} at ${size.width} px`;
@@ -164,9 +188,9 @@ async function checkPresenterMode(lab) {
     }
     // The next step starts at the current size, which halves the resizes.
     projectors.reverse();
-    if (step < count) await page.keyboard.press("PageDown");
+    await page.keyboard.press(step <= count ? "PageDown" : "PageUp");
   }
-  await backTo(count - 1);
+  await expect(story.currentStep).toHaveText(String(count));
 }
 
 async function checkAllTabsFit(lab) {
@@ -180,14 +204,16 @@ async function checkAllTabsFit(lab) {
 
 async function checkExport(lab) {
   const { page, id } = lab;
-  for (const title of PICTURES[id]) {
-    const section = lab.region(title).or(lab.region(title.split(": ")[0]));
-    await expect(section.locator("svg").first()).toBeVisible({ timeout: 15_000 });
-  }
+  const sections = [lab.stage, ...PICTURES[id].map((name) => page.locator(`section.${name}`))];
+  for (const section of sections) await expect(section.locator("svg").first()).toBeVisible({ timeout: 15_000 });
+  const [stage, ...others] = await Promise.all(sections.map((section) => section.getAttribute("aria-label")));
   const { open, pictures, save } = imageDialog(lab);
   await open();
   const titles = await pictures.getByRole("option").allTextContents();
-  expect(titles).toEqual(expect.arrayContaining(PICTURES[id]));
+  expect(titles[0]).toContain(stage);
+  expect(titles).toEqual(expect.arrayContaining(others.map((name) => expect.stringContaining(name))));
+  // Systems side by side are also offered one by one.
+  for (const name of await lab.live.region.locator(".scene h2").allTextContents()) expect(titles.join()).toContain(name);
   for (const [index, title] of titles.entries()) {
     await pictures.selectOption(String(index));
     const { name, bytes } = await save("SVG");
@@ -247,12 +273,11 @@ async function checkEmbed(lab) {
     await lab.embed.expectLocked(label);
   }
 
-  await lab.predictions.questions.first().waitFor({ state: "attached" });
-  // Two parts appear only on demand: the fault menu and the editor of a diagram's block.
-  if (await lab.faultMenuButton.count()) {
-    await lab.open("embed=1&at=1ms"); // The locks disable the menu.
-    await lab.faultMenuButton.click();
-  }
+  // The locks remove the predictions, and disable the parts that appear on demand: the fault menu and a block's editor.
+  await lab.open("embed=1&seed=1");
+  await lab.waitUntilLoaded();
+  await lab.challenges.selectPrediction(0);
+  if (await lab.live.region.count()) await lab.openFaultMenu();
   const block = page.getByRole("treeitem").last();
   if (await block.count()) await block.click();
   const parts = knobsOf(id, "part").map(([, name]) => name);

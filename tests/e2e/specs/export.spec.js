@@ -1,8 +1,8 @@
 // Image export and printing. every-lab.spec.js exports each picture of each lab.
 import jsQR from "jsqr";
 import { finishPrinting, imageDialog, inspectSvg, print, rasterise } from "../pages/export.js";
-import { labPage, openLabWithAllTabs } from "../pages/lab.js";
-import { expect, STILL, test } from "../support/faultline.js";
+import { labField, labPage, openLabWithAllTabs } from "../pages/lab.js";
+import { expect, knobsOf, STILL, test } from "../support/faultline.js";
 import { violations } from "../support/look.js";
 
 test.use(STILL);
@@ -28,12 +28,14 @@ async function decodeQrCode(page, svg) {
 }
 
 test("the image dialog works by keyboard, is accessible and returns the focus", async ({ page }) => {
-  const lab = await openLabWithAllTabs(page, "cap");
+  const lab = await openLabWithAllTabs(page, "quorum");
   const { dialog, pictures } = imageDialog(lab);
   await lab.share.saveImageButton.press("Enter");
   await expect(pictures).toBeFocused();
   await page.keyboard.press("ArrowDown");
-  await expect(dialog.getByRole("img")).toHaveAttribute("alt", /^CAP: CP\. CP\. At /);
+  const title = await pictures.getByRole("option").nth(1).textContent();
+  await expect.poll(() => dialog.getByRole("img").getAttribute("alt")).toContain(`${labField("quorum", "title")}: ${title}`);
+  await expect(dialog.getByRole("img")).not.toHaveAttribute("alt", /Arrow keys/);
   expect(await violations(page, { within: "dialog" })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(dialog).toBeHidden();
@@ -77,8 +79,8 @@ test("the browser's own print shows no buttons, and a missing export script is r
   await expect(lab.heading).toContainText("Quorums");
   await expect(lab.heading).toBeVisible();
   await expect(lab.picture).toBeVisible();
-  await expect(lab.setting("Copies of the data (N)")).toBeVisible();
-  await expect(page.getByText("Linearizable").first()).toBeVisible();
+  await expect(lab.sliderOf("n")).toBeVisible();
+  await expect(lab.verdicts.named("Linearizab")).toBeVisible();
   for (const button of [lab.playback.play, lab.share.copyLinkButton, lab.share.printButton]) {
     await expect(button).toBeHidden();
   }
@@ -94,9 +96,11 @@ test("the print sheet has the picture, the settings, the results and a QR code o
   const sheet = await print(lab);
   await expect(page.getByRole("banner")).toBeHidden();
   await expect(sheet.getByRole("heading", { name: "Quorums" })).toBeVisible();
-  await expect(sheet.getByRole("figure").getByRole("img", { name: "Quorums. At " })).toBeVisible();
+  await expect(sheet.getByRole("figure").getByRole("img", { name: /replicas/ })).toBeVisible();
+  await expect(sheet.locator(".lead")).toHaveText(labField("quorum", "question"));
+  const labelOf = (wanted) => knobsOf("quorum", "key").find(([, key]) => key === wanted)[2];
   const settings = sheet.getByRole("table", { name: "Settings" });
-  for (const name of ["Copies of the data (N) 5", "Message latency 2 to 8 ms", /Steps as text.*20 crash r1/]) {
+  for (const name of [`${labelOf("n")} 5`, `${labelOf("lat")} 2 to 8 ms`, /Steps as text.*20 crash r1/]) {
     await expect(settings.getByRole("row", { name })).toBeVisible();
   }
   await expect(sheet.getByRole("table", { name: "Results" })).toContainText("Linearizable");

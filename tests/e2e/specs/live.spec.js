@@ -3,11 +3,11 @@ import { openLab } from "../pages/lab.js";
 import { expect, parameter, STILL, test } from "../support/faultline.js";
 import { PHONE } from "../support/page-checks.js";
 
-/** For each lab, a fault and the outcomes that it must cause in the history strip. */
+/** For each lab, a released link, a fault and the outcomes that it must cause in the history strip. */
 const FAULTS = {
   quorum: {
     query: "live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=",
-    fault: "Cut the cable between Ana and C",
+    fault: "Cut the link between Ana and C",
     outcomes: ["wrong"],
   },
   single_leader: {
@@ -20,14 +20,9 @@ const FAULTS = {
     fault: "Crash A",
     outcomes: ["none"],
   },
-  families: {
-    query: "live=400ms&between=20ms&do=",
-    fault: "Crash A",
-    outcomes: ["none"],
-  },
   cap: {
     query: "live=130ms&story=bank&lat=3ms&timeout=14ms&do=",
-    fault: "Cut the network",
+    fault: "Partition the network",
     outcomes: ["wrong"],
   },
   raft: {
@@ -37,7 +32,7 @@ const FAULTS = {
   },
   membership: {
     query: "live=1s&servers=5&way=timeout&every=100ms&silence=300ms&lat=20ms..40ms&do=",
-    fault: "Crash C",
+    fault: /^Crash /,
     outcomes: ["fine"],
   },
 };
@@ -49,20 +44,28 @@ test.describe("on a phone-sized screen with reduced motion", () => {
 
   for (const [id, { query, fault, outcomes }] of Object.entries(FAULTS)) {
     test(`${id}: everything fits, a fault by keyboard shows in the history, and the link replays it`, async ({ page }) => {
-      const { live } = await openLab(page, id, query);
+      const { live, press, playback } = await openLab(page, id, query);
       for (const part of live.essentials) await expect(part).toBeInViewport({ ratio: 0.98 });
-      await live.button(fault).press("Enter");
-      await live.nextSecond.focus();
-      await expect(async () => {
-        await page.keyboard.press("Enter");
-        expect(await live.marks(...outcomes).count()).toBeGreaterThan(0);
-      }).toPass({ intervals: [30], timeout: 20_000 });
+      await press(fault);
+      await playback.stepUntil(async () => expect(await live.marks(...outcomes).count()).toBeGreaterThan(0));
       await expect.poll(() => parameter(page, "do")).not.toBe("");
       const history = await live.markLabels();
       await page.goto(await live.shareLink());
       await expect.poll(live.markLabels).toEqual(history);
     });
   }
+
+  test("families: everything fits, a fault shows in the table, and the link replays it", async ({ page }) => {
+    const { live, press, playback } = await openLab(page, "families", "live=400ms&between=20ms&do=");
+    await expect(live.essentials[0]).toBeInViewport({ ratio: 0.98 });
+    const table = () => live.history.innerText();
+    const healthy = await table();
+    await press("Crash A");
+    await playback.stepUntil(async () => expect(await table()).not.toBe(healthy));
+    const faulty = await table();
+    await page.goto(await live.shareLink());
+    await expect.poll(table).toBe(faulty);
+  });
 });
 
 test("a fault is drawn in the next frame, even after ten minutes", async ({ page }) => {
@@ -80,22 +83,21 @@ test("a fault is drawn in the next frame, even after ten minutes", async ({ page
         });
       }),
   );
-  expect(label).toBe("Start A");
+  expect(label).toBe("Restart A");
   await expect(live.region.locator(".server.down")).toBeAttached();
 });
 
-test("the goals lead from a stale read to R = 2 and its cost in availability", async ({ page }) => {
-  const { live, slider } = await openLab(page, "quorum", QUORUM);
+test("the goals lead from a stale read to R = 2, and are counted", async ({ page }) => {
+  const { live, challenges, modes, press, sliderOf } = await openLab(page, "quorum", QUORUM);
+  await challenges.selectGoal(0);
   await live.speedUp();
-  await expect(page.getByText("Make Ben read an old value.")).toBeVisible();
-  await live.button("Cut the cable between Ana and C").click();
-  await expect(live.region).toContainText("had missed the");
-  await expect(page.getByText("Can Ben get 5 new values in a row?")).toBeVisible();
-  await slider(/\(R\)$/).press("ArrowRight");
-  await expect(page.getByText("leave Ben without an answer")).toBeVisible({ timeout: 20_000 });
-  await live.button("Crash A").click();
-  await live.button("Crash B").click();
-  await expect(page.getByText("You have seen the fault, the cure and its price.")).toBeVisible({ timeout: 20_000 });
+  await press("Cut the link between Ana and C");
+  await expect(challenges.reached).toBeVisible({ timeout: 20_000 });
+  await challenges.button("Next challenge").click();
+  await expect(challenges.reached).toBeHidden();
+  await sliderOf("r").press("ArrowRight");
+  await expect(challenges.reached).toBeVisible({ timeout: 30_000 });
+  await expect(modes.button("Challenges")).toContainText("2/");
 });
 
 test("the keyboard crashes and restarts a server, inspects the history and undoes", async ({ page }) => {
@@ -103,24 +105,25 @@ test("the keyboard crashes and restarts a server, inspects the history and undoe
   await live.button("Crash A").press("ArrowDown");
   await expect(live.button("Crash B")).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(live.button("Start B")).toBeFocused();
+  await expect(live.button("Restart B")).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(live.button("Crash B")).toBeFocused();
   await live.historyTabStop.press("Enter");
-  await expect(live.region).toContainText("newest value");
+  await expect(button("Back to now")).toBeVisible();
   await button("Back to now").click();
   await live.button("Crash B").press("Control+z");
-  await expect(live.button("Start B")).toBeAttached();
+  await expect(live.button("Restart B")).toBeAttached();
 });
 
-test("live mode starts from a click on a server in the story, or from an embed's link", async ({ page }) => {
+test("a fault of one's own takes over from the story, and an embed's link starts live mode", async ({ page }) => {
   const lab = await openLab(page, "quorum");
-  await lab.server("r2").click();
-  await expect(lab.live.button("Start C")).toBeAttached();
-  await lab.button("Back to the story").click();
-  await expect(lab.story.region).toBeVisible();
+  await lab.target("Crash A").click();
+  await expect(lab.target("Restart A")).toBeAttached();
+  await lab.story.follow("Back to the story");
+  await expect(lab.target("Crash A")).toBeAttached();
+  await expect(lab.story.currentStep).toHaveText("1");
 
   const embedded = await openLab(page, "single_leader", "embed=1&live=on&acks=1");
   await expect(embedded.live.region).toBeVisible();
-  await expect(embedded.slider("Followers that must confirm a write")).toHaveValue("1");
+  await expect(embedded.sliderOf("acks")).toHaveValue("1");
 });

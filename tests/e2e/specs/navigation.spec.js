@@ -53,30 +53,20 @@ function filesOf(part) {
   return JSON.parse(places).map((at) => files[at]);
 }
 
-/** Opens a lab's story and lets its clock run on for a while; tells whether the living picture was asked for. */
-async function fetchesLivingAhead(page) {
+test("a lab fetches the glossary's chunk only when a term is pressed", async ({ page }) => {
   const asked = [];
   page.on("request", (request) => asked.push(request.url().split("/").pop()));
-  await page.clock.install();
-  await open(page, "labs/quorum/");
-  await labPage(page, "quorum").waitUntilLoaded();
-  await page.clock.fastForward(5_000);
-  // Requests are told in their order.
-  await page.evaluate(() => (new Image().src = "../../icons/icon-touch-180.png?last"));
-  await expect.poll(() => asked).toContain("icon-touch-180.png?last");
-  return asked.includes("quorum_live.bin");
-}
-
-test("whoever saves data gets no living picture before asking for it", async ({ page }) => {
-  expect(await fetchesLivingAhead(page)).toBe(false);
+  const lab = labPage(page, "quorum");
+  await lab.open();
+  await lab.waitUntilLoaded();
+  expect(asked).not.toContain("definition.bin");
+  await lab.terms.inText().click();
+  await expect(lab.terms.definition).toBeVisible();
+  expect(asked).toContain("definition.bin");
 });
 
 test.describe("whoever saves no data", () => {
   test.use({ savesData: false });
-
-  test("has a lab's living picture before asking for it", async ({ page }) => {
-    expect(await fetchesLivingAhead(page)).toBe(true);
-  });
 
   test("has the lab of a lesson before asking for it", async ({ page, complaints }) => {
     complaints.allow(/ERR_FAILED|\.bin|Failed to fetch/); // what stands below the picture comes later

@@ -34,7 +34,7 @@ const TAKE_OVER_MS = 3_000;
 const LAB = "labs/quorum/?r=1&do=0+write+c0+x%3D1%3B3+read+c1+x";
 
 /** What comes after a story waits for the second visit. */
-const LATER = /later_\d+\.bin|_live\.bin|__wasm_split/;
+const LATER = /later_\d+\.bin|__wasm_split/;
 
 async function visit(page, address) {
   await page.goto(address);
@@ -160,7 +160,12 @@ test("after one visit every page works offline", async ({ page, host, complaints
   await test.step("after one visit every page works without a network, with its query", async () => {
     await visit(page, host.address + LAB);
     await expect(page.getByRole("heading", { level: 1 })).toContainText("Quorums");
-    await expect(page.getByRole("button", { name: "Challenges" })).toBeVisible();
+    const lab = labPage(page, "quorum");
+    await lab.challenges.selectPrediction(0);
+    await expect(lab.challenges.choices.first()).toBeVisible();
+    await lab.modes.open("Story");
+    await lab.terms.inText().click();
+    await expect(lab.terms.definition.getByRole("link")).toBeVisible();
     await expect(page.getByText("Fetching the questions")).toHaveCount(0);
     for (const path of ["", "topics/cap/", "cards/quorums/", "glossary/?term=mttr", "study/", "labs/availability/"]) {
       await visit(page, host.address + path);

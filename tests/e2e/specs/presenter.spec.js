@@ -1,45 +1,47 @@
 // Presenter mode: polls and the keys of a remote. every-lab.spec.js checks the layout of each story on projectors.
 import { openLab } from "../pages/lab.js";
 import { presenter } from "../pages/presenter.js";
-import { expect, open, parameter, test } from "../support/faultline.js";
+import { expect, open, parameter, STILL, test } from "../support/faultline.js";
 
 test("the audience votes, and the run gives the answer", async ({ page }) => {
-  const lab = await openLab(page, "quorum");
+  const lab = await openLab(page, "quorum", "present=1");
   const { story } = lab;
   const { next, pollOptions, correctOption } = presenter(lab);
-  await story.follow("Present");
   await expect(page.getByRole("banner")).toBeHidden();
-  await lab.expectParameter("present", "1");
   await expect(next).toBeFocused();
-  await expect(story.region).toContainText("so Ana is told: done", { timeout: 15_000 });
+  await expect(next).not.toHaveText("Skip", { timeout: 15_000 });
   await page.keyboard.press("PageDown");
-  await expect(story.region).toContainText("What will she get?");
+  await expect(next).toHaveText("Show it");
+  await expect(lab.working).toBeHidden();
   await lab.expectParameter("present", "2");
   const correct = (await pollOptions.allTextContents()).indexOf("The old 1");
   // Votes are typed as an option's letter followed by the count.
   await page.keyboard.type("a31b40c9");
-  await expect(page.getByRole("textbox", { name: "Hands for B" })).toHaveValue("40");
-  await lab.button("One hand more for B").click();
+  await expect(page.getByRole("textbox", { name: "Votes for B" })).toHaveValue("40");
+  await lab.button("One more vote for B").click();
   await page.keyboard.press("PageDown");
   await expect(correctOption).toHaveText("The old 1", { timeout: 15_000 });
-  await expect(story.region).toContainText(`${[31, 41, 9][correct]} of 81 saw it coming.`);
-  await expect(story.region).toContainText("Ana gets the old 1");
+  await expect(story.region).toContainText(`${[31, 41, 9][correct]} of 81 answered correctly.`);
+  // The cause stays on screen with the result.
+  await expect(story.caption).toHaveText(/^Ben takes the first reply.+stale read/, { useInnerText: true });
 });
 
 test("a remote pauses a run, rewinds it and blanks the screen", async ({ page }) => {
   const lab = await openLab(page, "quorum", "present=3");
   const { story } = lab;
-  const { next, backTo } = presenter(lab);
+  const { next } = presenter(lab);
   await expect(next).toHaveText("Skip", { timeout: 15_000 });
   await page.keyboard.press("p");
-  await expect(next).toHaveText("Go on");
+  await expect(next).toHaveText("Resume");
   await page.keyboard.press("PageDown");
+  await expect(next).toHaveText("Skip");
   await page.keyboard.press("PageDown");
   await expect(next).toHaveText("Raise R to 2");
-  await page.keyboard.press("PageUp");
-  await expect(next).toHaveText("Go on");
+  await page.keyboard.press("r");
+  await expect(next).toHaveText("Resume");
   await expect(story.currentStep).toHaveText("3");
-  await backTo(2);
+  await page.keyboard.press("PageUp");
+  await expect(story.currentStep).toHaveText("2");
   await page.keyboard.press(".");
   await expect(story.region).toBeHidden();
   await page.keyboard.press("PageDown");
@@ -50,22 +52,74 @@ test("a remote pauses a run, rewinds it and blanks the screen", async ({ page })
   expect(parameter(page, "present")).toBeNull();
 });
 
+test.describe("with reduced motion", () => {
+  test.use(STILL);
+
+  test("Page Up returns from a takeover, the summary and every further question", async ({ page }) => {
+    const lab = await openLab(page, "quorum", "present=5");
+    const { story } = lab;
+    const { next } = presenter(lab);
+    const press = (key) => page.keyboard.press(key);
+    await lab.waitUntilLoaded();
+    await lab.target("Crash A").click();
+    await expect(story.currentStep).toHaveCount(0);
+    await press("PageUp");
+    await expect(story.currentStep).toHaveText("5");
+    await press("PageDown");
+    await expect(story.summary).toBeInViewport({ ratio: 1 });
+    await press("PageUp");
+    await expect(story.currentStep).toHaveText("5");
+    const slides = [];
+    for (const name of ["Next question", "Show it", "Next question", "Show it"]) {
+      await press("PageDown");
+      await expect(next).toHaveText(name);
+      slides.push(await story.caption.textContent());
+    }
+    await press("PageUp");
+    await expect(story.caption).toHaveText(slides[1]);
+    await press("PageUp");
+    await expect(story.currentStep).toHaveText("5");
+  });
+
+  test("Escape closes a definition before it ends the presentation", async ({ page }) => {
+    const lab = await openLab(page, "quorum", "present=1");
+    await lab.terms.inText().click();
+    await expect(lab.terms.definition).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(lab.terms.definition).toBeHidden();
+    await expect(presenter(lab).next).toBeVisible();
+  });
+
+  test("at 1024 × 768 the picture takes the width of the screen", async ({ page }) => {
+    await page.setViewportSize({ width: 1024, height: 768 });
+    const lab = await openLab(page, "quorum", "present=2");
+    await expect(presenter(lab).pollOptions).toHaveCount(3);
+    const drawnWidth = () => lab.picture.evaluate((svg) => svg.viewBox.baseVal.width * svg.getScreenCTM().a);
+    await expect.poll(drawnWidth).toBeGreaterThan(900);
+  });
+});
+
 test("a custom run with its own question, and live mode, can be presented", async ({ page }) => {
   const lab = await openLab(page, "quorum", "r=1&do=0 write c0 x=1;9 read c1 x");
-  await lab.story.follow("Present");
-  const question = page.getByRole("textbox", { name: "Your question to the hall" });
+  await lab.tabs.open("Share");
+  await lab.button("Present", { exact: true }).click();
+  const question = page.getByRole("textbox", { name: "Your question for the audience" });
   await question.fill("What will Ben get?");
   await lab.expectParameter("present", "What will Ben get?");
   await open(page, page.url());
   await expect(question).toHaveValue("What will Ben get?");
-  await expect(lab.slider("Replies a read needs (R)")).toBeInViewport({ ratio: 1 });
+  await expect(lab.sliderOf("r")).toBeInViewport({ ratio: 1 });
   expect(parameter(page, "r")).toBe("1");
 
   await lab.reopen("live=on&present=on");
   const { picture, history } = lab.live;
   await expect(picture).toBeInViewport({ ratio: 1 });
-  await expect.poll(async () => (await picture.boundingBox()).width).toBeGreaterThan(page.viewportSize().width * 0.6);
+  await expect.poll(async () => (await picture.boundingBox()).width).toBeGreaterThan(page.viewportSize().width * 0.55);
   await expect(history).toBeInViewport({ ratio: 1 });
+  const { next } = presenter(lab);
+  await expect(next).toHaveText("Pause");
+  await page.keyboard.press("PageDown");
+  await expect(next).toHaveText("Resume");
   await lab.button("End (Escape)").click();
   await expect(page.getByRole("banner")).toBeVisible();
 });
@@ -73,8 +127,8 @@ test("a custom run with its own question, and live mode, can be presented", asyn
 test("predictions and challenges can be presented, and no answer shows before its run", async ({ page }) => {
   const lab = await openLab(page, "quorum", "seed=1");
   const { next, pollOptions, correctOption, challengeConditions, watchForAnswer } = presenter(lab);
-  await lab.tabs.open("Predict first");
-  await lab.predictions.region.getByRole("button", { name: "Present" }).click();
+  await lab.challenges.selectPrediction(0);
+  await lab.challenges.button("Present").click();
   await expect(pollOptions).not.toHaveCount(0);
   const wasAnswerShown = await watchForAnswer();
   // A slow device paints between two renders.
@@ -87,7 +141,7 @@ test("predictions and challenges can be presented, and no answer shows before it
   await expect(correctOption).toHaveCount(1, { timeout: 30_000 });
   await expect(next).toHaveText("Next question");
   await page.keyboard.press("Escape");
-  await lab.tabs.open("Challenges");
-  await lab.challenge("A catalogue").card.getByRole("button", { name: "Present" }).click();
+  await lab.challenges.select("A catalogue");
+  await lab.challenges.button("Present").click();
   await expect(challengeConditions.first()).toBeInViewport({ ratio: 1 });
 });

@@ -1,31 +1,44 @@
-// The story controls and the tabs that all labs share. every-lab.spec.js walks through each story.
+// The story, the modes, the definitions and the tabs that all labs share. every-lab.spec.js walks through each story.
 import { openLab } from "../pages/lab.js";
 import { expect, open, STILL, test } from "../support/faultline.js";
 
-/** A story step plays for as long as its sentence takes to read. */
+/** A story step plays for several seconds. */
 const STEP = { timeout: 15_000 };
 
-test("a step is replayed, and a slider leads to the step that is about it", async ({ page }) => {
-  const { story, slider } = await openLab(page, "quorum");
-  await story.goTo(4);
-  await expect(story.region).toContainText("That one has the 2", STEP);
-  await story.follow("Again");
-  await expect(story.region).not.toContainText("That one has the 2");
-  await expect(story.region).toContainText("That one has the 2", STEP);
-  await slider("Replies a read needs (R)").press("ArrowLeft");
-  await expect(story.currentStep).toHaveText("3");
-  await expect(story.region).toContainText("Ana gets the old 1", STEP);
+test("a step's result appears once it has played, and again after Replay", async ({ page }) => {
+  const { story } = await openLab(page, "quorum");
+  const result = story.caption.locator("[data-term=stale-read]");
+  await story.goTo(3);
+  await expect(result).toBeVisible(STEP);
+  await story.follow("Replay");
+  await expect(result).toBeHidden();
+  await expect(result).toBeVisible(STEP);
 });
 
-for (const [id, change] of [
-  ["storm", (lab) => lab.setting("Requests that may wait").selectOption("1,000 at most")],
-  ["healing", (lab) => lab.setting("How busy each pod is").press("ArrowRight")],
-]) {
+test("a definition opens, playback waits for it, and Escape returns the focus", async ({ page }) => {
+  const { terms, live, modes } = await openLab(page, "quorum");
+  await modes.open("Play");
+  await live.speedUp();
+  const term = page.locator(".working [data-term]").first();
+  await term.press("Enter");
+  await expect(terms.definition.getByRole("link")).toHaveAttribute("href", /glossary/);
+  const drawing = () => live.region.locator(".playing-area").innerHTML();
+  await page.waitForTimeout(700); // for a render that is already due
+  const waiting = await drawing();
+  await page.waitForTimeout(700);
+  expect(await drawing()).toBe(waiting);
+  await page.keyboard.press("Escape");
+  await expect(terms.definition).toBeHidden();
+  await expect(term).toBeFocused();
+  await expect.poll(drawing).not.toBe(waiting);
+});
+
+for (const id of ["storm", "healing"]) {
   test(`${id}: a change in the first step leaves the story and plays to the end`, async ({ page }) => {
     const lab = await openLab(page, id);
-    await expect(lab.story.button("Again")).toBeVisible();
-    await change(lab);
-    await expect(lab.story.region).toContainText("This run is your own");
+    await expect(lab.story.button("Replay")).toBeVisible();
+    await lab.controls.getByRole("slider").first().press("ArrowRight");
+    await expect(lab.story.button("Back to the story")).toBeVisible();
     const { playhead } = lab.playback;
     await expect(playhead).toHaveValue(await playhead.getAttribute("max"), { timeout: 20_000 });
   });
@@ -34,36 +47,82 @@ for (const [id, change] of [
 test.describe("with reduced motion", () => {
   test.use(STILL);
 
+  test("doing a step's action by hand counts as pressing its button", async ({ page }) => {
+    const lab = await openLab(page, "quorum");
+    const { story } = lab;
+    await expect(lab.suggestedTarget).toHaveAccessibleName("Cut the link between Ana and C");
+    await lab.suggestedTarget.press("Enter");
+    await expect(story.currentStep).toHaveText("2");
+    await story.choices.first().click();
+    await expect(story.currentStep).toHaveText("3");
+    await expect(lab.highlightedSettings.locator("#r")).toBeVisible();
+    await lab.sliderOf("r").press("ArrowRight");
+    await expect(story.currentStep).toHaveText("4");
+    await lab.press("Crash B");
+    await expect(story.currentStep).toHaveText("5");
+  });
+
+  test("a label in the picture opens its definition, and a press elsewhere closes it", async ({ page }) => {
+    const { story, terms, heading } = await openLab(page, "quorum");
+    await story.goTo(3);
+    await terms.inPicture("stale-read").click();
+    await expect(terms.definition).toContainText(/stale read/i);
+    await heading.click();
+    await expect(terms.definition).toBeHidden();
+  });
+
   test("the story is resumed after a change, and a link opens its step", async ({ page }) => {
     const lab = await openLab(page, "quorum");
     await lab.story.goTo(3);
-    await lab.expectParameter("do", expect.stringContaining("read c0 r2 x"));
-    const link = page.url();
-    await lab.slider("Copies of the data (N)").press("ArrowRight");
+    await lab.expectParameter("do", expect.stringContaining("partition"));
+    const [link, text] = [page.url(), await lab.story.text()];
+    await lab.sliderOf("n").press("ArrowRight");
     await lab.story.follow("Back to the story");
-    await expect(lab.story.region).toContainText("C asks all three servers");
+    await expect.poll(lab.story.text).toBe(text);
     await open(page, link);
     await expect(lab.story.currentStep).toHaveText("3");
   });
 
-  test("one tab is open at a time, and a click on a server opens its menu beside it", async ({ page }) => {
-    const lab = await openLab(page, "quorum");
-    const challenge = lab.challenge("A catalogue").card;
-    await lab.tabs.open("Challenges");
-    await expect(challenge).toBeVisible();
-    await expect(lab.cluster).toBeInViewport();
-    await lab.tabs.open("Share");
-    await expect(challenge).toBeHidden();
-    await expect(lab.share.copyLinkButton).toBeVisible();
+  test("a challenge is not judged before it is started", async ({ page }) => {
+    const lab = await openLab(page, "cache", "seed=1");
+    const { challenges } = lab;
+    await challenges.selectGoal(0);
+    expect(await challenges.showSolution()).toBe(true);
+    await expect(challenges.reached).toBeVisible(STEP);
+    await expect.poll(() => new URL(page.url()).search).not.toBe("?seed=1");
 
-    await lab.reopen("seed=1");
-    await lab.server("r2").click();
-    await expect(lab.faultMenu.getByLabel("What to change")).toHaveValue("r2");
-    const [server, menu] = [await lab.server("r2").boundingBox(), await lab.faultMenu.boundingBox()];
-    expect(Math.abs(menu.x + menu.width / 2 - server.x - server.width / 2)).toBeLessThan(200);
-    await lab.faultMenu.getByRole("button", { name: "Crash" }).click();
-    await expect(lab.server("r2")).toContainText("down");
-    await page.keyboard.press("Escape");
-    await expect(lab.faultMenu).toBeHidden();
+    // The link now holds a solution.
+    await open(page, page.url());
+    await challenges.open();
+    await expect(challenges.conditions.first()).toBeVisible(STEP);
+    await expect(page.getByRole("progressbar")).toHaveCount(0, STEP);
+    await expect(challenges.metConditions).toHaveCount(0);
+    await expect(challenges.reached).toBeHidden();
+    await challenges.button("Check my current run").click();
+    await expect(challenges.reached).toBeVisible();
   });
+
+  test("at most one tab is open, and the picture stays", async ({ page }) => {
+    const { tabs, share, cluster } = await openLab(page, "quorum");
+    await expect(tabs.panels).toHaveCount(4);
+    await expect(tabs.selected).toHaveCount(0);
+    await tabs.open("Theory");
+    await expect(tabs.panel("Theory")).toBeVisible();
+    await tabs.open("Share");
+    await expect(tabs.panel("Theory")).toBeHidden();
+    await expect(share.copyLinkButton).toBeVisible();
+    await expect(cluster).toBeVisible();
+  });
+
+  for (const query of ["live=on", "seed=1"]) {
+    test(`${query}: a server's menu opens from the picture, and Escape closes it`, async ({ page }) => {
+      const lab = await openLab(page, "quorum", query);
+      await lab.waitUntilLoaded();
+      const menu = await lab.openFaultMenu("C");
+      await expect(menu).toBeInViewport();
+      await menu.getByRole("button").first().focus();
+      await page.keyboard.press("Escape");
+      await expect(menu).toBeHidden();
+    });
+  }
 });

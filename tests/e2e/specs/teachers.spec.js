@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import gift from "gift-pegjs";
-import { labPage } from "../pages/lab.js";
+import { labField, labPage } from "../pages/lab.js";
 import { presenter } from "../pages/presenter.js";
 import { expect, open, test } from "../support/faultline.js";
 
@@ -118,9 +118,9 @@ test("single cards are found, ticked and kept in the link @phone-only", async ({
 
 test("a lecturer reads what a lab teaches, and goes from there to the hall's screen", async ({ page }) => {
   await open(page, "teachers/");
-  const lab = page.locator(".halls li").filter({ hasText: "Quorums" });
+  const lab = page.locator(".halls li").filter({ hasText: labField("quorum", "title") });
   await expect(lab).toContainText(/\d+ minutes/);
-  await lab.getByText("How many servers must answer").click();
+  await lab.getByText(labField("quorum", "question")).click();
   for (const what of ["Aim:", "Students often believe:", "Ask:"]) await expect(lab.getByText(what)).toBeVisible();
   await lab.getByRole("link").click();
   await expect(presenter(labPage(page, "quorum")).next).toBeInViewport();

@@ -13,10 +13,11 @@ test("a translated story goes on, sentence by sentence", async ({ page }) => {
   await openTranslated(page, "labs/quorum/");
   const { story } = labPage(page, "quorum");
   const seen = story.text;
-  await expect.poll(seen, { timeout: 15_000 }).toContain("SO ANA IS TOLD: DONE");
-  await story.goTo(4);
-  await expect.poll(seen, { timeout: 15_000 }).toContain("THAT ONE HAS THE 2");
-  expect(await seen()).not.toContain("so Ana is told: done");
+  await expect.poll(seen).toContain("N = 3 REPLICAS");
+  await story.goTo(3);
+  // The result is appended once the step has played.
+  await expect.poll(seen, { timeout: 15_000 }).toContain("STALE READ");
+  expect(await seen()).not.toMatch(/N = 3/);
 });
 
 test("a translated result follows what is typed", async ({ page }) => {

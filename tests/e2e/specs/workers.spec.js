@@ -1,5 +1,5 @@
 // Long jobs go to workers, stop at once, and give the same answers where there are no workers.
-import { openLab } from "../pages/lab.js";
+import { labPage, openLab } from "../pages/lab.js";
 import { expect, open, STILL, test } from "../support/faultline.js";
 
 test.use({ ...STILL, savesData: false });
@@ -96,7 +96,7 @@ for (const [lab, keys, nTasks] of [
     test.slow();
     await watch(page, 2);
     await open(page, `labs/${lab}/?seed=1`);
-    await expect(page.getByRole("button", { name: "Challenges", exact: true })).toBeVisible();
+    await labPage(page, lab).waitUntilLoaded();
     expect((await seen(page)).nWorkers, "the first run needs no worker").toBe(0);
     // The page works, too, until workers have caught up. Here it is slow, so that they do.
     await page.evaluate(() => {

@@ -69,10 +69,14 @@ pub fn PresenterMode() -> Html {
                 exit(&site);
             }))
         });
-        set_attributes(*is_on);
+        // An embed with `fit` has the attribute already, and keeps it.
+        let was_fitted = browser::has_root_attribute(FIT_ATTR);
+        if *is_on {
+            set_attributes(true, true);
+        }
         move || {
             if keys.is_some() {
-                set_attributes(false);
+                set_attributes(false, was_fitted);
                 remote::unblank_screen();
             }
         }
@@ -113,10 +117,9 @@ pub fn PresenterMode() -> Html {
 const LINK_ICON: &str =
     "M10 14 14 10M11 7.5 13.5 5A3.9 3.9 0 0 1 19 10.5L16.5 13M13 16.5 10.5 19A3.9 3.9 0 0 1 5 13.5L7.5 11";
 
-fn set_attributes(is_on: bool) {
-    for name in [PRESENTING_ATTR, FIT_ATTR] {
-        browser::set_root_attribute(name, is_on.then_some(""));
-    }
+fn set_attributes(is_presented: bool, is_fitted: bool) {
+    browser::set_root_attribute(PRESENTING_ATTR, is_presented.then_some(""));
+    browser::set_root_attribute(FIT_ATTR, is_fitted.then_some(""));
     browser::dispatch_resize();
 }
 

@@ -338,7 +338,8 @@ impl Presentation {
             }
         };
         let n_slides = self.steps.len() + usize::from(self.preset_index().is_none());
-        let pause = if self.run_state() == RunState::Playing { PAUSE } else { RESUME };
+        // While the run is paused, "next" resumes it, and only the P key presses this button.
+        let shows_pause = content.pause.is_some() && self.run_state() == RunState::Playing;
         let (label, on_next) = content.next.unwrap_or_default();
         let is_last = label.is_empty();
         html! {
@@ -350,8 +351,9 @@ impl Presentation {
                         <button type="button" class="primary" data-hall="next" hidden={is_last} onclick={on_next}>
                             { dynamic_text(label) }
                         </button>
-                        <button type="button" data-hall="pause" hidden={content.pause.is_none()} onclick={content.pause}>
-                            { dynamic_text(pause) }
+                        <button type="button" data-hall="pause" hidden={!shows_pause} disabled={content.pause.is_none()}
+                            onclick={content.pause}>
+                            { PAUSE }
                         </button>
                         <button type="button" data-hall="rewind" hidden={content.rewind.is_none()} onclick={content.rewind}>
                             { REWIND }

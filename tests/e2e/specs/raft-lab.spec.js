@@ -66,7 +66,7 @@ test("the fault menu starts an election and drops a message in flight", async ({
 
   // Messages take 10 ms, so at 6 ms the leader's two copies of the write are in flight.
   await lab.reopen("lat=10ms&at=6ms&do=0 write c0 r0 x=1");
-  const menu = await lab.openFaultMenu("A", "A message on its way");
+  const menu = await lab.openFaultMenu("A", "A message in flight");
   await menu.getByRole("button", { name: "Drop", exact: true }).click();
   await lab.expectParameter("do", expect.stringMatching(/^0 write c0 r0 x=1;6 drop m\d+$/));
 });

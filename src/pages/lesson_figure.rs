@@ -18,7 +18,7 @@ use crate::ui::lazy::use_lazy_prerendered;
 use crate::ui::rich_text::rich_text;
 use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{dynamic_text, placeholder};
-use crate::viz::playback::tween::{Tween, use_tween};
+use crate::viz::playback::{Playhead, animated, use_clip};
 use crate::viz::strings::{PAUSE, PLAY};
 
 #[derive(Properties, PartialEq)]
@@ -38,15 +38,18 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let prerendered = use_state(|| browser::take_prerendered_figure(nth));
     let selected = use_state(|| control_value(&figure.query, figure.control.as_ref()));
     let end = end_time(&figure.query);
-    let time = use_tween(end);
+    let time = use_clip(end, end);
     let query = with_value(&figure.query, figure.control.as_ref(), &selected);
     let visualisation = match (render, &*prerendered) {
         (Some(render), _) => {
-            let query = if figure.from_ms.is_some() { at_time(&query, time.at) } else { query.clone() };
-            render(&StaticViewProps { query: query::encode_query(&query), viewport })
+            let query = query.clone();
+            animated(&time, move |at| {
+                let query = if figure.from_ms.is_some() { at_time(&query, at) } else { query.clone() };
+                render(&StaticViewProps { query: query::encode_query(&query), viewport })
+            })
         }
         (None, Some(node)) => Html::VRef(node.clone()),
-        (None, None) => html! { <p class="waiting" role="status">{ "The picture is on its way …" }</p> },
+        (None, None) => html! { <p class="waiting" role="status">{ "Loading the picture …" }</p> },
     };
     let from = figure.from_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
     let on_choose = {
@@ -76,20 +79,17 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
 }
 
 /// Renders the play/pause button and the time slider.
-fn player(time: &Tween, from: Tick, end: Tick) -> Html {
-    let is_playing = time.is_playing();
+fn player(time: &Playhead, from: Tick, end: Tick) -> Html {
+    let is_playing = time.is_playing;
     let onclick = {
         let time = time.clone();
-        Callback::from(move |_: MouseEvent| match time.is_playing() {
-            true => time.pause_at(time.at),
-            false => time.play_briefly(if time.at < end { time.at } else { from }, end),
-        })
+        Callback::from(move |_: MouseEvent| time.toggle_briefly(from, end))
     };
     let oninput = {
         let time = time.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            time.pause_at(Tick(field.value_as_number() as u64));
+            time.seek(Tick(field.value_as_number() as u64));
         })
     };
     let now = format_time(time.at, end);

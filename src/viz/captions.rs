@@ -1,119 +1,179 @@
-//! Plain-language captions for trace events: `Ana asked to write x=3: done`, `A tells B: save x=3`.
-//!
-//! The event log uses the step notation instead (`c0 write x=3: done`), so that a step can be copied from it.
+//! Sentences for trace events: `Ana’s write of x=3 was acknowledged`, `A asks B to store x=3`.
 
-use faultline_model::ids::{Endpoint, MessageId};
+use faultline_model::history::{Command, Operation, Outcome};
+use faultline_model::ids::{Endpoint, MessageId, OpId};
 use faultline_model::scenario::{Action, HoldTarget, Links, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, Event, EventKind, Recording};
 
 use super::strings::display_name;
 
-/// Caption templates, keyed by the first word of a message's label. `*` is replaced by the rest of the label, and `#`
-/// by only the next word, which omits the protocol's counters.
+/// Sentence templates, keyed by the first word of a message's label. Each follows the sender's name. `@` is the receiver,
+/// `*` the rest of the label, and `#` only its next word, which omits the protocol's counters.
 const PHRASES: &[(&str, &str)] = &[
     // Leaderless
-    ("Store", "save *"),
-    ("Stored", "saved"),
-    ("Fetch", "what is *?"),
-    ("Fetched", "I have *"),
-    ("Repair", "you missed *"),
-    ("Keep", "keep *"),
-    ("Kept", "I keep it"),
-    ("HandOff", "you missed *"),
-    ("HandedOff", "now I have it"),
-    ("Digest", "this is what I have"),
-    ("Sync", "I have *"),
+    ("Store", "asks @ to store *"),
+    ("Stored", "acknowledges the write to @"),
+    ("Fetch", "asks @ for its value of *"),
+    ("Fetched", "replies to @ with *"),
+    ("Repair", "sends @ a read repair: *"),
+    ("Keep", "asks @ to hold a hint: *"),
+    ("Kept", "acknowledges the hint to @"),
+    ("HandOff", "hands the hint * off to @"),
+    ("HandedOff", "acknowledges the handoff to @"),
+    ("Digest", "sends @ a digest of its data (anti-entropy)"),
+    ("Sync", "sends @ its copy: *"),
     // Leader-based
-    ("Forward", "somebody asks you to *"),
-    ("Append", "copy *"),
-    ("AppendEntries", "copy *"),
-    ("Appended", "copied"),
-    ("Update", "I now have *"),
-    ("Updated", "so do I"),
-    ("Ping", "are you there?"),
-    ("Pong", "yes"),
-    ("Canvass", "how many entries do you have?"),
-    ("Position", "*"),
-    ("Promote", "you lead from now on"),
-    ("NewLeader", "I lead from now on"),
-    ("StillLeader", "I still lead"),
-    ("Stale", "somebody else leads now"),
+    ("Forward", "forwards a request to @: *"),
+    ("Append", "replicates * to @"),
+    ("AppendEntries", "sends @ log entries: *"),
+    ("Appended", "acknowledges the log entries to @"),
+    ("Update", "replicates * to @"),
+    ("Updated", "acknowledges the update to @"),
+    ("Ping", "pings @"),
+    ("Pong", "answers the ping from @"),
+    ("Canvass", "asks @ how long its log is"),
+    ("Position", "reports its log position to @: *"),
+    ("Promote", "tells @ to become the leader"),
+    ("NewLeader", "announces to @ that it is the new leader"),
+    ("StillLeader", "tells @ that it is still the leader"),
+    ("Stale", "tells @ that there is a newer leader"),
     // Raft
-    ("Heartbeat", "I am here"),
-    ("Heard", "good"),
-    ("Refused", "no, that does not follow on what I have"),
-    ("PreVote", "would you vote for me?"),
-    ("PreVoted", "*"),
-    ("RequestVote", "vote for me"),
-    ("Vote", "*"),
+    ("Heartbeat", "sends @ a heartbeat"),
+    ("Heard", "acknowledges the heartbeat from @"),
+    ("Refused", "rejects the log entries from @"),
+    ("PreVote", "asks @ for a pre-vote"),
+    ("PreVoted", "answers the pre-vote request from @: *"),
+    ("RequestVote", "asks @ for its vote"),
+    ("Vote", "answers the vote request from @: *"),
     // Consensus
-    ("Prepare", "may I decide about #?"),
-    ("Promise", "yes"),
-    ("Accept", "take *"),
-    ("Accepted", "taken"),
-    ("Nack", "no, somebody else was first"),
+    ("Prepare", "sends @ a prepare request for #"),
+    ("Promise", "promises @ to ignore older proposals"),
+    ("Accept", "asks @ to accept *"),
+    ("Accepted", "accepts the proposal from @"),
+    ("Nack", "rejects the proposal from @, having seen a newer one"),
     // Membership
-    ("Ack", "yes"),
-    ("Try", "does * answer you?"),
-    ("News", "*"),
+    ("Ack", "acknowledges the ping from @"),
+    ("Try", "asks @ to ping * (an indirect probe)"),
+    ("News", "gossips to @: *"),
 ];
 
-/// Returns the caption of an event, using the display names of servers and clients.
+/// Returns a sentence about an event, without a full stop.
 pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
-    match event.what {
-        EventKind::Sent(message) => return message_sentence(recording, message),
-        EventKind::Step(step) => return action_caption(&recording.steps()[usize::from(step)].deed),
-        EventKind::Leads { replica, .. } => {
-            return format!("{} leads from now on", display_name(Endpoint::Replica(replica)));
-        }
-        _ => {}
-    }
-    let sentence = recording.sentence(event);
-    let operation = match event.what {
-        EventKind::Invoked(op) | EventKind::Returned(op) => recording.operations().get(op.0 as usize),
-        _ => None,
+    let server = |replica| display_name(Endpoint::Replica(replica));
+    let message_that = |message: MessageId, happens: &str| {
+        let record = recording.journey(message);
+        format!("The message from {} to {} {happens}", display_name(record.from), display_name(record.to))
     };
-    let Some(operation) = operation else { return with_display_names(&sentence) };
-    let (client, about) = (display_name(Endpoint::Client(operation.client)), operation.action.describe(operation.key));
-    match sentence.split_once(": ") {
-        Some((_, answer)) => format!("{client} asked to {about}: {answer}"),
-        None => format!("{client} asks {} to {about}", display_name(Endpoint::Replica(operation.replica))),
+    let operation = |op: OpId| recording.operations().get(op.0 as usize);
+    let sentence = match event.what {
+        EventKind::Sent(message) => Some(message_sentence(recording, message)),
+        EventKind::Step(step) => Some(action_caption(&recording.steps()[usize::from(step)].deed)),
+        EventKind::Leads { replica, term } => Some(format!("{} becomes the leader for term {term}", server(replica))),
+        EventKind::Follows { replica } => Some(format!("{} steps down as leader", server(replica))),
+        EventKind::Delivered(message) => Some(message_that(message, "arrives")),
+        EventKind::Lost(message) => Some(message_that(message, "is lost")),
+        EventKind::Held(message) => Some(message_that(message, "is held back")),
+        EventKind::TooLate(message) => Some(message_that(message, "arrives after the timeout")),
+        EventKind::Invoked(op) => operation(op).map(request_sentence),
+        EventKind::Returned(op) => operation(op).map(result_sentence),
+        EventKind::Noted { .. } => quorum_note(&with_display_names(&recording.sentence(event))),
+    };
+    sentence.unwrap_or_else(|| with_display_names(&recording.sentence(event)))
+}
+
+fn request_sentence(Operation { client, replica, action, key, .. }: &Operation) -> String {
+    let request = match action {
+        Command::Add(word) => format!("add {word} to {key}"),
+        Command::Withdraw(amount) => format!("withdraw {amount}"),
+        Command::Increment(amount) => format!("add {amount} to {key}"),
+        Command::Read | Command::Write(_) => action.describe(*key),
+    };
+    format!(
+        "{} asks {} to {request}",
+        display_name(Endpoint::Client(*client)),
+        display_name(Endpoint::Replica(*replica))
+    )
+}
+
+/// Rewords a coordinator's terse note about a quorum, such as `B read x reached R=2: 7`.
+fn quorum_note(note: &str) -> Option<String> {
+    let (server, rest) = note.split_once(' ')?;
+    if let Some((request, shortfall)) = rest.strip_prefix("gives up ").and_then(|rest| rest.split_once(": ")) {
+        let (kind, subject) = request.split_once(' ').filter(|(kind, _)| ["read", "write"].contains(kind))?;
+        let (n_answers, needed) = shortfall.split(';').next()?.split_once(" of ")?;
+        let n_needed = needed.split_once('=')?.1;
+        return Some(format!(
+            "{server} gives up on the {kind} of {subject}: {n_answers} of the {n_needed} required replicas answered"
+        ));
+    }
+    let (request, quorum) = rest.split_once(" reached ")?;
+    match request.split_once(' ')? {
+        ("write", value) => Some(format!("{server} has a write quorum ({quorum}) for {value}")),
+        ("read", key) => {
+            let (quorum, value) = quorum.split_once(": ")?;
+            Some(format!("{server} has a read quorum ({quorum}) for {key} and returns {value}"))
+        }
+        _ => None,
     }
 }
 
-/// Describes a message between servers, and why it is lost if it is.
+/// Describes how an operation ended, without a full stop: `Ana’s write of x=3 was acknowledged`.
+pub fn result_sentence(operation: &Operation) -> String {
+    let Operation { action, key, outcome, client, .. } = operation;
+    let client = display_name(Endpoint::Client(*client));
+    let request = match action {
+        Command::Read => format!("read of {key}"),
+        Command::Write(value) => format!("write of {key}={value}"),
+        Command::Add(word) => format!("request to add {word}"),
+        Command::Withdraw(amount) => format!("withdrawal of {amount}"),
+        Command::Increment(amount) => format!("request to add {amount} to {key}"),
+    };
+    let shortfall = |n_answers: &u8, n_needed: &u8| match n_answers {
+        0 => "no replica answered".to_owned(),
+        n => format!("only {n} of the {n_needed} required replicas answered"),
+    };
+    let result = match (action, outcome) {
+        (Command::Read, Outcome::Done(_)) => format!("returned {outcome}"),
+        (Command::Withdraw(_), Outcome::Done(_)) => "was paid out".to_owned(),
+        (_, Outcome::Done(_)) => "was acknowledged".to_owned(),
+        (_, Outcome::Declined(_)) => "was declined: the balance is too low".to_owned(),
+        (_, Outcome::Refused { n_answers, n_needed }) => format!("was refused: {}", shortfall(n_answers, n_needed)),
+        (_, Outcome::Failed { n_answers, n_needed }) => format!("failed: {}", shortfall(n_answers, n_needed)),
+        (_, Outcome::TimedOut) => "timed out".to_owned(),
+        (_, Outcome::Pending) => "has no answer yet".to_owned(),
+    };
+    format!("{client}’s {request} {result}")
+}
+
+/// Describes a message, and why it is lost if it is.
 fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
     let record = recording.journey(message);
     let [from, to] = [record.from, record.to].map(display_name);
-    let loss_reason = match record.fate {
+    let fate = match record.fate {
         DeliveryStatus::Underway | DeliveryStatus::Delivered => String::new(),
-        DeliveryStatus::Cut => "but the cable is cut".to_owned(),
-        DeliveryStatus::Lost | DeliveryStatus::Dropped => "but it is lost".to_owned(),
-        DeliveryStatus::Down => format!("but {to} is down"),
+        DeliveryStatus::Cut => ", but the link is cut".to_owned(),
+        DeliveryStatus::Lost | DeliveryStatus::Dropped => ", but the message is lost".to_owned(),
+        DeliveryStatus::Down => format!(", but {to} is down"),
     };
-    let content = phrase(&recording.label(message));
-    let separator = match (loss_reason.is_empty(), content.ends_with('?')) {
-        (true, _) => "",
-        (false, true) => " – ",
-        (false, false) => ", ",
+    let predicate = match (record.from, record.to) {
+        (Endpoint::Client(_), _) => format!("sends the request to {to}"),
+        (_, Endpoint::Client(_)) => format!("sends the response to {to}"),
+        _ => phrase(&recording.label(message), &to),
     };
-    format!("{from} tells {to}: {content}{separator}{loss_reason}")
+    format!("{from} {predicate}{fate}")
 }
 
-/// Translates a message label into plain language.
-fn phrase(label: &str) -> String {
+/// Describes what the sender of a message with this label does.
+fn phrase(label: &str, receiver: &str) -> String {
     let (word, rest) = label.split_once(' ').unwrap_or((label, ""));
     let rest = with_display_names(rest);
     match PHRASES.iter().find(|(known, _)| *known == word) {
-        Some((_, phrase)) => phrase.replace('*', &rest).replace('#', rest.split(' ').next().unwrap_or_default()),
-        None => {
-            let mut text = with_display_names(label);
-            if let Some(first) = text.get_mut(..1) {
-                first.make_ascii_lowercase();
-            }
-            text
+        Some((_, phrase)) => {
+            let first = rest.split(' ').next().unwrap_or_default();
+            phrase.replace('@', receiver).replace('#', first).replace('*', &rest)
         }
+        None => format!("sends “{}” to {receiver}", with_display_names(label)),
     }
 }
 
@@ -128,24 +188,24 @@ fn action_caption(action: &Action) -> String {
     let server = |id: u8| display_name(Endpoint::Replica(id));
     match action {
         Action::Crash(id) => format!("{} crashes", server(*id)),
-        Action::Restart(id) => format!("{} starts again", server(*id)),
-        Action::Stand(id) => format!("{} wants to lead", server(*id)),
-        Action::Slow(id, Tick::ZERO) => format!("{} is as quick as before", server(*id)),
+        Action::Restart(id) => format!("{} restarts", server(*id)),
+        Action::Stand(id) => format!("{} starts an election", server(*id)),
+        Action::Slow(id, Tick::ZERO) => format!("{} is back to normal speed", server(*id)),
         Action::Slow(id, by) => format!("Each message to {} takes {} ms longer", server(*id), ms(*by)),
-        Action::Skew(id, 0) => format!("The clock of {} is right again", server(*id)),
+        Action::Skew(id, 0) => format!("The clock of {} is correct again", server(*id)),
         Action::Skew(id, by) => {
             let side = if *by < 0 { "behind" } else { "ahead" };
             format!("The clock of {} is {} ms {side}", server(*id), ms(Tick(by.unsigned_abs())))
         }
-        Action::Partition(links) => format!("The network is cut {}", between(links)),
-        Action::Heal(None) => "All cables are repaired".to_owned(),
-        Action::Heal(Some(links)) => format!("The network is repaired {}", between(links)),
-        Action::Hold(HoldTarget::Links(links)) => format!("Messages wait {}", between(links)),
+        Action::Partition(links) => format!("The network is partitioned {}", between(links)),
+        Action::Heal(None) => "The network heals".to_owned(),
+        Action::Heal(Some(links)) => format!("The network heals {}", between(links)),
+        Action::Hold(HoldTarget::Links(links)) => format!("Messages are held back {}", between(links)),
         Action::Hold(HoldTarget::Message(_)) => "A message is held back".to_owned(),
-        Action::Release(_) => "What was held back goes on".to_owned(),
-        Action::Drop(_) => "A message is lost".to_owned(),
-        Action::Duplicate(_) => "A message is doubled".to_owned(),
-        Action::Ask(ask) => format!("{} asks for something", display_name(Endpoint::Client(ask.client))),
+        Action::Release(_) => "The held messages are released".to_owned(),
+        Action::Drop(_) => "A message is dropped".to_owned(),
+        Action::Duplicate(_) => "A message is duplicated".to_owned(),
+        Action::Ask(ask) => format!("{} sends a request", display_name(Endpoint::Client(ask.client))),
     }
 }
 
@@ -183,34 +243,43 @@ mod tests {
         let sentences: Vec<String> =
             (1..recording.journeys().len()).map(|at| message_sentence(recording, MessageId(at as u32))).collect();
         expect_test::expect![[r#"
-            A tells B: what is x?
-            A tells C: what is x? – but the cable is cut
-            B tells A: I have x=7
-            B tells C: gossip, but C is down
-            C tells B: gossip
-            A tells Ana: 7"#]]
+            A asks B for its value of x
+            A asks C for its value of x, but the link is cut
+            B replies to A with x=7
+            B sends “Gossip” to C, but C is down
+            C sends “Gossip” to B
+            A sends the response to Ana"#]]
         .assert_eq(&sentences.join("\n"));
     }
 
     #[test]
     fn captions_messages_and_actions() {
-        let check = |label: &str, expect: &str| assert_eq!(phrase(label), expect);
-        check("HandOff balance=20", "you missed balance=20");
-        check("Keep x=2 for r1", "keep x=2 for B");
-        check("NewLeader", "I lead from now on");
-        check("Forward write x=1", "somebody asks you to write x=1");
-        check("Prepare balance 1.r0", "may I decide about balance?");
-        check("Vote yes", "yes");
+        let check = |label: &str, expect: &str| assert_eq!(phrase(label, "C"), expect);
+        check("HandOff balance=20", "hands the hint balance=20 off to C");
+        check("Keep x=2 for r1", "asks C to hold a hint: x=2 for B");
+        check("Prepare balance 1.r0", "sends C a prepare request for balance");
         let faults = TestTrace::new(3, 2, "1 partition r0 c0 | r1 r2 c1;2 slow r1 30;3 crash r2;4 heal").index();
         let sentences: Vec<String> =
             faults.recording().events().iter().map(|event| event_caption(faults.recording(), event)).collect();
         let expected = [
-            "The network is cut between A, Ana and B, C, Ben",
+            "The network is partitioned between A, Ana and B, C, Ben",
             "Each message to B takes 30 ms longer",
             "C crashes",
-            "All cables are repaired",
+            "The network heals",
         ];
         assert_eq!(sentences, expected);
+    }
+
+    #[test]
+    fn quorum_notes_become_sentences() {
+        let check = |note, expected| assert_eq!(quorum_note(note).as_deref(), expected);
+        check("B read x reached R=2: 7", Some("B has a read quorum (R=2) for x and returns 7"));
+        check("A write x=1 reached W=2", Some("A has a write quorum (W=2) for x=1"));
+        check(
+            "A gives up write x=1: 1 of W=2; what arrived stays",
+            Some("A gives up on the write of x=1: 1 of the 2 required replicas answered"),
+        );
+        check("A gives up on x: 1 of 2 answers", None);
     }
 
     #[test]

@@ -10,6 +10,7 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use super::captions::event_caption;
 use super::playback::Playhead;
 use super::playback::trace_index::TraceIndex;
 use super::strings;
@@ -83,7 +84,7 @@ fn line(at: usize, index: &TraceIndex, playhead: &Playhead, current: Option<usiz
         <li key={at} {class} aria-current={is_current}>
             <button type="button" tabindex="-1" {onclick}>
                 <span class="time">{ ms(event.at) }</span>
-                <span>{ index.recording().sentence(event) }</span>
+                <span>{ event_caption(index.recording(), event) }</span>
             </button>
         </li>
     }

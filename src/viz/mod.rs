@@ -15,7 +15,6 @@ pub mod message_style;
 pub mod playback;
 pub mod primitives;
 pub mod queue;
-pub mod replay_cluster;
 pub mod replica_table;
 pub mod shard_grid;
 pub mod space_time;

@@ -4,7 +4,6 @@
 
 use yew::prelude::*;
 
-use super::strings;
 use crate::ui::widgets::dynamic_text;
 
 /// Renders SVG text with the given font size.
@@ -118,13 +117,10 @@ pub fn selectable_row(
     }
 }
 
-/// Renders a collapsible list of guarantees, each with a description of the row that violates it, if any.
+/// Renders a list of guarantees, each with a description of the row that violates it, if any.
 pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
-    const HOLDS: &str = "Kept, wherever the crash is.";
+    const HOLDS: &str = "Holds at every crash point.";
     let style = |is_violated: bool| if is_violated { ("broken", "✗") } else { ("holds", "✓") };
-    let n_violated = all.iter().filter(|(_, violation)| violation.is_some()).count();
-    let (class, sign) = style(n_violated > 0);
-    let line = if n_violated > 0 { strings::some_violated(n_violated) } else { strings::all_hold(N) };
     let guarantee = |(name, violation): (&'static str, Option<String>)| {
         let (class, sign) = style(violation.is_some());
         html! {
@@ -134,12 +130,5 @@ pub fn guarantee_list<const N: usize>(all: [(&'static str, Option<String>); N]) 
             </li>
         }
     };
-    html! {
-        <details class={classes!("promises-line", class)}>
-            <summary>
-                <span class="sign" aria-hidden="true">{ sign }</span><span role="status">{ dynamic_text(line) }</span>
-            </summary>
-            <ul class="verdicts">{ for all.into_iter().map(guarantee) }</ul>
-        </details>
-    }
+    html! { <ul class="verdicts">{ for all.into_iter().map(guarantee) }</ul> }
 }

@@ -15,7 +15,7 @@ pub fn replica_table(system: &str, state: &ClusterState, stored: &[Vec<String>])
         let values =
             if values.is_empty() { strings::HOLDS_NOTHING.to_owned() } else { strings::list(values.iter().cloned()) };
         let state = strings::replica_state(replica_state);
-        let name = text(Endpoint::Replica(replica).to_string());
+        let name = text(strings::display_name(Endpoint::Replica(replica)));
         Row { class: if replica_state.is_up { "" } else { "down" }, name, cells: vec![text(state), text(values)] }
     };
     let columns = head(&[strings::REPLICA, strings::STATE, strings::HOLDS]);

@@ -7,7 +7,7 @@ use faultline_model::scenario::{BadStep, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord};
 
-use super::captions::event_caption;
+use super::captions::{event_caption, with_display_names};
 use super::fault_state::{ClusterState, ReplicaState};
 use super::playback::trace_index::TraceIndex;
 use super::space_time::layout::{ArrowEnd, SpaceTimeLayout};
@@ -24,14 +24,14 @@ pub const NOTHING_YET: &str = "Nothing has happened yet.";
 pub const CLUSTER: &str = "Cluster. Space plays and pauses, the arrow keys go from event to event.";
 pub const DOWN: &str = "down";
 pub const ASK: &str = "request from a client";
-pub const ANSWER: &str = "answer to the client";
+pub const ANSWER: &str = "response to a client";
 pub const OTHER: &str = "other message";
 
 pub const ACT_ON: &str = "What to change";
 pub const CHOOSE: &str = "choose …";
-pub const CHOOSE_HINT: &str = "Click a server, a client, a cable or a message in the picture, or choose it here.";
-pub const A_LINK: &str = "A cable";
-pub const A_MESSAGE: &str = "A message on its way";
+pub const CHOOSE_HINT: &str = "Choose a server, a client, a link or a message.";
+pub const A_LINK: &str = "A link";
+pub const A_MESSAGE: &str = "A message in flight";
 pub const LINK_FROM: &str = "Between";
 pub const LINK_TO: &str = "and";
 pub const MESSAGE: &str = "Message";
@@ -40,16 +40,16 @@ pub const RESTART: &str = "Restart";
 pub const SPEED_UP: &str = "Back to full speed";
 pub const RIGHT_CLOCK: &str = "Correct the clock";
 pub const CUT_BOTH: &str = "Cut both ways";
-pub const HEAL: &str = "Reconnect";
+pub const HEAL: &str = "Repair the link";
 pub const HOLD: &str = "Hold back";
 pub const RELEASE: &str = "Release";
 pub const DROP: &str = "Drop";
 pub const DUPLICATE: &str = "Duplicate";
-pub const HEAL_ALL: &str = "Reconnect everything";
+pub const HEAL_ALL: &str = "Heal the network";
 pub const RELEASE_ALL: &str = "Release all messages";
-pub const DRAW_CUT: &str = "Cut the network …";
-pub const CUT_HINT: &str = "Draw a line through the picture. Or press a name to move it to the other side.";
-pub const CUT_HERE: &str = "Cut here";
+pub const DRAW_CUT: &str = "Partition the network …";
+pub const CUT_HINT: &str = "Press a name to move it to the other side of the partition.";
+pub const CUT_HERE: &str = "Partition";
 pub const ONE_WAY: &str = "Only from side 1 to side 2";
 pub const CANCEL: &str = "Cancel";
 
@@ -57,39 +57,36 @@ pub const SPACE_TIME: &str = "Space-time diagram. Space plays and pauses, the ar
 pub const NEAR: &str = "Around this moment";
 pub const WHOLE: &str = "Whole run";
 pub const SLOW: &str = "slow";
-pub const CUT: &str = "links cut";
+pub const CUT: &str = "partition";
 pub const HELD: &str = "held back";
 
 pub const CHART_TABLE: &str = "Show as a table";
 pub const PUBLISHED: &str = "published value";
 
 pub const LOG: &str = "Event log";
-pub const REPLICAS: &str = "What the servers hold";
+pub const REPLICAS: &str = "What the servers store";
 pub const REPLICA: &str = "Server";
 pub const STATE: &str = "State";
-pub const HOLDS: &str = "Holds";
+pub const HOLDS: &str = "Stored values";
 pub const HOLDS_NOTHING: &str = "nothing";
 
 pub const SHOW_ME: &str = "Show me";
-pub const AT_THE_END: &str = "At the end of this run:";
-/// Formats the number of guarantees that hold.
-pub fn all_hold(n: usize) -> String {
-    match n {
-        0 => "No promise was tested".to_owned(),
-        1 => "1 promise kept".to_owned(),
-        n => format!("{n} promises kept"),
+pub const GUARANTEES: &str = "Guarantees";
+
+/// Summarises the guarantees that a run tested: `3 of 6 violated, including linearizability`.
+pub fn guarantees_headline(n_tested: usize, n_violated: usize, main: Option<&str>) -> String {
+    match (n_tested, main) {
+        (0, _) => "None was tested in this run".to_owned(),
+        (_, None) => format!("{n_tested} of {n_tested} hold in this run"),
+        (_, Some(main)) if n_violated == 1 => format!("1 of {n_tested} violated: {main}"),
+        (_, Some(main)) => format!("{n_violated} of {n_tested} violated, including {main}"),
     }
 }
 
-/// Formats the number of violated guarantees.
-pub fn some_violated(n: usize) -> String {
-    if n == 1 { "1 promise broken".to_owned() } else { format!("{n} promises broken") }
-}
-
-pub const HOLDS_IN_RUN: &str = "kept in this run";
-pub const VIOLATED: &str = "broken";
+pub const HOLDS_IN_RUN: &str = "holds in this run";
+pub const VIOLATED: &str = "violated";
 pub const NOT_TESTED: &str = "not tested";
-pub const UNDECIDED: &str = "not decided, because too much happens at once";
+pub const UNDECIDED: &str = "undecided, because too many operations overlap";
 
 pub const STEPS_TEXT: &str = "Steps as text, one per line";
 pub const STEPS_HINT: &str = "Time in milliseconds, then what happens: 12.5 crash r2";
@@ -172,7 +169,7 @@ pub fn playhead_position(at: Tick, end: Tick) -> String {
     format!("{} of {} {name}", format(at), format(end))
 }
 
-/// Describes the playhead's time and the latest event: `12.5 ms: A tells B: save x=7`.
+/// Describes the playhead's time and the latest event: `12.5 ms: A asks B to store x=7`.
 pub fn playhead_caption(index: &TraceIndex, now: Tick) -> String {
     match index.latest_event(now) {
         Some(event) => format!("{}: {}", format_time_rounded(now), event_caption(index.recording(), event)),
@@ -190,7 +187,7 @@ pub fn site(at: usize) -> String {
     format!("Data centre {}", at + 1)
 }
 
-/// Describes a replica's status and faults: `up, 30 ms slow`.
+/// Describes a replica's status and faults: `up, slowed by 30 ms`.
 pub fn replica_state(state: &ReplicaState) -> String {
     let mut text = if state.is_up { "up" } else { DOWN }.to_owned();
     text.extend(state.term.map(|term| format!(", {}", leader(term))));
@@ -212,11 +209,11 @@ pub const LEADER: &str = "leader";
 /// Short form of [`LEADER`], shown next to the name on small cards.
 pub const LEADS: &str = "leads";
 
-/// Describes a replica's slowness and clock skew: `30 ms slow`, `clock 50 ms behind`.
+/// Describes a replica's slowness and clock skew: `slowed by 30 ms`, `clock 50 ms behind`.
 pub fn fault_labels(state: &ReplicaState) -> Vec<String> {
     let mut faults = Vec::new();
     if state.slow > Tick::ZERO {
-        faults.push(format!("{} ms slow", ms(state.slow)));
+        faults.push(format!("slowed by {} ms", ms(state.slow)));
     }
     if state.skew_us != 0 {
         let side = if state.skew_us < 0 { "behind" } else { "ahead" };
@@ -254,7 +251,7 @@ pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
         (true, _) => text.push_str("all replicas are down"),
     }
     for (replica, term) in state.leaders() {
-        text.push_str(&format!("; {} leads, term {term}", Endpoint::Replica(replica)));
+        text.push_str(&format!("; {} is the leader for term {term}", Endpoint::Replica(replica)));
     }
     if state.has_cut() {
         text.push_str("; some links are cut");
@@ -275,23 +272,28 @@ pub fn summary(index: &TraceIndex, state: &ClusterState, now: Tick) -> String {
     text
 }
 
-/// Describes a message with its sender and receiver: `r0 → r1 Store x=7`.
+/// Like [`summary`], with display names.
+pub fn summary_at(index: &TraceIndex, at: Tick) -> String {
+    with_display_names(&summary(index, &ClusterState::from_index(index, at), at))
+}
+
+/// Describes a message with its sender and receiver: `A → B Store x=7`.
 pub fn message_summary(index: &TraceIndex, message: MessageId) -> String {
     let record = index.recording().journey(message);
-    format!("{} → {} {}", record.from, record.to, index.recording().label(message))
+    with_display_names(&format!("{} → {} {}", record.from, record.to, index.recording().label(message)))
 }
 
 /// Describes a message's delivery status.
 pub fn delivery_status(record: &MessageRecord) -> String {
     let ended = ms(record.ended.unwrap_or(record.due));
     match record.fate {
-        DeliveryStatus::Underway => "still on its way".into(),
+        DeliveryStatus::Underway => "still in flight".into(),
         DeliveryStatus::Delivered if record.was_held => format!("held, arrives at {ended} ms"),
         DeliveryStatus::Delivered => format!("arrives at {ended} ms"),
         DeliveryStatus::Cut => "lost: the link is cut".into(),
-        DeliveryStatus::Lost => "lost by chance".into(),
+        DeliveryStatus::Lost => "lost at random".into(),
         DeliveryStatus::Dropped => "dropped".into(),
-        DeliveryStatus::Down => format!("lost: {} is down", record.to),
+        DeliveryStatus::Down => format!("lost: {} is down", display_name(record.to)),
     }
 }
 
@@ -303,11 +305,11 @@ pub fn answer(operation: &Operation) -> String {
     }
 }
 
-/// Formats an endpoint with its display name and id: `Server A (r0)`.
+/// Formats an endpoint for a list of choices: `Server A`, `Ana`.
 pub fn endpoint(endpoint: Endpoint) -> String {
     match endpoint {
-        Endpoint::Replica(_) => format!("Server {} ({endpoint})", display_name(endpoint)),
-        Endpoint::Client(_) => format!("{} ({endpoint})", display_name(endpoint)),
+        Endpoint::Replica(_) => format!("Server {}", display_name(endpoint)),
+        Endpoint::Client(_) => display_name(endpoint),
     }
 }
 

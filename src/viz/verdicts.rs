@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::playback::Playhead;
 use super::strings;
-use crate::ui::widgets::dynamic_text;
+use crate::ui::widgets::{dynamic_text, panel};
 
 /// The view model of one verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,26 +30,36 @@ pub enum VerdictStatus {
     Undecided,
 }
 
-/// Renders the verdicts as a collapsible summary.
+/// Renders the Guarantees panel: a headline and every verdict.
 pub fn collapsible_verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
-    collapsible_verdicts_with(lines, playhead, &|_| Html::default())
+    guarantees_panel_with(lines, playhead, &|_| Html::default())
 }
 
 /// Like [`collapsible_verdicts`], and appends `more(index)` to each verdict.
-pub fn collapsible_verdicts_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
-    let count = |status: VerdictStatus| lines.iter().filter(|line| line.status == status).count();
-    let (class, sign, headline) = match count(VerdictStatus::Violated) {
-        0 => ("holds", "✓", strings::all_hold(count(VerdictStatus::Holds))),
-        n => ("broken", "✗", strings::some_violated(n)),
+pub fn guarantees_panel_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
+    let with_status = |status: VerdictStatus| lines.iter().filter(move |line| line.status == status);
+    let violated: Vec<String> = with_status(VerdictStatus::Violated).map(|line| as_object(&line.name)).collect();
+    let n_tested = violated.len() + with_status(VerdictStatus::Holds).count();
+    let main = violated.iter().find(|name| *name == LINEARIZABILITY).or(violated.first());
+    let (class, sign) = if violated.is_empty() { ("holds", "✓") } else { ("broken", "✗") };
+    let headline = html! {
+        <p class={classes!("guarantees-headline", class)}>
+            <span class="sign" aria-hidden="true">{ sign }</span>{ " " }
+            <span role="status">{ dynamic_text(strings::guarantees_headline(n_tested, violated.len(), main.map(String::as_str))) }</span>
+        </p>
     };
-    html! {
-        <details class={classes!("promises-line", class)}>
-            <summary>
-                <span class="sign" aria-hidden="true">{ sign }</span>
-                <span role="status">{ dynamic_text(headline) }</span>
-            </summary>
-            { verdicts_with(lines, playhead, more) }
-        </details>
+    panel("promises-panel", strings::GUARANTEES, vec![headline, verdicts_with(lines, playhead, more)])
+}
+
+const LINEARIZABILITY: &str = "linearizability";
+
+/// Returns a guarantee's name as it reads inside a sentence.
+fn as_object(name: &str) -> String {
+    match name {
+        "Linearizable" => LINEARIZABILITY.to_owned(),
+        "Converged" => "convergence".to_owned(),
+        "Available" => "availability".to_owned(),
+        name => format!("“{name}”"),
     }
 }
 
@@ -60,12 +70,7 @@ pub fn verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
 
 /// Like [`verdicts`], and appends `more(index)` to each verdict.
 pub fn verdicts_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
-    html! {
-        <>
-            <p class="verdicts-when">{ strings::AT_THE_END }</p>
-            <ul class="verdicts">{ for lines.iter().enumerate().map(|(at, line)| verdict(line, playhead, more(at))) }</ul>
-        </>
-    }
+    html! { <ul class="verdicts">{ for lines.iter().enumerate().map(|(at, line)| verdict(line, playhead, more(at))) }</ul> }
 }
 
 fn verdict(line: &VerdictLine, playhead: &Playhead, more: Html) -> Html {

@@ -71,9 +71,8 @@ impl ClientStats {
         stats
     }
 
-    /// Computes the statistics without conflict detection, which the first render does not need and which is in a
-    /// lazily loaded chunk.
-    pub fn without_conflicts(experiment: Experiment) -> ClientStats {
+    /// Computes the statistics apart from the conflicts.
+    fn without_conflicts(experiment: Experiment) -> ClientStats {
         let recording = &*experiment.recording;
         let (counts, latency) = (request_counts(recording), Latencies::from_operations(recording.operations()));
         ClientStats { conflicts: Rc::from([]), counts, latency, experiment }

@@ -2,14 +2,22 @@
 
 use std::rc::Rc;
 
+use faultline_model::checks::Property;
 use faultline_model::tick::Tick;
 use yew::Html;
 
-use super::system::{System, trace_indexes};
+use super::panels::stored_lines;
+use super::system::{System, end, fingerprint, trace_indexes};
+use crate::viz::cluster::canvas::{Canvas, Overlay};
+use crate::viz::cluster::draw::participant_name;
+use crate::viz::cluster::labels::{self, Term, Tone};
 use crate::viz::cluster::layout::ClusterLayout;
-use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, Panel};
+use crate::viz::cluster::recorded::layout::Format;
+use crate::viz::cluster::recorded::{RecordedCluster, history};
+use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, Panel, Participant};
 use crate::viz::playback::controls::scrubber;
 use crate::viz::playback::{Playhead, Timeline};
+use crate::viz::strings;
 
 /// A finite scenario, ready to be drawn. The function fields keep their code out of a lab's first chunk.
 #[derive(Clone)]
@@ -29,22 +37,104 @@ pub struct FiniteRun {
     pub scrubber: Rc<dyn Fn(&Playhead) -> Html>,
 }
 
+/// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
+const ANOMALY_TERMS: [(Property, &Term); 5] = [
+    (Property::NoStaleRead, &labels::STALE_READ),
+    (Property::ReadYourWrites, &Term { text: "own write missed", id: "read-your-writes", tone: Tone::Anomaly }),
+    (Property::MonotonicReads, &Term { text: "non-monotonic read", id: "monotonic-reads", tone: Tone::Anomaly }),
+    (Property::ConsistentPrefix, &Term { text: "inconsistent prefix", id: "consistent-prefix", tone: Tone::Anomaly }),
+    (Property::NoAckedWriteLost, &labels::LOST_WRITE),
+];
+
 impl FiniteRun {
-    /// Builds the view model and the general layout for these systems.
+    /// Builds the view model and the general layout for these systems. Computes their verdicts, so a lab with verdicts
+    /// of its own must add those first.
     pub fn new(systems: Vec<System>, is_narrow: bool) -> FiniteRun {
-        let indexes = trace_indexes(&systems);
-        let panels = systems.iter().map(|_| Panel::default()).collect();
-        let shared = systems.clone();
-        let model = LiveViewModel::new(panels, Vec::new(), Rc::new(move || super::system::fingerprint(&shared)));
+        let (indexes, systems) = (trace_indexes(&systems), Rc::new(systems));
+        let clusters: Vec<RecordedCluster> = systems.iter().map(recorded_cluster).collect();
+        let is_comparison = systems.len() > 1;
+        let titles: Vec<&'static str> =
+            systems.iter().map(|system| if is_comparison { system.name } else { "" }).collect();
+        // A comparison has a row for each system, and a single system one for each client.
+        let mut rows = match &clusters[..] {
+            [only] => (0..only.n_clients()).map(|client| participant_name(Participant::Client(client))).collect(),
+            _ => titles.clone(),
+        };
+        rows.push("Faults");
+        let marks = (0..)
+            .zip(&clusters)
+            .flat_map(|(nth, cluster)| cluster.results(&|client| if is_comparison { nth } else { client }));
+        let panels = clusters.iter().zip(&titles).map(|(cluster, title)| cluster.panel(title)).collect();
+        let fingerprinted = systems.clone();
+        let model = LiveViewModel::new(panels, marks.collect(), Rc::new(move || fingerprint(&fingerprinted)));
+        let format = Format::for_stage(systems.len(), is_narrow);
+        let actions = Rc::new(clusters.first().map(RecordedCluster::actions).unwrap_or_default());
         FiniteRun {
-            run: ClusterRun { model: Rc::new(model), actions: Rc::default(), stale_from: NEVER },
-            layouts: systems.iter().map(|_| Rc::new(ClusterLayout::three_servers(is_narrow, true))).collect(),
-            rows: ["Ana", "Ben", "Faults"].into(),
-            time_scale: 1.0,
+            layouts: clusters.iter().map(|cluster| Rc::new(cluster.layout(format))).collect(),
+            rows: rows.into(),
+            time_scale: history::time_scale(&model.results, end(&indexes), is_narrow),
+            run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER },
             timeline: Rc::new(indexes.clone()),
-            caption: Rc::new(|_| String::new()),
+            caption: Rc::new(move |at| caption(&clusters, &titles, at)),
             scrubber: Rc::new(move |playhead| scrubber(playhead, &indexes)),
-            systems: Rc::new(systems),
+            systems,
         }
+    }
+
+    /// Returns the view model for a lab to adjust.
+    pub fn model_mut(&mut self) -> &mut LiveViewModel {
+        Rc::make_mut(&mut self.run.model)
+    }
+
+    /// Returns a system's panel for a lab to adjust. Any `servers`, `hops` or `speech` replace the general ones.
+    pub fn panel_mut(&mut self, index: usize) -> &mut Panel {
+        &mut self.model_mut().panels[index]
+    }
+
+    /// Renders the run at `at` as one SVG image, for lesson figures and previews.
+    pub fn static_view(&self, at: Tick) -> Html {
+        self.static_view_with(at, |_| Html::default())
+    }
+
+    /// Like [`Self::static_view`], with a lab's overlay.
+    pub fn static_view_with(&self, at: Tick, overlay: Overlay) -> Html {
+        let describe = |System { name, index, .. }: &System| format!("{name}. {}", strings::summary_at(index, at));
+        let canvas = Canvas { run: self.run.clone(), layouts: self.layouts.clone(), label: "", overlay, input: None };
+        canvas.static_view(at, self.systems.iter().map(describe).collect::<Vec<_>>().join(" "))
+    }
+}
+
+fn recorded_cluster(system: &System) -> RecordedCluster {
+    let System { experiment, index, styles, sites, stored_at, .. } = system.clone();
+    let (has_values, n_replicas) = (!experiment.recording.operations().is_empty(), experiment.recording.n_replicas());
+    experiment.verdicts();
+    // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
+    let (is_merging, stored_at) = (experiment.merges, move |at| if has_values { stored_at(at) } else { Vec::new() });
+    let holdings_at = Rc::new(move |at| {
+        let mut holdings = stored_lines(&stored_at(at));
+        // Merged writes show one value. Siblings show one each, even if they are equal.
+        holdings.iter_mut().filter(|_| is_merging).for_each(Vec::dedup);
+        holdings
+    });
+    let mut cluster = RecordedCluster::new(index, holdings_at, &experiment.violating_ops());
+    for anomaly in &mut cluster.anomalies {
+        let is_violated = |property| {
+            let violations = experiment.verdict(property).into_iter().flat_map(|verdict| &verdict.violations);
+            violations.filter_map(|violation| violation.operations.first()).any(|op| *op == anomaly.op)
+        };
+        anomaly.term = ANOMALY_TERMS.into_iter().find(|(property, _)| is_violated(*property)).map(|(_, term)| term);
+    }
+    let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
+    RecordedCluster { styles, sites, first_spare, ..cluster }
+}
+
+/// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.
+fn caption(clusters: &[RecordedCluster], titles: &[&str], at: Tick) -> String {
+    let captions: Vec<_> =
+        clusters.iter().zip(titles).filter_map(|(cluster, title)| Some((title, cluster.caption(at)?))).collect();
+    match &captions[..] {
+        [] => strings::NOTHING_YET.to_owned(),
+        [(_, first), others @ ..] if others.iter().all(|(_, text)| text == first) => first.clone(),
+        _ => captions.iter().map(|(title, text)| format!("{title}: {text}")).collect::<Vec<_>>().join(" "),
     }
 }

@@ -1,6 +1,6 @@
 //! The shape in which each protocol's message types are drawn.
 
-use crate::viz::replay_cluster::{MessageStyle, Shape};
+use crate::viz::message_style::{MessageStyle, Shape};
 
 /// Returns the style of a request or one-way message.
 const fn request(label: &'static str, shape: Shape) -> MessageStyle {

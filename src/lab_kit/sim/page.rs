@@ -93,7 +93,7 @@ impl<C: SimConfig> SimPage<C> {
             return placeholder();
         }
         let actions = action_controls(&system.index, &self.playhead, &controls, options, &self.on_action());
-        html! { <Menu {controls} position={None}><>{ actions }{ more }</></Menu> }
+        html! { <Menu {controls}><>{ actions }{ more }</></Menu> }
     }
 
     /// Memoises a view that depends on the runs but not on the playhead.

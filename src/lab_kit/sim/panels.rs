@@ -56,7 +56,7 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, caveats: &[(Property
     if verdict.property == Property::Available && status == VerdictStatus::Holds && !answers_all(experiment) {
         name.push_str(strings::BUT_CRASHED);
     }
-    VerdictLine { name, status, sentence, show_at: first.map(|first| first.at) }
+    VerdictLine { name, status, sentence: with_display_names(&sentence), show_at: first.map(|first| first.at) }
 }
 
 fn answers_all(experiment: &Experiment) -> bool {
@@ -75,7 +75,7 @@ pub fn stored_lines(replicas: &[(Vec<StoredValue>, bool)]) -> Vec<Vec<String>> {
 
 /// Formats each replica's values with their protocol metadata, for the replica table.
 pub fn stored_details(replicas: &[(Vec<StoredValue>, bool)]) -> Vec<Vec<String>> {
-    let detail = |entry: &StoredValue| format!("{}={} ({})", entry.key, entry.value, entry.about);
+    let detail = |entry: &StoredValue| format!("{}={} ({})", entry.key, entry.value, with_display_names(&entry.about));
     replicas.iter().map(|(stored, _)| stored.iter().map(detail).collect()).collect()
 }
 

@@ -12,9 +12,10 @@ use faultline_model::trace::Recording;
 use super::Experiment;
 use super::client_stats::ClientStats;
 use super::conflicts::{Conflict, Resolution};
+use crate::viz::captions::with_display_names;
 
-pub const ACTIONS: &str = "Break something";
-pub const LEGEND: &str = "What the shapes mean";
+pub const ACTIONS: &str = "Add a fault or request";
+pub const LEGEND: &str = "What the colours mean";
 pub const SPACE_TIME: &str = "Timeline diagram";
 pub const SHOW_PINGS: &str = "Show pings";
 pub const LOG_AND_STEPS: &str = "Log and steps";
@@ -22,19 +23,19 @@ pub const SETTINGS: &str = "Settings";
 /// Label of the side panel next to several visualisations.
 pub const SIDE_PANEL: &str = "Story and controls";
 pub const LOG: &str = "What happened";
-pub const STORED: &str = "What the servers hold";
+pub const STORED: &str = "What the servers store";
 pub const STEPS: &str = "Steps";
 pub const RESET: &str = "Start over";
 pub const SEED: &str = "Seed";
 
-pub const VERDICTS: &str = "Promises";
+pub const VERDICTS: &str = "Guarantees";
 pub const RESULTS: &str = "What each client saw";
 pub const REQUEST: &str = "Request";
 pub const RESULTS_HINT: &str =
-    "Press a request to see it in the picture. A read is stale if a newer write was finished before the read began.";
+    "Press a request to see it in the picture. A read is stale if a newer write had completed before the read began.";
 pub const CONFLICTS: &str = "Conflicting writes";
-pub const CONFLICTS_HINT: &str = "Two writes conflict if both took effect, and neither could know of the other. A write can take effect although its client got no answer.";
-pub const NO_CONFLICT: &str = "There are no conflicts. Each write knew of the earlier ones.";
+pub const CONFLICTS_HINT: &str = "Two writes conflict if they are concurrent: both took effect, and neither had seen the other. A write can take effect even though its client timed out.";
+pub const NO_CONFLICT: &str = "There are no conflicts. Each write had seen the earlier ones.";
 
 pub const AT_MOST: &str = "at most";
 pub const AT_LEAST: &str = "at least";
@@ -181,7 +182,7 @@ pub fn stored_value(stored_value: &StoredValue) -> String {
 /// Returns a property's display name.
 pub fn property(property: Property) -> &'static str {
     match property {
-        Property::NoAckedWriteLost => "No confirmed write is lost",
+        Property::NoAckedWriteLost => "No acknowledged write is lost",
         Property::NoStaleRead => "No stale read",
         Property::ReadYourWrites => "Read your writes",
         Property::MonotonicReads => "Monotonic reads",
@@ -199,29 +200,31 @@ pub const BUT_CRASHED: &str = " (a crashed server need not answer)";
 /// Describes what a property guarantees.
 pub fn guarantee(property: Property) -> &'static str {
     match property {
-        Property::NoAckedWriteLost => "Each confirmed write is still there, or a later write that knew of it.",
-        Property::NoStaleRead => "Each read returned the latest finished write, or one that was still in progress.",
+        Property::NoAckedWriteLost => {
+            "Every acknowledged write survives, unless a later write that had seen it replaces it (durability)."
+        }
+        Property::NoStaleRead => "Each read returned the latest completed write, or one that was still in progress.",
         Property::ReadYourWrites => "Each client saw its own writes, or newer ones.",
         Property::MonotonicReads => "No client read an older value after a newer one.",
         Property::Linearizable => "All operations fit into one order, as if there were only one copy.",
         Property::Converged => "At the end, all running servers have the same data.",
-        Property::Available => "Each request was answered if it reached a server that stayed up.",
+        Property::Available => "Every request that reached a running server got a response.",
         Property::ConsistentPrefix => "A client that saw a write also saw the earlier writes that it depends on.",
-        Property::OneLeader => "No two leaders confirmed writes at the same time.",
+        Property::OneLeader => "There was no split brain: two leaders never acknowledged writes at the same time.",
     }
 }
 
 /// Explains why a run did not exercise a property.
 pub fn untested(property: Property) -> &'static str {
     match property {
-        Property::NoAckedWriteLost => "No write was confirmed.",
+        Property::NoAckedWriteLost => "No write was acknowledged.",
         Property::NoStaleRead | Property::Linearizable => "No read was answered.",
         Property::ReadYourWrites => "No client read what it had written.",
         Property::MonotonicReads => "No client read the same key twice.",
         Property::Converged => "It takes two running servers and some data to compare.",
         Property::Available => "No request reached a server that stayed up.",
         Property::ConsistentPrefix => "No client read two keys where one write depends on the other.",
-        Property::OneLeader => "No leader confirmed a write.",
+        Property::OneLeader => "No leader acknowledged a write.",
     }
 }
 
@@ -235,8 +238,8 @@ pub fn missing_replica(step: &Step, replica: u8, n_replicas: u8) -> String {
 pub fn and_others(n: usize) -> String {
     match n {
         0 => String::new(),
-        1 => ", and once more".to_owned(),
-        n => format!(", and {n} times more"),
+        1 => ", and there is 1 more violation".to_owned(),
+        n => format!(", and there are {n} more violations"),
     }
 }
 
@@ -339,7 +342,7 @@ fn values(seen: &[ReadValue], merges: bool) -> String {
 
 /// Formats a request with its invocation time.
 pub fn request(operation: &Operation) -> String {
-    format!("{}: {operation}", duration(operation.invoked))
+    with_display_names(&format!("{}: {operation}", duration(operation.invoked)))
 }
 
 /// Formats a challenge condition with its current value: `Replicas: at most 3 (now 5)`.

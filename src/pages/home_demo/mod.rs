@@ -1,6 +1,6 @@
 //! The home page demo: Ana writes and Ben reads one value that three servers replicate.
 //!
-//! A [`DemoRun`] is extracted from a simulator run, and [`DemoView`] draws it at a given time. Drawing is pure, so the
+//! A [`DemoRun`] is extracted from a simulator run, and [`demo_view`] draws it at a given time. Drawing is pure, so the
 //! first frame is prerendered.
 //!
 //! Each client is drawn with its own link to every server. To make that true of the simulation, each client has a
@@ -11,5 +11,5 @@ mod layout;
 mod scenario;
 pub mod view;
 
-pub use draw::DemoView;
+pub use draw::demo_view;
 pub use scenario::{DemoRun, DemoSettings};

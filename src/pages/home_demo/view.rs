@@ -1,19 +1,20 @@
 //! The home page demo: the visitor partitions the network and sees a stale read. Each of its three steps is a simulator
 //! run.
 
-use std::rc::Rc;
-
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use crate::content;
-use crate::pages::home_demo::{DemoRun, DemoSettings, DemoView};
+use crate::pages::home_demo::{DemoRun, DemoSettings, demo_view};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::viz::playback::tween::use_tween;
+use crate::viz::playback::{PlaySegment, animated, use_clip};
 
 /// How long before Ben's read the last step starts playing.
 const READ_LEAD_IN: Tick = Tick(2_000);
+
+/// Simulated microseconds per millisecond on screen.
+const SPEED: u64 = 20;
 
 /// The demo's current step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,16 +53,20 @@ impl Step {
 pub fn HomeDemo() -> Html {
     let step = use_state(|| Step::Connected);
     let run = use_memo(*step, |step| DemoRun::simulate(step.scenario()));
-    let time = use_tween(DemoSettings::PARTITION_AT);
+    let time = use_clip(DemoSettings::PARTITION_AT, run.end);
     let go_to = |to: Step| {
         let (step, time) = (step.clone(), time.clone());
         Callback::from(move |()| {
             let run = DemoRun::simulate(to.scenario());
             step.set(to);
+            let play = |from: Tick| {
+                let lasts_ms = Some((run.end.0 - from.0) / SPEED);
+                time.request_segment(PlaySegment { from: Some(from), until: Some(run.end), lasts_ms });
+            };
             match to {
-                Step::Connected => time.pause_at(DemoSettings::PARTITION_AT),
-                Step::Partitioned => time.play(DemoSettings::PARTITION_AT, run.end),
-                Step::QuorumRead => time.play(Tick(run.read_at.0.saturating_sub(READ_LEAD_IN.0)), run.end),
+                Step::Connected => time.seek(DemoSettings::PARTITION_AT),
+                Step::Partitioned => play(DemoSettings::PARTITION_AT),
+                Step::QuorumRead => play(Tick(run.read_at.0.saturating_sub(READ_LEAD_IN.0))),
             }
         })
     };
@@ -85,7 +90,7 @@ pub fn HomeDemo() -> Html {
         <section class="first-break">
             <h1 tabindex="-1"><span>{ "Ana writes 2." }</span>{ " What will Ben read?" }</h1>
             <div class="squared">
-                <DemoView run={Rc::clone(&run)} at={time.at} {on_cut} />
+                { animated(&time, move |at| demo_view(&run, at, on_cut.as_ref())) }
             </div>
             <div class="act">
                 <p class="say" aria-live="polite">{ caption }</p>

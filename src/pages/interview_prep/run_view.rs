@@ -10,7 +10,7 @@ use crate::platform::loader;
 use crate::platform::query;
 use crate::ui::lazy::use_lazy_prerendered;
 use crate::ui::viewport::Viewport;
-use crate::viz::playback::tween::use_tween;
+use crate::viz::playback::{animated, use_clip};
 
 /// The part of the run that is displayed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,18 +42,18 @@ pub fn RunView(props: &RunViewProps) -> Html {
     let render = use_lazy_prerendered(lazy_view);
     use_effect_with(&predict.lab, |lab| drop(loader::load_stylesheet(lab)));
     let [from, ask, until] = interview.moments_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0));
-    let time = use_tween(if stage == RunStage::Question { ask } else { until });
+    let time = use_clip(if stage == RunStage::Question { ask } else { until }, until.max(ask));
     let n_plays = use_state(|| 0_u32);
     {
         let time = time.clone();
         use_effect_with((stage, *n_plays), move |(stage, n_plays)| match stage {
             RunStage::Question => {}
-            RunStage::Answer if *n_plays == 0 => time.pause_at(until),
+            RunStage::Answer if *n_plays == 0 => time.seek(until),
             RunStage::Run | RunStage::Answer => time.play_briefly(from, until),
         });
     }
     // A static visualisation shows its answer immediately.
-    let is_finished = stage == RunStage::Run && time.at >= until && (until == Tick::ZERO || !time.is_playing());
+    let is_finished = stage == RunStage::Run && time.at >= until && (until == Tick::ZERO || !time.is_playing);
     {
         let on_answer = props.on_answer.clone();
         use_effect_with(is_finished, move |is_finished| {
@@ -62,18 +62,20 @@ pub fn RunView(props: &RunViewProps) -> Html {
             }
         });
     }
-    let query = match (stage, until) {
+    let query_at = move |at: Tick| match (stage, until) {
         (RunStage::Question, Tick::ZERO) => interview.before.clone(),
         (_, Tick::ZERO) => predict.scenario.clone(),
-        _ => format!("{}&at={}", predict.scenario, time.at.compact()),
+        _ => format!("{}&at={}", predict.scenario, at.compact()),
     };
     let viewport = Viewport { is_narrow: true, is_low: false };
     let visualisation = match render {
         _ if stage == RunStage::Question && until == Tick::ZERO && interview.before.is_empty() => {
             html! { <p class="waiting">{ "Guess first. Then look." }</p> }
         }
-        Some(render) => render(&StaticViewProps { query: query::encode_query(&query), viewport }),
-        None => html! { <p class="waiting" role="status">{ "The picture is on its way …" }</p> },
+        Some(render) => {
+            animated(&time, move |at| render(&StaticViewProps { query: query::encode_query(&query_at(at)), viewport }))
+        }
+        None => html! { <p class="waiting" role="status">{ "Loading the picture …" }</p> },
     };
     let on_replay = {
         let n_plays = n_plays.clone();

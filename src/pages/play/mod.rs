@@ -18,14 +18,13 @@ use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QueryParams;
 use crate::platform::route::{CLI_RUN, Route};
 use crate::ui::notice::query_warnings;
-use crate::ui::viewport::use_viewport;
 use crate::ui::widgets::{dynamic_text, error_message, placeholder};
+use crate::viz::cluster::recorded::RecordedCluster;
+use crate::viz::cluster::recorded::view::RecordedView;
 use crate::viz::event_log::event_log;
-use crate::viz::fault_menu::ClusterControls;
 use crate::viz::playback::controls::{caption, playback_controls};
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::use_playhead;
-use crate::viz::replay_cluster::{ClusterView, cluster};
 
 /// An example run file that shows a stale read.
 const EXAMPLE: &str = include_str!("example.run");
@@ -83,7 +82,7 @@ async fn fetch_run(url: String) -> Result<OpenedRun, String> {
 
 #[component]
 pub fn PlayPage() -> Html {
-    let (site, viewport) = (use_site(), use_viewport());
+    let site = use_site();
     let parsed_query = use_memo(site.navigation_id, |_| {
         let mut params = QueryParams::parse(&site.location.query);
         let is_served = params.take_text(CLI_RUN[0]).is_some();
@@ -137,17 +136,10 @@ pub fn PlayPage() -> Html {
         }
     });
     let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
-    let stored: Vec<Vec<String>> =
-        (0..run.run.n_replicas()).map(|replica| run.run.stored_at(replica, playhead.at).to_vec()).collect();
-    let view = ClusterView {
-        index: &run.trace_index,
-        styles: &[],
-        holdings: &stored,
-        size: viewport.full_size(),
-        violating: &run.run.wrong,
-        sites: None,
-        label: "The servers of the run",
-    };
+    let recorded = run.run.clone();
+    let holdings_at =
+        move |at| (0..recorded.n_replicas()).map(|replica| recorded.stored_at(replica, at).to_vec()).collect();
+    let cluster = RecordedCluster::new(run.trace_index.clone(), Rc::new(holdings_at), &run.run.wrong);
     html! {
         <div class="page simulated" ondragover={on_drag_over} ondrop={on_drop}>
             <h1 tabindex="-1">{ Route::Play.title() }</h1>
@@ -164,7 +156,7 @@ pub fn PlayPage() -> Html {
             </p>
             { if error_text.is_empty() { placeholder() } else { error_message((*error_text).clone()) } }
             <h2>{ dynamic_text(format!("What happens in {}", run.name)) }</h2>
-            { cluster(&view, &playhead, &ClusterControls::default()) }
+            <RecordedView {cluster} playhead={playhead.clone()} label="The servers of the run" />
             { caption(&playhead, &run.trace_index) }
             { playback_controls(&playhead, std::slice::from_ref(&run.trace_index)) }
             { verdicts(&run.run) }
@@ -197,7 +189,7 @@ fn verdicts(run: &RecordedRun) -> Html {
         let is_violated = verdict.contains(": broken");
         html! { <li>{ if is_violated { "✗ " } else { "" } }{ dynamic_text(verdict.clone()) }</li> }
     };
-    html! { <ul aria-label="Promises">{ for run.verdicts.iter().map(verdict) }</ul> }
+    html! { <ul aria-label="Guarantees">{ for run.verdicts.iter().map(verdict) }</ul> }
 }
 
 #[cfg(test)]

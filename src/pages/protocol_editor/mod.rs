@@ -242,8 +242,7 @@ pub fn ProtocolEditorPage() -> Html {
     use_solved(results.is_solved(), task, &saved, &challenge_progress);
 
     let challenge = task.challenge;
-    let run_view =
-        RunView { challenge, run: &worker_state.run, playhead: &playhead, selection: &selection, viewport, on_steps };
+    let run_view = RunView { challenge, run: &worker_state.run, playhead: &playhead, selection: &selection, on_steps };
     let is_searching = matches!(*search, SearchState::Running(_));
     // Runtime errors are shown at their line too.
     let runtime_error = transcript.failure.as_ref().filter(|(line, _)| *line > 0);

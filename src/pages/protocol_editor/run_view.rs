@@ -18,15 +18,18 @@ use crate::lab_kit::sim::counterexample::run_sentences;
 use crate::lab_kit::sim::panels::forked;
 use crate::lab_kit::sim::strings::ACTIONS;
 use crate::platform::query_values::parse_builtin;
-use crate::ui::viewport::Viewport;
 use crate::ui::widgets::{button, dynamic_text, placeholder};
+use crate::viz::cluster::canvas::Press;
+use crate::viz::cluster::recorded::RecordedCluster;
+use crate::viz::cluster::recorded::view::RecordedView;
+use crate::viz::cluster::view_model::Participant;
 use crate::viz::fault_menu::{
     ClientOpButton, ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls,
 };
+use crate::viz::message_style::{MessageStyle, Shape};
 use crate::viz::playback::Playhead;
 use crate::viz::playback::controls::{caption, playback_controls};
 use crate::viz::playback::trace_index::TraceIndex;
-use crate::viz::replay_cluster::{ClusterView, MessageStyle, Shape, cluster, selection_position};
 
 /// Message kinds that scripted servers exchange.
 const KINDS: &[MessageStyle] = &[
@@ -57,42 +60,42 @@ pub struct RunView<'a> {
     pub run: &'a ProgramRun,
     pub playhead: &'a Playhead,
     pub selection: &'a UseStateHandle<ControlsState>,
-    pub viewport: Viewport,
     pub on_steps: Callback<Vec<Step>>,
 }
 
 impl RunView<'_> {
     /// Renders the cluster with its playback and fault controls.
     pub fn view(&self) -> Html {
-        let RunView { run, playhead, viewport, .. } = self;
+        let RunView { run, playhead, .. } = self;
         let ProgramRun { transcript, trace_index } = run;
-        let stored_at =
-            |server: u8| transcript.state_at(server, playhead.at).map(|state| state.card.clone()).unwrap_or_default();
-        let holdings: Vec<Vec<String>> = (0..transcript.n_replicas()).map(stored_at).collect();
-        let view = ClusterView {
-            index: trace_index,
-            styles: KINDS,
-            holdings: &holdings,
-            size: viewport.full_size(),
-            violating: &transcript.violations,
-            sites: None,
-            label: strings::CLUSTER,
+        let states = transcript.clone();
+        let holdings_at = move |at| {
+            let stored = |server| states.state_at(server, at).map(|state| state.card.clone()).unwrap_or_default();
+            (0..states.n_replicas()).map(stored).collect()
         };
-        let controls = self.controls();
-        let on_action = self.on_action();
+        let cluster = RecordedCluster::new(trace_index.clone(), Rc::new(holdings_at), &transcript.violations);
+        let cluster = RecordedCluster { styles: KINDS, ..cluster };
+        let (controls, on_action) = (self.controls(), self.on_action());
+        let on_press = {
+            let (controls, on_action) = (controls.clone(), on_action.clone());
+            Callback::from(move |press| match press {
+                Press::Act(action) => on_action.emit(action),
+                Press::Menu(Participant::Server(server)) => controls.select(Selection::Replica(server)),
+                Press::Menu(Participant::Client(client)) => controls.select(Selection::Client(client)),
+            })
+        };
         let menu = match (controls.partition(), controls.selected()) {
             (None, None) => placeholder(),
-            (partition, selected) => {
-                // Keep the menu out of the way while the user draws a partition.
-                let selected = selected.filter(|_| partition.is_none());
-                let position = selected.map(|selected| selection_position(&view, selected, playhead.at));
+            _ => {
                 let options = MenuOptions { operations: &client_ops(&self.challenge), slow: SLOW, skew_us: None };
-                html! { <Menu {controls} {position}>{ action_controls(trace_index, playhead, &self.controls(), &options, &on_action) }</Menu> }
+                let actions = action_controls(trace_index, playhead, &controls, &options, &on_action);
+                html! { <Menu {controls}>{ actions }</Menu> }
             }
         };
         html! {
             <section class="stage" aria-label={strings::RUN_VIEW}>
-                <div class="with-menu">{ cluster(&view, playhead, &self.controls()) }{ menu }</div>
+                <RecordedView {cluster} playhead={(*playhead).clone()} label={strings::CLUSTER} on_press={Some(on_press)} />
+                { menu }
                 { caption(playhead, trace_index) }
                 { history_table(transcript, playhead) }
                 <div class="under-picture">

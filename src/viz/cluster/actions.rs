@@ -5,7 +5,7 @@ use faultline_model::network::for_each_link;
 use faultline_model::scenario::{Action, Links};
 use faultline_model::tick::Tick;
 
-use super::draw::participant_name;
+use super::draw::{name_among, participant_name};
 use super::hops::to_participant;
 use super::view_model::Participant;
 
@@ -65,12 +65,18 @@ pub fn is_partitioned(history: &[UserAction], at: Tick, links: &Links) -> bool {
 
 /// Describes a user action in a sentence.
 pub fn describe_action(action: &Action) -> String {
-    let server = |server: &u8| participant_name(Participant::Server(*server));
+    describe_action_among(&[], action)
+}
+
+/// Like [`describe_action`], with a lab's own server names.
+pub fn describe_action_among(server_names: &[&'static str], action: &Action) -> String {
+    let name = |endpoint| name_among(server_names, to_participant(endpoint));
+    let server = |server: &u8| name(Endpoint::Replica(*server));
     let single_link = |links| {
         let mut ends = None;
         let mut n_links = 0;
         for_each_link(links, &mut |from, to| {
-            ends = ends.or(Some((participant_name(to_participant(from)), participant_name(to_participant(to)))));
+            ends = ends.or(Some((name(from), name(to))));
             n_links += 1;
         });
         ends.filter(|_| n_links <= 2)
@@ -82,9 +88,9 @@ pub fn describe_action(action: &Action) -> String {
         Action::Slow(replica, _) => format!("{} is back to normal speed.", server(replica)),
         Action::Skew(replica, 0) => format!("The clock of {} is correct again.", server(replica)),
         Action::Skew(replica, by) => format!(
-            "The clock of {} is now {} s {}.",
+            "The clock of {} is now {} {}.",
             server(replica),
-            by.unsigned_abs() / 1_000_000,
+            format_skew(*by),
             if *by > 0 { "ahead" } else { "behind" }
         ),
         Action::Partition(links) => match single_link(links) {
@@ -96,7 +102,20 @@ pub fn describe_action(action: &Action) -> String {
             None => "The partition has healed.".to_owned(),
         },
         Action::Heal(None) => "The partition has healed.".to_owned(),
-        action => format!("You did this: {action}."),
+        Action::Stand(replica) => format!("{} starts an election.", server(replica)),
+        Action::Hold(_) => "The network is delaying messages.".to_owned(),
+        Action::Release(_) => "The delayed messages are delivered.".to_owned(),
+        Action::Drop(_) => "The network drops a message.".to_owned(),
+        Action::Duplicate(_) => "The network duplicates a message.".to_owned(),
+        Action::Ask(request) => format!("{} sends a request.", name(Endpoint::Client(request.client))),
+    }
+}
+
+/// Formats the size of a clock skew: `2 s`, `50 ms`.
+fn format_skew(us: i64) -> String {
+    match us.unsigned_abs() {
+        us if us.is_multiple_of(1_000_000) => format!("{} s", us / 1_000_000),
+        us => format!("{} ms", us.div_ceil(1_000)),
     }
 }
 
@@ -120,7 +139,7 @@ pub fn fault_labels(history: &[UserAction], at: Tick, server: u8) -> Vec<String>
         Action::Skew(skewed, by) if *skewed == server => Some(*by),
         _ => None,
     });
-    let clock = |by: i64| format!("clock {}{} s", if by < 0 { "−" } else { "+" }, by.unsigned_abs() / 1_000_000);
+    let clock = |by: i64| format!("clock {}{}", if by < 0 { "−" } else { "+" }, format_skew(by));
     let slow = slow.filter(|is_slow| *is_slow).map(|_| "slow".to_owned());
     slow.into_iter().chain(skew.filter(|by| *by != 0).map(clock)).collect()
 }

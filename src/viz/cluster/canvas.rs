@@ -8,12 +8,12 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::actions::is_partitioned;
-use super::draw;
-use super::hit_targets::{self, hit_targets};
+use super::draw::{self, Utterance, coord};
+use super::hit_targets::{self, HitTarget, hit_targets};
 use super::labels::{render_labels, visible_labels};
 use super::layout::ClusterLayout;
 use super::snapshot::ClusterSnapshot;
-use super::view_model::{ClusterRun, Panel, Participant};
+use super::view_model::{ClusterRun, Panel, Participant, ServerView};
 use crate::ui::memo::memo;
 use crate::ui::widgets::dynamic_text;
 
@@ -42,6 +42,38 @@ pub struct OverlayContext<'a> {
     pub snapshot: &'a ClusterSnapshot,
     pub at: Tick,
 }
+
+/// Computes the picture of a finished run on demand. A function value, so that live pages do not load its code.
+#[derive(Clone)]
+pub struct Replay(pub Rc<ReplayFn>);
+
+type ReplayFn = dyn Fn(&Panel, &Rc<ClusterLayout>, Tick) -> ReplayFrame;
+
+/// One instant of a finished run.
+pub struct ReplayFrame {
+    pub servers: Vec<ServerView>,
+    /// Whether each link is cut in either direction, by its index in the layout.
+    pub is_link_down: Vec<bool>,
+    pub utterances: Vec<Utterance>,
+    /// Stored values, notes and link markers.
+    pub annotations: Html,
+    pub messages: Html,
+}
+
+impl PartialEq for Replay {
+    fn eq(&self, other: &Replay) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl std::fmt::Debug for Replay {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("Replay")
+    }
+}
+
+/// Height of the title above each of several systems in a static view.
+const TITLE_HEIGHT: f64 = 28.0;
 
 /// How a picture responds to presses.
 #[derive(Clone)]
@@ -79,41 +111,97 @@ impl Canvas {
             }
         };
         let panels = self.run.model.panels.iter().take(self.layouts.len());
-        html! { <div class={format!("pictures n{}", self.layouts.len())}>{ for panels.enumerate().map(scene) }</div> }
+        let class = classes!("pictures", format!("n{}", self.layouts.len()), self.is_stacked().then_some("stacked"));
+        html! { <div {class}>{ for panels.enumerate().map(scene) }</div> }
+    }
+
+    /// Returns whether each system needs a phone's full width.
+    fn is_stacked(&self) -> bool {
+        self.layouts.first().is_some_and(|layout| layout.is_narrow && (380.0..400.0).contains(&layout.size.0))
     }
 
     /// Renders one system at `at`.
     pub fn svg(&self, index: usize, at: Tick) -> Html {
-        let ClusterRun { model, actions, stale_from } = &self.run;
-        let (panel, layout) = (&model.panels[index], &self.layouts[index]);
-        let (width, height) = layout.size;
-        let snapshot = Rc::new(ClusterSnapshot::at(panel, layout, actions, at, *stale_from));
-        let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
-        let speeches = draw::speeches(panel, at);
-        let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), &snapshot, &speeches);
-        let overlay = (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, at });
-        let hit_layer = self.input.as_ref().map(|input| hit_layer(input, layout, &snapshot, is_divided));
+        let (panel, (width, height)) = (&self.run.model.panels[index], self.layouts[index].size);
+        let (layers, is_divided) = self.layers(index, at, true);
         let help = if self.input.is_some() { " Arrow keys choose a part, and Enter presses it." } else { "" };
         let title = if panel.title.is_empty() { self.label } else { panel.title };
         html! {
             <svg class={classes!("people-picture", is_divided.then_some("divided"))} role="group"
                 aria-label={format!("{title}.{help}")} viewBox={format!("0 0 {width} {height}")}>
+                { layers }
+            </svg>
+        }
+    }
+
+    /// Renders all systems at `at` as one image, for lesson figures and previews.
+    pub fn static_view(&self, at: Tick, description: String) -> Html {
+        let above = if self.layouts.len() > 1 { TITLE_HEIGHT } else { 0.0 };
+        let (mut width, mut height) = (0.0, 0.0_f64);
+        let mut scenes = Vec::new();
+        for (index, (layout, panel)) in self.layouts.iter().zip(&self.run.model.panels).enumerate() {
+            let (x, y) = if self.is_stacked() { (0.0, height) } else { (width, 0.0) };
+            (width, height) = (x + layout.size.0, height.max(y + above + layout.size.1));
+            scenes.push(html! {
+                <g key={index} transform={format!("translate({} {})", coord(x), coord(y + above))}>
+                    <text x={coord(layout.size.0 / 2.0)} y="-6" font-size="19">{ if above > 0.0 { panel.title } else { "" } }</text>
+                    { self.layers(index, at, false).0 }
+                </g>
+            });
+        }
+        html! {
+            <svg class="people-picture" role="img" aria-label={description} viewBox={format!("0 0 {width:.0} {height:.0}")}>
+                { for scenes }
+            </svg>
+        }
+    }
+
+    /// Returns the layers of one system, and whether its partition line is in force.
+    fn layers(&self, index: usize, at: Tick, is_interactive: bool) -> (Html, bool) {
+        let ClusterRun { model, actions, stale_from } = &self.run;
+        let (panel, layout) = (&model.panels[index], &self.layouts[index]);
+        let mut snapshot = ClusterSnapshot::at(panel, layout, actions, at, *stale_from);
+        let mut utterances: Vec<Utterance> = draw::speeches(panel, at).into_iter().map(Utterance::from).collect();
+        let (mut annotations, mut messages) = (None, None);
+        if let Some(frame) = panel.replay.as_ref().map(|replay| replay.0(panel, layout, at)) {
+            snapshot.is_link_down = frame.is_link_down;
+            if panel.servers.is_empty() {
+                snapshot.servers = frame.servers;
+            }
+            if panel.speech.is_empty() {
+                utterances = frame.utterances;
+            }
+            (annotations, messages) = (Some(frame.annotations), panel.hops.is_empty().then_some(frame.messages));
+        }
+        let snapshot = Rc::new(snapshot);
+        let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(actions, at, links));
+        let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
+        let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), &snapshot, &speeches);
+        let overlay = (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, at });
+        let hit_layer = self
+            .input
+            .as_ref()
+            .map(|input| hit_layer(input, layout, hit_targets(layout, &snapshot, is_divided, panel.replay.is_some())));
+        let layers = html! {
+            <>
                 { memo((layout.clone(), snapshot), move |(layout, snapshot)| {
                     draw::topology(layout, snapshot, &format!("panel-{index}"))
                 }) }
+                <g>{ for annotations }</g>
                 <g>{ overlay }</g>
-                { draw::messages(panel, layout, at) }
-                { memo((layout.clone(), speeches), |(layout, speeches)| draw::clients(layout, speeches)) }
+                { messages.unwrap_or_else(|| draw::messages(panel, layout, at)) }
+                { memo((layout.clone(), utterances), |(layout, utterances)| draw::clients_saying(layout, utterances)) }
                 <g>{ for hit_layer }</g>
-                { memo((layout.clone(), labels), |(layout, labels)| render_labels(labels, layout)) }
-            </svg>
-        }
+                { memo((layout.clone(), labels), move |(layout, labels)| render_labels(labels, layout, is_interactive)) }
+            </>
+        };
+        (layers, is_divided)
     }
 }
 
 /// Renders the hit targets over the drawing. They are memoised, so animation does not touch them.
-fn hit_layer(input: &CanvasInput, layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, is_divided: bool) -> Html {
-    let (targets, on_press) = (hit_targets(layout, snapshot, is_divided), input.on_press.clone());
+fn hit_layer(input: &CanvasInput, layout: &Rc<ClusterLayout>, targets: Vec<HitTarget>) -> Html {
+    let on_press = input.on_press.clone();
     let suggested = targets
         .iter()
         .position(|hit| matches!(&hit.press, Press::Act(action) if Some(action) == input.suggested.as_ref()));

@@ -2,7 +2,7 @@
 
 use faultline_model::tick::Tick;
 
-use super::actions::{UserActionKind, describe_action, is_fault};
+use super::actions::{UserActionKind, describe_action_among, is_fault};
 use super::view_model::{ClientResult, ClusterRun, OpStatus};
 
 /// How many of the latest results may still be the subject of the caption.
@@ -53,13 +53,13 @@ pub fn caption(run: &ClusterRun, at: Tick, options: &CaptionOptions) -> String {
     let has_recovered = after.iter().any(|nth| is_problem(&results[*nth]));
     let subject = subject.or(after.first().copied().filter(|_| options.explains_every_result || has_recovered));
     match (subject, narration, action.map(|action| &action.kind)) {
-        (Some(subject), ..) => (model.explain)(subject),
+        (Some(subject), ..) => model.explain_at(subject, at),
         (None, Some((_, text)), _) => text.clone(),
         (None, None, None) => options.hint.to_owned(),
         (None, None, Some(UserActionKind::Set(key, value))) => (options.describe_change)(key, value).0,
         (None, None, Some(UserActionKind::Step(action))) => {
             let more = if is_fault(action) && after.len() > 3 { " Every request is succeeding." } else { "" };
-            format!("{}{more}", describe_action(action))
+            format!("{}{more}", describe_action_among(model.server_names(), action))
         }
     }
 }

@@ -9,8 +9,8 @@ use faultline_model::world::{EVENTS_MAX, Setup};
 use super::draw::participant_name;
 use super::labels;
 use super::view_model::{
-    ClientResult, Expression, OpStatus, Participant, SecondLine, Speech, SpeechBuilder, TimeSeries, ValueCard,
-    ValueStyle,
+    ClientResult, Expression, OpStatus, Participant, SecondLine, Speech, SpeechBuilder, THEN_LOST, TimeSeries,
+    ValueCard, ValueStyle,
 };
 
 /// Adds `n_clients` clients to a setup, with the given message delay and client timeout.
@@ -117,7 +117,7 @@ pub fn client_history(
             wait: None,
             lost_at,
             has_refusal: false,
-            caption: if lost_at.is_some() { format!("{sentence}, and then lost") } else { sentence },
+            caption: if lost_at.is_some() { format!("{sentence}{THEN_LOST}") } else { sentence },
         };
         all.push((completed, result));
     }

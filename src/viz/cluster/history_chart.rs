@@ -9,7 +9,7 @@ use faultline_model::tick::Tick;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::actions::{UserAction, UserActionKind, describe_action};
+use super::actions::{UserAction, UserActionKind, describe_action_among};
 use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
 use crate::platform::browser;
@@ -114,7 +114,7 @@ impl HistoryChart<'_> {
                 let inside = |at: Tick| (visible_range.0..visible_range.1).contains(&geometry.x(at));
                 html! {
                     <g>
-                        { for action_markers(&actions[..n_actions], &geometry, n_rows, describe_change, &inside) }
+                        { for action_markers(&actions[..n_actions], &geometry, n_rows, describe_change, model.server_names(), &inside) }
                         { marks(&model, now, &geometry, is_wide, selected, &inside, &on_select) }
                     </g>
                 }
@@ -184,6 +184,7 @@ fn action_markers(
     geometry: &ChartGeometry,
     n_rows: usize,
     describe_change: fn(&str, &str) -> (String, String),
+    server_names: &[&'static str],
     inside: &dyn Fn(Tick) -> bool,
 ) -> Vec<Html> {
     let mut next_icon_x = f64::INFINITY;
@@ -208,7 +209,7 @@ fn action_markers(
             UserActionKind::Set(..) => html! { <text x="-3" y="5">{ text }</text> },
         };
         let title = match &entry.kind {
-            UserActionKind::Step(action) => describe_action(action),
+            UserActionKind::Step(action) => describe_action_among(server_names, action),
             UserActionKind::Set(setting, value) => describe_change(setting, value).0,
         };
         let class = if matches!(entry.kind, UserActionKind::Set(..)) { "deed rule" } else { "deed" };
@@ -299,14 +300,15 @@ fn mark(
             </>
         },
         (_, [only, ..]) => html! { <text y="5">{ *only }</text> },
-        (OpStatus::Anomaly, []) => html! { <text y="5">{ "dead?" }</text> },
+        (OpStatus::Anomaly, []) => html! { <text y="5">{ if width > size { "dead?" } else { "!" } }</text> },
+        (_, []) if result.wait.is_none() => html! { <path d="M-5.5 .5-1.5 4.5 6-4.5" /> },
         (_, []) => html! { <g></g> },
     };
     let tear = format!("M{} 8-4 2 2-1 {}-9", coord(-size / 2.0 - 2.0), coord(size / 2.0 + 2.0));
     html! {
         <g key={format!("mark-{at}")} class={classes!("mark", kind, (selected == Some(at)).then_some("picked"))} role="button"
             data-mark={at.to_string()} tabindex={if active == Some(at) { "0" } else { "-1" }}
-            aria-label={format!("{}. Replay this moment.", result.caption)} {onclick}
+            aria-label={format!("{}. Replay this moment.", result.caption_at(now))} {onclick}
             transform={format!("translate({} {})", coord(x), coord(y))}>
             <rect class="reach" x={coord(-width / 2.0 - 4.0)} y={coord(-geometry.row_height / 2.0)}
                 width={coord(width + 8.0)} height={coord(geometry.row_height)} />

@@ -12,12 +12,12 @@ use yew::prelude::*;
 
 use super::actions::to_endpoint;
 use super::canvas::Press;
-use super::draw::{bezier_path, coord, participant_name};
+use super::draw::{bezier_path, coord};
 use super::layout::{ClusterLayout, LinkCurve, Point, Rect, bezier_point};
 use super::snapshot::ClusterSnapshot;
 use super::view_model::Participant;
 use crate::platform::browser;
-use crate::ui::icon::SCISSORS;
+use crate::ui::icon::{LINK, SCISSORS};
 use crate::ui::memo::memo;
 
 /// Identifies a clickable element of the cluster view.
@@ -26,10 +26,12 @@ pub enum TargetId {
     Server(u8),
     /// A network link, by its index in the layout.
     Link(usize),
-    /// The line that partitions the whole network.
+    /// The button that partitions the whole network.
     Partition,
     /// A server's menu of further actions.
     Menu(u8),
+    /// A client's menu of requests.
+    Client(u8),
 }
 
 /// A clickable element with its position, state and action.
@@ -42,11 +44,16 @@ pub struct HitTarget {
     pub press: Press,
 }
 
-/// Lists the hit targets. `is_divided` is whether the layout's partition line, if it has one, is in force.
-pub fn hit_targets(layout: &ClusterLayout, snapshot: &ClusterSnapshot, is_divided: bool) -> Vec<HitTarget> {
+/// Lists the hit targets. `is_divided` is whether the layout's partition, if it has one, is in force.
+pub fn hit_targets(
+    layout: &ClusterLayout,
+    snapshot: &ClusterSnapshot,
+    is_divided: bool,
+    has_client_menus: bool,
+) -> Vec<HitTarget> {
     let server = |(index, rect): (u8, &Rect)| {
         let is_down = snapshot.is_down(index);
-        let name = participant_name(Participant::Server(index));
+        let name = layout.name(Participant::Server(index));
         let (label, action) = match is_down {
             true => (format!("Restart {name}"), Action::Restart(index)),
             false => (format!("Crash {name}"), Action::Crash(index)),
@@ -61,14 +68,20 @@ pub fn hit_targets(layout: &ClusterLayout, snapshot: &ClusterSnapshot, is_divide
             true => ("Repair", Action::Heal(Some(links))),
             false => ("Cut", Action::Partition(links)),
         };
-        let label = format!("{verb} the link between {} and {}", participant_name(a), participant_name(b));
+        let label = format!("{verb} the link between {} and {}", layout.name(a), layout.name(b));
         let at = bezier_point(link.curve, 0.5);
         HitTarget { id: TargetId::Link(index), at, label, is_broken, press: Press::Act(action) }
     };
     let more = |(index, rect): (u8, &Rect)| {
-        let inset = if layout.is_narrow { (12.0, 11.0) } else { (16.0, 14.0) };
+        let inset = if rect.is_flat() {
+            (9.0, -8.0)
+        } else if layout.is_narrow {
+            (12.0, 11.0)
+        } else {
+            (16.0, 14.0)
+        };
         let at = (rect.right() - inset.0, rect.top() + inset.1);
-        let label = format!("More faults for {}", participant_name(Participant::Server(index)));
+        let label = format!("More faults for {}", layout.name(Participant::Server(index)));
         HitTarget {
             id: TargetId::Menu(index),
             at,
@@ -82,16 +95,22 @@ pub fn hit_targets(layout: &ClusterLayout, snapshot: &ClusterSnapshot, is_divide
     all.extend(layout.links.iter().enumerate().filter(|(_, link)| link.can_partition).map(link));
     all.extend((0..).zip(&layout.servers).map(server));
     all.extend((0..).zip(&layout.servers).map(more));
+    let clients = (0..).zip(&layout.clients).filter(|_| has_client_menus);
+    all.extend(clients.filter_map(|(client, slot)| {
+        let participant = Participant::Client(client);
+        let (id, label) = (TargetId::Client(client), format!("Send a request as {}", layout.name(participant)));
+        Some(HitTarget { id, at: (*slot)?.at, label, is_broken: false, press: Press::Menu(participant) })
+    }));
     all
 }
 
-/// Returns the target for the partition line.
+/// Returns the target that partitions the whole network.
 fn partition_target(links: &Links, is_broken: bool, layout: &ClusterLayout) -> HitTarget {
     let (label, action) = match is_broken {
         true => ("Heal the network", Action::Heal(Some(links.clone()))),
         false => ("Partition the network", Action::Partition(links.clone())),
     };
-    let at = (layout.size.0 / 2.0, layout.partition_y.unwrap_or_default());
+    let at = layout.partition_knob.unwrap_or_default();
     HitTarget { id: TargetId::Partition, at, label: label.to_owned(), is_broken, press: Press::Act(action) }
 }
 
@@ -150,9 +169,9 @@ fn button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let kind = match hit.id {
-        TargetId::Server(_) => "box",
+        TargetId::Server(_) | TargetId::Client(_) => "box",
+        TargetId::Partition => "knob",
         TargetId::Link(_) => "wire",
-        TargetId::Partition => "divide",
         TargetId::Menu(_) => "more",
     };
     let class = classes!("hand", kind, hit.is_broken.then_some("broken"), is_suggested.then_some("asked"));
@@ -201,25 +220,25 @@ fn shape(hit: &HitTarget, layout: &ClusterLayout) -> Html {
                 <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))} d={SCISSORS} />
             </>
         },
-        TargetId::Partition => {
-            let width = layout.size.0;
-            let zigzag = (0..=24).map(|at| {
-                let x = width * f64::from(at) / 24.0;
-                let y = y + if at % 2 == 0 { -7.0 } else { 7.0 };
-                format!("{}{} {}", if at == 0 { "M" } else { "L" }, coord(x), coord(y))
-            });
-            html! {
-                <>
-                    <rect x="0" y={coord(y - 20.0)} width={coord(width)} height="40" />
-                    <path class="dots" d={format!("M34 {}H{}", coord(y), coord(width))} />
-                    <path class="torn" d={zigzag.collect::<String>()} />
-                    <path class="icon" transform={format!("translate(18 {}) rotate(90)", coord(y))} d={SCISSORS} />
-                </>
-            }
+        TargetId::Client(client) => {
+            let radius = layout.clients[usize::from(client)].map_or(0.0, |slot| (46.0 * slot.scale).max(22.0));
+            let side = coord(2.0 * radius);
+            html! { <rect x={coord(x - radius)} y={coord(y - radius)} width={side.clone()} height={side} rx="8" /> }
         }
-        TargetId::Menu(_) => html! {
+        TargetId::Partition => html! {
             <>
-                <rect x={coord(x - 20.0)} y={coord(y - 16.0)} width="38" height="32" rx="4" />
+                <circle cx={coord(x)} cy={coord(y)} r={if layout.is_narrow { "16" } else { "19" }} />
+                <path class="icon" transform={format!("translate({} {})", coord(x), coord(y))}
+                    d={if hit.is_broken { LINK } else { SCISSORS }} />
+            </>
+        },
+        TargetId::Menu(index) => html! {
+            <>
+                if layout.servers[usize::from(index)].is_flat() {
+                    <rect x={coord(x - 14.0)} y={coord(y - 14.0)} width="28" height="24" rx="4" />
+                } else {
+                    <rect x={coord(x - 20.0)} y={coord(y - 16.0)} width="38" height="32" rx="4" />
+                }
                 <path class="dots" d={format!("M{0} {3}h.01M{1} {3}h.01M{2} {3}h.01", coord(x - 6.0), coord(x), coord(x + 6.0), coord(y))} />
             </>
         },

@@ -67,10 +67,12 @@ pub fn visible_labels(own: &[Label], snapshot: &ClusterSnapshot, speeches: &[Spe
     all
 }
 
-/// Renders labels at their anchors.
-pub fn render_labels(labels: &[Label], layout: &ClusterLayout) -> Html {
+/// Renders labels at their anchors. Unless `is_interactive`, they are plain text.
+pub fn render_labels(labels: &[Label], layout: &ClusterLayout, is_interactive: bool) -> Html {
     let font_size = if layout.is_narrow { 13.0 } else { 15.0 };
-    let label = |label: &Label| Some(term_label(label.term, position(label.anchor, layout)?, font_size, layout.size.0));
+    let label = |label: &Label| {
+        Some(pill(label.term, position(label.anchor, layout)?, font_size, layout.size.0, is_interactive))
+    };
     html! { <g>{ for labels.iter().filter_map(label) }</g> }
 }
 
@@ -100,20 +102,27 @@ fn position(anchor: Anchor, layout: &ClusterLayout) -> Option<Point> {
 }
 
 /// Renders a label centred at `(x, y)`, moved sideways if it would leave a picture of width `max_x`.
-pub fn term_label(term: &Term, (x, y): Point, font_size: f64, max_x: f64) -> Html {
+pub fn term_label(term: &Term, at: Point, font_size: f64, max_x: f64) -> Html {
+    pill(term, at, font_size, max_x, true)
+}
+
+fn pill(term: &Term, (x, y): Point, font_size: f64, max_x: f64, is_interactive: bool) -> Html {
     let (text_width, height) = (term.text.chars().count() as f64 * font_size * 0.475, font_size * 1.75);
-    let width = text_width + font_size * 2.3;
+    let width = text_width + font_size * if is_interactive { 2.3 } else { 1.2 };
     let left = (x - width / 2.0).min(max_x - width - 3.0).max(3.0);
     let mark_x = coord(width - height / 2.0);
     let tone = ["plain", "highlight", "failure", "anomaly"][term.tone as usize];
     html! {
-        <g class={classes!("term-label", tone)} role="button" tabindex="0" data-term={term.id}
-            aria-label={format!("{}: show the definition", term.text)}
+        <g class={classes!("term-label", tone)} role={is_interactive.then_some("button")}
+            tabindex={is_interactive.then_some("0")} data-term={is_interactive.then_some(term.id)}
+            aria-label={is_interactive.then(|| format!("{}: show the definition", term.text))}
             transform={format!("translate({} {})", coord(left), coord(y))}>
             <rect y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx={coord(height / 2.0)} />
             <text x={coord(font_size * 0.6 + text_width / 2.0)} y={coord(font_size * 0.34)} font-size={coord(font_size)}>{ term.text }</text>
-            <circle cx={mark_x.clone()} r={coord(font_size * 0.56)} />
-            <text class="question-mark" x={mark_x} y={coord(font_size * 0.33)} font-size={coord(font_size * 0.94)}>{ "?" }</text>
+            if is_interactive {
+                <circle cx={mark_x.clone()} r={coord(font_size * 0.56)} />
+                <text class="question-mark" x={mark_x} y={coord(font_size * 0.33)} font-size={coord(font_size * 0.94)}>{ "?" }</text>
+            }
         </g>
     }
 }

@@ -5,6 +5,7 @@
 //! ```
 //!
 //! Every picture of a cluster is drawn here. A lab supplies a [`view_model`] and a [`layout`], and may add an overlay.
+//! For a finished run of any protocol, [`recorded`] supplies both.
 //!
 //! Red is reserved for anomalies that clients see: a stale read or a lost acknowledged write. Faults are drawn in the
 //! text colour.
@@ -19,5 +20,6 @@ mod hit_targets;
 pub mod hops;
 pub mod labels;
 pub mod layout;
+pub mod recorded;
 pub mod snapshot;
 pub mod view_model;

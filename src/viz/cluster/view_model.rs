@@ -2,11 +2,13 @@
 //!
 //! Everything is sorted by time, so rendering any instant takes a few binary searches, however long the run is.
 
+use std::any::Any;
 use std::rc::Rc;
 
 use faultline_model::tick::Tick;
 
 use super::actions::UserAction;
+use super::canvas::Replay;
 use super::labels::{self, Label, Term};
 
 /// A client or server in the cluster view.
@@ -46,6 +48,7 @@ pub enum MessageGlyph {
     Request,
     Ack,
     Nack,
+    Heartbeat,
 }
 
 /// A message travelling along one link.
@@ -212,6 +215,36 @@ pub struct Panel {
     pub labels: TimeSeries<Vec<Label>>,
     /// Sentences about events that no client sees, such as an election. The caption shows them.
     pub narration: TimeSeries<String>,
+    /// Stretches how long messages stay visible, for slow protocols. Zero counts as 1.
+    pub time_scale: u64,
+    /// The servers' names in captions; empty for letters.
+    pub server_names: &'static [&'static str],
+    /// Data for the lab's overlay.
+    pub lab_data: LabData,
+    /// A finished run, which supplies whichever of `servers`, `hops` and `speech` is empty.
+    pub replay: Option<Replay>,
+}
+
+/// Opaque data that a lab passes to its overlay. Compares by identity.
+#[derive(Debug, Clone, Default)]
+pub struct LabData(Option<Rc<dyn Any>>);
+
+impl LabData {
+    pub fn new<T: Any>(value: T) -> LabData {
+        LabData(Some(Rc::new(value)))
+    }
+
+    /// Returns the data if it has type `T`.
+    pub fn get<T: Any>(&self) -> Option<&T> {
+        self.0.as_deref()?.downcast_ref()
+    }
+}
+
+impl PartialEq for LabData {
+    fn eq(&self, other: &LabData) -> bool {
+        let address = |data: &LabData| data.0.as_ref().map(|data| Rc::as_ptr(data).cast::<()>());
+        address(self) == address(other)
+    }
 }
 
 /// The servers that confirmed a write, and those that answered a read.
@@ -265,13 +298,34 @@ impl LiveViewModel {
         }
     }
 
+    /// Returns the servers' names in captions; empty for letters.
+    pub fn server_names(&self) -> &'static [&'static str] {
+        self.panels.first().map_or(&[], |panel| panel.server_names)
+    }
+
+    /// Explains a result without giving away a loss that happens after `at`.
+    pub fn explain_at(&self, index: usize, at: Tick) -> String {
+        match &self.results[index] {
+            result if result.lost_at.is_some_and(|lost_at| at < lost_at) => format!("{}.", result.caption_at(at)),
+            _ => (self.explain)(index),
+        }
+    }
+
     /// Returns how many operations have returned by `at`.
     pub fn n_results(&self, at: Tick) -> usize {
         self.results.partition_point(|result| result.returned <= at)
     }
 }
 
+/// The ending of a lost write's [`ClientResult::caption`].
+pub const THEN_LOST: &str = ", and then lost";
+
 impl ClientResult {
+    /// Returns the caption without a loss that happens after `at`.
+    pub fn caption_at(&self, at: Tick) -> &str {
+        self.caption.strip_suffix(THEN_LOST).filter(|_| !self.is_anomaly(at)).unwrap_or(&self.caption)
+    }
+
     /// Returns whether the result is known to be an anomaly or a lost write at `at`.
     pub fn is_anomaly(&self, at: Tick) -> bool {
         self.status == OpStatus::Anomaly || self.lost_at.is_some_and(|lost_at| lost_at <= at)

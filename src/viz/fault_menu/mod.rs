@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 pub use self::actions::{ClientOpButton, MenuOptions, action_controls};
 pub use self::menu::Menu;
-pub use self::partition::{PartitionDraft, Side};
+pub use self::partition::PartitionDraft;
 
 /// A selectable element of the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -87,21 +87,6 @@ impl ClusterControls {
         self.state.partition
     }
 
-    /// Returns a node's id, its CSS classes, and its side of the partition being drawn.
-    pub fn node_attributes(&self, endpoint: Endpoint) -> (String, Classes, &'static str) {
-        let selected = match endpoint {
-            Endpoint::Replica(replica) => Selection::Replica(replica),
-            Endpoint::Client(client) => Selection::Client(client),
-        };
-        let (side_class, side) = match self.state.partition.and_then(|partition| partition.side_of(endpoint)) {
-            Some(Side::A) => ("side-a", "1"),
-            Some(Side::B) => ("side-b", "2"),
-            None => ("", ""),
-        };
-        let is_selected = self.state.selected == Some(selected);
-        (selected.name(), classes!("node", is_selected.then_some("selected"), side_class), side)
-    }
-
     /// Returns whether the space-time diagram shows the whole run.
     pub fn is_whole(&self) -> bool {
         self.state.is_whole
@@ -119,6 +104,11 @@ impl ClusterControls {
     /// Clears the selection.
     pub fn deselect(&self) {
         self.change(|state| state.selected = None);
+    }
+
+    /// Clears the selection and abandons any partition draft.
+    pub fn close(&self) {
+        self.change(|state| (state.selected, state.partition) = (None, None));
     }
 
     /// Starts, updates or ends drawing a partition.

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::ClusterControls;
 use crate::ui::widgets::hint;
-use crate::viz::replay_cluster::layout::NodeBox;
 use crate::viz::strings;
 
 /// A side of a partition.
@@ -16,25 +15,20 @@ pub enum Side {
     B,
 }
 
-/// A partition that is being drawn.
+/// A partition that is being edited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PartitionDraft {
     /// One bit per endpoint on side B. All others are on side A.
     on_b: u64,
     pub is_one_way: bool,
-    /// The line that the user drew, as long as it still determines the sides.
-    pub line: Option<Line>,
 }
-
-/// A line segment in SVG units.
-pub type Line = [(i32, i32); 2];
 
 impl PartitionDraft {
     /// Returns the default partition: the last minority of the replicas, with their clients.
     pub fn proposed(n_replicas: u8, n_clients: u8) -> PartitionDraft {
         let n_apart = n_replicas / 2;
         let is_apart = |replica: u8| replica >= n_replicas - n_apart;
-        let mut partition = PartitionDraft { on_b: 0, is_one_way: false, line: None };
+        let mut partition = PartitionDraft { on_b: 0, is_one_way: false };
         for endpoint in endpoints(n_replicas, n_clients) {
             let replica_id = match endpoint {
                 Endpoint::Replica(replica) => replica,
@@ -49,23 +43,7 @@ impl PartitionDraft {
 
     /// Moves an endpoint to the other side.
     pub fn toggled(self, endpoint: Endpoint) -> PartitionDraft {
-        PartitionDraft { on_b: self.on_b ^ 1 << endpoint.index(), line: None, ..self }
-    }
-
-    /// Assigns the sides by a line. The first node is on side A.
-    pub fn split_by_line(self, line: Line, nodes: &[NodeBox]) -> PartitionDraft {
-        let [(x0, y0), (x1, y1)] = line;
-        let is_left = |node: &NodeBox| {
-            let across = i64::from(x1 - x0) * i64::from(node.y - y0) - i64::from(y1 - y0) * i64::from(node.x - x0);
-            across > 0
-        };
-        let is_first_left = nodes.first().is_some_and(is_left);
-        let others = nodes.iter().filter(|node| is_left(node) != is_first_left);
-        PartitionDraft {
-            on_b: others.fold(0, |on_b, node| on_b | 1 << node.endpoint.index()),
-            line: Some(line),
-            ..self
-        }
+        PartitionDraft { on_b: self.on_b ^ 1 << endpoint.index(), ..self }
     }
 
     /// Returns an endpoint's side.
@@ -149,7 +127,6 @@ fn side_toggle(endpoint: Endpoint, partition: PartitionDraft, controls: &Cluster
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::viz::replay_cluster::layout::{Layout, Size};
 
     fn check(partition: PartitionDraft, (n_replicas, n_clients): (u8, u8), expected: &str) {
         let links = partition.links(n_replicas, n_clients);
@@ -169,19 +146,5 @@ mod tests {
         check(partition, (3, 1), "r0 r1 | r2 c0");
         check(PartitionDraft { is_one_way: true, ..partition }, (3, 1), "r0 r1 > r2 c0");
         check(partition.toggled(Endpoint::Client(0)).toggled(Endpoint::Replica(2)), (3, 1), "nothing");
-    }
-
-    #[test]
-    fn a_line_assigns_the_sides() {
-        let layout = Layout::new(3, 3, Size::WIDE);
-        let middle = layout.size.height / 2;
-        let below_the_first = [(0, middle), (layout.size.width, middle)];
-        check(
-            PartitionDraft::proposed(3, 3).split_by_line(below_the_first, &layout.nodes),
-            (3, 3),
-            "r0 c0 | r1 r2 c1 c2",
-        );
-        let other_way = [below_the_first[1], below_the_first[0]];
-        check(PartitionDraft::proposed(3, 3).split_by_line(other_way, &layout.nodes), (3, 3), "r0 c0 | r1 r2 c1 c2");
     }
 }

@@ -15,7 +15,6 @@ pub mod reveal;
 mod speed;
 mod timeline;
 pub mod trace_index;
-pub mod tween;
 
 use std::rc::Rc;
 
@@ -26,6 +25,7 @@ pub use self::animated::animated;
 pub use self::clock::PlaySegment;
 use self::clock::PlaybackClock;
 pub use self::speed::speeds;
+use self::timeline::Clip;
 pub use self::timeline::Timeline;
 use super::playback::trace_index::TraceIndex;
 use crate::platform::browser::IS_BROWSER;
@@ -70,7 +70,30 @@ pub fn use_timeline(timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Tic
     Playhead::from_clock(&clock)
 }
 
+/// Returns a playhead for a picture that has no events to step between. It starts paused at `at`.
+#[hook]
+pub fn use_clip(at: Tick, end: Tick) -> Playhead {
+    let initial = use_memo((), |()| at);
+    use_timeline(Rc::new(Clip(end)), *initial, &Callback::noop())
+}
+
+/// The duration of [`Playhead::play_briefly`], in milliseconds.
+const BRIEF_MS: u64 = 5_000;
+
 impl Playhead {
+    /// Plays from `from` to `until` in a few seconds, however long the interval is.
+    pub fn play_briefly(&self, from: Tick, until: Tick) {
+        self.request_segment(PlaySegment { from: Some(from), until: Some(until), lasts_ms: Some(BRIEF_MS) });
+    }
+
+    /// Pauses, or plays briefly to `until`. A playhead that is already there starts again at `from`.
+    pub fn toggle_briefly(&self, from: Tick, until: Tick) {
+        match self.clock.is_playing.get() {
+            true => self.seek(self.now()),
+            false => self.play_briefly(if self.now() < until { self.now() } else { from }, until),
+        }
+    }
+
     /// Creates a paused playhead for tests.
     #[cfg(test)]
     pub fn paused(indexes: &[Rc<TraceIndex>], at: Tick) -> Playhead {
@@ -216,7 +239,8 @@ impl Playhead {
         let playhead = self.clone();
         Callback::from(move |event: KeyboardEvent| {
             let is_modified = event.ctrl_key() || event.meta_key() || event.alt_key();
-            if !is_modified && !is_in_control(&event) && playhead.handle_key(&event.key()) {
+            let is_taken = event.default_prevented() || is_in_control(&event);
+            if !is_modified && !is_taken && playhead.handle_key(&event.key()) {
                 event.prevent_default();
             }
         })

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::ui::slider::Drag;
 use crate::ui::widgets::dynamic_text;
-use crate::viz::playback::tween::use_tween;
+use crate::viz::playback::{animated, use_clip};
 use crate::viz::strings::{PAUSE, PLAY};
 
 const TIME: &str = "Time";
@@ -42,7 +42,7 @@ impl PartialEq for PlayerProps {
 pub fn Player(props: &PlayerProps) -> Html {
     let PlayerProps { end, .. } = *props;
     let at = props.at.min(end);
-    let time = use_tween(at);
+    let time = use_clip(at, end);
     {
         let (time, is_dragged) = (time.clone(), props.drag.get());
         use_effect_with((props.run, at), move |_| {
@@ -53,24 +53,21 @@ pub fn Player(props: &PlayerProps) -> Html {
     }
     let onclick = {
         let time = time.clone();
-        Callback::from(move |_: MouseEvent| match time.is_playing() {
-            true => time.pause_at(time.at),
-            false => time.play_briefly(if time.at < end { time.at } else { Tick::ZERO }, end),
-        })
+        Callback::from(move |_: MouseEvent| time.toggle_briefly(Tick::ZERO, end))
     };
     let oninput = {
         let time = time.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            time.pause_at(Tick(field.value_as_number() as u64));
+            time.seek(Tick(field.value_as_number() as u64));
         })
     };
-    let now = time.at.min(end);
+    let (now, draw) = (time.at, props.draw.clone());
     html! {
         <div class="squared played">
-            { props.draw.emit(now) }
+            { animated(&time, move |at| draw.emit(at)) }
             <div class="player">
-                <button type="button" {onclick}>{ dynamic_text(if time.is_playing() { PAUSE } else { PLAY }) }</button>
+                <button type="button" {onclick}>{ dynamic_text(if time.is_playing { PAUSE } else { PLAY }) }</button>
                 <input type="range" aria-label={TIME} aria-valuetext={now.to_string()} min="0" max={end.0.to_string()}
                     step="any" value={now.0.to_string()} {oninput} />
             </div>

@@ -57,3 +57,20 @@ impl Timeline for Tick {
         None
     }
 }
+
+/// A run of the given length in which every instant counts as an event, so its owner keeps re-rendering during playback.
+pub struct Clip(pub Tick);
+
+impl Timeline for Clip {
+    fn end(&self) -> Tick {
+        self.0
+    }
+
+    fn stop_after(&self, at: Tick) -> Option<Tick> {
+        (at < self.0).then(|| at + Tick(1))
+    }
+
+    fn stop_before(&self, at: Tick) -> Option<Tick> {
+        at.0.checked_sub(1).map(Tick)
+    }
+}

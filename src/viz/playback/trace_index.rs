@@ -1,7 +1,7 @@
 //! An index over a trace for playback: playhead stops, log lines and the messages visible at each time.
 //!
-//! The cluster view moves a fixed pool of marks instead of creating one per message. So every visible message has a
-//! *slot*, and the messages of a slot never overlap in time. Most lost messages are lost when sent, so they stay
+//! So that a frame costs the same however long the run is, every visible message has one of a limited number of
+//! *slots*, and the messages of a slot never overlap in time. Most lost messages are lost when sent, so they stay
 //! visible for longer than they exist: they travel to the midpoint of their link and are shown as lost there.
 
 use std::ops::Range;

@@ -12,12 +12,12 @@ use faultline_model::scenario::ms;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::cluster::draw::shorten;
 use super::fault_menu::ClusterControls;
 use super::fault_state::FaultKind;
 use super::message_style::{MessageStyle, format_tenths, style_of};
 use super::playback::Playhead;
 use super::playback::trace_index::TraceIndex;
-use super::replay_cluster::nodes::shorten;
 use super::space_time::layout::{Arrow, ArrowEnd, Bar, FOOT, FaultBand, GUTTER, HEAD, SpaceTimeLayout, Window};
 use super::strings;
 use crate::ui::memo::{Deferred, Memo};

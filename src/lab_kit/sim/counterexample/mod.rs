@@ -24,7 +24,7 @@ use super::scenario::SimConfig;
 use super::system::System;
 use crate::ui::lazy::{LazyView, use_lazy};
 use crate::ui::widgets::dynamic_text;
-use crate::viz::verdicts::collapsible_verdicts_with;
+use crate::viz::verdicts::guarantees_panel_with;
 
 /// A request to search for a violation of a property.
 pub struct SearchRequest<C: SimConfig> {
@@ -39,15 +39,13 @@ pub type SearchButton<'a> = dyn Fn(usize, Property) -> Html + 'a;
 
 type View<C> = Rc<dyn Fn(&SimPage<C>, &SearchButton) -> Html>;
 
-/// Renders the verdicts of a page's only system as a collapsible summary, each with a search button. `search` is the
+/// Renders the verdicts of a page's only system as the Guarantees panel, each with a search button. `search` is the
 /// lab's lazily loaded search view.
 pub fn searchable_verdicts<C: SimConfig>(page: &SimPage<C>, search: &'static LazyView<SearchRequest<C>>) -> Html {
     let view = |page: &SimPage<C>, search_button: &SearchButton| {
         let experiment = &page.systems[0].experiment;
         let verdicts = sorted_verdicts(experiment);
-        collapsible_verdicts_with(&verdict_lines(experiment), &page.playhead, &|at| {
-            search_button(0, verdicts[at].property)
-        })
+        guarantees_panel_with(&verdict_lines(experiment), &page.playhead, &|at| search_button(0, verdicts[at].property))
     };
     page.memo("promises", move |page| searchable(page, search, view))
 }

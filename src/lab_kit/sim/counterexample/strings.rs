@@ -17,17 +17,17 @@ pub const PLAY: &str = "Play the shortest run";
 pub const AGAIN: &str = "Play it again";
 pub const LONGER: &str = "Try longer runs";
 pub const PROGRESS: ProgressStrings = ProgressStrings {
-    running: "Trying runs …",
+    running: "Searching …",
     stopped: "Stopped before all runs were tried.",
     stop: "Stop",
-    resume: "Go on",
+    resume: "Continue",
 };
 
 /// Returns the search button's text. `system` is empty if the page has only one.
 pub fn find(system: &str) -> String {
     match system {
-        "" => "Find a run that breaks this".to_owned(),
-        system => format!("Find a run in which {system} breaks this"),
+        "" => "Find a counterexample".to_owned(),
+        system => format!("Find a counterexample for {system}"),
     }
 }
 
@@ -41,7 +41,7 @@ pub const SETTINGS_STAY: &str = "The settings stay as they are at the start";
 
 /// Returns the text of a challenge's `breaks` condition.
 pub fn goal(violated: Property) -> String {
-    format!("Broken: {}", property(violated))
+    format!("Violated: {}", property(violated))
 }
 
 /// Describes the length of the user's own run.
@@ -53,7 +53,7 @@ pub fn own_run(length: (usize, usize)) -> String {
 pub fn found(target: Property, found: &Counterexample, SearchResult { scope, n_runs, .. }: &SearchResult) -> String {
     let (steps, tried) = (length_text(found.length()), runs(*n_runs));
     let on_time = if scope.n_long > 0 { " With late messages, fewer steps might be enough." } else { "" };
-    format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(target))
+    format!("“{}” is violated in {steps}. We tried {tried}, the shortest first.{on_time}", property(target))
 }
 
 /// Compares the length of the user's run with the counterexample's. Fewer late messages alone are down to chance.
@@ -66,17 +66,17 @@ pub fn comparison(user_run: (usize, usize), found: (usize, usize)) -> &'static s
 }
 
 /// Explains how the length of a run is counted.
-pub const COUNTED: &str = " Requests and faults count, and what is mended at the end does not.";
+pub const COUNTED: &str = " Requests and faults count, and the final repairs do not.";
 
 /// Explains why the search did not find the user's run.
-pub const LEFT_OUT: &str = "We left out runs like yours: requests that just overlap, most servers down, a network that \
-    stays cut, lost messages or a wrong clock. ";
+pub const LEFT_OUT: &str = "The search skips runs like yours: requests that just overlap, most servers down, a network that \
+    stays partitioned, lost messages or clock skew. ";
 
 /// Says whether another system violates the property in the same run.
 pub fn other_system(system: &str, is_violated: bool) -> String {
     match is_violated {
-        true => format!("In the same run, {system} breaks this promise, too. "),
-        false => format!("In the same run, {system} does not break this promise. "),
+        true => format!("In the same run, {system} also violates this guarantee. "),
+        false => format!("In the same run, {system} does not violate this guarantee. "),
     }
 }
 
@@ -87,7 +87,7 @@ pub fn none_found(target: Property, SearchResult { scope, n_runs, .. }: &SearchR
         n => format!(" With all messages on time, no run with up to {n} steps does."),
     };
     format!(
-        "While most servers are up, no run with up to {} (requests, crashes, cuts) and {} breaks “{}”.{long} \
+        "While most servers are up, no run with up to {} (requests, crashes, partitions) and {} violates “{}”.{long} \
          We tried {}. A longer run still might.",
         pluralise(scope.n_steps.into(), "step"),
         pluralise(scope.n_late.into(), "late message"),
@@ -123,13 +123,13 @@ pub fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint
             .next()
             .map(|(from, to)| format!("The message from {} to {} is late.", display_name(*from), display_name(*to))),
         Action::Crash(replica) => Some(format!("Server {} crashes.", server(*replica))),
-        Action::Restart(replica) => Some(format!("Server {} starts again.", server(*replica))),
-        Action::Stand(replica) => Some(format!("Server {} stands for election.", server(*replica))),
+        Action::Restart(replica) => Some(format!("Server {} restarts.", server(*replica))),
+        Action::Stand(replica) => Some(format!("Server {} starts an election.", server(*replica))),
         Action::Partition(Links::Between(groups)) => {
             let groups: Vec<String> = groups.iter().map(|group| names(group)).collect();
-            Some(format!("The network is cut between {}.", groups.join(" and ")))
+            Some(format!("The network is partitioned between {}.", groups.join(" and ")))
         }
-        Action::Heal(_) => Some("The network works again.".to_owned()),
+        Action::Heal(_) => Some("The network heals.".to_owned()),
         Action::Release(_) => Some("The late messages arrive.".to_owned()),
         Action::Duplicate(_) => Some("A message arrives twice.".to_owned()),
         _ => None,
@@ -159,7 +159,7 @@ fn describe_operation(operation: &Operation) -> String {
         (Command::Read, _) => format!("{client} reads {key} through server {coordinator} and gets no answer."),
         (Command::Write(value), outcome) => {
             let ending = match outcome {
-                Outcome::Done(_) => "is told: done",
+                Outcome::Done(_) => "gets an acknowledgement",
                 Outcome::Failed { .. } => "is told that it failed",
                 _ => "gets no answer",
             };

@@ -1,0 +1,88 @@
+//! Messages in flight.
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::{bezier_path, card, coord};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
+use crate::viz::cluster::view_model::{MessageGlyph, MessageHop, Panel};
+
+/// The longest time for which a message stays visible after it is sent.
+const VISIBLE_MAX: Tick = Tick(60_000);
+/// Duration of a lost message's falling animation.
+const FALL: Tick = Tick(5_000);
+/// How long a lost message or a reply's trail stays visible.
+const LINGER: Tick = Tick(12_000);
+
+const HEART: &str = "M0 7C-11 0-7-9 0-3.5 7-9 11 0 0 7Z";
+
+/// Renders the messages in flight.
+pub fn messages(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {
+    let scale = if layout.is_narrow { 0.82 } else { 1.05 };
+    let time_scale = panel.time_scale.max(1);
+    let visible = panel.hops_near(at, Tick(VISIBLE_MAX.0 * time_scale)).filter_map(|(key, hop)| {
+        let (link, is_reversed) = layout.find_link(hop.from, hop.to)?;
+        message(hop, (link, is_reversed), at, scale, time_scale, key)
+    });
+    html! { <g class="flying">{ for visible }</g> }
+}
+
+fn message(
+    hop: &MessageHop,
+    (link, is_reversed): (&LinkCurve, bool),
+    at: Tick,
+    scale: f64,
+    time_scale: u64,
+    key: usize,
+) -> Option<Html> {
+    let (fall, linger) = (Tick(FALL.0 * time_scale), Tick(LINGER.0 * time_scale));
+    let ends = hop.lost.unwrap_or(hop.due);
+    if at >= ends && hop.lost.is_none() {
+        // Replies that contributed to the client's result leave a trail for a while.
+        let leaves_trail = hop.is_used && at < ends + linger;
+        return leaves_trail.then(|| html! { <path {key} class="trail done" d={bezier_path(link.curve)} /> });
+    }
+    if at > ends + linger {
+        return None;
+    }
+    let span = hop.due.0.saturating_sub(hop.sent.0).max(1) as f64;
+    let progress = at.min(ends).0.saturating_sub(hop.sent.0) as f64 / span;
+    let progress = progress.min(1.0);
+    let (x, y) = bezier_point(link.curve, if is_reversed { 1.0 - progress } else { progress });
+    if at > ends {
+        let fallen = ((at.0 - ends.0) as f64 / fall.0 as f64).min(1.0).powi(2);
+        let fades = (at.0 - ends.0) as f64 / linger.0 as f64;
+        let opacity = coord((1.5 - 1.5 * fades).min(1.0));
+        let position = (x, y + 26.0 * fallen * scale);
+        return Some(html! { <g {key} class="lost" {opacity}>{ message_glyph(hop.glyph, position, scale) }</g> });
+    }
+    Some(html! {
+        <g {key}>{ trail(link, is_reversed, progress, hop.is_write) }{ message_glyph(hop.glyph, (x, y), scale) }</g>
+    })
+}
+
+/// Inks a link as far as a message has come. `progress` runs from 0 to 1.
+pub fn trail(link: &LinkCurve, is_reversed: bool, progress: f64, is_write: bool) -> Html {
+    let dashes = match is_reversed {
+        true => format!("0 {} 101", coord(100.0 * (1.0 - progress))),
+        false => format!("{} 101", coord(100.0 * progress)),
+    };
+    let class = if is_write { "trail write" } else { "trail" };
+    html! { <path {class} pathLength="100" stroke-dasharray={dashes} d={bezier_path(link.curve)} /> }
+}
+
+/// Renders a message's symbol.
+pub fn message_glyph(message_glyph: MessageGlyph, at: Point, scale: f64) -> Html {
+    let (class, inside) = match message_glyph {
+        MessageGlyph::Value(value) => return card(at, value, 31.0 * scale),
+        MessageGlyph::Request => ("word", html! { <text y="6.5" font-size="19">{ "?" }</text> }),
+        MessageGlyph::Ack => ("word saved", html! { <path d="M-5.5 .5-1.5 4.5 6-4.5" /> }),
+        MessageGlyph::Heartbeat => ("word heartbeat", html! { <path d={HEART} /> }),
+        MessageGlyph::Nack => ("word", html! { <path d="M-5-5 5 5M5-5-5 5" /> }),
+    };
+    html! {
+        <g {class} transform={format!("translate({} {}) scale({})", coord(at.0), coord(at.1), coord(scale))}>
+            <circle r="13" />{ inside }
+        </g>
+    }
+}

@@ -1,0 +1,127 @@
+//! Renders a cluster at a given time as SVG. Pure.
+//!
+//! Square cards are values: solid for the latest, dashed for a stale one, outlined for an unacknowledged one. Circles
+//! are messages without a value. A jagged line in the text colour marks every fault; red is reserved for anomalies that
+//! clients see.
+
+mod clients;
+mod messages;
+mod servers;
+mod topology;
+
+use yew::prelude::*;
+
+pub use self::clients::{Utterance, clients, clients_saying, speeches};
+pub use self::messages::{message_glyph, messages, trail};
+pub use self::servers::value_area;
+pub use self::topology::topology;
+use super::layout::Point;
+use super::view_model::{Participant, ValueCard, ValueStyle};
+use crate::viz::message_style::format_tenths;
+
+const SERVER_NAMES: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+const CLIENT_NAMES: [&str; 9] = ["Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gita", "Hugo", "Iris"];
+
+/// Returns the display name of a client or server.
+pub fn participant_name(participant: Participant) -> &'static str {
+    match participant {
+        Participant::Client(client) => CLIENT_NAMES[usize::from(client) % CLIENT_NAMES.len()],
+        Participant::Server(server) => {
+            let index = usize::from(server) % SERVER_NAMES.len();
+            &SERVER_NAMES[index..=index]
+        }
+    }
+}
+
+/// Like [`participant_name`], but prefers a lab's own server names.
+pub fn name_among(server_names: &[&'static str], participant: Participant) -> &'static str {
+    match participant {
+        Participant::Server(server) if usize::from(server) < server_names.len() => server_names[usize::from(server)],
+        other => participant_name(other),
+    }
+}
+
+/// Formats an SVG coordinate to one decimal place.
+pub fn coord(value: f64) -> String {
+    format_tenths((value * 10.0).round() as i32)
+}
+
+/// Returns the CSS classes of a value card.
+pub fn value_class(style: ValueStyle) -> &'static str {
+    match style {
+        ValueStyle::Latest | ValueStyle::Committed => "value",
+        ValueStyle::Stale => "value old",
+        ValueStyle::Uncommitted => "value soft",
+        ValueStyle::Anomalous => "value wrong",
+    }
+}
+
+/// Truncates text to `n_max` characters, with an ellipsis.
+pub fn shorten(text: &str, n_max: usize) -> String {
+    match text.chars().count() > n_max {
+        true => text.chars().take(n_max.saturating_sub(1)).chain(['…']).collect(),
+        false => text.to_owned(),
+    }
+}
+
+/// Width of a character in the label font, as a share of the font size.
+const CHAR_WIDTH: f64 = 0.52;
+/// Text is shortened rather than drawn smaller than this.
+const FONT_SIZE_MIN: f64 = 11.0;
+
+/// Returns the width of a [`text_card`].
+pub fn text_card_width(text: &str, (width_max, height): Point) -> f64 {
+    (text.chars().count() as f64 * height * 0.62 * CHAR_WIDTH + height * 0.5).max(height).min(width_max)
+}
+
+/// Renders a card for a value that is not a plain number. The text shrinks, and is then shortened, to fit `size_max`.
+pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) -> Html {
+    let (width, height) = (text_card_width(text, size_max), size_max.1);
+    let fitting = (width - 6.0) / (text.chars().count().max(1) as f64 * CHAR_WIDTH);
+    let font_size = (height * 0.62).min(fitting).max(FONT_SIZE_MIN);
+    let shown = shorten(text, (((width - 3.0) / (font_size * CHAR_WIDTH)) as usize).max(2));
+    html! {
+        <g {class} transform={format!("translate({} {})", coord(at.0), coord(at.1))}>
+            <rect x={coord(-width / 2.0)} y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx="3" />
+            <text y={coord(font_size * 0.35)} font-size={coord(font_size)}>{ shown }</text>
+        </g>
+    }
+}
+
+/// Renders a value card.
+pub fn card(at: Point, card: ValueCard, size: f64) -> Html {
+    let class = value_class(card.style);
+    let text = card.value.to_string();
+    let font_size = size * if text.len() > 2 { 0.44 } else { 0.58 };
+    html! {
+        <g {class} transform={format!("translate({} {})", coord(at.0), coord(at.1))}>
+            <rect x={coord(-size / 2.0)} y={coord(-size / 2.0)} width={coord(size)} height={coord(size)} rx="3" />
+            <text y={coord(font_size * 0.35)} font-size={coord(font_size)}>{ text }</text>
+        </g>
+    }
+}
+
+/// Renders the jagged line that marks a fault.
+pub fn crack((x, y): Point, scale: f64, angle: f64) -> Html {
+    html! {
+        <g class="crack" transform={format!("translate({} {}) rotate({}) scale({})", coord(x), coord(y), coord(angle), coord(scale))}>
+            <path class="gap" d="M3-20-6-5 6 4-3 20" />
+            <path d="M3-20-6-5 6 4-3 20" />
+        </g>
+    }
+}
+
+/// Returns the SVG path of a cubic Bézier curve.
+pub fn bezier_path([a, b, c, d]: [Point; 4]) -> String {
+    format!(
+        "M{} {}C{} {} {} {} {} {}",
+        coord(a.0),
+        coord(a.1),
+        coord(b.0),
+        coord(b.1),
+        coord(c.0),
+        coord(c.1),
+        coord(d.0),
+        coord(d.1)
+    )
+}

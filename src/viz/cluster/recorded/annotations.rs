@@ -1,0 +1,150 @@
+//! What a finished run adds to the plain servers and links: stored values, roles, and one-way or delaying links.
+
+use std::rc::Rc;
+
+use faultline_model::history::{Command, Operation};
+use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
+use yew::prelude::*;
+
+use super::{Holdings, RecordedCluster};
+use crate::ui::memo::memo;
+use crate::viz::cluster::actions::to_endpoint;
+use crate::viz::cluster::draw::{coord, text_card, value_area, value_class};
+use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Rect, bezier_point};
+use crate::viz::cluster::view_model::ValueStyle;
+use crate::viz::fault_state::{ClusterState, ReplicaState};
+use crate::viz::strings;
+
+/// How many recent operations are searched for a value's age.
+const WRITES_MAX: usize = 100;
+/// The least height of a row of stored values.
+const ROW_MIN: f64 = 16.0;
+
+/// A server's note and stored values.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ServerText {
+    note: String,
+    is_up: bool,
+    is_leader: bool,
+    values: Vec<(String, ValueStyle)>,
+}
+
+/// Describes every server at `at`.
+pub fn servers(cluster: &RecordedCluster, holdings: &Holdings, state: &ClusterState, at: Tick) -> Vec<ServerText> {
+    let recording = cluster.index.recording();
+    let aged = |line| Some((key_of(line), written_at(recording, line, at)?));
+    let ages: Vec<Vec<_>> =
+        holdings.iter().map(|lines| lines.iter().map(|line| aged(line.as_str())).collect()).collect();
+    let newest = |among: &[Vec<Option<(&str, Tick)>>], key: &str| {
+        among.iter().flatten().flatten().filter(|(other, _)| *other == key).map(|(_, age)| *age).max()
+    };
+    let describe = |(server, replica): (usize, &ReplicaState)| {
+        // A server that holds the newest value is up to date, even if it also holds an older sibling.
+        let value = |(line, age): (&String, &Option<(&str, Tick)>)| {
+            let style = match age {
+                _ if line.contains(" for ") => ValueStyle::Uncommitted,
+                Some((key, _)) if newest(&ages[server..=server], key) < newest(&ages, key) => ValueStyle::Stale,
+                _ => ValueStyle::Latest,
+            };
+            (cluster.without_only_key(line).to_owned(), style)
+        };
+        let values = holdings.get(server).map(|lines| lines.iter().zip(&ages[server]).map(value).collect());
+        let is_spare = cluster.first_spare.is_some_and(|first| server >= usize::from(first));
+        let role = replica.term.map(strings::leader).or(is_spare.then(|| "spare".to_owned()));
+        let notes: Vec<String> = role.into_iter().chain(strings::fault_labels(replica)).collect();
+        ServerText {
+            note: if replica.is_up { notes.join(" · ") } else { String::new() },
+            is_up: replica.is_up,
+            is_leader: replica.term.is_some(),
+            values: values.unwrap_or_default(),
+        }
+    };
+    state.replicas.iter().enumerate().map(describe).collect()
+}
+
+fn key_of(line: &str) -> &str {
+    line.split_once('=').map_or(line, |(key, _)| key)
+}
+
+/// Returns when the write that produced a line such as `x=1` was invoked.
+fn written_at(recording: &dyn Recording, line: &str, at: Tick) -> Option<Tick> {
+    let operations = recording.operations();
+    let invoked = &operations[..operations.partition_point(|operation| operation.invoked <= at)];
+    let is_match = |operation: &&Operation| match &operation.action {
+        Command::Write(value) => format!("{}={value}", operation.key) == line,
+        _ => false,
+    };
+    invoked.iter().rev().take(WRITES_MAX).find(is_match).map(|operation| operation.invoked)
+}
+
+/// Renders the servers' texts and the links' markers.
+pub fn render(layout: &Rc<ClusterLayout>, servers: Vec<ServerText>, state: &ClusterState) -> Html {
+    let markers =
+        layout.links.iter().enumerate().filter_map(|(index, link)| Some((index, link_marker(layout, link, state)?)));
+    memo((layout.clone(), servers, markers.collect::<Vec<_>>()), |(layout, servers, markers)| {
+        let marker = |(index, text): &(usize, String)| {
+            let (x, y) = bezier_point(layout.links[*index].curve, 0.5);
+            html! { <text class="link-note" x={coord(x)} y={coord(y - 18.0)} font-size="13">{ text.clone() }</text> }
+        };
+        html! {
+            <>
+                <g>{ for servers.iter().zip(&layout.servers).map(|(text, rect)| server(text, *rect, layout)) }</g>
+                <g>{ for markers.iter().map(marker) }</g>
+            </>
+        }
+    })
+}
+
+/// Describes a link that is cut in one direction only, or that holds messages.
+fn link_marker(layout: &ClusterLayout, link: &LinkCurve, state: &ClusterState) -> Option<String> {
+    let (a, b) = (to_endpoint(link.ends.0), to_endpoint(link.ends.1));
+    let describe = |word: &str, directions: (bool, bool)| {
+        let (from, to) = if directions.0 { link.ends } else { (link.ends.1, link.ends.0) };
+        (directions.0 != directions.1).then(|| format!("{} → {} {word}", layout.name(from), layout.name(to)))
+    };
+    let held = (state.is_held(a, b), state.is_held(b, a));
+    describe("cut", (state.is_cut(a, b), state.is_cut(b, a)))
+        .or_else(|| describe("held", held))
+        .or_else(|| held.0.then(|| "held".to_owned()))
+}
+
+fn server(text: &ServerText, rect: Rect, layout: &ClusterLayout) -> Html {
+    let area = value_area(rect, layout.is_narrow);
+    let n_rows = ((area.size.1 / ROW_MIN) as usize).max(1);
+    let longest = text.values.iter().map(|(value, _)| value.chars().count()).max().unwrap_or_default();
+    let n_fitting = ((area.size.0 / (longest as f64 * 6.5 + 12.0)) as usize).max(1);
+    // Short siblings stand side by side, and longer values take a row each while there are enough rows.
+    let n_columns = match longest <= 2 {
+        true => text.values.len().clamp(1, n_fitting),
+        false => text.values.len().div_ceil(n_rows).clamp(1, n_fitting),
+    };
+    let mut cards: Vec<(String, &'static str)> =
+        text.values.iter().map(|(value, style)| (value.clone(), value_class(*style))).collect();
+    let n_max = n_rows * n_columns;
+    if cards.len() > n_max {
+        cards.truncate(n_max - 1);
+        let n_hidden = text.values.len() - cards.len();
+        cards.push((if n_max == 1 { format!("{n_hidden} values") } else { strings::more(n_hidden) }, "value more"));
+    }
+    let cell = (area.size.0 / n_columns as f64, area.size.1 / cards.len().div_ceil(n_columns).max(1) as f64);
+    let card = |(nth, (value, class)): (usize, &(String, &'static str))| {
+        let x = area.left() + cell.0 * ((nth % n_columns) as f64 + 0.5);
+        let y = area.top() + cell.1 * ((nth / n_columns) as f64 + 0.5);
+        text_card((x, y), value, class, (cell.0 - 3.0, (cell.1 - 3.0).min(42.0)))
+    };
+    let font_size = if layout.is_narrow || rect.is_flat() { 13.0 } else { 16.0 };
+    let half_note = text.note.chars().count() as f64 * font_size * 0.24;
+    let note_x = rect.centre.0.min(layout.size.0 - half_note - 2.0).max(half_note + 2.0);
+    // The menu button of a flat box is above it.
+    let note_y = if rect.is_flat() { rect.bottom() + 18.0 } else { rect.top() - 11.0 };
+    let all: Vec<&str> = text.values.iter().map(|(value, _)| value.as_str()).collect();
+    html! {
+        <g class={classes!("stored", (!text.is_up).then_some("down"))}>
+            <title>{ all.join(", ") }</title>
+            <text class={classes!("link-note", text.is_leader.then_some("leads"))} x={coord(note_x)} y={coord(note_y)}
+                font-size={coord(font_size)}>{ text.note.clone() }</text>
+            <g>{ for cards.iter().enumerate().map(card) }</g>
+        </g>
+    }
+}

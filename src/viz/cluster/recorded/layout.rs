@@ -1,0 +1,324 @@
+//! A layout for any number of servers and clients: servers on an ellipse between the clients, or grouped by site.
+
+use std::f64::consts::{PI, TAU};
+
+use faultline_model::network::Sites;
+
+use super::routing::{label_spot, route};
+use crate::viz::cluster::labels::Anchor;
+use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point, Rect, bezier_point};
+use crate::viz::cluster::view_model::Participant;
+
+const SITE_NAMES: [&str; 9] = [
+    "Data centre 1",
+    "Data centre 2",
+    "Data centre 3",
+    "Data centre 4",
+    "Data centre 5",
+    "Data centre 6",
+    "Data centre 7",
+    "Data centre 8",
+    "Data centre 9",
+];
+/// Height of a row of compact clients, including their labels.
+const CLIENT_ROW: f64 = 74.0;
+/// With up to this many servers, every pair has a link that can be pressed.
+const FULL_MESH_MAX: u8 = 5;
+/// With more servers than this, links are straight.
+const ROUTED_MAX: u8 = 12;
+
+/// What a layout must hold.
+#[derive(Debug, Clone, Copy)]
+pub struct Census {
+    pub n_servers: u8,
+    pub n_clients: u8,
+    pub sites: Option<Sites>,
+}
+
+/// The space available to one system.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Format {
+    /// The whole stage, with clients to the left and right.
+    Wide,
+    /// A column of this width, with clients above and below.
+    Upright(f64),
+}
+
+impl Format {
+    /// Returns the format of each of `n_systems` systems on one stage.
+    pub fn for_stage(n_systems: usize, is_narrow: bool) -> Format {
+        match n_systems {
+            _ if is_narrow => Format::Upright(390.0),
+            0 | 1 => Format::Wide,
+            2 => Format::Upright(428.0),
+            _ => Format::Upright(320.0),
+        }
+    }
+}
+
+/// A client's slot, the point at which its links begin, and the centre of its label.
+#[derive(Clone, Copy)]
+struct Seat {
+    slot: ClientSlot,
+    port: Point,
+    label: Point,
+}
+
+/// Lays out a cluster. `is_used` tells whether two participants exchange any message.
+pub fn general_layout(
+    census: Census,
+    format: Format,
+    is_used: &dyn Fn(Participant, Participant) -> bool,
+) -> ClusterLayout {
+    let mut layout = ClusterLayout { is_narrow: format != Format::Wide, n_cards: 1, ..ClusterLayout::default() };
+    let sites = census.sites.filter(|sites| sites.n > 1);
+    let seats = match (sites, format) {
+        (Some(sites), _) => place_at_sites(&mut layout, census, sites, format),
+        (None, Format::Wide) => place_wide(&mut layout, census),
+        (None, Format::Upright(width)) => place_upright(&mut layout, census, width),
+    };
+    layout.clients = seats.iter().map(|seat| Some(seat.slot)).collect();
+    layout.label_spots = (0..).zip(&seats).map(|(client, seat)| (Anchor::Client(client), Some(seat.label))).collect();
+    let mut obstacles = layout.servers.clone();
+    obstacles.extend(seats.iter().map(|seat| bubble_rect(seat.slot.bubble)));
+    obstacles
+        .extend(seats.iter().map(|seat| Rect::new(seat.slot.at, (70.0 * seat.slot.scale, 90.0 * seat.slot.scale))));
+    let avoided = if census.n_servers <= ROUTED_MAX { &obstacles[..] } else { &[] };
+    let servers: Vec<(Participant, Rect)> = (0..).map(Participant::Server).zip(layout.servers.clone()).collect();
+    let ports = (0..).map(Participant::Client).zip(seats.iter().map(|seat| Rect::new(seat.port, (0.0, 0.0))));
+    let is_small = census.n_servers <= FULL_MESH_MAX;
+    for (from, from_rect) in ports.chain(servers.iter().copied()) {
+        let is_client = matches!(from, Participant::Client(_));
+        let is_linked = |to: Participant| from < to && (is_used(from, to) || !is_client && is_small && sites.is_none());
+        for (to, to_rect) in servers.iter().copied().filter(|(to, _)| is_linked(*to)) {
+            let can_partition = is_small || is_client || sites.is_some();
+            layout.add_link(from, to, route(from_rect, to_rect, avoided, layout.size), can_partition);
+        }
+        if is_client && layout.links.last().is_some_and(|link| link.ends.0 == from) {
+            layout.ports.push(from_rect.centre);
+        }
+    }
+    // Labels also keep clear of the notes above the servers and of the other labels.
+    obstacles.extend(layout.servers.iter().map(|rect| Rect::new(rect.centre, (rect.size.0, rect.size.1 + 36.0))));
+    obstacles.extend(seats.iter().map(|seat| Rect::new(seat.label, (110.0, 24.0))));
+    for (index, link) in layout.links.iter().enumerate() {
+        let spot = label_spot(bezier_point(link.curve, 0.5), &obstacles, layout.size);
+        layout.label_spots.push((Anchor::Link(index), spot));
+    }
+    layout
+}
+
+fn bubble_rect(Bubble { corner, size, .. }: Bubble) -> Rect {
+    Rect::new((corner.0 + size.0 / 2.0, corner.1 + size.1 / 2.0), size)
+}
+
+/// Seats a small client with its bubble beside it, in a cell of `width` whose bubble is centred at height `y`.
+fn compact_seat(left: f64, y: f64, width: f64, faces_down: bool) -> Seat {
+    let size = ((width - 56.0).min(170.0), 42.0);
+    let bubble = Bubble::new((left + 52.0, y - size.1 / 2.0), size, 15.5, (left + 45.0, y));
+    let (x, inwards) = (bubble_rect(bubble).centre.0, if faces_down { 1.0 } else { -1.0 });
+    Seat {
+        slot: ClientSlot { at: (left + 24.0, y - 6.0), scale: 0.45, bubble },
+        port: (x, y + inwards * size.1 / 2.0),
+        label: (x, y - inwards * 34.0),
+    }
+}
+
+/// Returns the height that [`seat_in_rows`] needs.
+fn rows_height(n_clients: usize) -> f64 {
+    match n_clients {
+        0 => 0.0,
+        1 => 58.0,
+        n => n.div_ceil(2) as f64 * CLIENT_ROW + 6.0,
+    }
+}
+
+/// Seats the `nth` of `n` clients, two to a row, in the band whose top-left corner is given.
+fn seat_in_rows(nth: usize, n: usize, (left, top): Point, width: f64, faces_down: bool) -> Seat {
+    if n == 1 {
+        // A single client has room for its label beside the bubble.
+        let seat = compact_seat(left + 4.0, top + 29.0, width - 118.0, faces_down);
+        return Seat { label: (bubble_rect(seat.slot.bubble).right() + 58.0, top + 29.0), ..seat };
+    }
+    let y = top + (nth / 2) as f64 * CLIENT_ROW + if faces_down { 50.0 } else { 29.0 };
+    compact_seat(left + (nth % 2) as f64 * width / 2.0, y, width / 2.0, faces_down)
+}
+
+/// Returns how many clients are on the same side as `client`: even clients share one side and odd ones the other.
+fn n_on_side(census: Census, client: u8) -> usize {
+    usize::from((census.n_clients + 1 - client % 2) / 2)
+}
+
+fn place_wide(layout: &mut ClusterLayout, census: Census) -> Vec<Seat> {
+    let (width, height) = (856.0, if census.n_servers <= 3 && census.n_clients <= 4 { 380.0 } else { 400.0 });
+    layout.size = (width, height);
+    let margin = match census.n_clients {
+        0 => 40.0,
+        1..=4 => 200.0,
+        _ => 220.0,
+    };
+    layout.servers = ring(
+        census.n_servers,
+        Rect::new((width / 2.0, height / 2.0 + 4.0), (width - 2.0 * margin, height - 60.0)),
+        PI,
+        (156.0, 80.0),
+    );
+    let seat = |client: u8| {
+        let (n, is_left) = (n_on_side(census, client) as f64, client.is_multiple_of(2));
+        let y = height * (f64::from(client / 2) + 0.5) / n;
+        if census.n_clients > 4 {
+            let seat = compact_seat(if is_left { 0.0 } else { width - 190.0 }, y + 10.0, 186.0, true);
+            let port = if is_left { bubble_rect(seat.slot.bubble).right() } else { width - 194.0 };
+            return Seat { port: (port, y + 10.0), ..seat };
+        }
+        let (x, scale) = (if is_left { 92.0 } else { width - 92.0 }, if n > 1.0 { 0.72 } else { 1.0 });
+        let y = y + if n > 1.0 { 36.0 } else { 10.0 };
+        let top = y - 42.0 * scale - 64.0;
+        let bubble = Bubble::new((x - 86.0, top), (172.0, 54.0), 20.0, (x, top + 64.0));
+        let port = (x + if is_left { 46.0 } else { -46.0 } * scale, y);
+        Seat { slot: ClientSlot { at: (x, y), scale, bubble }, port, label: (x, top - 16.0) }
+    };
+    (0..census.n_clients).map(seat).collect()
+}
+
+fn place_upright(layout: &mut ClusterLayout, census: Census, width: f64) -> Vec<Seat> {
+    let middle = match census.n_servers {
+        0..=2 => 210.0,
+        3 => 230.0,
+        4..=5 => 290.0,
+        6..=12 => 370.0,
+        _ => 440.0,
+    };
+    let (above, below) = (rows_height(n_on_side(census, 0)), rows_height(n_on_side(census, 1)));
+    layout.size = (width, above + middle + below);
+    let area = Rect::new((width / 2.0, above + middle / 2.0 + 2.0), (width - 24.0, middle - 60.0));
+    layout.servers = ring(census.n_servers, area, -PI / 2.0, (122.0, 62.0));
+    let seat = |client: u8| {
+        let is_above = client.is_multiple_of(2);
+        let corner = (0.0, if is_above { 0.0 } else { above + middle });
+        seat_in_rows(usize::from(client / 2), n_on_side(census, client), corner, width, is_above)
+    };
+    (0..census.n_clients).map(seat).collect()
+}
+
+fn place_at_sites(layout: &mut ClusterLayout, census: Census, sites: Sites, format: Format) -> Vec<Seat> {
+    let (width, n_columns, box_max, gap): (f64, u8, Point, Point) = match format {
+        Format::Wide => (856.0, 2, (150.0, 76.0), (90.0, if sites.n == 2 { 90.0 } else { 26.0 })),
+        Format::Upright(width) => (width, 1, (122.0, 62.0), (0.0, 26.0)),
+    };
+    let n_rows = sites.n.div_ceil(n_columns);
+    let n_local = |site: u8| (0..census.n_clients).filter(|client| sites.of_client(*client) == site).count();
+    let band = rows_height(n_local(0));
+    let padding = if n_rows == 1 { 60.0 } else { 30.0 };
+    let cell =
+        ((width - 12.0 - gap.0 * f64::from(n_columns - 1)) / f64::from(n_columns), band + padding + box_max.1 + 34.0);
+    layout.size = (width, f64::from(n_rows) * (cell.1 + gap.1) - if n_rows == 1 { 0.0 } else { gap.1 - 12.0 });
+    let mut seats = Vec::new();
+    for site in 0..sites.n {
+        let (row, column) = (site / n_columns, site % n_columns);
+        let is_alone = column == 0 && site + 1 == sites.n;
+        let left = if is_alone { (width - cell.0) / 2.0 } else { 6.0 + f64::from(column) * (cell.0 + gap.0) };
+        let top = 6.0 + f64::from(row) * (cell.1 + gap.1);
+        // Clients sit on the outside, so that the links between sites do not cross them.
+        let faces_down = row == 0 || row + 1 < n_rows;
+        let frame = Rect::new((left + cell.0 / 2.0, top + cell.1 / 2.0), cell);
+        layout.sites.push((frame, SITE_NAMES[usize::from(site) % SITE_NAMES.len()], column == 1 || !faces_down));
+        let n = (0..census.n_servers).filter(|server| sites.of_replica(*server) == site).count();
+        let step = cell.0 / n.max(1) as f64;
+        let size = (box_max.0.min(step - 22.0), box_max.1);
+        let y = top + size.1 / 2.0 + if faces_down { band + padding } else { 30.0 };
+        // The first server of a site is its leader, which faces the other sites.
+        let position = |nth: usize| if column == 0 { n - 1 - nth } else { nth };
+        layout.servers.extend((0..n).map(|nth| Rect::new((left + step * (position(nth) as f64 + 0.5), y), size)));
+        let corner = (left, if faces_down { top } else { top + cell.1 - band - 4.0 });
+        let clients = (0..census.n_clients).filter(|client| sites.of_client(*client) == site);
+        seats.extend(
+            clients
+                .enumerate()
+                .map(|(nth, client)| (client, seat_in_rows(nth, n_local(site), corner, cell.0, faces_down))),
+        );
+    }
+    let seat_of = |client: u8| seats.iter().find(|(other, _)| *other == client).map(|(_, seat)| *seat);
+    (0..census.n_clients).filter_map(seat_of).collect()
+}
+
+/// Spaces `n` boxes evenly on an ellipse that fills `area`, the first at angle `start`. They shrink until none touch.
+fn ring(n: u8, area: Rect, start: f64, box_max: Point) -> Vec<Rect> {
+    let mut size = box_max;
+    loop {
+        let span = (area.size.0 - size.0, area.size.1 - size.1);
+        let boxes: Vec<Rect> = ellipse_points(n, span, start)
+            .into_iter()
+            .map(|(x, y)| Rect::new(((area.centre.0 + x).round(), (area.centre.1 + y).round()), size))
+            .collect();
+        let gap = if n <= ROUTED_MAX { (14.0, 24.0) } else { (6.0, 10.0) };
+        let touches = |(nth, rect): (usize, &Rect)| boxes[..nth].iter().any(|other| other.overlaps(*rect, gap));
+        if size.0 < 36.0 || !boxes.iter().enumerate().any(touches) {
+            return boxes;
+        }
+        size = ((size.0 * 0.93).round(), (size.1 * 0.94).round());
+    }
+}
+
+/// Returns `n` points around the origin, evenly spaced along an ellipse and stretched to fill `span`.
+fn ellipse_points(n: u8, span: Point, start: f64) -> Vec<Point> {
+    const STEPS: u32 = 240;
+    // A few boxes look best as a regular polygon, which equal angles give.
+    let weights = if n <= FULL_MESH_MAX { (1.0, 1.0) } else { (span.0 / 1.4, span.1) };
+    let angle = |step: u32| start + TAU * f64::from(step) / f64::from(STEPS);
+    let pace = |step: u32| ((weights.0 * angle(step).sin()).powi(2) + (weights.1 * angle(step).cos()).powi(2)).sqrt();
+    let total: f64 = (0..STEPS).map(pace).sum();
+    let (mut points, mut walked) = (Vec::<Point>::new(), 0.0);
+    for step in 0..STEPS {
+        if points.len() < usize::from(n) && walked + 1e-6 >= total * points.len() as f64 / f64::from(n) {
+            points.push((angle(step).cos(), angle(step).sin()));
+        }
+        walked += pace(step);
+    }
+    let stretch = |coordinate: fn(&Point) -> f64, point: &Point, span: f64| {
+        let (low, high) =
+            points.iter().map(coordinate).fold((1.0, -1.0), |(low, high), at| (at.min(low), at.max(high)));
+        if high - low < 0.1 { 0.0 } else { ((coordinate(point) - low) / (high - low) - 0.5) * span }
+    };
+    points.iter().map(|point| (stretch(|at| at.0, point, span.0), stretch(|at| at.1, point, span.1))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(census: Census, format: Format) {
+        let layout = general_layout(census, format, &|_, _| true);
+        assert_eq!((layout.servers.len(), layout.clients.len()), (census.n_servers.into(), census.n_clients.into()));
+        let mut boxes = layout.servers.clone();
+        boxes.extend(layout.clients.iter().flatten().map(|slot| bubble_rect(slot.bubble)));
+        for (nth, rect) in boxes.iter().enumerate() {
+            let is_inside = rect.left() >= 0.0
+                && rect.top() >= 0.0
+                && rect.right() <= layout.size.0
+                && rect.bottom() <= layout.size.1;
+            assert!(is_inside, "{census:?} {format:?}: {rect:?}");
+            assert!(
+                boxes[..nth].iter().all(|other| !other.overlaps(*rect, (0.0, 0.0))),
+                "{census:?} {format:?}: {rect:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn boxes_and_bubbles_fit_and_never_overlap() {
+        for format in
+            [(1, false), (2, false), (3, false), (1, true)].map(|(n, is_narrow)| Format::for_stage(n, is_narrow))
+        {
+            for (n_servers, n_clients) in
+                (1..=12).flat_map(|n| [1, 2, 4, 9].map(|n_clients| (n, n_clients))).chain([(25, 0)])
+            {
+                check(Census { n_servers, n_clients, sites: None }, format);
+            }
+            for (n, size) in (2..=4).flat_map(|n| [(n, 1), (n, 3)]) {
+                let sites = Some(Sites { n, size, between: faultline_model::tick::Tick::ZERO });
+                check(Census { n_servers: n * size, n_clients: 2 * n, sites }, format);
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! Draws a finished run of any protocol from its trace alone.
+//!
+//! Stored values come from re-running the simulation up to the playhead, so frames are computed on demand.
+
+mod annotations;
+pub mod history;
+pub mod layout;
+mod messages;
+mod routing;
+mod speech;
+pub mod view;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use faultline_model::ids::OpId;
+use faultline_model::network::Sites;
+use faultline_model::tick::Tick;
+
+use self::layout::{Census, Format};
+use super::actions::to_endpoint;
+use super::canvas::{Replay, ReplayFrame};
+use super::labels::Term;
+use super::layout::{ClusterLayout, LinkCurve};
+use super::view_model::{Panel, ServerView};
+use crate::viz::fault_state::{ClusterState, ReplicaState};
+use crate::viz::message_style::MessageStyle;
+use crate::viz::playback::trace_index::TraceIndex;
+
+/// Each server's stored values as short lines: `x=2`, or `x=2 for B` for a hint.
+pub type Holdings = Vec<Vec<String>>;
+
+/// An operation in which a client saw a guarantee violated.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Anomaly {
+    pub op: OpId,
+    /// When it became visible.
+    pub at: Tick,
+    /// The name of the anomaly, if known.
+    pub term: Option<&'static Term>,
+}
+
+/// A finished run and what is needed to draw it.
+#[derive(Clone)]
+pub struct RecordedCluster {
+    pub index: Rc<TraceIndex>,
+    /// Identifies the protocol's replies.
+    pub styles: &'static [MessageStyle],
+    pub holdings_at: Rc<dyn Fn(Tick) -> Holdings>,
+    pub anomalies: Vec<Anomaly>,
+    pub sites: Option<Sites>,
+    /// Servers from this one on are spares, which store only hints.
+    pub first_spare: Option<u8>,
+}
+
+impl RecordedCluster {
+    /// Creates a cluster without sites or spares. `violating` lists operations with the time their anomaly appears.
+    pub fn new(index: Rc<TraceIndex>, holdings_at: Rc<dyn Fn(Tick) -> Holdings>, violating: &[(OpId, Tick)]) -> Self {
+        let anomalies = violating.iter().map(|&(op, at)| Anomaly { op, at, term: None }).collect();
+        RecordedCluster { index, styles: &[], holdings_at, anomalies, sites: None, first_spare: None }
+    }
+
+    /// Returns the number of clients to draw: those that send requests, and at least one for each side or site.
+    pub fn n_clients(&self) -> u8 {
+        let recording = self.index.recording();
+        let n_active = recording.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
+        n_active.max(self.sites.map_or(2, |sites| sites.n)).min(recording.n_clients())
+    }
+
+    /// Returns the general layout for this cluster.
+    pub fn layout(&self, format: Format) -> ClusterLayout {
+        let census =
+            Census { n_servers: self.index.recording().n_replicas(), n_clients: self.n_clients(), sites: self.sites };
+        layout::general_layout(census, format, &|a, b| self.index.has_message_between(to_endpoint(a), to_endpoint(b)))
+    }
+
+    /// Returns a panel that draws this run.
+    pub fn panel(&self, title: &'static str) -> Panel {
+        let (cluster, cache) = (self.clone(), RefCell::new(None::<(usize, Rc<Holdings>)>));
+        let replay = move |panel: &Panel, layout: &Rc<ClusterLayout>, at: Tick| {
+            // Stored values change only on events.
+            let n_events = cluster.index.recording().events().partition_point(|event| event.at <= at);
+            let cached = cache.take().filter(|(key, _)| *key == n_events);
+            let holdings = cached.map_or_else(|| Rc::new((cluster.holdings_at)(at)), |(_, holdings)| holdings);
+            cache.replace(Some((n_events, holdings.clone())));
+            cluster.frame(panel, layout, &holdings, at)
+        };
+        Panel { title, replay: Some(Replay(Rc::new(replay))), ..Panel::default() }
+    }
+
+    fn frame(&self, panel: &Panel, layout: &Rc<ClusterLayout>, holdings: &Holdings, at: Tick) -> ReplayFrame {
+        let state = ClusterState::from_index(&self.index, at);
+        let server = |replica: &ReplicaState| ServerView {
+            is_down: !replica.is_up,
+            is_leader: replica.term.is_some(),
+            ..ServerView::default()
+        };
+        let is_cut = |link: &LinkCurve| {
+            let (a, b) = (to_endpoint(link.ends.0), to_endpoint(link.ends.1));
+            state.is_cut(a, b) || state.is_cut(b, a)
+        };
+        let described =
+            if panel.servers.is_empty() { annotations::servers(self, holdings, &state, at) } else { Vec::new() };
+        ReplayFrame {
+            servers: state.replicas.iter().map(server).collect(),
+            is_link_down: layout.links.iter().map(is_cut).collect(),
+            utterances: (0..self.n_clients())
+                .map(|client| speech::utterance(self, client, holdings, &state, at))
+                .collect(),
+            annotations: annotations::render(layout, described, &state),
+            messages: messages::render(self, layout, &state, at),
+        }
+    }
+
+    /// Drops the key from `x=7` if the run uses only one key.
+    fn without_only_key<'a>(&self, assignment: &'a str) -> &'a str {
+        let operations = self.index.recording().operations();
+        let has_one_key = || operations.iter().take(KEYS_SAMPLED).all(|operation| operation.key == operations[0].key);
+        let is_only_key =
+            |key: &str| operations.first().is_some_and(|first| first.key.to_string() == key) && has_one_key();
+        assignment.split_once('=').filter(|(key, _)| is_only_key(key)).map_or(assignment, |(_, value)| value)
+    }
+}
+
+/// How many operations are inspected to decide whether a run uses only one key.
+const KEYS_SAMPLED: usize = 500;

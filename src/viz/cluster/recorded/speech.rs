@@ -1,0 +1,106 @@
+//! What the clients of a finished run say: their request, and then its result.
+
+use faultline_model::history::{Command, Operation, Outcome};
+use faultline_model::tick::Tick;
+
+use super::{Holdings, RecordedCluster};
+use crate::viz::cluster::draw::Utterance;
+use crate::viz::cluster::labels;
+use crate::viz::cluster::view_model::{Expression, SecondLine, Speech, ValueStyle};
+use crate::viz::fault_state::ClusterState;
+
+/// Returns a client's speech bubble at `at`.
+pub fn utterance(
+    cluster: &RecordedCluster,
+    client: u8,
+    holdings: &Holdings,
+    state: &ClusterState,
+    at: Tick,
+) -> Utterance {
+    if let Some(lost) = lost_write(cluster, client, holdings, state, at) {
+        let speech = Speech {
+            second_line: SecondLine::Lost,
+            term: Some(&labels::LOST_WRITE),
+            ..Speech::from_text("My", Expression::Bad)
+        };
+        return Utterance { speech, value: Some((cluster.without_only_key(&lost).to_owned(), ValueStyle::Anomalous)) };
+    }
+    let latest = state.clients.get(usize::from(client)).copied().flatten();
+    let Some(operation) = latest.and_then(|op| cluster.index.recording().operations().get(op.0 as usize)) else {
+        return Utterance::default();
+    };
+    let is_answered = operation.returned.is_some_and(|returned| returned <= at);
+    let (text, value) = if is_answered { response(cluster, operation) } else { request(cluster, operation) };
+    let can_be_wrong =
+        matches!(operation.action, Command::Read | Command::Withdraw(_)) && operation.outcome.is_answer();
+    let anomaly =
+        cluster.anomalies.iter().find(|anomaly| can_be_wrong && anomaly.op == operation.id && anomaly.at <= at);
+    let (expression, term) = match (&operation.outcome, anomaly) {
+        _ if !is_answered => (Expression::Calm, None),
+        (_, Some(anomaly)) => (Expression::Bad, anomaly.term),
+        (Outcome::TimedOut, _) => (Expression::Failed, Some(&labels::TIMEOUT)),
+        (outcome, _) if outcome.is_answer() => (Expression::Good, None),
+        _ => (Expression::Failed, None),
+    };
+    let style = if expression == Expression::Bad { ValueStyle::Anomalous } else { ValueStyle::Latest };
+    Utterance {
+        speech: Speech { term, ..Speech::from_text(text, expression) },
+        value: value.map(|value| (value, style)),
+    }
+}
+
+fn request(cluster: &RecordedCluster, Operation { action, key, .. }: &Operation) -> (&'static str, Option<String>) {
+    match action {
+        Command::Read => {
+            ("Read", Some(key.to_string()).filter(|key| !cluster.without_only_key(&format!("{key}=")).is_empty()))
+        }
+        Command::Write(value) => ("Write", Some(cluster.without_only_key(&format!("{key}={value}")).to_owned())),
+        Command::Add(word) => ("Add", Some(word.to_string())),
+        Command::Withdraw(amount) => ("Withdraw", Some(amount.to_string())),
+        Command::Increment(amount) => ("Add", Some(amount.to_string())),
+    }
+}
+
+fn response(cluster: &RecordedCluster, operation: &Operation) -> (&'static str, Option<String>) {
+    let Operation { action, key, outcome, .. } = operation;
+    match (action, outcome) {
+        (Command::Read, Outcome::Done(seen)) if seen.is_empty() => ("Got nothing", None),
+        (Command::Read, Outcome::Done(_)) => {
+            ("Got", Some(cluster.without_only_key(&format!("{key}={outcome}")).to_owned()))
+        }
+        (Command::Write(_), Outcome::Done(_)) => ("Saved", request(cluster, operation).1),
+        (Command::Withdraw(_), Outcome::Done(_)) => ("Withdrew", request(cluster, operation).1),
+        (_, Outcome::Done(_)) => ("Added", request(cluster, operation).1),
+        (_, Outcome::TimedOut | Outcome::Pending) => ("Timed out", None),
+        (_, Outcome::Declined(_)) => ("Declined", None),
+        (_, Outcome::Refused { .. }) => ("Refused", None),
+        (_, Outcome::Failed { .. }) => ("Failed", None),
+    }
+}
+
+/// Returns a client's latest write to a key, as `x=2`, if it was acknowledged and no running server has it. Writes that
+/// the client has overwritten do not count.
+fn lost_write(
+    cluster: &RecordedCluster,
+    client: u8,
+    holdings: &Holdings,
+    state: &ClusterState,
+    at: Tick,
+) -> Option<String> {
+    let operations = cluster.index.recording().operations();
+    let is_overwritten = |write: &Operation| {
+        let later = operations.iter().skip(write.id.0 as usize + 1).take_while(|later| later.invoked <= at);
+        later.filter(|later| later.action.is_write()).any(|later| (later.client, later.key) == (client, write.key))
+    };
+    let running = || holdings.iter().zip(&state.replicas).filter(|(_, replica)| replica.is_up);
+    let visible = cluster.anomalies.iter().filter(|anomaly| anomaly.at <= at);
+    visible
+        .filter_map(|anomaly| operations.get(anomaly.op.0 as usize))
+        // A refused write is a violation too, but its client knows that nothing was stored.
+        .filter(|write| write.client == client && write.outcome.is_answer() && !is_overwritten(write))
+        .filter_map(|write| match &write.action {
+            Command::Write(value) => Some(format!("{}={value}", write.key)),
+            _ => None,
+        })
+        .rfind(|written| running().all(|(stored, _)| !stored.contains(written)))
+}

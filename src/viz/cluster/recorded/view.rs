@@ -1,0 +1,53 @@
+//! A finished run's picture as a component, for pages that are not labs.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::RecordedCluster;
+use super::layout::Format;
+use crate::ui::memo::use_stable_callback;
+use crate::ui::viewport::use_viewport;
+use crate::viz::cluster::canvas::{Canvas, CanvasInput, Press};
+use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
+use crate::viz::playback::{Playhead, animated};
+use crate::viz::strings;
+
+#[derive(Properties)]
+pub struct RecordedViewProps {
+    pub cluster: RecordedCluster,
+    pub playhead: Playhead,
+    /// The accessible name.
+    pub label: &'static str,
+    /// `None` if nothing can be pressed.
+    #[prop_or_default]
+    pub on_press: Option<Callback<Press>>,
+}
+
+/// Never equal, because the playhead's frame callbacks must be registered again on each render of its owner.
+impl PartialEq for RecordedViewProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+/// The picture of a finished run at the playhead. Space and the arrow keys control playback.
+#[component]
+pub fn RecordedView(RecordedViewProps { cluster, playhead, label, on_press }: &RecordedViewProps) -> Html {
+    let viewport = use_viewport();
+    let drawn = use_memo((cluster.index.id(), viewport.is_narrow), |(_, is_narrow)| {
+        let model = LiveViewModel::new(vec![cluster.panel("")], Vec::new(), Rc::new(String::new));
+        let run = ClusterRun { model: Rc::new(model), actions: Rc::default(), stale_from: NEVER };
+        (run, Rc::new(cluster.layout(Format::for_stage(1, *is_narrow))))
+    });
+    let stable = use_stable_callback(on_press.clone().unwrap_or_default());
+    let input = on_press.is_some().then_some(CanvasInput { on_press: stable, suggested: None });
+    let canvas =
+        Canvas { run: drawn.0.clone(), layouts: vec![drawn.1.clone()], label, overlay: |_| Html::default(), input };
+    html! {
+        <div class="cluster" role="group" tabindex="0" aria-label={strings::CLUSTER} onkeydown={playhead.on_key()}>
+            { animated(playhead, move |at| canvas.svg(0, at)) }
+            <p class="hidden-name">{ strings::summary_at(&cluster.index, playhead.at) }</p>
+        </div>
+    }
+}

@@ -61,7 +61,11 @@ fn responses(experiment: &Experiment) -> Responses {
         let is_refused = matches!(operation.outcome, Outcome::Refused { .. } | Outcome::Failed { .. });
         events.push((returned, operation.client, if is_refused { Response::Refused } else { Response::Harmless }));
         if let Some((_, at)) = violating.iter().find(|(op, _)| *op == operation.id && operation.outcome.is_answer()) {
-            let response = if operation.action == Command::Read { Response::Stale } else { Response::LostWrite };
+            let response = if matches!(operation.action, Command::Read | Command::Withdraw(_)) {
+                Response::Stale
+            } else {
+                Response::LostWrite
+            };
             events.push((returned.max(*at), operation.client, response));
         }
     }

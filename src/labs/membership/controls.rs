@@ -25,7 +25,7 @@ pub fn controls(session: &Session<MembershipConfig>) -> Html {
         DetectorKind::Timeout => &["servers", "silence"],
         DetectorKind::Accrual => &["servers", "phi", "assume"],
     };
-    fields(session, "beside", keys)
+    fields(session, "", keys)
 }
 
 /// Returns the timeout that `n` lost heartbeats in a row exceed: n + ½ intervals.

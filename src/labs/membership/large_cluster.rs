@@ -10,7 +10,7 @@ use super::strings;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::session::Session;
 use crate::platform::jobs::{self, use_job};
-use crate::ui::widgets::{hint, panel, status};
+use crate::ui::widgets::{hint, panel, paragraph, status};
 
 /// Mean duration of each detection stage, in seconds.
 pub type Means = [Mean; 4];
@@ -58,6 +58,7 @@ pub fn LargeCluster(LargeClusterProps { session }: &LargeClusterProps) -> Html {
         "crowd",
         strings::LARGE_CLUSTER,
         vec![
+            paragraph(strings::WHY_GOSSIP),
             fields(session, "", &["crowd"]),
             status(sentence),
             jobs::progress_bar(&job.progress, &strings::JOB_STRINGS),

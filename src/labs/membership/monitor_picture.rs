@@ -63,7 +63,7 @@ impl Geometry {
 pub fn monitor_layout(is_narrow: bool) -> ClusterLayout {
     let geometry = Geometry::new(is_narrow);
     let mut layout = ClusterLayout { is_narrow, size: geometry.size, n_cards: 1, ..ClusterLayout::default() };
-    let width = if is_narrow { 32.0 } else { 46.0 };
+    let width = if is_narrow { 40.0 } else { 58.0 };
     let monitor = Rect::new((geometry.left - width / 2.0, geometry.y(1)), (width, geometry.row_height * 3.0));
     for server in 0..MONITOR {
         let (y, from) = (geometry.y(server), geometry.server.right());

@@ -78,7 +78,7 @@ pub fn omit_fault_labels(layout: &mut ClusterLayout) {
         servers.chain((0..layout.links.len()).map(Anchor::Link)).map(|anchor| (anchor, None)).collect();
 }
 
-/// Draws a badge below each server that others suspect or have declared dead.
+/// Draws a badge on each server that others suspect or have declared dead.
 pub fn overlay(views: &MembershipViews, &OverlayContext { layout, snapshot, at, .. }: &OverlayContext) -> Html {
     let (n, matrix) = (usize::from(views.n), views.at(at));
     let badge = |(about, rect): (usize, &Rect)| {
@@ -88,7 +88,7 @@ pub fn overlay(views: &MembershipViews, &OverlayContext { layout, snapshot, at, 
             (0, 0) => return None,
             (0, count) => ("suspected", "suspected by", "?", count),
             (count, _) if snapshot.is_down(about as u8) => ("dead", "declared dead by", "dead", count),
-            (count, _) => ("wrong", "false positive at", "dead?", count),
+            (count, _) => ("wrong", "false positive by", "dead?", count),
         };
         let label = format!("{}: {long} {count} of {}", name(about as u8), observers().count());
         let text = if rect.size.0 >= 100.0 { format!("{long} {count}") } else { format!("{short} {count}") };
@@ -103,9 +103,11 @@ fn render_badge((rect, class, text, label): &(Rect, &'static str, String, String
     let n_chars = text.chars().count() as f64;
     let font_size = ((rect.size.0 + 10.0) / (n_chars * 0.5 + 0.8)).min(15.0);
     let (width, height) = (font_size * (n_chars * 0.5 + 0.8), font_size * 1.45);
+    // Messages to the topmost server arrive at its bottom edge, and would cover the badge.
+    let y = if rect.top() < 20.0 { rect.top() - height * 0.2 } else { rect.bottom() + height * 0.3 };
     html! {
         <g class={classes!("verdict-badge", *class)} role="img" aria-label={label.clone()}
-            transform={format!("translate({} {})", coord(rect.centre.0), coord(rect.bottom() + height * 0.3))}>
+            transform={format!("translate({} {})", coord(rect.centre.0), coord(y))}>
             <rect x={coord(-width / 2.0)} y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx={coord(height / 2.0)} />
             <text y={coord(font_size * 0.35)} font-size={coord(font_size)}>{ text.clone() }</text>
         </g>

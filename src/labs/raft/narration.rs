@@ -211,8 +211,9 @@ mod tests {
 
     #[test]
     fn every_label_is_in_the_glossary() {
+        let glossary = crate::content::TextBundle::Glossary.texts().expect("the glossary is embedded");
         for term in [CANDIDATE, LEADER, STALE_LEADER, SPLIT_BRAIN, LOG_REPAIR] {
-            assert!(crate::content::term(term.id).is_some(), "{}", term.id);
+            assert!(glossary.terms.iter().any(|entry| entry.id == term.id), "{}", term.id);
         }
     }
 }

@@ -90,7 +90,7 @@ fn guarantees(view: &LiveRunView) -> Html {
     let results = &model.results[..model.n_results(view.at)];
     let verdict = |(name, is_violation): &Guarantee| {
         let (class, sign, text) = match results.iter().rposition(|result| is_violation(result, view.at)) {
-            Some(latest) => ("broken", "✗", format!("Violated. {}", (model.explain)(latest))),
+            Some(latest) => ("broken", "✗", format!("Violated. {}", model.explain_at(latest, view.at))),
             None => ("holds", "✓", "Holds so far.".to_owned()),
         };
         html! {
@@ -107,8 +107,8 @@ fn guarantees(view: &LiveRunView) -> Html {
 fn log(view: &LiveRunView) -> Html {
     let ClusterRun { model, actions, .. } = view.run;
     let n_results = model.n_results(view.at);
-    let results =
-        (n_results.saturating_sub(N_ENTRIES)..n_results).map(|nth| (model.results[nth].returned, (model.explain)(nth)));
+    let results = (n_results.saturating_sub(N_ENTRIES)..n_results)
+        .map(|nth| (model.results[nth].returned, model.explain_at(nth, view.at)));
     let mut entries: Vec<(Tick, String)> = results.collect();
     for action in actions.iter().filter(|action| action.at <= view.at) {
         let sentence = match &action.kind {

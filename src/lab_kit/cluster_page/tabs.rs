@@ -20,9 +20,9 @@ use crate::ui::widgets::{client_only, panel, placeholder};
 use crate::viz::event_log::event_log;
 use crate::viz::fault_state::ClusterState;
 use crate::viz::message_style::legend;
-use crate::viz::replay_cluster::summary;
 use crate::viz::replica_table::replica_table;
 use crate::viz::space_time::space_time;
+use crate::viz::strings::summary_at;
 
 /// The ids of the logs, from left to right.
 const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
@@ -139,7 +139,7 @@ impl<C: LiveLab> SimPage<C> {
         let log = |system: &System, id| {
             let name = if self.systems.len() > 1 { system.name } else { "" };
             let (index, playhead) = (&system.index, &self.playhead);
-            html! { <>{ summary(index, playhead.at) }{ event_log(id, name, index, playhead) }</> }
+            html! { <><p class="summary">{ summary_at(index, playhead.at) }</p>{ event_log(id, name, index, playhead) }</> }
         };
         panel(
             "log-panel",

@@ -42,13 +42,11 @@ pub fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[Use
     let mut text = format!("Live run, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(config.strings().rows) {
         let results = model.results[..model.n_results(now)].iter().enumerate().filter(|(_, result)| result.row == row);
-        let sentence = |(nth, result): (usize, &ClientResult)| match strip_terms(&(model.explain)(nth))
+        let sentence = |(nth, result): (usize, &ClientResult)| match strip_terms(&model.explain_at(nth, now))
             .replace('\u{a0}', " ")
         {
-            // A loss that lies in the future must not be reported yet.
-            _ if result.lost_at.is_some_and(|lost_at| lost_at > now) => result.caption.replace(", and then lost", ""),
-            explanation if explanation.starts_with(&result.caption) => explanation,
-            explanation => format!("{}. {explanation}", result.caption),
+            explanation if explanation.starts_with(result.caption_at(now)) => explanation,
+            explanation => format!("{}. {explanation}", result.caption_at(now)),
         };
         let sentences: Vec<String> = results.map(sentence).collect();
         if !sentences.is_empty() {

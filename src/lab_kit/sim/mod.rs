@@ -110,10 +110,6 @@ impl Experiment {
         Experiment { merges, ..self }
     }
 
-    /// Returns the verdict on a property only if the verdicts have already been computed.
-    pub fn cached_verdict(&self, property: Property) -> Option<&Verdict> {
-        self.verdicts.get()?.iter().find(|verdict| verdict.property == property)
-    }
 
     /// Returns the verdict on a property, computing the verdicts if necessary.
     pub fn verdict(&self, property: Property) -> Option<&Verdict> {

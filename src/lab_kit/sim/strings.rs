@@ -18,14 +18,9 @@ pub const ACTIONS: &str = "Add a fault or request";
 pub const LEGEND: &str = "What the colours mean";
 pub const SPACE_TIME: &str = "Timeline diagram";
 pub const SHOW_PINGS: &str = "Show pings";
-pub const LOG_AND_STEPS: &str = "Log and steps";
-pub const SETTINGS: &str = "Settings";
-/// Label of the side panel next to several visualisations.
-pub const SIDE_PANEL: &str = "Story and controls";
 pub const LOG: &str = "What happened";
 pub const STORED: &str = "What the servers store";
 pub const STEPS: &str = "Steps";
-pub const RESET: &str = "Start over";
 pub const SEED: &str = "Seed";
 
 pub const VERDICTS: &str = "Guarantees";

@@ -1,10 +1,10 @@
-//! Replication strategies lab: compares single-leader, multi-leader and leaderless replication under the same workload
-//! and faults.
+//! Replication models compared: single-leader, multi-leader and leaderless replication under the same workload and
+//! faults.
 //!
-//! `settings` maps the configuration to the query string, and `run` runs the model once per strategy (a `Family`).
-//! `strings` holds the UI strings, `challenge` checks goals, `snapshot` computes the state at an instant and `live`
-//! implements live mode. The rest is Yew: `svg` draws a snapshot, `view` shows the strategies on one timeline, and the
-//! lazy-loaded `tabs` and `panels` compare them and explain why data is replicated.
+//! `settings` maps the configuration to the query string, and `run` runs a finite scenario once per model (a `Family`).
+//! `live` does the same for a live run, with `workload`, `lost_writes` and `live_layout`. `scenes` offers the four
+//! faults, and `scoreboard` counts what each model did. `challenge` checks goals, and `strings` holds the UI strings.
+//! `view` is the page, and the lazy-loaded `tabs` and `panels` explain why data is replicated.
 
 mod challenge;
 mod live;
@@ -15,9 +15,7 @@ mod run;
 mod scenes;
 mod scoreboard;
 mod settings;
-mod snapshot;
 mod strings;
-mod svg;
 mod tabs;
 mod view;
 mod workload;

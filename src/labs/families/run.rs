@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::checks::Property;
-use faultline_model::protocol::{Protocol, StoredValue};
+use faultline_model::protocol::StoredValue;
 use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
 
@@ -13,8 +13,8 @@ use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::conflicts::CausalProtocol;
 use crate::lab_kit::sim::message_styles::{LEADERLESS, MULTI_LEADER, SINGLE_LEADER};
 use crate::lab_kit::sim::system::System;
-use crate::lab_kit::sim::{Experiment, fingerprint, stored_at};
-use crate::viz::replay_cluster::MessageStyle;
+use crate::lab_kit::sim::{fingerprint, stored_at};
+use crate::viz::message_style::MessageStyle;
 
 /// A replication strategy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -95,19 +95,6 @@ impl FamiliesRun {
     /// Runs all strategies.
     pub fn compute(config: &FamiliesConfig) -> FamiliesRun {
         FamiliesRun { sides: FAMILIES.map(|family| client_stats(config, family)) }
-    }
-
-    /// Runs all strategies but skips conflict detection, which the first render does not need.
-    pub fn without_conflicts(config: &FamiliesConfig) -> FamiliesRun {
-        fn simulate<P: Protocol + 'static>(protocol: &P, config: &FamiliesConfig) -> ClientStats {
-            ClientStats::without_conflicts(Experiment::simulate(protocol, &config.setup(), SITES))
-        }
-        let stats = |family| match family {
-            Family::SingleLeader => simulate(&config.single_leader(), config),
-            Family::MultiLeader => simulate(&config.multi_leader(), config),
-            Family::Leaderless => simulate(&config.leaderless(), config),
-        };
-        FamiliesRun { sides: FAMILIES.map(stats) }
     }
 
     /// Returns a short hash of all traces.

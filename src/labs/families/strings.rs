@@ -1,7 +1,5 @@
 //! UI strings and text report of the replication strategies lab.
 
-use faultline_model::history::{Operation, Value};
-use faultline_model::ids::Endpoint;
 use faultline_model::leadership::{leadership_intervals, without_able_leader};
 use faultline_model::maths::throughput::{speedup, speedup_limit};
 use faultline_model::protocols::versions::Conflicts;
@@ -10,13 +8,10 @@ use faultline_model::trace::Recording;
 
 use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
 use super::settings::{Clients, FamiliesConfig};
-use super::snapshot::{Server, Site, Snapshot};
 use crate::lab_kit::sim::client_stats::ClientStats;
 use crate::lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use crate::ui::format::fixed;
-use crate::viz::strings::display_name;
 
-pub const VISUALISATION: &str = "The same traffic under each family";
 pub const FORK_HINT: &str = "Each of the three data centres has one server and one client. What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
 pub const WRITE_X: &str = "Write x";
 pub const READ_X: &str = "Read x";
@@ -71,85 +66,6 @@ pub const PEER_ROWS: [[&str; 4]; 6] = [
     ["A write waits for", "the leader’s data centre", "the client’s data centre", "the W-th fastest replica"],
     ["Known examples", "PostgreSQL, MySQL, MongoDB", "CouchDB, PostgreSQL with BDR", "Cassandra, Riak"],
 ];
-
-pub const LEADS: &str = "leads";
-
-/// Returns a replica's display name.
-pub fn replica_name(server: u8) -> String {
-    display_name(Endpoint::Replica(server))
-}
-
-/// Returns a client's display name.
-pub fn client_name(client: u8) -> String {
-    display_name(Endpoint::Client(client))
-}
-
-/// Formats a response time in whole milliseconds: `84 ms`.
-pub fn ms(wait: Tick) -> String {
-    format!("{} ms", wait.0 / 1_000)
-}
-
-/// Labels an acknowledged write that was lost.
-pub fn lost(write: &Operation) -> String {
-    format!("{} is lost", written(write))
-}
-
-/// Turns the label of a read, such as `Got 1`, into that of a stale read.
-pub fn stale(speech: &str) -> String {
-    speech.replacen("Got ", "Got old ", 1)
-}
-
-/// Labels a write that was superseded by another.
-pub fn replaced(write: &Operation, newer: &Value) -> String {
-    format!("{}, then {newer}", written(write))
-}
-
-/// Formats a write's operand: `x=2`, or the element that it adds.
-fn written(write: &Operation) -> String {
-    let about = write.action.describe(write.key);
-    about.split_once(' ').map_or(about.as_str(), |(_, operand)| operand).to_owned()
-}
-
-/// Describes a replica's fault in a word or two. Empty for a healthy replica.
-pub fn fault(server: &Server) -> String {
-    match server.unreachable.as_slice() {
-        _ if !server.is_up => "down".to_owned(),
-        [_, _, ..] => "cut off".to_owned(),
-        [other] => format!("cut: {}", replica_name(*other)),
-        [] if server.is_slow => "slow".to_owned(),
-        [] => String::new(),
-    }
-}
-
-/// Describes a replica: `Server A leads and holds x=2`.
-pub fn describe_replica(id: u8, server: &Server) -> String {
-    let stored: Vec<&str> = server.values.iter().map(|stored| stored.text.as_str()).collect();
-    let stored = if stored.is_empty() { "nothing".to_owned() } else { stored.join(", ") };
-    let leads = if server.leads { " leads and" } else { "" };
-    let fault_note = match fault(server) {
-        none if none.is_empty() => none,
-        some => format!(" ({some})"),
-    };
-    format!("Server {}{fault_note}{leads} holds {stored}", replica_name(id))
-}
-
-/// Describes a client: `Ana, after 84 ms: Saved x=2`.
-pub fn describe_client(site: &Site, at: Tick) -> String {
-    match &site.request {
-        None => format!("{} has not asked for anything", client_name(site.client)),
-        Some(request) if request.until.is_none() => {
-            format!("{} has waited {}: {}", client_name(site.client), ms(request.waited(at)), request.label)
-        }
-        Some(request) => format!("{}, after {}: {}", client_name(site.client), ms(request.waited(at)), request.label),
-    }
-}
-
-/// Describes the visualisation for screen readers.
-pub fn describe(snapshot: &Snapshot, at: Tick) -> String {
-    let clients = snapshot.sites.iter().filter(|site| site.request.is_some()).map(|site| describe_client(site, at));
-    let servers = (0..).zip(&snapshot.sites).map(|(id, site)| describe_replica(id, &site.server));
-    clients.chain(servers).collect::<Vec<_>>().join(". ") + "."
-}
 
 /// Returns the name of a replication strategy.
 pub fn family(family: Family) -> &'static str {

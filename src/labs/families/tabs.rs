@@ -12,8 +12,6 @@ use super::panels::{comparison, differences, lab_links, reasons, settings, throu
 use super::run::{FAMILIES, FamiliesRun};
 use super::settings::FamiliesConfig;
 use super::strings;
-use super::svg::layout;
-use super::view::is_small;
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::last_result::LastResult;
 use crate::lab_kit::session::Session;

@@ -54,7 +54,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = multi_leader_static::mult
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {
     crate::lab_kit::live::render_static::<MultiConfig>(props)
-        .unwrap_or_else(|| view::static_view(&MultiConfig::from_query(&props.query).0, props.viewport.full_size()))
+        .unwrap_or_else(|| view::static_view(&MultiConfig::from_query(&props.query).0, props.viewport))
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).

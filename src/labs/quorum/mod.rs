@@ -58,7 +58,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = quorum_static::quorum_sta
 /// Renders a scenario without interaction.
 fn render_static(props: &StaticViewProps) -> Html {
     crate::lab_kit::live::render_static::<QuorumConfig>(props)
-        .unwrap_or_else(|| view::static_view(&QuorumConfig::from_query(&props.query).0, props.viewport.full_size()))
+        .unwrap_or_else(|| view::static_view(&QuorumConfig::from_query(&props.query).0, props.viewport))
 }
 
 /// The sections that an embedding page can hide: CSS class and heading.

@@ -14,9 +14,6 @@ use crate::ui::format::{fixed, format_thousands, rounded};
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
 
-/// Label of a spare replica, which stores only hints.
-pub const SPARE: &str = "spare";
-
 pub const SIZES: &str = "Quorums";
 pub const N_LABEL: &str = "Replicas (N)";
 pub const R_LABEL: &str = "Read quorum (R)";

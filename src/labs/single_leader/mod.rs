@@ -56,7 +56,7 @@ lazy_view! { pub static STATIC_VIEW: StaticViewProps = single_leader_static::sin
 /// Renders the static visualisation for a query.
 fn render_static(props: &StaticViewProps) -> Html {
     crate::lab_kit::live::render_static::<LeaderConfig>(props)
-        .unwrap_or_else(|| view::static_view(&LeaderConfig::from_query(&props.query).0, props.viewport.full_size()))
+        .unwrap_or_else(|| view::static_view(&LeaderConfig::from_query(&props.query).0, props.viewport))
 }
 
 /// Sections that an embed can hide, as (CSS class, heading).

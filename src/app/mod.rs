@@ -123,8 +123,8 @@ fn use_router(props: &AppProps) -> Site {
         use_memo((state.location.route.clone(), state.navigation_id), move |(route, navigation_id)| {
             let (route, navigation_id) = (route.clone(), *navigation_id);
             Callback::from(move |query: String| {
-                // The URL may already be that of the next page.
-                if counters.is_pending() {
+                // After a later navigation, pending or committed, the URL no longer belongs to this callback's page.
+                if counters.requested.get() != navigation_id {
                     return;
                 }
                 let location = Location { route: route.clone(), query };

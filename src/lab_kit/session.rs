@@ -361,9 +361,12 @@ pub fn use_session<C: Config>() -> Session<C> {
         use_effect_with((history.present.clone(), slide.clone()), move |latest| {
             let (present, slide) = latest.clone();
             let timer = Timeout::new(URL_DEBOUNCE_MS, move || {
+                let query = present.to_query();
+                // On a busy machine the timer can fire after the state has moved on, before the effect cancels it.
+                let is_latest = latest_query().is_none_or(|latest| latest == query);
                 // Leave an equivalent URL as it is, such as an empty query for the defaults.
-                if UndoHistory::<C>::from_query(&url_query).present != present {
-                    write.emit(presenter_link::with_slide(&present.to_query(), slide.as_deref()));
+                if is_latest && UndoHistory::<C>::from_query(&url_query).present != present {
+                    write.emit(presenter_link::with_slide(&query, slide.as_deref()));
                 }
             });
             move || drop(timer)

@@ -46,7 +46,7 @@ pub struct Site {
     pub push: Callback<Location>,
     /// Navigates within the page and pushes a history entry, without scrolling or moving the focus.
     pub push_in_page: Callback<Location>,
-    /// Replaces the query of the current history entry without navigating.
+    /// Replaces the query of the current history entry without navigating. Does nothing after the next navigation.
     pub replace_query: Callback<String>,
 }
 

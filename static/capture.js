@@ -128,6 +128,11 @@ function plainColour(value) {
   return a === 255 ? `rgb(${r}, ${g}, ${b})` : `rgba(${r}, ${g}, ${b}, ${(a / 255).toFixed(3)})`;
 }
 
+/** Attributes that hold a text to its width on the page. A saved file lacks our fonts, and its fallback may be wider. */
+function fixedWidth(width) {
+  return width > 0 ? { textLength: round(width), lengthAdjust: "spacingAndGlyphs" } : {};
+}
+
 /** The same element without the page: what the style sheet said of it becomes attributes. `outer` is said already. */
 function standalone(element, outer) {
   const style = getComputedStyle(element);
@@ -152,6 +157,10 @@ function standalone(element, outer) {
     if (value && value !== "none") copy.setAttribute(name, value);
   }
   if (element.style?.transform) copy.setAttribute("transform", new DOMMatrix(style.transform).toString());
+  // The length of a text with several lines is the sum of them all, so it cannot be fixed.
+  if (element.matches("text") && !element.querySelector("[x], [y], textPath") && !element.hasAttribute("textLength")) {
+    for (const [name, value] of Object.entries(fixedWidth(element.getComputedTextLength()))) copy.setAttribute(name, value);
+  }
   for (const child of element.childNodes) {
     const inner = child.nodeType === Node.ELEMENT_NODE ? standalone(child, said) : child.cloneNode();
     if (inner) copy.append(inner);
@@ -228,6 +237,7 @@ function addText(root, { text, rect, style }, [left, top]) {
     "font-family": style.fontFamily,
     "font-size": style.fontSize,
     "font-weight": style.fontWeight,
+    ...fixedWidth(rect.width),
     ...(style.fontStyle === "normal" ? {} : { "font-style": style.fontStyle }),
   }, text.trimEnd());
 }
@@ -350,7 +360,9 @@ export function withCaption({ box, title, shows }, { link, lab, made }) {
     const parent = href ? add(root, "a", { href }) : root;
     const y = top + at * LINE + 12;
     const type = { "font-family": family, "font-size": size, ...(weight ? { "font-weight": weight } : {}) };
-    add(parent, "text", { x: MARGIN, y, fill: ink, ...type }, text);
+    pen.font = `${weight ?? 400} ${size}px ${family}`;
+    const length = fixedWidth(Math.min(pen.measureText(text).width, width - 2 * MARGIN));
+    add(parent, "text", { x: MARGIN, y, fill: ink, ...type, ...length }, text);
   });
   return { text: new XMLSerializer().serializeToString(root), width, height, heading };
 }

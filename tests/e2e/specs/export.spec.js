@@ -118,3 +118,18 @@ test("the print sheet has the picture, the settings, the results and a QR code o
     await expect(sheet.locator(".address")).toContainText("149+write+c0+x=149");
   });
 });
+
+test("texts in a saved picture keep their widths in a much wider fallback font", async ({ page }) => {
+  const images = imageDialog(await openLabWithAllTabs(page, "cap"));
+  await images.open();
+  const svg = (await images.save("SVG")).bytes.toString();
+  await page.goto("about:blank");
+  const widthsIn = async (font) => {
+    await page.setContent(svg.replace(/font-family="[^"]*"/g, `font-family="${font}"`));
+    return page.locator("text").evaluateAll((texts) => texts.map((text) => [text.textContent, text.getBBox().width]));
+  };
+  const [narrow, wide] = [await widthsIn("serif"), await widthsIn("monospace")];
+  expect(narrow.length).toBeGreaterThan(10);
+  // A glyph may reach a little beyond its advance width.
+  expect(wide.filter(([, width], index) => width > narrow[index][1] + 3)).toEqual([]);
+});

@@ -21,6 +21,18 @@ class Trouble extends Error {}
 /** The same, of a program that may yet start and therefore keeps its hands on the page. */
 class Delay extends Trouble {}
 
+/** A failure that reloading cannot cure. */
+class Unsupported extends Trouble {}
+
+/** Checks for features that arrived in Safari 16.4, Firefox 121 and Chrome 111, in this order. */
+function isSupportedBrowser() {
+  return (
+    typeof DecompressionStream === "function" &&
+    CSS.supports("selector(:has(a))") &&
+    CSS.supports("color", "color-mix(in srgb, red, blue)")
+  );
+}
+
 let over = false;
 const show = setTimeout(() => (boot.hidden = false), SHOW_AFTER_MS);
 
@@ -43,11 +55,10 @@ function fail(error) {
   reload.type = "button";
   reload.textContent = "Reload";
   reload.addEventListener("click", () => location.reload());
-  boot.replaceChildren(
-    `The interactive parts could not start: ${why}. `,
-    prerendered.firstChild ? "The text of this page is complete; reload to try again. " : "",
-    reload,
-  );
+  boot.replaceChildren(`The interactive parts could not start: ${why}. `);
+  if (!(error instanceof Unsupported)) {
+    boot.append(prerendered.firstChild ? "The text of this page is complete; reload to try again. " : "", reload);
+  }
   boot.hidden = false;
 }
 
@@ -123,6 +134,9 @@ function ready() {
 }
 
 async function start() {
+  if (!isSupportedBrowser()) {
+    throw new Unsupported("this browser is too old. Use Safari or iOS 16.4, Firefox 121 or Chrome 111, or a later version");
+  }
   if (typeof WebAssembly !== "object" || !WebAssembly.compileStreaming) {
     throw new Trouble("this browser has no WebAssembly, or it is switched off");
   }
@@ -188,6 +202,12 @@ ready()
   .then(() => import("./translated.js"))
   .then(({ watchTranslator }) => watchTranslator())
   .catch(() => {}); // the page works without a translator
+if (!CSS.supports("field-sizing", "content")) {
+  ready()
+    .then(() => import("./field-sizing.js"))
+    .then(({ watchFields }) => watchFields())
+    .catch(() => {}); // the fields then scroll
+}
 start()
   .catch(fail)
   .finally(() => {

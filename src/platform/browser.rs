@@ -409,6 +409,11 @@ pub fn save_file(name: &str, mime_type: &str, text: &str) -> Result<(), JsValue>
     Ok(())
 }
 
+/// Returns whether the page may go full screen. An iPhone never allows it, and an iframe needs its host's permission.
+pub fn can_fullscreen() -> bool {
+    document().is_none_or(|document| document.fullscreen_enabled())
+}
+
 pub fn is_fullscreen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }

@@ -106,7 +106,9 @@ pub fn PresenterMode() -> Html {
     html! {
         <p class="hall-tools">
             { tool("end", "End (Escape)", "M6 6 18 18M18 6 6 18", on_end) }
-            { tool("fill", "Full screen (F)", "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15", on_fullscreen) }
+            if browser::can_fullscreen() {
+                { tool("fill", "Full screen (F)", "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15", on_fullscreen) }
+            }
             { tool("dark", "Black screen (.)", "M4 5H20V16H4ZM9 20H15", Callback::from(|_: MouseEvent| remote::blank_screen())) }
             { tool("link", "Copy the link to this screen (L)", LINK_ICON, on_copy) }
             <span role="status">{ dynamic_text(*copy_status) }</span>

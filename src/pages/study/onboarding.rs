@@ -63,6 +63,8 @@ pub fn Onboarding(props: &OnboardingProps) -> Html {
             <p class="when">
                 <label for="exam-day">{ "Exam on" }</label>
                 <input id="exam-day" type="date" min={props.today.plus(1).to_string()} value={(*typed).clone()} {oninput} />
+                // Safari shows today's date in an empty date field, which then looks filled in.
+                <span class="kind" hidden={!typed.is_empty()}>{ "(choose a day)" }</span>
             </p>
             <fieldset>
                 <legend>{ "Topics " }<span class="kind">{ "(none chosen: all of them)" }</span></legend>

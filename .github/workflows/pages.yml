@@ -22,12 +22,12 @@ jobs:
       name: github-pages
       url: ${{ steps.publish.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
       - run: rustup toolchain install stable --profile minimal && rustup default stable
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cache/faultline
@@ -36,13 +36,13 @@ jobs:
           key: pages-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
           restore-keys: pages-${{ runner.os }}-
       - id: pages
-        uses: actions/configure-pages@v5
-      # The base path is "" for a user site or custom domain, and "/<repository>" for a project site. 404.html needs it.
-      - run: cargo xtask build --base-path "${BASE_PATH}/"
+        uses: actions/configure-pages@v6
+      # Link previews need the site's full URL, and 404.html needs its path.
+      - run: cargo xtask build --site-url "${SITE_URL}/"
         env:
-          BASE_PATH: ${{ steps.pages.outputs.base_path }}
-      - uses: actions/upload-pages-artifact@v3
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -26,18 +26,29 @@ const SITE = new URL("site/", document.baseURI);
 
 const byId = (id) => document.getElementById(id);
 const course = JSON.parse(byId("course").textContent);
-const cardIds = course.cards.map(([id]) => id);
-const marked = new Set(course.cards.filter(([, isMarked]) => isMarked).map(([id]) => id));
+/** The topics or challenges that this page covers. A combined package has several, and reports one score for all. */
+const units = course.units ?? [course];
+const allCards = units.flatMap((each) => each.cards);
+const marked = new Set(allCards.filter(([, isMarked]) => isMarked).map(([id]) => id));
 const reporter = new Reporter(course, showTrouble);
 
 let state = states.fresh();
 let rules = states.rules("");
-let step = course.steps[0];
+let unit = units[0];
+let cardIds = [];
+let step = unit.steps[0];
 let frame = null;
 let shownAt = performance.now(); // since when the present card has been on the screen
 let hasGone = false;
 
 // --- Steps
+
+/** Makes a topic or challenge the open one. */
+function enter(next) {
+  unit = next;
+  state.unit = unit.id;
+  cardIds = unit.cards.map(([id]) => id);
+}
 
 /** Shows a step, at a query and a place on its page if they are given. */
 function go(next, query = "", hash = "") {
@@ -51,7 +62,7 @@ function go(next, query = "", hash = "") {
   } else {
     state.at = step.path;
     // A program is where the student has left it.
-    if (step.kind === "task") query = state.work || `c=${cardIds[0]}`;
+    if (step.kind === "task") query = state.programs.get(unit.id) || state.work || `c=${cardIds[0]}`;
   }
   open(`${step.path}index.html`, query, step.title, hash);
   changed();
@@ -161,7 +172,8 @@ function solve(id) {
 function follow(query) {
   if (query.length > QUERY_MAX) return;
   if (step.kind === "task") {
-    state.work = query;
+    if (course.units) state.programs = new Map([[unit.id, query], ...state.programs]).set(unit.id, query);
+    else state.work = query;
     return changed();
   }
   const card = new URLSearchParams(query).get("card");
@@ -196,18 +208,21 @@ function on_click(event) {
     return;
   }
   const path = target.pathname.slice(SITE.pathname.length).replace(/index\.html$/, "");
-  const next = course.steps.find((each) => each.path === path);
   const [query, name] = [target.search.slice(1), anchor.textContent.trim()];
-  if (next) go(next, query, target.hash);
-  else if (course.also.includes(path)) open(`${path}index.html`, query, name, target.hash);
-  else showNote(`“${name}” is not part of this package.`);
+  const stepIn = ({ steps }) => steps.find((each) => each.path === path);
+  // A lab that this topic only links to opens in place. Any other page of another topic opens that topic.
+  if (!stepIn(unit) && unit.also.includes(path)) return open(`${path}index.html`, query, name, target.hash);
+  const owner = [unit, ...units].find(stepIn);
+  if (!owner) return showNote(`“${name}” is not part of this package.`);
+  enter(owner);
+  go(stepIn(owner), query, target.hash);
 }
 
 // --- What is shown
 
 /** Something is different: shows it, and has it reported. */
 function changed(answer = null) {
-  const judged = states.judged(state, course.cards, rules);
+  const judged = states.judged(state, allCards, rules);
   Object.assign(state, { isDone: judged.isDone, isPassed: judged.isPassed });
   show(judged);
   reporter.report(state, judged, answer);
@@ -216,12 +231,12 @@ function changed(answer = null) {
 function show(judged) {
   showNote("");
   showSteps();
-  const { nKnown, nCounted, nAnswered, nCards, isDone, isPassed } = judged;
-  const isTask = course.steps[0].kind === "task";
-  const words = isTask
-    ? [nKnown ? "solved" : "not solved yet"]
-    : [`${nKnown} of ${nCounted} known`, `${nAnswered} of ${nCards} answered`];
-  if (isDone) words.push(isPassed ? "passed" : "completed");
+  showUnits();
+  const { nAnswered, nCards, pass, isDone, isPassed } = judged;
+  const words = [progress(judged)];
+  if (step.kind !== "task") words.push(`${nAnswered} of ${nCards} answered`);
+  if (isPassed) words.push("passed");
+  else if (isDone) words.push(pass === null ? "completed" : `${Math.round(pass)} % needed to pass`);
   byId("score").textContent = words.join(" · ");
   byId("cards").hidden = step.kind !== "cards";
   if (step.kind !== "cards") return;
@@ -233,9 +248,28 @@ function show(judged) {
   byId("open-card").disabled = !nextOpen();
 }
 
+function progress({ nKnown, nCounted }) {
+  if (step.kind !== "task") return `${nKnown} of ${nCounted} known`;
+  if (nCounted > 1) return `${nKnown} of ${nCounted} solved`;
+  return nKnown ? "solved" : "not solved yet";
+}
+
+/** Fills the menu of a combined package with its topics or challenges, and the progress in each. */
+function showUnits() {
+  if (!course.units) return;
+  const menu = byId("unit");
+  menu.hidden = false;
+  menu.setAttribute("aria-label", step.kind === "task" ? "Challenge" : "Topic");
+  units.forEach((each, at) => {
+    menu.options[at] ??= new Option("", each.id);
+    menu.options[at].text = `${each.title} (${progress(states.judged(state, each.cards, rules))})`;
+  });
+  menu.value = unit.id;
+}
+
 function showSteps() {
   const names = { read: "Read", cards: "Cards", task: "Write the program" };
-  const items = course.steps.map((each) => {
+  const items = unit.steps.map((each) => {
     const button = document.createElement("button");
     button.type = "button";
     button.textContent = names[each.kind] ?? `Lab: ${each.title}`;
@@ -272,7 +306,7 @@ function showNote(sentence) {
 function leave() {
   if (hasGone) return;
   hasGone = true;
-  reporter.finish(state, states.judged(state, course.cards, rules));
+  reporter.finish(state, states.judged(state, allCards, rules));
 }
 
 async function start() {
@@ -280,6 +314,10 @@ async function start() {
   byId("previous").addEventListener("click", () => goToCard(cardIds[cardIds.indexOf(presentCard()) - 1]));
   byId("next").addEventListener("click", () => goToCard(cardIds[cardIds.indexOf(presentCard()) + 1]));
   byId("open-card").addEventListener("click", () => goToCard(nextOpen()));
+  byId("unit").addEventListener("change", ({ target }) => {
+    enter(units[target.selectedIndex]);
+    go(unit.steps[0]);
+  });
   const { said, wayBack, ...known } = await reporter.open();
   ({ state, rules } = known);
   byId("saved").textContent = said;
@@ -290,8 +328,9 @@ async function start() {
   addEventListener("pagehide", leave);
   addEventListener("pageshow", (event) => event.persisted && location.reload());
   const [path, query] = state.at.split("?");
-  const last = course.steps.find((each) => each.path === path);
-  go(last ?? course.steps[0], query ?? "");
+  enter(units.find(({ id }) => id === state.unit) ?? units[0]);
+  const last = unit.steps.find((each) => each.path === path);
+  go(last ?? unit.steps[0], query ?? "");
 }
 
 start();

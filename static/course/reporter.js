@@ -3,6 +3,7 @@
 // Until the system has taken everything, the state is kept in the browser as well, under the student's name there, so
 // that closing the page loses nothing. Without a system it is kept there alone.
 
+import { combinedFormat } from "./combined-state.js";
 import * as scorm from "./scorm.js";
 import * as states from "./state.js";
 import * as xapi from "./xapi.js";
@@ -11,14 +12,20 @@ import * as xapi from "./xapi.js";
 const COMMIT_MS = 5_000;
 /** How often a single answer is told that the system refuses; the score and the state hold it anyway. */
 const TRIES_MAX = 3;
+/** The suffix of the storage key for programs that do not fit into the saved state. */
+const PROGRAMS = ".programs";
 
 const KEPT_HERE = "Your answers are kept in this browser.";
 const OVER =
   "Your session ended when this page was closed or reloaded. Open the page from your course again. Until then your " +
   "answers are kept in this browser.";
+const REVIEW =
+  "You are looking back: nothing that you do here is reported or kept. To improve your score, go back to your course " +
+  "and start a new attempt.";
 
 export class Reporter {
   #course;
+  #format;
   #link = null;
   #isQuiet = false; // a look back: the session is opened and ended, and nothing is told
   #key = null; // where the browser keeps the state
@@ -32,6 +39,7 @@ export class Reporter {
   /** `on_trouble` is given a sentence, or nothing once all is well again. */
   constructor(course, on_trouble) {
     this.#course = course;
+    this.#format = course.units ? combinedFormat(course.units) : states;
     this.#on_trouble = on_trouble;
   }
 
@@ -47,11 +55,11 @@ export class Reporter {
       const rules = states.rules(known.launch);
       if (known.mastery !== "" && Number.isFinite(Number(known.mastery))) rules.pass = Number(known.mastery);
       const { wayBack } = known;
-      const state = states.read(known.kept);
+      const state = this.#format.read(known.kept);
       if (known.isOver) this.#link = null;
       if (known.isQuiet) {
         this.#isQuiet = true;
-        return { state, rules, wayBack, said: "You are looking back: nothing that you do here is reported or kept." };
+        return { state, rules, wayBack, said: REVIEW };
       }
       if (known.isOver) this.#on_trouble(OVER);
       const said = known.isOver ? "" : "Your answers are kept in your course.";
@@ -71,7 +79,7 @@ export class Reporter {
   report(state, judged, answer = null) {
     if (this.#isQuiet) return;
     if (answer) this.#answers.push({ answer, tries: 0 });
-    this.#keep(states.write(state, Infinity));
+    this.#keep(this.#format.write(state, Infinity));
     if (!this.#link) return;
     this.#isWhole = this.#try(() => this.#save(state, judged)) && this.#try(() => this.#tellAnswers());
     if ((answer || this.#isLate) && performance.now() >= this.#answeredAt + COMMIT_MS) {
@@ -107,7 +115,7 @@ export class Reporter {
     if (this.#isQuiet) return quietly(() => link.finish());
     const steps = [() => this.#saveTo(link, state, judged), () => link.commit(), () => link.finish()];
     const outcomes = steps.map((step) => quietly(step));
-    if (outcomes.includes(false)) this.#keep(states.write(state, Infinity));
+    if (outcomes.includes(false)) this.#keep(this.#format.write(state, Infinity));
   }
 
   #save(state, judged) {
@@ -115,7 +123,12 @@ export class Reporter {
   }
 
   #saveTo(link, state, judged) {
-    link.save({ kept: states.write(state, link.suspendMax), at: state.at, judged });
+    const kept = this.#format.write(state, link.suspendMax);
+    // Programs that the LMS has no room for stay in this browser.
+    const { programs: saved } = this.#format.read(kept);
+    const programs = new Map([...state.programs].filter(([id]) => !saved.has(id)));
+    this.#keep(programs.size ? this.#format.write({ ...states.fresh(), programs }, Infinity) : null, PROGRAMS);
+    link.save({ kept, at: state.at, judged });
   }
 
   #tellAnswers() {
@@ -152,17 +165,18 @@ export class Reporter {
     try {
       const kept = localStorage.getItem(this.#key);
       this.#isLate = kept !== null;
-      return kept ? states.joined(states.read(kept), state) : state;
+      const whole = states.joined(state, this.#format.read(localStorage.getItem(this.#key + PROGRAMS)));
+      return kept ? states.joined(this.#format.read(kept), whole) : whole;
     } catch {
       return state; // storage is blocked
     }
   }
 
-  #keep(text) {
+  #keep(text, suffix = "") {
     if (!this.#key) return;
     try {
-      if (text === null) localStorage.removeItem(this.#key);
-      else localStorage.setItem(this.#key, text);
+      if (text === null) localStorage.removeItem(this.#key + suffix);
+      else localStorage.setItem(this.#key + suffix, text);
     } catch {
       // Blocked or full: the answers live as long as the page, and with the course system.
     }

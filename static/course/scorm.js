@@ -16,6 +16,9 @@ const NOT_KEPT = [401, 402];
 const two = (number) => String(number).padStart(2, "0");
 const hundredths = (seconds) => (Math.round(seconds * 100) / 100).toFixed(2).padStart(5, "0");
 
+/** A share as a percentage with up to two decimals: one of eight is 12.5. */
+const percent = (share) => Math.round(share * 10000) / 100;
+
 /** A length of time as `0001:02:03.45`. */
 function span12(seconds) {
   const whole = Math.min(Math.max(seconds, 0), 9999 * 3600);
@@ -47,6 +50,7 @@ const SCORM_12 = {
     location: "cmi.core.lesson_location",
     launch: "cmi.launch_data",
     mode: "cmi.core.lesson_mode",
+    status: "cmi.core.lesson_status",
     mastery: "cmi.student_data.mastery_score",
     score: "cmi.core.score",
     exit: "cmi.core.exit",
@@ -58,10 +62,10 @@ const SCORM_12 = {
   span: span12,
   mastery: (text) => text,
   /** One status says both how far and how well. */
-  status: ({ isDone, isPassed }) => [
-    ["cmi.core.lesson_status", isPassed ? "passed" : isDone ? "completed" : "incomplete"],
+  status: ({ isComplete, isPassed }) => [
+    ["cmi.core.lesson_status", isPassed ? "passed" : isComplete ? "completed" : "incomplete"],
   ],
-  score: ({ share }) => [["raw", Math.round(share * 100)]],
+  score: ({ share }) => [["raw", percent(share)]],
   interaction: ({ id, isOwnMark, given, expected, isRight, seconds, when }) => [
     ["id", id],
     ["time", when.toTimeString().slice(0, 8)],
@@ -81,6 +85,7 @@ const SCORM_2004 = {
     location: "cmi.location",
     launch: "cmi.launch_data",
     mode: "cmi.mode",
+    status: "cmi.completion_status",
     mastery: "cmi.scaled_passing_score",
     score: "cmi.score",
     exit: "cmi.exit",
@@ -90,12 +95,12 @@ const SCORM_2004 = {
   locationMax: 1000,
   span: span2004,
   mastery: (text) => (text === "" ? "" : Number(text) * 100),
-  status: ({ isDone, isPassed }) => [
-    ["cmi.completion_status", isDone ? "completed" : "incomplete"],
+  status: ({ isComplete, isPassed }) => [
+    ["cmi.completion_status", isComplete ? "completed" : "incomplete"],
     ...(isPassed ? [["cmi.success_status", "passed"]] : []),
   ],
   score: ({ share }) => [
-    ["raw", Math.round(share * 100)],
+    ["raw", percent(share)],
     ["scaled", String(Math.round(share * 10000) / 10000)],
   ],
   interaction: ({ id, kind, isOwnMark, given, expected, isRight, seconds, when }) => {
@@ -150,6 +155,7 @@ class Session {
   #said = new Map();
   #isOpen = false;
   #keepsAnswers = true;
+  #wasComplete = false;
   #places = new WeakMap(); // where the system has an answer
   #began = performance.now();
 
@@ -175,6 +181,7 @@ class Session {
       mastery: mastery(this.#get(names.mastery)),
       isQuiet: !["", "normal"].includes(this.#get(names.mode)),
     };
+    this.#wasComplete = this.#get(names.status) === "completed";
     if (!known.isQuiet) this.#set(names.exit, "suspend"); // whatever ends the session, the next one goes on from here
     return known;
   }
@@ -182,7 +189,10 @@ class Session {
   /** Tells how far the student is: first what it would be worst to lose. */
   save({ kept, at, judged }) {
     const { names, status, score, span, locationMax } = this.#version;
-    const parts = [["cmi.suspend_data", kept], ...status(judged)];
+    // Moodle reopens a completed attempt for review only, so it stays incomplete below the pass mark. A completion
+    // that an earlier version of the package reported is not taken back.
+    const isComplete = judged.isPassed || (judged.isDone && (judged.pass === null || this.#wasComplete));
+    const parts = [["cmi.suspend_data", kept], ...status({ ...judged, isComplete })];
     if (judged.nAnswered > 0) {
       const isOptional = true; // SCORM 1.2 asks systems for no more than the score itself
       const all = [["min", 0, isOptional], ["max", 100, isOptional], ...score(judged)];

@@ -12,7 +12,7 @@ const ANSWER = /^([a-z0-9][a-z0-9-]*)([+-])$/;
 const PATH = /^[a-z0-9_/-]+(\?card=[a-z0-9-]+)?$/;
 
 export function fresh() {
-  return { at: "", work: "", seen: [], isDone: false, isPassed: false, answers: new Map() };
+  return { unit: "", at: "", work: "", programs: new Map(), seen: [], isDone: false, isPassed: false, answers: new Map() };
 }
 
 /** A kept text as a state. What cannot be read of it is left out, so that the rest is not lost. */
@@ -70,8 +70,10 @@ export function answer(state, id, isRight) {
 /** Two states of one student as one; where both know a card, that of `newer` counts. */
 export function joined(newer, older) {
   return {
+    unit: newer.unit || older.unit,
     at: newer.at || older.at,
     work: newer.work || older.work,
+    programs: new Map([...newer.programs, ...[...older.programs].filter(([id]) => !newer.programs.has(id))]),
     seen: [...new Set([...newer.seen, ...older.seen])],
     isDone: newer.isDone || older.isDone,
     isPassed: newer.isPassed || older.isPassed,
@@ -109,5 +111,5 @@ export function judged(state, cards, { complete, pass, isMarkedOnly }) {
   const share = counted.length ? nKnown / counted.length : 0;
   const isDone = state.isDone || (nAnswered > 0 && nAnswered >= (cards.length * complete) / 100);
   const isPassed = state.isPassed || (isDone && pass !== null && share * 100 >= pass);
-  return { nCards: cards.length, nCounted: counted.length, nAnswered, nKnown, share, isDone, isPassed };
+  return { nCards: cards.length, nCounted: counted.length, nAnswered, nKnown, share, pass, isDone, isPassed };
 }

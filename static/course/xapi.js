@@ -44,6 +44,7 @@ class Session {
   #kept = null;
   #isChanged = false;
   #told = { isDone: false, isPassed: false };
+  #failingScore = null;
   #began = performance.now();
   #sending = Promise.resolve();
 
@@ -94,6 +95,8 @@ class Session {
       this.#say("passed", { success: true, score, duration }, MOVE_ON);
     }
     this.#told = { isDone: judged.isDone, isPassed: this.#told.isPassed || (judged.isPassed && isEnough) };
+    const isBelowMark = judged.pass !== null && score.scaled < Number(this.#mastery || judged.pass / 100);
+    this.#failingScore = judged.isDone && isBelowMark && !this.#told.isPassed ? score : null;
     this.#isChanged = true;
   }
 
@@ -116,6 +119,11 @@ class Session {
   finish() {
     if (!this.#isOpen) return;
     this.#isOpen = false;
+    // Only `passed` and `failed` may carry a score, and a session may have only one of them (cmi5 9.3, 9.5.1). So
+    // `failed` waits until the student can no longer pass in this session. A later session may still pass.
+    if (this.#failingScore) {
+      this.#say("failed", { success: false, score: this.#failingScore, duration: this.#span() }, MOVE_ON);
+    }
     this.#say("terminated", { duration: this.#span() });
     const rest = this.#waiting.filter((statement) => !this.#flying.includes(statement));
     // Those that the store may have go alone, since it would refuse the others with them.

@@ -69,7 +69,7 @@ impl HostPlatform {
             HostPlatform::Moodle => &[
                 "Add a Page, or a Text and media area, and open the source of its text: the button </> of the editor, \
                  in older versions behind “Show more buttons”.",
-                "Paste the frame and save. Moodle removes scripts from texts, so the element does not work there.",
+                "Paste the frame and save. Moodle may remove scripts from a text, so use the frame and not the element.",
                 "If your Moodle removes frames too, add a URL with the address below, and choose Embed under Appearance.",
             ],
             HostPlatform::Canvas => &[

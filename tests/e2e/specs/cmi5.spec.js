@@ -65,6 +65,33 @@ test("a launch is answered by statements, in the order and the context that cmi5
   expect(answered.object.id).toBe(`urn:faultline:topic:cap/cards/${cards[0]}`);
 });
 
+test("a student below the pass mark gets her score at the end of each session, and can pass later", async ({ page }) => {
+  const results = () => store.statements.filter(({ result }) => result?.score).map(({ result }) => result);
+  const result = (success, n) => ({ success, score: { scaled: Number((n / cards.length).toFixed(4)) } });
+  await begin(page);
+  await answer(page, cards, false);
+  await answer(page, cards[0], true);
+  await expect(known(page, 1)).toBeVisible();
+  await leave(page);
+  expect(results()).toMatchObject([result(false, 1)]);
+
+  await page.goto(launch());
+  await answer(page, cards[1], true);
+  await expect(known(page, 2)).toBeVisible();
+  await leave(page);
+  expect(results()).toMatchObject([result(false, 1), result(false, 2)]);
+
+  // Once she has passed, practising on cannot fail her.
+  await page.goto(launch());
+  await answer(page, cards, true);
+  await expect.poll(() => store.verbs(), { timeout: 15_000 }).toContain("passed");
+  await answer(page, cards, false);
+  await expect(known(page, 0)).toBeVisible();
+  await leave(page);
+  expect(results().map(({ success }) => success)).toEqual([false, false, true]);
+  expect(store.refused).toEqual([]);
+});
+
 test("a reload ends the session, says so, and the next launch reports what was answered since", async ({ page }) => {
   await begin(page, { data: { returnURL: "https://school.example/course" } });
   await answer(page, cards[0], true);

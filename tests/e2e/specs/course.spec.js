@@ -12,6 +12,9 @@ const { answer, courseOf, interactions, kept, openInSystem, tell, unpack, value,
 
 const TOPIC = "cap";
 
+/** Formats a raw score: a percentage with up to two decimals. */
+const percent = (known, all) => String(Number(((100 * known) / all).toFixed(2)));
+
 for (const standard of Object.keys(VERSIONS)) {
   test.describe(standard, () => {
     const { status, score, location, time, exit, wrong, finish } = VERSIONS[standard];
@@ -25,17 +28,17 @@ for (const standard of Object.keys(VERSIONS)) {
     const open = (page, options = {}) => openInSystem(page, `${unpacked.url}${TOPIC}.html`, { standard, ...options });
     const said = (page, name) => value(page, standard, name);
 
-    test("a topic is incomplete until every card is answered; its score is the share known", async ({ page }) => {
+    test("a topic is incomplete until it is passed; its score is the share known", async ({ page }) => {
       await withoutSite(page);
       const shell = await open(page);
       expect(await said(page, status)).toBe("incomplete");
       expect(await said(page, score)).toBe("");
       await answer(shell, cards[0], true);
       await expect(shell.getByText(`1 of ${cards.length} known`)).toBeVisible();
-      expect(await said(page, score)).toBe(String(Math.round(100 / cards.length)));
+      expect(await said(page, score)).toBe(percent(1, cards.length));
       await answer(shell, cards.slice(1), false);
-      await expect(shell.getByText(`${cards.length} of ${cards.length} answered · completed`)).toBeVisible();
-      expect(await said(page, status)).toBe("completed");
+      await expect(shell.getByText(`${cards.length} of ${cards.length} answered · 80 % needed to pass`)).toBeVisible();
+      expect(await said(page, status)).toBe("incomplete");
       await answer(shell, cards.slice(1), true);
       await expect(shell.getByText(/· passed$/)).toBeVisible();
       expect(await said(page, score)).toBe("100");
@@ -43,8 +46,18 @@ for (const standard of Object.keys(VERSIONS)) {
       // Practising on cannot lose it.
       await answer(shell, cards[0], false);
       await expect(shell.getByText(/· passed$/)).toBeVisible();
-      expect(await said(page, score)).toBe(String(Math.round((100 * (cards.length - 1)) / cards.length)));
+      expect(await said(page, score)).toBe(percent(cards.length - 1, cards.length));
       expect(await said(page, standard === "scorm12" ? status : "cmi.success_status")).toBe("passed");
+    });
+
+    test("a completion below the pass mark that an earlier version saved is kept, with its answers", async ({ page }) => {
+      await withoutSite(page);
+      const suspend_data = `1;done;${cards.map((id, at) => id + (at < 3 ? "+" : "-"))}`;
+      const completed = standard === "scorm12" ? { core: { lesson_status: "completed" } } : { completion_status: "completed" };
+      const shell = await open(page, { cmi: { cmi: { suspend_data, ...completed } } });
+      await answer(shell, cards[3], true);
+      await expect(shell.getByText(`4 of ${cards.length} known · ${cards.length} of`)).toBeVisible();
+      expect(await said(page, status)).toBe("completed");
     });
 
     test("every answer is an interaction of its own", async ({ page }) => {
@@ -171,6 +184,13 @@ test.describe("systems with rules of their own", () => {
     await expect(shell.getByRole("alert")).toBeHidden();
   });
 
+  test("without a pass mark, a topic is completed once every card is answered", async ({ page }) => {
+    const { shell, cards, system } = await openIn(page, "scorm2004", MOODLE.replace("pass=80", ""));
+    await answer(shell, cards, false);
+    await expect(shell.getByText(/answered · completed$/)).toBeVisible();
+    expect((await system()).values["cmi.completion_status"]).toBe("completed");
+  });
+
   test("an answer of which a part is refused is told again in its place", async ({ page }) => {
     const api = `${MOODLE}
       const { SetValue } = window.API_1484_11;
@@ -193,7 +213,7 @@ test.describe("systems with rules of their own", () => {
     await answer(shell, cards[0], true);
     await expect(shell.getByText(`1 of ${cards.length} answered`)).toBeVisible();
     const { values, refused } = await system();
-    expect(values["cmi.core.score.raw"]).toBe(String(Math.round(100 / cards.length)));
+    expect(values["cmi.core.score.raw"]).toBe(percent(1, cards.length));
     expect(values["cmi.interactions.0.id"]).toBe(cards[0]);
     expect(new Set(refused.map(([name]) => name))).toEqual(new Set(["cmi.core.score.min", "cmi.core.score.max"]));
     await expect(shell.getByRole("alert")).toBeHidden();
@@ -238,7 +258,7 @@ test.describe("whatever the course system does", () => {
     await page.unroute("**/system.html");
     shell = await open(page);
     await expect(shell.getByText(`2 of ${cards.length} known`)).toBeVisible();
-    expect(await value(page, "scorm12", "cmi.core.score.raw")).toBe(String(Math.round(200 / cards.length)));
+    expect(await value(page, "scorm12", "cmi.core.score.raw")).toBe(percent(2, cards.length));
     await expect.poll(() => page.evaluate(() => Object.keys(localStorage))).toEqual([]);
 
     // Another student at the same computer gets nothing of it.

@@ -3,6 +3,7 @@
 //   cmi5 8.2    the right to report is given out once, to a plain request
 //   cmi5 9.3    `initialized` comes first, `terminated` last, and no verb twice in a session
 //   cmi5 9.3    `completed` and `passed` come once, whatever the number of sessions
+//   cmi5 9.3    a session has `passed` or `failed` but not both, and `failed` never follows `passed`
 //   xAPI 1.0.3  a store that refuses one statement takes none of its batch, and it refuses one that it has
 //   xAPI 2.0    a new version of a document names the one that it replaces
 import { createHash } from "node:crypto";
@@ -85,6 +86,8 @@ export async function openStore({ data = {}, isStrict = false, fault = () => nul
       if (before.includes("terminated")) refuse(403, `${verb} after terminated`);
       if ((before.length === 0) !== (verb === "initialized")) refuse(403, `${verb} after ${before.join() || "nothing"}`);
       if (ONCE_FOR_ALL.includes(verb) && taken.some((other) => verbOf(other) === verb)) refuse(403, `${verb} twice`);
+      if (["passed", "failed"].includes(verb) && before.includes("failed")) refuse(403, `${verb} after failed`);
+      if (verb === "failed" && taken.some((other) => verbOf(other) === "passed")) refuse(403, "failed after passed");
       taken.push(statement);
     }
     store.statements = taken;

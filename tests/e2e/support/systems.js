@@ -28,7 +28,7 @@ export const MOODLE = `
     "cmi.completion_status": /^(in)?complete(d)?$/,
     "cmi.success_status": /^passed$/,
     "cmi.score.scaled": /^(0(\\.\\d+)?|1)$/,
-    "cmi.score.raw": /^\\d{1,3}$/,
+    "cmi.score.raw": /^\\d{1,3}(\\.\\d{1,7})?$/,
     "cmi.score.min": /^0$/,
     "cmi.score.max": /^100$/,
   };

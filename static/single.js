@@ -57,7 +57,10 @@ addEventListener(
   (event) => {
     const link = event.target.closest?.("a[href]");
     if (!link?.hash || link.href.split("#")[0] !== location.href.split("#")[0]) return;
-    if (document.getElementById("panic")) {
+    if (link.hash === `${HOME}LICENSE.txt`) {
+      const licences = new Blob([document.getElementById("licences").textContent], { type: "text/plain" });
+      Object.assign(link, { href: URL.createObjectURL(licences), download: "LICENSE.txt" });
+    } else if (document.getElementById("panic")) {
       // The program is gone; its last links start it again.
       event.preventDefault();
       location.hash = link.hash;

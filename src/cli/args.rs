@@ -57,6 +57,9 @@ pub enum Command {
         /// A challenge of "Write it yourself", such as `wait-for-two`
         challenge: String,
     },
+    /// Print the licences of Faultline and of the libraries and fonts that it includes
+    #[command(alias = "licenses")]
+    Licences,
     /// Prerender the site's pages (used by `cargo xtask build`)
     #[command(hide = true)]
     Pages(ssg::Options),

@@ -33,6 +33,7 @@ pub fn main() -> ExitCode {
         Command::Hunt { file, challenge } => {
             read(&file).and_then(|script| play::search(&script, &challenge)).map(print)
         }
+        Command::Licences => serve::licences().map(print),
         Command::Pages(options) => return exit_code(prerender(&options), 1),
     };
     exit_code(result, 2)

@@ -40,6 +40,13 @@ pub fn serve(port: u16, open_browser: bool, page: StartPage) -> Result<(), Strin
     Ok(())
 }
 
+/// Returns the embedded site's licence notices, which also cover the crates in this binary.
+pub fn licences() -> Result<String, String> {
+    let text = SITE.get_file("LICENSE.txt").and_then(|file| file.contents_utf8());
+    let missing = "this debug build has no embedded site. Run `cargo xtask build` and read dist/LICENSE.txt";
+    text.map(str::to_owned).ok_or_else(|| missing.to_owned())
+}
+
 /// Delegates to `cargo xtask serve`, so that `cargo run` works in a checkout.
 fn run_dev_server(port: u16) -> Result<(), String> {
     let status = Command::new(env!("CARGO"))

@@ -19,19 +19,20 @@ const WHOLE_COURSE_STANDARD: (&str, &str) = ("cmi5", "cmi5 (xAPI)");
 
 /// Renders the course packages section. `root` is the site root relative to the page.
 pub fn packages(root: &str) -> Html {
-    let standards = STANDARDS.into_iter().chain([WHOLE_COURSE_STANDARD]);
     html! {
         <section class="packages courses on-a-host" aria-labelledby="packages">
             <h2 id="packages">{ "Course packages" }</h2>
             <p>
                 { "For Moodle, Canvas, Blackboard and other course systems: upload a package, and each student reads, \
-                   tries the labs and answers the cards inside your course. It reports the share of cards known, each \
-                   answer, and when all are answered, and it goes on where the student left off. A package works by \
-                   itself: nothing is loaded from here." }
+                   tries the labs and answers the cards inside your course. The score is the percentage of cards that the \
+                   student knows. Below the pass mark of 80 %, the student can come back and improve it. A package is \
+                   self-contained: it loads nothing from this site." }
             </p>
-            <p class="transfer">{ for standards.map(|(slug, name)| {
-                package_link(root, slug, "", [&format!("The whole course, {name}"), ""], "button")
-            }) }</p>
+            { downloads(root, "The whole course", "-all-topics", "") }
+            <p>
+                { "The SCORM packages report one score for the whole course, so Moodle’s default settings give the \
+                   right grade. The cmi5 package reports a score for each topic once all its cards are answered." }
+            </p>
             <details>
                 <summary>{ "A package for each topic" }</summary>
                 <table>
@@ -47,25 +48,51 @@ pub fn packages(root: &str) -> Html {
                 </table>
             </details>
             { challenges(root) }
+            { itemised(root) }
         </section>
     }
 }
 
 /// Renders the packages of all protocol editor challenges. Single challenges are offered on their own pages.
 fn challenges(root: &str) -> Html {
-    let standards = STANDARDS.into_iter().chain([WHOLE_COURSE_STANDARD]);
     html! {
         <details>
             <summary>{ "Programs that students write" }</summary>
             <p>
                 { "The eight challenges of " }<Link to={Route::ProtocolEditor}>{ Route::ProtocolEditor.title() }</Link>
-                { ". Each reports 100 points once we find no run that breaks the student’s program, and the course \
-                   system keeps the program. To set a single one, open it and choose “Set it as homework”." }
+                { ". A challenge is solved once we find no run that breaks the student’s program. The SCORM score is \
+                   the percentage solved. To set a single challenge, open it and choose “Set it as homework”." }
             </p>
-            <p class="transfer">{ for standards.map(|(slug, name)| {
-                package_link(root, slug, "-write", [&format!("All challenges, {name}"), ""], "button")
-            }) }</p>
+            { downloads(root, "All challenges", "-all-challenges", "-write") }
         </details>
+    }
+}
+
+/// Renders the SCORM packages in which each topic or challenge is an item with its own score.
+fn itemised(root: &str) -> Html {
+    let links = |label: &'static str, suffix: &'static str| {
+        STANDARDS.map(|(slug, name)| package_link(root, slug, suffix, [&format!("{label}, {name}"), ""], "button"))
+    };
+    html! {
+        <details>
+            <summary>{ "Packages with a separate score for each topic or challenge" }</summary>
+            <p>
+                { "Use these to update a package that already lists its topics or challenges as separate items: your \
+                   students keep their progress. In Moodle, set the grading method to “Learning objects”. With the \
+                   default, “Highest grade”, one perfect item gives full marks." }
+            </p>
+            <p class="transfer">{ for links("Separate topics", "").into_iter().chain(links("Separate challenges", "-write")) }</p>
+        </details>
+    }
+}
+
+/// Renders a download button for each standard. The suffixes end the packages' file names.
+fn downloads(root: &str, label: &str, scorm_suffix: &str, cmi5_suffix: &str) -> Html {
+    let standards = STANDARDS.into_iter().map(|standard| (standard, scorm_suffix));
+    html! {
+        <p class="transfer">{ for standards.chain([(WHOLE_COURSE_STANDARD, cmi5_suffix)]).map(|((slug, name), suffix)| {
+            package_link(root, slug, suffix, [&format!("{label}, {name}"), ""], "button")
+        }) }</p>
     }
 }
 

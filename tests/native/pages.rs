@@ -168,10 +168,10 @@ fn relative_urls_resolve_as_in_a_browser() {
     check("cards/index.html", "../../x", Err("`../../x` leaves the site"));
 }
 
-/// Returns whether the build produces this file as a course package or the single-file site. The build itself checks
-/// that it exists.
+/// Returns whether the build produces this file as a course package, the single-file site or the licence notices. The
+/// build itself checks that it exists.
 fn is_package(file: &str) -> bool {
-    if file == "faultline.html" {
+    if ["faultline.html", "LICENSE.txt"].contains(&file) {
         return true;
     }
     let name = file.strip_prefix("packages/faultline-").and_then(|name| name.strip_suffix(".zip"));
@@ -181,7 +181,7 @@ fn is_package(file: &str) -> bool {
     match standard {
         // The packages with all topics, and with all "Write it yourself" challenges.
         "scorm12" | "scorm2004" | "cmi5" if ["", "write"].contains(&topic) => true,
-        "scorm12" | "scorm2004" => is_course(topic),
+        "scorm12" | "scorm2004" => ["all-topics", "all-challenges"].contains(&topic) || is_course(topic),
         _ => false,
     }
 }

@@ -1,7 +1,8 @@
 //! The build pipeline behind `cargo xtask build`.
 //!
 //! 1. [`wasm`] compiles the app and its workers, splits the app into chunks and optimises the result.
-//! 2. `static/` and the HTML template are added and minified, and [`assets`] gives each file a content-hashed name.
+//! 2. `static/` and the HTML template are added, [`minify`] lowers the scripts and style sheets for older browsers,
+//!    and [`assets`] gives each file a content-hashed name.
 //! 3. The native `faultline pages` command prerenders every route and writes the content bundles, and
 //!    `faultline-previews` renders the link preview images.
 //! 4. [`precache`] writes the service worker's manifest, [`lms`] the SCORM and cmi5 packages, and [`single_file`] the
@@ -12,7 +13,8 @@
 //! development build skips splitting, optimisation, minification, previews, the offline cache and the downloads.
 
 use crate::{
-    assets, files, first_load, gzip, licences, lms, precache, setup, shell, single_file, size_budget, verify_site, wasm,
+    assets, files, first_load, gzip, licences, lms, minify, precache, setup, shell, single_file, size_budget,
+    verify_site, wasm,
 };
 use anyhow::{Result, ensure};
 use std::{
@@ -209,10 +211,10 @@ pub fn assemble(options: &Options, work: &WorkDir, chunk_list: &str, tools: Nati
 /// Adds the static files to the wasm bundle, and writes all assets to a new staging directory under hashed names.
 pub fn stage_assets(mode: Mode, work: &WorkDir) -> Result<assets::HashedSite> {
     let sources = work.sources();
-    copy_static_files(&sources)?;
+    copy_static_files(&sources, mode)?;
     files::write(&sources.join(TEMPLATE), template(mode)?)?;
     if !mode.is_dev() {
-        minify(&sources)?;
+        minify::run(&sources)?;
     }
     shell::progress("Hashing assets");
     let site = assets::hash_dir(&sources)?;
@@ -248,32 +250,16 @@ fn template(mode: Mode) -> Result<String> {
 }
 
 /// Copies `static/`, and adds the combined licence file and the vendored npm modules.
-fn copy_static_files(sources: &Path) -> Result<()> {
+fn copy_static_files(sources: &Path, mode: Mode) -> Result<()> {
     let (from, to) = (crate::root().join("static"), sources.join("static"));
     for path in files::list(&from)?.into_iter().filter(|path| !path.starts_with(licences::FONT_LICENCE_PREFIX)) {
         files::copy(&from.join(&path), &to.join(&path))?;
     }
-    files::write(&to.join("root/LICENSE.txt"), licences::site_licence()?)?;
+    files::write(&to.join("root").join(licences::FILE_NAME), licences::site_licence(mode)?)?;
     for (name, file) in setup::vendored_modules() {
         files::copy(&file, &to.join(format!("{name}.js")))?;
     }
     Ok(())
-}
-
-/// Minifies scripts and style sheets in place, and inlines CSS imports.
-fn minify(sources: &Path) -> Result<()> {
-    let (style_sheets, scripts): (Vec<String>, Vec<String>) = files::list(sources)?
-        .into_iter()
-        .filter(|path| path.ends_with(".js") || path.ends_with(".css"))
-        .partition(|path| path.ends_with(".css"));
-    let esbuild = |paths: &[String], extra_args: &[&str]| {
-        let mut esbuild = setup::esbuild();
-        esbuild.current_dir(sources).args(paths).args(extra_args);
-        esbuild.args(["--minify", "--allow-overwrite", "--log-level=warning", "--outdir=.", "--outbase=."]);
-        shell::run_logged(&mut esbuild, "minifying scripts and style sheets", "esbuild")
-    };
-    esbuild(&style_sheets, &["--bundle", "--external:*.woff2"])?;
-    esbuild(&scripts, &[])
 }
 
 fn prerender(tools: NativeTools, template: &str, chunk_list: &str, work: &WorkDir, options: &Options) -> Result<()> {

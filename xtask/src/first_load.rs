@@ -5,7 +5,7 @@
 //! icons, which matter only for installation.
 
 use crate::{
-    files, lms, references, single_file,
+    files, licences, lms, references, single_file,
     sizes::{self, Size},
 };
 use anyhow::Result;
@@ -70,11 +70,13 @@ pub fn is_font(path: &str) -> bool {
     path.ends_with(".woff2")
 }
 
-/// Measures all files of a site, except the downloads and preview images, which no page loads.
+/// Measures all files of a site, except the downloads, the licence notices and preview images, which no page loads.
 pub fn file_sizes(site: &Path) -> Result<BTreeMap<String, Size>> {
     let mut files = files::list(site)?;
     files.retain(|path| {
-        ![lms::PACKAGES_DIR, PREVIEWS_DIR, single_file::FILE_NAME].iter().any(|dir| path.starts_with(dir))
+        ![lms::PACKAGES_DIR, PREVIEWS_DIR, single_file::FILE_NAME, licences::FILE_NAME]
+            .iter()
+            .any(|dir| path.starts_with(dir))
     });
     let sizes = sizes::measure(site, &files)?;
     Ok(files.into_iter().zip(sizes).collect())

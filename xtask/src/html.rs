@@ -99,6 +99,11 @@ fn skip_past(page: &str, from: usize, needle: &str) -> usize {
     page[from..].find(needle).map_or(page.len(), |i| from + i + needle.len())
 }
 
+/// Escapes text for an XML or HTML element, or for a double-quoted attribute.
+pub fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -57,7 +57,8 @@ pub fn from_archive() -> Result<Installation> {
 }
 
 impl Installation {
-    /// Checks that exactly one binary was installed, and that it can print a report and serve the site.
+    /// Checks that exactly one binary was installed, and that it can print a report and its licences, and serve the
+    /// site.
     pub fn check(self, flaky_tests: &mut Vec<String>) -> Result<()> {
         let Installation { source, root } = self;
         let binaries = files::list(&root.join("bin"))?;
@@ -66,6 +67,9 @@ impl Installation {
         let cli = root.join("bin/faultline");
         let report = shell::output(Command::new(&cli).args(REPORT_ARGS)).unwrap_or_default();
         ensure!(report.contains(EXPECTED_IN_REPORT), "the report does not contain `{EXPECTED_IN_REPORT}`:\n{report}");
+
+        let licences = shell::output(Command::new(&cli).arg("licences")).unwrap_or_default();
+        ensure!(licences.contains("\nclap "), "`faultline licences` does not list the command's own dependencies");
 
         let port = playwright::free_port()?;
         let mut command = playwright::command(&crate::root().join("dist"), "", port)?;

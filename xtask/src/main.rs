@@ -18,6 +18,7 @@ mod html;
 mod install_test;
 mod licences;
 mod lms;
+mod minify;
 mod minify_imports;
 mod precache;
 mod references;

@@ -14,7 +14,7 @@ use crate::{
     files::{self, file_name},
     first_load, gzip,
     html::{self, Tag},
-    references, setup, shell, wasm,
+    licences, minify, references, setup, shell, wasm,
 };
 use anyhow::{Context, Result, bail, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
@@ -128,7 +128,7 @@ fn bundle_scripts(inventory: &Inventory, site: &str, scripts: &str, dir: &Path) 
     let mut esbuild = setup::esbuild();
     esbuild.current_dir(dir).args(["entry.js", "--bundle", "--minify", "--format=iife", "--outfile=script.js"]);
     // An inline script has no URL. Code uses `import.meta.url` only as a base, so the document's URL serves.
-    esbuild.args(["--define:import.meta.url=document.baseURI", "--log-level=error"]);
+    esbuild.args(["--define:import.meta.url=document.baseURI", "--log-level=error"]).arg(minify::esbuild_target());
     shell::run_logged(&mut esbuild, "bundling the single-file script", "esbuild-single")?;
     let script = files::read_to_string(&dir.join("script.js"))?;
     // `</script` can only occur in a string literal, where the escaped form is equivalent.
@@ -182,6 +182,8 @@ fn page(inventory: &Inventory, script: &str, read: &dyn Fn(&str) -> Result<Vec<u
     }
     page += &format!("<style>{HIDE_HOSTED_ONLY}</style>\n");
     page += BODY_START;
+    // As plain text, the notices can also be read in an editor. `static/single.js` offers them as a download.
+    page += &format!("<pre id=\"licences\" hidden>{}</pre>\n", html::escape(&text(licences::FILE_NAME)?));
     // Content bundles keep their scheme, because a chunk may have the same file name.
     let key =
         |path: &str| format!("{}{}", if first_load::is_content(path) { CONTENT_SCHEME } else { "" }, file_name(path));
@@ -316,6 +318,7 @@ mod tests {
             ]
         );
         assert!(page.find("early();") < page.find("<style"), "the theme script runs before the first paint");
+        assert!(page.contains("<pre id=\"licences\" hidden>the bytes of LICENSE.txt</pre>"), "{page}");
     }
 
     #[test]

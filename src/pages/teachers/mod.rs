@@ -110,7 +110,7 @@ pub fn TeachersPage() -> Html {
                     { worksheet(&cards, &sources, selection.has_answers, if is_loaded { None } else { Some(&loading) }) }
                 </>
             }) }
-            { terms() }
+            { terms(&root) }
         </div>
     }
 }
@@ -147,14 +147,20 @@ fn overview() -> Html {
     }
 }
 
-/// Renders the licence, privacy and accessibility statements.
-fn terms() -> Html {
+/// Renders the statements on licences, browsers, privacy and accessibility.
+fn terms(root: &str) -> Html {
     html! {
         <section aria-labelledby="terms">
             <h2 id="terms">{ "Licence, privacy, accessibility" }</h2>
             <p>
                 <strong>{ "Licence. " }</strong>
-                { "Texts, pictures and program are under the MIT licence. You may use, change and print them, also in your slides." }
+                { "Our texts, pictures and code are under the MIT licence. You may use, change and print them, also in your slides. \
+                   The libraries and fonts that Faultline includes have " }
+                <a href={format!("{root}LICENSE.txt")}>{ "their own licences" }</a>{ "." }
+            </p>
+            <p>
+                <strong>{ "Browsers. " }</strong>
+                { "Labs and cards need Safari or iOS 16.4, Firefox 121 or Chrome 111, or a later version." }
             </p>
             <p>
                 <strong>{ "Privacy. " }</strong>

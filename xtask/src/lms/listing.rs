@@ -51,11 +51,6 @@ pub struct Card {
 }
 
 impl Course {
-    /// Returns the launch page's path within a package.
-    pub fn launch_file(&self) -> String {
-        format!("{}.html", self.id)
-    }
-
     /// Returns the routes of all the course's pages.
     pub fn pages(&self) -> impl Iterator<Item = &str> {
         self.steps.iter().map(|step| &step.path).chain(&self.linked_pages).map(String::as_str)

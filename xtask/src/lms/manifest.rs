@@ -9,26 +9,22 @@
 
 use super::{
     Standard,
-    listing::{Course, Subject},
+    listing::Subject,
+    package::{Item, Package},
 };
+use crate::html::escape;
 use std::{collections::BTreeSet, fmt::Write as _};
 
 /// The percentage of correct cards needed to pass a topic.
 const PASS_PERCENT: u32 = 80;
-const COURSE_TITLE: &str = "Faultline: reliable distributed systems";
 
 /// Returns the manifest's file name and contents. `shared` lists all files except the launch pages.
-pub fn render(standard: Standard, courses: &[Course], shared: &BTreeSet<String>) -> (&'static str, String) {
+pub fn render(standard: Standard, package: &Package, shared: &BTreeSet<String>) -> (&'static str, String) {
     match standard {
-        Standard::Scorm12 => ("imsmanifest.xml", scorm(&SCORM_12, courses, shared)),
-        Standard::Scorm2004 => ("imsmanifest.xml", scorm(&SCORM_2004, courses, shared)),
-        Standard::Cmi5 => ("cmi5.xml", cmi5(courses)),
+        Standard::Scorm12 => ("imsmanifest.xml", scorm(&SCORM_12, package, shared)),
+        Standard::Scorm2004 => ("imsmanifest.xml", scorm(&SCORM_2004, package, shared)),
+        Standard::Cmi5 => ("cmi5.xml", cmi5(package)),
     }
-}
-
-/// Escapes text for an XML or HTML element, or for a double-quoted attribute.
-pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 /// The differences between the manifests of the two SCORM versions.
@@ -68,30 +64,7 @@ const SCORM_2004: ScormDialect = ScormDialect {
                    <imsss:controlMode choice=\"true\" flow=\"true\"/>\n      </imsss:sequencing>\n",
 };
 
-const CHALLENGES_TITLE: &str = "Faultline: write it yourself";
-
-fn are_challenges(courses: &[Course]) -> bool {
-    courses.iter().all(|course| course.subject == Subject::Challenge)
-}
-
-fn title(courses: &[Course]) -> String {
-    match courses {
-        [course] => format!("Faultline: {}", course.title),
-        _ if are_challenges(courses) => CHALLENGES_TITLE.to_owned(),
-        _ => COURSE_TITLE.to_owned(),
-    }
-}
-
-/// Returns the package's unique identifier.
-fn identifier(courses: &[Course]) -> String {
-    match courses {
-        [course] => format!("faultline-{}", course.id),
-        _ if are_challenges(courses) => "faultline-write".to_owned(),
-        _ => "faultline".to_owned(),
-    }
-}
-
-fn scorm(scorm: &ScormDialect, courses: &[Course], shared: &BTreeSet<String>) -> String {
+fn scorm(scorm: &ScormDialect, package: &Package, shared: &BTreeSet<String>) -> String {
     let ScormDialect {
         namespaces,
         version,
@@ -100,10 +73,10 @@ fn scorm(scorm: &ScormDialect, courses: &[Course], shared: &BTreeSet<String>) ->
         item_sequencing,
         organization_sequencing,
     } = scorm;
-    let (identifier, title) = (identifier(courses), escape(&title(courses)));
+    let (identifier, title) = (&package.identifier, escape(&package.title));
     let (mut items, mut resources) = (String::new(), String::new());
-    for course in courses {
-        let (id, launch_file, title) = (&course.id, course.launch_file(), escape(&course.title));
+    for item in &package.items {
+        let (id, launch_file, title) = (item.id, item.launch_file(), escape(item.title));
         let _ = write!(
             items,
             "      <item identifier=\"item-{id}\" identifierref=\"sco-{id}\">\n        <title>{title}</title>\n        \
@@ -126,33 +99,33 @@ fn scorm(scorm: &ScormDialect, courses: &[Course], shared: &BTreeSet<String>) ->
     )
 }
 
-fn cmi5(courses: &[Course]) -> String {
+fn cmi5(package: &Package) -> String {
     let localised = |element: &str, text: &str| {
         format!("<{element}><langstring lang=\"en\">{}</langstring></{element}>", escape(text))
     };
-    let identifier = identifier(courses);
-    let description = match are_challenges(courses) {
-        true => "Write in ten lines what a server does, and see the run that breaks it.",
-        false => "Predict what a cluster will do, run it, break it, and see why.",
+    let identifier = &package.identifier;
+    let description = match package.subject {
+        Subject::Challenge => "Write in ten lines what a server does, and see the run that breaks it.",
+        Subject::Topic => "Predict what a cluster will do, run it, break it, and see why.",
     };
     let mut units = String::new();
-    for course in courses {
-        let (id, launch_file) = (&course.id, course.launch_file());
-        let subject = if course.subject == Subject::Topic { "topic" } else { "challenge" };
+    for item @ Item { id, title, description, .. } in &package.items {
+        let launch_file = item.launch_file();
+        let subject = if package.subject == Subject::Topic { "topic" } else { "challenge" };
         let mastery = format!("{}.{:02}", PASS_PERCENT / 100, PASS_PERCENT % 100);
         let _ = write!(
             units,
             "  <au id=\"urn:faultline:{subject}:{id}\" moveOn=\"Completed\" masteryScore=\"{mastery}\">\n    {}\n    {}\n    \
              <url>{launch_file}</url>\n    <launchParameters>pass={PASS_PERCENT}</launchParameters>\n  </au>\n",
-            localised("title", &course.title),
-            localised("description", &course.question),
+            localised("title", title),
+            localised("description", description),
         );
     }
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <courseStructure xmlns=\"https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd\">\n  \
          <course id=\"urn:{identifier}:course\">\n    {}\n    {}\n  </course>\n{units}</courseStructure>\n",
-        localised("title", &title(courses)),
+        localised("title", &package.title),
         localised("description", description),
     )
 }

@@ -3,13 +3,13 @@
 //! ```text
 //! imsmanifest.xml      the manifest (cmi5.xml in a cmi5 package)
 //! cap.html             a topic's launch page: the player, with the topic's data inlined
+//! LICENSE.txt          the site's licence notices
 //! course/…             the player's scripts and style sheet
 //! site/…               unmodified pages of the site, and everything they refer to
 //! ```
 //!
-//! A topic's package contains that topic's pages and the labs they link to. The complete course contains all topics,
-//! each with its own launch page so that the LMS tracks it separately. The protocol editor's challenges are packaged
-//! the same way: individually and all together.
+//! A topic's package contains that topic's pages and the labs they link to. [`package`] lists the packages and the
+//! items in each.
 //!
 //! Packages are reproducible: entries are sorted and timestamps are fixed. Each file is compressed only once, however
 //! many packages contain it.
@@ -19,21 +19,20 @@
 
 mod listing;
 mod manifest;
+mod package;
 mod zip;
 
 use crate::{
     files::{self, file_name},
     first_load::{self, Scope},
+    html, licences,
     shell::progress,
     sizes::kilobytes,
 };
 use anyhow::{Context, Result, ensure};
-use listing::{Course, Subject};
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    fmt::Write as _,
-    path::Path,
-};
+use listing::Course;
+use package::{Item, Package};
+use std::{collections::BTreeSet, fmt::Write as _, path::Path};
 use zip::ZipPool;
 
 /// The output directory, relative to the site's root.
@@ -70,11 +69,6 @@ impl Standard {
         }
     }
 
-    /// Returns whether each topic needs its own package. In cmi5, each unit of a course can be assigned separately.
-    fn has_per_topic_packages(self) -> bool {
-        self != Standard::Cmi5
-    }
-
     /// Returns the player's CSP `connect-src`. SCORM talks to a JavaScript object in a parent window, whereas xAPI
     /// sends requests to an endpoint given at launch.
     fn connect_src(self) -> &'static str {
@@ -97,16 +91,9 @@ pub fn write(site: &Path, player: &Path, listing: &Path, chunk_list: &str) -> Re
     let dir = site.join(PACKAGES_DIR);
     let (mut package_count, mut total_bytes) = (0, 0);
     for standard in Standard::ALL {
-        // The listing puts all topics before the challenges.
-        let (topics, challenges) = courses.split_at(courses.partition_point(|course| course.subject == Subject::Topic));
-        let complete = [("", topics), ("-write", challenges)].into_iter().filter(|(_, courses)| !courses.is_empty());
-        let complete = complete.map(|(suffix, courses)| (format!("faultline-{}{suffix}.zip", standard.id()), courses));
-        let individual = courses
-            .iter()
-            .filter(|_| standard.has_per_topic_packages())
-            .map(|course| (format!("faultline-{}-{}.zip", standard.id(), course.id), std::slice::from_ref(course)));
-        for (name, courses) in complete.chain(individual) {
-            let bytes = packager.package(standard, courses).with_context(|| format!("cannot build {name}"))?;
+        for package in package::all(standard, &courses) {
+            let name = format!("faultline-{}{}.zip", standard.id(), package.name_suffix);
+            let bytes = packager.archive(standard, &package).with_context(|| format!("cannot build {name}"))?;
             (package_count, total_bytes) = (package_count + 1, total_bytes + bytes.len() as u64);
             files::write(&dir.join(&name), bytes)?;
         }
@@ -122,35 +109,36 @@ struct Packager<'a> {
     chunk_list: &'a str,
     /// The contents of [`LAUNCH_TEMPLATE`].
     template: String,
-    /// The paths of the player's other files within a package.
-    player_files: Vec<String>,
+    /// The paths of the files that every package contains: the player's other files and the licence notices.
+    common_files: Vec<String>,
     pool: ZipPool,
 }
 
 impl Packager<'_> {
     fn new<'a>(site: &'a Path, player: &Path, chunk_list: &'a str) -> Result<Packager<'a>> {
         let mut pool = ZipPool::default();
-        let mut paths = Vec::new();
+        pool.add(licences::FILE_NAME, &files::read(&site.join(licences::FILE_NAME))?)?;
+        let mut paths = vec![licences::FILE_NAME.to_owned()];
         let template = files::read_to_string(&player.join(LAUNCH_TEMPLATE))?;
         for name in files::list(player)?.into_iter().filter(|name| name != LAUNCH_TEMPLATE) {
             let path = format!("{PLAYER_DIR}{name}");
             pool.add(&path, &files::read(&player.join(&name))?)?;
             paths.push(path);
         }
-        Ok(Packager { site, chunk_list, template, player_files: paths, pool })
+        Ok(Packager { site, chunk_list, template, common_files: paths, pool })
     }
 
-    /// Builds the zip archive for these courses.
-    fn package(&mut self, standard: Standard, courses: &[Course]) -> Result<Vec<u8>> {
-        let mut files_by_course: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    /// Builds a package's zip archive.
+    fn archive(&mut self, standard: Standard, package: &Package) -> Result<Vec<u8>> {
+        let mut shared: BTreeSet<String> = self.common_files.iter().cloned().collect();
         let mut generated: Vec<(String, Vec<u8>)> = Vec::new();
-        for course in courses {
-            files_by_course.insert(course.id.clone(), self.site_files(course)?);
-            generated.push((course.launch_file(), self.launch_page(standard, course)?.into_bytes()));
+        for item in &package.items {
+            for course in item.courses {
+                shared.extend(self.site_files(course)?);
+            }
+            generated.push((item.launch_file(), self.launch_page(standard, item)?.into_bytes()));
         }
-        let shared: BTreeSet<String> =
-            self.player_files.iter().cloned().chain(files_by_course.values().flatten().cloned()).collect();
-        let (name, text) = manifest::render(standard, courses, &shared);
+        let (name, text) = manifest::render(standard, package, &shared);
         generated.insert(0, (name.to_owned(), text.into_bytes()));
         self.pool.archive(&generated, &shared)
     }
@@ -167,6 +155,8 @@ impl Packager<'_> {
                 paths.extend(files::list(self.site)?.into_iter().filter(is_script_worker));
             }
         }
+        // The protocol editor links to packages for download. They do not belong inside another package.
+        paths.retain(|path| !path.starts_with(&format!("{PACKAGES_DIR}/")));
         let content_bundles = files::list(self.site)?.into_iter().filter(|path| {
             let name = file_name(path);
             first_load::is_content(path) && course.content_bundles.iter().any(|bundle| bundle == name)
@@ -198,39 +188,50 @@ impl Packager<'_> {
         chunks.flat_map(|line| line.split_whitespace().skip(1))
     }
 
-    /// Renders the page that the LMS opens for a course.
-    fn launch_page(&self, standard: Standard, course: &Course) -> Result<String> {
+    /// Renders the page that the LMS opens for an item.
+    fn launch_page(&self, standard: Standard, item: &Item) -> Result<String> {
         let page = self
             .template
             .replace("%CONNECT%", standard.connect_src())
-            .replace("%TITLE%", &manifest::escape(&course.title))
-            .replace("%DATA%", &launch_data(standard, course));
+            .replace("%TITLE%", &html::escape(item.title))
+            .replace("%DATA%", &launch_data(standard, item));
         ensure!(!page.contains('%'), "{LAUNCH_TEMPLATE} has an unfilled placeholder");
         Ok(page)
     }
 }
 
-/// Returns the player's data about a course, as JSON that is safe inside a script element.
-fn launch_data(standard: Standard, course: &Course) -> String {
-    let list = |items: Vec<String>| format!("[{}]", items.join(","));
+/// Returns the player's data about an item, as JSON that is safe inside a script element. An item that combines several
+/// courses lists them as `units`.
+fn launch_data(standard: Standard, item: &Item) -> String {
+    let fields = match item.courses {
+        [course] if course.id == item.id => course_fields(course),
+        courses => {
+            let units = json_list(courses.iter().map(|course| format!("{{{}}}", course_fields(course))));
+            format!("\"id\":{},\"title\":{},\"units\":{units}", json_string(item.id), json_string(item.title))
+        }
+    };
+    format!("{{\"standard\":{},{fields}}}", json_string(standard.id()))
+}
+
+/// Formats a course as the members of a JSON object.
+fn course_fields(course: &Course) -> String {
     let steps = course.steps.iter().map(|step| {
         let (kind, path, title) = (json_string(&step.kind), json_string(&step.path), json_string(&step.title));
         format!("{{\"kind\":{kind},\"path\":{path},\"title\":{title}}}")
     });
     let cards = course.cards.iter().map(|card| format!("[{},{}]", json_string(&card.id), card.is_auto_graded));
-    let mut text = String::from("{");
     let fields = [
-        ("standard", json_string(standard.id())),
         ("id", json_string(&course.id)),
         ("title", json_string(&course.title)),
-        ("steps", list(steps.collect())),
-        ("also", list(course.linked_pages.iter().map(|path| json_string(path)).collect())),
-        ("cards", list(cards.collect())),
+        ("steps", json_list(steps)),
+        ("also", json_list(course.linked_pages.iter().map(|path| json_string(path)))),
+        ("cards", json_list(cards)),
     ];
-    for (index, (name, value)) in fields.iter().enumerate() {
-        let _ = write!(text, "{}\"{name}\":{value}", if index > 0 { "," } else { "" });
-    }
-    text + "}"
+    fields.map(|(name, value)| format!("\"{name}\":{value}")).join(",")
+}
+
+fn json_list(items: impl Iterator<Item = String>) -> String {
+    format!("[{}]", items.collect::<Vec<_>>().join(","))
 }
 
 /// Formats a JSON string literal. It also escapes `<`, which could end the script element, and `%`, which marks the

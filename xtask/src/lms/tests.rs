@@ -4,6 +4,7 @@ use super::*;
 use crate::{files::TempDir, html};
 use ::zip::ZipArchive;
 use std::{
+    collections::BTreeMap,
     fs,
     io::{Cursor, Read},
 };
@@ -26,12 +27,13 @@ fn site() -> TempDir {
     };
     let files = [
         ("index.html", "<p>".to_owned()),
+        ("LICENSE.txt", "MIT License".to_owned()),
         ("topics/cap/index.html", page("a.css")),
         ("topics/traffic/index.html", page("a.css")),
         ("cards/cap/index.html", page("a.css")),
         ("labs/cap/index.html", page("boot.js")),
         ("labs/quorum/index.html", page("lab.css")),
-        ("glossary/index.html", "<p>".to_owned()),
+        ("glossary/index.html", "<a href=\"../packages/faultline-scorm12-all-topics.zip\">a download</a>".to_owned()),
         ("assets/a.css", "p { background: url(./b.svg) }".to_owned()),
         ("assets/b.svg", "<svg/>".to_owned()),
         ("assets/lab.css", "p{}".to_owned()),
@@ -85,9 +87,11 @@ fn builds_scorm_packages_per_topic_and_a_complete_package_per_standard() {
     let names: Vec<String> = packages().into_keys().collect();
     let expected = [
         "faultline-cmi5.zip",
+        "faultline-scorm12-all-topics.zip",
         "faultline-scorm12-cap.zip",
         "faultline-scorm12-traffic.zip",
         "faultline-scorm12.zip",
+        "faultline-scorm2004-all-topics.zip",
         "faultline-scorm2004-cap.zip",
         "faultline-scorm2004-traffic.zip",
         "faultline-scorm2004.zip",
@@ -100,6 +104,7 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
     let packages = packages();
     let paths: Vec<String> = entries(&packages["faultline-scorm12-cap.zip"]).into_keys().collect();
     let expected = [
+        "LICENSE.txt",
         "cap.html",
         "course/course.css",
         "course/course.js",
@@ -127,6 +132,29 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
 }
 
 #[test]
+fn every_package_contains_the_licence_notices() {
+    for (name, bytes) in packages() {
+        assert_eq!(entries(&bytes).get("LICENSE.txt").map(String::as_str), Some("MIT License"), "{name}");
+    }
+}
+
+/// An LMS matches a new upload to the students' saved state by these identifiers.
+#[test]
+fn itemised_packages_keep_their_identifiers_and_a_combined_package_has_one_item() {
+    let packages = packages();
+    let identifiers = |name: &str| -> Vec<String> {
+        let text = entries(&packages[name]).remove("imsmanifest.xml").expect("a manifest");
+        let manifest = roxmltree::Document::parse(&text).expect("well-formed XML");
+        let nodes =
+            manifest.descendants().filter(|node| node.has_local_name("manifest") || node.has_local_name("item"));
+        nodes.filter_map(|node| node.attribute("identifier")).map(str::to_owned).collect()
+    };
+    assert_eq!(identifiers("faultline-scorm12.zip"), ["faultline", "item-cap", "item-traffic"]);
+    assert_eq!(identifiers("faultline-scorm12-cap.zip"), ["faultline-cap", "item-cap"]);
+    assert_eq!(identifiers("faultline-scorm12-all-topics.zip"), ["faultline-all-topics", "item-all-topics"]);
+}
+
+#[test]
 fn packages_are_reproducible() {
     assert!(packages() == packages());
 }
@@ -146,7 +174,7 @@ fn manifests_are_well_formed_and_list_exactly_the_packaged_files() {
         let manifest = roxmltree::Document::parse(&entries[file]).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut expected: BTreeSet<String> = entries.keys().filter(|path| *path != file).cloned().collect();
         if name.contains("cmi5") {
-            expected.retain(|path| !path.contains('/')); // cmi5 lists only the launch pages
+            expected.retain(|path| path.ends_with(".html") && !path.contains('/')); // cmi5 lists only the launch pages
         }
         assert_eq!(listed_files(&manifest), expected, "{name}");
     }
@@ -165,7 +193,12 @@ fn manifests_declare_every_identifier_they_use() {
         let used = [values_of("identifierref"), values_of("default")].concat();
         assert!(used.len() >= 3 && used.iter().all(|id| declared.contains(id)), "{name}: {used:?}");
         let title = manifest.descendants().find(|node| node.has_local_name("item")).and_then(|item| item.first_title());
-        assert_eq!(title.as_deref().map(|title| title.starts_with("CAP & <") || title == "Traffic"), Some(true));
+        let expected = match &name {
+            name if name.ends_with("-traffic.zip") => "Traffic",
+            name if name.ends_with("-all-topics.zip") => "The whole course",
+            _ => "CAP & <consistency>",
+        };
+        assert_eq!(title.as_deref(), Some(expected), "{name}");
     }
 }
 
@@ -209,7 +242,7 @@ fn launch_pages_obey_the_csp_and_load_only_packaged_files() {
 #[test]
 fn launch_data_cannot_close_its_script_element() {
     let courses = listing::parse(LISTING).expect("a list");
-    let text = launch_data(Standard::Scorm12, &courses[0]);
+    let text = launch_data(Standard::Scorm12, &Item::from_course(&courses[0]));
     assert!(!text.contains('<') && !text.contains('%'), "{text}");
     let start =
         r#"{"standard":"scorm12","id":"cap","title":"CAP \u0026 \u003cconsistency\u003e","steps":[{"kind":"read","#;

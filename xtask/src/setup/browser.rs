@@ -1,18 +1,18 @@
 //! Finds Chromium and chromedriver, and installs them with apt or through Playwright.
 
-use super::{Tool, e2e_dir, parse_version, tools_dir};
+use super::{
+    Tool,
+    apt::{self, APT_LOCK},
+    e2e_dir, parse_version, tools_dir,
+};
 use crate::shell;
 use anyhow::{Context, Result, bail};
 use std::{
     env, fs,
     path::{Path, PathBuf},
-    sync::{
-        Mutex,
-        atomic::{AtomicBool, Ordering},
-    },
+    sync::atomic::{AtomicBool, Ordering},
 };
 
-static BROWSER_LOCK: Mutex<()> = Mutex::new(());
 /// Set when the headless shell cannot be installed, so that the full browser stands in for it.
 static HEADLESS_SHELL_UNAVAILABLE: AtomicBool = AtomicBool::new(false);
 
@@ -21,7 +21,7 @@ pub const CHROMIUM: Tool = Tool {
     find: || Ok(chromium().map(|path| path.display().to_string())),
     install_time: "about a minute",
     install: install_chromium,
-    lock: &BROWSER_LOCK,
+    lock: &APT_LOCK,
 };
 /// Chromium's headless shell. It opens a page in less than half the CPU time of the full browser (1.2 s against 3.2 s
 /// on two busy cores), which halves the duration of the browser tests.
@@ -30,14 +30,14 @@ pub const HEADLESS_CHROMIUM: Tool = Tool {
     find: || Ok(headless_chromium().map(|path| path.display().to_string())),
     install_time: "up to a minute",
     install: install_headless_chromium,
-    lock: &BROWSER_LOCK,
+    lock: &APT_LOCK,
 };
 pub const CHROMEDRIVER: Tool = Tool {
     name: "chromedriver",
     find: find_chromedriver,
     install_time: "about a minute",
     install: install_chromedriver,
-    lock: &BROWSER_LOCK,
+    lock: &APT_LOCK,
 };
 
 /// Finds the full browser: `$CHROME`, a system installation, or Playwright's download.
@@ -99,7 +99,7 @@ fn find_chromedriver() -> Result<Option<String>> {
 }
 
 fn install_chromium() -> Result<()> {
-    if apt_install(&["chromium", "chromium-driver"])? {
+    if apt::install(&["chromium", "chromium-driver"])? {
         return Ok(());
     }
     let mut playwright = shell::command(e2e_dir().join("node_modules/.bin/playwright"));
@@ -112,7 +112,7 @@ fn install_chromium() -> Result<()> {
 
 fn install_headless_chromium() -> Result<()> {
     // Not every Debian derivative has this package, so a failure is not an error.
-    if apt_install(&["chromium-headless-shell"]).unwrap_or(false) {
+    if apt::install(&["chromium-headless-shell"]).unwrap_or(false) {
         return Ok(());
     }
     if chromium().is_none() {
@@ -126,26 +126,11 @@ fn install_headless_chromium() -> Result<()> {
 }
 
 fn install_chromedriver() -> Result<()> {
-    if apt_install(&["chromium", "chromium-driver"])? {
+    if apt::install(&["chromium", "chromium-driver"])? {
         return Ok(());
     }
     bail!(
         "the tests need a chromedriver that matches the browser: install it (on Debian, `apt-get install \
          chromium-driver`), or set CHROMEDRIVER to its path"
     )
-}
-
-/// Installs packages with apt. Returns `false` without trying unless xtask runs as root on Debian or a derivative.
-fn apt_install(packages: &[&str]) -> Result<bool> {
-    if !Path::new("/etc/debian_version").exists() || shell::which("apt-get").is_none() || !shell::is_root() {
-        return Ok(false);
-    }
-    let apt_get = |args: &[&str]| {
-        let mut apt_get = shell::command("apt-get");
-        apt_get.args(args).env("DEBIAN_FRONTEND", "noninteractive");
-        shell::run_uninterrupted(&mut apt_get, "installing Chromium with apt-get", "apt")
-    };
-    apt_get(&["update"])?;
-    apt_get(&[&["install", "-y", "--no-install-recommends"], packages].concat())?;
-    Ok(true)
 }

@@ -2,23 +2,27 @@
 //!
 //! Each [`Tool`] has a check and an installer, and each command asks only for the tools it uses. Wherever possible a
 //! tool goes into the git-ignored `.tools/`. The exceptions are rustup's wasm target and components, the cached
-//! [`bundle_tools`], and Chromium's packages when running as root on Debian. For anything else, an error tells the user
+//! [`bundle_tools`], and the browsers' packages when running as root on Debian. For anything else, an error tells the user
 //! what to install.
 //!
 //! The installers assume a POSIX system. On Windows, use WSL.
 
+mod apt;
 mod browser;
+mod compat;
 mod npm;
 mod python;
 mod rust;
 
 pub use browser::{chromedriver, chromium, headless_chromium};
-pub use npm::{e2e_dir, esbuild, hash_rings_dir, vendored_licences, vendored_modules, wasm_opt};
+pub use compat::{firefox, nginx};
+pub use npm::{e2e_dir, esbuild, hash_rings_dir, lightningcss, vendored_licences, vendored_modules, wasm_opt};
 pub use python::{anki_dir, simpy_dir};
 
 use crate::{background, build::Mode, bundle_tools, shell};
 use anyhow::{Context, Result};
 use browser::{CHROMEDRIVER, CHROMIUM, HEADLESS_CHROMIUM};
+use compat::{FIREFOX, NGINX, WEBKIT};
 use npm::{E2E_PACKAGES, HASH_RINGS, NODE, OPTIMISERS, VENDORED_PACKAGES};
 use python::{ANKI, PYTHON, SIMPY};
 use rust::{LINT_COMPONENTS, RUSTC, WASM_TARGET};
@@ -68,7 +72,7 @@ impl Tool {
 const BUILD: &[Tool] = &[RUSTC, WASM_TARGET, NODE, VENDORED_PACKAGES];
 /// Tools for rustfmt and clippy.
 pub const LINT: &[Tool] = &[RUSTC, LINT_COMPONENTS, WASM_TARGET];
-/// Tools for the JavaScript lint and unit tests.
+/// Tools for the JavaScript lint, type check and unit tests.
 pub const JAVASCRIPT: &[Tool] = &[NODE, E2E_PACKAGES];
 /// Tools for the native tests and rustdoc.
 pub const NATIVE: &[Tool] = &[RUSTC];
@@ -78,6 +82,8 @@ pub const WASM_TESTS: &[Tool] = &[RUSTC, WASM_TARGET, NODE, WASM_TEST_RUNNER, E2
 pub const SMOKE: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM];
 /// Tools for the end-to-end tests and the browser benchmarks.
 pub const E2E: &[Tool] = &[NODE, PYTHON, ANKI, E2E_PACKAGES, CHROMIUM, HEADLESS_CHROMIUM];
+/// Tools for the compatibility tests.
+pub const COMPAT: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM, FIREFOX, WEBKIT, NGINX];
 /// Tools for the hash ring benchmark.
 pub const RING_BENCH: &[Tool] = &[NODE, HASH_RINGS];
 /// Tools for the queue benchmark.
@@ -117,7 +123,8 @@ const WASM_TEST_RUNNER: Tool = Tool {
 /// Installs and lists every tool: `cargo xtask setup`.
 pub fn run() -> Result<()> {
     let mut listed: Vec<&str> = Vec::new();
-    let all = [LINT, WASM_TESTS, BUILD, &[OPTIMISERS, WASM_SPLITTER, WASM_BINDGEN], E2E, RING_BENCH, QUEUE_BENCH];
+    let all =
+        [LINT, WASM_TESTS, BUILD, &[OPTIMISERS, WASM_SPLITTER, WASM_BINDGEN], E2E, RING_BENCH, QUEUE_BENCH, COMPAT];
     for tool in all.into_iter().flatten() {
         if !listed.contains(&tool.name) {
             listed.push(tool.name);

@@ -2,7 +2,7 @@
 
 use super::{Tool, parse_version, tools_dir};
 use crate::{files, shell};
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -18,7 +18,7 @@ static NPM_LOCK: Mutex<()> = Mutex::new(());
 
 pub const NODE: Tool = Tool::prerequisite("Node", find_node);
 pub const OPTIMISERS: Tool = Tool {
-    name: "Binaryen and esbuild",
+    name: "Binaryen and the minifiers",
     find: || Ok(find_packages("xtask/tools", &optimisers_dir())),
     install_time: "a few seconds",
     install: || install_packages("xtask/tools", &optimisers_dir()),
@@ -33,7 +33,7 @@ pub const VENDORED_PACKAGES: Tool = Tool {
     lock: &NPM_LOCK,
 };
 pub const E2E_PACKAGES: Tool = Tool {
-    name: "Playwright, axe and Biome",
+    name: "the JavaScript test tools",
     find: || Ok(find_packages("tests/e2e", &e2e_dir())),
     install_time: "a few seconds",
     install: || npm_ci("tests/e2e", &e2e_dir()),
@@ -81,6 +81,17 @@ pub fn vendored_licences() -> impl Iterator<Item = (String, PathBuf)> {
 
 pub fn esbuild() -> Command {
     shell::command(optimisers_dir().join("node_modules/.bin/esbuild"))
+}
+
+/// Finds the Lightning CSS binary in the package for this platform. The install script that would link it is not run.
+pub fn lightningcss() -> Result<PathBuf> {
+    let packages = fs::read_dir(optimisers_dir().join("node_modules")).into_iter().flatten().flatten();
+    packages
+        .filter(|package| package.file_name().to_string_lossy().starts_with("lightningcss-cli-"))
+        .map(|package| package.path().join("lightningcss"))
+        // On Linux, npm may install the builds for both glibc and musl.
+        .find(|binary| shell::output(shell::command(binary).arg("--version")).is_some())
+        .context("Lightning CSS has no binary that runs on this machine; delete .tools/npm and try again")
 }
 
 /// Creates a command that optimises wasm files in place with Binaryen. Pass the files as arguments.

@@ -31,9 +31,9 @@ pub enum Group {
     Extended,
     /// [`Group::Quick`] and [`Group::Extended`].
     Full,
-    /// Formatting, clippy for both targets, and the JavaScript lint.
+    /// Formatting, clippy for both targets, and the JavaScript lint and type check.
     Lint,
-    /// The JavaScript lint and unit tests.
+    /// The JavaScript lint, type check and unit tests.
     Js,
     /// `cargo test --workspace`.
     Native,
@@ -43,6 +43,8 @@ pub enum Group {
     Docs,
     /// The release build, its size budgets and the end-to-end tests.
     E2e,
+    /// Smoke tests of the site in `dist/` in Firefox and WebKit, and the nginx configuration.
+    Compat,
     /// `cargo install` from a git URL.
     Install,
     /// The wasm-bindgen tests. They belong to neither tier and run nightly.
@@ -51,7 +53,7 @@ pub enum Group {
     Archive,
 }
 
-const GROUP_NAMES: [(&str, Group); 12] = [
+const GROUP_NAMES: [(&str, Group); 13] = [
     ("quick", Group::Quick),
     ("extended", Group::Extended),
     ("full", Group::Full),
@@ -61,6 +63,7 @@ const GROUP_NAMES: [(&str, Group); 12] = [
     ("smoke", Group::Smoke),
     ("docs", Group::Docs),
     ("e2e", Group::E2e),
+    ("compat", Group::Compat),
     ("install", Group::Install),
     ("browser", Group::Browser),
     ("archive", Group::Archive),
@@ -79,7 +82,7 @@ pub struct Options {
     pub groups: Vec<Group>,
     /// Whether to test the sites from an earlier build.
     pub no_build: bool,
-    /// Extra arguments for Playwright in the smoke and end-to-end tests.
+    /// Extra arguments for Playwright in the smoke, end-to-end and compatibility tests.
     pub playwright_args: Vec<String>,
 }
 
@@ -183,7 +186,10 @@ mod tests {
 
     #[test]
     fn lint_covers_both_targets() {
-        assert_eq!(step_names(&[Group::Lint]), ["Formatting", "JavaScript lint", "Clippy", "Clippy for wasm32"]);
+        assert_eq!(
+            step_names(&[Group::Lint]),
+            ["Formatting", "JavaScript lint", "JavaScript types", "Clippy", "Clippy for wasm32"]
+        );
     }
 
     #[test]

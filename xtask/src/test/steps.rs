@@ -10,7 +10,10 @@ use crate::{
     shell, size_budget,
 };
 use anyhow::Result;
-use std::{env, path::Path};
+use std::{
+    env,
+    path::{Path, PathBuf},
+};
 
 /// One check of a test run.
 pub struct Step {
@@ -25,6 +28,7 @@ pub struct Step {
 pub const STEPS: &[Step] = &[
     Step { name: "Formatting", groups: &[Quick, Lint], tools: setup::LINT, run: |_| check_formatting() },
     Step { name: "JavaScript lint", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("lint") },
+    Step { name: "JavaScript types", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("types") },
     Step { name: "JavaScript unit tests", groups: &[Quick, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("unit") },
     Step { name: "Clippy", groups: &[Quick, Lint], tools: setup::LINT, run: |_| cargo("clippy", CLIPPY) },
     Step { name: "Native tests", groups: &[Quick, Native], tools: setup::NATIVE, run: native_tests },
@@ -46,6 +50,7 @@ pub const STEPS: &[Step] = &[
         run: |_| size_budget::report(&build::existing_dist()?)?.map_or(Ok(()), Err),
     },
     Step { name: "End-to-end tests", groups: &[Extended, E2e], tools: setup::E2E, run: end_to_end_tests },
+    Step { name: "Firefox, WebKit and nginx", groups: &[Extended, Compat], tools: setup::COMPAT, run: compat_tests },
     Step { name: "Install from git", groups: &[Extended, Install], tools: setup::E2E, run: install_from_git },
     Step { name: "Wasm tests", groups: &[Browser], tools: setup::WASM_TESTS, run: |_| wasm_tests::run() },
     Step {
@@ -101,10 +106,20 @@ fn smoke_tests(run: &mut TestRun) -> Result<()> {
     browser_suite(run, &site_build::smoke_server_root(), Some("smoke"), "the smoke tests")
 }
 
-fn end_to_end_tests(run: &mut TestRun) -> Result<()> {
+/// Copies `dist/` into a nested folder of a new server root, and returns that root.
+fn stage_dist() -> Result<PathBuf> {
     let server_root = crate::root().join(build::WORK_DIR).join("e2e");
     files::recreate_dir(&server_root)?;
     files::copy_dir(&build::existing_dist()?, &server_root.join(playwright::NESTED_PATH))?;
+    Ok(server_root)
+}
+
+fn compat_tests(run: &mut TestRun) -> Result<()> {
+    browser_suite(run, &stage_dist()?, Some("compat"), "the compatibility tests")
+}
+
+fn end_to_end_tests(run: &mut TestRun) -> Result<()> {
+    let server_root = stage_dist()?;
     if run.options.includes(Install) {
         run.installation = Some(background::spawn("install", install_test::from_git));
     }
@@ -115,8 +130,9 @@ fn end_to_end_tests(run: &mut TestRun) -> Result<()> {
 fn browser_suite(run: &mut TestRun, server_root: &Path, suite: Option<&str>, step: &str) -> Result<()> {
     let mut command = playwright::command(server_root, playwright::NESTED_PATH, playwright::free_port()?)?;
     command.envs(suite.map(|suite| ("FAULTLINE_SUITE", suite))).args(&run.options.playwright_args);
-    // A filter may match tests in only one of the two suites.
-    if !run.options.playwright_args.is_empty() && run.options.includes(Smoke) && run.options.includes(E2e) {
+    // A filter may match tests in only one of the suites.
+    let suite_count = [Smoke, E2e, Compat].into_iter().filter(|group| run.options.includes(*group)).count();
+    if !run.options.playwright_args.is_empty() && suite_count > 1 {
         command.arg("--pass-with-no-tests");
     }
     playwright::run(&mut command, step, &mut run.flaky_tests)

@@ -1,18 +1,24 @@
-//! Generates the site's `LICENSE.txt`: Faultline's licence, then those of the bundled fonts and npm modules.
+//! Generates the site's `LICENSE.txt`: Faultline's licence, then those of the bundled fonts, npm modules and Rust
+//! crates. The single-file build, every LMS package and the installed command each contain a copy.
 
-use crate::{files, setup};
+mod crates;
+
+use crate::{build::Mode, files, setup};
 use anyhow::Result;
 use std::path::PathBuf;
 
+/// The file's name, in the root of the site and of each LMS package.
+pub const FILE_NAME: &str = "LICENSE.txt";
 /// The path prefix of font licences within `static/`. The font's name follows it.
 pub const FONT_LICENCE_PREFIX: &str = "fonts/OFL-";
 
-/// Returns the text of `LICENSE.txt`.
+/// Returns the text of `LICENSE.txt`. A development build omits the crates, to keep rebuilds fast.
 ///
 /// # Errors
 /// Fails if a licence file is missing. Those of the npm modules are installed by `cargo xtask setup`.
-pub fn site_licence() -> Result<String> {
-    concatenate(font_licences()?.into_iter().chain(setup::vendored_licences()))
+pub fn site_licence(mode: Mode) -> Result<String> {
+    let text = concatenate(font_licences()?.into_iter().chain(setup::vendored_licences()))?;
+    Ok(if mode.is_dev() { text } else { text + &crates::notices()? })
 }
 
 /// Returns each font's name and licence file.
@@ -25,9 +31,13 @@ fn font_licences() -> Result<Vec<(String, PathBuf)>> {
 fn concatenate(third_party: impl Iterator<Item = (String, PathBuf)>) -> Result<String> {
     let mut text = files::read_to_string(&crate::root().join("LICENSE"))?;
     for (name, file) in third_party {
-        text += &format!("\n\n--- {name}, which this site uses\n\n{}", files::read_to_string(&file)?);
+        text += &section(&name, &files::read_to_string(&file)?);
     }
     Ok(text)
+}
+
+fn section(title: &str, text: &str) -> String {
+    format!("\n\n--- {title}\n\n{}", text.replace('\r', ""))
 }
 
 #[cfg(test)]

@@ -1,0 +1,66 @@
+//! Finds and installs the programs that the compatibility tests run: Firefox, WebKitGTK and nginx.
+
+use super::{
+    Tool,
+    apt::{self, APT_LOCK},
+    tools_dir,
+};
+use crate::shell;
+use anyhow::{Result, ensure};
+use std::{env, path::PathBuf};
+
+pub const FIREFOX: Tool = Tool {
+    name: "Firefox",
+    find: || Ok(firefox().map(|path| path.display().to_string())),
+    install_time: "about a minute",
+    install: || install("Firefox", &["firefox-esr"]),
+    lock: &APT_LOCK,
+};
+pub const WEBKIT: Tool = Tool {
+    name: "WebKitGTK",
+    find: || Ok(find_webkit()),
+    install_time: "about a minute",
+    install: || install("WebKitGTK's WebDriver and Xvfb", &["webkit2gtk-driver", "xvfb", "xauth"]),
+    lock: &APT_LOCK,
+};
+pub const NGINX: Tool = Tool {
+    name: "nginx",
+    find: || Ok(nginx().map(|path| path.display().to_string())),
+    install_time: "a few seconds",
+    install: install_nginx,
+    lock: &APT_LOCK,
+};
+
+/// Finds Firefox: `$FIREFOX`, or a system installation.
+pub fn firefox() -> Option<PathBuf> {
+    env::var_os("FIREFOX")
+        .map(PathBuf::from)
+        .or_else(|| ["firefox-esr", "firefox"].into_iter().find_map(shell::which))
+        .or_else(|| Some("/Applications/Firefox.app/Contents/MacOS/firefox".into()))
+        .filter(|path| path.is_file())
+}
+
+/// Finds nginx: a system installation, or the copy in `.tools/`.
+pub fn nginx() -> Option<PathBuf> {
+    shell::which("nginx").or_else(|| Some(tools_dir("nginx").join("usr/sbin/nginx")).filter(|path| path.is_file()))
+}
+
+fn find_webkit() -> Option<String> {
+    if !cfg!(target_os = "linux") {
+        return Some("needs Linux; its tests are skipped".into());
+    }
+    let has_display = ["xvfb-run", "xauth"].into_iter().all(|name| shell::which(name).is_some());
+    shell::which("WebKitWebDriver").filter(|_| has_display).map(|path| path.display().to_string())
+}
+
+fn install(name: &str, packages: &[&str]) -> Result<()> {
+    ensure!(apt::install(packages)?, "the tests need {name}: on Debian, run `apt-get install {}`", packages.join(" "));
+    Ok(())
+}
+
+/// Installing Debian's package would start a server on port 80, so this only unpacks it.
+fn install_nginx() -> Result<()> {
+    let is_unpacked = apt::unpack(&["nginx", "nginx-common"], &tools_dir("nginx"))?;
+    ensure!(is_unpacked, "the tests need nginx: install it, and make sure that it is on the PATH");
+    Ok(())
+}

@@ -30,13 +30,15 @@ jobs:
       # A browser test that passes only on retry is always reported, and fails the nightly run.
       FAULTLINE_FAIL_ON_FLAKY: ${{ github.event_name == 'schedule' && '1' || '' }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
-      # The runner has rustup, Python, Chrome and chromedriver; `cargo xtask` installs the rest.
+      # The runner has rustup, Python, Chrome, chromedriver and Firefox. WebKit needs root; `cargo xtask` installs the rest.
       - run: rustup toolchain install stable --profile minimal && rustup default stable
-      - uses: actions/cache@v4
+      - if: matrix.groups == 'extended' || matrix.groups == 'full'
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb xauth
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cache/faultline
@@ -46,7 +48,7 @@ jobs:
           restore-keys: ci-${{ runner.os }}-${{ matrix.groups }}-
       - run: cargo xtask test ${{ matrix.groups }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: playwright ${{ matrix.groups }}
           path: tests/e2e/test-results

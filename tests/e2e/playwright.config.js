@@ -2,6 +2,7 @@
 // `cargo xtask test e2e` prepares the folder and sets the FAULTLINE_ variables; `-- <arguments>` are passed on to here.
 //
 // FAULTLINE_SUITE=smoke    runs smoke/ (for the development build) instead of specs/ (for the release build)
+// FAULTLINE_SUITE=compat   runs compat/: the release build in Firefox and WebKit, and behind nginx
 // FAULTLINE_FLAKY_REPORT   names a file that receives the titles of tests that passed only on retry
 // FAULTLINE_FAIL_ON_FLAKY  makes such a test fail the run
 import { fileURLToPath } from "node:url";
@@ -27,8 +28,20 @@ if (process.getuid?.() === 0) flags.push("--no-sandbox");
 const reporter = [["list"]];
 if (FAULTLINE_FLAKY_REPORT) reporter.push(["./support/flaky-reporter.js", { outputFile: FAULTLINE_FLAKY_REPORT }]);
 
+const chromiumProjects = [
+  { name: "desktop", grepInvert: /@phone-only/, use: { viewport: { width: 1280, height: 800 } } },
+  { name: "phone", grep: /@phone/, use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } },
+];
+
+// WebKitGTK exists only on Linux. Each engine's tests share one browser, which takes seconds to start.
+const engines = process.platform === "linux" ? ["webkit", "firefox"] : ["firefox"];
+const compatProjects = [
+  ...engines.map((name) => ({ name, testMatch: "engines.spec.js", fullyParallel: false, timeout: 120_000 })),
+  { name: "nginx", testMatch: "nginx.spec.js", fullyParallel: false },
+];
+
 export default defineConfig({
-  testDir: FAULTLINE_SUITE === "smoke" ? "smoke" : "specs",
+  testDir: FAULTLINE_SUITE ?? "specs",
   outputDir: "test-results",
   workers: 2,
   fullyParallel: true,
@@ -45,10 +58,7 @@ export default defineConfig({
     launchOptions: { executablePath: FAULTLINE_CHROME, args: flags },
     screenshot: "only-on-failure",
   },
-  projects: [
-    { name: "desktop", grepInvert: /@phone-only/, use: { viewport: { width: 1280, height: 800 } } },
-    { name: "phone", grep: /@phone/, use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } },
-  ],
+  projects: FAULTLINE_SUITE === "compat" ? compatProjects : chromiumProjects,
   webServer: {
     // `cargo xtask test install` has the installed program serve its own site.
     command: FAULTLINE_SERVER ?? `python3 "${PLAIN_HOST}" ${FAULTLINE_PORT}`,

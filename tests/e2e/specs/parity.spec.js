@@ -1,16 +1,9 @@
 // The release wasm, split and optimised, must give the same fingerprints and report lines as the native build.
-import { readFileSync } from "node:fs";
 import { labPage } from "../pages/lab.js";
 import { expect, STILL, test } from "../support/faultline.js";
+import { GOLDEN } from "../support/parity.js";
 
 test.use(STILL);
-
-/** The golden reports of each lab's presets and released links, as the native tests write them. */
-const GOLDEN = readFileSync(new URL("../../parity/reports.txt", import.meta.url), "utf8")
-  .split(/^--- /m)
-  .slice(1)
-  .map((entry) => /^(?<id>\w+)\?(?<query>[^\n]*)\n(?<report>.*)Trace: (?<fingerprint>\S+)\n\n$/s.exec(entry).groups)
-  .filter(({ query }) => query !== ""); // An empty query opens the story instead.
 
 /** The labs are spread over this many tests, each of which loads the app once. */
 const SHARDS = 3;

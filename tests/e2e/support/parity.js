@@ -1,0 +1,9 @@
+// The results of the native build, which the wasm build must match in every browser.
+import { readFileSync } from "node:fs";
+
+/** The golden reports of each lab's presets and released links, as the native tests write them. */
+export const GOLDEN = readFileSync(new URL("../../parity/reports.txt", import.meta.url), "utf8")
+  .split(/^--- /m)
+  .slice(1)
+  .map((entry) => /^(?<id>\w+)\?(?<query>[^\n]*)\n(?<report>.*)Trace: (?<fingerprint>\S+)\n\n$/s.exec(entry).groups)
+  .filter(({ query }) => query !== ""); // An empty query opens the story instead.

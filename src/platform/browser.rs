@@ -201,6 +201,13 @@ pub fn focus_and_reveal(selector: &str) {
     }
 }
 
+/// Focuses the first matching element, and scrolls only if it is out of view.
+pub fn focus_into_view(selector: &str) {
+    if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {
+        focus_element(&element);
+    }
+}
+
 /// Focuses an SVG or HTML element.
 pub fn focus_element(element: &Element) {
     if let Some(element) = element.dyn_ref::<web_sys::SvgElement>() {

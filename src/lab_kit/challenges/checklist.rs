@@ -22,6 +22,8 @@ pub struct Condition {
 pub struct Selected {
     pub id: &'static str,
     pub is_started: bool,
+    /// Whether the starting run has been requested and not yet judged.
+    pub is_loading: bool,
     /// Receives whether the started challenge's conditions are all met, whenever that changes.
     pub on_judged: Callback<bool>,
 }
@@ -66,7 +68,8 @@ fn Checklist(ChecklistProps { challenge, conditions, is_solved, more }: &Checkli
     let is_presented = presenter_link::current_slide(&use_site()).as_deref() == Some(challenge.id);
     let is_selected = selected.id == challenge.id;
     let is_started = is_selected && selected.is_started;
-    use_effect_with((is_started, *is_solved), move |&(is_started, is_solved)| {
+    // A restart needs a new verdict even if it is the same as before.
+    use_effect_with((is_started, *is_solved, selected.is_loading), move |&(is_started, is_solved, _)| {
         if is_started {
             selected.on_judged.emit(is_solved);
         }

@@ -145,12 +145,13 @@ fn Panel(PanelProps { layout, goals, checklists }: &PanelProps) -> Html {
         }
     });
     let id = if let Some(Task::Challenge(challenge)) = task { challenge.id } else { "" };
+    let selected = Selected { id, is_started, is_loading: menu.state.attempt == Attempt::Loading, on_judged };
     let panel = html! {
         <section class={classes!("guide", matches!(task, Some(Task::Prediction(_))).then_some("predictions"))}
             aria-label={super::CHALLENGES}>
             { menu.select_field() }
             <div class="words" aria-live="polite">{ menu.text(n_reached.map_or(0, |(n, _)| n)) }</div>
-            <ContextProvider<Selected> context={Selected { id, is_started, on_judged }}>{ checklists.clone() }</ContextProvider<Selected>>
+            <ContextProvider<Selected> context={selected}>{ checklists.clone() }</ContextProvider<Selected>>
             <p class="hint nudge" aria-live="polite">{ with_terms(menu.hint().filter(|_| menu.state.is_hinted).unwrap_or_default()) }</p>
             <div class="moves">{ for menu.buttons() }</div>
         </section>

@@ -126,7 +126,7 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     use_effect_with((position.n_opened, position.is_at_summary), |&(n_opened, is_at_summary)| {
         if is_at_summary {
             // On a phone, the summary is taller than a step.
-            browser::focus_and_reveal(".story .moves > :first-child");
+            browser::focus_into_view(".story .moves > :first-child");
         } else if n_opened > 0 {
             browser::focus_if_lost(".story .moves > :first-child");
         }

@@ -7,13 +7,14 @@
 //   node bench.mjs slide <name> <address>    from a step of the quorum lab's sliders to the next paint
 //   node bench.mjs timeout <name> <address>  the same for the slider of the CAP lab
 //   node bench.mjs control <name> <address>  the same for the first slider or list beside the picture of any lab
-//   node bench.mjs search <name> <address> <promise>
-//                                            until a run is found that breaks the promise, and frames a second meanwhile
+//   node bench.mjs search <name> <address> <guarantee>
+//                                            until a run is found that violates the guarantee, and frames a second meanwhile
 //   node bench.mjs trials <name> <address>   the same for Raft's thousand runs, once a rule is taken away
 //   node bench.mjs play <name> <address>     frames while the quorum lab plays a run: per second, share of late ones in
 //                                            percent, messages in flight
-//   node bench.mjs live <name> <address>     the quorum lab in which people go on: from a press on a server to the next
-//                                            paint, and frames as above
+//   node bench.mjs press <name> <address> <selector>
+//                                            from a press in a lab's picture to the next paint
+//   node bench.mjs live <name> <address>     frames a second while a live run plays
 //   node bench.mjs deck <name> <site>        a deck of 2,000 cards with 20 reviews each: until its list stands, until a
 //                                            question is asked, and the longest task meanwhile
 //   node bench.mjs beside <site> <other>     the quorum lab in one folder and the page in another by turns: until each can
@@ -42,7 +43,8 @@ const LATE_MS = 20;
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 2e5, uploadThroughput: 2e5 };
 /** What can be moved by arrow keys, in pages of any make. */
 const SLIDERS = "input[type=range], [role=slider], .ui-slider-handle";
-const [kind, name, target, promise] = process.argv.slice(2);
+/** `subject` is the guarantee to search for, or the selector of what to press. */
+const [kind, name, target, subject] = process.argv.slice(2);
 
 const flags = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update"];
 if (process.getuid?.() === 0) flags.push("--no-sandbox");
@@ -166,7 +168,7 @@ function moved(page, path, heading) {
         dispatchEvent(new PopStateEvent("popstate"));
       }
       const isThere = () =>
-        document.querySelector("h1 .name")?.textContent === heading && document.querySelector(".transport .play");
+        document.querySelector(".lab-head h1")?.textContent.includes(heading) && document.querySelector(".living .play");
       while (!isThere()) await new Promise((resolve) => requestAnimationFrame(resolve));
       return performance.now() - start;
     },
@@ -222,14 +224,23 @@ async function call() {
   console.log(`${name} ${Math.min(...times)}`);
 }
 
+/** Opens the tab that holds an element, unless it is visible already. What is in a closed tab renders late. */
+async function reveal(page, locator) {
+  const id = await locator.first().evaluate((element) => element.closest(".drawer:not(.open)")?.id);
+  if (id) await page.click(`[aria-controls=${id}]`);
+}
+
 /** The quorum lab with all its trials drawn, for every N: they are drawn by rising N. */
 async function quorumLab(address) {
   const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
   await page.goto(address);
   await page.waitForFunction(() => document.documentElement.dataset.app === "ready");
   const given = Number(await page.inputValue("#n"));
+  await reveal(page, page.locator(".staleness"));
   await slide(page, "n", [9]);
   await page.waitForFunction(() => document.body.textContent.includes("100,000 trials"));
+  await page.click(".drawer-names [aria-expanded=true]");
+  await page.evaluate(() => scrollTo(0, 0));
   await slide(page, "n", [given]);
   return { page, given };
 }
@@ -296,8 +307,7 @@ async function slides() {
 
 async function timeouts() {
   const page = await settled(target);
-  // What stands in a closed drawer follows late, and nobody can move it.
-  await page.click("[aria-controls=drawer-delay]");
+  await reveal(page, page.locator("#timeout-ms"));
   for (const slowdown of SLOWDOWNS) {
     await slow(page, slowdown);
     const given = Number(await page.inputValue("#timeout-ms"));
@@ -338,7 +348,7 @@ async function toAndFro(control, [n, pause]) {
 
 async function control() {
   const page = await settled(target);
-  const [sliders, lists] = [page.locator(".beside [type=range]"), page.locator(".beside select")];
+  const [sliders, lists] = [page.locator(".controls [type=range]"), page.locator(".controls select")];
   const controls = (await sliders.count()) > 0 ? sliders : lists;
   if ((await controls.count()) === 0) return;
   for (const slowdown of SLOWDOWNS) {
@@ -364,14 +374,16 @@ async function pressAndWait(control, selector) {
 
 async function search() {
   const page = await settled(target);
-  await page.click(".promises-line > summary");
-  await pressAndWait(page.locator(".verdicts > li", { hasText: new RegExp(promise) }).locator(".find"), ".found-run li");
+  await page.click("[aria-controls=tab-run]");
+  await pressAndWait(page.locator(".verdicts > li", { hasText: new RegExp(subject) }).locator(".find"), ".found-run li");
 }
 
 async function trials() {
   const page = await settled(target);
-  await page.getByText("Nothing confirmed was lost").waitFor();
-  await pressAndWait(page.getByLabel("A crash doesn’t erase the vote"), ".trials-said.lost");
+  await page.click("[aria-controls=tab-run]");
+  await page.locator(".trials-said").waitFor();
+  await page.locator("main progress").waitFor({ state: "detached" });
+  await pressAndWait(page.getByLabel("The term and vote survive a crash"), ".trials-said.lost");
 }
 
 async function play() {
@@ -389,10 +401,13 @@ async function play() {
   }
 }
 
-/** Crashes and starts a server by turns; gives how long each press took until the picture showed it. */
-function presses(page) {
-  const press = ([n, pause]) => {
-    const hand = () => document.querySelector("[aria-label='Crash A'], [aria-label='Start A']");
+/**
+ * Presses the first match of a selector again and again; gives how long each press took until the picture showed it.
+ * A press must change the label of the first match.
+ */
+function presses(page, selector) {
+  const press = ([n, pause, selector]) => {
+    const hand = () => document.querySelector(selector);
     const once = (resolve) => {
       const [start, before] = [performance.now(), hand().getAttribute("aria-label")];
       hand().dispatchEvent(new MouseEvent("click", { bubbles: true }));
@@ -413,19 +428,25 @@ function presses(page) {
     };
     return all();
   };
-  return page.evaluate(press, [STEPS, PAUSE_MS]);
+  return page.evaluate(press, [STEPS, PAUSE_MS, selector]);
+}
+
+async function press() {
+  const page = await settled(target);
+  await page.waitForSelector(subject, { state: "attached" });
+  for (const slowdown of SLOWDOWNS) {
+    await slow(page, slowdown);
+    const times = await presses(page, subject);
+    console.log(`${name}-${slowdown}x ${median(times)}`);
+    console.log(`${name}-${slowdown}x-worst ${Math.max(...times)}`);
+  }
 }
 
 async function live() {
-  const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
-  await page.goto(target);
-  await page.waitForSelector("[aria-label='Crash A']");
-  await page.waitForTimeout(SETTLE_MS);
+  const page = await settled(target);
   for (const slowdown of SLOWDOWNS) {
     await slow(page, slowdown);
-    const times = await presses(page);
-    console.log(`${name}-${slowdown}x ${median(times)}`);
-    console.log(`${name}-${slowdown}x-worst ${Math.max(...times)}`);
+    await page.waitForSelector(".living .play[aria-label=Pause]");
     const { intervals } = await page.evaluate(frames, PLAY_MS);
     const total = intervals.reduce((sum, interval) => sum + interval, 0);
     console.log(`${name}-frames-${slowdown}x ${(1000 * intervals.length) / total}`);
@@ -492,7 +513,7 @@ async function decks() {
   }
 }
 
-/** In the page: the intervals between frames for so long, and how many messages the page said are in flight. */
+/** In the page: the intervals between frames for so long, and how many messages are drawn in flight. */
 function frames(duration) {
   return new Promise((resolve) => {
     const [intervals, flying] = [[], []];
@@ -501,8 +522,7 @@ function frames(duration) {
       if (last !== undefined) intervals.push(now - last);
       first ??= now;
       last = now;
-      const said = document.querySelector(".summary")?.textContent.match(/(\d+) messages? in flight/);
-      flying.push(said ? Number(said[1]) : 0);
+      flying.push(document.querySelectorAll("#picture .flying > g:not(.lost)").length);
       if (now - first < duration) requestAnimationFrame(frame);
       else resolve({ intervals, flying });
     };
@@ -596,6 +616,6 @@ async function course6() {
   site.server.close();
 }
 
-const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, play, live, beside: besides };
-await { ...measures, frames: course6, deck: decks }[kind]();
+const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, play, press, live };
+await { ...measures, beside: besides, frames: course6, deck: decks }[kind]();
 await browser.close();

@@ -18,14 +18,32 @@ const IN_FLIGHT_TARGET: f64 = 100.0;
 
 /// Long-running jobs: a label, the lab's URL, a regex for the property to search for, and a budget in seconds.
 const LONG_JOBS: [(&str, &str, Option<&str>, f64); 3] = [
-    ("Raft lab: search for figure 8", "raft/?own=off&do=0+write+c0+r0+x%3D1", Some("write (is|was) lost"), 5.0),
-    ("quorum lab: search for a run that is not linearizable", "quorum/?do=", Some("Linearizable"), 0.5),
+    (
+        "Raft lab: search for figure 8",
+        "raft/?own=off&do=0+write+c0+r0+x%3D1",
+        Some("[Ww]rite (is|was) lost|[Ll]ost write"),
+        5.0,
+    ),
+    ("quorum lab: search for a run that is not linearizable", "quorum/?do=", Some("[Ll]ineariza"), 0.5),
     ("Raft lab: a thousand runs", "raft/?seed=1", None, 5.0),
 ];
 
 /// The query string and label of each live-mode scenario.
 const LIVE_RUNS: [(&str, &str); 2] =
     [("n=9&r=1&w=1&do=&live=160ms", "nine servers"), ("do=&live=6s", "after ten minutes of traffic")];
+
+/// Selects the target that crashes or restarts a simulator lab's first server.
+const FIRST_SERVER: &str = "#picture .hand.box";
+
+/// Presses in the pictures of the core labs: a label, the lab's URL and the selector of what is pressed.
+const PRESSES: [(&str, &str, &str); 2] = [
+    (
+        "CAP lab in live mode: partition and heal the network",
+        "cap/?live=on&side=both",
+        "#picture [aria-label$='the network']",
+    ),
+    ("availability lab: select a block", "availability/", "#picture [role=treeitem]:not([aria-selected=true])"),
+];
 
 pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
     let pages = crate::files::list(&dist.join("labs"))?;
@@ -36,14 +54,19 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
         let times = in_chromium(&["slide", "slide", &format!("{lab}?n={replicas}")])?;
         rows.extend(slider_rows(replicas, &times)?);
     }
-    for (query, label) in [("", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
+    for (query, label) in [("?seed=1", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
         let times = in_chromium(&["timeout", "timeout", &format!("{site}labs/cap/{query}")])?;
         rows.extend(latency_rows(&format!("CAP lab, {label} replicas: slider"), "timeout", &times)?);
     }
     for (query, label) in LIVE_RUNS {
-        let times = in_chromium(&["live", "live", &format!("{lab}?{query}")])?;
-        rows.extend(latency_rows(&format!("quorum lab in live mode, {label}: click on a server"), "live", &times)?);
-        rows.extend(live_rows(label, &times)?);
+        let url = format!("{lab}?{query}");
+        let times = in_chromium(&["press", "press", &url, FIRST_SERVER])?;
+        rows.extend(latency_rows(&format!("quorum lab in live mode, {label}: press a server"), "press", &times)?);
+        rows.extend(live_rows(label, &in_chromium(&["live", "live", &url])?)?);
+    }
+    for (label, lab, selector) in PRESSES {
+        let times = in_chromium(&["press", "press", &format!("{site}labs/{lab}"), selector])?;
+        rows.extend(latency_rows(label, "press", &times)?);
     }
     let frames = in_chromium(&["play", "play", &format!("{lab}?{}", busy_query())])?;
     rows.extend(frame_rate_rows(&frames)?);
@@ -142,7 +165,7 @@ fn frame_rate_rows(frames: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     }
     let in_flight = measurement(frames, "play-1x-flying")?;
     rows.push(Row {
-        label: "quorum lab playing, 9 replicas: messages in flight as displayed, median".into(),
+        label: "quorum lab playing, 9 replicas: messages drawn in flight, median".into(),
         value: format!("{in_flight:.0}"),
         baseline: format!("target {IN_FLIGHT_TARGET:.0}"),
         ratio: in_flight / IN_FLIGHT_TARGET,

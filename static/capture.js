@@ -156,6 +156,11 @@ function standalone(element, outer) {
     const value = style.getPropertyValue(name);
     if (value && value !== "none") copy.setAttribute(name, value);
   }
+  // A file has no web fonts, and a wider fallback would overflow labels and bubbles.
+  if (element.matches("text") && !element.firstElementChild && element.textContent.trim().length > 1) {
+    copy.setAttribute("textLength", round(element.getComputedTextLength()));
+    copy.setAttribute("lengthAdjust", "spacingAndGlyphs");
+  }
   if (element.style?.transform) copy.setAttribute("transform", new DOMMatrix(style.transform).toString());
   // The length of a text with several lines is the sum of them all, so it cannot be fixed.
   if (element.matches("text") && !element.querySelector("[x], [y], textPath") && !element.hasAttribute("textLength")) {

@@ -283,39 +283,26 @@ function tabs(page) {
       if ((await tab(name).getAttribute("aria-expanded")) !== "true") await tab(name).click();
     },
     /**
-     * Shows every tab's panel and keeps the verdicts expanded, until `showOne` or the next page load. The sections about a
-     * live run are rendered only after `open("This run")`.
+     * Shows every tab's panel, until `showOne` or the next page load. The sections about a live run are
+     * rendered only after `open("This run")`.
      */
     showAll: () =>
       page.evaluate(() => {
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(".drawer { display: block !important; }");
         document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-        // Verdicts are rendered only once playback has stopped.
-        const expand = () => {
-          for (const details of document.querySelectorAll(".promises-line:not([open])")) details.open = true;
-        };
-        const observer = new MutationObserver(expand);
-        observer.observe(document.body, { childList: true, subtree: true });
-        expand();
-        globalThis.showOneTab = () => {
-          sheet.replaceSync("");
-          observer.disconnect();
-        };
+        globalThis.showOneTab = () => sheet.replaceSync("");
       }),
     showOne: () => page.evaluate(() => globalThis.showOneTab()),
   };
 }
 
 function verdicts(page) {
-  const summary = page.locator(".promises-line > summary");
   return {
-    summary,
     /** Shows the guarantees, which are in the tab "This run". */
     async expand() {
       await tabs(page).open("This run");
-      await page.locator(".verdicts").first().waitFor({ state: "attached" });
-      for (const closed of await page.locator(".promises-line:not([open]) > summary").all()) await closed.click();
+      await page.locator(".verdicts").first().waitFor();
     },
     named: (name) => page.locator(".verdicts > li").filter({ hasText: name }),
     violated: (name) => page.locator(".verdicts > .broken").filter({ hasText: name }),

@@ -48,12 +48,13 @@ check("a revealed card", "cards/reliability/?card=reliability-planned-maintenanc
   await expect(page.getByRole("group", { name: "How well did you know it?" })).toBeVisible();
 });
 check("the lab with a faulty link and a faulty text", "labs/availability/?beta=200&trace=elsewhere", async (page) => {
+  await lab(page).tabs.open("Settings");
   await lab(page).text.fill("a 99% > & b");
   await expect(page.getByRole("mark")).toHaveText("&");
 });
 check("the lab with a component selected and its value wrong", labLink("d=a 99% | b 99% > a"), async (page) => {
   await lab(page).tabs.open("This run");
-  await lab(page).block("b, 99 %").click();
+  await lab(page).openFields("b, 99 %");
   await lab(page).editor.getByLabel("Value").fill("often");
   await page.getByText("The first year as a table").click();
 });

@@ -30,9 +30,10 @@ for (const [name, block, said] of [
     await open(page, "");
     await page.getByLabel("Theme").selectOption("Dark");
     await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
-    await follow(page, page.getByRole("link", { name: "Availability lab" }), /labs/);
+    await follow(page, page.getByRole("link", { name: /^Availability.* lab$/ }), /labs/);
+    await lab(page).tabs.open("Settings");
     await lab(page).text.fill("a 99%");
-    await expect(lab(page).result).toContainText("2.00 nines");
+    await expect(lab(page).block("a, 99 %")).toBeVisible();
 
     await follow(page, page.getByRole("link", { name: "Quiz", exact: true }), /study/);
     await justStart(page);

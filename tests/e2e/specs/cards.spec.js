@@ -45,6 +45,7 @@ test("a card without choices is revealed and rated, and links to its evidence", 
   await test.step("the evidence of a card opens the lab at the state that proves it", async () => {
     await follow(page, card(page).getByRole("link", { name: "See it in the lab" }), /labs/);
     await expect(lab(page).text).toHaveValue("db down 2h/month");
+    await lab(page).tabs.open("This run");
     await expect(lab(page).result).toContainText("99.7262 %");
     await page.goBack();
     await expect(card(page).getByRole("heading")).toContainText("A database never fails");

@@ -66,7 +66,7 @@ const OTHER_STATES = {
 /** Lockable settings that have no form control in the default state. */
 const WITHOUT_CONTROL = {
   multi_leader: ["a", "b", "gap"],
-  cap: ["each"],
+  cap: ["each", "workload"],
   placement: ["percent", "show"],
   rebalancing: ["per", "shards", "split", "at"],
   cache: ["typed", "places"],

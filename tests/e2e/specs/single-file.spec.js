@@ -3,7 +3,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { labPage } from "../pages/lab.js";
+import { labField, labPage, sliderOf } from "../pages/lab.js";
 import { answeredOf, expect, justStart, ready, ROUTES, STILL, test as base } from "../support/faultline.js";
 import { SITE } from "../support/builds.js";
 
@@ -53,8 +53,8 @@ test("from the map to a topic, a lab, a run and the cards, and back", async ({ p
 
   await follow(page, page.getByRole("link", { name: "Open the lab" }).first(), /#\/labs\/quorum\//);
   await expect(page.getByRole("heading", { level: 1 })).toContainText("Quorums");
-  await expect(page).toHaveTitle("Quorums · Faultline");
-  await page.getByRole("slider", { name: /^R/ }).first().press("End");
+  await expect(page).toHaveTitle(`${labField("quorum", "title")} · Faultline`);
+  await sliderOf(page, "r").press("End");
   await expect(page).toHaveURL(/#\/labs\/quorum\/\?.*r=3/);
   await expect(page.getByText("Fetching the questions")).toHaveCount(0);
 
@@ -66,7 +66,7 @@ test("from the map to a topic, a lab, a run and the cards, and back", async ({ p
 
   await page.goBack();
   await expect(page).toHaveURL(/#\/labs\/quorum\/\?.*r=3/);
-  await expect(page.getByRole("slider", { name: /^R/ }).first()).toHaveValue("3");
+  await expect(sliderOf(page, "r")).toHaveValue("3");
   await page.goBack();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Leaderless replication and quorums");
   await page.goForward();
@@ -88,14 +88,14 @@ test("every page of the site opens by its address", async ({ page, file }) => {
 
 test("a link carries a whole experiment, and the copied one opens in the same file", async ({ page, file }) => {
   await open(page, `${file}#/labs/availability/?d=a+99%25+%7C+b+99%25`);
-  await expect(page.getByRole("region", { name: "Result" })).toContainText("99.99 %");
+  await expect(labPage(page, "availability").controls).toContainText("99.99 %");
   const lab = labPage(page, "availability");
   await lab.tabs.open("Share");
   const copied = await lab.share.copyLink();
   expect(copied.startsWith(`${file}#/labs/availability/?`)).toBe(true);
   await page.goto("about:blank");
   await open(page, copied);
-  await expect(page.getByRole("region", { name: "Result" })).toContainText("99.99 %");
+  await expect(labPage(page, "availability").controls).toContainText("99.99 %");
 });
 
 test("the search, places within a page and the theme work as on a host", async ({ page, file }) => {

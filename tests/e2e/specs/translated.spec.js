@@ -13,17 +13,17 @@ test("a translated story goes on, sentence by sentence", async ({ page }) => {
   await openTranslated(page, "labs/quorum/");
   const { story } = labPage(page, "quorum");
   const seen = story.text;
-  await expect.poll(seen).toContain("N = 3 REPLICAS");
+  await expect.poll(seen).toMatch(/N\s=\s3 REPLICAS/);
   await story.goTo(3);
   // The result is appended once the step has played.
   await expect.poll(seen, { timeout: 15_000 }).toContain("STALE READ");
-  expect(await seen()).not.toMatch(/N = 3/);
+  expect(await seen()).not.toMatch(/N\s=\s3/);
 });
 
 test("a translated result follows what is typed", async ({ page }) => {
   await openTranslated(page, "labs/availability/?d=a+99%25");
+  await labPage(page, "availability").tabs.open("Settings");
   await page.getByRole("textbox", { name: /DIAGRAM AS TEXT/ }).fill("a 99% > b 99%");
-  const result = page.locator("section, div").filter({ hasText: "98.01 %" });
-  await expect(result.first()).toBeVisible();
-  await expect(page.getByText("2.00 NINES")).toHaveCount(0);
+  await expect(page.locator(".controls")).toContainText("98.01 %");
+  await expect(page.locator(".calculation .formula")).toContainText("0.99 × 0.99 = 0.9801");
 });

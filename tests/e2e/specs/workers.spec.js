@@ -30,10 +30,19 @@ const seen = (page) => page.evaluate(() => globalThis.seen);
 async function search(page) {
   const { verdicts } = await openLab(page, "quorum", "do=0 write c0 r0 x=1");
   await verdicts.expand();
-  await verdicts.named("No stale read").getByRole("button", { name: "Find a run that breaks this" }).click();
+  await verdicts.named("No stale read").getByRole("button", { name: "Find a counterexample" }).click();
   const found = verdicts.counterexample;
-  await expect(found).toContainText(/no run with up to 3 steps .+ breaks “No stale read”\. We tried [\d,]+ runs/, LONG);
+  await expect(found).toContainText(/no run with up to 3 steps .+ violates “No stale read[^”]*”\. We tried [\d,]+ runs/, LONG);
   return found;
+}
+
+/** Takes a rule away from Raft, and returns the panel of the thousand runs once they have lost writes. */
+async function losingRuns(page) {
+  const lab = await openLab(page, "raft", "vote=off");
+  await lab.tabs.open("This run");
+  const runs = lab.region("A thousand runs");
+  await expect(runs).toContainText("writes were lost", LONG);
+  return runs;
 }
 
 test("a search gives the same answer where the workers' program cannot be fetched", async ({ page, context, complaints }) => {
@@ -66,7 +75,7 @@ test("a search in a worker stops at once, goes on, and ends with its panel", asy
   await found.getByRole("button", { name: "Stop" }).click();
   await expect(found).toContainText("Stopped before all runs were tried.");
   await rests();
-  await found.getByRole("button", { name: "Go on" }).click();
+  await found.getByRole("button", { name: "Continue" }).click();
   await goesOn();
   await page.locator(".find[aria-expanded=true]").click();
   await rests();
@@ -76,9 +85,7 @@ test("a search in a worker stops at once, goes on, and ends with its panel", asy
 test("the thousand runs are shared by all cores but one, and lose the same runs as without workers", async ({ page }) => {
   test.slow();
   const lost = async () => {
-    await open(page, "labs/raft/?vote=off");
-    const runs = page.getByRole("region", { name: "A thousand runs" });
-    await expect(runs).toContainText("Confirmed writes were lost", LONG);
+    const runs = await losingRuns(page);
     return runs.locator(".strokes").getAttribute("d");
   };
   await watch(page, 4);
@@ -115,8 +122,7 @@ test.describe("whoever saves data", () => {
 
   test("has the thousand runs without the workers' program", async ({ page }) => {
     await watch(page, 2);
-    await open(page, "labs/raft/?vote=off");
-    await expect(page.getByRole("region", { name: "A thousand runs" })).toContainText("Confirmed writes were lost", LONG);
+    await losingRuns(page);
     expect((await seen(page)).nWorkers).toBe(0);
   });
 });

@@ -14,7 +14,7 @@ test("the tables, the verdicts and the experiments follow the run", async ({ pag
   await expect(lab.playback.playhead).toHaveValue("62000");
 
   await test.step("another example brings its own requests", async () => {
-    await lab.setting("Example").selectOption("bank");
+    await page.getByRole("combobox", { name: "Example" }).selectOption("bank");
     await lab.expectParameter("story", "bank");
     await expect(lab.region("Conflicting writes")).toContainText("did not know of each other");
     await expect(lab.script).toHaveValue(/withdraw/);
@@ -71,7 +71,7 @@ test("a partition costs CP availability and AP consistency, until it heals", asy
 test("the bank is under Settings, and says why it declines Ben", async ({ page }) => {
   const lab = await openLab(page, "cap");
   await lab.tabs.open("Settings");
-  await lab.setting("Example").selectOption("bank");
+  await page.getByRole("combobox", { name: "Example" }).selectOption("bank");
   await expect(lab.stage.getByRole("heading")).toHaveText([/^CP bank/, /^AP bank/]);
   await lab.open("live=on&at=110ms");
   await expect(lab.caption).toContainText("declined Ben (only 20 left)");

@@ -24,15 +24,6 @@ test("the settings of a gossip scenario drive the picture and the large-cluster 
   const lab = await openLab(page, "membership", "at=9800ms&do=1300 hold r3 | r0 r1 r2 r4 r5 r6 r7 r8 r9;10300 release");
   await expect(lab.stage.getByRole("img", { name: "D: false positive by 9 of 9" })).toBeVisible();
 
-  await test.step("adding a server keeps the elements of the others", async () => {
-    await lab.reopen("servers=4&do=");
-    const servers = page.locator("#picture .server");
-    const first = await servers.first().elementHandle();
-    await page.getByRole("slider", { name: "Servers", exact: true }).press("ArrowRight");
-    await expect(servers).toHaveCount(5);
-    expect(await first.evaluate((server) => server.isConnected)).toBe(true);
-  });
-
   await test.step("the fault menu holds a server's messages", async () => {
     await lab.reopen("servers=4&at=2s&do=");
     await lab.tabs.showAll();
@@ -48,5 +39,14 @@ test("the settings of a gossip scenario drive the picture and the large-cluster 
     await estimate.getByRole("slider").fill("4");
     await lab.expectParameter("crowd", "1000");
     await expect(estimate).toContainText(/Among 1,000 servers, .* declared after 1[34]\.\d s/, { timeout: 40_000 });
+  });
+
+  await test.step("adding a server keeps the elements of the others", async () => {
+    await lab.reopen("servers=4&do=");
+    const servers = page.locator("#picture .server");
+    const first = await servers.first().elementHandle();
+    await page.getByRole("slider", { name: "Servers", exact: true }).press("ArrowRight");
+    await expect(servers).toHaveCount(5);
+    expect(await first.evaluate((server) => server.isConnected)).toBe(true);
   });
 });

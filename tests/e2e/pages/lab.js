@@ -299,6 +299,8 @@ function tabs(page) {
 
 function verdicts(page) {
   return {
+    /** How many guarantees hold or are violated. */
+    summary: page.locator(".guarantees-headline").first(),
     /** Shows the guarantees, which are in the tab "This run". */
     async expand() {
       await tabs(page).open("This run");

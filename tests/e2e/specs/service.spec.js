@@ -4,11 +4,11 @@ import { expect, open, parameter, STILL, test } from "../support/faultline.js";
 test.use(STILL);
 
 const LABS = [
-  ["Watch the queue", /labs\/queues\/\?load=300&servers=16&work=40ms&timeout=300ms/, "The servers are 75 % busy."],
-  ["Choose who gets the next request", /labs\/balancing\/\?load=300&servers=16/, "The servers are 75 % busy."],
-  ["Watch the cure", /labs\/storm\/\?load=300&servers=16.*budget=10&queue=30/, "The servers can answer 400 a second."],
+  ["Watch the queue", /labs\/queues\/\?load=300&servers=16&work=40ms&timeout=300ms/, "Utilisation is 75 %."],
+  ["Choose who gets the next request", /labs\/balancing\/\?load=300&servers=16/, "Utilisation is 75 %."],
+  ["Watch the cure", /labs\/storm\/\?load=300&servers=16.*budget=10&queue=30/, "The capacity is 400 requests a second."],
   ["Empty the cache", /labs\/cache\/\?load=300&hits=90&db=400/, "The database gets 30 queries a second."],
-  ["Hear it ring", /labs\/alarm\/\?load=300\/s/, "15,552 failures in an hour wake somebody."],
+  ["Hear it ring", /labs\/alarm\/\?load=300\/s/, /^15,552 failures in .+ trigger a page\./],
 ];
 
 test("each lab opens with exactly the service's numbers", async ({ page }) => {
@@ -17,7 +17,7 @@ test("each lab opens with exactly the service's numbers", async ({ page }) => {
     await page.getByRole("link", { name }).click();
     await expect(page).toHaveURL(address);
     await expect(page.getByText(follows)).toBeVisible();
-    await expect(page.getByRole("textbox", { name: /^(Requests a second|People who ask)/ })).toHaveValue("300");
+    await expect(page.getByRole("textbox", { name: "Requests per second" })).toHaveValue("300");
     await page.goBack();
   }
 });

@@ -61,7 +61,7 @@ impl LiveLab for CapConfig {
             solution: "do=49 partition r0 | r1 r2",
         },
         Goal {
-            title: "A partition nobody notices",
+            title: "Stay with the majority",
             text: "Partition the network so that the CP system still answers Ben three times in a row.",
             hint: "One of the three servers has no client.",
             why: "Both clients are on the [majority](term:majority) side. A partition costs availability only for \

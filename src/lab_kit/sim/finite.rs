@@ -40,7 +40,7 @@ pub struct FiniteRun {
 /// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
 const ANOMALY_TERMS: [(Property, &Term); 5] = [
     (Property::NoStaleRead, &labels::STALE_READ),
-    (Property::ReadYourWrites, &Term { text: "own write missed", id: "read-your-writes", tone: Tone::Anomaly }),
+    (Property::ReadYourWrites, &Term { text: "missed own write", id: "read-your-writes", tone: Tone::Anomaly }),
     (Property::MonotonicReads, &Term { text: "non-monotonic read", id: "monotonic-reads", tone: Tone::Anomaly }),
     (Property::ConsistentPrefix, &Term { text: "inconsistent prefix", id: "consistent-prefix", tone: Tone::Anomaly }),
     (Property::NoAckedWriteLost, &labels::LOST_WRITE),

@@ -10,15 +10,15 @@ test("one click finds a counterexample and puts it into the link", async ({ page
   const lab = await openLab(page, "quorum", "do=0 write c0 r0 x=1");
   const { expand, named, counterexample } = lab.verdicts;
   await expand();
-  await expect(named("Linearizable")).not.toContainText("broken");
-  await named("Linearizable").getByRole("button", { name: "Find a run that breaks this" }).click();
+  await expect(named("Linearizable")).not.toContainText("violated");
+  await named("Linearizable").getByRole("button", { name: "Find a counterexample" }).click();
   await expect(counterexample).toContainText("Ana writes x = 1 through server A");
   await expect(counterexample).toContainText("Cleo reads x through server B and gets nothing.");
-  await expect(named("Linearizable")).toContainText("broken");
+  await expect(named("Linearizable")).toContainText("violated");
   await lab.expectParameter("do", expect.stringContaining("hold m1"));
   await page.reload();
   await expand();
-  await expect(named("Linearizable")).toContainText("broken");
+  await expect(named("Linearizable")).toContainText("violated");
 });
 
 test("a shorter counterexample is announced, and played only on request", async ({ page }) => {
@@ -29,7 +29,7 @@ test("a shorter counterexample is announced, and played only on request", async 
   await verdicts.expand();
   await expect(linearizable).toContainText("This run takes 4 steps and 2 late messages.");
   await linearizable.getByRole("button", { name: "Is there a shorter one?" }).click();
-  await expect(counterexample).toContainText("Yes. “Linearizable” breaks in 3 steps and 2 late messages.", SEARCH);
+  await expect(counterexample).toContainText("Yes. “Linearizable” is violated in 3 steps and 2 late messages.", SEARCH);
   await expect(counterexample.getByRole("list")).toBeHidden();
   expect(parameter(page, "do")).toContain("read c3");
   await counterexample.getByRole("button", { name: "Play the shortest run" }).click();
@@ -39,18 +39,19 @@ test("a shorter counterexample is announced, and played only on request", async 
 });
 
 test("a solved challenge offers the search for a shorter run", async ({ page }) => {
-  const lab = await openLab(page, "multi_leader", "do=0 write c0 x=1;10 write c1 x=2;900 read c0 x");
-  await lab.tabs.open("Challenges");
-  const { card } = lab.challenge("Lose a write to another one");
-  await expect(card.getByRole("status").first()).toContainText("Solved");
+  const lab = await openLab(page, "multi_leader");
+  const { region: card, select, showSolution, reached } = lab.challenges;
+  await select("Lose a write in a conflict");
+  await showSolution();
+  await expect(reached).toBeVisible();
   await card.getByRole("button", { name: "Is there a shorter one?" }).click();
-  await expect(card.locator(lab.verdicts.counterexample)).toContainText("breaks in 2 steps", SEARCH);
+  await expect(card.locator(lab.verdicts.counterexample)).toContainText("is violated in 2 steps", SEARCH);
 });
 
 test("a counterexample for AP says that CP keeps the guarantee", async ({ page }) => {
   const lab = await openLab(page, "cap", "do=0 write c0 r0 x=1");
-  await lab.tabs.open("Promises");
-  await lab.button("Find a run in which AP breaks this (No stale read, AP)").click();
-  await expect(lab.verdicts.counterexample).toContainText("In the same run, CP does not break this promise.", SEARCH);
+  await lab.tabs.open("This run");
+  await lab.button("Find a counterexample for AP (No stale read, AP)").click();
+  await expect(lab.verdicts.counterexample).toContainText("In the same run, CP does not violate this guarantee.", SEARCH);
   await expect(lab.region("More about this run").locator(lab.verdicts.violated("No stale read"))).toHaveCount(1);
 });

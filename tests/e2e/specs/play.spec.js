@@ -12,7 +12,7 @@ test("a recorded run is opened and played, and a damaged one is explained", asyn
   await field.setInputFiles(file(RUN.replaceAll("x=1", "likes=7").replaceAll("read x", "read likes")));
   await expect(page.getByRole("heading", { name: "What happens in mine.run" })).toBeVisible();
   await page.getByRole("button", { name: "Play" }).click();
-  await expect(page.getByRole("list", { name: "Promises" })).toContainText("no stale read: broken");
+  await expect(page.getByRole("list", { name: "Guarantees" })).toContainText("no stale read: broken");
   await page.getByText("Everything that happened, line by line").click();
   await expect(page.getByRole("region", { name: /log/i })).toContainText("likes=7");
   await field.setInputFiles(file(`${RUN}?`));

@@ -3,11 +3,11 @@
 use faultline_model::history::{Command, Operation, Value};
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
-use faultline_model::trace::EventKind;
 
 use super::RecordedCluster;
 use crate::viz::captions::{event_caption, result_sentence};
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
+use crate::viz::cluster::labels::Term;
 use crate::viz::cluster::view_model::{ClientResult, OpStatus, THEN_LOST};
 
 /// The width of the history chart's plot, wide and narrow, in SVG units.
@@ -24,7 +24,8 @@ impl RecordedCluster {
             let anomaly = anomaly.filter(|_| operation.outcome.is_answer());
             let is_plain_write =
                 matches!(operation.action, Command::Write(_) | Command::Add(_) | Command::Increment(_));
-            let lost_at = anomaly.filter(|_| is_plain_write).map(|anomaly| anomaly.at.max(returned));
+            // The checker judges the final state, so a loss is certain only at the end.
+            let lost_at = anomaly.filter(|_| is_plain_write).map(|_| self.index.end());
             let status = match anomaly {
                 _ if !operation.outcome.is_answer() => OpStatus::Failed,
                 Some(_) if !is_plain_write => OpStatus::Anomaly,
@@ -55,24 +56,27 @@ impl RecordedCluster {
         faults.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.deed.clone()) }).collect()
     }
 
-    /// Returns a sentence about the latest event at `at`. It may link a glossary term.
+    /// Returns a sentence about the latest event at `at`. An anomalous read stays the subject until the next step.
+    /// The sentence may link a glossary term.
     pub fn caption(&self, at: Tick) -> Option<String> {
         let (event, recording) = (self.index.latest_event(at)?, self.index.recording());
-        let mut text = event_caption(recording, event);
-        if !text.ends_with(['.', '?', '”']) {
-            text.push('.');
-        }
-        if let EventKind::Returned(op) = event.what {
-            let read = recording.operations().get(op.0 as usize).filter(|operation| !operation.action.is_write());
-            text.extend(read.map(|read| self.naming(read)));
-        }
-        Some(text)
+        let last_step = self.index.steps_until(at).last().map_or(Tick::ZERO, |(at, _)| at);
+        let is_fresh = |read: &&Operation| {
+            let is_recent = read.returned.is_some_and(|returned| (last_step..=at).contains(&returned));
+            is_recent && !read.action.is_write() && read.outcome.is_answer()
+        };
+        let anomalous = self.anomalies.iter().filter_map(|anomaly| recording.operations().get(anomaly.op.0 as usize));
+        Some(match anomalous.filter(is_fresh).max_by_key(|read| read.returned) {
+            Some(read) => format!("{}.{}", result_sentence(read), self.naming(read)),
+            None => event_caption(recording, event) + ".",
+        })
     }
 
     /// Returns a sentence that names an operation's anomaly, or nothing.
     fn naming(&self, operation: &Operation) -> String {
         let term = self.anomalies.iter().filter(|anomaly| anomaly.op == operation.id).find_map(|anomaly| anomaly.term);
-        term.map(|term| format!(" Anomaly: [{}](term:{}).", term.text, term.id)).unwrap_or_default()
+        let article = |term: &Term| if term.text.starts_with(['a', 'e', 'i', 'o', 'u']) { "an" } else { "a" };
+        term.map(|term| format!(" That is {} [{}](term:{}).", article(term), term.text, term.id)).unwrap_or_default()
     }
 }
 

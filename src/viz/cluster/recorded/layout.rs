@@ -128,7 +128,7 @@ fn compact_seat(left: f64, y: f64, width: f64, faces_down: bool) -> Seat {
 fn rows_height(n_clients: usize) -> f64 {
     match n_clients {
         0 => 0.0,
-        1 => 58.0,
+        1 => 62.0,
         n => n.div_ceil(2) as f64 * CLIENT_ROW + 6.0,
     }
 }
@@ -161,7 +161,7 @@ fn place_wide(layout: &mut ClusterLayout, census: Census) -> Vec<Seat> {
         census.n_servers,
         Rect::new((width / 2.0, height / 2.0 + 4.0), (width - 2.0 * margin, height - 60.0)),
         PI,
-        (156.0, 80.0),
+        if census.n_servers <= 3 { (156.0, 80.0) } else { (116.0, 66.0) },
     );
     let seat = |client: u8| {
         let (n, is_left) = (n_on_side(census, client) as f64, client.is_multiple_of(2));
@@ -185,14 +185,14 @@ fn place_upright(layout: &mut ClusterLayout, census: Census, width: f64) -> Vec<
     let middle = match census.n_servers {
         0..=2 => 210.0,
         3 => 230.0,
-        4..=5 => 290.0,
+        4..=5 => 330.0,
         6..=12 => 370.0,
         _ => 440.0,
     };
     let (above, below) = (rows_height(n_on_side(census, 0)), rows_height(n_on_side(census, 1)));
     layout.size = (width, above + middle + below);
     let area = Rect::new((width / 2.0, above + middle / 2.0 + 2.0), (width - 24.0, middle - 60.0));
-    layout.servers = ring(census.n_servers, area, -PI / 2.0, (122.0, 62.0));
+    layout.servers = ring(census.n_servers, area, -PI / 2.0, (if census.n_servers <= 3 { 122.0 } else { 100.0 }, 62.0));
     let seat = |client: u8| {
         let is_above = client.is_multiple_of(2);
         let corner = (0.0, if is_above { 0.0 } else { above + middle });
@@ -203,7 +203,7 @@ fn place_upright(layout: &mut ClusterLayout, census: Census, width: f64) -> Vec<
 
 fn place_at_sites(layout: &mut ClusterLayout, census: Census, sites: Sites, format: Format) -> Vec<Seat> {
     let (width, n_columns, box_max, gap): (f64, u8, Point, Point) = match format {
-        Format::Wide => (856.0, 2, (150.0, 76.0), (90.0, if sites.n == 2 { 90.0 } else { 26.0 })),
+        Format::Wide => (856.0, 2, (150.0, 76.0), (90.0, if sites.n == 2 { 50.0 } else { 26.0 })),
         Format::Upright(width) => (width, 1, (122.0, 62.0), (0.0, 26.0)),
     };
     let n_rows = sites.n.div_ceil(n_columns);

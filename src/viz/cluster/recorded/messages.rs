@@ -53,6 +53,7 @@ fn message(
     let y = y + if lost.is_some() { 14.0 } else { 0.0 };
     let scale = match layout.servers.len() {
         10.. => 0.7,
+        4.. => 0.78,
         _ if layout.is_narrow => 0.82,
         _ => 1.05,
     };

@@ -101,12 +101,19 @@ impl RecordedCluster {
         };
         let described =
             if panel.servers.is_empty() { annotations::servers(self, holdings, &state, at) } else { Vec::new() };
+        let utterance = |client: u8| {
+            let mut utterance = speech::utterance(self, client, holdings, &state, at);
+            // Where the bubble is beside the client, the links begin at the bubble, so it must stay.
+            let slot = layout.clients.get(usize::from(client)).copied().flatten();
+            if utterance.speech.text.is_empty() && slot.is_some_and(|slot| slot.bubble.tail.0 < slot.bubble.corner.0) {
+                utterance.speech.text = "…";
+            }
+            utterance
+        };
         ReplayFrame {
             servers: state.replicas.iter().map(server).collect(),
             is_link_down: layout.links.iter().map(is_cut).collect(),
-            utterances: (0..self.n_clients())
-                .map(|client| speech::utterance(self, client, holdings, &state, at))
-                .collect(),
+            utterances: (0..self.n_clients()).map(utterance).collect(),
             annotations: annotations::render(layout, described, &state),
             messages: messages::render(self, layout, &state, at),
         }

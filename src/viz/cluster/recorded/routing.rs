@@ -9,12 +9,14 @@ const LABEL: Point = (156.0, 27.0);
 
 /// Returns the curve between two boxes that crosses the fewest obstacles and stays inside a picture of `size`.
 pub fn route(from: Rect, to: Rect, obstacles: &[Rect], size: Point) -> [Point; 4] {
+    // A client's port touches its own bubble, which is no reason to bend.
+    let is_end = |rect: &Rect| *rect == to || rect.overlaps(from, (1.0, 1.0));
     let cost = |curve: &[Point; 4]| {
         let is_blocked = |point: &Point| {
             let dot = Rect::new(*point, (0.0, 0.0));
             !(4.0..size.0 - 4.0).contains(&point.0)
                 || !(4.0..size.1 - 4.0).contains(&point.1)
-                || obstacles.iter().any(|rect| *rect != from && *rect != to && rect.overlaps(dot, (10.0, 10.0)))
+                || obstacles.iter().any(|rect| !is_end(rect) && rect.overlaps(dot, (10.0, 10.0)))
         };
         (1..16).map(|step| bezier_point(*curve, f64::from(step) / 16.0)).filter(is_blocked).count()
     };

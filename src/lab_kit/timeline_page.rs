@@ -15,7 +15,8 @@ use super::story::{StoryPanel, use_autoplay, use_story};
 use super::tabs::TabSet;
 use crate::ui::lazy::RenderFn;
 use crate::ui::memo::Memo;
-use crate::ui::widgets::panel;
+use crate::ui::term::with_terms;
+use crate::ui::widgets::{dynamic_text, panel};
 use crate::viz::playback::controls::playback_controls;
 use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::{Playhead, use_playhead};
@@ -60,13 +61,14 @@ pub struct TimelinePage {
 /// The rendered parts of a run.
 pub struct TimelineSlots {
     pub visualisation: Html,
-    /// Shown below the playback controls: the caption, and a progress bar for slow runs.
+    /// What is happening at the playhead. It may link glossary terms.
+    pub caption: String,
+    /// Shown while a slow run is being computed.
     pub progress_bar: Html,
     /// Whether the run matches the current settings.
     pub is_settled: bool,
-    /// A verdict or a formula below the controls, hidden until `is_checked`.
-    pub guarantees: Html,
-    pub is_checked: bool,
+    /// A verdict or a formula below the controls. It is hidden during a question.
+    pub working: Option<String>,
     pub tabs: Html,
 }
 
@@ -99,22 +101,24 @@ impl TimelinePage {
     /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, spec: &TimelinePageSpec<C>, slots: TimelineSlots) -> Html {
         let tools = (session.can_undo || session.can_redo).then(|| session_tools(session, RESET));
-        let guarantees = html! { <div hidden={!slots.is_checked}>{ slots.guarantees }</div> };
+        let working = slots.working.filter(|_| !self.is_asking);
+        let working =
+            html! { <p class="working" hidden={working.is_none()}>{ dynamic_text(working.unwrap_or_default()) }</p> };
         let page = PageSlots {
             class: spec.class,
             aria_labels: [STAGE_LABEL, SETTINGS],
             fingerprint: Some(&|| self.trace_index.recording().fingerprint()),
             is_stale: !slots.is_settled,
-            stage: self.stage(slots.visualisation, tools, slots.progress_bar),
+            stage: self.stage(slots.visualisation, tools, &slots.caption, slots.progress_bar),
             story: self.story.clone(),
-            controls: html! { <>{ sidebar_controls(session, spec.sidebar_keys) }{ guarantees }</> },
+            controls: html! { <>{ sidebar_controls(session, spec.sidebar_keys) }{ working }</> },
             below: slots.tabs,
             ..PageSlots::default()
         };
         self.layout.view(session, page)
     }
 
-    fn stage(&self, visualisation: Html, tools: Option<Html>, progress_bar: Html) -> Html {
+    fn stage(&self, visualisation: Html, tools: Option<Html>, caption: &str, progress_bar: Html) -> Html {
         html! {
             <>
                 <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP} onkeydown={self.playhead.on_key()}>
@@ -124,6 +128,7 @@ impl TimelinePage {
                     { playback_controls(&self.playhead, std::slice::from_ref(&self.trace_index)) }
                     <p class="tools" hidden={tools.is_none()}>{ for tools }</p>
                 </div>
+                <p class="stage-caption" role="status">{ with_terms(caption) }</p>
                 { progress_bar }
             </>
         }

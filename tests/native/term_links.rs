@@ -59,7 +59,7 @@ const EVERYDAY: &[&str] = &[
     "shard",
     "skew",
     "term",
-    "time-out",
+    "timeout",
     "token",
     "topology",
     "trace",

@@ -162,9 +162,7 @@ mod tests {
 
     #[test]
     fn unlisted_and_on_demand_chunks_are_deferred() {
-        for chunk in
-            ["a_new_lab", "a_new_lab_tabs", "a_new_lab_static", "teaching", "later_7", "quorum_search", "cap_live"]
-        {
+        for chunk in ["a_new_lab", "a_new_lab_tabs", "a_new_lab_static", "teaching", "later_7", "quorum_search"] {
             assert!(is_deferred_chunk(chunk), "{chunk}");
         }
         for chunk in ["quorum", "quorum_tabs", "cap_static", "shared_3", "studying"] {

@@ -70,7 +70,7 @@ fn lab_exercises(lab: &str, content: &Content) -> String {
 
 /// Formats a tab-separated line, collapsing the whitespace in each field.
 fn line(fields: &[String]) -> String {
-    let plain = |field: &String| field.split_whitespace().collect::<Vec<_>>().join(" ");
+    let plain = |field: &String| field.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
     fields.iter().map(plain).collect::<Vec<_>>().join("\t") + "\n"
 }
 

@@ -14,9 +14,7 @@ use super::tabs::{self, AlarmRun, AlarmTabProps};
 use crate::lab_kit::session::use_session;
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
-use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::trace_index::TraceIndex;
 
 static PAGE_SPEC: TimelinePageSpec<AlarmConfig> =
@@ -52,10 +50,10 @@ pub fn AlarmLab() -> Html {
     let props = AlarmTabProps { run, page: page.clone() };
     let slots = TimelineSlots {
         visualisation,
-        progress_bar: html! { <p class="stage-caption" role="status">{ with_terms(&caption) }</p> },
+        caption,
+        progress_bar: Html::default(),
         is_settled: true,
-        is_checked: working.is_some() && !page.is_asking,
-        guarantees: html! { <p class="working">{ dynamic_text(working.unwrap_or_default()) }</p> },
+        working,
         tabs: tabs.render(&props),
     };
     page.view(&props.run.session, &PAGE_SPEC, slots)

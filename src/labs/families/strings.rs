@@ -3,7 +3,6 @@
 use faultline_model::leadership::{leadership_intervals, without_able_leader};
 use faultline_model::maths::throughput::{speedup, speedup_limit};
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
 use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};

@@ -15,7 +15,6 @@ use crate::lab_kit::session::{Session, use_session};
 use crate::lab_kit::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use crate::platform::jobs::{self, use_job};
 use crate::ui::lazy::{lazy_view, use_lazy_idle};
-use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
 use crate::viz::playback::trace_index::TraceIndex;
 
@@ -73,10 +72,10 @@ fn Page(PageProps { session, prepared, progress, is_settled }: &PageProps) -> Ht
     let props = StormTabProps { run, page: page.clone() };
     let slots = TimelineSlots {
         visualisation: prepared.renderer.render(playhead.at, Some(playhead)),
-        progress_bar: html! { <><p class="stage-caption" role="status">{ with_terms(&caption) }</p>{ progress.clone() }</> },
+        caption,
+        progress_bar: progress.clone(),
         is_settled: *is_settled,
-        guarantees: Html::default(),
-        is_checked: false,
+        working: None,
         tabs: tabs.render(&props),
     };
     page.view(&props.run.session, &PAGE_SPEC, slots)

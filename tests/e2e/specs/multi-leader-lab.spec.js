@@ -10,7 +10,7 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
   const conflicts = lab.region("Conflicts");
   await expect(conflicts).toContainText("[r0:2] and [r0:1 r2:1]: concurrent");
   await expect(conflicts).toContainText("c0 write x=2, stamped 201@r0, gave way to c1 write x=3, stamped 202@r2.");
-  await select("Conflicting writes").selectOption("siblings");
+  await select("Conflict resolution").selectOption("siblings");
   await expect(conflicts).toContainText("both are kept as siblings");
   await expect(conflicts).not.toContainText("gave way");
   await lab.playback.playhead.press("End");
@@ -18,17 +18,17 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
 
   await test.step("an example brings its own requests, and a client can send more", async () => {
     await select("Example").selectOption("likes");
-    await select("Conflicting writes").selectOption("merge");
+    await select("Conflict resolution").selectOption("merge");
     await lab.playback.playhead.press("End");
     await expect(lab.eventLog).toContainText("c1 read likes: 12");
-    await (await lab.openFaultMenu("c1")).getByRole("button", { name: "Like", exact: true }).click();
+    await (await lab.openFaultMenu("A", "c1")).getByRole("button", { name: "Like", exact: true }).click();
     await lab.expectParameter("do", expect.stringContaining("increment c1 likes=1"));
   });
 
   await test.step("sliders change the latency and add a data centre", async () => {
     await lab.reopen("do=0 write c0 x=1;200 write c1 x=2");
     await lab.slider(/^One-way delay/).fill("200");
-    const latency = lab.region("A leader nearby, or far away").getByRole("row", { name: /^Data centre 2/ });
+    const latency = lab.region("Write latency: a local or a remote leader").getByRole("row", { name: /^Data centre 2/ });
     await expect(latency).toContainText("403 ms");
     await expect(lab.cluster.getByText("Data centre 2")).toBeVisible();
     await expect(lab.cluster.getByText("Data centre 3")).toHaveCount(0);
@@ -40,8 +40,8 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
 
   await test.step("a challenge is judged as the script changes", async () => {
     await lab.reopen("between=100ms&do=0 write c0 x=1;20 write c1 x=2;40 write c0 x=3;60 write c1 x=4");
-    const { card, solved } = lab.challenge("Quick, and no conflict");
-    await expect(card).toBeVisible();
+    const solved = lab.challenges.reached;
+    await lab.challenges.select("Fast, and no conflict");
     await expect(solved).toBeHidden();
     await enter(lab.script, "0 write c0 x=1\n150 write c1 x=2\n300 write c0 x=3\n450 write c1 x=4");
     await expect(solved).toBeVisible();
@@ -50,7 +50,7 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
 
 test("version vectors are compared by keyboard", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "multi_leader", "a=3.3&b=3.3");
-  const panel = lab.region("Comparing versions");
+  const panel = lab.region("Comparing version vectors");
   await expect(panel.getByRole("status")).toContainText("A and B are equal");
   await lab.button("A: one more write of r0").press("Enter");
   await expect(panel.getByRole("status")).toContainText("A is after B");

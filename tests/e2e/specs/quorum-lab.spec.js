@@ -1,6 +1,6 @@
 // The quorum lab, which also stands for the controls that all cluster labs share.
 // `cargo xtask test install` runs this file, selected by its name, against the installed program.
-import { enter, openLabWithAllTabs } from "../pages/lab.js";
+import { enter, openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, open, STILL, test } from "../support/faultline.js";
 import { asPhone, FRAME, PHONE } from "../support/page-checks.js";
 
@@ -10,12 +10,13 @@ const STALE_READ = "r=1&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 
 
 test("a prediction, a verdict and a challenge follow the run", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "quorum");
-  const { predictions, verdicts } = lab;
-  await predictions.question("One answer is not enough").click();
-  await predictions.choices.first().click();
+  const { challenges, verdicts } = lab;
+  await challenges.select("A stale read with R = 1");
+  await challenges.choices.first().click();
   await lab.expectParameter("r", "1");
-  await expect(verdicts.named("No stale read")).toContainText("broken");
-  await expect(predictions.watch).toBeVisible();
+  await expect(challenges.verdict).toBeVisible();
+  await lab.playback.playhead.press("End");
+  await expect(verdicts.violated("No stale read")).toBeVisible();
 
   await test.step("a violated guarantee leads to the moment of the violation", async () => {
     await lab.reopen(STALE_READ);
@@ -28,8 +29,10 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
 
   await test.step("a challenge is judged as the sliders move", async () => {
     await lab.reopen("seed=1");
-    const { start, solved } = lab.challenge("A catalogue");
-    await start.click();
+    const solved = challenges.reached;
+    await challenges.select("A catalogue");
+    // Restarting an unsolved challenge once left it unjudged.
+    await challenges.button("Restart").click();
     await expect(lab.slider(/\(W\)$/)).toHaveValue("3");
     await expect(solved).toBeHidden();
     await lab.slider(/\(N\)$/).fill("4");
@@ -46,10 +49,33 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
   });
 });
 
+test("the sliders fill in the quorum condition, and a term opens its definition", async ({ page }) => {
+  const lab = await openLab(page, "quorum");
+  await lab.modes.open("Play");
+  const sliders = lab.controls.getByRole("slider");
+  for (const [nth, name] of ["Replicas (N)", "Write quorum (W)", "Read quorum (R)"].entries()) {
+    await expect(sliders.nth(nth)).toHaveAccessibleName(name);
+  }
+  await lab.sliderOf("w").fill("2");
+  await lab.sliderOf("r").fill("1");
+  await expect(lab.controls).toContainText(/1\s\+\s2\s≤\s3/);
+  await lab.sliderOf("r").fill("2");
+  await expect(lab.controls).toContainText(/2\s\+\s2\s>\s3/);
+
+  await lab.modes.open("Story");
+  await lab.story.goToSummary();
+  const term = lab.story.summary.locator(".term").first();
+  await term.press("Enter");
+  await expect(lab.terms.definition).toContainText("replica");
+  await page.keyboard.press("Escape");
+  await expect(lab.terms.definition).toBeHidden();
+  await expect(term).toBeFocused();
+});
+
 test("a crash or a partition is inserted at the playhead, and can be undone", async ({ page }) => {
   const query = "lat=2ms&at=10ms&do=0 write c0 r0 x=1;20 write c0 r0 x=2;40 read c1 r1 x";
   const lab = await openLabWithAllTabs(page, "quorum", query);
-  const menu = await lab.openFaultMenu("r2");
+  const menu = await lab.openFaultMenu("C");
   await menu.getByRole("button", { name: "Crash" }).click();
   await expect(lab.script).toHaveValue("0 write c0 r0 x=1\n10 crash r2\n20 write c0 r0 x=2\n40 read c1 r1 x");
   await expect(menu.getByRole("button", { name: "Restart" })).toBeFocused();
@@ -60,7 +86,7 @@ test("a crash or a partition is inserted at the playhead, and can be undone", as
   await expect(lab.script).toHaveValue("0 write c0 r0 x=1\n20 write c0 r0 x=2\n40 read c1 r1 x");
 
   await lab.reopen("lat=2ms&at=0ms&do=");
-  await (await lab.openFaultMenu("r0")).getByRole("button", { name: "Cut the network …" }).click();
+  await (await lab.openFaultMenu("A")).getByRole("button", { name: "Cut the network …" }).click();
   await lab.button("Cut here").click();
   await expect(lab.script).toHaveValue(/^0 partition .+ \| .+$/);
 });
@@ -142,7 +168,7 @@ test("on a small screen the picture comes first, is legible, and fits with the f
   await expect.poll(smallestFont).toBeGreaterThanOrEqual(11);
   const top = (await lab.cluster.boundingBox()).y;
   expect(top).toBeLessThan(300);
-  const slider = await lab.slider("Copies of the data (N)").boundingBox();
+  const slider = await lab.slider("Replicas (N)").boundingBox();
   expect(slider.y + slider.height - top).toBeLessThan(FRAME.height);
 
   await asPhone(page, async () => {

@@ -8,7 +8,7 @@ test("the log format, the script and a prediction drive the picture", async ({ p
   const lab = await openLabWithAllTabs(page, "replication_log");
   const stage = lab.region("The log and the tables");
   await expect(stage).toContainText("it asked its own clock");
-  await lab.setting("What the leader logs").selectOption({ label: "the rows that changed (logical log)" });
+  await lab.setting("Log format").selectOption({ label: "row-based (logical log)" });
   await expect(stage).toContainText("The followers have the same data as the leader.");
   await lab.expectParameter("log", "row");
 
@@ -20,7 +20,7 @@ test("the log format, the script and a prediction drive the picture", async ({ p
   await expect(lab.region("The log")).toContainText("row 1 new: author=eve");
   await lab.expectParameter("script", "insert author=eve");
 
-  await lab.predictions.question("Bytes").click();
-  await lab.predictions.choices.filter({ hasText: "Nothing: they cannot read it" }).click();
+  await lab.challenges.select("Write-ahead log shipping");
+  await lab.challenges.choices.filter({ hasText: "Nothing: they cannot read it" }).click();
   await expect(stage).toContainText("cannot read the log");
 });

@@ -16,9 +16,9 @@ function cells(panel, name) {
 
 test("the settings and the playhead drive the picture, the logs and the failover table", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "single_leader");
-  const mode = lab.region("Leader and followers");
+  const mode = lab.working;
   await expect(mode).toContainText("Asynchronous: “done” means that the leader has it, after 2 ms");
-  await lab.slider("Followers that must confirm a write").fill("1");
+  await lab.slider("Synchronous followers").fill("1");
   await expect(mode).toContainText("Semi-synchronous: “done” means that the leader and 1 of 2 followers have it");
   await lab.expectParameter("acks", "1");
   await lab.slider("Followers").first().fill("1");
@@ -36,7 +36,7 @@ test("the settings and the playhead drive the picture, the logs and the failover
 
   await test.step("the logs follow the playhead", async () => {
     await lab.reopen(`${PARTITIONED_LEADER}&at=65ms`);
-    const logs = lab.region("The logs");
+    const logs = lab.region("Replication logs");
     await expect(cells(logs, "A").nth(1)).toHaveText("x=2term 1, applied, ✓ confirmed");
     await expect(cells(logs, "B").nth(1)).toHaveText("x=3term 2, applied, ✓ confirmed");
     await lab.playback.playhead.press("End");
@@ -45,7 +45,7 @@ test("the settings and the playhead drive the picture, the logs and the failover
 
   await test.step("a crash of the leader is measured under several settings", async () => {
     await lab.reopen("lag=0ms&at=20ms&do=0 write c0 x=1");
-    await (await lab.openFaultMenu("r0")).getByRole("button", { name: "Crash" }).click();
+    await (await lab.openFaultMenu("A")).getByRole("button", { name: "Crash" }).click();
     await expect(lab.script).toHaveValue("0 write c0 x=1\n20 crash r0");
     const costs = lab.region("What a failover costs");
     await expect(cells(costs, "your settings").first()).toHaveText("34.214 ms");
@@ -54,17 +54,17 @@ test("the settings and the playhead drive the picture, the logs and the failover
 
   await test.step("a challenge is judged as the timeout changes", async () => {
     await lab.reopen("seed=1");
-    const { start, solved } = lab.challenge("The right time-out");
-    await start.click();
+    const solved = lab.challenges.reached;
+    await lab.challenges.select("The right timeout");
     await expect(solved).toBeHidden();
-    await enter(lab.setting("Followers suspect the leader after"), "45ms");
+    await enter(lab.setting("Timeout before followers suspect the leader"), "45ms");
     await expect(solved).toBeVisible();
   });
 
   await test.step("an old link to the replication log points to its new lab", async () => {
     await lab.reopen("log=values&script=insert author=ann&do=0 write c0 x=1");
     await expect(page.getByText("labs/replication_log/?log=values&script=insert+author=ann")).toBeVisible();
-    await lab.region("The logs").getByRole("link", { name: "the replication log" }).click();
+    await lab.region("Replication logs").getByRole("link", { name: "replication logs" }).click();
     await expect(lab.heading).toContainText("Replication log");
   });
 });

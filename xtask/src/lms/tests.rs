@@ -16,7 +16,7 @@ const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n
     card\tproxy\ttold\n";
 
 const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_tabs assets/shared.bin assets/cap_tabs.bin\n\
-                     cap_static assets/shared.bin assets/cap_static.bin\ncap_live assets/cap_live.bin\nquorum_tabs assets/q.bin\n";
+                     cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_tabs assets/q.bin\n";
 
 /// The real template, so that the tests catch an unfilled placeholder.
 const TEMPLATE: &str = include_str!("../../../static/course/course.html");
@@ -40,7 +40,7 @@ fn site() -> TempDir {
         ("assets/boot.js", "if (isAsked) import(\"./print.js\");".to_owned()),
         ("assets/print.js", "new URL(\"./lab.css\", here)".to_owned()),
         ("assets/cap_tabs.bin", "tabs".to_owned()),
-        ("assets/cap_live.bin", "live mode".to_owned()),
+        ("assets/cap_more.bin", "more".to_owned()),
         ("assets/cap_static.bin", "static view".to_owned()),
         ("assets/shared.bin", "shared".to_owned()),
         ("assets/q.bin", "of another lab".to_owned()),
@@ -113,7 +113,7 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
         "site/assets/a.css",
         "site/assets/b.svg",
         "site/assets/boot.js",
-        "site/assets/cap_live.bin",
+        "site/assets/cap_more.bin",
         "site/assets/cap_static.bin",
         "site/assets/cap_tabs.bin",
         "site/assets/lab.css",

@@ -53,5 +53,5 @@ test("a counterexample for AP says that CP keeps the guarantee", async ({ page }
   await lab.tabs.open("This run");
   await lab.button("Find a counterexample for AP (No stale read, AP)").click();
   await expect(lab.verdicts.counterexample).toContainText("In the same run, CP does not violate this guarantee.", SEARCH);
-  await expect(lab.region("More about this run").locator(lab.verdicts.violated("No stale read"))).toHaveCount(1);
+  await expect(lab.region("More about this lab").locator(lab.verdicts.violated("No stale read"))).toHaveCount(1);
 });

@@ -13,7 +13,7 @@ test("the home page lists the topics in teaching order and links to their pages"
     const entry = page.getByRole("listitem").filter({ has: page.getByRole("heading", { name: "Reliability and availability" }) });
     for (const [link, heading] of [
       ["Reliability and availability", "Reliability and availability"],
-      ["Availability lab", "Availability"],
+      [/^Availability in series and parallel/, "Availability in series and parallel"],
       [/cards/, "Cards: Reliability and availability"],
     ]) {
       await entry.getByRole("link", { name: link }).click();

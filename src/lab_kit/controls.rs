@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::session::Session;
 use super::setting::{Config, Control, Setting};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::ui::format::format_thousands;
 use crate::ui::slider::{Drag, Slider, slider};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -22,11 +23,24 @@ pub fn fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str
     html! { <div class={classes!("fields", class)}>{ for keys.iter().map(|key| field(session, key)) }</div> }
 }
 
+/// Like [`fields`], for settings that need no typing. This keeps the text fields' code out of a lab's first chunk.
+///
+/// # Panics
+/// If one of the settings has a text field.
+pub fn basic_fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str]) -> Html {
+    let field = |key: &&str| field_with(session, key, Field::render_basic);
+    html! { <div class={classes!("fields", class)}>{ for keys.iter().map(field) }</div> }
+}
+
 /// Renders the control for the setting `key`.
 ///
 /// # Panics
 /// If the lab has no such setting.
 pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
+    field_with(session, key, Field::render)
+}
+
+fn field_with<C: Config>(session: &Session<C>, key: &str, render: fn(Field, Control, &Drag) -> Html) -> Html {
     let config = &session.config;
     let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
     let Setting { key, label, hint, value } = setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
@@ -43,7 +57,7 @@ pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
     };
     let text = value.write(config);
     let field = Field { key, label, hint, text, parse: Rc::new(parse), on_input };
-    let control = field.render(value.control(config), &session.drag);
+    let control = render(field, value.control(config), &session.drag);
     html! { <div key={*key} class={wrapper_classes(session, key)}>{ control }</div> }
 }
 
@@ -66,14 +80,21 @@ struct Field {
 impl Field {
     fn render(self, control: Control, drag: &Drag) -> Html {
         match control {
+            Control::Text { chars_max } => self.text(chars_max),
+            Control::Examples { examples, other, label } => self.examples(examples, other, label),
+            Control::Seed => self.seed(),
+            basic => self.render_basic(basic, drag),
+        }
+    }
+
+    fn render_basic(self, control: Control, drag: &Drag) -> Html {
+        match control {
             Control::Slider { min, max, unit } => self.slider([min, max], unit, drag),
             Control::Stops(stops) => self.stops(stops, drag),
             Control::Choice(choices) => self.choice(choices),
             Control::Checkbox { off, on } => self.checkbox(off, on),
-            Control::Text { chars_max } => self.text(chars_max),
-            Control::Examples { examples, other, label } => self.examples(examples, other, label),
-            Control::Seed => self.seed(),
             Control::Hidden => placeholder(),
+            _ => panic!("`{}` needs a text field", self.key),
         }
     }
 

@@ -15,6 +15,7 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
+use crate::platform::markup::html;
 use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, message, placeholder};

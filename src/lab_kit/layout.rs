@@ -23,6 +23,7 @@ use super::tabs::Tab;
 use crate::content;
 use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
 use crate::platform::loader::use_exercises;
+use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};

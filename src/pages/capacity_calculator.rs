@@ -16,6 +16,7 @@ use super::query_state::use_query_state;
 use crate::lab_kit::prometheus_rules;
 use crate::lab_kit::service_inputs::{LOAD_RANGE, SERVICE_TIME_RANGE_MS, TIMEOUT_RANGE_MS, from_ms, headroom, to_ms};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;

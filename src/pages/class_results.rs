@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 use crate::platform::file_import;
+use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::exam::class_results::{ClassResults, Mistake, Submission, parse_results};

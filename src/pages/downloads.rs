@@ -7,6 +7,7 @@
 use yew::prelude::*;
 
 use crate::content::{self, Topic};
+use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 

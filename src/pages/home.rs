@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::home_demo::view::HomeDemo;
 use super::welcome_back::WELCOME_BACK;
 use crate::content::{self, Pillar, Topic};
+use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::progress::{CardCounts, Progress, use_progress};

@@ -38,6 +38,7 @@ mod welcome_back;
 use yew::prelude::*;
 
 use crate::content::TextBundle;
+use crate::platform::markup::html;
 use crate::platform::route::Route;
 use crate::study::progress::{ProgressProvider, StorageBanner};
 use crate::ui::storage_warning::storage_warnings;

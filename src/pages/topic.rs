@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::lesson_text::blocks;
 use super::myths::myth_view;
 use crate::content::{self, Block, Texts, Topic, plain};
+use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::rich_text::definitions;

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::due::{active_topics, schedule};
 use crate::content::{self, Topic};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::decks::use_decks;

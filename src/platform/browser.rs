@@ -185,22 +185,6 @@ pub fn focus_and_scroll_up(selector: &str) {
     }
 }
 
-/// The lowest position for a revealed element, as a fraction of the viewport height.
-const REVEAL_FRACTION: f64 = 0.4;
-
-/// Focuses the first matching element, and scrolls down until the content below it is visible too.
-pub fn focus_and_reveal(selector: &str) {
-    focus(selector);
-    let element = document().and_then(|document| document.query_selector(selector).ok()?);
-    let height = window().and_then(|window| window.inner_height().ok()?.as_f64());
-    if let Some(((element, height), window)) = element.zip(height).zip(window()) {
-        let distance = element.get_bounding_client_rect().top() - height * REVEAL_FRACTION;
-        if distance > 0.0 {
-            window.scroll_by_with_x_and_y(0.0, distance);
-        }
-    }
-}
-
 /// Focuses the first matching element, and scrolls only if it is out of view.
 pub fn focus_into_view(selector: &str) {
     if let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) {

@@ -5,6 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::format::format_thousands;
+use crate::platform::markup::html;
 
 #[derive(Properties, PartialEq)]
 pub struct InlineInputProps {

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::widgets::message;
 use crate::platform::browser::IS_BROWSER;
+use crate::platform::markup::html;
 
 /// Parses the input, returning its canonical form or an error message with the fix.
 pub type Validator = Rc<dyn Fn(&str) -> Result<String, Html>>;

@@ -11,8 +11,8 @@ use faultline::platform::query;
 use faultline::platform::route::Route;
 use faultline::ssg::render;
 use faultline::study::practice::NumericQuestion;
-use faultline_content::term_links::strip_terms;
 use faultline_content::schema::{Story, StoryStep};
+use faultline_content::term_links::strip_terms;
 use faultline_content::types::Catalog;
 
 use crate::reports;

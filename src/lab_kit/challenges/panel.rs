@@ -12,6 +12,7 @@ use super::goal::{Goal, LiveGoals, live_query};
 use super::{PREDICT_FIRST, prediction};
 use crate::content::{self, Challenge, Preset};
 use crate::lab_kit::layout::{LabLayout, Mode, next_link};
+use crate::platform::markup::html;
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
 use crate::platform::{browser, embed, query};

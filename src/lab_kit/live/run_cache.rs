@@ -16,6 +16,7 @@ use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
+use crate::viz::time_order::sort_by_time;
 
 /// Delay before recomputing, in milliseconds: one frame, so that the browser can paint the action.
 const PAINT_MS: u32 = 20;
@@ -93,7 +94,7 @@ pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
     let changes =
         changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });
     let mut actions: Vec<UserAction> = steps.chain(changes).collect();
-    actions.sort_by_key(|action| action.at);
+    sort_by_time(&mut actions, |action| action.at);
     actions
 }
 

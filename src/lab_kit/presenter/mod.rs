@@ -20,6 +20,7 @@ use yew::prelude::*;
 pub use self::slides::Presentation;
 pub use self::votes::Votes;
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::platform::navigation::{Site, use_site};
 use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::presenter_link;

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::votes::{Ballot, Votes};
 use crate::content::{self, Preset, Step};
+use crate::platform::markup::html;
 use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
 use crate::platform::route::Route;

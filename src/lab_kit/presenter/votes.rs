@@ -5,6 +5,8 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::platform::markup::html;
+
 /// Maximum votes for one choice.
 const VOTES_MAX: u16 = 9_999;
 

@@ -12,6 +12,7 @@ use super::scenario::SimConfig;
 use crate::lab_kit::setting::{Control, Setting, SettingValue, row};
 use crate::platform::query::truncate;
 use crate::platform::query_values::parse_duration_in;
+use crate::viz::time_order::sort_by_time;
 
 /// The end of a live run: the latest time that a step may have.
 const END: Tick = faultline_model::scenario::AT_MAX;
@@ -77,7 +78,7 @@ impl<C: SimConfig> SettingValue<C> for Changes {
         if changes.len() > CHANGES_MAX {
             return Err(format!("expected at most {CHANGES_MAX} changes"));
         }
-        changes.sort_by_key(|change| change.at);
+        sort_by_time(&mut changes, |change| change.at);
         config.scenario_mut().live.changes = changes;
         Ok(())
     }

@@ -110,7 +110,6 @@ impl Experiment {
         Experiment { merges, ..self }
     }
 
-
     /// Returns the verdict on a property, computing the verdicts if necessary.
     pub fn verdict(&self, property: Property) -> Option<&Verdict> {
         self.verdicts().iter().find(|verdict| verdict.property == property)

@@ -17,6 +17,7 @@ use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{RESULTS, TimelineTabProps};
 use crate::lab_kit::{prometheus_rules, service_inputs};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, client_only, hint, panel, paragraph, placeholder};
 use crate::viz::verdicts::verdicts;

@@ -12,6 +12,7 @@ use super::notation::normalise;
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
 use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, new_component};
+use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::icon::{self, icon};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};

@@ -25,6 +25,7 @@ use crate::lab_kit::live::{
     TimeSeries, ValueStyle, combined_fingerprint, labelled_hops, single_value_server,
 };
 use crate::viz::cluster::labels;
+use crate::viz::time_order::sort_by_time;
 
 /// Simulated duration of a month.
 const MONTH: Tick = Tick(56_000);
@@ -280,7 +281,7 @@ impl MonthsBuilder {
         let panel = |((panel, builder), side): ((Panel, SpeechBuilder), Side)| {
             let mut panel = Panel { speech: builder.build(2), title: strings::bank_heading(side), ..panel };
             (panel.lab_data, panel.server_names) = (Responses::from_speech(&panel.speech), SERVER_NAMES);
-            panel.hops.sort_by_key(|hop| hop.sent);
+            sort_by_time(&mut panel.hops, |hop| hop.sent);
             panel
         };
         let panels = panels.into_iter().zip(BANKS).filter(|(_, side)| shown.contains(side)).map(panel).collect();

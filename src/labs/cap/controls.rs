@@ -5,9 +5,10 @@ use yew::prelude::*;
 
 use super::settings::{CapConfig, Show, Side, Workload};
 use super::triangle::is_partitioned;
-use crate::lab_kit::controls::{field, wrapper_classes};
+use crate::lab_kit::controls::{basic_fields, wrapper_classes};
 use crate::lab_kit::live::{Participant, UserActionKind};
 use crate::lab_kit::session::Session;
+use crate::platform::markup::html;
 use crate::ui::term::with_terms;
 use crate::ui::text_field::InputValue;
 use crate::viz::cluster::actions::is_link_down;
@@ -52,7 +53,7 @@ pub fn controls(session: &Session<CapConfig>) -> Html {
         (true, [Side::Cp, _]) => ("C or A", "During a [partition](term:network-partition), CP keeps C and AP keeps A."),
         (true, _) => ("C or A", "During a [partition](term:network-partition), no system can guarantee both."),
     };
-    let amount = (is_live && config.workload == Workload::Bank).then(|| field(session, "each"));
+    let amount = (is_live && config.workload == Workload::Bank).then(|| basic_fields(session, "", &["each"]));
     html! {
         <>
             <div class={wrapper_classes(session, "side")} data-key="side">{ switch("System", systems) }</div>

@@ -23,6 +23,7 @@ use crate::lab_kit::live::{
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::actions::{UserAction, is_link_down};
+use crate::viz::time_order::sort_by_time;
 
 /// The servers that Ana and Ben use.
 const COORDINATORS: [u8; 2] = [0, 2];
@@ -58,7 +59,7 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
             marks.push((ClientResult { row, ..result.clone() }, (system.side, *op)));
         }
     }
-    marks.sort_by_key(|(result, _)| result.returned);
+    sort_by_time(&mut marks, |(result, _)| result.returned);
     let results = marks.iter().map(|(result, _)| result.clone()).collect();
     let (panels, fingerprints): (Vec<Panel>, Vec<_>) =
         systems.into_iter().map(|system| (system.panel, system.fingerprint)).unzip();

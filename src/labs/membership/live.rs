@@ -24,6 +24,7 @@ use crate::lab_kit::live::{
 };
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::view_model::LabData;
+use crate::viz::time_order::sort_by_time;
 
 const ONE_MONITOR: LiveStrings = LiveStrings {
     rows: ROWS,
@@ -209,7 +210,7 @@ fn is_quick_and_careful(context: &GoalContext, result: &ClientResult) -> bool {
 /// Returns when a server is up and when it is down.
 fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
     let mut times: Vec<Tick> = steps.iter().map(|step| step.at).chain([Tick::ZERO]).collect();
-    times.sort_unstable();
+    sort_by_time(&mut times, |at| *at);
     let mut views = TimeSeries::default();
     for at in times {
         views.push(at, ServerView { is_down: last_transition(steps, server, at).1, ..ServerView::default() });

@@ -11,6 +11,7 @@ use faultline_model::trace::{DeliveryStatus, MessageRecord};
 use super::observations::{Mark, cause, detection, false_positive, last_transition, name};
 use super::settings::MembershipConfig;
 use crate::lab_kit::live::{TimeSeries, lost_at};
+use crate::viz::time_order::sort_by_time;
 
 /// The monitor's index, which is also the number of servers that it watches.
 pub const MONITOR: u8 = 3;
@@ -120,7 +121,7 @@ pub fn observe(
         }
         servers.push(watched);
     }
-    sentences.sort_by_key(|(at, _)| *at);
+    sort_by_time(&mut sentences, |(at, _)| *at);
     let (mut narration, mut timeout) = (TimeSeries::default(), TimeSeries::default());
     sentences.into_iter().for_each(|(at, sentence)| narration.push(at, sentence));
     phases.iter().for_each(|(from, config)| timeout.push(*from, config.heartbeat_timeout));
@@ -145,7 +146,7 @@ fn events(
     all.extend(resets.map(|step| (step.at, Event::Reset)));
     let delivered = heartbeats().filter(|record| record.fate == DeliveryStatus::Delivered);
     all.extend(delivered.filter_map(|record| Some((record.ended?, Event::Heard))));
-    all.sort_by_key(|(at, _)| *at);
+    sort_by_time(&mut all, |(at, _)| *at);
     for nth in 0..all.len() {
         let grace = if matches!(all[nth].1, Event::Reset) { interval } else { Tick::ZERO };
         let overdue = all[nth].0 + grace + overdue_after(interval);
@@ -160,6 +161,6 @@ fn events(
     let declared =
         declared.filter(|(_, change)| (change.replica, change.about, change.state) == (MONITOR, server, State::Dead));
     all.extend(declared.map(|(nth, change)| (change.at, Event::Declared(nth))));
-    all.sort_by_key(|(at, _)| *at);
+    sort_by_time(&mut all, |(at, _)| *at);
     all
 }

@@ -8,6 +8,7 @@ use super::monitor::{MONITOR, Monitor, Verdict, overdue_after};
 use super::ring::omit_fault_labels;
 use super::strings::{milliseconds, per_cent};
 use crate::lab_kit::live::{ClusterLayout, Participant, Rect};
+use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::draw::coord;
@@ -193,7 +194,7 @@ fn foreground(geometry: Geometry, x: f64, timeout: Tick, verdicts: &[Verdict]) -
         html! { <g>{ for labels }</g> }
     };
     let (top, base) = (font_size * 4.6, height - font_size * 2.4);
-    let caption_x = x.clamp(geometry.left + font_size * 4.5, width - font_size * 5.0);
+    let caption_x = x.max(geometry.left + font_size * 4.5).min(width - font_size * 5.0);
     html! {
         <g>
             <path class="timeout-line" d={format!("M{} {}V{}", coord(x), coord(top), coord(base))} />

@@ -5,9 +5,10 @@ use yew::prelude::*;
 use super::overlap::overlap;
 use super::settings::QuorumConfig;
 use super::strings;
-use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::{basic_fields, fields};
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::session::Session;
+use crate::platform::markup::html;
 use crate::ui::term::with_terms;
 use crate::ui::widgets::{dynamic_text, panel};
 
@@ -20,7 +21,7 @@ pub fn sizes(session: &QuorumSession) -> Html {
     let sign = if r + w > n { ">" } else { "≤" };
     html! {
         <>
-            <div class="quorum-sizes">{ fields(session, "sizes", &["n", "w", "r"]) }{ overlap(config) }</div>
+            <div class="quorum-sizes">{ basic_fields(session, "sizes", &["n", "w", "r"]) }{ overlap(config) }</div>
             <p class={classes!("working", (r + w > n).then_some("lit"))}>
                 <b>{ dynamic_text(format!("R + W {sign} N")) }{ " " }{ dynamic_text(format!("{r} + {w} {sign} {n}")) }</b>
                 <span>{ with_terms(&config.explain_settings()) }</span>

@@ -5,9 +5,10 @@ use yew::prelude::*;
 
 use super::settings::{EXAMPLES, RULES, RaftConfig};
 use super::{log_editor, strings};
-use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::session::Session;
 use crate::platform::embed;
+use crate::platform::markup::html;
 use crate::ui::lazy::{lazy_view, use_lazy};
 use crate::ui::widgets::button;
 
@@ -34,7 +35,7 @@ pub fn controls(session: &Session<RaftConfig>) -> Html {
     html! {
         <div role="group" aria-label={strings::RULES}>
             <div class="rules-heading"><b>{ strings::RULES }</b>{ for set_up }</div>
-            { fields(session, "rules", RULES) }
+            { basic_fields(session, "rules", RULES) }
         </div>
     }
 }

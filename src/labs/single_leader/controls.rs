@@ -4,9 +4,10 @@ use yew::prelude::*;
 
 use super::settings::LeaderConfig;
 use super::strings;
-use crate::lab_kit::controls::fields;
+use crate::lab_kit::controls::{basic_fields, fields};
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::session::Session;
+use crate::platform::markup::html;
 use crate::ui::widgets::{dynamic_text, panel};
 
 type LeaderSession = Session<LeaderConfig>;
@@ -15,7 +16,7 @@ type LeaderSession = Session<LeaderConfig>;
 pub fn main_controls(session: &LeaderSession) -> Html {
     html! {
         <>
-            { fields(session, "sizes", &["followers", "acks"]) }
+            { basic_fields(session, "sizes", &["followers", "acks"]) }
             <p class="working">{ dynamic_text(session.config.explain_settings()) }</p>
         </>
     }

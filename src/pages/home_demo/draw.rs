@@ -7,7 +7,9 @@ use yew::prelude::*;
 
 use super::layout::demo_layout;
 use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS};
+use crate::platform::markup::html;
 use crate::ui::memo::memo;
+use crate::viz::cluster::draw::view_box;
 use crate::viz::cluster::draw::{self, card, coord};
 use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, Point, bezier_point};
 use crate::viz::cluster::snapshot::ClusterSnapshot;
@@ -31,7 +33,7 @@ pub fn demo_view(run: &DemoRun, at: Tick, on_cut: Option<&Callback<()>>) -> Html
         let layout = Rc::new(demo_layout(is_narrow));
         let cut = layout.links.iter().find(|link| link.ends == CUT_LINK);
         html! {
-            <svg class={classes!("people-picture", name)} viewBox={format!("0 0 {} {}", layout.size.0, layout.size.1)}
+            <svg class={classes!("people-picture", name)} viewBox={view_box(layout.size)}
                 role="img" aria-label={run.sentence(at)}>
                 { memo((layout.clone(), snapshot(run, &layout, at)), move |(layout, snapshot)| {
                     draw::topology(layout, snapshot, name)

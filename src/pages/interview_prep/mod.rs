@@ -17,6 +17,7 @@ use self::summary::{answer_sheet, round_summary};
 use crate::content::{self, Card, InterviewQuestion, Texts};
 use crate::pages::cards::card_query;
 use crate::platform::browser::{self, storage};
+use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;

@@ -9,6 +9,7 @@ use super::run_view::{RunStage, RunView};
 use super::session::{PrepSession, QueuedQuestion};
 use crate::content::{Card, plain};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::study::progress::{AnswerMode, Rating};
 use crate::study::shuffle::shuffled;
 use crate::ui::flashcard::answer_event::AnswerEvent;

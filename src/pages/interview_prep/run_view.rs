@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::content::{Card, CardKind, InterviewQuestion};
 use crate::labs::{self, StaticViewProps};
 use crate::platform::loader;
+use crate::platform::markup::html;
 use crate::platform::query;
 use crate::ui::lazy::use_lazy_prerendered;
 use crate::ui::viewport::Viewport;

@@ -7,6 +7,7 @@ use super::Questions;
 use super::session::{PrepSession, minutes};
 use crate::content::{InterviewQuestion, plain};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::ui::format::pluralise;
 use crate::ui::rich_text::rich_text;
 

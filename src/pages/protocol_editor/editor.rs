@@ -23,6 +23,7 @@ use yew::prelude::*;
 
 use super::strings;
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::ui::widgets::dynamic_text;
 
 /// Minimum number of lines displayed.

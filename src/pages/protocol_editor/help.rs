@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::params::EditorParams;
 use super::storage::SavedProgram;
 use super::strings;
+use crate::platform::markup::html;
 use crate::ui::widgets::{button, dynamic_text, placeholder};
 
 /// Renders "Start again" and the button that restores the previous program.

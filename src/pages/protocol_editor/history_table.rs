@@ -13,6 +13,7 @@ use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
 use super::strings;
+use crate::platform::markup::html;
 use crate::ui::widgets::dynamic_text;
 use crate::viz::playback::Playhead;
 

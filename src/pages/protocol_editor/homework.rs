@@ -12,6 +12,7 @@ use crate::pages::downloads::STANDARDS;
 use crate::pages::embed_snippet::markup::{escape_html, script};
 use crate::pages::topic_checkboxes::checkbox;
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{QUERY_MAX, QueryParams};
 use crate::platform::route::Route;

@@ -17,6 +17,7 @@ use super::strings;
 use crate::lab_kit::sim::counterexample::run_sentences;
 use crate::lab_kit::sim::panels::forked;
 use crate::lab_kit::sim::strings::ACTIONS;
+use crate::platform::markup::html;
 use crate::platform::query_values::parse_builtin;
 use crate::ui::widgets::{button, dynamic_text, placeholder};
 use crate::viz::cluster::canvas::Press;

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::content::{self, Topic};
 use crate::pages::study_settings::update_settings;
 use crate::pages::topic_checkboxes::toggled;
+use crate::platform::markup::html;
 use crate::study::progress::{Progress, StudySettings, use_progress};
 use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
 use crate::ui::format::pluralise;

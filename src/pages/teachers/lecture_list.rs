@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::content::{GUIDES, Guide, LABS, Lab};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::presenter_link;

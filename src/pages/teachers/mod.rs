@@ -13,6 +13,7 @@ use super::topic_checkboxes::{checkbox, topic_checkboxes};
 use crate::content::{Card, Inline, TextBundle, Topic};
 use crate::platform::browser;
 use crate::platform::loader::{LoadState, use_text_bundles};
+use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QUERY_MAX;
 use crate::platform::query_values::choice_name;

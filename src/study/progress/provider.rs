@@ -20,6 +20,7 @@ use super::settings::StudySettings;
 use super::storage::{LocalStorage, StorageStatus, StoredDocument};
 use super::tab_sync::{Quarantined, TabState};
 use crate::platform::browser::{self, storage};
+use crate::platform::markup::html;
 
 /// File name of a backup.
 pub const BACKUP_FILE_NAME: &str = "faultline-progress.csv";

@@ -2,6 +2,8 @@
 
 use yew::prelude::*;
 
+use crate::platform::markup::html;
+
 /// The state of a multiple-choice question.
 #[derive(Debug, Clone)]
 pub struct Choices {

@@ -26,6 +26,7 @@ pub use self::ratings::format_interval;
 use super::rich_text::{definitions, rich_text};
 use crate::content::{Card, CardKind, Inline, feedback_for};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::study::practice::NumericQuestion;
 use crate::study::progress::{Review, use_progress};
 use crate::study::shuffle::Arrangement;

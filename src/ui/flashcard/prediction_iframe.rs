@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::content::{self, Predict};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query;
 use crate::platform::route::Route;

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::answering::Revealed;
+use crate::platform::markup::html;
 use crate::study::progress::Rating;
 
 /// Renders a button for each allowed rating, with the resulting review interval.

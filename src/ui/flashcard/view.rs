@@ -6,6 +6,7 @@ use super::answering::{CardController, CardStage, Response, Revealed};
 use super::choice_text;
 use super::ratings::ratings;
 use crate::content::{Card, CardKind, Feedback, feedback_for, plain};
+use crate::platform::markup::html;
 use crate::study::progress::Rating;
 use crate::ui::evidence_link::{evidence_link, run_link};
 use crate::ui::flashcard::choices::{Choices, choices};

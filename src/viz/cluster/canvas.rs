@@ -14,6 +14,7 @@ use super::labels::{render_labels, visible_labels};
 use super::layout::ClusterLayout;
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
+use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::ui::widgets::dynamic_text;
 
@@ -128,7 +129,7 @@ impl Canvas {
         let title = if panel.title.is_empty() { self.label } else { panel.title };
         html! {
             <svg class={classes!("people-picture", is_divided.then_some("divided"))} role="group"
-                aria-label={format!("{title}.{help}")} viewBox={format!("0 0 {width} {height}")}>
+                aria-label={format!("{title}.{help}")} viewBox={draw::view_box((width, height))}>
                 { layers }
             </svg>
         }
@@ -150,7 +151,7 @@ impl Canvas {
             });
         }
         html! {
-            <svg class="people-picture" role="img" aria-label={description} viewBox={format!("0 0 {width:.0} {height:.0}")}>
+            <svg class="people-picture" role="img" aria-label={description} viewBox={draw::view_box((width, height))}>
                 { for scenes }
             </svg>
         }

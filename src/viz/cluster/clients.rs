@@ -12,6 +12,7 @@ use super::view_model::{
     ClientResult, Expression, OpStatus, Participant, SecondLine, Speech, SpeechBuilder, THEN_LOST, TimeSeries,
     ValueCard, ValueStyle,
 };
+use crate::viz::time_order::sort_by_time;
 
 /// Adds `n_clients` clients to a setup, with the given message delay and client timeout.
 pub fn with_clients(setup: Setup, n_clients: u8, delay: Tick, timeout: Tick) -> Setup {
@@ -69,7 +70,7 @@ pub fn client_history(
             acked.push((returned, Value::number(Some(value))));
         }
     }
-    acked.sort_unstable();
+    sort_by_time(&mut acked, |(at, _)| *at);
     let mut newest = TimeSeries::default();
     let mut greatest = 0;
     for (at, value) in acked {
@@ -89,8 +90,10 @@ pub fn client_history(
         builder.say(client, operation.invoked, request);
         let Some(returned) = operation.returned else { continue };
         let before = newest.at(operation.invoked).copied().unwrap_or_default();
-        let mut seen: Vec<i64> = operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))).collect();
-        seen.sort_unstable();
+        let mut seen: Vec<i64> = Vec::new();
+        for value in operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))) {
+            seen.insert(seen.partition_point(|other| *other <= value), value);
+        }
         let values = match is_read {
             true => [Some(seen.first().copied().unwrap_or_default()), seen.get(1).copied()],
             false => [Some(written), None],
@@ -121,7 +124,7 @@ pub fn client_history(
         };
         all.push((completed, result));
     }
-    all.sort_by_key(|(_, result)| result.returned);
+    sort_by_time(&mut all, |(_, result)| result.returned);
     let (completed, result) = all.into_iter().unzip();
     ClientHistory { ops: completed, results: result, speech: builder.build(n_clients), newest }
 }

@@ -13,6 +13,7 @@ use super::actions::{UserAction, UserActionKind, describe_action_among};
 use super::draw::coord;
 use super::view_model::{Band, ClientResult, LiveViewModel, OpStatus};
 use crate::platform::browser;
+use crate::platform::markup::html;
 use crate::ui::icon;
 use crate::ui::memo::{Deferred, Memo};
 
@@ -75,7 +76,8 @@ impl ChartGeometry {
         let latest = offset_for(chart.now);
         let playhead_x = chart.at.0 as f64 / 1_000.0 * self.per_ms;
         if chart.is_past && playhead_x < latest + 20.0 {
-            (playhead_x - plot_width / 2.0).clamp(0.0, latest)
+            // `clamp` would link float formatting, for its panic message.
+            (playhead_x - plot_width / 2.0).max(0.0).min(latest)
         } else {
             latest
         }

@@ -10,6 +10,7 @@ use faultline_model::tick::Tick;
 use super::actions::UserAction;
 use super::canvas::Replay;
 use super::labels::{self, Label, Term};
+use crate::viz::time_order::sort_by_time;
 
 /// A client or server in the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -287,7 +288,7 @@ impl LiveViewModel {
         mut marks: Vec<(ClientResult, String)>,
         fingerprint: Rc<dyn Fn() -> String>,
     ) -> LiveViewModel {
-        marks.sort_by_key(|(result, _)| result.returned);
+        sort_by_time(&mut marks, |(result, _)| result.returned);
         let (results, explanations): (Vec<ClientResult>, Vec<String>) = marks.into_iter().unzip();
         LiveViewModel {
             panels,
@@ -405,8 +406,8 @@ impl SpeechBuilder {
 
     /// Returns one time series of bubbles per client.
     pub fn build(mut self, n_clients: u8) -> Vec<TimeSeries<Speech>> {
-        self.bubbles.sort_by_key(|(_, at, _)| *at);
-        self.losses.sort_by_key(|(_, at, _)| *at);
+        sort_by_time(&mut self.bubbles, |(_, at, _)| *at);
+        sort_by_time(&mut self.losses, |(_, at, _)| *at);
         let series_for = |client: u8| {
             let mut series = TimeSeries::default();
             series.push(Tick::ZERO, Speech::default());

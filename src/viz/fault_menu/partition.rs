@@ -5,6 +5,7 @@ use faultline_model::scenario::{Action, Links};
 use yew::prelude::*;
 
 use super::ClusterControls;
+use crate::platform::markup::html;
 use crate::ui::widgets::hint;
 use crate::viz::strings;
 

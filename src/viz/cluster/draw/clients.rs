@@ -4,6 +4,8 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::{card, coord, participant_name, text_card, text_card_width, value_class};
+use crate::platform::markup::html;
+use crate::ui::format::fixed;
 use crate::viz::avatar::{self, face};
 use crate::viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout, Point};
 use crate::viz::cluster::view_model::{Expression, Panel, Participant, SecondLine, Speech, ValueCard, ValueStyle};
@@ -60,7 +62,7 @@ fn client_avatar(client: u8, slot: ClientSlot, max_y: f64, utterance: &Utterance
     let expression_class = ["calm", "good", "empty", "bad"][speech.expression as usize];
     html! {
         <g key={client}>
-            <g class={classes!("person", client_class, expression_class)} transform={format!("translate({} {}) scale({scale})", coord(x), coord(y))}>
+            <g class={classes!("person", client_class, expression_class)} transform={format!("translate({} {}) scale({})", coord(x), coord(y), fixed(scale, 2))}>
                 { face(client, expression) }
             </g>
             <text x={coord(x)} y={coord(name_y)} font-size={coord(name_size)}>{ participant_name(Participant::Client(client)) }</text>

@@ -17,6 +17,7 @@ pub use self::servers::value_area;
 pub use self::topology::topology;
 use super::layout::Point;
 use super::view_model::{Participant, ValueCard, ValueStyle};
+use crate::platform::markup::html;
 use crate::viz::message_style::format_tenths;
 
 const SERVER_NAMES: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -44,6 +45,11 @@ pub fn name_among(server_names: &[&'static str], participant: Participant) -> &'
 /// Formats an SVG coordinate to one decimal place.
 pub fn coord(value: f64) -> String {
     format_tenths((value * 10.0).round() as i32)
+}
+
+/// Formats the `viewBox` of a picture with this width and height, in whole units.
+pub fn view_box((width, height): (f64, f64)) -> String {
+    format!("0 0 {} {}", width.round() as u32, height.round() as u32)
 }
 
 /// Returns the CSS classes of a value card.

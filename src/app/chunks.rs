@@ -92,6 +92,11 @@ impl Chunk {
         }
     }
 
+    /// Returns the name of the style sheet in `static/css/labs/` that loads with the chunk.
+    pub fn stylesheet(self) -> &'static str {
+        if let Chunk::Lab(id) = self { id } else { "pages" }
+    }
+
     pub fn is_loaded(self) -> bool {
         registry::entry_point(self).is_some()
     }
@@ -162,6 +167,16 @@ mod registry {
     }
 
     pub async fn fetch(chunk: Chunk) -> Result<(), String> {
+        let stylesheet = loader::load_stylesheet(chunk.stylesheet());
+        let entry = fetch_code(chunk).await.map_err(error_message)?;
+        if let Some(stylesheet) = stylesheet {
+            let _ = stylesheet.await;
+        }
+        register(chunk, entry);
+        Ok(())
+    }
+
+    async fn fetch_code(chunk: Chunk) -> Result<EntryPoint, SplitLoaderError> {
         // Boxed, so that this future does not embed the futures of all chunks.
         let view: ChunkFuture<View> = match chunk {
             Chunk::Home => Box::pin(opening()),
@@ -174,19 +189,9 @@ mod registry {
             Chunk::UserDecks => Box::pin(own_decks()),
             Chunk::Teaching => Box::pin(teaching()),
             Chunk::ProtocolEditor => Box::pin(writing()),
-            Chunk::Lab(id) => {
-                let stylesheet = loader::load_stylesheet(id);
-                let view = labs::fetch(id).await.map_err(error_message)?;
-                if let Some(stylesheet) = stylesheet {
-                    let _ = stylesheet.await;
-                }
-                register(chunk, EntryPoint::Lab(view));
-                return Ok(());
-            }
+            Chunk::Lab(id) => return labs::fetch(id).await.map(EntryPoint::Lab),
         };
-        let view = view.await.map_err(error_message)?;
-        register(chunk, EntryPoint::Pages(view));
-        Ok(())
+        view.await.map(EntryPoint::Pages)
     }
 
     fn register(chunk: Chunk, entry: EntryPoint) {

@@ -33,7 +33,7 @@ impl RouteDeps {
 
     pub fn are_loaded(&self) -> bool {
         let has_story = self.story.is_none_or(|lab| content::story(lab).is_some());
-        has_story && self.chunk.is_loaded() && self.bundles.iter().all(|bundle| bundle.texts().is_some())
+        has_story && self.chunk.is_loaded() && self.bundles.iter().all(|bundle| bundle.is_loaded())
     }
 
     /// Fetches the missing resources in parallel.

@@ -3,7 +3,7 @@
 //! The build script validates the authors' files in `content/` and packs them, one bundle for each topic's lesson and
 //! one for its cards. `app::route_deps` lists the bundles that each route needs.
 
-use std::sync::Mutex;
+use std::sync::{Mutex, MutexGuard};
 
 #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
 use super::BUNDLES;
@@ -26,8 +26,26 @@ pub enum TextBundle {
     InterviewPrep,
 }
 
-/// The loaded bundles.
-pub static LOADED_BUNDLES: Mutex<Vec<(TextBundle, &'static Texts)>> = Mutex::new(Vec::new());
+/// The bundles that have been decoded.
+static DECODED: Mutex<Vec<(TextBundle, &'static Texts)>> = Mutex::new(Vec::new());
+/// The files that have arrived but have not been needed yet. Decoding them on first use keeps the decoder out of the
+/// main wasm module, and so out of the labs' first loads.
+static UNDECODED: Mutex<Vec<(TextBundle, Vec<u8>)>> = Mutex::new(Vec::new());
+
+/// Whether all bundles are compiled in.
+const IS_EMBEDDED: bool = cfg!(any(feature = "texts", not(target_arch = "wasm32")));
+
+/// Returns the loaded bundles.
+pub fn loaded_bundles() -> MutexGuard<'static, Vec<(TextBundle, &'static Texts)>> {
+    let mut decoded = lock(&DECODED);
+    for (bundle, bytes) in lock(&UNDECODED).drain(..) {
+        // The folder's name is a hash of its contents, and decompression has checked that the file is whole.
+        let texts = Texts::decode(&bytes).expect("the text bundle belongs to this version of the page");
+        // Leaked: the text is needed for the lifetime of the page.
+        decoded.push((bundle, Box::leak(Box::new(texts))));
+    }
+    decoded
+}
 
 impl TextBundle {
     /// Returns every bundle, in teaching order.
@@ -52,25 +70,26 @@ impl TextBundle {
 
     /// Returns the bundle's contents if it is loaded. In native builds it always is.
     pub fn texts(self) -> Option<&'static Texts> {
-        let find = || lock(&LOADED_BUNDLES).iter().find(|(bundle, _)| *bundle == self).map(|(_, texts)| *texts);
+        let find = || loaded_bundles().iter().find(|(bundle, _)| *bundle == self).map(|(_, texts)| *texts);
         #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
         if find().is_none() {
             let name = self.name();
             let (_, bytes) = BUNDLES.iter().find(|(packed, _)| *packed == name)?;
-            self.register(bytes).expect("embedded bundles are valid");
+            self.register(bytes.to_vec());
         }
         find()
     }
 
-    /// Decodes the bundle's file and registers it as loaded.
-    ///
-    /// # Errors
-    /// Fails if the file is truncated or belongs to another version of the app.
-    pub fn register(self, bytes: &[u8]) -> Result<(), String> {
-        let texts = Texts::decode(bytes).ok_or("the file of texts does not fit this version of the page; reload it")?;
-        // Leaked: the text is needed for the lifetime of the page.
-        lock(&LOADED_BUNDLES).push((self, Box::leak(Box::new(texts))));
-        Ok(())
+    /// Returns whether [`Self::texts`] would find the bundle.
+    pub fn is_loaded(self) -> bool {
+        IS_EMBEDDED
+            || lock(&DECODED).iter().any(|(bundle, _)| *bundle == self)
+            || lock(&UNDECODED).iter().any(|(bundle, _)| *bundle == self)
+    }
+
+    /// Registers the bundle's file as loaded.
+    pub fn register(self, bytes: Vec<u8>) {
+        lock(&UNDECODED).push((self, bytes));
     }
 }
 
@@ -96,12 +115,12 @@ pub fn terms() -> &'static [Term] {
 
 /// Looks up a card in the loaded bundles.
 pub fn card(id: &str) -> Option<&'static Card> {
-    lock(&LOADED_BUNDLES).iter().find_map(|(_, texts)| texts.cards.iter().find(|card| card.id == id))
+    loaded_bundles().iter().find_map(|(_, texts)| texts.cards.iter().find(|card| card.id == id))
 }
 
 /// Looks up a glossary term in the loaded bundles.
 pub fn term(id: &str) -> Option<&'static Term> {
-    lock(&LOADED_BUNDLES).iter().find_map(|(_, texts)| texts.terms.iter().find(|term| term.id == id))
+    loaded_bundles().iter().find_map(|(_, texts)| texts.terms.iter().find(|term| term.id == id))
 }
 
 /// Feedback for a wrong choice.
@@ -132,5 +151,5 @@ pub fn feedback_for(distractor: &Distractor) -> Option<Feedback<'_>> {
 
 /// Looks up a misconception in the loaded bundles.
 fn misconception(id: &str) -> Option<&'static Misconception> {
-    lock(&LOADED_BUNDLES).iter().find_map(|(_, texts)| texts.misconceptions.iter().find(|known| known.id == id))
+    loaded_bundles().iter().find_map(|(_, texts)| texts.misconceptions.iter().find(|known| known.id == id))
 }

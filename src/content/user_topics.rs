@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use super::bundles::LOADED_BUNDLES;
+use super::bundles::loaded_bundles;
 use super::{TextBundle, Texts, Topic, lock};
 
 /// A user deck in the form of a topic without a page.
@@ -29,7 +29,7 @@ pub fn register_user_topics(decks: Vec<UserTopic>) -> Vec<&'static Topic> {
     let ids = |deck: &'static UserTopic| -> &'static [&'static str] {
         deck.texts.cards.iter().map(|card| card.id.as_str()).collect::<Vec<_>>().leak()
     };
-    let mut texts = lock(&LOADED_BUNDLES);
+    let mut texts = loaded_bundles();
     texts.retain(|(bundle, _)| !matches!(bundle, TextBundle::Cards(topic) if is_user_topic(topic)));
     texts.extend(topics.iter().map(|(topic, deck)| (TextBundle::Cards(topic), &deck.texts)));
     *lock(&USER_TOPICS) = topics.iter().map(|(topic, deck)| (*topic, ids(deck))).collect();

@@ -89,6 +89,7 @@ pub fn saves_data() -> bool {
 }
 
 /// Resolves after a few animation frames, once the browser is idle (`requestIdleCallback`).
+#[cfg(feature = "split")]
 pub async fn idle() {
     /// The initial delay, and the longest further wait for a busy browser, in milliseconds.
     const DELAY_MS: u32 = 100;

@@ -54,7 +54,7 @@ impl LoadState {
 /// Fetches text bundles and re-renders when they arrive.
 #[hook]
 pub fn use_text_bundles(bundles: Vec<TextBundle>) -> LoadState {
-    let is_loaded = bundles.iter().all(|bundle| bundle.texts().is_some());
+    let is_loaded = bundles.iter().all(|bundle| bundle.is_loaded());
     use_fetch(bundles.clone(), is_loaded, move || Box::pin(async { PendingFetch::new(bundles, None)?.finish().await }))
 }
 
@@ -106,7 +106,7 @@ impl PendingFetch {
     /// # Errors
     /// Returns the reason as a clause to end an error message with.
     pub fn new(bundles: Vec<TextBundle>, lab: Option<&'static str>) -> Result<PendingFetch, String> {
-        let missing = bundles.into_iter().filter(|bundle| bundle.texts().is_none());
+        let missing = bundles.into_iter().filter(|bundle| !bundle.is_loaded());
         let bundles =
             missing.map(|bundle| request_file(&format!("{}.bin", bundle.name())).map(|request| (bundle, request)));
         let lab = lab.filter(|lab| content::story(lab).is_none());
@@ -125,7 +125,7 @@ impl PendingFetch {
         let mut result = Ok(());
         for (bundle, request) in self.bundles {
             let bytes = read_body(request).await;
-            result = result.and(bytes.and_then(|bytes| bundle.register(&bytes)));
+            result = result.and(bytes.map(|bytes| bundle.register(bytes)));
         }
         result
     }

@@ -11,6 +11,7 @@ pub mod link_previews;
 pub mod lms_listing;
 mod render;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -79,13 +80,14 @@ fn read_stylesheets(folder: &Path) -> Result<Stylesheets, String> {
         let path = folder.join(format!("{name}.css"));
         Ok((stylesheet_file(name), fs::read(&path).map_err(|error| io_error(&path, &error))?))
     };
-    LABS.iter().map(|lab| lab.id).chain([EDITOR_STYLES]).map(read).collect()
+    let of_chunks = Route::all().into_iter().map(|route| Chunk::for_route(&route).stylesheet());
+    let names: BTreeSet<&str> = of_chunks.chain([EDITOR_STYLES]).collect();
+    names.into_iter().map(read).collect()
 }
 
-/// Returns the labs whose style sheets a page needs.
-fn labs_in(route: &Route) -> Vec<&str> {
+/// Returns the names of the lazily loaded style sheets that a page needs.
+fn stylesheets_of(route: &Route) -> Vec<&str> {
     let mut labs: Vec<&str> = match route {
-        Route::Lab(lab) => vec![lab.id],
         Route::ProtocolEditor => vec![EDITOR_STYLES],
         Route::Topic(topic) => {
             let blocks = TextBundle::Concept(topic).texts().map(|texts| texts.concept.iter()).into_iter().flatten();
@@ -96,6 +98,7 @@ fn labs_in(route: &Route) -> Vec<&str> {
     };
     labs.sort();
     labs.dedup();
+    labs.insert(0, Chunk::for_route(route).stylesheet());
     labs
 }
 
@@ -250,7 +253,8 @@ impl Template {
         let stylesheet_link = |lab: &&str| {
             format!("<link rel=\"stylesheet\" href=\"./{}{}\">", self.content_folder, stylesheet_file(lab))
         };
-        let stylesheets: String = labs_in(route).iter().filter(|_| self.has_stylesheets).map(stylesheet_link).collect();
+        let stylesheets: String =
+            stylesheets_of(route).iter().filter(|_| self.has_stylesheets).map(stylesheet_link).collect();
         let link = |url: &str| format!("<link rel=\"preload\" href=\"./{url}\" as=\"fetch\" crossorigin>");
         let chunk = Chunk::for_route(route).name();
         let code = self.chunks.iter().filter(|(name, _)| name == chunk).flat_map(|(_, files)| files);

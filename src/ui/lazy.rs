@@ -156,6 +156,21 @@ pub fn use_lazy<T: 'static>(lazy: &'static LazyView<T>) -> LazyHandle<T> {
     LazyHandle { view: lazy.loaded.get().copied(), loading }
 }
 
+/// Unsplit build: the view is always available.
+#[cfg(not(feature = "split"))]
+#[hook]
+pub fn use_lazy_if<T: 'static>(lazy: &'static LazyView<T>, _is_needed: bool) -> LazyHandle<T> {
+    use_lazy_idle(lazy)
+}
+
+/// Fetches a view's chunk once it is needed.
+#[cfg(feature = "split")]
+#[hook]
+pub fn use_lazy_if<T: 'static>(lazy: &'static LazyView<T>, is_needed: bool) -> LazyHandle<T> {
+    let loading = use_fetch(is_needed, !is_needed || lazy.loaded.get().is_some(), lazy.fetch);
+    LazyHandle { view: lazy.loaded.get().copied(), loading }
+}
+
 /// Unsplit build: the function is always available.
 #[cfg(not(feature = "split"))]
 #[hook]

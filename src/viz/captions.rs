@@ -209,9 +209,12 @@ fn action_caption(action: &Action) -> String {
     }
 }
 
-/// Describes a set of links: `between A, Ana and B, C, Ben`.
+/// Describes a set of links: `between {A, Ana} and C`.
 fn between(links: &Links) -> String {
-    let group = |ends: &Vec<Endpoint>| ends.iter().copied().map(display_name).collect::<Vec<_>>().join(", ");
+    let group = |ends: &Vec<Endpoint>| {
+        let names = ends.iter().copied().map(display_name).collect::<Vec<_>>().join(", ");
+        if ends.len() > 1 { format!("{{{names}}}") } else { names }
+    };
     match links {
         Links::Between(groups) => format!("between {}", groups.iter().map(group).collect::<Vec<_>>().join(" and ")),
         Links::From(from, to) => format!("from {} to {}", group(from), group(to)),
@@ -262,7 +265,7 @@ mod tests {
         let sentences: Vec<String> =
             faults.recording().events().iter().map(|event| event_caption(faults.recording(), event)).collect();
         let expected = [
-            "The network is partitioned between A, Ana and B, C, Ben",
+            "The network is partitioned between {A, Ana} and {B, C, Ben}",
             "Each message to B takes 30 ms longer",
             "C crashes",
             "The network heals",

@@ -168,7 +168,7 @@ mod tests {
         let html = render::<ShortLog>(());
         assert_eq!(html.matches("aria-current=\"true\"").count(), 1);
         let current = html.find("aria-current").expect("a current line");
-        assert!(html[current..].find("crash r2").is_some_and(|at| at < 200), "{html}");
+        assert!(html[current..].find("C crashes").is_some_and(|at| at < 200), "{html}");
         assert!(html[current..].matches("class=\"later\"").count() > 3, "{html}");
     }
 }

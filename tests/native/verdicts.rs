@@ -41,7 +41,7 @@ fn a_deposed_leaders_write_is_lost_whenever_the_next_one_comes() {
 fn both_panels_count_the_same_lost_writes() {
     let half_a_second =
         "do=0 write c0 x=1;100 partition r0 r1 c0 | r2 r3 c1;200 write c0 x=2;700 write c1 x=3;800 heal";
-    check("multi_leader", half_a_second, &[LOST, "Writes lost to a later stamp: 1"], &[]);
+    check("multi_leader", half_a_second, &[LOST, "Writes lost to a later timestamp: 1"], &[]);
 }
 
 #[test]
@@ -49,8 +49,8 @@ fn lost_writes_are_counted_alike_in_every_family() {
     check(
         "families",
         "",
-        &["Several leaders: Acknowledged writes lost: 1", "No leader: Acknowledged writes lost: 1"],
-        &["One leader: Acknowledged writes lost: 1"],
+        &["Multi-leader: Acknowledged writes lost: 1", "Leaderless: Acknowledged writes lost: 1"],
+        &["Single-leader: Acknowledged writes lost: 1"],
     );
     // Only r2 stores x=3, and only r0 has the hint or the update for it. Both crash.
     let both = "do=0 write c0 x=1;500 partition r0 c0 | r1 r2 c1 c2;510 write c0 x=3;550 crash r0;900 heal";
@@ -58,9 +58,9 @@ fn lost_writes_are_counted_alike_in_every_family() {
         "families",
         &format!("acks=0&w=1&{both}"),
         &[
-            "One leader: Acknowledged writes lost: 1",
-            "Several leaders: Acknowledged writes lost: 1",
-            "No leader: Acknowledged writes lost: 1",
+            "Single-leader: Acknowledged writes lost: 1",
+            "Multi-leader: Acknowledged writes lost: 1",
+            "Leaderless: Acknowledged writes lost: 1",
         ],
         &[],
     );
@@ -68,7 +68,7 @@ fn lost_writes_are_counted_alike_in_every_family() {
 
 #[test]
 fn a_client_that_timed_out_switches_to_a_reachable_replica() {
-    check("families", "", &["One leader: 1140    c2 read y (asks r2)", "One leader: 1142    c2 read y: 1"], &[]);
+    check("families", "", &["Single-leader: 1140    c2 read y (asks r2)", "Single-leader: 1142    c2 read y: 1"], &[]);
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn an_isolated_leader_does_not_count_as_working() {
 
 #[test]
 fn a_write_lost_to_a_conflict_is_reported_with_the_conflict() {
-    check("families", "", &["No leader: Acknowledged writes lost: 1", "No leader: Conflicting writes: 1"], &[]);
+    check("families", "", &["Leaderless: Acknowledged writes lost: 1", "Leaderless: Conflicting writes: 1"], &[]);
 }
 
 // --- Timeouts

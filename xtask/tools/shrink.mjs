@@ -14,6 +14,8 @@ binaryen.setLowMemoryUnused(true);
 // only caller.
 binaryen.addPassToSkip("local-cse");
 binaryen.setOneCallerInlineMaxSize(20);
+// A call to another chunk goes through a stub. Inlined, it looks the same in every module, which compresses better.
+binaryen.setAlwaysInlineMaxSize(12);
 
 // What Rust's compiler uses, and all browsers have.
 const { Features } = binaryen;

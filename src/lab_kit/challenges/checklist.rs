@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::content::{self, Challenge};
+use crate::platform::browser::IS_BROWSER;
 use crate::platform::markup::html;
 use crate::platform::navigation::use_site;
 use crate::ui::presenter_link;
@@ -75,7 +76,8 @@ fn Checklist(ChecklistProps { challenge, conditions, is_solved, more }: &Checkli
             selected.on_judged.emit(is_solved);
         }
     });
-    let is_judged = is_started || is_presented || challenge.id == HOST_GOAL;
+    // A server-side render has no menu from which to start it.
+    let is_judged = is_started || is_presented || challenge.id == HOST_GOAL || !IS_BROWSER;
     let is_won = is_judged && *is_solved;
     // `data-condition` lets an embedded lab report which conditions of the host's goal it does not have.
     let item = |(key, (name, condition)): (usize, &(String, Condition))| {

@@ -12,6 +12,7 @@ use super::goal::{Goal, LiveGoals, live_query};
 use super::{PREDICT_FIRST, prediction};
 use crate::content::{self, Challenge, Preset};
 use crate::lab_kit::layout::{LabLayout, Mode, next_link};
+use crate::platform::browser::IS_BROWSER;
 use crate::platform::markup::html;
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
@@ -19,7 +20,7 @@ use crate::platform::{browser, embed, query};
 use crate::ui::icon::{self, icon};
 use crate::ui::presenter_link::{present_button, present_callback};
 use crate::ui::term::with_terms;
-use crate::ui::widgets::{client_only, dynamic_text, placeholder};
+use crate::ui::widgets::{dynamic_text, placeholder};
 
 const START: &str = "Start";
 const CHECK: &str = "Check my current run";
@@ -90,7 +91,12 @@ impl State {
 
 /// Renders the panel. `checklists` are the lab's evaluated challenges.
 pub fn challenge_panel(layout: &LabLayout, goals: LiveGoals, checklists: Html) -> Html {
-    client_only(|| html! { <Panel layout={layout.clone()} {goals} {checklists} /> })
+    // A server-side render has no portals.
+    if IS_BROWSER {
+        html! { <Panel layout={layout.clone()} {goals} {checklists} /> }
+    } else {
+        checklists
+    }
 }
 
 #[derive(Properties)]

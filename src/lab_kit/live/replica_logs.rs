@@ -3,7 +3,7 @@
 //! Clients send their requests to the leader. A log is drawn as a row of cards, with gaps for entries that only other
 //! replicas have.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_model::closed_loop::{Request, RequestTarget, Round, RoundRequest};
@@ -19,6 +19,7 @@ use crate::viz::cluster::hops::message_hops;
 use crate::viz::cluster::view_model::{
     ClientResult, LiveViewModel, MessageGlyph, Panel, ServerView, TimeSeries, ValueCard, ValueStyle,
 };
+use crate::viz::time_order::sort_by_time;
 
 /// How many of the newest log entries are kept for display.
 const ENTRIES_MAX: usize = 8;
@@ -46,7 +47,7 @@ impl LogState {
 struct LeaderTerm {
     from: Tick,
     leader: u8,
-    logged: BTreeSet<OpId>,
+    logged: Vec<OpId>,
 }
 
 /// Records leadership changes and all replicas' logs during a simulation.
@@ -71,7 +72,7 @@ impl LogRecorder {
 
     /// Creates a recorder in which server 0 is the leader of term 1 from the start.
     pub fn with_initial_leader(n_servers: u8) -> LogRecorder {
-        let leadership = LeaderTerm { from: Tick::ZERO, leader: 0, logged: BTreeSet::new() };
+        let leadership = LeaderTerm { from: Tick::ZERO, leader: 0, logged: Vec::new() };
         LogRecorder { terms: vec![1; usize::from(n_servers)], leaders: vec![leadership], ..LogRecorder::new(n_servers) }
     }
 
@@ -164,12 +165,20 @@ fn aligned_logs(
     n_cards: usize,
     committed_at: &BTreeMap<i64, Tick>,
 ) -> Vec<TimeSeries<ServerView>> {
-    let times: BTreeSet<Tick> = logs.iter().flat_map(TimeSeries::times).chain(committed_at.values().copied()).collect();
+    let mut times: Vec<Tick> = logs.iter().flat_map(TimeSeries::times).chain(committed_at.values().copied()).collect();
+    sort_by_time(&mut times, |at| *at);
+    times.dedup();
     let mut servers = vec![TimeSeries::default(); logs.len()];
     for at in times {
         let now: Vec<Option<&LogState>> = logs.iter().map(|log| log.at(at)).collect();
-        let all: BTreeSet<i64> = now.iter().copied().flatten().flat_map(|log| log.entries.iter().copied()).collect();
-        let visible: Vec<i64> = all.into_iter().rev().take(n_cards).collect();
+        // The greatest values of all logs, in descending order.
+        let mut visible: Vec<i64> = Vec::new();
+        for value in now.iter().copied().flatten().flat_map(|log| &log.entries) {
+            if let Err(at) = visible.binary_search_by(|other| value.cmp(other)) {
+                visible.insert(at, *value);
+                visible.truncate(n_cards);
+            }
+        }
         for (log, server) in now.into_iter().zip(&mut servers) {
             let Some(log) = log else { continue };
             let card = |value: &i64| {

@@ -251,7 +251,7 @@ mod tests {
             ("500 partition r1 | r3", "lost at the cut link"),
             ("500 hold r1 | r3", LATE),
             ("500 slow r3 500", LATE),
-            ("500 crash r1;680 restart r1", "restarted too recently"),
+            ("500 crash r1;740 restart r1", "restarted too recently"),
         ] {
             let text = report(&format!("live=2s&watch=monitor&every=100ms&silence=250ms&lat=80ms&do={steps}"));
             assert!(text.contains(cause), "{steps}: {text}");

@@ -1,6 +1,6 @@
 //! Each Raft server's role, log and election timer over time, recorded from a live run or a finite scenario.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_model::history::Operation;
@@ -48,7 +48,7 @@ pub struct Election {
     pub term: u16,
     pub n_votes: u32,
     /// The operations in the new leader's log.
-    logged: BTreeSet<OpId>,
+    logged: Vec<OpId>,
 }
 
 /// The log entry that a leader created for an operation.

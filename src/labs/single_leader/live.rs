@@ -8,6 +8,7 @@ use faultline_model::closed_loop::{Phase, play};
 use faultline_model::history::Value;
 use faultline_model::protocols::single_leader::{Batched, Message};
 use faultline_model::tick::Tick;
+use std::collections::BTreeMap;
 
 use super::settings::LeaderConfig;
 use crate::lab_kit::live::{
@@ -113,7 +114,10 @@ impl LiveLab for LeaderConfig {
         // An entry in the leader's log counts as committed unless another leader takes over.
         let committed = |results: &[ClientResult]| {
             let writes = results.iter().filter(|result| !result.is_read);
-            writes.filter_map(|write| Some((write.values[0]?, write.invoked))).collect()
+            // `collect` would link a sort.
+            let mut times = BTreeMap::new();
+            times.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
+            times
         };
         with_failovers(logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain))
     }

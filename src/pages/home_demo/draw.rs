@@ -35,9 +35,7 @@ pub fn demo_view(run: &DemoRun, at: Tick, on_cut: Option<&Callback<()>>) -> Html
         html! {
             <svg class={classes!("people-picture", name)} viewBox={view_box(layout.size)}
                 role="img" aria-label={run.sentence(at)}>
-                { memo((layout.clone(), snapshot(run, &layout, at)), move |(layout, snapshot)| {
-                    draw::topology(layout, snapshot, name)
-                }) }
+                { memo((layout.clone(), snapshot(run, &layout, at)), |(layout, snapshot)| draw::topology(layout, snapshot)) }
                 <g>{ for cut.zip(on_cut).map(|(link, on_cut)| scissors(link, on_cut)) }</g>
                 <g>{ for cut.zip(lost.first()).map(|(link, hop)| lost_write(link, hop, is_narrow, at)) }</g>
                 { draw::messages(&panel, &layout, at) }

@@ -15,7 +15,7 @@ use yew::prelude::*;
 use crate::content::split_terms;
 use crate::platform::browser;
 use crate::platform::markup::html;
-use crate::ui::lazy::{lazy_view, use_lazy};
+use crate::ui::lazy::{lazy_view, use_lazy_if};
 use crate::ui::widgets::{dynamic_text, placeholder};
 
 lazy_view! { static POPUP: Element = definition::definition_popup(popup::render); }
@@ -58,7 +58,8 @@ pub fn Definitions() -> Html {
         move || drop(listeners)
     });
     use_effect_with((), |()| || IS_OPEN.set(false));
-    anchor.as_ref().map_or_else(placeholder, |anchor| html! { <LazyPopup anchor={anchor.clone()} /> })
+    let popup = use_lazy_if(&POPUP, anchor.is_some());
+    anchor.as_ref().map_or_else(placeholder, |anchor| popup.render(anchor))
 }
 
 fn on_event(event: &Event, anchor: &UseStateHandle<Option<Element>>) {
@@ -74,15 +75,4 @@ fn on_event(event: &Event, anchor: &UseStateHandle<Option<Element>>) {
         _ => return,
     }
     anchor.set(term.filter(|term| anchor.as_ref() != Some(term)));
-}
-
-#[derive(Properties, PartialEq)]
-struct PopupProps {
-    /// The element with the `data-term` attribute.
-    anchor: Element,
-}
-
-#[component]
-fn LazyPopup(props: &PopupProps) -> Html {
-    use_lazy(&POPUP).render(&props.anchor)
 }

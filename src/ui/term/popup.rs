@@ -3,7 +3,6 @@
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::PopupProps;
 use crate::content::{self, TextBundle};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
@@ -18,6 +17,12 @@ const MARGIN: f64 = 8.0;
 /// Renders the definition of the term that `anchor` names.
 pub fn render(anchor: &Element) -> Html {
     html! { <Popup anchor={anchor.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct PopupProps {
+    /// The element with the `data-term` attribute.
+    anchor: Element,
 }
 
 #[component]

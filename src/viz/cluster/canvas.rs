@@ -185,9 +185,7 @@ impl Canvas {
             .map(|input| hit_layer(input, layout, hit_targets(layout, &snapshot, is_divided, panel.replay.is_some())));
         let layers = html! {
             <>
-                { memo((layout.clone(), snapshot), move |(layout, snapshot)| {
-                    draw::topology(layout, snapshot, &format!("panel-{index}"))
-                }) }
+                { memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot)) }
                 <g>{ for annotations }</g>
                 <g>{ overlay }</g>
                 { messages.unwrap_or_else(|| draw::messages(panel, layout, at)) }

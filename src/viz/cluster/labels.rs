@@ -118,7 +118,7 @@ fn pill(term: &Term, (x, y): Point, font_size: f64, max_x: f64, is_interactive: 
             tabindex={is_interactive.then_some("0")} data-term={is_interactive.then_some(term.id)}
             aria-label={is_interactive.then(|| format!("{}: show the definition", term.text))}
             transform={format!("translate({} {})", coord(left), coord(y))}>
-            <rect y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx={coord(height / 2.0)} />
+            <rect x="0" y={coord(-height / 2.0)} width={coord(width)} height={coord(height)} rx={coord(height / 2.0)} />
             <text x={coord(font_size * 0.6 + text_width / 2.0)} y={coord(font_size * 0.34)} font-size={coord(font_size)}>{ term.text }</text>
             if is_interactive {
                 <circle cx={mark_x.clone()} r={coord(font_size * 0.56)} />

@@ -51,7 +51,7 @@ fn notes(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Vec<String>
     server.notes.clone()
 }
 
-pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLayout, id: &str) -> Html {
+pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let notes = if server.is_down { Vec::new() } else { notes(server, rect, layout) };
     let Rect { centre: (x, y), size: (width, height) } = rect;
     let (left, right, top, bottom) = (rect.left(), rect.right(), rect.top(), rect.bottom());
@@ -105,7 +105,7 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
             <path class="thick" d={format!("M{} {}H{}M{} {}V{}", coord(left - overshoot), coord(bottom), coord(right + overshoot), coord(right),
                 coord(top - overshoot), coord(bottom + overshoot))} />
             if server.is_down {
-                <rect x={coord(left)} y={coord(top)} width={coord(width)} height={coord(height)} fill={format!("url(#{id}-shade)")} />
+                <path class="hatch" d={hatching(rect)} />
             } else {
                 <g></g>
             }
@@ -119,6 +119,19 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
             }
         </g>
     }
+}
+
+/// Returns the path of diagonal lines that fill a rectangle. A pattern would need an id that is unique on the page.
+fn hatching(rect: Rect) -> String {
+    const SPACING: f64 = 7.0;
+    let (width, height) = rect.size;
+    let line = |nth: u32| {
+        let along = f64::from(nth) * SPACING;
+        let (from, to) = ((along - height).max(0.0), along.min(width));
+        let point = |x: f64| format!("{} {}", coord(rect.left() + x), coord(rect.top() + along - x));
+        format!("M{}L{}", point(from), point(to))
+    };
+    (1..((width + height) / SPACING).ceil() as u32).map(line).collect()
 }
 
 /// Renders a server's data: one large value card, or its log with gaps.

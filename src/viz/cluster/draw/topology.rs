@@ -17,7 +17,7 @@ use crate::viz::cluster::view_model::ServerView;
 const DENSE_FROM: usize = 20;
 
 /// Renders the links, sites and servers, which change only on events.
-pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, id: &str) -> Html {
+pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
     let scale = if layout.is_narrow { 0.82 } else { 1.05 };
     let is_dense = layout.links.len() > DENSE_FROM;
     let line = |(index, link): (usize, &LinkCurve)| {
@@ -49,13 +49,13 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, id: &str
         }
     };
     let server = |(index, (server, rect)): (usize, (&ServerView, &Rect))| {
-        let (all, id) = (layout.clone(), id.to_owned());
+        let all = layout.clone();
         let tags = [&snapshot.quorums.write, &snapshot.quorums.read].map(|quorum| quorum.contains(&(index as u8)));
         let deps = (index, server.clone(), *rect, tags, (layout.is_narrow, layout.n_cards, layout.server_names));
         let server = memo(deps, move |(index, server, rect, tags, _)| {
             html! {
                 <g class={classes!((*tags == [true; 2]).then_some("in-both-quorums"))}>
-                    { server_box(*index, server, *rect, &all, &id) }{ quorum_tags(*tags, *rect, all.is_narrow) }
+                    { server_box(*index, server, *rect, &all) }{ quorum_tags(*tags, *rect, all.is_narrow) }
                 </g>
             }
         });
@@ -63,12 +63,6 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, id: &str
     };
     html! {
         <g class={classes!(is_dense.then_some("dense"))}>
-            <defs>
-                <pattern id={format!("{id}-shade")} width="5" height="5" patternUnits="userSpaceOnUse"
-                    patternTransform="rotate(-45)">
-                    <path class="hatch" d="M2.5 0V5" />
-                </pattern>
-            </defs>
             <g>{ for layout.sites.iter().map(site) }</g>
             <path class="cable" d={layout.stems} />
             <g>{ for layout.links.iter().enumerate().map(line) }</g>

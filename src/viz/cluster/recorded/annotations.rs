@@ -142,7 +142,7 @@ fn server(text: &ServerText, rect: Rect, layout: &ClusterLayout) -> Html {
     let all: Vec<&str> = text.values.iter().map(|(value, _)| value.as_str()).collect();
     html! {
         <g class={classes!("stored", (!text.is_up).then_some("down"))}>
-            <title>{ all.join(", ") }</title>
+            <title>{ if all.is_empty() { "No value".to_owned() } else { all.join(", ") } }</title>
             <text class={classes!("link-note", text.is_leader.then_some("leads"))} x={coord(note_x)} y={coord(note_y)}
                 font-size={coord(font_size)}>{ text.note.clone() }</text>
             <g>{ for cards.iter().enumerate().map(card) }</g>

@@ -2,7 +2,10 @@
 //!
 //! wasm-bindgen generates names such as `__wbg_addEventListener_2d985aa8a656f6dc`. The hash is incompressible and
 //! appears in both files, which costs 5 kB of every first load. Nothing else depends on these names, so imports become
-//! `i0`, `i1`, … and exports `e0`, `e1`, …. All other sections are copied unchanged.
+//! `i0`, `i1`, … and exports `e0`, `e1`, ….
+//!
+//! It also drops the element segments that only write null into the function table, where null is the default. A split
+//! main module has thousands of them, one for each run of slots that a chunk fills. Other sections are copied unchanged.
 
 use crate::files;
 use anyhow::{Context, Result, bail, ensure};
@@ -10,8 +13,11 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     path::Path,
 };
-use wasm_encoder::{EntityType, ExportKind, ExportSection, ImportSection, Module, RawSection};
-use wasmparser::{ExportSectionReader, ExternalKind, ImportSectionReader, Parser, Payload, TypeRef};
+use wasm_encoder::{ElementSection, EntityType, ExportKind, ExportSection, ImportSection, Module, RawSection};
+use wasmparser::{
+    ConstExpr, ElementItems, ElementKind, ElementSectionReader, ExportSectionReader, ExternalKind, ImportSectionReader,
+    Operator, Parser, Payload, TypeRef,
+};
 
 /// The suffix of the import module that the glue implements. Imports from other modules must keep their names.
 const GLUE_MODULE_SUFFIX: &str = "_bg.js";
@@ -41,6 +47,9 @@ fn minify(wasm: &[u8], glue: &str) -> Result<(Vec<u8>, String)> {
             Payload::ExportSection(exports) => {
                 module.section(&minify_exports(exports, &glue_identifiers, &mut renames)?);
             }
+            Payload::ElementSection(elements) => {
+                module.section(&without_null_segments(elements, wasm)?);
+            }
             other => {
                 if let Some((id, range)) = other.as_section() {
                     // The parser announces the code section before it has checked that the section is complete.
@@ -56,6 +65,24 @@ fn minify(wasm: &[u8], glue: &str) -> Result<(Vec<u8>, String)> {
     let glue = tokenise(glue)
         .flat_map(|(identifier, separator)| [renames.get(identifier).map_or(identifier, String::as_str), separator]);
     Ok((module.finish(), glue.collect()))
+}
+
+fn without_null_segments(elements: ElementSectionReader, wasm: &[u8]) -> Result<ElementSection> {
+    let mut section = ElementSection::new();
+    for element in elements {
+        let element = element?;
+        // Dropping a segment renumbers the later ones, and code refers to passive segments by number.
+        ensure!(!matches!(element.kind, ElementKind::Passive), "the module has a passive element segment");
+        let is_null = |item: ConstExpr| matches!(item.get_operators_reader().read(), Ok(Operator::RefNull { .. }));
+        let is_all_null = match element.items {
+            ElementItems::Expressions(_, items) => items.into_iter().all(|item| item.is_ok_and(is_null)),
+            ElementItems::Functions(_) => false,
+        };
+        if !is_all_null {
+            section.raw(&wasm[element.range.start as usize..element.range.end as usize]);
+        }
+    }
+    Ok(section)
 }
 
 fn minify_imports<'a>(imports: ImportSectionReader<'a>, renames: &mut Renames<'a>) -> Result<ImportSection> {
@@ -157,5 +184,23 @@ mod tests {
         };
         check(&original, "main()", "the glue does not define the import `__wbg_call_13410aac570ffff7`");
         check(&original[..original.len() - 1], LONG_NAME, "unexpected end-of-file");
+    }
+
+    #[test]
+    fn drops_only_the_element_segments_that_are_all_null() {
+        use wasm_encoder::{ConstExpr, Elements, HeapType, RefType};
+        let module_with = |segments: &[&[Option<u32>]]| {
+            let mut section = ElementSection::new();
+            for slots in segments {
+                let item = |slot: &Option<u32>| slot.map_or(ConstExpr::ref_null(HeapType::FUNC), ConstExpr::ref_func);
+                let items = Elements::Expressions(RefType::FUNCREF, slots.iter().map(item).collect());
+                section.active(None, &ConstExpr::i32_const(1), items);
+            }
+            let mut module = Module::new();
+            module.section(&section);
+            module.finish()
+        };
+        let (minified, _) = minify(&module_with(&[&[None, None], &[None, Some(3)], &[None]]), "").unwrap();
+        assert_eq!(minified, module_with(&[&[None, Some(3)]]));
     }
 }

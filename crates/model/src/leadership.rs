@@ -41,6 +41,11 @@ impl LeadershipInterval {
 
 /// Returns all leadership intervals of a run, ordered by start time.
 pub fn leadership_intervals(recording: &dyn Recording) -> Vec<LeadershipInterval> {
+    leadership_intervals_in(recording)
+}
+
+/// Like [`leadership_intervals`], without a trait object, which links every method of [`Recording`].
+pub fn leadership_intervals_in(recording: &(impl Recording + ?Sized)) -> Vec<LeadershipInterval> {
     let mut intervals: Vec<LeadershipInterval> = Vec::new();
     for event in recording.events() {
         let (replica, term) = match event.what {

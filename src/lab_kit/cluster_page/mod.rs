@@ -21,7 +21,7 @@ use self::stage::{Rewind, Stage, StageSlots, legend, server_menu};
 use self::timeline::LiveTimeline;
 use super::controls::field;
 use super::layout::{LabLayout, Mode, PageSlots, use_layout};
-use super::live::{self, LiveLab, use_live_run, user_actions};
+use super::live::{LiveLab, use_live_run, user_actions};
 use super::session::{Session, use_session};
 use super::sim::finite::FiniteRun;
 use super::sim::live_params::{CHANGES_MAX, config_at, initial_config};
@@ -52,6 +52,8 @@ pub struct ClusterSpec<C: LiveLab> {
     pub controls: fn(&Session<C>) -> Html,
     /// Runs a finite scenario. The flag selects the narrow layout.
     pub finite: &'static LazyView<(C, bool), FiniteRun>,
+    /// Computes the fingerprint of a live run.
+    pub fingerprint: &'static LazyView<C, String>,
     /// The menu of faults and requests in a finite scenario.
     pub action_menu: &'static LazyView<SimPage<C>>,
     pub tabs: &'static LazyView<SimPage<C>>,
@@ -82,9 +84,9 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
     let page = Page { session, story, layout, playhead, rewind, selection };
     let on_press = use_stable_callback(page.handler(Page::press));
     let on_set = use_stable_callback(page.handler(Page::set));
-    let expected = use_memo(page.config().scenario().trace.as_ref().map(|_| page.config().clone()), |config| {
-        config.as_ref().filter(|config| config.scenario().live.until.is_some()).map(live::fingerprint)
-    });
+    let linked = page.config().scenario().trace.as_ref().filter(|_| live.is_some()).map(|_| page.config().clone());
+    let hash = use_lazy_fn(spec.fingerprint, linked.is_some()).ok();
+    let live_fingerprint = use_memo((linked, hash.is_some()), |(config, _)| Some(hash?(config.as_ref()?)));
     let Page { session, story, layout, playhead, rewind, selection } = &page;
     let suggested = page.suggestion();
     if let Some(UserActionKind::Set(key, _)) = suggested {
@@ -129,14 +131,14 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         (None, Err(loading)) => html! { <div class="squared unfinished">{ loading.clone() }</div> },
     };
     let fingerprint = || match &finite {
-        Ok(finite) if live.is_none() => (finite.run.model.fingerprint)(),
-        _ => (*expected).clone().unwrap_or_default(),
+        Ok(finite) if live.is_none() => (finite.fingerprint)(),
+        _ => (*live_fingerprint).clone().unwrap_or_default(),
     };
     let (memo_key, controls) = (format!("{} {}", current.memo_key(), current.actions_so_far().len()), spec.controls);
     let slots = PageSlots {
         class: spec.class,
         aria_labels: ["The system", "Guide and controls"],
-        fingerprint: Some(&fingerprint),
+        fingerprint: (live.is_none() || live_fingerprint.is_some()).then_some(&fingerprint),
         is_stale: live.is_none() && finite.is_err(),
         stage,
         story: story.view(session, Some(playhead), layout),

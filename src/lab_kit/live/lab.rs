@@ -9,6 +9,7 @@ use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::clients::summarise_ops;
 use crate::viz::cluster::layout::ClusterLayout;
+use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, OpStatus};
 use yew::Html;
 
@@ -54,6 +55,9 @@ pub trait LiveLab: SimConfig {
 
     /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
+
+    /// Returns the fingerprint of the traces that [`Self::simulate`] put in its view model.
+    fn hash_traces(traces: &[AnyTrace]) -> String;
 
     /// Returns the layout at `at` of the system with index `panel`.
     fn layout(&self, model: &LiveViewModel, panel: usize, at: Tick, is_narrow: bool) -> ClusterLayout;

@@ -17,6 +17,7 @@
 //!
 //! A lab implements [`LiveLab`], which supplies the [`LiveViewModel`], the [`ClusterLayout`] and the [`Goal`]s.
 
+mod fingerprint;
 #[cfg(test)]
 mod goal_checks;
 mod lab;
@@ -25,11 +26,12 @@ mod report;
 mod run_cache;
 mod side_by_side;
 
+pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
 pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
-pub use report::{fingerprint, live_report, render_static, report_text};
+pub use report::{live_report, render_static, report_text};
 pub use run_cache::{use_live_run, user_actions};
-pub use side_by_side::{combined_fingerprint, single_value_server};
+pub use side_by_side::single_value_server;
 
 pub use super::challenges::{Goal, GoalContext, streak};
 pub use crate::viz::cluster::actions::{UserActionKind, server_list};

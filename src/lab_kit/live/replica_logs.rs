@@ -11,7 +11,7 @@ use faultline_model::history::Operation;
 use faultline_model::ids::OpId;
 use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Recording, Trace};
+use faultline_model::trace::Trace;
 
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::clients::{ClientHistory, CompletedOp, client_history};
@@ -131,7 +131,7 @@ impl LogRecorder {
             results,
             bands: Vec::new(),
             explain: Rc::new(move |index| explain((&ops[index], times[index].0, times[index].1), &self)),
-            fingerprint: Rc::new(move || trace.fingerprint()),
+            traces: vec![Rc::new(trace)],
         }
     }
 }

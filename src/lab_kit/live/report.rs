@@ -21,7 +21,7 @@ pub fn live_report<C: LiveLab>(query: &str) -> Option<Report> {
     let until = config.scenario().live.until?;
     let model = C::simulate(&phases(&config), until);
     let text = report_text(&config, &model, &user_actions(&config), until);
-    Some(Report { text, fingerprint: (model.fingerprint)(), warnings })
+    Some(Report { text, fingerprint: C::hash_traces(&model.traces), warnings })
 }
 
 /// Renders one instant of a live run, or returns `None` if the query is not in live mode.
@@ -62,12 +62,4 @@ pub fn report_text<C: LiveLab>(config: &C, model: &LiveViewModel, actions: &[Use
         text.push_str(&format!("{}: {sentence}\n", entry.at.compact()));
     }
     text
-}
-
-/// Returns the fingerprint for a live run's permalink. It covers the run up to a fixed time after `until`, which must
-/// not change because old permalinks depend on it.
-pub fn fingerprint<C: LiveLab>(config: &C) -> String {
-    let until = config.scenario().live.until.unwrap_or_default();
-    let step = 1_000_000 * config.strings().time_scale;
-    (C::simulate(&phases(config), Tick((until.0 / step + 1) * step + step / 2)).fingerprint)()
 }

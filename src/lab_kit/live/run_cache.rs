@@ -184,7 +184,7 @@ pub mod testing {
             );
             let replayed = C::from_query(&config.to_query()).0;
             let replayed = C::simulate(&phases(&replayed), run.until);
-            assert_eq!((recomputed.model.fingerprint)(), (replayed.fingerprint)(), "{}", goal.solution);
+            assert_eq!(C::hash_traces(&recomputed.model.traces), C::hash_traces(&replayed.traces), "{}", goal.solution);
         }
     }
 }

@@ -1,10 +1,7 @@
 //! Helpers for labs that run several systems side by side, with the same clients and user actions.
 
-use std::rc::Rc;
-
 use faultline_model::closed_loop::ReplicaSnapshot;
 use faultline_model::history::Value;
-use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::protocol::Protocol;
 
 use crate::viz::cluster::view_model::{ServerView, ValueCard, ValueStyle};
@@ -15,13 +12,4 @@ pub fn single_value_server<P: Protocol>(protocol: &P, snapshot: &ReplicaSnapshot
     let number = stored.iter().find(|entry| !entry.is_hint).map(|entry| Value::number(Some(&entry.value)));
     let cards = number.map(|value| Some(ValueCard { value, style })).into_iter().collect();
     ServerView { is_down: !snapshot.is_up, cards, ..ServerView::default() }
-}
-
-/// Combines the fingerprints of several runs into one.
-pub fn combined_fingerprint(fingerprints: Vec<String>) -> Rc<dyn Fn() -> String> {
-    Rc::new(move || {
-        let mut hash = Fnv1a::default();
-        fingerprints.iter().for_each(|fingerprint| hash.bytes(fingerprint.as_bytes()));
-        base32_id(hash.finalize())
-    })
 }

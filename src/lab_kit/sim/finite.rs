@@ -33,6 +33,7 @@ pub struct FiniteRun {
     pub timeline: Rc<dyn Timeline>,
     /// Returns the caption at a time.
     pub caption: Rc<dyn Fn(Tick) -> String>,
+    pub fingerprint: Rc<dyn Fn() -> String>,
     /// Renders the time slider.
     pub scrubber: Rc<dyn Fn(&Playhead) -> Html>,
 }
@@ -66,7 +67,7 @@ impl FiniteRun {
             .flat_map(|(nth, cluster)| cluster.results(&|client| if is_comparison { nth } else { client }));
         let panels = clusters.iter().zip(&titles).map(|(cluster, title)| cluster.panel(title)).collect();
         let fingerprinted = systems.clone();
-        let model = LiveViewModel::new(panels, marks.collect(), Rc::new(move || fingerprint(&fingerprinted)));
+        let model = LiveViewModel::new(panels, marks.collect(), Vec::new());
         let format = Format::for_stage(systems.len(), is_narrow);
         let actions = Rc::new(clusters.first().map(RecordedCluster::actions).unwrap_or_default());
         FiniteRun {
@@ -77,6 +78,7 @@ impl FiniteRun {
             timeline: Rc::new(indexes.clone()),
             caption: Rc::new(move |at| caption(&clusters, &titles, at)),
             scrubber: Rc::new(move |playhead| scrubber(playhead, &indexes)),
+            fingerprint: Rc::new(move || fingerprint(&fingerprinted)),
             systems,
         }
     }

@@ -13,7 +13,6 @@ use faultline_model::network::NetworkSetup;
 use faultline_model::protocol::Protocol;
 use faultline_model::scenario::{Action, Step, ms, parse_steps, write_steps};
 use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
 use faultline_model::world::Setup;
 
 use super::layout::SERVER_NAMES;
@@ -22,9 +21,10 @@ use super::strings;
 use super::triangle::{DECLINED, Responses, UNAVAILABLE};
 use crate::lab_kit::live::{
     ClientResult, Expression, LiveViewModel, MessageHop, OpStatus, Panel, ServerView, Speech, SpeechBuilder,
-    TimeSeries, ValueStyle, combined_fingerprint, labelled_hops, single_value_server,
+    TimeSeries, ValueStyle, labelled_hops, single_value_server,
 };
 use crate::viz::cluster::labels;
+use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::time_order::sort_by_time;
 
 /// Simulated duration of a month.
@@ -69,7 +69,7 @@ struct Month {
     servers: Vec<TimeSeries<ServerView>>,
     /// The results of Ana's and Ben's withdrawals.
     withdrawals: [Withdrawal; 2],
-    fingerprint: String,
+    trace: AnyTrace,
 }
 
 /// The result of a withdrawal, with its time.
@@ -164,7 +164,8 @@ fn simulate_month<P: Protocol + Clone + 'static>(protocol: P, setup: &Setup) -> 
     let since = |at: Tick| Tick(at.0.saturating_sub(LEAD_IN.0));
     let hops =
         labelled_hops(trace).into_iter().filter(|hop| hop.sent >= LEAD_IN).map(|hop| hop.map_times(since)).collect();
-    Month { hops, servers, withdrawals: [answer(0), answer(1)], fingerprint: trace.fingerprint() }
+    let withdrawals = [answer(0), answer(1)];
+    Month { hops, servers, withdrawals, trace: Rc::new(run.trace) }
 }
 
 fn withdrawal(operation: &Operation) -> Withdrawal {
@@ -185,7 +186,7 @@ struct MonthsBuilder {
     results: Vec<(ClientResult, String)>,
     /// Per bank: the total paid out, the total overdraft and the number of refusals.
     totals: [(i64, i64, u32); 2],
-    fingerprints: Vec<String>,
+    traces: Vec<AnyTrace>,
 }
 
 impl MonthsBuilder {
@@ -272,12 +273,12 @@ impl MonthsBuilder {
         };
         let explanation = format!("The {name} bank {}.", clauses.join(" and "));
         self.results.push((result, explanation));
-        self.fingerprints.push(month.fingerprint.clone());
+        self.traces.push(month.trace.clone());
     }
 
     /// Builds the view model of the banks in `shown`.
     fn build(self, shown: &[Side]) -> LiveViewModel {
-        let MonthsBuilder { panels, mut results, fingerprints, .. } = self;
+        let MonthsBuilder { panels, mut results, traces, .. } = self;
         let panel = |((panel, builder), side): ((Panel, SpeechBuilder), Side)| {
             let mut panel = Panel { speech: builder.build(2), title: strings::bank_heading(side), ..panel };
             (panel.lab_data, panel.server_names) = (Responses::from_speech(&panel.speech), SERVER_NAMES);
@@ -289,6 +290,6 @@ impl MonthsBuilder {
             let row = shown.iter().position(|side| *side == BANKS[usize::from(result.row)]);
             row.inspect(|row| result.row = *row as u8).is_some()
         });
-        LiveViewModel::new(panels, results, combined_fingerprint(fingerprints))
+        LiveViewModel::new(panels, results, traces)
     }
 }

@@ -1,6 +1,9 @@
 //! Live mode of the CAP lab: its strings and goals. [`super::register`] and [`super::bank`] simulate its two workloads.
 
+use faultline_model::protocols::caspaxos::CasPaxos;
+use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::tick::Tick;
+use faultline_model::trace::Trace;
 use yew::Html;
 
 use super::layout::cluster_layout;
@@ -8,9 +11,11 @@ use super::settings::{CapConfig, Side, Workload};
 use super::triangle::{self, is_partitioned};
 use super::{bank, register, strings};
 use crate::lab_kit::live::{
-    ClientResult, ClusterLayout, Goal, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus, streak,
+    ClientResult, ClusterLayout, Goal, GoalContext, Guarantee, LiveLab, LiveStrings, LiveViewModel, OpStatus,
+    combined_fingerprint, streak, trace_fingerprint,
 };
 use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::view_model::AnyTrace;
 
 const GUARANTEES: &[Guarantee] = &[
     ("[Consistency](term:consistency): every request sees the latest write", |result, _| {
@@ -122,6 +127,13 @@ impl LiveLab for CapConfig {
             Workload::Value => register::simulate(&phases[0].1, until),
             Workload::Bank => bank::simulate(phases, until),
         }
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        combined_fingerprint(traces.iter().map(|trace| match trace.is::<Trace<CasPaxos>>() {
+            true => trace_fingerprint::<CasPaxos>(&**trace),
+            false => trace_fingerprint::<Leaderless>(&**trace),
+        }))
     }
 
     fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {

@@ -9,7 +9,6 @@ use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRe
 use faultline_model::history::Outcome;
 use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
 use faultline_model::world::Setup;
 
 use super::layout::SERVER_NAMES;
@@ -18,11 +17,12 @@ use super::strings;
 use super::triangle::{Responses, UNAVAILABLE};
 use crate::lab_kit::live::{
     ClientResult, CompletedOp, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant,
-    Speech, TimeSeries, ValueStyle, client_history, combined_fingerprint, labelled_hops, participant_name,
-    single_value_server, user_actions, with_clients,
+    Speech, TimeSeries, ValueStyle, client_history, labelled_hops, participant_name, single_value_server, user_actions,
+    with_clients,
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::actions::{UserAction, is_link_down};
+use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::time_order::sort_by_time;
 
 /// The servers that Ana and Ben use.
@@ -35,7 +35,7 @@ struct SystemRun {
     side: Side,
     panel: Panel,
     ops: Vec<(CompletedOp, ClientResult)>,
-    fingerprint: Rc<dyn Fn() -> String>,
+    trace: AnyTrace,
 }
 
 /// Simulates the displayed systems up to `until`.
@@ -61,14 +61,12 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     }
     sort_by_time(&mut marks, |(result, _)| result.returned);
     let results = marks.iter().map(|(result, _)| result.clone()).collect();
-    let (panels, fingerprints): (Vec<Panel>, Vec<_>) =
-        systems.into_iter().map(|system| (system.panel, system.fingerprint)).unzip();
-    let fingerprint = move || combined_fingerprint(fingerprints.iter().map(|compute| compute()).collect())();
+    let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
     let explain = move |nth: usize| {
         let (result, (side, op)) = &marks[nth];
         format!("{} {}{}.", strings::side(*side), outcome(op, result), cause(op, result, &actions))
     };
-    LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), Rc::new(fingerprint)) }
+    LiveViewModel { results, explain: Rc::new(explain), ..LiveViewModel::new(panels, Vec::new(), traces) }
 }
 
 fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, protocol: P, until: Tick) -> SystemRun {
@@ -102,7 +100,7 @@ fn run_system<P: Protocol + Clone + 'static>(config: &CapConfig, side: Side, pro
     let (lab_data, server_names) = (Responses::from_speech(&speech), SERVER_NAMES);
     let panel =
         Panel { title, lab_data, server_names, hops, servers, newest: history.newest, speech, ..Panel::default() };
-    SystemRun { side, panel, ops, fingerprint: Rc::new(move || trace.fingerprint()) }
+    SystemRun { side, panel, ops, trace: Rc::new(trace) }
 }
 
 /// Returns the workload: a slot for Ana's write, then a slot for Ben's read.

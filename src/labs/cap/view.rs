@@ -14,6 +14,7 @@ use super::tabs;
 use super::triangle::{self, Response, Responses};
 use crate::lab_kit::cluster_page::ClusterSpec;
 use crate::lab_kit::live::TimeSeries;
+use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
@@ -25,6 +26,7 @@ use crate::ui::viewport::Viewport;
 use crate::viz::cluster::view_model::LabData;
 
 lazy_view! { static FINITE: (CapConfig, bool) => FiniteRun = cap_tabs::cap_finite(finite_run); }
+lazy_view! { static FINGERPRINT: CapConfig => String = cap_tabs::cap_fingerprint(fingerprint); }
 lazy_view! { static ACTION_MENU: SimPage<CapConfig> = cap_tabs::cap_action_menu(tabs::action_menu); }
 lazy_view! { static LAZY_TABS: SimPage<CapConfig> = cap_tabs::cap_tabs(tabs::render_tabs); }
 
@@ -33,6 +35,7 @@ pub static PAGE: ClusterSpec<CapConfig> = ClusterSpec {
     class: "simulated cap side-by-side",
     controls,
     finite: &FINITE,
+    fingerprint: &FINGERPRINT,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,
 };

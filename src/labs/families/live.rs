@@ -1,8 +1,13 @@
 //! The live run of the lab: the same clients and faults under single-leader, multi-leader and leaderless replication.
 
+use std::rc::Rc;
+
 use faultline_model::closed_loop::{Phase, play};
-use faultline_model::leadership::leadership_intervals;
+use faultline_model::leadership::leadership_intervals_in;
 use faultline_model::protocol::Protocol;
+use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::protocols::multi_leader::MultiLeader;
+use faultline_model::protocols::single_leader::SingleLeader;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::Run;
@@ -17,9 +22,10 @@ use super::strings;
 use crate::lab_kit::live::{
     ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, OpStatus,
     Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueStyle, client_history,
-    combined_fingerprint, labelled_hops, participant_name, single_value_server,
+    combined_fingerprint, labelled_hops, participant_name, single_value_server, trace_fingerprint,
 };
 use crate::lab_kit::sim::live_params::config_at;
+use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::ClusterRun;
 
 const STRINGS: LiveStrings = LiveStrings {
@@ -86,16 +92,24 @@ impl LiveLab for FamiliesConfig {
             run_design(config, until, Family::MultiLeader, FamiliesConfig::multi_leader, lost_writes::multi_leader),
             run_design(config, until, Family::Leaderless, FamiliesConfig::leaderless, lost_writes::leaderless),
         ];
-        let (mut panels, mut marks, mut fingerprints) = (Vec::new(), Vec::new(), Vec::new());
-        for ((design, family), DesignRun { panel, ops, results, fingerprint }) in (0..).zip(FAMILIES).zip(runs) {
+        let (mut panels, mut marks, mut traces) = (Vec::new(), Vec::new(), Vec::new());
+        for ((design, family), DesignRun { panel, ops, results, trace }) in (0..).zip(FAMILIES).zip(runs) {
             marks.extend(ops.iter().zip(results).map(|(op, result)| {
                 let explanation = explain(family, op, &result);
                 (ClientResult { row: 2 * design + op.client, ..result }, explanation)
             }));
             panels.push(panel);
-            fingerprints.push(fingerprint);
+            traces.push(trace);
         }
-        LiveViewModel::new(panels, marks, combined_fingerprint(fingerprints))
+        LiveViewModel::new(panels, marks, traces)
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        combined_fingerprint([
+            trace_fingerprint::<SingleLeader>(&*traces[0]),
+            trace_fingerprint::<MultiLeader>(&*traces[1]),
+            trace_fingerprint::<Leaderless>(&*traces[2]),
+        ])
     }
 
     fn layout(&self, model: &LiveViewModel, panel: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
@@ -137,7 +151,7 @@ struct DesignRun {
     ops: Vec<CompletedOp>,
     /// Parallel to `ops`.
     results: Vec<ClientResult>,
-    fingerprint: String,
+    trace: AnyTrace,
 }
 
 /// Returns the times at which the settings change or a client may turn to another server, starting with zero.
@@ -150,7 +164,7 @@ fn phase_starts(config: &FamiliesConfig) -> Vec<Tick> {
     starts
 }
 
-fn run_design<P: Protocol + Clone>(
+fn run_design<P: Protocol + Clone + 'static>(
     config: &FamiliesConfig,
     until: Tick,
     family: Family,
@@ -180,12 +194,12 @@ fn run_design<P: Protocol + Clone>(
         newest,
         ..Panel::default()
     };
-    DesignRun { panel, ops, results, fingerprint: trace.fingerprint() }
+    DesignRun { panel, ops, results, trace: Rc::new(run.trace) }
 }
 
 /// Marks each server as a leader while it is one.
-fn with_roles(servers: &[TimeSeries<ServerView>], trace: &dyn Recording) -> Vec<TimeSeries<ServerView>> {
-    let terms = leadership_intervals(trace);
+fn with_roles(servers: &[TimeSeries<ServerView>], trace: &impl Recording) -> Vec<TimeSeries<ServerView>> {
+    let terms = leadership_intervals_in(trace);
     let with_role = |(server, series): (u8, &TimeSeries<ServerView>)| {
         let mut result = TimeSeries::default();
         // A server's role changes only when it handles an event, but its value may stay the same.

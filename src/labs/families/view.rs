@@ -7,6 +7,7 @@ use super::run::FamiliesRun;
 use super::settings::FamiliesConfig;
 use super::tabs;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::sim::scenario::SimConfig;
@@ -14,6 +15,7 @@ use crate::ui::lazy::lazy_view;
 use crate::ui::viewport::Viewport;
 
 lazy_view! { static FINITE: (FamiliesConfig, bool) => FiniteRun = families_tabs::families_finite(finite_run); }
+lazy_view! { static FINGERPRINT: FamiliesConfig => String = families_tabs::families_fingerprint(fingerprint); }
 lazy_view! { static ACTION_MENU: SimPage<FamiliesConfig> = families_tabs::families_action_menu(tabs::action_menu); }
 lazy_view! { static LAZY_TABS: SimPage<FamiliesConfig> = families_tabs::families_tabs(tabs::render_tabs); }
 
@@ -22,6 +24,7 @@ pub static PAGE: ClusterSpec<FamiliesConfig> = ClusterSpec {
     class: "simulated families side-by-side",
     controls: super::scenes::scenes,
     finite: &FINITE,
+    fingerprint: &FINGERPRINT,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,
 };

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Round, play};
 use faultline_model::ids::Endpoint;
+use faultline_model::protocols::membership::Membership;
 use faultline_model::protocols::membership::{MembershipViews, Message};
 use faultline_model::scenario::{AT_MAX, Action, HoldTarget, Links, Step};
 use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
 use faultline_model::world::{EVENTS_MAX, Setup};
 use yew::Html;
 
@@ -20,9 +20,10 @@ use super::settings::{DetectorKind, MembershipConfig, Watcher};
 use super::strings::milliseconds;
 use crate::lab_kit::live::{
     ClientResult, ClusterLayout, Goal, GoalContext, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, OpStatus, Panel,
-    Participant, ServerView, TimeSeries, message_hops,
+    Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
 };
 use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::LabData;
 use crate::viz::time_order::sort_by_time;
 
@@ -132,8 +133,12 @@ impl LiveLab for MembershipConfig {
             panel.lab_data = LabData::new(views);
             marks
         };
-        let view_model = LiveViewModel::new(vec![panel], marks, Rc::new(move || trace.fingerprint()));
+        let view_model = LiveViewModel::new(vec![panel], marks, vec![Rc::new(trace)]);
         LiveViewModel { bands: downtime_bands(steps), ..view_model }
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        trace_fingerprint::<Membership>(&*traces[0])
     }
 
     fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {

@@ -11,6 +11,7 @@ use super::run::MembershipRun;
 use super::settings::MembershipConfig;
 use super::tabs;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::live::{LiveLab, LiveViewModel};
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MEMBERSHIP;
@@ -23,6 +24,7 @@ use crate::ui::viewport::Viewport;
 use crate::viz::cluster::view_model::LabData;
 
 lazy_view! { static FINITE: (MembershipConfig, bool) => FiniteRun = membership_tabs::membership_finite(finite_run); }
+lazy_view! { static FINGERPRINT: MembershipConfig => String = membership_tabs::membership_fingerprint(fingerprint); }
 lazy_view! { static ACTION_MENU: SimPage<MembershipConfig> = membership_tabs::membership_action_menu(tabs::action_menu); }
 lazy_view! { static LAZY_TABS: SimPage<MembershipConfig> = membership_tabs::membership_tabs(tabs::render_tabs); }
 
@@ -31,6 +33,7 @@ pub static PAGE: ClusterSpec<MembershipConfig> = ClusterSpec {
     class: "simulated membership",
     controls,
     finite: &FINITE,
+    fingerprint: &FINGERPRINT,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,
 };
@@ -45,7 +48,7 @@ fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
         FiniteRun::new(vec![System::new(super::LAB.title, experiment, MEMBERSHIP, stored_values)], *is_narrow);
     finite.panel_mut(0).lab_data = LabData::new((*views).clone());
     let model = finite.model_mut();
-    let marked = LiveViewModel::new(std::mem::take(&mut model.panels), marks, model.fingerprint.clone());
+    let marked = LiveViewModel::new(std::mem::take(&mut model.panels), marks, Vec::new());
     *model = LiveViewModel { bands: downtime_bands(steps), ..marked };
     omit_fault_labels(Rc::make_mut(&mut finite.layouts[0]));
     FiniteRun { rows: ROWS.into(), ..finite }

@@ -12,16 +12,17 @@ use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader, losses};
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Recording, Trace};
+use faultline_model::trace::Trace;
 use faultline_model::world::Setup;
 
 use super::settings::MultiConfig;
 use crate::lab_kit::live::{
     Bubble, ClientHistory, ClientSlot, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel,
     MessageGlyph, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, Rect, ServerView, TimeSeries, UserActionKind,
-    ValueCard, ValueStyle, client_history, message_hops, participant_name, streak, with_clients,
+    ValueCard, ValueStyle, client_history, message_hops, participant_name, streak, trace_fingerprint, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
+use crate::viz::cluster::view_model::AnyTrace;
 
 /// One-way latency between a client and a replica.
 const CLIENT_LATENCY: Tick = Tick(5_000);
@@ -107,6 +108,10 @@ impl LiveLab for MultiConfig {
             }
         });
         view_model(run.trace, servers)
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        trace_fingerprint::<MultiLeader>(&*traces[0])
     }
 
     fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_tall: bool) -> ClusterLayout {
@@ -219,7 +224,7 @@ fn view_model(trace: Trace<MultiLeader>, servers: Vec<TimeSeries<ServerView>>) -
         results,
         bands: Vec::new(),
         explain: Rc::new(move |index| explain(&answers[index])),
-        fingerprint: Rc::new(move || trace.fingerprint()),
+        traces: vec![Rc::new(trace)],
     }
 }
 

@@ -10,6 +10,7 @@ use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::tabs;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
@@ -20,6 +21,7 @@ use crate::ui::lazy::lazy_view;
 use crate::ui::viewport::Viewport;
 
 lazy_view! { static FINITE: (MultiConfig, bool) => FiniteRun = multi_leader_tabs::multi_leader_finite(finite_run); }
+lazy_view! { static FINGERPRINT: MultiConfig => String = multi_leader_tabs::multi_leader_fingerprint(fingerprint); }
 lazy_view! { static ACTION_MENU: SimPage<MultiConfig> = multi_leader_tabs::multi_leader_action_menu(tabs::action_menu); }
 lazy_view! { static LAZY_TABS: SimPage<MultiConfig> = multi_leader_tabs::multi_leader_tabs(tabs::render_tabs); }
 
@@ -28,6 +30,7 @@ pub static PAGE: ClusterSpec<MultiConfig> = ClusterSpec {
     class: "simulated leaders",
     controls: main_controls,
     finite: &FINITE,
+    fingerprint: &FINGERPRINT,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,
 };

@@ -14,7 +14,7 @@ use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
 use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Recording, Trace};
+use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 use faultline_model::world::Setup;
 
 use super::goals::GOALS;
@@ -23,10 +23,11 @@ use super::settings::{N_MAX, QuorumConfig};
 use crate::lab_kit::live::{
     ClientHistory, ClientResult, ClusterLayout, CompletedOp, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph,
     MessageHop, OpStatus, Panel, Participant, READ_WRITE_GUARANTEES, ServerView, TimeSeries, ValueCard, ValueStyle,
-    client_history, lost_at, participant_name, server_list, with_clients,
+    client_history, lost_at, participant_name, server_list, trace_fingerprint, with_clients,
 };
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
+use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::Quorums;
 
 /// The replicas that coordinate for Ana and Ben.
@@ -64,6 +65,10 @@ impl LiveLab for QuorumConfig {
         });
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, phase.protocol.r, phase.protocol.w)).collect();
         view_model(run.trace, servers, &quorums)
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        trace_fingerprint::<Leaderless>(&*traces[0])
     }
 
     fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
@@ -218,7 +223,7 @@ fn view_model(
         results,
         bands: Vec::new(),
         explain: Rc::new(move |index| explanation_text(&explained[index])),
-        fingerprint: Rc::new(move || trace.fingerprint()),
+        traces: vec![Rc::new(trace)],
     }
 }
 

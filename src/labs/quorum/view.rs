@@ -6,6 +6,7 @@ use super::controls::sizes;
 use super::settings::QuorumConfig;
 use super::tabs;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::LEADERLESS;
 use crate::lab_kit::sim::page::SimPage;
@@ -15,6 +16,7 @@ use crate::ui::lazy::lazy_view;
 use crate::ui::viewport::Viewport;
 
 lazy_view! { static FINITE: (QuorumConfig, bool) => FiniteRun = quorum_tabs::quorum_finite(finite_run); }
+lazy_view! { static FINGERPRINT: QuorumConfig => String = quorum_tabs::quorum_fingerprint(fingerprint); }
 lazy_view! { static ACTION_MENU: SimPage<QuorumConfig> = quorum_tabs::quorum_action_menu(tabs::action_menu); }
 lazy_view! { static LAZY_TABS: SimPage<QuorumConfig> = quorum_tabs::quorum_tabs(tabs::render_tabs); }
 
@@ -23,6 +25,7 @@ pub static PAGE: ClusterSpec<QuorumConfig> = ClusterSpec {
     class: "simulated quorum",
     controls: sizes,
     finite: &FINITE,
+    fingerprint: &FINGERPRINT,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,
 };

@@ -6,11 +6,11 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::{Phase, Request, Round, play};
 use faultline_model::ids::Endpoint;
-use faultline_model::leadership::leadership_intervals;
+use faultline_model::leadership::leadership_intervals_in;
 use faultline_model::protocols::raft::{AppendResult, Message, Raft, RaftWithLogs, SafetyRules};
 use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
-use faultline_model::trace::{Recording, Trace};
+use faultline_model::trace::Trace;
 use yew::Html;
 
 use super::history::ClusterHistory;
@@ -20,10 +20,12 @@ use super::settings::{RULES, RaftConfig};
 use crate::content::strip_terms;
 use crate::lab_kit::live::{
     Band, ClientHistory, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, MessageGlyph, Panel,
-    READ_WRITE_GUARANTEES, ValueCard, ValueStyle, client_history, leader_workload, message_hops, with_clients,
+    READ_WRITE_GUARANTEES, ValueCard, ValueStyle, client_history, leader_workload, message_hops, trace_fingerprint,
+    with_clients,
 };
 use crate::lab_kit::sim::live_params::phases;
 use crate::viz::cluster::canvas::OverlayContext;
+use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::LabData;
 
 const CLIENT_TIMEOUT: Tick = Tick(40_000);
@@ -65,6 +67,10 @@ impl LiveLab for RaftConfig {
         let run = play(&setup, &phases, until, &mut |it| history.observe(&raft, it.at, it.replica, it.state, it.is_up));
         history.add_notes(&run.trace);
         view_model(Rc::new(run.trace), Rc::new(history))
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        trace_fingerprint::<RaftWithLogs>(&*traces[0])
     }
 
     fn layout(&self, model: &LiveViewModel, _: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
@@ -164,20 +170,20 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, history: Rc<ClusterHistory>) -> Li
         lab_data: LabData::new(history.clone()),
         ..Panel::default()
     };
-    let (fingerprinted, bands) = (trace.clone(), leader_bands(&*trace));
+    let (traces, bands) = (vec![trace.clone() as AnyTrace], leader_bands(&trace));
     LiveViewModel {
         results,
         bands,
         explain: Rc::new(move |nth| narration::explain(&ops[nth], &trace.operations[ops[nth].op], &history)),
-        ..LiveViewModel::new(vec![panel], Vec::new(), Rc::new(move || fingerprinted.fingerprint()))
+        ..LiveViewModel::new(vec![panel], Vec::new(), traces)
     }
 }
 
 /// Returns a band for each leader's term, and one for each gap between two leaders.
-fn leader_bands(recording: &dyn Recording) -> Vec<Band> {
+fn leader_bands(trace: &Trace<RaftWithLogs>) -> Vec<Band> {
     let (mut bands, mut led_until) = (Vec::<Band>::new(), Some(Tick::ZERO));
     let gap = |from, to| Band { row: LEADER_ROW, from, to, text: "none".to_owned(), is_fault: true };
-    for interval in leadership_intervals(recording) {
+    for interval in leadership_intervals_in(trace) {
         match (led_until.filter(|until| *until < interval.from), bands.last_mut()) {
             (Some(until), _) => bands.push(gap(until, Some(interval.from))),
             // Where two leaders overlap, show the newer one.

@@ -14,9 +14,10 @@ use super::settings::LeaderConfig;
 use crate::lab_kit::live::{
     Bubble, ClientResult, ClientSlot, ClusterLayout, Goal, LiveLab, LiveStrings, LiveViewModel, LogRecorder, LogState,
     MessageGlyph, OpStatus, OpToExplain, Participant, READ_WRITE_GUARANTEES, Rect, ValueCard, ValueStyle,
-    leader_workload, participant_name, with_clients,
+    leader_workload, participant_name, trace_fingerprint, with_clients,
 };
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
+use crate::viz::cluster::view_model::AnyTrace;
 
 /// Number of log entries shown in the wide and in the tall layout.
 const N_CARDS: (usize, usize) = (4, 3);
@@ -120,6 +121,10 @@ impl LiveLab for LeaderConfig {
             times
         };
         with_failovers(logs.into_view_model(run.trace, N_CARDS.0, glyph, committed, explain))
+    }
+
+    fn hash_traces(traces: &[AnyTrace]) -> String {
+        trace_fingerprint::<Batched>(&*traces[0])
     }
 
     fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {

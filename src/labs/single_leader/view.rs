@@ -7,6 +7,7 @@ use super::run;
 use super::settings::LeaderConfig;
 use super::tabs;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::live::fingerprint;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
 use crate::lab_kit::sim::page::SimPage;
@@ -17,6 +18,7 @@ use crate::ui::lazy::lazy_view;
 use crate::ui::viewport::Viewport;
 
 lazy_view! { static FINITE: (LeaderConfig, bool) => FiniteRun = single_leader_tabs::single_leader_finite(finite_run); }
+lazy_view! { static FINGERPRINT: LeaderConfig => String = single_leader_tabs::single_leader_fingerprint(fingerprint); }
 lazy_view! { static ACTION_MENU: SimPage<LeaderConfig> = single_leader_tabs::single_leader_action_menu(tabs::action_menu); }
 lazy_view! { static LAZY_TABS: SimPage<LeaderConfig> = single_leader_tabs::single_leader_tabs(tabs::render_tabs); }
 
@@ -25,6 +27,7 @@ pub static PAGE: ClusterSpec<LeaderConfig> = ClusterSpec {
     class: "simulated single-leader",
     controls: main_controls,
     finite: &FINITE,
+    fingerprint: &FINGERPRINT,
     action_menu: &ACTION_MENU,
     tabs: &LAZY_TABS,
 };

@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn a_problem_stays_until_the_same_clients_next_result() {
         let results = vec![result(1, 10, OpStatus::Failed), result(0, 20, OpStatus::Ok), result(1, 30, OpStatus::Ok)];
-        let model = Rc::new(LiveViewModel::new(Vec::new(), results, Rc::new(String::new)));
+        let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
         let run = ClusterRun { model, actions: Rc::default(), stale_from: NEVER };
         let options = CaptionOptions {
             hint: "hint",

@@ -268,6 +268,9 @@ pub struct ClusterRun {
     pub stale_from: Tick,
 }
 
+/// The `Trace` of any protocol.
+pub type AnyTrace = Rc<dyn std::any::Any>;
+
 /// Everything that live mode displays about a run.
 #[derive(Clone)]
 pub struct LiveViewModel {
@@ -277,17 +280,13 @@ pub struct LiveViewModel {
     pub bands: Vec<Band>,
     /// Explains the result with the given index in a sentence.
     pub explain: Rc<dyn Fn(usize) -> String>,
-    /// Computes the run's fingerprint.
-    pub fingerprint: Rc<dyn Fn() -> String>,
+    /// The traces of a live run, from which its lab computes the fingerprint.
+    pub traces: Vec<AnyTrace>,
 }
 
 impl LiveViewModel {
     /// Creates a view model from results in any order, each with its explanation.
-    pub fn new(
-        panels: Vec<Panel>,
-        mut marks: Vec<(ClientResult, String)>,
-        fingerprint: Rc<dyn Fn() -> String>,
-    ) -> LiveViewModel {
+    pub fn new(panels: Vec<Panel>, mut marks: Vec<(ClientResult, String)>, traces: Vec<AnyTrace>) -> LiveViewModel {
         sort_by_time(&mut marks, |(result, _)| result.returned);
         let (results, explanations): (Vec<ClientResult>, Vec<String>) = marks.into_iter().unzip();
         LiveViewModel {
@@ -295,7 +294,7 @@ impl LiveViewModel {
             results,
             bands: Vec::new(),
             explain: Rc::new(move |index| explanations[index].clone()),
-            fingerprint,
+            traces,
         }
     }
 

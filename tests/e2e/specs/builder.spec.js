@@ -85,7 +85,7 @@ test("what is copied is in the clipboard", async ({ page, context }) => {
   await page.getByRole("button", { name: "Copy: Link in Markdown" }).click();
   await expect(page.getByText("Link in Markdown: copied")).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
-  expect(text).toMatch(/^\[CAP: [^\]]+\]\(http:\/\/[^ )]+\/labs\/cap\/\)\n$/);
+  expect(text).toMatch(/^\[CAP theorem: [^\]]+\]\(http:\/\/[^ )]+\/labs\/cap\/\)\n$/);
 });
 
 test("the builder shows a lab in a frame, wherever the visit began", async ({ page }) => {

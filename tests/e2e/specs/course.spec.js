@@ -391,8 +391,8 @@ test.describe("the shell", () => {
     await link("The lab").click();
     await expect(frame).toHaveAttribute("src", /site\/labs\/cap\/index\.html\?side=ap&embed=1&.*#run$/);
     const steps = page.getByRole("navigation", { name: "Steps" });
-    await expect(steps.getByRole("button", { name: "Lab: CAP (seen)" })).toHaveAttribute("aria-current", "step");
-    await expect(frame).toHaveAttribute("title", "CAP");
+    await expect(steps.getByRole("button", { name: "Lab: CAP theorem (seen)" })).toHaveAttribute("aria-current", "step");
+    await expect(frame).toHaveAttribute("title", "CAP theorem");
   });
 
   test("steps and cards are gone through by keyboard, and the focus stays", async ({ page }) => {
@@ -453,7 +453,7 @@ test.describe("with the pages of the site", () => {
     await expect(inside.getByRole("navigation", { name: "Main" })).toBeHidden();
 
     await inside.getByRole("link", { name: "Open the lab" }).click();
-    const lab = steps.getByRole("button", { name: "Lab: CAP (seen)" });
+    const lab = steps.getByRole("button", { name: "Lab: CAP theorem (seen)" });
     await expect(lab).toHaveAttribute("aria-current", "step", { timeout: 15_000 });
     await expect(inside.getByRole("link", { name: "Open in Faultline" })).toBeHidden();
 
@@ -489,7 +489,7 @@ test.describe("with the pages of the site", () => {
     await expect(inside.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 15_000 });
     await inside.getByRole("button", { name: "No: no client can read the stale value" }).click();
     await inside.getByRole("link", { name: "See it in the lab" }).click();
-    await expect(page.getByRole("button", { name: "Lab: CAP (seen)" })).toHaveAttribute("aria-current", "step");
+    await expect(page.getByRole("button", { name: "Lab: CAP theorem (seen)" })).toHaveAttribute("aria-current", "step");
     await expect(page.locator("main iframe")).toHaveAttribute("src", /labs\/cap\/index\.html\?side=cp&.*embed=1/);
   });
 });

@@ -37,7 +37,7 @@ impl PartialEq for RecordedViewProps {
 pub fn RecordedView(RecordedViewProps { cluster, playhead, label, on_press }: &RecordedViewProps) -> Html {
     let viewport = use_viewport();
     let drawn = use_memo((cluster.index.id(), viewport.is_narrow), |(_, is_narrow)| {
-        let model = LiveViewModel::new(vec![cluster.panel("")], Vec::new(), Rc::new(String::new));
+        let model = LiveViewModel::new(vec![cluster.panel("")], Vec::new(), Vec::new());
         let run = ClusterRun { model: Rc::new(model), actions: Rc::default(), stale_from: NEVER };
         (run, Rc::new(cluster.layout(Format::for_stage(1, *is_narrow))))
     });

@@ -19,6 +19,7 @@ use yew::Html;
 
 use crate::labs;
 use crate::pages;
+use crate::platform::loader::PAGE_STYLES;
 use crate::platform::route::Route;
 
 /// The render function that a chunk exports.
@@ -94,7 +95,7 @@ impl Chunk {
 
     /// Returns the name of the style sheet in `static/css/labs/` that loads with the chunk.
     pub fn stylesheet(self) -> &'static str {
-        if let Chunk::Lab(id) = self { id } else { "pages" }
+        if let Chunk::Lab(id) = self { id } else { PAGE_STYLES }
     }
 
     pub fn is_loaded(self) -> bool {

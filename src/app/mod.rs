@@ -230,7 +230,7 @@ fn header(site: &Site, theme: Html, is_expanded: UseStateHandle<bool>) -> Html {
                     <li><Link to={Route::Progress} is_nav=true>{ "Progress" }</Link></li>
                 </ul>
             </nav>
-            <button type="button" class="more" aria-label="Search and theme" aria-expanded={expanded} {onclick}>
+            <button type="button" class="more" aria-label="Search and appearance" aria-expanded={expanded} {onclick}>
                 { icon(icon::MENU) }
             </button>
             { search_box(site) }

@@ -194,6 +194,9 @@ impl<C: Config> UndoHistory<C> {
     }
 }
 
+/// Receives a setting's key and its new value.
+type OnSet = Callback<(&'static str, InputValue)>;
+
 /// Handle to a lab's configuration and its undo history.
 pub struct Session<C: Config> {
     pub config: C,
@@ -212,7 +215,7 @@ pub struct Session<C: Config> {
     /// The value of `present=`, if presenter mode is on.
     pub slide: Option<Rc<str>>,
     /// In a live run, the keys of the settings whose change applies from the playhead on, and its handler.
-    timed: Option<(&'static [&'static str], Callback<(&'static str, InputValue)>)>,
+    timed: Option<(&'static [&'static str], OnSet)>,
     /// In a simulator lab, the faults and setting changes up to the playhead, and the handler for a new fault.
     faults: (Rc<[UserAction]>, Callback<Fault>),
     history: UseReducerDispatcher<UndoHistory<C>>,

@@ -138,6 +138,8 @@ fn request_file(name: &str) -> Result<JsFuture, String> {
     Ok(window.fetch_with_str(&format!("{folder}{name}")).into())
 }
 
+/// The name of the style sheet with everything that a lab's first screen does not need.
+pub const PAGE_STYLES: &str = "pages";
 /// The name of the protocol editor's style sheet.
 pub const EDITOR_STYLES: &str = "write";
 

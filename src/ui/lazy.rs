@@ -20,7 +20,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use yew::prelude::*;
 
 #[cfg(feature = "split")]
-use crate::platform::loader::{FetchFuture, LoadState, use_fetch};
+use crate::platform::loader::{FetchFuture, LoadState, PAGE_STYLES, load_stylesheet, use_fetch};
 
 #[cfg(not(feature = "split"))]
 use crate::ui::widgets::placeholder;
@@ -60,7 +60,9 @@ macro_rules! lazy_view {
             loaded: std::sync::OnceLock::new(),
             fetch: || {
                 Box::pin(async {
+                    let styles = $crate::ui::lazy::load_styles();
                     let view = $name().await.map_err(|_| "a part of the program did not arrive")?;
+                    styles.await?;
                     let _ = $lazy.loaded.set(view); // the chunk may have been fetched twice
                     Ok(())
                 })
@@ -70,6 +72,18 @@ macro_rules! lazy_view {
 }
 
 pub(crate) use lazy_view;
+
+/// Starts loading the style sheet that lazy views need, unless the page has it.
+#[cfg(feature = "split")]
+pub fn load_styles() -> FetchFuture {
+    let loading = load_stylesheet(PAGE_STYLES);
+    Box::pin(async {
+        if let Some(loading) = loading {
+            let _ = loading.await;
+        }
+        Ok(())
+    })
+}
 
 /// Returns the render function of a view that is also prerendered.
 #[cfg(not(feature = "split"))]

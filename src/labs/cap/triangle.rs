@@ -162,7 +162,7 @@ fn spots(arrangement: Arrangement, (width, height): Point) -> ([Spot; 3], f64, f
         Arrangement::Compact => {
             let x = width - 64.0;
             let base = |x: f64| ((x, 104.0), (x, 139.0), "");
-            ([((x, 44.0), (x, 13.0), ""), base(x - 32.0), base(x + 32.0)], 18.0, 10.5)
+            ([((x, 44.0), (x, 13.0), ""), base(x - 34.0), base(x + 33.0)], 18.0, 11.0)
         }
     }
 }

@@ -6,6 +6,7 @@ use faultline_model::replication_log::{Cause, Cell, Difference, LogLine, ReplayO
 use super::settings::{LogConfig, LogFormat};
 
 pub const SETTINGS: &str = "Script and log";
+pub const SCRIPT_AND_FOLLOWERS: &str = "Script and followers";
 pub const VISUALISATION: &str = "The log and the tables";
 pub const TEXT_VIEW: &str = "The log and the tables in full";
 pub const FOLLOWERS_LABEL: &str = "Followers";

@@ -97,7 +97,7 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
             { field(session, "seed") }
         </div>
     };
-    panel("script", strings::SETTINGS, vec![fields])
+    panel("script", strings::SCRIPT_AND_FOLLOWERS, vec![fields])
 }
 
 /// Returns the callback that sets the script, from either the list of examples or the text field.

@@ -14,6 +14,7 @@ use super::labels::{render_labels, visible_labels};
 use super::layout::ClusterLayout;
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
+use crate::platform::browser::IS_BROWSER;
 use crate::platform::markup::html;
 use crate::ui::memo::memo;
 use crate::ui::widgets::dynamic_text;
@@ -179,10 +180,11 @@ impl Canvas {
         let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
         let labels = visible_labels(panel.labels.at(at).map_or(&[], Vec::as_slice), &snapshot, &speeches);
         let overlay = (self.overlay)(&OverlayContext { run: &self.run, index, layout, snapshot: &snapshot, at });
-        let hit_layer = self
-            .input
-            .as_ref()
-            .map(|input| hit_layer(input, layout, hit_targets(layout, &snapshot, is_divided, panel.replay.is_some())));
+        // Nothing can be pressed in a prerendered page.
+        let hit_layer =
+            self.input.as_ref().filter(|_| IS_BROWSER).map(|input| {
+                hit_layer(input, layout, hit_targets(layout, &snapshot, is_divided, panel.replay.is_some()))
+            });
         let layers = html! {
             <>
                 { memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot)) }

@@ -122,7 +122,7 @@ fn pill(term: &Term, (x, y): Point, font_size: f64, max_x: f64, is_interactive: 
             <text x={coord(font_size * 0.6 + text_width / 2.0)} y={coord(font_size * 0.34)} font-size={coord(font_size)}>{ term.text }</text>
             if is_interactive {
                 <circle cx={mark_x.clone()} r={coord(font_size * 0.56)} />
-                <text class="question-mark" x={mark_x} y={coord(font_size * 0.33)} font-size={coord(font_size * 0.94)}>{ "?" }</text>
+                <text class="question-mark" x={mark_x} y={coord(font_size * 0.33)} font-size={coord(font_size)}>{ "?" }</text>
             }
         </g>
     }

@@ -70,6 +70,7 @@ const WITHOUT_CONTROL = {
   placement: ["percent", "show"],
   rebalancing: ["per", "shards", "split", "at"],
   cache: ["typed", "places"],
+  raft: ["logs"],
   membership: ["silence", "phi", "assume"],
 };
 

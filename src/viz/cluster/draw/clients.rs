@@ -3,7 +3,7 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::{card, coord, participant_name, text_card, text_card_width, value_class};
+use super::{LEGIBLE_FONT_SIZE, card, coord, participant_name, text_card, text_card_width, value_class};
 use crate::platform::markup::html;
 use crate::ui::format::fixed;
 use crate::viz::avatar::{self, face};
@@ -113,7 +113,7 @@ fn bubble(bubble: Bubble, Utterance { speech, value }: &Utterance, expression_cl
                 text_card((left + text_width + gap + cards_width / 2.0, middle), text, value_class(*style), value_size)
             }) }
             <text class="second" x={coord(x + width / 2.0)} y={coord(y + height - font_size * 0.5)}
-                font-size={coord(bubble.font_size * 0.85)}>
+                font-size={coord((bubble.font_size * 0.85).max(LEGIBLE_FONT_SIZE))}>
                 { second }
             </text>
         </g>

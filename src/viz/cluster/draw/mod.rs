@@ -42,6 +42,9 @@ pub fn name_among(server_names: &[&'static str], participant: Participant) -> &'
     }
 }
 
+/// The smallest font size for text that must be read on a phone, where a unit is about a pixel.
+pub const LEGIBLE_FONT_SIZE: f64 = 12.2;
+
 /// Formats an SVG coordinate to one decimal place.
 pub fn coord(value: f64) -> String {
     format_tenths((value * 10.0).round() as i32)
@@ -98,7 +101,7 @@ pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) ->
 pub fn card(at: Point, card: ValueCard, size: f64) -> Html {
     let class = value_class(card.style);
     let text = card.value.to_string();
-    let font_size = size * if text.len() > 2 { 0.44 } else { 0.58 };
+    let font_size = if text.len() > 2 { size * 0.44 } else { (size * 0.58).max(LEGIBLE_FONT_SIZE) };
     html! {
         <g {class} transform={format!("translate({} {})", coord(at.0), coord(at.1))}>
             <rect x={coord(-size / 2.0)} y={coord(-size / 2.0)} width={coord(size)} height={coord(size)} rx="3" />

@@ -11,10 +11,12 @@ use crate::ui::term::Definitions;
 
 /// Renders `view` inside the lab's page.
 pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
+    // Someone who only hears the heading must be able to tell the lab from its lesson.
+    let suffix = if content::topic_of_lab(lab.id).is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" };
     html! {
         <div class="page lab">
             <header class="lab-head">
-                <h1 tabindex="-1">{ lab.title }</h1>
+                <h1 tabindex="-1">{ lab.title }<span class="hidden-name">{ suffix }</span></h1>
                 <p>{ lab.question }</p>
                 { for content::topic_of_lab(lab.id).map(topic_links) }
             </header>

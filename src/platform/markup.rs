@@ -207,7 +207,7 @@ fn build(element: &'static Element, values: &mut std::vec::IntoIter<Value>) -> H
                 });
                 attributes.push(value.map(AttributeOrProperty::Attribute));
             }
-            Part::Text(text) => children.push(VText::new(*text).into()),
+            Part::Text(text) => children.push(VText::new(AttrValue::Static(text)).into()),
             Part::Element(child) => children.push(build(child, values)),
             Part::Value => match values.next() {
                 Some(Value::Key(value)) => key = Some(value),
@@ -221,7 +221,7 @@ fn build(element: &'static Element, values: &mut std::vec::IntoIter<Value>) -> H
         (Some(Value::Node(Html::VTag(tag))), _) => tag,
         (_, None | Some("")) => return VList::with_children(children, key).into(),
         (_, Some(name)) => {
-            let mut tag = VTag::new(name);
+            let mut tag = VTag::new(AttrValue::Static(name));
             tag.key = key;
             tag.attributes = match is_constant {
                 true => Attributes::Static(&element.literals),
@@ -298,8 +298,10 @@ mod tests {
     #[test]
     fn components_fields_and_listeners_are_left_to_yew() {
         assert_same!(<p><Wrapper<u8> value=1><b></b></Wrapper<u8>><input value="x" checked=true /></p>);
-        let onclick = Callback::noop();
-        assert_same!(<p><button key="k" type="button" onclick={&onclick}>{ "a" }<b></b></button></p>);
+        // Listeners are equal only to themselves, so this compares the text.
+        let ours = html! { <p><button key="k" onclick={Callback::noop()}>{ "a" }<b></b></button></p> };
+        let yews = yew::html! { <p><button key="k" onclick={Callback::noop()}>{ "a" }<b></b></button></p> };
+        assert_eq!(format!("{ours:?}"), format!("{yews:?}"));
         assert_same!(<option value="1">{ "one" }</option>);
     }
 }

@@ -2,6 +2,7 @@
 
 use faultline_model::checks::availability::{RequestCounts, request_counts};
 use faultline_model::checks::{Finding, Property, Verdict};
+use faultline_model::ids::Endpoint;
 use faultline_model::protocol::StoredValue;
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
@@ -56,7 +57,29 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, caveats: &[(Property
     if verdict.property == Property::Available && status == VerdictStatus::Holds && !answers_all(experiment) {
         name.push_str(strings::BUT_CRASHED);
     }
-    VerdictLine { name, status, sentence: with_display_names(&sentence), show_at: first.map(|first| first.at) }
+    VerdictLine { name, status, sentence: in_prose(&sentence), show_at: first.map(|first| first.at) }
+}
+
+/// Rewrites a checker's sentence for the page: `c1 read x at 41` becomes `Ben’s read of x at 41 ms`.
+fn in_prose(sentence: &str) -> String {
+    let mut prose = String::new();
+    let mut previous = "";
+    for word in sentence.split(' ') {
+        let number = word.trim_end_matches([',', '.', ':', ';']);
+        let is_client = matches!(previous.parse(), Ok(Endpoint::Client(_)));
+        prose += &match word {
+            "read" | "write" if is_client => format!("’s {word} of"),
+            _ if previous == "at"
+                && number.starts_with(|first: char| first.is_ascii_digit())
+                && !sentence.contains(" ms") =>
+            {
+                format!(" {number} ms{}", &word[number.len()..])
+            }
+            _ => format!(" {word}"),
+        };
+        previous = word;
+    }
+    with_display_names(prose.trim_start()).replace("its own ", "")
 }
 
 fn answers_all(experiment: &Experiment) -> bool {
@@ -82,4 +105,15 @@ pub fn stored_details(replicas: &[(Vec<StoredValue>, bool)]) -> Vec<Vec<String>>
 /// Forks the steps with an action at `at`. Returns them unchanged if that would exceed a limit.
 pub fn forked(steps: &[Step], at: Tick, action: Action) -> Vec<Step> {
     fork(steps, at, action).unwrap_or_else(|_| steps.to_vec())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn verdicts_read_as_prose() {
+        let sentence = "c1 read x at 41 saw 1, though c0 write x=2 was done at 27.";
+        assert_eq!(in_prose(sentence), "Ben’s read of x at 41 ms saw 1, though Ana’s write of x=2 was done at 27 ms.");
+    }
 }

@@ -244,7 +244,7 @@ mod tests {
                 failover: expected off, on, not `maybe`; used on instead
                 r: expected a number from 1 to 3, not `0`; used 2 instead
                 writes: expected a percentage from 0 to 100, such as 99.9, not `101`; used 10 instead
-                speed: this page has no such setting and ignored it; it knows live, between, lat, acks, failover, r, w, conflicts, writes, seed, do, at, set, trace"#]],
+                speed: this page has no such setting and ignored it; it knows live, between, lat, acks, failover, r, w, conflicts, writes, clients, seed, do, at, set, trace"#]],
         );
     }
 

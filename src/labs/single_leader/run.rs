@@ -82,14 +82,9 @@ pub fn search_spec(config: &LeaderConfig, property: Property) -> SearchSpec<Sing
 
 /// Runs the cluster and checks its properties.
 pub fn experiment(config: &LeaderConfig) -> Experiment {
-    let experiment = unchecked(config);
+    let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.followers + 1);
     check(&experiment);
     experiment
-}
-
-/// Runs the cluster without checking its properties yet.
-pub fn unchecked(config: &LeaderConfig) -> Experiment {
-    Experiment::simulate(&config.protocol(), &config.setup(), config.followers + 1)
 }
 
 /// Checks a run, including the properties specific to leaders: one leader at a time, and consistent prefix reads.

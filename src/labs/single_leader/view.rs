@@ -38,7 +38,7 @@ fn finite_run((config, is_narrow): &(LeaderConfig, bool)) -> FiniteRun {
 }
 
 fn system(config: LeaderConfig) -> System {
-    let experiment = run::unchecked(&config);
+    let experiment = run::experiment(&config);
     let (protocol, setup) = (config.protocol(), config.setup());
     System::new(
         super::LAB.title,

@@ -185,11 +185,11 @@ mod tests {
                 # Directive
                 :::{iframe} https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side
                 :width: 100%
-                CAP: The network is cut. Refuse to answer, or risk a wrong answer?
+                CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?
                 :::
                 # Raw block
                 ```{raw} html
-                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side" title="CAP: The network is cut. Refuse to answer, or risk a wrong answer?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
+                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
                 ```
                 # Cell of a notebook
                 from IPython.display import IFrame
@@ -207,7 +207,7 @@ mod tests {
                 <iframe src="{{ .Get "src" }}" title="{{ .Get "title" }}" width="100%" height="{{ .Get "height" }}"
                   loading="lazy" allow="clipboard-write; fullscreen"></iframe>
                 # In the page
-                {{< faultline src="https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side" title="CAP: The network is cut. Refuse to answer, or risk a wrong answer?" height="640" >}}
+                {{< faultline src="https://example.org/faultline/labs/cap/?embed=1&side=ap&lock=side" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" height="640" >}}
             "##]],
         );
     }
@@ -221,10 +221,10 @@ mod tests {
                 scripts: [{src: 'https://example.org/faultline/embed.js', async: true}],
                 # Element
                 <faultline-lab lab="cap" side="ap" lock="side" height="640">
-                  <a href="https://example.org/faultline/labs/cap/?side=ap">CAP: The network is cut. Refuse to answer, or risk a wrong answer?</a>
+                  <a href="https://example.org/faultline/labs/cap/?side=ap">CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?</a>
                 </faultline-lab>
                 # Frame
-                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side" title="CAP: The network is cut. Refuse to answer, or risk a wrong answer?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
+                <iframe src="https://example.org/faultline/labs/cap/?embed=1&amp;side=ap&amp;lock=side" title="CAP theorem: The network splits. Do you refuse to answer, or risk a wrong answer?" width="100%" height="640" loading="lazy" allow="clipboard-write; fullscreen"></iframe>
             "##]],
         );
     }

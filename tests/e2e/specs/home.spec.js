@@ -59,7 +59,7 @@ test("a wrong address gets a page that helps on, in the site's own look", async 
   const origin = await serveAtRoot(page, baseURL);
   await page.goto(`${origin}/no/such/page`);
   await expect(page.getByRole("heading", { level: 1, name: "There is no page at this address" })).toBeVisible();
-  await page.getByRole("main").getByRole("link", { name: "Availability lab" }).click();
+  await page.getByRole("main").getByRole("link", { name: "Availability in series and parallel lab" }).click();
   await expect(page.getByRole("tree", { name: "Block diagram" })).toBeVisible();
   expect(new URL(page.url()).pathname).toBe("/labs/availability/");
 });

@@ -14,13 +14,13 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
   await expect(conflicts).toContainText("both are kept as siblings");
   await expect(conflicts).not.toContainText("gave way");
   await lab.playback.playhead.press("End");
-  await expect(lab.eventLog).toContainText("c0 read x: 2 and 3");
+  await expect(lab.eventLog).toContainText("Ana’s read of x returned 2 and 3");
 
   await test.step("an example brings its own requests, and a client can send more", async () => {
     await select("Example").selectOption("likes");
     await select("Conflict resolution").selectOption("merge");
     await lab.playback.playhead.press("End");
-    await expect(lab.eventLog).toContainText("c1 read likes: 12");
+    await expect(lab.eventLog).toContainText("Ben’s read of likes returned 12");
     await (await lab.openFaultMenu("A", "c1")).getByRole("button", { name: "Like", exact: true }).click();
     await lab.expectParameter("do", expect.stringContaining("increment c1 likes=1"));
   });
@@ -34,7 +34,7 @@ test("the settings drive the picture, the conflicts, the log and a challenge", a
     await expect(lab.cluster.getByText("Data centre 3")).toHaveCount(0);
     await lab.slider("Data centres, each with a leader").fill("3");
     await expect(lab.cluster.getByText("Data centre 3")).toBeVisible();
-    await expect(lab.cluster.getByRole("img").first()).toHaveAttribute("aria-label", /E leads/);
+    await expect(lab.target("Crash E")).toBeAttached();
     await lab.expectParameter("sites", "3");
   });
 

@@ -102,7 +102,7 @@ test("a lecturer stores everything beforehand, and every lab opens without a net
   await host.close();
   for (const lab of ["raft", "storm", "cache", "alarm"]) {
     await visit(page, `${host.address}labs/${lab}/`);
-    await expect(page.getByRole("region", { name: "Story" })).toBeVisible();
+    await expect(page.getByRole("region", { name: "Story", exact: true })).toBeVisible();
     await expect(page.getByRole("alert")).toHaveCount(0);
   }
 });
@@ -343,7 +343,7 @@ test("a page that lacks a part which the host has replaced takes the new version
   await visitTwice(page, host.address);
   writeFileSync(worker, release);
   await visit(page, `${host.address}labs/raft/`);
-  await takenOver(page, expect(page.getByRole("region", { name: "Story" })).toBeVisible({ timeout: 40_000 }));
+  await takenOver(page, expect(page.getByRole("region", { name: "Story", exact: true })).toBeVisible({ timeout: 40_000 }));
   await expect(page.locator("[data-missing]")).toHaveCount(0);
 });
 

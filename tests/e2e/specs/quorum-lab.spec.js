@@ -21,10 +21,10 @@ test("a prediction, a verdict and a challenge follow the run", async ({ page }) 
   await test.step("a violated guarantee leads to the moment of the violation", async () => {
     await lab.reopen(STALE_READ);
     const stale = verdicts.violated("No stale read");
-    await expect(stale).toContainText("c1 read x at 41 saw 1, though c0 write x=2 was done at 27");
+    await expect(stale).toContainText("Ben’s read of x at 41 ms saw 1, though Ana’s write of x=2 was done at 27 ms");
     await stale.getByRole("button", { name: /Show/ }).click();
     await expect.poll(lab.playback.time).toBeGreaterThanOrEqual(41_000);
-    await expect(lab.eventLog.locator("[aria-current]")).toContainText("c1 read x: 1");
+    await expect(lab.eventLog.locator("[aria-current]")).toContainText("Ben’s read of x returned 1");
   });
 
   await test.step("a challenge is judged as the sliders move", async () => {
@@ -81,13 +81,13 @@ test("a crash or a partition is inserted at the playhead, and can be undone", as
   await expect(menu.getByRole("button", { name: "Restart" })).toBeFocused();
   // An off-screen log is updated only when playback has stopped.
   await lab.playback.playhead.press("End");
-  await expect(lab.eventLog).toContainText("crash r2");
+  await expect(lab.eventLog).toContainText("C crashes");
   await lab.undo.click();
   await expect(lab.script).toHaveValue("0 write c0 r0 x=1\n20 write c0 r0 x=2\n40 read c1 r1 x");
 
   await lab.reopen("lat=2ms&at=0ms&do=");
-  await (await lab.openFaultMenu("A")).getByRole("button", { name: "Cut the network …" }).click();
-  await lab.button("Cut here").click();
+  await (await lab.openFaultMenu("A")).getByRole("button", { name: "Partition the network …" }).click();
+  await lab.button("Partition", { exact: true }).click();
   await expect(lab.script).toHaveValue(/^0 partition .+ \| .+$/);
 });
 
@@ -102,7 +102,7 @@ test("errors in the link and in the script are reported, and the valid part is u
   await expect(page.getByText(/expected an action such as crash r2, not explode/)).toBeVisible();
   await expect(lab.script).toHaveValue("0 write c0 r0 x=1\n5 explode r2");
   await enter(lab.script, "0 write c0 r0 x=1\n5 read c1 r1 x");
-  await expect(lab.eventLog).toContainText("c1 read x");
+  await expect(lab.eventLog).toContainText("Ben asks B to read x");
   await lab.expectParameter("do", expect.stringContaining("5 read c1 r1 x"));
 });
 
@@ -110,7 +110,7 @@ test("the run is played, paused and stepped by keyboard, with and without motion
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const lab = await openLabWithAllTabs(page, "quorum", `${STALE_READ}&at=0ms`);
   const { playhead, play, pause, time } = lab.playback;
-  await lab.cluster.press("ArrowRight");
+  await lab.playback.keyboardTarget.press("ArrowRight");
   await expect.poll(time).toBeGreaterThan(0);
   const first = await time();
   await page.keyboard.press(" ");

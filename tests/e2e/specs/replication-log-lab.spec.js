@@ -7,9 +7,9 @@ test.use(STILL);
 test("the log format, the script and a prediction drive the picture", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "replication_log");
   const stage = lab.region("The log and the tables");
-  await expect(stage).toContainText("it asked its own clock");
+  await expect(stage).toContainText("evaluates NOW() with its own clock");
   await lab.setting("Log format").selectOption({ label: "row-based (logical log)" });
-  await expect(stage).toContainText("The followers have the same data as the leader.");
+  await expect(stage).toContainText("gives every follower the same data as the leader.");
   await lab.expectParameter("log", "row");
 
   const script = lab.setting("Script as text, one line per second");

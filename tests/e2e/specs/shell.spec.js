@@ -99,7 +99,7 @@ test("the header's search finds a term and a card, and says when there is nothin
   await expect(found.first()).toHaveText(/^Card/);
   await field.fill("consistant hashing");
   await expect(page.getByRole("status").filter({ hasText: "“consistent”, not “consistant”" })).toBeVisible();
-  await expect(found.first()).toHaveText(/^LabRebalancing/);
+  await expect(found.first()).toHaveText(/^LabConsistent hashing/);
   await field.fill("xylophone");
   await expect(page.getByRole("status").filter({ hasText: "Nothing is called or mentions" })).toBeVisible();
 });
@@ -167,7 +167,7 @@ test("a page with another part of the program starts at its top, and Back return
 test("texts that come late fill the page that was asked for, and its heading keeps the focus", async ({ page }) => {
   let release;
   const held = new Promise((resolve) => (release = resolve));
-  await page.route("**/words-*/**", async (route) => {
+  await page.route("**/words-*/*.bin", async (route) => {
     await held;
     await route.continue();
   });

@@ -17,20 +17,22 @@ function cells(panel, name) {
 test("the settings and the playhead drive the picture, the logs and the failover table", async ({ page }) => {
   const lab = await openLabWithAllTabs(page, "single_leader");
   const mode = lab.working;
-  await expect(mode).toContainText("Asynchronous: “done” means that the leader has it, after 2 ms");
+  await expect(mode).toContainText("Asynchronous: the leader acknowledges at once.");
   await lab.slider("Synchronous followers").fill("1");
-  await expect(mode).toContainText("Semi-synchronous: “done” means that the leader and 1 of 2 followers have it");
+  await expect(mode).toContainText("Semi-synchronous: writes take longer");
   await lab.expectParameter("acks", "1");
   await lab.slider("Followers").first().fill("1");
-  await expect(mode).toContainText("Synchronous to all: “done” means that the leader and its follower have it");
+  await expect(mode).toContainText("Synchronous: every follower must confirm");
 
   await test.step("fencing ends a split brain", async () => {
     await lab.reopen(`${PARTITIONED_LEADER}&majority=off&fencing=off`);
-    const picture = page.getByRole("img", { name: /^Single leader\./ });
-    await expect(picture).toHaveAccessibleName(/A leads, term 1; B leads, term 2/);
+    await lab.playback.playhead.press("End");
+    const leaders = lab.cluster.locator(".server .halo");
+    await expect(leaders).toHaveCount(2);
     await expect(lab.verdicts.named("One leader")).toContainText("while both led");
     await lab.setting("Fencing").selectOption("on: an old leader is refused and steps down");
-    await expect(picture).toHaveAccessibleName(/up; B leads, term 2/);
+    await lab.playback.playhead.press("End");
+    await expect(leaders).toHaveCount(1);
     await lab.expectParameter("fencing", null);
   });
 

@@ -5,6 +5,12 @@ import { expect, open, STILL, test } from "../support/faultline.js";
 /** A story step plays for several seconds. */
 const STEP = { timeout: 15_000 };
 
+/** Waits for `count` animation frames, in each of which playback could advance. */
+const frames = (page, count) =>
+  page.evaluate(async (count) => {
+    for (let frame = 0; frame < count; frame += 1) await new Promise(requestAnimationFrame);
+  }, count);
+
 test("a step's result appears once it has played, and again after Replay", async ({ page }) => {
   const { story } = await openLab(page, "quorum");
   const result = story.caption.locator("[data-term=stale-read]");
@@ -23,9 +29,9 @@ test("a definition opens, playback waits for it, and Escape returns the focus", 
   await term.press("Enter");
   await expect(terms.definition.getByRole("link")).toHaveAttribute("href", /glossary/);
   const drawing = () => live.region.locator(".playing-area").innerHTML();
-  await page.waitForTimeout(700); // for a render that is already due
+  await frames(page, 40); // for a render that is already due
   const waiting = await drawing();
-  await page.waitForTimeout(700);
+  await frames(page, 40);
   expect(await drawing()).toBe(waiting);
   await page.keyboard.press("Escape");
   await expect(terms.definition).toBeHidden();

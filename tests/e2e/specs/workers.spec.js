@@ -110,6 +110,7 @@ for (const [lab, keys, nTasks] of [
       const later = setTimeout;
       globalThis.setTimeout = (act, ms) => later(act, ms || 200);
     });
+    await labPage(page, lab).tabs.open("Settings");
     await page.getByRole("slider", { name: /^(Number of keys|Keys)/ }).press("End");
     await expect(page).toHaveURL(new RegExp(keys));
     await expect.poll(async () => (await seen(page)).nResults, LONG).toBe(nTasks);

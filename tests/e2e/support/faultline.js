@@ -93,6 +93,8 @@ export async function open(page, path) {
 
 /** Writes to the site's local storage without starting the app. */
 export async function seedStorage(page, key, value) {
+  // A script names no icon, so the browser asks for the default one.
+  await page.route("**/favicon.ico", (route) => route.fulfill({ status: 204 }), { times: 1 });
   await page.goto("embed.js");
   await page.evaluate(([key, value]) => localStorage.setItem(key, value), [key, value]);
 }

@@ -4,11 +4,18 @@
 //! Utilisation is exact: load × service time. Response times assume Poisson arrivals, exponential service times and a
 //! shared queue (M/M/n, [`queueing`](super::queueing)). Recovery from an outage has no formula; it comes from one
 //! seeded run of [`retry_storm`](crate::retry_storm), and so is subject to sampling noise.
+//!
+//! A [`Service`] has one worker per server. A [`Fleet`] adds several workers, a load-balancing policy and an SLO.
+
+mod fleet;
+mod waiting;
 
 use super::queueing::{ClosedForm, response};
 use super::storm::conclusive_end;
 use crate::retry_storm::{Recovery, Settings};
 use crate::tick::Tick;
+
+pub use fleet::{Balancing, Fleet, Method, OutageResult, ResponseTimes};
 
 /// Target utilisation in percent. Above it, queues grow quickly.
 const UTILISATION_TARGET: u64 = 75;
@@ -92,7 +99,7 @@ impl Service {
 
     /// Returns the load at which more servers are needed.
     pub fn load_max(&self) -> u64 {
-        self.capacity() * UTILISATION_MAX / 100
+        u64::from(self.servers) * Tick::SECOND.0 * UTILISATION_MAX / (100 * self.work.0)
     }
 
     fn responses(&self) -> Option<ClosedForm> {
@@ -171,7 +178,7 @@ impl Service {
 
     /// Returns the recommended queue limit: a length that drains within half the timeout.
     pub fn queue(&self) -> u32 {
-        let drained = self.capacity() * self.timeout.0 / Tick::SECOND.0 / 2;
+        let drained = self.capacity().saturating_mul(self.timeout.0) / Tick::SECOND.0 / 2;
         QUEUES.into_iter().rev().find(|queue| u64::from(*queue) <= drained).unwrap_or(QUEUES[0])
     }
 }

@@ -154,7 +154,7 @@ fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, NoClosedForm> 
 }
 
 /// Solves σ = (1 + (1 − σ)/a)⁻ⁿ for the root below 1 by bisection, where a is the total offered load.
-fn round_robin_wait_probability(n: f64, load: f64) -> f64 {
+pub(super) fn round_robin_wait_probability(n: f64, load: f64) -> f64 {
     let (mut low, mut high) = (0.0, 1.0);
     for _ in 0..60 {
         let middle = (low + high) / 2.0;
@@ -195,6 +195,13 @@ impl Queue {
 }
 
 impl ClosedForm {
+    /// Creates the distribution for exponential service times, where the share `waits` of the requests first waits for
+    /// an exponential time with mean `service / rate`.
+    pub(super) fn with_exponential_wait(load: f64, service: Tick, waits: f64, rate: f64) -> ClosedForm {
+        let queue = Queue::Erlang { service: service.0 as f64, waits, free: rate };
+        ClosedForm { queues: vec![(1.0, queue)], rate: load / Tick::SECOND.0 as f64 }
+    }
+
     fn sum(&self, measure: impl Fn(Queue) -> f64) -> f64 {
         self.queues.iter().map(|(share, queue)| share * measure(*queue)).sum()
     }

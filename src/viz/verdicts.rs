@@ -31,11 +31,11 @@ pub enum VerdictStatus {
 }
 
 /// Renders the Guarantees panel: a headline and every verdict.
-pub fn collapsible_verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
+pub fn guarantees_panel(lines: &[VerdictLine], playhead: &Playhead) -> Html {
     guarantees_panel_with(lines, playhead, &|_| Html::default())
 }
 
-/// Like [`collapsible_verdicts`], and appends `more(index)` to each verdict.
+/// Like [`guarantees_panel`], and appends `more(index)` to each verdict.
 pub fn guarantees_panel_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
     let with_status = |status: VerdictStatus| lines.iter().filter(move |line| line.status == status);
     let violated: Vec<String> = with_status(VerdictStatus::Violated).map(|line| as_object(&line.name)).collect();

@@ -94,8 +94,8 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         None => session.clone(),
     };
     let run = live.as_ref().or(finite.as_ref().ok().map(|finite| &finite.run));
-    let actions =
-        run.iter().flat_map(|run| run.actions.iter()).take_while(|action| action.at <= playhead.at + NEXT_TENTH);
+    let latest = if live.is_some() { playhead.at + NEXT_TENTH } else { playhead.at };
+    let actions = run.iter().flat_map(|run| run.actions.iter()).take_while(|action| action.at <= latest);
     let current = current.with_faults(actions.cloned().collect(), on_press.reform(Press::Act));
     let sim_page = finite.as_ref().ok().map(|finite| SimPage {
         session: current.clone(),

@@ -21,11 +21,12 @@ fn reached<C: LiveLab>(goal: &Goal, query: &str) -> u32 {
 /// Asserts that each goal has its text, and is reached by its solution but not by waiting.
 pub fn check_goals<C: LiveLab>() {
     assert_eq!(initial_config::<C>().scenario().steps, []);
+    let glossary = content::TextBundle::Glossary.texts().expect("the glossary is embedded");
     for goal in C::GOALS {
         for text in [goal.title, goal.text, goal.hint, goal.why] {
             assert!(!text.is_empty(), "{}: a text is missing", goal.text);
             for id in split_terms(text).filter_map(|(_, term)| term) {
-                assert!(content::term(id).is_some(), "{}: there is no term `{id}`", goal.text);
+                assert!(glossary.terms.iter().any(|term| term.id == id), "{}: there is no term `{id}`", goal.text);
             }
         }
         assert!(reached::<C>(goal, goal.solution) >= goal.n_needed, "{}: {}", goal.text, goal.solution);

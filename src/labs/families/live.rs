@@ -201,17 +201,8 @@ fn with_roles(
         }
         for at in times {
             let is_leader = terms.iter().any(|term| term.replica == server && term.is_at(at));
-            let role = if is_leader {
-                "leader"
-            } else if family == Family::Leaderless {
-                "replica"
-            } else {
-                "follower"
-            };
-            result.push(
-                at,
-                ServerView { is_leader, notes: vec![role.to_owned()], ..series.at(at).cloned().unwrap_or_default() },
-            );
+            let notes = is_leader.then(|| "leader".to_owned()).into_iter().collect();
+            result.push(at, ServerView { is_leader, notes, ..series.at(at).cloned().unwrap_or_default() });
         }
         result
     };

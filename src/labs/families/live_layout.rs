@@ -10,8 +10,8 @@ pub fn cluster_layout(uses_fallback: [bool; 2], is_narrow: bool) -> ClusterLayou
     // Each measure is given for the wide and the narrow layout.
     let pick = |wide: f64, narrow: f64| if is_narrow { narrow } else { wide };
     let (width, height) = (pick(285.0, 130.0), pick(336.0, 236.0));
-    let size = (pick(112.0, 56.0), pick(52.0, 34.0));
-    let (left, right, middle) = (pick(68.0, 33.0), pick(222.0, 98.0), height / 2.0);
+    let size = (pick(118.0, 56.0), pick(52.0, 34.0));
+    let (left, right, middle) = (pick(68.0, 33.0), pick(216.0, 96.0), height / 2.0);
     let offset = pick(56.0, 38.0);
     let servers =
         [(left, middle - offset), (left, middle + offset), (right, middle)].map(|centre| Rect::new(centre, size));

@@ -25,7 +25,7 @@ use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, dynamic_section, sec
 use crate::ui::widgets::{client_only, dynamic_text, hint, panel, placeholder, select};
 use crate::viz::fault_menu::{MenuOptions, Selection};
 use crate::viz::fault_state::ClusterState;
-use crate::viz::verdicts::collapsible_verdicts;
+use crate::viz::verdicts::guarantees_panel;
 
 /// Inputs of the tabs: the page and its finite run.
 #[derive(Clone)]
@@ -37,7 +37,7 @@ struct MembershipTabProps {
 /// Renders the verdicts on completeness and accuracy.
 fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let views = run.views.clone();
-    page.memo("promises", move |page| collapsible_verdicts(&strings::verdicts(&views), &page.playhead))
+    page.memo("promises", move |page| guarantees_panel(&strings::verdicts(&views), &page.playhead))
 }
 
 thread_local! {

@@ -127,7 +127,7 @@ impl HistoryChart<'_> {
             let y = geometry.row_height * (at as f64 + 0.5) + 8.0;
             // The narrow layout shows only the client's name.
             let name = if self.is_narrow { name.split(' ').next().unwrap_or(name) } else { name };
-            html! { <text key={at} class="label" x={if self.is_narrow { "10" } else { "20" }} y={coord(y)}>{ name }</text> }
+            html! { <text key={at} class="label" x={if self.is_narrow { "10" } else { "14" }} y={coord(y)}>{ name }</text> }
         };
         html! {
             <svg class="paper" viewBox={format!("0 0 {} {}", coord(geometry.width), coord(height))} role="group"
@@ -195,7 +195,7 @@ fn action_markers(
             UserActionKind::Set(setting, value) => describe_change(setting, value).1,
             UserActionKind::Step(_) => String::new(),
         };
-        let width = if text.is_empty() { 20.0 } else { text.chars().count() as f64 * 7.4 + 6.0 };
+        let width = if text.is_empty() { 20.0 } else { text.chars().count() as f64 * 8.0 + 10.0 };
         let icon_x = x.min(next_icon_x - width);
         let fits = x - icon_x < 42.0;
         if fits {
@@ -255,13 +255,18 @@ fn marks(
         let (model, on_select) = (model.clone(), on_select.clone());
         Callback::from(move |event: KeyboardEvent| on_key(&event, &model, now, &on_select))
     };
-    let mark = |at: &usize| mark(*at, &model.results[*at], now, geometry, is_wide, (active, selected), on_select);
-    html! { <g class="marks" {onkeydown}>{ for visible.iter().map(mark) }</g> }
+    let mark = |(nth, at): (usize, &usize)| {
+        let result = &model.results[*at];
+        let next = visible[nth + 1..].iter().map(|next| &model.results[*next]).find(|next| next.row == result.row);
+        mark(*at, (result, next), now, geometry, is_wide, (active, selected), on_select)
+    };
+    html! { <g class="marks" {onkeydown}>{ for visible.iter().enumerate().map(mark) }</g> }
 }
 
+/// Renders a result's mark. A mark that spans a wait ends before `next`, the following result in its row.
 fn mark(
     at: usize,
-    result: &ClientResult,
+    (result, next): (&ClientResult, Option<&ClientResult>),
     now: Tick,
     geometry: &ChartGeometry,
     is_wide: bool,
@@ -271,7 +276,10 @@ fn mark(
     let size = geometry.mark_size;
     let values: Vec<i64> = result.values.iter().copied().flatten().collect();
     let width = match (result.wait, is_wide, values.len()) {
-        (Some(wait), ..) => (wait.0 as f64 / 1_000.0 * geometry.per_ms).max(size),
+        (Some(wait), ..) => {
+            let room = next.map_or(f64::INFINITY, |next| geometry.x(next.invoked) - geometry.x(result.invoked) - 2.0);
+            (wait.0 as f64 / 1_000.0 * geometry.per_ms).max(size).min(room.max(8.0))
+        }
         (_, true, _) => 38.0,
         (.., 2) => 34.0,
         _ => size,
@@ -300,7 +308,7 @@ fn mark(
             </>
         },
         (_, [only, ..]) => html! { <text y="5">{ *only }</text> },
-        (OpStatus::Anomaly, []) => html! { <text y="5">{ if width > size { "dead?" } else { "!" } }</text> },
+        (OpStatus::Anomaly, []) => html! { <text y="5">{ if width > 2.0 * size { "dead?" } else { "!" } }</text> },
         (_, []) if result.wait.is_none() => html! { <path d="M-5.5 .5-1.5 4.5 6-4.5" /> },
         (_, []) => html! { <g></g> },
     };
@@ -347,6 +355,6 @@ fn on_key(event: &KeyboardEvent, model: &LiveViewModel, now: Tick, on_select: &C
     };
     event.prevent_default();
     if let Some(next) = next {
-        browser::focus_and_reveal(&format!(".paper [data-mark='{next}']"));
+        browser::focus_into_view(&format!(".paper [data-mark='{next}']"));
     }
 }

@@ -39,8 +39,11 @@ pub fn quorum_tags([has_confirmed, has_answered]: [bool; 2], rect: Rect, is_narr
     html! { <g>{ for write }{ for read }</g> }
 }
 
-/// Returns the lines shown next to a server's name. A wide box in the narrow layout fits only one.
+/// Returns the lines shown next to a server's name. A wide box in the narrow layout fits only one, and a flat box none.
 fn notes(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Vec<String> {
+    if rect.is_flat() && !server.cards.is_empty() {
+        return Vec::new();
+    }
     if layout.is_narrow && rect.size.0 > 200.0 && server.notes.len() > 1 {
         return vec![server.notes.join(" · ")];
     }
@@ -66,7 +69,7 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
     } else if is_small && !is_log {
         left + 17.0
     } else {
-        left + if layout.is_narrow { 20.0 } else { 32.0 }
+        left + if layout.is_narrow { 17.0 } else { 32.0 }
     };
     let name_y = match (is_small, notes.is_empty() || !is_above) {
         (true, _) if rect.is_flat() && !is_log => y + font_size * 0.35,
@@ -75,12 +78,13 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
         (_, false) => y + font_size * 0.55,
     };
     let note = |(nth, text): (usize, &String)| {
-        let size = if layout.is_narrow { 14.0 } else { 17.0 };
+        let is_tight = layout.is_narrow || width < 130.0;
+        let size = if is_tight { 14.0 } else { 17.0 };
         let (note_x, note_y) = match is_above {
             false => {
                 (name_x + font_size * 0.7, y + 6.0 + (nth as f64 - (notes.len() as f64 - 1.0) / 2.0) * (size + 3.0))
             }
-            true => (left + if layout.is_narrow { 9.0 } else { 16.0 }, top + size + 4.0 + nth as f64 * (size + 2.0)),
+            true => (left + if is_tight { 9.0 } else { 16.0 }, top + size + 4.0 + nth as f64 * (size + 2.0)),
         };
         let class = if server.is_leader && nth == 0 { "note leads" } else { "note" };
         html! { <text key={nth} {class} x={coord(note_x)} y={coord(note_y)} font-size={coord(size)}>{ text.clone() }</text> }
@@ -146,7 +150,14 @@ fn stored_values(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Htm
     }
     let n_cards = layout.n_cards as f64;
     let (gap, edge) = if layout.is_narrow { (4.0, 8.0) } else { (6.0, 12.0) };
-    let space = width * if width < 300.0 { 0.76 } else { 0.66 };
+    let space = width
+        * if width < 150.0 {
+            0.7
+        } else if width < 300.0 {
+            0.76
+        } else {
+            0.66
+        };
     let size = ((space - gap * n_cards) / n_cards).min(height * if layout.is_narrow { 0.5 } else { 0.48 });
     let step = size + gap;
     let render_slot = |(nth, entry): (usize, &Option<ValueCard>)| {

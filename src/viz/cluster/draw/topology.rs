@@ -51,13 +51,14 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, id: &str
         let (all, id) = (layout.clone(), id.to_owned());
         let tags = [&snapshot.quorums.write, &snapshot.quorums.read].map(|quorum| quorum.contains(&(index as u8)));
         let deps = (index, server.clone(), *rect, tags, (layout.is_narrow, layout.n_cards, layout.server_names));
-        memo(deps, move |(index, server, rect, tags, _)| {
+        let server = memo(deps, move |(index, server, rect, tags, _)| {
             html! {
                 <g class={classes!((*tags == [true; 2]).then_some("in-both-quorums"))}>
                     { server_box(*index, server, *rect, &all, &id) }{ quorum_tags(*tags, *rect, all.is_narrow) }
                 </g>
             }
-        })
+        });
+        html! { <g key={index}>{ server }</g> }
     };
     html! {
         <g class={classes!(is_dense.then_some("dense"))}>
@@ -67,13 +68,13 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot, id: &str
                     <path class="hatch" d="M2.5 0V5" />
                 </pattern>
             </defs>
-            { for layout.sites.iter().map(site) }
+            <g>{ for layout.sites.iter().map(site) }</g>
             <path class="cable" d={layout.stems} />
-            { for layout.links.iter().enumerate().map(line) }
-            { for layout.ports.iter().enumerate().map(|(key, (x, y))| {
+            <g>{ for layout.links.iter().enumerate().map(line) }</g>
+            <g>{ for layout.ports.iter().enumerate().map(|(key, (x, y))| {
                 html! { <circle {key} class="port" cx={coord(*x)} cy={coord(*y)} r="4.5" /> }
-            }) }
-            { for snapshot.servers.iter().zip(&layout.servers).enumerate().map(server) }
+            }) }</g>
+            <g>{ for snapshot.servers.iter().zip(&layout.servers).enumerate().map(server) }</g>
         </g>
     }
 }

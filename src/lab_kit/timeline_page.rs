@@ -23,7 +23,7 @@ use crate::viz::playback::{Playhead, use_playhead};
 
 const STAGE_LABEL: &str = "The run";
 const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
-const RESET: &str = "Start over";
+const RESET: &str = "Start again";
 /// Label of the sidebar and of the settings tab.
 pub const SETTINGS: &str = "Settings";
 pub const RESULTS: &str = "Results";

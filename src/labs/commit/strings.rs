@@ -21,7 +21,7 @@ pub const IN_DOUBT: &str = "Transactions in doubt per crash";
 pub const ANY_IN_DOUBT: &str = "Crashes that block at least one";
 pub const SETTINGS: &str = "Crashes and votes";
 pub const GUARANTEES: &str = "Guarantees";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 
 pub const CRASH_LABEL: &str = "The coordinator can crash";
 pub const DECISION_STORE_LABEL: &str = "The decision is stored on";

@@ -171,7 +171,7 @@ fn run_design<P: Protocol + Clone>(
     let lost_at = |op: usize| losses.iter().find(|(lost, _)| lost.0 as usize == op).map(|(_, at)| *at);
     let ClientHistory { ops, results, speech, newest } =
         client_history(&trace.operations, 2, |client| client, &lost_at);
-    let servers = with_roles(&stored, family, trace);
+    let servers = with_roles(&stored, trace);
     let panel = Panel {
         title: strings::family(family),
         hops: labelled_hops(trace),
@@ -183,12 +183,8 @@ fn run_design<P: Protocol + Clone>(
     DesignRun { panel, ops, results, fingerprint: trace.fingerprint() }
 }
 
-/// Adds each server's role: leader, follower or replica.
-fn with_roles(
-    servers: &[TimeSeries<ServerView>],
-    family: Family,
-    trace: &dyn Recording,
-) -> Vec<TimeSeries<ServerView>> {
+/// Marks each server as a leader while it is one.
+fn with_roles(servers: &[TimeSeries<ServerView>], trace: &dyn Recording) -> Vec<TimeSeries<ServerView>> {
     let terms = leadership_intervals(trace);
     let with_role = |(server, series): (u8, &TimeSeries<ServerView>)| {
         let mut result = TimeSeries::default();

@@ -26,7 +26,7 @@ pub const LONG_HINT: &str = "The longest message, in bits, in which the CRC dete
 pub const LONG_HEAD: [&str; 3] = ["Flipped bits", "CRC-32", "CRC-32C"];
 pub const SETTINGS: &str = "Message and length";
 pub const GUARANTEES: &str = "Guarantees";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 
 pub const MESSAGE_LABEL: &str = "Message";
 pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters.";

@@ -19,7 +19,7 @@ pub const REDELIVERY_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
 pub const DELIVERIES: &str = "Mean deliveries per message";
 pub const SETTINGS: &str = "Keys and timeouts";
 pub const GUARANTEES: &str = "Guarantees";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 
 pub const ORDER_LABEL: &str = "Order of the steps";
 pub const TRANSACTION_LABEL: &str = "In one transaction";

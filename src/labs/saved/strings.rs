@@ -22,7 +22,7 @@ pub const METRICS_HINT: &str = "Group commit shares one fsync between changes, a
 pub const METRICS_HEAD: [&str; 3] = ["Measure", "Formula", "Simulated"];
 pub const SETTINGS: &str = "Pages and disk";
 pub const GUARANTEES: &str = "Guarantees";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 /// Shown in place of the outcomes while the story asks for a prediction.
 pub const ASKING: &str = "Each row is the same change, with the power failing after a different step.";
 /// Shown in place of the rows while power cuts are disabled.

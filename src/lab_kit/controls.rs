@@ -9,6 +9,7 @@ use super::session::Session;
 use super::setting::{Config, Control, Setting};
 use crate::platform::browser;
 use crate::ui::format::format_thousands;
+use crate::ui::number::Quantity;
 use crate::ui::slider::{Drag, Slider, slider};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{button, placeholder, select, tool_button};
@@ -71,6 +72,7 @@ impl Field {
             Control::Choice(choices) => self.choice(choices),
             Control::Checkbox { off, on } => self.checkbox(off, on),
             Control::Text { chars_max } => self.text(chars_max),
+            Control::Number(quantity) => self.number(quantity),
             Control::Examples { examples, other, label } => self.examples(examples, other, label),
             Control::Seed => self.seed(),
             Control::Hidden => placeholder(),
@@ -130,6 +132,11 @@ impl Field {
         html! { <TextField {id} {label} {hint} {value} validate={parse} {on_input} {chars_max} /> }
     }
 
+    fn number(self, quantity: Quantity) -> Html {
+        let Field { key: id, label, hint, text: value, parse, on_input } = self;
+        html! { <TextField {id} {label} {hint} {value} validate={parse} {on_input} {quantity} /> }
+    }
+
     /// Renders a dropdown of examples above a text field. A value that matches no example gets an extra option.
     fn examples(self, examples: &[(&'static str, &'static str)], other: &'static str, label: &'static str) -> Html {
         let is_other = !examples.iter().any(|(text, _)| *text == self.text);
@@ -138,7 +145,7 @@ impl Field {
         options.extend(is_other.then(|| (self.text.clone(), other.to_owned())));
         let emit = self.emitter();
         let list = select(self.label, options, &self.text, Callback::from(move |text| emit(text, false)));
-        html! { <>{ list }{ Field { label, ..self }.text(30) }</> }
+        html! { <>{ list }{ Field { label, ..self }.number(Quantity::Duration) }</> }
     }
 
     fn seed(self) -> Html {
@@ -148,7 +155,7 @@ impl Field {
                 emit(seed.to_string(), false);
             }
         });
-        html! { <div class="seed">{ self.text(20) }{ button(NEW_SEED, on_new_seed) }</div> }
+        html! { <div class="seed">{ self.number(Quantity::Integer) }{ button(NEW_SEED, on_new_seed) }</div> }
     }
 }
 

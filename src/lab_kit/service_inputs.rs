@@ -7,7 +7,7 @@
 //!
 //! All such labs accept `load`, `servers`, `work` and `timeout` in URLs (see [`apply_key_aliases`]).
 
-use faultline_model::maths::capacity::Service;
+use faultline_model::maths::capacity::{Fleet, Service};
 use faultline_model::tick::Tick;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -18,7 +18,9 @@ use super::setting::{Config, Control, Lens, SettingValue};
 use crate::platform::browser;
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::parse_integer;
+use crate::ui::format::format_thousands;
 use crate::ui::inline_input::InlineInput;
+use crate::ui::number::Quantity;
 use crate::ui::widgets::{button, client_only, dynamic_text, hint, panel, placeholder};
 
 /// Range of the simulated load, in requests per second.
@@ -59,9 +61,15 @@ pub struct ServiceInputs<C: 'static> {
 pub enum SentencePart<C: 'static> {
     Text(&'static str),
     Input(NumberInput<C>),
+    /// A duration in milliseconds, which may have decimals, with its setting's key.
+    Duration {
+        key: &'static str,
+        range_ms: [u32; 2],
+        lens: Lens<C, Tick>,
+    },
 }
 
-/// A numeric input in the sentence.
+/// An integer input in the sentence.
 pub struct NumberInput<C: 'static> {
     /// The key of the setting that it edits.
     pub key: &'static str,
@@ -115,24 +123,40 @@ fn activate_button<C: Config>(session: &Session<C>, inputs: &'static ServiceInpu
 }
 
 fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) -> Html {
-    let part = |part: &'static SentencePart<C>| match part {
+    let name = |key: &str| match key {
+        // A lab's own label may use another time unit; here it is always per second.
+        LOAD => LOAD_NAME,
+        _ => C::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label),
+    };
+    let part = |(at, part): (usize, &'static SentencePart<C>)| match part {
         SentencePart::Text(text) => html! { <>{ *text }</> },
-        SentencePart::Input(number) => {
-            let session_clone = session.clone();
-            let on_input = Callback::from(move |(value, is_gesture)| {
-                session_clone.change(is_gesture, move |config| (number.set)(config, value));
+        SentencePart::Input(NumberInput { key, range, get, set }) => {
+            let (number, session) = (get(&session.config), session.clone());
+            let on_change = Callback::from(move |(number, is_gesture): (u32, bool)| {
+                session.change(is_gesture, move |config| set(config, number));
             });
-            // A lab's own label may use another time unit; here it is always per second.
-            let label = || C::SETTINGS.iter().find(|row| row.key == number.key).map_or("", |row| row.label);
-            let name = if number.key == LOAD { LOAD_NAME } else { label() };
-            let value = (number.get)(&session.config);
-            html! { <InlineInput {name} setting={number.key} range={number.range} number={value} on_change={on_input} /> }
+            let unit = match inputs.sentence.get(at + 1) {
+                Some(SentencePart::Text(text)) => text.split('.').next().unwrap_or_default(),
+                _ => "",
+            };
+            html! { <InlineInput name={name(key)} setting={*key} {unit} range={*range} {number} {on_change} /> }
+        }
+        SentencePart::Duration { key, range_ms, lens } => {
+            let (us, session) = ((lens.get)(&session.config).0 as u32, session.clone());
+            let on_change = Callback::from(move |(us, is_gesture): (u32, bool)| {
+                session.change(is_gesture, move |config| (lens.set)(config, Tick(us.into())));
+            });
+            let range = range_ms.map(|ms| ms * 1_000);
+            html! {
+                <InlineInput name={name(key)} setting={*key} quantity={Quantity::Duration} decimals=3 {range} number={us}
+                    {on_change} />
+            }
         }
     };
     let DerivedMetrics { headline, is_bad, detail } = (inputs.result)(&session.config);
     html! {
         <section class="own-numbers" aria-label={LABEL}>
-            <p class="blanks">{ for inputs.sentence.iter().map(part) }</p>
+            <p class="blanks">{ for inputs.sentence.iter().enumerate().map(part) }</p>
             <p class="follows" aria-live="polite">
                 <strong class={is_bad.then_some("bad")}>{ dynamic_text(headline) }</strong>{ " " }{ dynamic_text(detail) }
             </p>
@@ -142,11 +166,26 @@ fn sentence<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) 
 
 // --- Derived metrics
 
-/// Computes the utilisation and headroom of `servers` at `load` requests per second with service time `work`.
-pub fn utilisation(load: u32, servers: u32, work: Tick) -> DerivedMetrics {
+/// Computes the utilisation and headroom of `servers` with `workers` each, at `load` requests per second with service
+/// time `work`.
+pub fn utilisation(load: u32, servers: u32, workers: u32, work: Tick) -> DerivedMetrics {
     let service = Service { load, servers, work, timeout: work, tries: 1, hits_percent: 0, database: load };
-    let headline = format!("Utilisation is {}\u{a0}%.", service.busy_percent());
-    DerivedMetrics { headline, is_bad: !service.is_stable(), detail: headroom(&service) }
+    let fleet = Fleet { workers, ..Fleet::new(service) };
+    let headline = format!("Utilisation is {}.", utilisation_percent(&fleet));
+    DerivedMetrics { headline, is_bad: !fleet.is_stable(), detail: headroom(&fleet) }
+}
+
+/// Formats the utilisation, rounded up. Servers that keep up never show 100 %.
+pub fn utilisation_percent(fleet: &Fleet) -> String {
+    match fleet.pooled().busy_percent() {
+        100 if fleet.is_stable() => "over 99\u{a0}%".to_owned(),
+        percent => format!("{}\u{a0}%", format_thousands(percent)),
+    }
+}
+
+/// Formats a number of servers: `1 server`, `1,200 servers`.
+pub fn servers_text(servers: u32) -> String {
+    format!("{} server{}", format_thousands(servers.into()), if servers == 1 { "" } else { "s" })
 }
 
 /// Returns the requests per second that give this utilisation, rounded and clamped to [`LOAD_RANGE`].
@@ -156,17 +195,14 @@ pub fn load_for_utilisation(busy_percent: u16, servers: u32, work: Tick) -> u32 
     u32::try_from(load).unwrap_or(u32::MAX).clamp(LOAD_RANGE[0], LOAD_RANGE[1])
 }
 
-/// Describes whether the servers keep up, how many may fail, and the recommended number.
-pub fn headroom(service: &Service) -> String {
-    let (servers, minimum, recommended) = (service.servers, service.servers_min(), service.servers_recommended());
-    if !service.is_stable() {
-        let subject = if servers == 1 { "One server".to_owned() } else { format!("{servers} servers") };
-        return format!("{subject} cannot keep up. You need at least {minimum}, better {recommended}.");
-    }
-    match servers - minimum {
-        0 => format!("It just holds. If one server fails, the queue grows. Better take {recommended}."),
-        spare if servers < recommended => format!("It holds, and {spare} may fail. Better take {recommended}."),
-        spare => format!("There is room: {spare} may fail, and the rest still keeps up."),
+/// Describes whether the servers keep up, and how many can fail. It says nothing about response times, which the lab
+/// shows.
+pub fn headroom(fleet: &Fleet) -> String {
+    let (servers, minimum) = (fleet.service.servers, fleet.servers_min());
+    match servers.checked_sub(minimum) {
+        None => format!("{} cannot keep up. You need at least {minimum}.", servers_text(servers)),
+        Some(0) => "You cannot lose a server and still keep up.".to_owned(),
+        Some(spare) => format!("You can lose {} and still keep up, with longer waits.", servers_text(spare)),
     }
 }
 

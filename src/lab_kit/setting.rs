@@ -21,6 +21,7 @@ use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{
     Choices, choice_name, parse_choice, parse_count, parse_duration_in, parse_integer, parse_percent, parse_seed,
 };
+use crate::ui::number::Quantity;
 use crate::ui::presenter_link;
 
 /// One setting of a lab.
@@ -49,7 +50,7 @@ impl<C> Setting<C> {
 
 /// Parses and formats a setting's value, and selects its control.
 pub trait SettingValue<C> {
-    /// Parses text from a URL or form field into the configuration.
+    /// Parses text from a URL, or normalised text from a form field, into the configuration.
     ///
     /// # Errors
     /// Describes the expected input, without a full stop. The configuration is unchanged.
@@ -87,7 +88,9 @@ pub enum Control {
     Checkbox { off: &'static str, on: &'static str },
     /// A text field with a maximum length in characters.
     Text { chars_max: u32 },
-    /// A dropdown of labelled examples, above a text field for any other value.
+    /// A text field for a number.
+    Number(Quantity),
+    /// A dropdown of labelled examples, above a text field for any other value with durations in it.
     Examples {
         examples: &'static [(&'static str, &'static str)],
         /// The option label for a value that matches no example.
@@ -289,7 +292,7 @@ impl<C, T: Copy + Into<u32> + TryFrom<u32>> SettingValue<C> for IntegerSetting<C
     }
 
     fn control(&self, _: &C) -> Control {
-        if self.stops.is_empty() { Control::Text { chars_max: 12 } } else { Control::Stops(self.stops) }
+        if self.stops.is_empty() { Control::Number(Quantity::Integer) } else { Control::Stops(self.stops) }
     }
 }
 
@@ -352,8 +355,8 @@ pub struct TextSetting<C, T> {
     pub control: Control,
 }
 
-/// The default text field.
-pub const TEXT_FIELD: Control = Control::Text { chars_max: 30 };
+/// A text field for a duration or a latency distribution.
+pub const DURATION_FIELD: Control = Control::Number(Quantity::Duration);
 
 impl<C, T> SettingValue<C> for TextSetting<C, T> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
@@ -388,7 +391,7 @@ impl<C> SettingValue<C> for DurationSetting<C> {
     }
 
     fn control(&self, _: &C) -> Control {
-        TEXT_FIELD
+        DURATION_FIELD
     }
 }
 
@@ -408,7 +411,7 @@ impl<C> SettingValue<C> for PercentSetting<C> {
     }
 
     fn control(&self, _: &C) -> Control {
-        TEXT_FIELD
+        Control::Number(Quantity::Percent)
     }
 }
 

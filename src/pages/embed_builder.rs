@@ -22,6 +22,7 @@ use crate::platform::query_values::choice_name;
 use crate::platform::route::Route;
 use crate::ui::auto_iframe::AutoIframe;
 use crate::ui::notice::query_warnings;
+use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{client_only, placeholder, select};
 
@@ -326,7 +327,7 @@ fn height_field(config: &EmbedConfig, change: &Change) -> Html {
         Rc::new(|text: &str| parse_height(text).map(|height| height.to_string()).map_err(error_sentence));
     html! {
         <TextField id="height" label="Height, in pixels" value={config.height.to_string()} {validate} {on_input}
-            hint="A plain frame keeps this height. The element grows with its content." chars_max=6 />
+            hint="A plain frame keeps this height. The element grows with its content." quantity={Quantity::Integer} />
     }
 }
 

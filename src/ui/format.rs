@@ -1,6 +1,8 @@
 //! Number formatting. It uses integer arithmetic, because the standard library's float formatting would be a tenth of
 //! the wasm bundle.
 
+use faultline_model::tick::Tick;
+
 /// Formats a number from 0 to about 10¹⁵ with up to 6 decimals.
 pub fn fixed(number: f64, decimals: u32) -> String {
     let unit = 10_u64.pow(decimals.min(6));
@@ -16,6 +18,43 @@ pub fn fixed(number: f64, decimals: u32) -> String {
 pub fn rounded(number: f64, decimals: u32) -> f64 {
     let unit = 10_u64.pow(decimals.min(6)) as f64;
     ((number * unit + 0.5) as u64) as f64 / unit
+}
+
+/// Formats a number that a verdict compares with `limit`. It adds decimals, up to 6, while rounding would hide on which
+/// side of the limit the number lies: `99.96` instead of `100`.
+pub fn fixed_against(number: f64, limit: f64, decimals: u32) -> String {
+    let (side, limit) = (rounded(number, 6).partial_cmp(&rounded(limit, 6)), rounded(limit, 6));
+    let is_faithful = |decimals: &u32| rounded(number, *decimals).partial_cmp(&limit) == side;
+    fixed(number, (decimals..6).find(is_faithful).unwrap_or(6))
+}
+
+/// Formats a duration that a verdict compares with `limit`: with `format`, or exactly if that would make them look equal.
+pub fn duration_against(duration: Tick, limit: Tick, format: fn(Tick) -> String) -> String {
+    let text = format(duration);
+    // `Tick`'s own format marks a rounded value with ".0", which still reads as equal.
+    let digits = |text: &str| -> String {
+        text.strip_suffix(" 0.0 s")
+            .unwrap_or(text)
+            .split(' ')
+            .map(|word| word.strip_suffix(".0").unwrap_or(word))
+            .collect()
+    };
+    if duration != limit && digits(&text) == digits(&format(limit)) { exact_duration(duration) } else { text }
+}
+
+/// Formats a duration without rounding: `200.35 ms`, `5 min 0.2 s`.
+pub fn exact_duration(duration: Tick) -> String {
+    let mut text = String::new();
+    for c in duration.compact().chars() {
+        if text.ends_with('m') && c != 's' {
+            text.push_str("in");
+        }
+        if !text.is_empty() && c.is_ascii_alphabetic() != text.ends_with(|last: char| last.is_ascii_alphabetic()) {
+            text.push(' ');
+        }
+        text.push(c);
+    }
+    if text.ends_with('m') { text + "in" } else { text }
 }
 
 /// Formats an integer with thousands separators: `1,000,000`.
@@ -67,7 +106,28 @@ pub fn significant(number: f64) -> String {
 
 #[cfg(test)]
 mod tests {
+    use proptest::prelude::*;
+
     use super::*;
+
+    #[test]
+    fn a_duration_near_its_limit_is_exact() {
+        let against = |us, limit| duration_against(Tick(us), Tick(limit), |time| time.to_string());
+        assert_eq!(against(200_020, 200_000), "200.02 ms");
+        assert_eq!(against(1_280_000, 1_260_000), "1.28 s");
+        assert_eq!(against(1_480_000, 1_260_000), "1.5 s");
+        let exact = [200_350, 300_200_000, 5_400_000_000].map(|us| exact_duration(Tick(us)));
+        assert_eq!(exact, ["200.35 ms", "5 min 0.2 s", "1 h 30 min"]);
+    }
+
+    proptest! {
+        #[test]
+        fn a_number_is_shown_on_its_side_of_the_limit(hundredths in 100..10_000_i32, offset in -9_000..9_000_i32, decimals in 0..3_u32) {
+            let (limit, number) = (f64::from(hundredths) / 100.0, f64::from(hundredths * 1_000 + offset) / 1e5);
+            let shown: f64 = fixed_against(number, limit, decimals).parse().expect("a number");
+            prop_assert_eq!(shown.partial_cmp(&limit), number.partial_cmp(&limit));
+        }
+    }
 
     #[test]
     fn formats_numbers() {

@@ -1,18 +1,31 @@
-//! An integer input within a sentence. Invalid input is explained below it; the last valid number stays in effect, and
-//! is restored on blur.
+//! A number field within a sentence.
 
-use web_sys::HtmlInputElement;
+use std::rc::Rc;
+
+use faultline_model::decimal::Decimal;
+use faultline_model::tick::parse_duration;
 use yew::prelude::*;
 
 use super::format::format_thousands;
+use super::number::Quantity;
+use super::text_field::{InputValue, TextField, Validator, error_sentence};
 
 #[derive(Properties, PartialEq)]
 pub struct InlineInputProps {
-    /// Accessible name.
+    /// Accessible name, unique on the page.
     pub name: &'static str,
     /// The setting's key, if an embedding page can lock it.
     #[prop_or_default]
     pub setting: Option<&'static str>,
+    /// What the field holds. A duration is shown in milliseconds.
+    #[prop_or_default]
+    pub quantity: Quantity,
+    /// Words that may follow an integer, besides those of the name.
+    #[prop_or_default]
+    pub unit: &'static str,
+    /// How many decimals the number may have. `range`, `number` and `on_change` count units of 10^−`decimals`.
+    #[prop_or_default]
+    pub decimals: u32,
     /// Inclusive minimum and maximum.
     pub range: [u32; 2],
     pub number: u32,
@@ -20,47 +33,65 @@ pub struct InlineInputProps {
     pub on_change: Callback<(u32, bool)>,
 }
 
-/// An integer input within a sentence.
+/// A number field within a sentence.
 #[component]
 pub fn InlineInput(props: &InlineInputProps) -> Html {
-    let InlineInputProps { name, setting, range, number, on_change } = props;
-    let typed = use_state(|| None::<String>);
-    let text = typed.as_ref().map_or_else(|| number.to_string(), Clone::clone);
-    let error = typed.as_ref().and_then(|text| parse_integer(text, *range).err());
-    let oninput = {
-        let (typed, on_change, range, is_typing) = (typed.setter(), on_change.clone(), *range, typed.is_some());
-        Callback::from(move |event: InputEvent| {
-            let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            if let Ok(number) = parse_integer(&text, range) {
-                on_change.emit((number, is_typing));
-            }
-            typed.set(Some(text));
-        })
-    };
-    let onblur = {
-        let typed = typed.setter();
-        Callback::from(move |_: FocusEvent| typed.set(None))
-    };
-    let size = text.chars().count().clamp(2, 8).to_string();
+    let InlineInputProps { name, setting, quantity, unit, decimals, range, number, .. } = *props;
+    let format = Format { is_duration: quantity == Quantity::Duration, decimals, range };
+    let validate: Validator = Rc::new(move |text| {
+        let number = format.parse(text).filter(|number| (range[0]..=range[1]).contains(number));
+        number.map(|number| format.write(number)).ok_or_else(|| error_sentence(format.expected(text)))
+    });
+    let on_change = props.on_change.clone();
+    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
+        if let Some(number) = format.parse(&text) {
+            on_change.emit((number, is_gesture));
+        }
+    });
+    let id: String = name.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
     html! {
-        <span class="blank">
-            <input type="text" inputmode="numeric" autocomplete="off" aria-label={*name} data-key={*setting} {size}
-                value={text} aria-invalid={error.is_some().then_some("true")} {oninput} {onblur} />
-            <span class="fault" role="status">{ error }</span>
-        </span>
+        <TextField id={format!("inline-{id}")} label={name} value={format.write(number)} {validate} {on_input} {quantity}
+            {unit} {setting} is_live=true is_inline=true />
     }
 }
 
-/// Parses an integer that may have spaces or commas as thousands separators.
-///
-/// # Errors
-/// Returns a message that states the allowed range.
-pub fn parse_integer(text: &str, [min, max]: [u32; 2]) -> Result<u32, String> {
-    let digits: String = text.chars().filter(|c| !matches!(c, ' ' | ',' | '\u{a0}' | '\u{202f}')).collect();
-    let number = digits.parse().ok().filter(|number| (min..=max).contains(number));
-    number.ok_or_else(|| {
-        format!("Write a whole number from {} to {}.", format_thousands(min.into()), format_thousands(max.into()))
-    })
+/// Conversion between a field's text and its fixed-point number.
+#[derive(Clone, Copy)]
+struct Format {
+    is_duration: bool,
+    decimals: u32,
+    range: [u32; 2],
+}
+
+impl Format {
+    fn decimal(self, text: &str) -> Option<Decimal> {
+        let in_ms = || Decimal::new(parse_duration(text).ok().filter(|_| self.is_duration)?.0, 3);
+        text.parse().ok().or_else(in_ms)
+    }
+
+    /// Returns `None` for a number that would have to be rounded.
+    fn parse(self, text: &str) -> Option<u32> {
+        let number = self.decimal(text)?;
+        let missing = self.decimals.checked_sub(number.scale().into())?;
+        u32::try_from(number.digits()).ok()?.checked_mul(10_u32.pow(missing))
+    }
+
+    fn write(self, number: u32) -> String {
+        Decimal::new(number.into(), self.decimals as u8).unwrap_or_default().to_string()
+    }
+
+    /// Returns the error message for rejected text.
+    fn expected(self, text: &str) -> String {
+        let unit = 10_u32.pow(self.decimals);
+        let write = |n: u32| if n.is_multiple_of(unit) { format_thousands((n / unit).into()) } else { self.write(n) };
+        let (min, max) = (write(self.range[0]), write(self.range[1]));
+        let is_too_fine = self.decimal(text).is_some_and(|number| u32::from(number.scale()) > self.decimals);
+        match self.decimals {
+            0 => format!("Write a whole number from {min} to {max}."),
+            _ if is_too_fine => format!("Write a number from {min} to {max}, in steps of {}.", self.write(1)),
+            _ => format!("Write a number from {min} to {max}."),
+        }
+    }
 }
 
 #[cfg(test)]
@@ -68,17 +99,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parses_thousands_separators_and_enforces_the_range() {
+    fn a_number_is_scaled_exactly_or_rejected() {
+        let count = Format { is_duration: false, decimals: 0, range: [1, 2_000] };
         assert_eq!(
-            [" 300", "1,200", "1\u{202f}200"].map(|text| parse_integer(text, [1, 2_000])),
-            [Ok(300), Ok(1_200), Ok(1_200)]
+            ["300", "1.5", "40ms", "", "99999999999"].map(|text| count.parse(text)),
+            [Some(300), None, None, None, None]
         );
-        for text in ["", "0", "2,001", "-3", "40 ms", "1.5"] {
-            assert_eq!(
-                parse_integer(text, [1, 2_000]),
-                Err("Write a whole number from 1 to 2,000.".to_owned()),
-                "{text}"
-            );
-        }
+        assert_eq!(count.expected("1.5"), "Write a whole number from 1 to 2,000.");
+
+        let time = Format { is_duration: true, decimals: 3, range: [500, 10_000_000] };
+        assert_eq!(["12.5", "1.5s", "0.0001"].map(|text| time.parse(text)), [Some(12_500), Some(1_500_000), None]);
+        assert_eq!(time.write(12_500), "12.5");
+        assert_eq!(time.expected("0.0001"), "Write a number from 0.5 to 10,000, in steps of 0.001.");
     }
 }

@@ -1,11 +1,15 @@
-//! A validated text field. Invalid input shows an error, and the last valid value stays in effect.
+//! A validated text field, which is also the site's field for numbers.
+//!
+//! Invalid text stays in the field with its error message. A numeric field also says how it read the text, and never
+//! leaves the first digits of a rejected number in effect. `number_field.css` hides the results while it is rejected.
 
 use std::rc::Rc;
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::widgets::message;
+use super::number::{NumberError, Quantity, normalise};
+use super::widgets::{dynamic_text, message};
 use crate::platform::browser::IS_BROWSER;
 
 /// Parses the input, returning its canonical form or an error message with the fix.
@@ -20,26 +24,40 @@ pub struct InputValue {
     pub is_gesture: bool,
 }
 
-#[derive(Properties)]
+#[derive(Properties, Clone)]
 pub struct TextFieldProps {
     /// Unique on the page.
-    pub id: &'static str,
-    pub label: &'static str,
+    pub id: AttrValue,
+    pub label: AttrValue,
     #[prop_or_default]
     pub hint: AttrValue,
     /// The current value, in canonical form.
     pub value: AttrValue,
+    /// In a numeric field, it receives the text after [`normalise`].
     pub validate: Validator,
     pub on_input: Callback<InputValue>,
+    /// What the field holds, if it is numeric.
+    #[prop_or_default]
+    pub quantity: Option<Quantity>,
+    /// Words that may follow an integer, besides those of the label.
+    #[prop_or_default]
+    pub unit: &'static str,
+    /// Restores the current state after a rejected edit, if emitting the current value again would not.
+    #[prop_or_default]
+    pub restore: Option<Callback<()>>,
     /// Whether to emit a value on every keystroke, rather than only on blur.
     #[prop_or_default]
     pub is_live: bool,
     /// Whether the field is a text area.
     #[prop_or_default]
     pub is_multiline: bool,
-    /// Whether the field takes only digits, so that phones show a numeric keypad.
+    /// Whether the field is part of a sentence, and so has no visible label.
     #[prop_or_default]
-    pub is_numeric: bool,
+    pub is_inline: bool,
+    /// The key by which an embedding page locks an inline field.
+    #[prop_or_default]
+    pub setting: Option<&'static str>,
+    /// Ignored by numeric fields, because a truncated number is a different number.
     #[prop_or(60)]
     pub chars_max: u32,
 }
@@ -51,75 +69,204 @@ impl PartialEq for TextFieldProps {
     }
 }
 
+impl TextFieldProps {
+    /// Returns the canonical form of typed text, or its error message.
+    fn parse(&self, text: &str) -> Result<String, Html> {
+        let Some(quantity) = self.quantity else { return (self.validate)(text) };
+        match normalise(text, quantity, &format!("{} {}", self.label, self.unit)) {
+            Ok(plain) => (self.validate)(&plain),
+            Err(NumberError::Ambiguous(question)) => Err(dynamic_text(question)),
+            // Prefer the validator's message, which gives the range.
+            Err(NumberError::Invalid) => (self.validate)(text).and(Err(dynamic_text(match quantity {
+                Quantity::Integer => "Write a whole number.",
+                _ => "Write a number such as 12.5.",
+            }))),
+        }
+    }
+}
+
+/// The state of a field between renders.
+#[derive(Default)]
+struct Draft {
+    text: String,
+    /// The value at the last render.
+    value: AttrValue,
+    /// The value that was emitted but has not come back as a prop yet. A fast typist is a few characters ahead by then.
+    pending: Option<String>,
+    /// The props from before the current edit, once it has emitted a value.
+    before: Option<Rc<TextFieldProps>>,
+}
+
+impl Draft {
+    /// Adopts a value that was set from outside the field.
+    fn sync(&mut self, props: &TextFieldProps) {
+        let value = props.value.as_str();
+        // Keep a draft that differs from the canonical form only in spelling, such as spacing.
+        if self.value != props.value && self.pending.is_none() && props.parse(&self.text).ok().as_deref() != Some(value)
+        {
+            self.text = value.to_owned();
+        }
+        self.value = props.value.clone();
+        self.pending.take_if(|pending| pending == value);
+    }
+
+    /// Returns the action that applies the draft, if any. The caller runs it once the draft is no longer borrowed.
+    fn apply(&mut self, props: &Rc<TextFieldProps>) -> Option<(Option<Callback<()>>, InputValue)> {
+        let (text, restore) = match (props.parse(&self.text), &self.before) {
+            (Ok(text), _) => (text, None),
+            // Typing 5000 has already emitted 5, 50 and 500.
+            (Err(_), Some(before)) if props.quantity.is_some() => (before.value.to_string(), before.restore.clone()),
+            (Err(_), _) => return None,
+        };
+        if text == self.pending.as_deref().unwrap_or(self.value.as_str()) {
+            return None;
+        }
+        let is_gesture = self.before.is_some();
+        self.before.get_or_insert_with(|| props.clone());
+        self.pending = Some(text.clone());
+        Some((restore, InputValue { text, is_gesture }))
+    }
+
+    fn end_edit(&mut self, props: &TextFieldProps) {
+        self.before = None;
+        // A restored value that is still on its way must not overwrite the rejected text.
+        if props.quantity.is_none() || props.parse(&self.text).is_ok() {
+            self.pending = None;
+        }
+    }
+}
+
 /// A validated text field.
 #[component]
 pub fn TextField(props: &TextFieldProps) -> Html {
-    let (draft, update) = (use_mut_ref(|| props.value.to_string()), use_force_update());
-    // The prerendered page has no listeners, so typed text would be lost.
-    let readonly = !IS_BROWSER;
-    let is_typing = use_mut_ref(|| false);
-    // The value that was emitted but has not come back as a prop yet. A fast typist is a few characters ahead by then.
-    let pending = use_mut_ref(|| None::<String>);
+    let state = use_mut_ref(|| Draft { text: props.value.to_string(), value: props.value.clone(), ..Draft::default() });
+    let (update, input) = (use_force_update(), use_node_ref());
+    let props = Rc::new(props.clone());
     // Sync during render, because an effect could run after the next keystroke and overwrite it.
-    let last_value = use_mut_ref(|| props.value.clone());
-    if last_value.replace(props.value.clone()) != props.value {
-        let (value, mut pending) = (props.value.as_str(), pending.borrow_mut());
-        // Keep a draft that differs from the canonical form only in spelling, such as spacing.
-        if pending.is_none() && (props.validate)(&draft.borrow()).ok().as_deref() != Some(value) {
-            draft.replace(value.to_owned());
-        }
-        pending.take_if(|pending| pending == value);
-    }
-    let emit = {
-        let (validate, value, on_input) = (props.validate.clone(), props.value.clone(), props.on_input.clone());
-        let (is_typing, pending) = (is_typing.clone(), pending.clone());
-        move |text: &str| {
-            if let Ok(text) = validate(text)
-                && text != value.as_str()
-            {
-                pending.replace(Some(text.clone()));
-                on_input.emit(InputValue { text, is_gesture: is_typing.replace(true) });
+    state.borrow_mut().sync(&props);
+    let edit = {
+        let (state, props, update) = (state.clone(), props.clone(), update.clone());
+        move |event: &Event, applies: bool| {
+            state.borrow_mut().text = text_of(event);
+            let action = if applies { state.borrow_mut().apply(&props) } else { None };
+            match action {
+                Some((Some(restore), _)) => restore.emit(()),
+                Some((None, value)) => props.on_input.emit(value),
+                None => {}
             }
+            update.force_update();
         }
+    };
+    let end_edit = {
+        let (state, props) = (state.clone(), props.clone());
+        move || state.borrow_mut().end_edit(&props)
     };
     let oninput = {
-        let (draft, emit, is_live) = (draft.clone(), emit.clone(), props.is_live);
-        Callback::from(move |event: InputEvent| {
-            let text = text_of(&event);
-            if is_live {
-                emit(&text);
-            }
-            draft.replace(text);
-            update.force_update();
+        let (edit, is_live) = (edit.clone(), props.is_live);
+        Callback::from(move |event: InputEvent| edit(&event, is_live))
+    };
+    let onchange = {
+        let (end_edit, value) = (end_edit.clone(), props.value.clone());
+        Callback::from(move |event: Event| {
+            edit(&event, text_of(&event) != value.as_str());
+            end_edit();
         })
     };
-    let onchange = Callback::from(move |event: Event| {
-        emit(&text_of(&event));
-        is_typing.replace(false);
-        pending.replace(None);
+    let onblur = Callback::from(move |_: FocusEvent| end_edit());
+
+    let value = state.borrow().text.clone();
+    // A number from a link may lie outside the field's range, and is not typed text.
+    let parsed = (props.quantity.is_none() || value != props.value.as_str()).then(|| props.parse(&value));
+    let is_invalid = matches!(parsed, Some(Err(_)));
+    let is_rejected = is_invalid && props.quantity.is_some();
+    let status = match (parsed, props.quantity) {
+        (Some(Err(error)), _) => Some(error),
+        (Some(Ok(canonical)), Some(quantity)) => reading(&value, &canonical, quantity).map(dynamic_text),
+        _ => None,
+    };
+    // Hidden rather than left out, because Yew would rebuild the input if its siblings changed, and it would lose focus.
+    let restore_button = props.quantity.is_some().then(|| {
+        let name = match props.value.as_str() {
+            _ if !is_rejected => String::new(),
+            "" => "Clear".to_owned(),
+            value => format!("Restore {value}"),
+        };
+        let input = input.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let value = state.borrow().value.to_string();
+            state.borrow_mut().text = value;
+            update.force_update();
+            // The button is about to disappear.
+            let _ = input.cast::<HtmlElement>().map(|input| input.focus());
+        });
+        html! { <button type="button" class="restore" hidden={!is_rejected} {onclick}>{ dynamic_text(name) }</button> }
     });
-    let value = draft.borrow().clone();
-    let error = (props.validate)(&value).err();
-    let (hint_id, error_id) = (format!("{}-hint", props.id), format!("{}-fault", props.id));
-    let described_by = if error.is_some() { error_id.clone() } else { hint_id.clone() };
-    let (id, is_invalid) = (props.id, error.is_some().to_string());
-    let chars_max = props.chars_max.to_string();
-    let inputmode = props.is_numeric.then_some("numeric");
+
+    let (hint_id, status_id) = (format!("{}-hint", props.id), format!("{}-fault", props.id));
+    let described_by =
+        if status.is_some() { Some(status_id.clone()) } else { (!props.is_inline).then(|| hint_id.clone()) };
+    let status_class = if is_invalid || status.is_none() { "fault" } else { "fault read-as" };
+    let status = status.unwrap_or_default();
+    let (id, aria_invalid) = (props.id.clone(), is_invalid.to_string());
+    // The prerendered page has no listeners, so typed text would be lost.
+    let readonly = !IS_BROWSER;
+    let control = if props.is_multiline {
+        html! {
+            <textarea {id} rows="2" spellcheck="false" autocapitalize="off" autocomplete="off" {value} {readonly} {oninput}
+                {onchange} aria-invalid={aria_invalid} aria-describedby={described_by} />
+        }
+    } else {
+        let inputmode = match props.quantity {
+            Some(Quantity::Integer) => Some("numeric"),
+            Some(Quantity::Percent | Quantity::Availability) => Some("decimal"),
+            // Outside a sentence, a duration needs letters for its unit.
+            _ => props.is_inline.then_some("decimal"),
+        };
+        let maxlength = props.quantity.is_none().then(|| props.chars_max.to_string());
+        let size = props.is_inline.then(|| value.chars().count().clamp(2, 12).to_string());
+        html! {
+            <input ref={input} {id} type="text" spellcheck="false" autocapitalize="off" autocomplete="off" {maxlength}
+                {inputmode} {size} {value} {readonly} {oninput} {onchange} {onblur} aria-invalid={aria_invalid}
+                aria-describedby={described_by} aria-label={props.is_inline.then(|| props.label.clone())}
+                data-key={props.setting} />
+        }
+    };
+    let rejected = is_rejected.then_some("rejected");
+    if props.is_inline {
+        return html! {
+            <span class={classes!("blank", rejected)}>
+                { control }
+                <span class="remark">
+                    <span id={status_id} class={status_class} role="status">{ status }</span>{ for restore_button }
+                </span>
+            </span>
+        };
+    }
     html! {
-        <div class="field">
-            <label for={id}>{ props.label }</label>
-            if props.is_multiline {
-                <textarea {id} rows="2" spellcheck="false" autocapitalize="off" autocomplete="off" {value} {readonly} {oninput}
-                    {onchange} aria-invalid={is_invalid} aria-describedby={described_by} />
-            } else {
-                <input {id} type="text" spellcheck="false" autocapitalize="off" autocomplete="off" maxlength={chars_max}
-                    {inputmode} {value} {readonly} {oninput} {onchange} aria-invalid={is_invalid}
-                    aria-describedby={described_by} />
-            }
-            <div id={error_id} class="fault" role="status">{ error.clone().unwrap_or_default() }</div>
-            <p id={hint_id} class="hint" hidden={error.is_some() || props.hint.is_empty()}>{ &props.hint }</p>
+        <div class={classes!("field", rejected)}>
+            <label for={props.id.clone()}>{ &props.label }</label>
+            { control }
+            <div id={status_id} class={status_class} role="status">{ status }</div>
+            <p id={hint_id} class="hint" hidden={is_invalid || props.hint.is_empty()}>{ &props.hint }</p>
+            { for restore_button }
         </div>
     }
+}
+
+/// Says how a number was read, unless that is obvious from the typed text.
+fn reading(typed: &str, canonical: &str, quantity: Quantity) -> Option<String> {
+    let unit = match quantity {
+        Quantity::Percent | Quantity::Availability => " %",
+        Quantity::Duration if canonical.ends_with(|c: char| c.is_ascii_digit()) => " ms",
+        _ => "",
+    };
+    let squash = |text: &str| -> String {
+        let chars = text.trim_end_matches(['.', ',']).chars().filter(|c| *c != ' ');
+        chars.map(|c| if c == ',' { '.' } else { c }).collect()
+    };
+    let (typed, with_unit) = (squash(typed), format!("{canonical}{unit}"));
+    let is_obvious = canonical.is_empty() || typed == squash(canonical) || typed == squash(&with_unit);
+    (!is_obvious).then(|| format!("Read as {with_unit}"))
 }
 
 fn text_of(event: &Event) -> String {
@@ -132,4 +279,24 @@ fn text_of(event: &Event) -> String {
 /// Renders a one-sentence error.
 pub fn error_sentence<E: std::fmt::Display>(error: E) -> Html {
     message(&error.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reading_is_shown_unless_it_is_obvious() {
+        for (typed, canonical, quantity, expected) in [
+            ("1.500", "1500", Quantity::Integer, Some("Read as 1500")),
+            ("0.999", "99.9", Quantity::Availability, Some("Read as 99.9 %")),
+            ("1,5 s", "1500", Quantity::Duration, Some("Read as 1500 ms")),
+            ("5", "5ms", Quantity::Duration, Some("Read as 5ms")),
+            ("2,5", "2 5", Quantity::Custom, Some("Read as 2 5")),
+            ("12,5 ms", "12.5", Quantity::Duration, None),
+            ("99,", "99", Quantity::Percent, None),
+        ] {
+            assert_eq!(reading(typed, canonical, quantity).as_deref(), expected, "{typed}");
+        }
+    }
 }

@@ -23,7 +23,7 @@ const ACTIVATABLE: &str = "button, a, input, summary, [role=button]";
 /// Selector of what Escape closes.
 const POPUPS: &str = ".term-popup, .server-menu, .menu";
 /// Selector of the vote count inputs.
-const VOTE: &str = "[data-vote]";
+const VOTE: &str = "[data-vote] input";
 /// Attribute set on the root element while the screen is blanked.
 const BLANK_ATTR: &str = "data-dark";
 
@@ -107,7 +107,7 @@ fn handle_shortcut(key: &str, event: &KeyboardEvent) -> bool {
 fn focus_vote_input(key: &str) -> bool {
     let letter = key.to_ascii_lowercase();
     let is_letter = letter.len() == 1 && letter.as_bytes()[0].is_ascii_lowercase();
-    let field = is_letter.then(|| query_selector(&format!("[data-vote={letter}]"))).flatten();
+    let field = is_letter.then(|| query_selector(&format!("[data-vote={letter}] input"))).flatten();
     match field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
         Some(field) => {
             let _ = field.focus();

@@ -2,8 +2,12 @@
 //!
 //! Votes are kept in memory only, not in the URL.
 
-use web_sys::HtmlInputElement;
+use std::rc::Rc;
+
 use yew::prelude::*;
+
+use crate::ui::number::Quantity;
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 
 /// Maximum votes for one choice.
 const VOTES_MAX: u16 = 9_999;
@@ -27,10 +31,9 @@ impl Votes {
     }
 }
 
-/// Parses a typed vote count, ignoring everything but digits.
-fn parse_count(text: &str) -> u16 {
-    let digits: String = text.chars().filter(char::is_ascii_digit).collect();
-    if digits.is_empty() { 0 } else { digits.parse().unwrap_or(VOTES_MAX).min(VOTES_MAX) }
+/// Parses a vote count. An empty field is zero.
+fn parse_count(text: &str) -> Option<u16> {
+    if text.is_empty() { Some(0) } else { text.parse().ok().filter(|n| *n <= VOTES_MAX) }
 }
 
 /// Returns the choice labels: A, B, C, or 1, 2, 3 if the choices mention servers, which are also named by letters.
@@ -116,22 +119,19 @@ impl Ballot<'_> {
             Callback::from(move |_: MouseEvent| set(n))
         };
         let (less, more) = (set_to(n.saturating_sub(1)), set_to(n + 1));
-        let oninput = Callback::from(move |event: InputEvent| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            let n = parse_count(&field.value());
-            // Strip non-digits immediately.
-            field.set_value(&format_count(n));
-            set(n);
+        let validate: Validator = Rc::new(|text| {
+            parse_count(text).map(format_count).ok_or_else(|| error_sentence("Write a whole number up to 9,999."))
         });
+        let on_input = Callback::from(move |input: InputValue| set(parse_count(&input.text).unwrap_or(n)));
         // The shortcut key that focuses this input.
         let key = char::from(b'a' + index.min(25) as u8);
         html! {
-            <span class="counter">
+            <span class="counter" data-vote={key.to_string()}>
                 <button type="button" tabindex="-1" aria-label={format!("One vote fewer for {name}")} onclick={less}>
                     { "−" }
                 </button>
-                <input type="text" inputmode="numeric" autocomplete="off" data-vote={key.to_string()}
-                    aria-label={format!("Votes for {name}")} value={format_count(n)} {oninput} />
+                <TextField id={format!("votes-{key}")} label={format!("Votes for {name}")} value={format_count(n)}
+                    quantity={Quantity::Integer} {validate} {on_input} is_live=true is_inline=true />
                 <button type="button" tabindex="-1" aria-label={format!("One more vote for {name}")} onclick={more}>
                     { "+" }
                 </button>
@@ -166,11 +166,8 @@ mod tests {
     }
 
     #[test]
-    fn typed_text_is_parsed_as_a_clamped_count() {
-        for (typed, n) in
-            [("", 0), ("31", 31), ("3a1 ", 31), ("-5", 5), ("123456", 9_999), ("99999999999999999999999", 9_999)]
-        {
-            assert_eq!(parse_count(typed), n, "{typed}");
-        }
+    fn an_invalid_count_is_rejected_rather_than_changed() {
+        assert_eq!(["", "31", "9999"].map(parse_count), [Some(0), Some(31), Some(9_999)]);
+        assert_eq!(["1,5", "3a1", "-5", "10000"].map(parse_count), [None; 4]);
     }
 }

@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::run::AlertMetrics;
 use super::strings::{share, span};
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{fixed_against, format_thousands, rounded};
 
 /// Explains the run at time `at`, without giving away later events. The text may link to the glossary.
 pub fn caption(settings: &Settings, metrics: &AlertMetrics, at: Tick) -> String {
@@ -58,7 +58,11 @@ fn peak_ppm(settings: &Settings, at: Tick) -> u32 {
 fn burn_rate(settings: &Settings, failing_ppm: u32) -> String {
     match failing_ppm.is_multiple_of(settings.allowed_ppm) {
         true => format_thousands((failing_ppm / settings.allowed_ppm).into()),
-        false => fixed(f64::from(failing_ppm) / f64::from(settings.allowed_ppm), 2),
+        false => {
+            // The rules' thresholds are whole tenths, so 14.396 must not read as 14.40.
+            let rate = f64::from(failing_ppm) / f64::from(settings.allowed_ppm);
+            fixed_against(rate, rounded(rate, 1), 2)
+        }
     }
 }
 

@@ -16,13 +16,13 @@ pub fn condition(name: &str, value: &str, settings: &Settings, metrics: &AlertMe
         "woken_max" => {
             let max = minutes()?;
             (
-                strings::goal_detection_time(value, metrics.detection_time),
+                strings::goal_detection_time(value, max, metrics.detection_time),
                 metrics.detection_time.is_some_and(|after| after <= max),
             )
         }
         "rings_on_max" => {
             let is_met = metrics.detection_time.is_some() && metrics.reset_time.unwrap_or_default() <= minutes()?;
-            (strings::goal_reset_time(value, metrics), is_met)
+            (strings::goal_reset_time(value, minutes()?, metrics), is_met)
         }
         "nothing_max" => {
             (strings::goal_false_alerts(value, metrics.n_false_alerts), metrics.n_false_alerts as u64 <= number()?)

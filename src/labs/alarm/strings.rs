@@ -10,7 +10,7 @@ use super::run::AlertMetrics;
 use super::view_model::RuleStatus;
 use crate::lab_kit::prometheus_rules::{budget_spent_percent, explain_burn_rate, long_window, percent, threshold_ppm};
 use crate::lab_kit::service_inputs::DerivedMetrics;
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{duration_against, fixed, format_thousands};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const ERRORS: &str = "Error rate: requests that fail";
@@ -355,22 +355,25 @@ pub fn response_times(slow_ppm: u32) -> Vec<[String; 2]> {
 // --- Prometheus rule export
 
 pub const EXPORT: &str = "Prometheus";
-pub const EXPORT_HINT: &str = "The three alerts that the Site Reliability Workbook recommends, as a Prometheus rule file. Replace the \
-    metric http_requests_total and the label code with those of your service. By default, Prometheus evaluates rules \
-    once a minute, so an alert may fire up to a minute later than it does here.";
+pub const EXPORT_HINT: &str = "The burn-rate rules that the Site Reliability Workbook recommends, as a Prometheus rule file. Replace \
+    the metric and label names with those of your service. By default, Prometheus evaluates rules once a minute, so an \
+    alert may fire up to a minute later than it does here.";
+pub const EXPORT_TIMEOUT: &str = "Timeout: slower requests count as failures";
 pub const SAVE: &str = "Save the rules";
 pub const ONLY_CHOSEN: &str = "Only the rules enabled in this run";
 const NO_RULE: &str = "Enable a paging rule under Settings.";
 
 // --- Challenge conditions
 
-pub fn goal_detection_time(max: &str, now: Option<Tick>) -> String {
-    let now = now.map_or_else(|| "no page".to_owned(), |after| format!("after {}", span(after)));
+pub fn goal_detection_time(max: &str, limit: Tick, now: Option<Tick>) -> String {
+    let now =
+        now.map_or_else(|| "no page".to_owned(), |after| format!("after {}", duration_against(after, limit, span)));
     format!("Ana is paged within {max} minutes (now: {now})")
 }
 
-pub fn goal_reset_time(max: &str, now: &AlertMetrics) -> String {
-    format!("The alert keeps firing for at most {max} minutes after the errors (now: {})", reset_time(now))
+pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> String {
+    let now = now.reset_time.map_or_else(|| reset_time(now), |after| duration_against(after, limit, span));
+    format!("The alert keeps firing for at most {max} minutes after the errors (now: {now})")
 }
 
 pub fn goal_false_alerts(max: &str, now: usize) -> String {

@@ -18,7 +18,7 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
         "availability_min" => {
             let goal = probability()?;
             let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
-            (strings::goal_availability(value), system.down <= goal.down)
+            (strings::goal_availability(value, strings::hidden_shortfall(system, goal)), strings::reaches(system, goal))
         }
         "components_max" => {
             let max: usize = value.parse().ok()?;
@@ -102,5 +102,19 @@ mod tests {
         assert!(is_met("crashes_survived_min", "1", "d=2 of 3 a 99%&down=a#2"));
         assert!(!is_met("crashes_survived_min", "1", "d=2 of 3 a 99%&down=a#2,a#3"));
         assert!(!is_met("crashes_survived_min", "1", "d=2 of 3 a 99%"));
+    }
+
+    #[test]
+    fn floating_point_error_does_not_miss_an_exact_target() {
+        assert!(is_met("availability_min", "99", "d=a 90% | b 90%"));
+        assert!(!is_met("availability_min", "99.0000001", "d=a 90% | b 90%"));
+    }
+
+    #[test]
+    fn a_miss_that_rounding_hides_shows_its_shortfall() {
+        let target = Probability::from_down(1e-4);
+        let shortfall = |down| strings::hidden_shortfall(Probability::from_down(down), target);
+        assert_eq!(shortfall(1e-4 + 1e-9).as_deref(), Some("31.6 ms a year"));
+        assert_eq!([shortfall(1e-4), shortfall(2e-4)], [None, None]);
     }
 }

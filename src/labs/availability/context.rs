@@ -20,6 +20,15 @@ pub struct EditorContext {
 }
 
 impl EditorContext {
+    /// Returns a callback that brings the current diagram back, within the same undo step.
+    pub fn restore_diagram(&self) -> Callback<()> {
+        let context = self.clone();
+        Callback::from(move |()| {
+            let diagram = context.session.config.diagram.clone();
+            context.change(true, move |config| config.diagram = diagram);
+        })
+    }
+
     /// Changes the configuration.
     pub fn change(&self, is_gesture: bool, change: impl FnOnce(&mut AvailabilityConfig) + 'static) {
         self.session.change(is_gesture, change);

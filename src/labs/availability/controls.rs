@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::context::EditorContext;
 use super::strings;
 use crate::platform::query_values::{parse_builtin, parse_percent};
+use crate::ui::number::Quantity;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::term::with_terms;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -97,7 +98,8 @@ fn availability_fields(context: &EditorContext) -> Html {
     html! {
         <div class="amount block-editor" data-key="d">
             { slider(stops, &context.session.drag, on_slide) }
-            <TextField id="percent" label={strings::IN_PERCENT} {value} {validate} {on_input} is_live=true chars_max=20 />
+            <TextField id="percent" label={strings::IN_PERCENT} {value} {validate} {on_input} is_live=true
+                quantity={Quantity::Availability} restore={context.restore_diagram()} />
             <span aria-hidden="true">{ "%" }</span>
         </div>
     }

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Name, Spec, Toward};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::context::EditorContext;
@@ -12,8 +11,9 @@ use super::notation::normalise;
 use super::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
 use super::strings;
 use super::toolbar::{NEW_NAMES, PARALLEL_ICON, SERIES_ICON, new_component};
-use crate::platform::query_values::parse_builtin;
+use crate::platform::query_values::{parse_builtin, parse_count};
 use crate::ui::icon::{self, icon};
+use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{hint, placeholder, select, tool_button};
 
@@ -115,9 +115,9 @@ fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, has
     let edit_k = edit.clone();
     html! {
         <div key="counts" class="fields">
-            { number_field(context, strings::NEEDED, k, 1..=n, move |k| edit_k(k, n)) }
+            { number_field(context, "block-k", strings::NEEDED, k, [1, n], move |k| edit_k(k, n)) }
             if has_replicas {
-                { number_field(context, strings::N_REPLICAS, n, 2..=64, move |n| edit(k, n)) }
+                { number_field(context, "block-n", strings::N_REPLICAS, n, [2, 64], move |n| edit(k, n)) }
             } else {
                 <p class="hint">{ strings::of_members(n) }</p>
             }
@@ -125,43 +125,24 @@ fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, has
     }
 }
 
+/// Renders a count. It is applied only when the user leaves it, because the 2 of a typed 20 would lower k.
 fn number_field(
     context: &EditorContext,
+    id: &'static str,
     label: &'static str,
     value: u8,
-    range: std::ops::RangeInclusive<u8>,
+    [min, max]: [u8; 2],
     edit: impl Fn(u8) -> Edit + 'static,
 ) -> Html {
+    let validate: Validator =
+        Rc::new(move |text| parse_count(text, min, max).map(|n| n.to_string()).map_err(error_sentence));
     let on_edit = context.on_edit.clone();
-    let (min, max) = (range.start().to_string(), range.end().to_string());
-    let validate = move |field: &HtmlInputElement| field.value().parse::<u8>().ok().filter(|n| range.contains(n));
-    let onchange = {
-        let validate = validate.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            if validate(&field).is_none() {
-                field.set_value(&value.to_string());
-            }
-        })
-    };
-    // Update on input rather than on blur, because a render in between would restore the old number.
-    let oninput = Callback::from(move |event: InputEvent| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        if let Some(number) = validate(&field) {
-            on_edit.emit(edit(number));
+    let on_input = Callback::from(move |input: InputValue| {
+        if let Ok(n) = input.text.parse::<u8>() {
+            on_edit.emit(edit(n));
         }
     });
-    // Let the wheel scroll the page instead of changing the number.
-    let onwheel = Callback::from(|event: WheelEvent| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        let _ = field.blur();
-    });
-    html! {
-        <label class="field">
-            <span>{ label }</span>
-            <input type="number" {min} {max} value={value.to_string()} {oninput} {onchange} {onwheel} />
-        </label>
-    }
+    html! { <TextField {id} {label} value={value.to_string()} {validate} {on_input} quantity={Quantity::Integer} /> }
 }
 
 /// Renders a component's name, its availability in one of four input modes, and the choice to alias another component.
@@ -219,10 +200,12 @@ fn name_field(context: &EditorContext, name: &Name) -> Html {
     }
 }
 
-/// Renders the availability field. Invalid input shows an error and keeps the last valid value.
+/// Renders the availability field.
 fn value_field(context: &EditorContext, name: &Name, spec: &Spec) -> Html {
-    let validate: Validator =
-        Rc::new(|text| normalise(text).parse::<Spec>().map(|spec| spec.to_string()).map_err(error_sentence));
+    let validate: Validator = Rc::new(|text| {
+        let plain = normalise(text).map_err(error_sentence)?;
+        plain.parse::<Spec>().map(|spec| spec.to_string()).map_err(error_sentence)
+    });
     let on_input = {
         let (context, name) = (context.clone(), name.clone());
         Callback::from(move |input: InputValue| {
@@ -236,7 +219,8 @@ fn value_field(context: &EditorContext, name: &Name, spec: &Spec) -> Html {
     };
     let hint = strings::input_mode_hint(InputMode::from_spec(spec));
     html! {
-        <TextField id="block-value" label={strings::VALUE} {hint} value={spec.to_string()} {validate} {on_input} is_live=true />
+        <TextField id="block-value" label={strings::VALUE} {hint} value={spec.to_string()} {validate} {on_input} is_live=true
+            quantity={Quantity::Custom} />
     }
 }
 

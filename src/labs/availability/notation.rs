@@ -10,7 +10,8 @@ use super::strings;
 use crate::lab_kit::layout::STAGE_ID;
 use crate::platform::browser;
 use crate::platform::query_values::parse_builtin;
-use crate::ui::text_field::{InputValue, TextField, Validator};
+use crate::ui::number::{self, NumberError, Quantity};
+use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{hint, panel};
 
 /// Examples of the notation, with what each shows.
@@ -21,30 +22,57 @@ const EXAMPLES: [(&str, &str); 4] = [
     ("2 of 3 server 99%", "three replicas, of which two are needed"),
 ];
 
-/// Rewrites decimal commas as points, and adds the percent sign to a number that ends a value: `web 99,9` becomes
-/// `web 99.9%`.
-pub fn normalise(text: &str) -> String {
-    let mut normal = String::new();
-    // Whether the current word is a number, as opposed to a name or a duration.
-    let (mut is_number, mut is_word_start) = (false, true);
-    for (at, c) in text.char_indices() {
-        let rest = &text[at + c.len_utf8()..];
-        let continues = rest.starts_with(|c: char| c.is_ascii_digit());
-        let c = if c == ',' && continues && normal.ends_with(|c: char| c.is_ascii_digit()) { '.' } else { c };
-        is_number = c.is_ascii_digit() && (is_number || is_word_start) || c == '.' && is_number;
-        is_word_start = c.is_whitespace();
-        normal.push(c);
-        let next = rest.trim_start();
-        if is_number && (next.is_empty() || next.starts_with(['>', '|', ')']) || next.starts_with("mttr")) {
-            normal.push('%');
+/// Rewrites the numbers in typed notation as the parser expects them: `web 99,9` becomes `web 99.9%`, and `mtbf 1,000,000
+/// hours` becomes `mtbf 1000000 h`. Anything else is left for the parser to report.
+///
+/// # Errors
+/// Returns the question to ask about an ambiguous number.
+pub fn normalise(text: &str) -> Result<String, String> {
+    Ok(rewrite(text)?.into_iter().map(|(_, plain)| plain).collect())
+}
+
+/// Splits the text into words and single delimiters, and returns each as typed and as rewritten.
+fn rewrite(text: &str) -> Result<Vec<(String, String)>, String> {
+    let is_delimiter = |c: char| matches!(c, ' ' | '>' | '|' | '(' | ')' | '/');
+    let text: String = text.chars().map(number::to_ascii).collect();
+    let (mut pieces, mut rest) = (Vec::new(), text.as_str());
+    let (mut previous, mut follows_amount) = ("", false);
+    while !rest.is_empty() {
+        let (word, after) = rest.split_at(rest.find(is_delimiter).unwrap_or(rest.len()).max(1));
+        let next = after.trim_start();
+        let is_number = word.starts_with(|c: char| c.is_ascii_digit());
+        let is_bare = is_number && word.chars().all(|c| c.is_ascii_digit() || c == '.' || c == ',');
+        let ends_value = next.is_empty() || next.starts_with(['>', '|', ')']) || next.starts_with("mttr");
+        let read = |quantity: Quantity, suffix: &str| number::normalise(word, quantity, "").map(|plain| plain + suffix);
+        let plain = match word {
+            _ if is_bare && ends_value && !matches!(previous, "mtbf" | "mttr") => read(Quantity::Availability, "%"),
+            _ if is_number && word.ends_with('%') => read(Quantity::Percent, "%"),
+            _ if is_bare && (next.starts_with('%') || next.starts_with("nine")) => read(Quantity::Percent, ""),
+            _ if is_number => read(Quantity::Duration, ""),
+            _ if follows_amount => number::time_unit(word).map(str::to_owned).ok_or(NumberError::Invalid),
+            _ if next.starts_with("nines") => {
+                number::count_of_nines(word).map(|n| n.to_string()).ok_or(NumberError::Invalid)
+            }
+            _ => Err(NumberError::Invalid),
+        };
+        let plain = match plain {
+            Ok(plain) => plain,
+            Err(NumberError::Invalid) => word.to_owned(),
+            Err(NumberError::Ambiguous(question)) => return Err(question),
+        };
+        pieces.push((word.to_owned(), plain));
+        if word != " " {
+            // In `2 of 3 days`, the last word is a name.
+            (previous, follows_amount) = (word, is_bare && previous != "of");
         }
+        rest = after;
     }
-    normal
+    Ok(pieces)
 }
 
 /// Renders the text field and the examples. Invalid text keeps the last valid diagram and marks the error.
 pub fn notation_panel(context: &EditorContext) -> Html {
-    let validate: Validator = Rc::new(|text| match normalise(text).parse::<Diagram>() {
+    let validate: Validator = Rc::new(|text| match normalise(text).map_err(error_sentence)?.parse::<Diagram>() {
         Ok(diagram) => Ok(diagram.to_string()),
         Err(error) => Err(error_excerpt(text, &error)),
     });
@@ -76,12 +104,15 @@ pub fn notation_panel(context: &EditorContext) -> Html {
 
 /// Converts a character position in `normalise(text)` to one in `text`.
 fn typed_position(text: &str, position: usize) -> usize {
-    let mut typed = text.chars().peekable();
-    normalise(text)
-        .chars()
-        .take(position)
-        .filter(|c| typed.next_if(|typed| *c != '%' || *typed == '%').is_some())
-        .count()
+    let (mut at, mut left) = (0, position);
+    for (typed, plain) in rewrite(text).unwrap_or_default() {
+        let (n_typed, n_plain) = (typed.chars().count(), plain.chars().count());
+        if left < n_plain {
+            return at + left.min(n_typed);
+        }
+        (at, left) = (at + n_typed, left - n_plain);
+    }
+    at
 }
 
 /// Renders an excerpt with the error highlighted, and the error message.
@@ -109,27 +140,35 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_may_have_a_decimal_comma_and_no_percent_sign() {
+    fn numbers_may_be_written_as_people_write_them() {
         for (typed, expected) in [
             ("web 99,9% > db2 99,95", "web 99.9% > db2 99.95%"),
             ("(web 1 99.9|web2 99) > 2 of 3 db 3,5 nines", "(web 1 99.9%|web2 99%) > 2 of 3 db 3.5 nines"),
             ("a 99 mttr 1,5h > b mtbf 100h mttr 4h | db2", "a 99% mttr 1.5h > b mtbf 100h mttr 4h | db2"),
+            ("a 0.9995 > b 99,95 % > c three nines > d ９９．９", "a 99.95% > b 99.95 % > c 3 nines > d 99.9%"),
+            ("a mtbf 1200000 hours mttr 30 minutes", "a mtbf 1200000 h mttr 30 m"),
+            ("2 of 3 days mtbf 1,000,000 h mttr 1h", "2 of 3 days mtbf 1000000 h mttr 1h"),
         ] {
-            assert_eq!(normalise(typed), expected);
+            assert_eq!(normalise(typed).as_deref(), Ok(expected));
         }
+    }
+
+    #[test]
+    fn an_ambiguous_duration_is_rejected() {
+        assert!(normalise("a mtbf 1,000 h mttr 1h").is_err_and(|question| question.contains("1000 or 1.")));
     }
 
     #[test]
     fn valid_notation_is_unchanged() {
         for (text, _) in EXAMPLES {
-            assert_eq!(parse_builtin::<Diagram>(&normalise(text)).to_string(), text);
+            assert_eq!(parse_builtin::<Diagram>(&normalise(text).expect("unambiguous")).to_string(), text);
         }
     }
 
     #[test]
     fn an_error_is_located_in_the_typed_text() {
         let text = "a 99 > b 99 > & c";
-        let error = normalise(text).parse::<Diagram>().expect_err("a stray character");
+        let error = normalise(text).expect("unambiguous").parse::<Diagram>().expect_err("a stray character");
         assert_eq!(Some(typed_position(text, error.at.start)), text.find('&'));
     }
 }

@@ -81,8 +81,8 @@ pub fn replicas(context: &EditorContext) -> Html {
     let target = strings::target(config);
     let answer = replicas_for_target(component, config.needed, common_cause(config), target);
     let count = |(n, availability): &(u8, Probability)| {
-        let reached = if availability.down <= target.down { strings::REACHED } else { "" };
-        row(strings::k_of_n(config.needed, *n), vec![strings::percent(*availability), reached.to_owned()])
+        let verdict = strings::replicas_verdict(*availability, target);
+        row(strings::k_of_n(config.needed, *n), vec![strings::percent(*availability), verdict])
     };
     let columns = head(&[strings::N_REPLICAS, super::LAB.title, strings::TARGET]);
     panel(

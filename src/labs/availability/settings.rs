@@ -6,10 +6,11 @@ use faultline_model::tick::{Tick, parse_duration};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    Config, Control, SeedSetting, Setting, SettingValue, TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
+    Config, Control, DURATION_FIELD, SeedSetting, Setting, SettingValue, TextSetting, fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{parse_builtin, parse_count, parse_percent};
+use crate::ui::number::Quantity;
 
 /// The choices for the number of replicas that must be up.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];
@@ -99,7 +100,12 @@ impl Config for AvailabilityConfig {
         row(
             "mttr",
             strings::MTTR_LABEL,
-            &TextSetting { lens: lens!(mttr), parse: parse_mttr, format: |mttr| mttr.compact(), control: TEXT_FIELD },
+            &TextSetting {
+                lens: lens!(mttr),
+                parse: parse_mttr,
+                format: |mttr| mttr.compact(),
+                control: DURATION_FIELD,
+            },
         ),
         row(
             "target",
@@ -110,7 +116,7 @@ impl Config for AvailabilityConfig {
                     if text.trim().is_empty() { Ok(None) } else { parse_percent(text).map(Some) }
                 },
                 format: |target| target.as_ref().map(Decimal::to_string).unwrap_or_default(),
-                control: TEXT_FIELD,
+                control: Control::Number(Quantity::Availability),
             },
         )
         .hint(strings::TARGET_HINT),

@@ -156,13 +156,30 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
         lines.push(format!("Common cause: β = {} % in {groups}", config.beta));
     }
     let verdict = if is_met(system, config) { "met" } else { "missed" };
-    lines.push(format!("Target: {} % is {verdict}", config.target_or_default()));
+    let by = hidden_shortfall(system, target(config)).map(|shortfall| format!(" by {shortfall}")).unwrap_or_default();
+    lines.push(format!("Target: {} % is {verdict}{by}", config.target_or_default()));
     lines
 }
 
-/// Returns whether the target is met. It compares unavailabilities, which stay precise near 1.
+/// Returns whether the configured target is met.
 pub fn is_met(system: Probability, config: &AvailabilityConfig) -> bool {
-    system.down <= target(config).down
+    reaches(system, target(config))
+}
+
+/// Compares unavailabilities, which stay precise near 1. The tolerance absorbs floating-point error, by which 0.1 × 0.1
+/// exceeds 0.01.
+pub fn reaches(system: Probability, target: Probability) -> bool {
+    system.down <= target.down * (1.0 + 1e-12)
+}
+
+/// Formats the yearly downtime by which `system` misses `target`.
+fn shortfall(system: Probability, target: Probability) -> String {
+    format!("{} a year", downtime(Probability::from_down(system.down - target.down), Period::Year))
+}
+
+/// Returns the shortfall if `system` misses `target` although both round to the same percentage.
+pub fn hidden_shortfall(system: Probability, target: Probability) -> Option<String> {
+    (!reaches(system, target) && system.percent() == target.percent()).then(|| shortfall(system, target))
 }
 
 /// Returns the target as a probability.
@@ -535,7 +552,9 @@ pub fn target_verdict(system: Probability, config: &AvailabilityConfig) -> Strin
     let budget = downtime(target, Period::Year);
     match is_met(system, config) {
         true => format!("✓ Meets the target of {}\u{a0}% ({budget} a year)", config.target_or_default()),
-        false => format!("✗ Misses the target of {}\u{a0}% ({budget} a year)", config.target_or_default()),
+        false => {
+            format!("✗ Misses the target of {}\u{a0}% by {}", config.target_or_default(), shortfall(system, target))
+        }
     }
 }
 
@@ -623,6 +642,15 @@ pub fn k_of_n(k: u8, n: u8) -> String {
     format!("{k} of {n}")
 }
 
+/// Says whether a row of the replica table reaches the target, or by how little it misses.
+pub fn replicas_verdict(availability: Probability, target: Probability) -> String {
+    match hidden_shortfall(availability, target) {
+        Some(shortfall) => format!("missed by {shortfall}"),
+        None if reaches(availability, target) => REACHED.to_owned(),
+        None => String::new(),
+    }
+}
+
 /// States the replica calculator's assumption about independence.
 pub fn replicas_hint(config: &AvailabilityConfig) -> String {
     let assumption = match config.beta.digits() {
@@ -655,13 +683,14 @@ pub fn ten_to_the_minus(n: u32) -> f64 {
 pub fn whole_nines(probability: Probability) -> Option<u32> {
     (1..=6)
         .rev()
-        .find(|n| probability.down <= ten_to_the_minus(*n))
+        .find(|n| reaches(probability, Probability::from_down(ten_to_the_minus(*n))))
         .filter(|n| *n < 6 || probability.down > ten_to_the_minus(7))
 }
 
 /// Describes the `availability_min` condition.
-pub fn goal_availability(percent: &str) -> String {
-    format!("At least {percent}\u{a0}% available")
+pub fn goal_availability(percent: &str, shortfall: Option<String>) -> String {
+    let missed = shortfall.map(|shortfall| format!(" (missed by {shortfall})")).unwrap_or_default();
+    format!("At least {percent}\u{a0}% available{missed}")
 }
 
 /// Describes the `needs` condition.

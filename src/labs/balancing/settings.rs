@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 use super::strings;
 use crate::lab_kit::service_inputs::{
     self, LOAD_RANGE, NumberInput, PerSecond, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS,
-    from_ms, to_ms,
+    from_ms,
 };
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting, fingerprint_field, lens, row,
@@ -148,26 +148,31 @@ const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
             set: |config, n| config.n = n as u16,
         }),
         SentencePart::Text(" servers. Each request takes "),
-        SentencePart::Input(NumberInput {
+        SentencePart::Duration {
             key: "s",
-            range: SERVICE_TIME_RANGE_MS,
-            get: |config| to_ms(config.service),
-            set: |config, ms| config.service = from_ms(ms),
-        }),
+            range_ms: SERVICE_TIME_RANGE_MS,
+            lens: Lens { get: |config| config.service, set: |config, time| config.service = time },
+        },
         SentencePart::Text(" ms of work, and clients time out after "),
-        SentencePart::Input(NumberInput {
+        SentencePart::Duration {
             key: "timeout",
-            range: TIMEOUT_RANGE_MS,
-            get: |config| to_ms(config.timeout),
-            set: |config, ms| config.timeout = from_ms(ms),
-        }),
+            range_ms: TIMEOUT_RANGE_MS,
+            lens: Lens { get: |config| config.timeout, set: |config, time| config.timeout = time },
+        },
         SentencePart::Text(" ms."),
     ],
     is_active: |config| config.per_s.is_some(),
     activate: |config| {
         (PER_S.set)(config, Some(service_inputs::load_for_utilisation(config.busy, config.n_workers(), config.service)))
     },
-    result: |config| service_inputs::utilisation(config.per_s.unwrap_or_default(), config.n_workers(), config.service),
+    result: |config| {
+        service_inputs::utilisation(
+            config.per_s.unwrap_or_default(),
+            config.n.into(),
+            config.workers.into(),
+            config.service,
+        )
+    },
     replaces: &["busy", "n"],
     extra_keys: &[],
 };

@@ -6,7 +6,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{duration_against, exact_duration, fixed, fixed_against, format_thousands};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -26,7 +26,7 @@ pub const LIMIT: &str = "Limit: requests per client per minute";
 pub const REQUESTS: &str = "Requests to simulate per algorithm";
 pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Servers and workload";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
 
 pub const RUNNING: &str = "Simulating the requests …";
@@ -146,7 +146,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     let failed = if result.setup.is_failing { result.first_server_share() } else { 0.0 };
     let mut lines = vec![
         line(STABLE, result.is_stable(), outcome(result)),
-        line(NO_ERRORS, failed == 0.0, format!("{} of the requests fail.", percent(failed))),
+        line(NO_ERRORS, failed == 0.0, format!("{} % of the requests fail.", fixed_against(failed * 100.0, 0.0, 1))),
     ];
     if result.setup.rule != BalancingPolicy::Random {
         let sentence = format!("Compare random assignment. {}", outcome(random));
@@ -280,9 +280,16 @@ pub fn goal_fault(word: &str) -> String {
 }
 
 pub fn goal_mean(limit: Tick, result: &PolicyResult) -> String {
-    format!("The mean response time is at most {limit} (now {})", ana(result).0.to_lowercase())
+    let now = match result.is_stable() && result.has_successes() {
+        true => duration_against(Tick(result.mean.value.ceil() as u64), limit, |mean| time(mean.0 as f64)),
+        false => ana(result).0.to_ascii_lowercase(),
+    };
+    format!("The mean response time is at most {} (now {now})", exact_duration(limit))
 }
 
 pub fn goal_failed(limit: u16, result: &PolicyResult) -> String {
-    format!("At most {limit} % of the requests fail (now {})", percent(result.first_server_share()))
+    format!(
+        "At most {limit} % of the requests fail (now {} %)",
+        fixed_against(result.first_server_share() * 100.0, limit.into(), 1)
+    )
 }

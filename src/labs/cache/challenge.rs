@@ -21,7 +21,7 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) 
     let (label, is_met) = match name {
         "hits_min" => {
             let ppm = cold_start.map_or(0, |run| run.warm_ppm);
-            (strings::goal_hits(value, &strings::percent(ppm)), ppm >= number? * 10_000)
+            (strings::goal_hits(number?, ppm), ppm >= number? * 10_000)
         }
         "recovers_max" => {
             let latest = EMPTIED_S + number?;

@@ -11,7 +11,7 @@ use faultline_model::tick::Tick;
 use super::run::{CacheRun, N_REQUESTS, outage, second_at};
 use super::settings::{CacheConfig, View, format_zipf};
 use crate::lab_kit::service_inputs::DerivedMetrics;
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{fixed, fixed_against, format_thousands};
 
 // --- Settings
 
@@ -36,7 +36,7 @@ pub const READ_INTERVAL: &str = "Mean time between reads";
 pub const TTL: &str = "Time to live (TTL)";
 pub const SEED: &str = "Seed";
 pub const MORE: &str = "Workload";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 
 // --- Page sections
 
@@ -502,8 +502,9 @@ fn report_policy_name(rule: EvictionPolicy) -> &'static str {
 
 pub const GOAL_NO_REFUSAL: &str = "Load shedding is off";
 
-pub fn goal_hits(min: &str, now: &str) -> String {
-    format!("The warm hit ratio is at least {min}\u{a0}% (now {now})")
+pub fn goal_hits(min: u32, now_ppm: u32) -> String {
+    let now = fixed_against(f64::from(now_ppm) / 10_000.0, min.into(), 1);
+    format!("The warm hit ratio is at least {min}\u{a0}% (now {now}\u{a0}%)")
 }
 
 pub fn goal_recovers(max: &str) -> String {

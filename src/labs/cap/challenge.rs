@@ -12,6 +12,7 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
+use crate::ui::format::duration_against;
 use crate::viz::fault_state::ClusterState;
 
 /// Evaluates one condition, or returns `None` if it is unknown.
@@ -29,7 +30,11 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, runs: &AllRuns) ->
     if subject == "cp_slowest" {
         let slowest = runs.cp.stats.latency.map(|latency| latency.slowest);
         let is_met = slowest.zip(ms(value)).is_some_and(|(slowest, max)| slowest <= max);
-        let text = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &labels::slowest(&runs.cp.stats));
+        let now = match slowest.zip(ms(value)) {
+            Some((slowest, max)) => duration_against(slowest, max, labels::duration),
+            None => labels::slowest(&runs.cp.stats),
+        };
+        let text = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &now);
         return Some(Condition { text, is_met });
     }
     // A property to violate is AP's, unless it is prefixed: `CP available`.

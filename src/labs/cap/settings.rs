@@ -11,7 +11,7 @@ use faultline_model::world::Setup;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, Setting, SettingValue, TEXT_FIELD,
+    ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, Lens, Setting, SettingValue,
     TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
@@ -339,7 +339,7 @@ impl Config for CapConfig {
                 lens: lens!(latency),
                 parse: parse_latency,
                 format: Latency::to_string,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::LATENCY_HINT),
@@ -354,7 +354,7 @@ impl Config for CapConfig {
         row(
             "sync",
             strings::SYNC,
-            &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: TEXT_FIELD },
+            &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: DURATION_FIELD },
         )
         .hint(strings::SYNC_HINT),
         scenario::seed(),

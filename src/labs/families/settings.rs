@@ -12,8 +12,8 @@ use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, DurationSetting, OFF_ON, PercentSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
-    fingerprint_field, lens, row,
+    ChoiceSetting, Config, DURATION_FIELD, DurationSetting, OFF_ON, PercentSetting, Setting, SliderSetting,
+    TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
@@ -184,7 +184,7 @@ impl Config for FamiliesConfig {
                 lens: lens!(latency),
                 parse: parse_latency,
                 format: Latency::to_string,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::LATENCY_HINT),

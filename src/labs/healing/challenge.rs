@@ -13,7 +13,7 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Kuberne
     let within = |after: Option<u32>| Some(after.is_some_and(|after| Some(after) <= number()));
     let (label, is_met) = match name {
         "felt_max" => (
-            strings::goal_downtime(value, outcome.equivalent_downtime_ms()),
+            strings::goal_downtime(number()?, outcome.equivalent_downtime_ms()),
             outcome.equivalent_downtime_ms() <= 1_000 * number()?,
         ),
         "answered_max" => {

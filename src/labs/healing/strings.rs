@@ -9,6 +9,7 @@ use faultline_model::tick::Tick;
 
 use super::settings::seconds;
 use super::view_model::Activity;
+use crate::ui::format::duration_against;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const BUSY: &str = "Utilisation of each pod (%)";
@@ -159,6 +160,11 @@ fn format_seconds(ms: u32) -> String {
     format!("{}.{}\u{a0}s", ms / 1_000, ms / 100 % 10)
 }
 
+/// Formats a downtime that a verdict compares with a limit.
+fn downtime_against(ms: u32, limit_s: u32) -> String {
+    duration_against(Tick(u64::from(ms) * 1_000), seconds(limit_s), |time| format_seconds((time.0 / 1_000) as u32))
+}
+
 fn after(after_s: Option<u32>) -> String {
     match after_s {
         Some(0) => "always".to_owned(),
@@ -209,7 +215,7 @@ pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<Verdict
     };
     let downtime = match downtime_ms {
         0 => "No request failed.".to_owned(),
-        _ => format!("The failed requests are equivalent to {} of full downtime.", format_seconds(downtime_ms)),
+        _ => format!("The failed requests are equivalent to {} of full downtime.", downtime_against(downtime_ms, 0)),
     };
     let is_healed = restored.is_some() && outcome.errors_end_after_s().is_some();
     let healed = match restored.filter(|_| is_healed) {
@@ -310,8 +316,8 @@ pub fn time(at: Tick) -> String {
 
 // --- Challenge conditions
 
-pub fn goal_downtime(max: &str, now_ms: u32) -> String {
-    format!("Equivalent full downtime of at most {max} s (now {})", format_seconds(now_ms))
+pub fn goal_downtime(max: u32, now_ms: u32) -> String {
+    format!("Equivalent full downtime of at most {max} s (now {})", downtime_against(now_ms, max))
 }
 
 pub fn goal_healed(max: &str, now: Option<u32>) -> String {

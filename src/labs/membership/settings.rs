@@ -12,8 +12,8 @@ use faultline_model::world::Setup;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, PercentSetting, Setting, SettingValue,
-    SliderSetting, TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
+    ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, PercentSetting, Setting,
+    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
@@ -242,7 +242,7 @@ impl Config for MembershipConfig {
                 lens: lens!(latency),
                 parse: parse_latency,
                 format: Latency::to_string,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::LATENCY_HINT),

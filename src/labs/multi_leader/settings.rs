@@ -13,7 +13,7 @@ use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, Control, Lens, PercentSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
+    ChoiceSetting, Config, Control, DURATION_FIELD, Lens, PercentSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
@@ -285,7 +285,7 @@ impl Config for MultiConfig {
                 lens: lens!(latency),
                 parse: parse_latency,
                 format: Latency::to_string,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::LATENCY_HINT),

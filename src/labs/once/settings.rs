@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, Control, DurationSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
+    ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
@@ -110,7 +110,7 @@ impl Config for OnceConfig {
                 lens: lens!(plan.kept),
                 parse: parse_retention,
                 format: format_retention,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::RETENTION_HINT),

@@ -9,11 +9,12 @@ use faultline_model::placement::strategy::{Nodes, Strategy};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SliderSetting, TEXT_FIELD, TextSetting,
+    ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SliderSetting, TextSetting,
     fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, parse_integer};
+use crate::ui::number::Quantity;
 
 /// Maximum number of generated keys.
 const N_KEYS_MAX: u32 = 1_000_000;
@@ -249,7 +250,7 @@ impl Config for PlacementConfig {
                 lens: lens!(weights),
                 parse: parse_weights,
                 format: |weights| format_weights(weights),
-                control: TEXT_FIELD,
+                control: Control::Number(Quantity::Custom),
             },
         )
         .hint(strings::WEIGHTS_HINT),

@@ -12,7 +12,7 @@ use super::routing::RoutingRun;
 use super::run::{Measure, PlacementRun, QueryKind, SizingRow, StrategyOutcome, sizing_rows};
 use super::settings::{AccessKind, PlacementConfig, Source, format_weights, format_zipf};
 use super::view_model::busiest;
-use crate::ui::format::format_thousands;
+use crate::ui::format::{fixed_against, format_thousands};
 use crate::viz::strings::display_name;
 
 pub const VISUALISATION: &str = "The load on each server";
@@ -44,7 +44,7 @@ pub const MORE: &str = "Keys and shards";
 pub const WEIGHTS: &str = "Server weights";
 pub const WEIGHTS_HINT: &str =
     "One number per server, such as 4 2 1. The default weight is 1. “This run” shows the effect.";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 
 pub const DETAILS: &str = "Load per server";
 pub const STRATEGY: &str = "Partitioning strategy";
@@ -555,7 +555,11 @@ pub fn goal_sub_keys(max: &str, n: u32) -> String {
 /// Describes the challenge goal for the maximum load, with the selected strategy's current value.
 pub fn goal_max_load(which: Measure, limit: u32, now: u32) -> String {
     let measure_name = measure(which).to_lowercase();
-    format!("No server has more than {} its fair share of the {measure_name} (now {})", times(limit), times(now))
+    format!(
+        "No server has more than {} its fair share of the {measure_name} (now {}\u{a0}×)",
+        times(limit),
+        fixed_against(f64::from(now) / 1_000.0, f64::from(limit) / 1_000.0, 2)
+    )
 }
 
 /// Describes the challenge goal for fan-out, with the selected strategy's current value.

@@ -7,7 +7,6 @@ use faultline_model::tick::Tick;
 use super::strings;
 use crate::lab_kit::service_inputs::{
     self, LOAD_RANGE, NumberInput, PerSecond, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS,
-    from_ms, to_ms,
 };
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, PercentSetting, SeedSetting, Setting,
@@ -142,26 +141,24 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
             set: |config, n| config.n = n as u16,
         }),
         SentencePart::Text(" servers. Each request takes "),
-        SentencePart::Input(NumberInput {
+        SentencePart::Duration {
             key: "s",
-            range: SERVICE_TIME_RANGE_MS,
-            get: |config| to_ms(config.service),
-            set: |config, ms| config.service = from_ms(ms),
-        }),
+            range_ms: SERVICE_TIME_RANGE_MS,
+            lens: Lens { get: |config| config.service, set: |config, time| config.service = time },
+        },
         SentencePart::Text(" ms of work. The p99 target is "),
-        SentencePart::Input(NumberInput {
+        SentencePart::Duration {
             key: "promise",
-            range: TIMEOUT_RANGE_MS,
-            get: |config| to_ms(config.slo),
-            set: |config, ms| config.slo = from_ms(ms),
-        }),
+            range_ms: TIMEOUT_RANGE_MS,
+            lens: Lens { get: |config| config.slo, set: |config, time| config.slo = time },
+        },
         SentencePart::Text(" ms."),
     ],
     is_active: |config| config.per_s.is_some(),
     activate: |config| {
         (PER_S.set)(config, Some(service_inputs::load_for_utilisation(config.busy, config.n.into(), config.service)))
     },
-    result: |config| service_inputs::utilisation(config.per_s.unwrap_or_default(), config.n.into(), config.service),
+    result: |config| service_inputs::utilisation(config.per_s.unwrap_or_default(), config.n.into(), 1, config.service),
     replaces: &["busy", "n"],
     extra_keys: &[],
 };

@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 
 use super::run::{P99, QueuesRun, arrangement_means};
 use super::settings::{Queueing, QueuesConfig};
-use crate::ui::format::{fixed, format_thousands, significant};
+use crate::ui::format::{duration_against, exact_duration, fixed, format_thousands, significant};
 use crate::viz::queue::RESPONSE_TIME;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -30,7 +30,7 @@ pub const COHERENCY: &str = "Coordination cost per pair of servers, %";
 pub const REQUESTS: &str = "Requests to simulate";
 pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Workload";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 pub const ASKING: &str = "The response time stays hidden until you have made your prediction.";
 
 pub const RUNNING: &str = "Simulating the requests …";
@@ -92,6 +92,11 @@ pub fn time(us: f64) -> String {
 /// Formats a time given in microseconds as milliseconds with four significant digits, for reports.
 fn ms(us: f64) -> String {
     format!("{} ms", significant(us / 1_000.0))
+}
+
+/// Formats a time that a verdict compares with a limit.
+fn time_against(now: Tick, limit: Tick) -> String {
+    duration_against(now, limit, |now| time(now.0 as f64))
 }
 
 pub fn tick_ms(time: Tick) -> String {
@@ -220,14 +225,14 @@ pub fn stability_sentence(run: &QueuesRun) -> String {
 }
 
 fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
-    let slo = config.slo;
-    let limit = match run.max_utilisation(slo) {
+    let slo = exact_duration(config.slo);
+    let limit = match run.max_utilisation(config.slo) {
         None => String::new(),
         Some(0) => format!(" No utilisation is low enough for a target of {slo}."),
         Some(load) => format!(" The target of {slo} holds up to {load} % utilisation."),
     };
     match run.is_stable() {
-        true => format!("The p99 is {}.{limit}", time(run.p99().0 as f64)),
+        true => format!("The p99 is {}.{limit}", time_against(run.p99(), config.slo)),
         false => format!("Response times keep growing.{limit}"),
     }
 }
@@ -264,7 +269,7 @@ const REPORT_PERCENTILES: [(u32, &str); 4] =
 /// Formats the outcome as plain text.
 pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
     let mut lines = vec![setup_line(run)];
-    lines.extend(simulated_lines(run));
+    lines.extend(simulated_lines(run, config.slo));
     lines.extend(formula_lines(run));
     lines.push(format!("The queue {}", if run.is_stable() { "settles" } else { "grows without end" }));
     let verdict = if meets_slo(config, run) { "kept" } else { "broken" };
@@ -299,9 +304,11 @@ fn setup_line(run: &QueuesRun) -> String {
     )
 }
 
-fn simulated_lines(run: &QueuesRun) -> Vec<String> {
+fn simulated_lines(run: &QueuesRun, slo: Tick) -> Vec<String> {
     let outcome = &run.outcome;
-    let percentile = |(ppm, name): (u32, &str)| format!("{name} within {}", tick_ms(outcome.times.quantile(ppm)));
+    let percentile = |(ppm, name): (u32, &str)| {
+        format!("{name} within {}", duration_against(outcome.times.quantile(ppm), slo, tick_ms))
+    };
     let waited = f64::from(outcome.n_waited) / f64::from(outcome.n_counted().max(1));
     vec![
         format!(
@@ -386,11 +393,11 @@ pub fn goal_slowness(n: u16) -> String {
 }
 
 pub fn goal_slowest(limit: Tick, now: Tick) -> String {
-    format!("The p99 is at most {limit} (now {})", time(now.0 as f64))
+    format!("The p99 is at most {} (now {})", exact_duration(limit), time_against(now, limit))
 }
 
 pub fn goal_page(limit: Tick, now: Tick) -> String {
-    format!("Half of the pages load within {limit} (now {})", time(now.0 as f64))
+    format!("Half of the pages load within {} (now {})", exact_duration(limit), time_against(now, limit))
 }
 
 pub fn goal_calls(n: u16) -> String {

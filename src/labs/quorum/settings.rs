@@ -9,14 +9,15 @@ use faultline_model::world::Setup;
 
 use super::strings;
 use crate::lab_kit::setting::{
-    BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
-    TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
+    BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
+    Setting, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use crate::platform::query_values::{
-    Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_sync, steps_param,
+    Choices, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync, steps_param,
 };
+use crate::ui::number::Quantity;
 
 /// Maximum replication factor N.
 pub const N_MAX: u8 = 9;
@@ -223,7 +224,7 @@ impl Config for QuorumConfig {
         row(
             "sync",
             strings::SYNC_LABEL,
-            &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: TEXT_FIELD },
+            &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: DURATION_FIELD },
         )
         .hint(strings::SYNC_HINT),
         row(
@@ -234,7 +235,16 @@ impl Config for QuorumConfig {
         row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }),
         row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }),
         row("fifo", strings::FIFO_LABEL, &BoolSetting { lens: lens!(is_fifo), is_inverted: true }),
-        row("node", strings::NODE_LABEL, &PercentSetting { lens: lens!(node) }),
+        row(
+            "node",
+            strings::NODE_LABEL,
+            &TextSetting {
+                lens: lens!(node),
+                parse: parse_percent,
+                format: Decimal::to_string,
+                control: Control::Number(Quantity::Availability),
+            },
+        ),
         row("t", strings::AFTER_LABEL, &DurationSetting { lens: lens!(after), min: Tick::ZERO, max: AFTER_MAX }),
         scenario::seed(),
         scenario::steps(),

@@ -9,7 +9,7 @@ use faultline_model::protocols::leaderless::{Conflicts, Repair};
 use super::run::{ClosedForm, K_VALUES, consistent_anywhere};
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::{Experiment, strings};
-use crate::ui::format::{fixed, format_thousands, rounded};
+use crate::ui::format::{fixed, fixed_against, format_thousands, rounded};
 
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
@@ -123,6 +123,11 @@ pub fn share(probability: Probability) -> String {
     format!("{}\u{a0}%", fixed(probability.up * 100.0, 2))
 }
 
+/// Like [`share`], but a probability below 1 never reads as 100 %.
+fn share_below_all(probability: Probability) -> String {
+    format!("{}\u{a0}%", fixed_against(probability.up * 100.0, 100.0, 2))
+}
+
 /// Formats a sampled share with its confidence interval and sample size.
 pub fn sampled_share(sampled: Share) -> String {
     let (low, high) = sampled.interval95();
@@ -131,7 +136,7 @@ pub fn sampled_share(sampled: Share) -> String {
         return format!("100\u{a0}% (at least {}, {n} trials)", percent(low));
     }
     let ends = format!("{} to {}", fixed(low.up * 100.0, 2), share(high));
-    format!("{} ({ends}, {n} trials)", share(sampled.value()))
+    format!("{} ({ends}, {n} trials)", share_below_all(sampled.value()))
 }
 
 /// Formats milliseconds, with fewer decimals for larger values.
@@ -150,7 +155,8 @@ pub fn displayed_ms(ms: f64) -> f64 {
 
 /// Returns the percentage that [`share`] displays.
 pub fn displayed_percent(probability: Probability) -> f64 {
-    rounded(probability.up * 100.0, 2)
+    let percent = probability.up * 100.0;
+    if rounded(percent, 2) < 100.0 { rounded(percent, 2) } else { percent }
 }
 
 /// Formats a number of crashes.
@@ -282,7 +288,7 @@ pub fn goal_write_ms(max: &str, now: Option<f64>) -> String {
 
 pub fn goal_current(min: &str, now: Option<Probability>) -> String {
     let share_of_reads = if min == "100" { "All".to_owned() } else { format!("At least {min}\u{a0}% of") };
-    format!("{share_of_reads} reads see the last completed write{}", current_suffix(now.map(share)))
+    format!("{share_of_reads} reads see the last completed write{}", current_suffix(now.map(share_below_all)))
 }
 
 pub fn goal_latency(latency: &str) -> String {

@@ -11,8 +11,8 @@ use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    BoolSetting, ChoiceSetting, Config, Control, DurationSetting, Lens, PercentSetting, Setting, SliderSetting,
-    TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
+    BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, PercentSetting, Setting,
+    SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig};
@@ -260,7 +260,7 @@ impl Config for RaftConfig {
                 lens: lens!(latency),
                 parse: parse_latency,
                 format: Latency::to_string,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::LATENCY_HINT),

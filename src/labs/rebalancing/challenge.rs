@@ -10,7 +10,7 @@ use super::settings::{KINDS, RebalancingConfig, parse_node};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::choice_name;
-use crate::ui::format::format_thousands;
+use crate::ui::format::{duration_against, fixed_against, format_thousands};
 
 /// Evaluates one challenge condition for the selected scheme. Returns `None` if its name is unknown or its value is
 /// invalid.
@@ -27,18 +27,25 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
         }
         "moved_max" => {
             let moved = max_of(|stage| stage.moved_ppm().into());
-            let is_met = is_done && moved <= scaled(value, 10_000)?;
-            (strings::goal_moved(value, &strings::percent(moved as u32, 1)), is_met)
+            let limit = scaled(value, 10_000)?;
+            let now = fixed_against(
+                moved as f64 / 10_000.0,
+                limit as f64 / 10_000.0,
+                if (1..1_000).contains(&moved) { 3 } else { 1 },
+            );
+            (strings::goal_moved(value, &now), is_done && moved <= limit)
         }
         "fullest_max" => {
             let fullest = end.map_or(0, |state| state.evenness.max_permille);
-            let is_met = is_done && u64::from(fullest) <= scaled(value, 1_000)?;
-            (strings::goal_fullest(value, &strings::format_factor(fullest)), is_met)
+            let limit = scaled(value, 1_000)?;
+            let now = fixed_against(f64::from(fullest) / 1_000.0, limit as f64 / 1_000.0, 2);
+            (strings::goal_fullest(value, &now), is_done && u64::from(fullest) <= limit)
         }
         "seconds_max" => {
             let longest = Tick(max_of(|stage| stage.duration.0));
-            let is_met = is_done && longest.0 <= scaled(value, 1_000_000)?;
-            (strings::goal_seconds(value, &longest.to_string()), is_met)
+            let limit = Tick(scaled(value, 1_000_000)?);
+            let now = duration_against(longest, limit, |time| time.to_string());
+            (strings::goal_seconds(value, &now), is_done && longest <= limit)
         }
         "table_max" => {
             let units = |state: &State| state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();

@@ -11,6 +11,7 @@ use super::strings;
 use crate::lab_kit::controls::{field, session_tools};
 use crate::lab_kit::session::Session;
 use crate::platform::query_values::parse_integer;
+use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{select, tool_button};
 
@@ -67,7 +68,7 @@ fn keys_text(session: &RebalancingSession) -> Html {
         })
     };
     let value = session.config.n_keys.to_string();
-    html! { <TextField id="keys-text" label={strings::KEYS_TEXT} {value} {validate} {on_input} chars_max=12 /> }
+    html! { <TextField id="keys-text" label={strings::KEYS_TEXT} {value} {validate} {on_input} quantity={Quantity::Integer} /> }
 }
 
 /// Renders the selector for the node to remove or fail.

@@ -11,10 +11,11 @@ use faultline_model::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
 use super::strings;
 use crate::lab_kit::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SettingValue, SliderSetting,
-    TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
+    TextSetting, fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
 use crate::platform::query_values::Choices;
+use crate::ui::number::Quantity;
 
 /// Maximum initial number of nodes.
 const N_NODES_MAX: u32 = 1_000;
@@ -360,7 +361,7 @@ impl SettingValue<RebalancingConfig> for Weights {
     }
 
     fn control(&self, _: &RebalancingConfig) -> Control {
-        TEXT_FIELD
+        Control::Number(Quantity::Custom)
     }
 
     /// Reports the weight of an unknown node and keeps the others.

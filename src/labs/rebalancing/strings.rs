@@ -40,7 +40,7 @@ pub const NODE: &str = "Server";
 pub const REMOVE: &str = "Remove";
 pub const FAIL: &str = "Crash";
 pub const GROW: &str = "Double the data";
-pub const RESET: &str = "Start over";
+pub const RESET: &str = "Start again";
 pub const CHANGES: &str = "The changes as text";
 pub const CHANGES_HINT: &str = "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; grow 1.5; shrink 2";
 pub const KEY: &str = "Find a key";
@@ -615,11 +615,11 @@ pub fn goal_nodes(n: &str, now: usize) -> String {
 }
 
 pub fn goal_moved(max: &str, now: &str) -> String {
-    format!("No change moves more than {max}\u{a0}% of the keys (now {now})")
+    format!("No change moves more than {max}\u{a0}% of the keys (now {now}\u{a0}%)")
 }
 
 pub fn goal_fullest(max: &str, now: &str) -> String {
-    format!("At the end, the fullest server has at most {max} × its fair share (now {now})")
+    format!("At the end, the fullest server has at most {max} × its fair share (now {now}\u{a0}×)")
 }
 
 pub fn goal_seconds(max: &str, now: &str) -> String {

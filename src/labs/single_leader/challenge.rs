@@ -14,6 +14,7 @@ use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::{Experiment, strings as labels};
+use crate::ui::format::duration_against;
 
 /// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<Condition> {
@@ -45,6 +46,10 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
     };
     let (label, actual, formatted) = measure(subject, config, experiment)?;
     let goal = if subject.ends_with("_ms") { parse_ms_as_us(value)? } else { value.parse().ok()? };
+    let formatted = match subject.ends_with("_ms") && actual != u64::MAX {
+        true => duration_against(Tick(actual), Tick(goal), labels::duration),
+        false => formatted,
+    };
     let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = if is_max { actual <= goal } else { actual >= goal };
     Some(Condition { text: labels::goal(label, relation, value, &formatted), is_met })

@@ -9,7 +9,7 @@ use faultline_model::world::{Routing, Setup};
 
 use super::strings;
 use crate::lab_kit::setting::{
-    ChoiceSetting, Config, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting, TEXT_FIELD,
+    ChoiceSetting, Config, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
     TextSetting, fingerprint_field, lens, row,
 };
 use crate::lab_kit::sim::live_params;
@@ -167,7 +167,12 @@ impl Config for LeaderConfig {
         row(
             "lag",
             strings::LAG_LABEL,
-            &TextSetting { lens: lens!(lag), parse: parse_latency, format: Latency::to_string, control: TEXT_FIELD },
+            &TextSetting {
+                lens: lens!(lag),
+                parse: parse_latency,
+                format: Latency::to_string,
+                control: DURATION_FIELD,
+            },
         )
         .hint(strings::LAG_HINT),
         row("apply", strings::APPLY_LABEL, &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: strings::apply }),
@@ -209,7 +214,7 @@ impl Config for LeaderConfig {
                 lens: lens!(failover.startup),
                 parse: parse_standby,
                 format: format_standby,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::STANDBY_HINT),
@@ -225,7 +230,7 @@ impl Config for LeaderConfig {
                 lens: lens!(latency),
                 parse: parse_latency,
                 format: Latency::to_string,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         )
         .hint(strings::LAG_HINT),

@@ -16,7 +16,7 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
                 Recovery::NeverDown => true,
                 Recovery::StillDown => false,
             };
-            (strings::goal_recovery(value, outcome.recovery), is_met)
+            (strings::goal_recovery(value, seconds()?, outcome.recovery), is_met)
         }
         "refused_max" => {
             let n = outcome.sum(|slot| slot.n_refused) + outcome.sum(|slot| slot.n_cut_off);
@@ -24,7 +24,9 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
         }
         "load_min" => (strings::goal_load(value), settings.asked_per_s >= value.parse().ok()?),
         "tries_min" => (strings::goal_tries(value), settings.n_tries >= value.parse().ok()?),
-        "lasts_max" => (strings::goal_duration(value, settings.trouble_for), settings.trouble_for <= seconds()?),
+        "lasts_max" => {
+            (strings::goal_duration(value, seconds()?, settings.trouble_for), settings.trouble_for <= seconds()?)
+        }
         "stopped_min" => {
             let is_stopped = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
             (strings::goal_stopped(value), is_stopped && settings.trouble_for >= seconds()?)

@@ -5,11 +5,11 @@ use faultline_model::tick::Tick;
 
 use super::strings;
 use crate::lab_kit::service_inputs::{
-    NumberInput, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms, to_ms,
+    NumberInput, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms,
 };
 use crate::lab_kit::setting::{
-    BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Lens, SeedSetting, Setting, SettingValue,
-    SliderSetting, TEXT_FIELD, TextSetting, fingerprint_field, lens, row,
+    BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, IntegerSetting, Lens, SeedSetting, Setting,
+    SettingValue, SliderSetting, TextSetting, fingerprint_field, lens, row,
 };
 use crate::platform::query_values::{Choices, parse_duration_in};
 
@@ -131,19 +131,20 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
             set: |config, n| (SERVERS.set)(config, n as u8),
         }),
         SentencePart::Text(" servers. Each request takes "),
-        SentencePart::Input(NumberInput {
+        SentencePart::Duration {
             key: "work",
-            range: SERVICE_TIME_RANGE_MS,
-            get: |config| to_ms(config.service_time.unwrap_or_default()),
-            set: |config, ms| config.set_service_time(Some(from_ms(ms))),
-        }),
+            range_ms: SERVICE_TIME_RANGE_MS,
+            lens: Lens {
+                get: |config| config.service_time.unwrap_or_default(),
+                set: |config, time| config.set_service_time(Some(time)),
+            },
+        },
         SentencePart::Text(" ms of work. Clients time out after "),
-        SentencePart::Input(NumberInput {
+        SentencePart::Duration {
             key: "timeout",
-            range: TIMEOUT_RANGE_MS,
-            get: |config| to_ms(config.run.timeout),
-            set: |config, ms| config.run.timeout = from_ms(ms),
-        }),
+            range_ms: TIMEOUT_RANGE_MS,
+            lens: Lens { get: |config| config.run.timeout, set: |config, time| config.run.timeout = time },
+        },
         SentencePart::Text(" ms and make up to "),
         SentencePart::Input(NumberInput {
             key: "tries",
@@ -220,7 +221,7 @@ impl Config for StormConfig {
                 lens: SERVICE_TIME,
                 parse: parse_service_time,
                 format: format_service_time,
-                control: TEXT_FIELD,
+                control: DURATION_FIELD,
             },
         ),
         row("vary", strings::VARY, &BoolSetting { lens: lens!(run.is_work_random), is_inverted: false }),
@@ -283,7 +284,7 @@ impl SettingValue<StormConfig> for Seconds {
 
     fn control(&self, _: &StormConfig) -> Control {
         if self.is_typed {
-            return TEXT_FIELD;
+            return DURATION_FIELD;
         }
         Control::Slider { min: self.min.0.div_ceil(Tick::SECOND.0) as i32, max: self.max_s.into(), unit: "s" }
     }

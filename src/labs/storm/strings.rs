@@ -1,6 +1,6 @@
 //! UI strings and text report of the retry storm lab.
 
-use faultline_model::maths::capacity::Service;
+use faultline_model::maths::capacity::{Fleet, Service};
 use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::storm::{self, ClosedForm};
 use faultline_model::retry_storm::contention::BackoffStrategy;
@@ -12,7 +12,7 @@ use faultline_model::tick::Tick;
 use super::mitigations::TrialResult;
 use super::view_model::ServerState;
 use crate::lab_kit::service_inputs::{DerivedMetrics, headroom};
-use crate::ui::format::{fixed, format_thousands};
+use crate::ui::format::{duration_against, fixed, format_thousands};
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const LOAD: &str = "Load: new requests per second";
@@ -225,7 +225,7 @@ pub fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetric
     let service = service(settings, service_time);
     let headline = format!("The capacity is {} requests a second.", format_thousands(service.capacity()));
     if !service.is_stable() {
-        return DerivedMetrics { headline, is_bad: true, detail: headroom(&service) };
+        return DerivedMetrics { headline, is_bad: true, detail: headroom(&Fleet::new(service)) };
     }
     let sent = fixed(storm::load_in_storm(settings), 0).parse().unwrap_or_default();
     DerivedMetrics {
@@ -415,8 +415,14 @@ fn report_recovered(recovery: Recovery) -> String {
 
 // --- Challenge conditions
 
-pub fn goal_recovery(max: &str, actual: Recovery) -> String {
-    format!("The service recovers within {max} s of the incident (now: {})", recovered(actual))
+pub fn goal_recovery(max: &str, limit: Tick, actual: Recovery) -> String {
+    let now = match actual {
+        Recovery::After(after) if after > limit => {
+            format!("{} after the incident ended", duration_against(after, limit, time))
+        }
+        _ => recovered(actual),
+    };
+    format!("The service recovers within {max} s of the incident (now: {now})")
 }
 
 pub fn goal_refused(max: &str, actual: u64) -> String {
@@ -431,8 +437,8 @@ pub fn goal_tries(min: &str) -> String {
     format!("Clients make at least {min} attempts")
 }
 
-pub fn goal_duration(max: &str, actual: Tick) -> String {
-    format!("The incident lasts at most {max} s (now {})", time(actual))
+pub fn goal_duration(max: &str, limit: Tick, actual: Tick) -> String {
+    format!("The incident lasts at most {max} s (now {})", duration_against(actual, limit, time))
 }
 
 pub const GOAL_DOWN: &str = "The service is still down at the end";

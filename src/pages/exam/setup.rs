@@ -17,6 +17,7 @@ use crate::platform::query_values::parse_seed;
 use crate::platform::route::Route;
 use crate::study::exam::{Attempt, ExamConfig, QuestionFilter, QuestionSet};
 use crate::ui::notice::{notice, query_warnings};
+use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use crate::ui::widgets::{client_only, placeholder, select, status};
 
@@ -234,7 +235,7 @@ fn seed_field(setup: &ExamSetup) -> Html {
     html! {
         <div class="seed">
             <TextField id="seed" label="Seed" value={setup.config.seed.to_string()} validate={read} {on_input}
-                is_numeric=true chars_max=16 />
+                quantity={Quantity::Integer} />
             <button type="button" onclick={on_reseed}>{ "Other questions" }</button>
         </div>
     }

@@ -20,6 +20,7 @@ use self::numeral::{Number, number, ratio};
 use super::value::{MILLION, Value};
 use crate::content::Unit;
 use crate::platform::query::truncate;
+use crate::ui::number::{count_of_nines, to_ascii};
 
 /// Maximum input length, in characters.
 const CHARS_MAX: usize = 60;
@@ -127,10 +128,8 @@ fn normalise(text: &str) -> Result<String, String> {
     if text.chars().count() > CHARS_MAX {
         return Err(format!("“{}” is too long for a number", truncate(text)));
     }
-    let plain = |c: char| match c {
-        c if c.is_whitespace() => ' ',
+    let plain = |c: char| match to_ascii(c) {
         'µ' | 'μ' => 'u',
-        '−' => '-',
         c => c.to_ascii_lowercase(),
     };
     let plain: String = text.chars().map(plain).collect();
@@ -242,9 +241,7 @@ fn share(text: &str) -> Result<Probability, AnswerError> {
 
 /// Parses a number of nines, in digits or as a word, as 1 − 10⁻ⁿ.
 fn nines_of(n: &str) -> Option<Probability> {
-    const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-    let word = WORDS.iter().position(|word| *word == n).map(|at| at as u32 + 1);
-    let n = word.or_else(|| n.parse().ok()).filter(|n| (1..=20).contains(n))?;
+    let n = count_of_nines(n)?;
     Some(Probability::from_parts(10u128.pow(n) - 1, 1))
 }
 
@@ -323,6 +320,7 @@ mod tests {
             "99,9 %",
             "0.999",
             "0,999",
+            "９９．９",
             "99.9",
             "three nines",
             "3 nines",

@@ -1,6 +1,7 @@
 //! Parses decimal numerals, with a decimal point or comma, thousands separators and an exponent.
 
 use super::AnswerError;
+use crate::ui::number::{is_ambiguous, split_numeral};
 
 /// Maximum number of significant digits: 10¹⁸ fits in 64 bits.
 const DIGITS_MAX: usize = 18;
@@ -26,7 +27,6 @@ pub fn number(text: &str) -> Result<(Number, &str), AnswerError> {
     }
     rest = rest.trim_start_matches(['.', ',']);
     let (whole, fraction) = split_decimal(numeral)?;
-    let whole: String = whole.chars().filter(|c| is_digit(*c)).collect();
     let fraction = fraction.trim_end_matches('0');
     let digits = format!("{whole}{fraction}");
     if whole.is_empty() && fraction.is_empty() || digits.trim_start_matches('0').len() > DIGITS_MAX {
@@ -44,32 +44,15 @@ pub fn number(text: &str) -> Result<(Number, &str), AnswerError> {
 }
 
 /// Splits a numeral into its integer and fractional parts.
-fn split_decimal(numeral: &str) -> Result<(&str, &str), AnswerError> {
-    let count = |sign: char| numeral.matches(sign).count();
-    let split = |sign: char| numeral.rsplit_once(sign).unwrap_or((numeral, ""));
-    let (whole, fraction) = match (count('.'), count(',')) {
-        (0, 0) => (numeral, ""),
-        (1, 0) => split('.'),
-        (0, 1) => {
-            let (whole, fraction) = split(',');
-            if fraction.len() == 3 && !whole.is_empty() && !whole.starts_with('0') {
-                return Err(AnswerError::Message(format!(
-                    "“{numeral}” can be {whole} and a fraction, or {whole}{fraction}: write {whole}.{fraction} or \
-                     {whole}{fraction}"
-                )));
-            }
-            (whole, fraction)
-        }
-        // If both marks occur, the later one is the decimal separator.
-        (1, _) if numeral.rfind('.') > numeral.rfind(',') => split('.'),
-        (_, 1) if numeral.rfind(',') > numeral.rfind('.') => split(','),
-        (0, _) | (_, 0) => (numeral, ""),
-        _ => return Err(AnswerError::Invalid),
-    };
-    let mut groups = whole.split(['.', ',']);
-    let is_grouped = groups.next().is_some_and(|first| first.len() <= 3) && groups.all(|group| group.len() == 3);
-    let is_plain = !whole.contains(['.', ',']);
-    if is_plain || is_grouped { Ok((whole, fraction)) } else { Err(AnswerError::Invalid) }
+fn split_decimal(numeral: &str) -> Result<(String, &str), AnswerError> {
+    let (whole, fraction) = split_numeral(numeral).ok_or(AnswerError::Invalid)?;
+    if is_ambiguous(numeral) && numeral.contains(',') {
+        return Err(AnswerError::Message(format!(
+            "“{numeral}” can be {whole} and a fraction, or {whole}{fraction}: write {whole}.{fraction} or \
+             {whole}{fraction}"
+        )));
+    }
+    Ok((whole, fraction))
 }
 
 /// Consumes an exponent such as `e-3` from the start of `rest`.

@@ -16,8 +16,9 @@ use crate::platform::local_date::LocalTime;
 /// Whether the code runs in a browser. False while prerendering, where there are no animations or events.
 pub const IS_BROWSER: bool = cfg!(target_arch = "wasm32");
 
+/// Returns the window, or `None` while prerendering, where asking for it would panic.
 fn window() -> Option<Window> {
-    web_sys::window()
+    if IS_BROWSER { web_sys::window() } else { None }
 }
 
 pub fn document() -> Option<Document> {
@@ -88,7 +89,6 @@ pub fn saves_data() -> bool {
 }
 
 /// Resolves after a few animation frames, once the browser is idle (`requestIdleCallback`).
-#[cfg(feature = "split")]
 pub async fn idle() {
     /// The initial delay, and the longest further wait for a busy browser, in milliseconds.
     const DELAY_MS: u32 = 100;

@@ -58,6 +58,8 @@ test("the slider and the number field set the selected component, or all of them
   await expect(result).toContainText("99.8001 %");
   await percent.fill("101");
   await expect(percent).toHaveAccessibleDescription(/from 0 to 100/);
+  await percent.fill("four nines");
+  await expect(percent).toHaveAccessibleDescription("Read as 99.99 %");
   await percent.fill("99.5");
   await lab.block("b, 99.5 %").click();
   await lab.slider("Availability of this component").press("ArrowRight");
@@ -258,8 +260,11 @@ test("the selected block is edited in its fields", async ({ page }) => {
     }
     await value.fill("mtbf 365d mttr 7d");
     await expect(result).toContainText("98.118 %");
+    await value.blur();
     await value.fill("often");
     await expect(value).toHaveAccessibleDescription(/expected a value such as/);
+    await expect(result).toBeHidden();
+    await lab.tool("Restore mtbf 365d mttr 7d").click();
     await expect(result).toContainText("98.118 %");
   });
 

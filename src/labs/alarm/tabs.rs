@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::alerting::{AlertOutcome, RULES, Settings};
+use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::challenge::condition;
@@ -18,7 +19,7 @@ use crate::lab_kit::timeline_page::{RESULTS, TimelineTabProps};
 use crate::lab_kit::{prometheus_rules, service_inputs};
 use crate::platform::browser;
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, client_only, hint, panel, paragraph, placeholder};
+use crate::ui::widgets::{button, client_only, dynamic_text, hint, panel, paragraph, placeholder, select};
 use crate::viz::verdicts::verdicts;
 
 /// A run together with the session that produced it.
@@ -95,6 +96,9 @@ fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }
     }
 }
 
+/// Timeouts in milliseconds. Each is a default bucket of Prometheus's client libraries.
+const TIMEOUTS_MS: [u32; 7] = [100, 250, 500, 1_000, 2_500, 5_000, 10_000];
+
 #[derive(Properties, PartialEq)]
 struct RuleFileProps {
     settings: Settings,
@@ -106,7 +110,17 @@ struct RuleFileProps {
 fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
     let is_only_chosen = use_state(|| false);
     let all = prometheus_rules::all_rules(settings);
-    let rules = prometheus_rules::rules_yaml(if *is_only_chosen { settings } else { &all });
+    let timeout = use_state(|| Tick::SECOND);
+    let exported = if *is_only_chosen { settings } else { &all };
+    let rules = prometheus_rules::rules_yaml(exported, *timeout);
+    let sentences = prometheus_rules::describe(exported, *timeout);
+    let description =
+        html! { <ul>{ for sentences.into_iter().map(|it| html! { <li>{ dynamic_text(it) }</li> }) }</ul> };
+    let timeouts = TIMEOUTS_MS.iter().map(|ms| (ms.to_string(), service_inputs::from_ms(*ms).compact())).collect();
+    let selected = service_inputs::to_ms(*timeout).to_string();
+    let on_select =
+        Callback::from(move |ms: String| timeout.set(ms.parse().map_or(Tick::SECOND, service_inputs::from_ms)));
+    let timeout = select(strings::EXPORT_TIMEOUT, timeouts, &selected, on_select);
     let on_save = {
         let rules = rules.clone();
         // If the browser blocks the download, the user can still copy the text from the page.
@@ -123,7 +137,8 @@ fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
         </label>
     };
     let text = html! { <pre tabindex="0" aria-label={prometheus_rules::FILE}>{ rules }</pre> };
-    panel("rules-file", strings::EXPORT, vec![hint(strings::EXPORT_HINT), choice, button(strings::SAVE, on_save), text])
+    let parts = vec![hint(strings::EXPORT_HINT), timeout, choice, description, button(strings::SAVE, on_save), text];
+    panel("rules-file", strings::EXPORT, parts)
 }
 
 fn settings_tab(session: &Session<AlarmConfig>) -> Html {

@@ -44,8 +44,10 @@ test("the story drives the picture, the settings and the verdicts", async ({ pag
     expect(all).toContain("ratio_rate1h > 14.4 * 0.001");
     expect(all).toContain("ErrorBudgetBurn3d");
     await lab.setting("Only the rules enabled in this run").check();
+    await lab.setting("Timeout: slower requests count as failures").selectOption("250ms");
     const own = await save();
     expect(own).toContain("ratio_rate1h > 14.4 * 0.001");
     expect(own).not.toContain("ratio_rate5m");
+    expect(own).toContain('le="0.25"');
   });
 });

@@ -1,14 +1,19 @@
-// A developer brings the numbers of her service.
+// The capacity calculator: its verdict, its advice, its links to the labs and its Prometheus export.
+import { readFile } from "node:fs/promises";
 import { expect, open, parameter, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
 const LABS = [
   ["Watch the queue", /labs\/queues\/\?load=300&servers=16&work=40ms&timeout=300ms/, "Utilisation is 75 %."],
-  ["Choose who gets the next request", /labs\/balancing\/\?load=300&servers=16/, "Utilisation is 75 %."],
-  ["Watch the cure", /labs\/storm\/\?load=300&servers=16.*budget=10&queue=30/, "The capacity is 400 requests a second."],
+  ["Simulate the load balancer", /labs\/balancing\/\?load=300&servers=16/, "Utilisation is 75 %."],
+  [
+    "Watch it with a queue limit of 30",
+    /labs\/storm\/\?load=300&servers=16.*budget=10&queue=30/,
+    "The capacity is 400 requests a second.",
+  ],
   ["Empty the cache", /labs\/cache\/\?load=300&hits=90&db=400/, "The database gets 30 queries a second."],
-  ["Hear it ring", /labs\/alarm\/\?load=300\/s/, /^15,552 failures in .+ trigger a page\./],
+  ["Watch the alerts fire", /labs\/alarm\/\?load=300\/s/, "15,552 failures in an hour trigger a page."],
 ];
 
 test("each lab opens with exactly the service's numbers", async ({ page }) => {
@@ -22,28 +27,44 @@ test("each lab opens with exactly the service's numbers", async ({ page }) => {
   }
 });
 
-test("the Prometheus rules are exported, and the numbers lead to a server count", async ({ page }) => {
+test("the verdict, the advice and the alert rules follow the inputs", async ({ page }) => {
   await open(page, "service/");
-  const saved = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save the Prometheus rules" }).click();
-  expect((await saved).suggestedFilename()).toBe("error-budget.rules.yml");
+  const verdict = page.getByRole("region", { name: "Verdict" }).getByRole("heading");
+  const field = (/** @type {string} */ name) => page.getByRole("textbox", { name });
 
-  await test.step("own numbers lead to a number of servers, and each answer to its lab", async () => {
-    await expect(page.getByText("You need at least 13, better 16")).toBeVisible();
-    await page.getByRole("button", { name: "Take as many as advised" }).click();
-    await expect(page.getByRole("textbox", { name: "Servers", exact: true })).toHaveValue("16");
+  await test.step("the verdict is the worst result", async () => {
+    await expect(verdict).toHaveText("8 servers cannot keep up.");
+    await page.getByRole("button", { name: "Use 16 servers" }).click();
+    await expect(field("Servers")).toHaveValue("16");
     await expect.poll(() => parameter(page, "servers")).toBe("16");
-    await expect(page.getByRole("heading", { name: "the service stays down" })).toBeVisible();
+    await expect(verdict).toContainText("the service stays down");
+    await page.getByRole("combobox", { name: "Load balancing" }).selectOption("Round robin");
+    await expect(verdict).toContainText("of requests time out");
+    await field("handles at once").fill("8");
+    await field("Database capacity").fill("20");
+    await expect(verdict).toContainText("The database is overloaded");
+  });
 
-    const load = page.getByRole("textbox", { name: "Requests a second" });
-    await load.fill("many");
-    await expect(page.getByText("Write a whole number from 1 to 2,000.")).toBeVisible();
+  await test.step("a rejected number withholds the advice, and a large one gets formulas", async () => {
+    const load = field("Requests a second");
+    await load.fill("5000000");
     await load.blur();
-    await expect(load).toHaveValue("300");
-    await load.fill("30");
-    await expect(page.getByText("An empty cache does no harm")).toBeVisible();
+    await expect(page.getByText("Write a whole number from 1 to 1,000,000.")).toBeVisible();
+    await expect(page.getByRole("region", { name: "Recommendations" })).toBeHidden();
+    await load.fill("100000");
+    await expect(page.getByRole("button", { name: "Use 667 servers" })).toBeVisible();
+    await expect(page.getByText("Formula (fluid model)")).toBeVisible();
+  });
 
-    await page.getByRole("link", { name: "Watch the queue" }).click();
-    await expect(page).toHaveURL(/labs\/queues\/\?load=30&servers=16&work=40ms/);
+  await test.step("the page describes the exported rules", async () => {
+    await field("Objective").fill("99,5");
+    const description = "Page when failures exceed 7.2 % over 1 h and over the last 5 min";
+    await expect(page.getByText(description)).toBeVisible();
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save the Prometheus rules" }).click();
+    const file = await download;
+    expect(file.suggestedFilename()).toBe("error-budget.rules.yml");
+    const rules = await readFile(await file.path(), "utf8");
+    for (const part of [description, "ratio_rate1h > 14.4 * 0.005", 'le="0.3"']) expect(rules).toContain(part);
   });
 });

@@ -1,0 +1,241 @@
+//! Puts an [`Assessment`] into words: one finding each for capacity, latency, outages and the database, and a verdict.
+
+use faultline_model::maths::capacity::{Balancing, Fleet, Method, OutageResult, Service};
+use faultline_model::tick::Tick;
+
+use super::assessment::Assessment;
+use super::form::policy_names;
+use super::lab_links::{self, LabLink};
+use super::recommendations::limits;
+use super::rounding::{self, duration, duration_against, exact_percent, percent_against};
+use crate::lab_kit::service_inputs::{servers_text, utilisation_percent};
+use crate::ui::format::{exact_duration, format_thousands};
+
+/// Database utilisation, in per cent, above which it has too little headroom.
+const DATABASE_UTILISATION_MAX: u64 = 85;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    Fine,
+    /// The service works until something goes wrong.
+    AtRisk,
+    /// The service fails in normal operation.
+    Failing,
+}
+
+impl Severity {
+    /// Returns the CSS class.
+    pub fn class(self) -> Option<&'static str> {
+        match self {
+            Severity::Fine => None,
+            Severity::AtRisk => Some("at-risk"),
+            Severity::Failing => Some("failing"),
+        }
+    }
+}
+
+/// One result derived from the inputs.
+pub struct Finding {
+    pub severity: Severity,
+    /// The result in one sentence, which also makes sense as the page's verdict.
+    pub headline: String,
+    pub explanation: String,
+    /// Whether the result comes from a formula or a simulation.
+    pub method: &'static str,
+    pub links: Vec<LabLink>,
+}
+
+/// The worst result on the page.
+pub struct Verdict {
+    pub severity: Severity,
+    pub headline: String,
+}
+
+pub fn findings(assessment: &Assessment) -> [Finding; 4] {
+    [capacity(assessment), latency(assessment), outage(assessment), database(&assessment.described.service)]
+}
+
+/// Returns the verdict, and a text that lists the other problems.
+pub fn verdict(assessment: &Assessment, findings: &[Finding]) -> (Verdict, String) {
+    let with = |severity| findings.iter().filter(move |finding: &&Finding| finding.severity == severity);
+    let mut problems = with(Severity::Failing).chain(with(Severity::AtRisk));
+    let fleet = &assessment.fleet;
+    let (severity, headline, mut text, lead_in) = if !fleet.is_stable() {
+        let needed = format!(
+            "The queue grows without limit. It takes {} just to keep up with the load.",
+            servers_text(fleet.servers_min())
+        );
+        let lead_in = format!(" Even with {}:", servers_text(assessment.described.service.servers));
+        (Severity::Failing, format!("{} cannot keep up.", servers_text(fleet.service.servers)), needed, lead_in)
+    } else if let Some(worst) = problems.next() {
+        (worst.severity, worst.headline.clone(), String::new(), "Also:".to_owned())
+    } else {
+        let text = "It meets the SLO, and survives a failed server, a short outage and a cold cache.";
+        (Severity::Fine, "Your service holds.".to_owned(), text.to_owned(), String::new())
+    };
+    let others: Vec<&str> = problems.map(|finding| finding.headline.as_str()).collect();
+    if !others.is_empty() {
+        text += &format!("{lead_in} {}", others.join(" "));
+    }
+    (Verdict { severity, headline }, text)
+}
+
+fn capacity(assessment: &Assessment) -> Finding {
+    let fleet = &assessment.described;
+    let servers = fleet.service.servers;
+    // If the SLO is missed already, the latency finding says so, and spares can only keep the queue stable.
+    let needed_for_slo = assessment.servers_for_slo.filter(|needed| *needed <= servers);
+    let spares = servers - needed_for_slo.unwrap_or_else(|| fleet.servers_min());
+    let (severity, headline) = match spares {
+        0 if servers == 1 => (Severity::AtRisk, "The only server is a single point of failure."),
+        0 if servers == fleet.servers_min() => (Severity::AtRisk, "If one server fails, the rest cannot keep up."),
+        0 => (Severity::AtRisk, "If one server fails, the rest miss the SLO."),
+        _ if !fleet.has_headroom() => (Severity::AtRisk, "The servers have too little headroom."),
+        _ => (Severity::Fine, "The servers keep up with the load."),
+    };
+    let mut explanation = format!(
+        "Utilisation is {}, and the capacity is {} requests a second.",
+        utilisation_percent(fleet),
+        rounding::load(f64::from(fleet.pooled().servers) * 1e6 / fleet.service.work.0 as f64)
+    );
+    if spares > 0 && needed_for_slo.is_some() {
+        explanation += &format!(" You can lose {} and still meet the SLO.", servers_text(spares));
+    }
+    if let Some(load) = assessment.load_max.filter(|_| spares > 0) {
+        explanation += &format!(" Add servers above {} requests a second.", rounding::load(load));
+    } else if severity == Severity::AtRisk {
+        explanation += " Add servers now.";
+    }
+    let method = match assessment.times().method {
+        Method::Simulation => "Formula for the capacity, simulation for the SLO",
+        Method::Formula | Method::UpperBound => "Formula",
+    };
+    Finding { severity, headline: headline.to_owned(), explanation, method, links: Vec::new() }
+}
+
+fn latency(assessment: &Assessment) -> Finding {
+    let (fleet, times) = (&assessment.described, assessment.times());
+    let Fleet { allowed_ppm, service: Service { timeout, .. }, .. } = *fleet;
+    let timeouts_ppm = times.slower_ppm(timeout);
+    let (timeouts, allowed) = (percent_against(timeouts_ppm, allowed_ppm), exact_percent(allowed_ppm));
+    let within = |ppm| duration_against(times.quantile(ppm), timeout);
+    let bound = if times.method == Method::UpperBound { "at most " } else { "" };
+    let mut explanation = format!(
+        "With {}, the median response time is {bound}{}, p95 is {bound}{} and p99 is {bound}{}.",
+        policy_names(fleet.balancing)[1],
+        within(500_000),
+        within(950_000),
+        within(990_000)
+    );
+    let (severity, headline) = if timeouts_ppm <= allowed_ppm {
+        explanation += &format!(" Timeouts affect {timeouts} of requests, and the SLO allows {allowed}.");
+        (Severity::Fine, "Response times meet the SLO.".to_owned())
+    } else {
+        explanation += &format!(" Retries are not counted. {}", latency_advice(assessment));
+        let bound = if times.method == Method::UpperBound { "Up to " } else { "" };
+        (Severity::Failing, format!("{bound}{timeouts} of requests time out, but the SLO allows {allowed}."))
+    };
+    let method = match (times.method, fleet.balancing) {
+        (Method::Simulation, _) => "Simulation of the queue lengths",
+        (Method::UpperBound, _) => "Formula for round robin, as an upper bound",
+        (Method::Formula, Balancing::RoundRobin) => "Formula (GI/M/c queue), not a simulation",
+        (Method::Formula, _) => "Formula (M/M/c queue), not a simulation",
+    };
+    Finding { severity, headline, explanation, method, links: lab_links::response_times(fleet) }
+}
+
+/// Says how a fleet with too many timeouts can meet its SLO.
+fn latency_advice(assessment: &Assessment) -> String {
+    let fleet = &assessment.described;
+    let longer = duration(assessment.times().quantile(1_000_000 - fleet.allowed_ppm));
+    match assessment.servers_for_slo {
+        Some(servers) => format!("Meeting the SLO takes {}, or a timeout of {longer}.", servers_text(servers)),
+        None => format!(
+            "More servers shorten the queue, but for {} of requests the work alone takes longer than {}. Make requests \
+             faster, or raise the timeout to {longer}.",
+            percent_against(fleet.unavoidable_timeouts_ppm(), fleet.allowed_ppm),
+            exact_duration(fleet.service.timeout)
+        ),
+    }
+}
+
+fn outage(assessment: &Assessment) -> Finding {
+    let (fleet, [unmitigated, mitigated]) = (&assessment.described, assessment.outage);
+    let is_fine = unmitigated == OutageResult::Recovers(Tick::ZERO);
+    let cause = match fleet.service.tries {
+        1 => "The servers work through a backlog of requests that have already timed out.".to_owned(),
+        tries => format!(
+            "Clients make up to {tries} attempts, and the servers work on requests that have already timed out: a retry \
+             storm."
+        ),
+    };
+    let helps = match (unmitigated, mitigated) {
+        (OutageResult::Recovers(without), OutageResult::Recovers(with)) => with < without,
+        (_, result) => matches!(result, OutageResult::Recovers(_)),
+    };
+    let explanation = if is_fine {
+        "The servers clear the backlog in time.".to_owned()
+    } else if helps {
+        format!("{cause} With {}, the service {}.", limits(fleet), recovery(mitigated))
+    } else {
+        format!("{cause} It does no better with {}. Add servers or raise the timeout.", limits(fleet))
+    };
+    let method = match fleet.outage_method() {
+        Method::Simulation => "Simulation, with one shared queue",
+        _ => "Formula (fluid model), because the simulator cannot run these numbers",
+    };
+    let cure = lab_links::outage(fleet, true).filter(|_| !is_fine);
+    Finding {
+        severity: if is_fine { Severity::Fine } else { Severity::AtRisk },
+        headline: format!("After a 10-second outage, the service {}.", recovery(unmitigated)),
+        explanation,
+        method,
+        links: lab_links::outage(fleet, false).into_iter().chain(cure).collect(),
+    }
+}
+
+/// Describes what the service does after an outage, as a predicate.
+pub fn recovery(result: OutageResult) -> String {
+    match result {
+        OutageResult::Recovers(Tick::ZERO) => "recovers at once".to_owned(),
+        OutageResult::Recovers(time) => format!("needs {} to recover", duration(time)),
+        OutageResult::StillDown(time) => format!("is still down {} later", exact_duration(time)),
+        OutageResult::Never => "stays down".to_owned(),
+    }
+}
+
+fn database(service: &Service) -> Finding {
+    let (misses, capacity) = (service.misses(), u64::from(service.database));
+    let (severity, headline) = if misses > capacity {
+        (Severity::Failing, "The database is overloaded, even with a warm cache.")
+    } else if service.load > service.database {
+        (Severity::AtRisk, "A cold cache overloads the database.")
+    } else if misses * 100 > capacity * DATABASE_UTILISATION_MAX {
+        (Severity::AtRisk, "The database has too little headroom.")
+    } else {
+        (Severity::Fine, "The database survives a cold cache.")
+    };
+    let explanation = format!(
+        "It can handle {} queries a second. It gets {} with a warm cache, and {} with a cold one.",
+        format_thousands(capacity),
+        format_thousands(misses),
+        format_thousands(service.load.into())
+    );
+    let links = lab_links::cold_cache(service).into_iter().collect();
+    Finding { severity, headline: headline.to_owned(), explanation, method: "Formula: one query per cache miss", links }
+}
+
+/// Says what to do about the database, as (action, detail), if anything.
+pub fn database_advice(service: &Service) -> Option<[String; 2]> {
+    let misses = service.misses();
+    if misses * 100 > u64::from(service.database) * DATABASE_UTILISATION_MAX {
+        let needed = format_thousands((misses * 100).div_ceil(DATABASE_UTILISATION_MAX));
+        let detail = "or raise the cache hit ratio. More servers do not help the database.";
+        return Some([format!("Scale the database to at least {needed} queries a second"), detail.to_owned()]);
+    }
+    (service.load > service.database).then(|| {
+        let limit = format_thousands(service.database.into());
+        let detail = format!("after a restart, or admit fewer than {limit} requests a second until it has filled.");
+        ["Warm the cache".to_owned(), detail]
+    })
+}

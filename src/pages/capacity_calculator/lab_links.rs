@@ -1,0 +1,84 @@
+//! Links that reproduce a result in a lab. A lab is linked only if it accepts exactly these numbers.
+
+use faultline_model::maths::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, SERVERS_MAX, Service};
+use faultline_model::tick::Tick;
+
+use crate::lab_kit::prometheus_rules::percent;
+use crate::lab_kit::service_inputs::LOAD_RANGE;
+use crate::ui::format::format_thousands;
+
+// The labs' limits. A test opens the links at each of them.
+const TIMEOUTS: std::ops::RangeInclusive<Tick> = Tick(10_000)..=Tick(30_000_000);
+const WORKERS_MAX: u32 = 20;
+const DATABASE_MAX: u32 = 10_000;
+const ERROR_BUDGETS_PPM: [u32; 5] = [10_000, 5_000, 1_000, 500, 100];
+
+pub struct LabLink {
+    pub text: String,
+    pub lab: &'static str,
+    pub query: String,
+}
+
+fn link(text: &str, lab: &'static str, query: String) -> LabLink {
+    LabLink { text: text.to_owned(), lab, query }
+}
+
+/// Returns the keys that all queueing labs share, if the labs can simulate the service.
+fn common_query(service: &Service) -> Option<String> {
+    let Service { load, servers, work, timeout, .. } = *service;
+    let fits =
+        load <= LOAD_RANGE[1] && servers <= SERVERS_MAX && work >= Tick::MILLISECOND && TIMEOUTS.contains(&timeout);
+    fits.then(|| format!("load={load}&servers={servers}&work={}&timeout={}", work.compact(), timeout.compact()))
+}
+
+/// Links to the queueing lab with one shared queue, which grows under overload whatever the policy.
+pub fn overload(fleet: &Fleet) -> Option<LabLink> {
+    Some(link("Watch the queue grow", "queues", common_query(&fleet.pooled())?))
+}
+
+/// Links to the labs that show the response times.
+pub fn response_times(fleet: &Fleet) -> Vec<LabLink> {
+    let rule = match fleet.balancing {
+        Balancing::SharedQueue => "",
+        Balancing::LeastConnections => "&rule=fewest",
+        Balancing::RoundRobin => "&rule=turns",
+        Balancing::Random => "&rule=chance",
+    };
+    let is_one_queue = rule.is_empty() || fleet.service.servers == 1;
+    let queue = common_query(&fleet.pooled()).filter(|_| is_one_queue);
+    let balancing = common_query(&fleet.service).filter(|_| fleet.service.servers > 1 && fleet.workers <= WORKERS_MAX);
+    let balancing = balancing.map(|query| {
+        link("Simulate the load balancer", "balancing", format!("{query}&workers={}{rule}", fleet.workers))
+    });
+    queue.map(|query| link("Watch the queue", "queues", query)).into_iter().chain(balancing).collect()
+}
+
+/// Links to the simulated outage. The lab offers only round queue limits, so the link names the one that it uses.
+pub fn outage(fleet: &Fleet, is_mitigated: bool) -> Option<LabLink> {
+    let service = fleet.pooled();
+    let common = common_query(&service).filter(|_| fleet.outage_method() == Method::Simulation)?;
+    let run = service.outage(is_mitigated);
+    let mut query =
+        format!("{common}&tries={}&from={}&run={}", run.n_tries, run.trouble_at.compact(), run.end.compact());
+    let Some(queue) = run.queue_max else { return Some(link("Watch the outage", "storm", query)) };
+    if service.tries > 1 {
+        query += &format!("&budget={BUDGET_PERCENT}");
+    }
+    Some(link(
+        &format!("Watch it with a queue limit of {}", format_thousands(queue.into())),
+        "storm",
+        format!("{query}&queue={queue}"),
+    ))
+}
+
+pub fn cold_cache(service: &Service) -> Option<LabLink> {
+    let Service { load, hits_percent, database, .. } = *service;
+    (load <= LOAD_RANGE[1] && database <= DATABASE_MAX)
+        .then(|| link("Empty the cache", "cache", format!("load={load}&hits={hits_percent}&db={database}")))
+}
+
+pub fn alerts(fleet: &Fleet) -> Option<LabLink> {
+    let (load, objective) = (fleet.service.load, percent(1_000_000 - fleet.allowed_ppm));
+    (load <= LOAD_RANGE[1] && ERROR_BUDGETS_PPM.contains(&fleet.allowed_ppm))
+        .then(|| link("Watch the alerts fire", "alarm", format!("load={load}/s&objective={objective}")))
+}

@@ -28,13 +28,14 @@ build                    Write the static site to dist/
 
 test [GROUP]...          Run tests (default: quick)
     quick                Formatting, clippy, JavaScript lint, unit and native tests, browser smoke tests
-    extended             Clippy for wasm32, docs, e2e, compat and install
+    extended             Clippy for wasm32, docs, prometheus, e2e, compat and install
     full                 quick and extended
     lint                 Formatting, clippy (native and wasm32) and JavaScript lint and types
     js                   JavaScript lint, types and unit tests
     native               Native tests of the whole workspace
     smoke                Browser smoke tests on a development build
     docs                 Check that rustdoc reports no warnings
+    prometheus           Test the exported alert rules with promtool
     e2e                  Release build into dist/, size budgets and end-to-end tests
     compat               Test the site in dist/ in Firefox and WebKit, and behind nginx
     install              Test `cargo install --git`, with the site in dist/

@@ -11,12 +11,14 @@ mod apt;
 mod browser;
 mod compat;
 mod npm;
+mod prometheus;
 mod python;
 mod rust;
 
 pub use browser::{chromedriver, chromium, headless_chromium};
 pub use compat::{firefox, nginx};
 pub use npm::{e2e_dir, esbuild, hash_rings_dir, lightningcss, vendored_licences, vendored_modules, wasm_opt};
+pub use prometheus::promtool;
 pub use python::{anki_dir, simpy_dir};
 
 use crate::{background, build::Mode, bundle_tools, shell};
@@ -24,6 +26,7 @@ use anyhow::{Context, Result};
 use browser::{CHROMEDRIVER, CHROMIUM, HEADLESS_CHROMIUM};
 use compat::{FIREFOX, NGINX, WEBKIT};
 use npm::{E2E_PACKAGES, HASH_RINGS, NODE, OPTIMISERS, VENDORED_PACKAGES};
+use prometheus::PROMTOOL;
 use python::{ANKI, PYTHON, SIMPY};
 use rust::{LINT_COMPONENTS, RUSTC, WASM_TARGET};
 use std::{path::PathBuf, sync::Mutex, time::Instant};
@@ -84,6 +87,8 @@ pub const SMOKE: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM];
 pub const E2E: &[Tool] = &[NODE, PYTHON, ANKI, E2E_PACKAGES, CHROMIUM, HEADLESS_CHROMIUM];
 /// Tools for the compatibility tests.
 pub const COMPAT: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM, FIREFOX, WEBKIT, NGINX];
+/// Tools for the tests of the Prometheus rules.
+pub const PROMETHEUS: &[Tool] = &[PROMTOOL];
 /// Tools for the hash ring benchmark.
 pub const RING_BENCH: &[Tool] = &[NODE, HASH_RINGS];
 /// Tools for the queue benchmark.
@@ -123,8 +128,17 @@ const WASM_TEST_RUNNER: Tool = Tool {
 /// Installs and lists every tool: `cargo xtask setup`.
 pub fn run() -> Result<()> {
     let mut listed: Vec<&str> = Vec::new();
-    let all =
-        [LINT, WASM_TESTS, BUILD, &[OPTIMISERS, WASM_SPLITTER, WASM_BINDGEN], E2E, RING_BENCH, QUEUE_BENCH, COMPAT];
+    let all = [
+        LINT,
+        WASM_TESTS,
+        BUILD,
+        &[OPTIMISERS, WASM_SPLITTER, WASM_BINDGEN],
+        E2E,
+        RING_BENCH,
+        QUEUE_BENCH,
+        COMPAT,
+        PROMETHEUS,
+    ];
     for tool in all.into_iter().flatten() {
         if !listed.contains(&tool.name) {
             listed.push(tool.name);

@@ -41,6 +41,8 @@ pub enum Group {
     Smoke,
     /// Rustdoc, with warnings denied.
     Docs,
+    /// `promtool` on the exported Prometheus rules.
+    Prometheus,
     /// The release build, its size budgets and the end-to-end tests.
     E2e,
     /// Smoke tests of the site in `dist/` in Firefox and WebKit, and the nginx configuration.
@@ -53,7 +55,7 @@ pub enum Group {
     Archive,
 }
 
-const GROUP_NAMES: [(&str, Group); 13] = [
+const GROUP_NAMES: [(&str, Group); 14] = [
     ("quick", Group::Quick),
     ("extended", Group::Extended),
     ("full", Group::Full),
@@ -62,6 +64,7 @@ const GROUP_NAMES: [(&str, Group); 13] = [
     ("native", Group::Native),
     ("smoke", Group::Smoke),
     ("docs", Group::Docs),
+    ("prometheus", Group::Prometheus),
     ("e2e", Group::E2e),
     ("compat", Group::Compat),
     ("install", Group::Install),

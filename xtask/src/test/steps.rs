@@ -9,7 +9,7 @@ use crate::{
     setup::{self, Tool},
     shell, size_budget,
 };
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
 use std::{
     env,
     path::{Path, PathBuf},
@@ -34,7 +34,7 @@ pub const STEPS: &[Step] = &[
     Step { name: "Native tests", groups: &[Quick, Native], tools: setup::NATIVE, run: native_tests },
     Step { name: "Development build", groups: &[Quick, Smoke], tools: &[], run: |run| run.sites.wait_for_dev() },
     Step { name: "Smoke tests", groups: &[Quick, Smoke], tools: setup::SMOKE, run: smoke_tests },
-    // The next two steps come before the release build, whose link-time optimisation leaves a core free for them.
+    // The next three steps come before the release build, whose link-time optimisation leaves a core free for them.
     Step {
         name: "Clippy for wasm32",
         groups: &[Extended, Lint],
@@ -42,6 +42,7 @@ pub const STEPS: &[Step] = &[
         run: |_| cargo("clippy for wasm32", CLIPPY_WASM),
     },
     Step { name: "Documentation", groups: &[Extended, Docs], tools: setup::NATIVE, run: |_| check_docs() },
+    Step { name: "Prometheus rules", groups: &[Extended, Prometheus], tools: setup::PROMETHEUS, run: prometheus_tests },
     Step { name: "Release build", groups: &[Extended, E2e], tools: &[], run: |run| run.sites.wait_for_release() },
     Step {
         name: "Size budgets",
@@ -93,6 +94,22 @@ fn check_docs() -> Result<()> {
     let mut cargo = shell::cargo();
     cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--bin", "xtask", "--keep-going"]);
     shell::run(cargo.env("RUSTDOCFLAGS", flags.trim()), "rustdoc")
+}
+
+/// Checks and tests the golden rule files, which a native test keeps identical to what the site exports.
+fn prometheus_tests(_: &mut TestRun) -> Result<()> {
+    let dir = crate::root().join("tests/native/prometheus");
+    let (promtool, paths) = (setup::promtool().context("cannot find promtool")?, files::list(&dir)?);
+    for (action, suffix) in [("check", ".rules.yml"), ("test", ".test.yml")] {
+        let inputs: Vec<&String> = paths.iter().filter(|path| path.ends_with(suffix)).collect();
+        ensure!(!inputs.is_empty(), "{} has no *{suffix} file", dir.display());
+        let mut command = shell::command(&promtool);
+        shell::run(
+            command.args([action, "rules"]).args(inputs).current_dir(&dir),
+            &format!("promtool {action} rules"),
+        )?;
+    }
+    Ok(())
 }
 
 /// Compiles the tests first, so that the sites can be prerendered while the tests run.

@@ -16,6 +16,7 @@ use crate::content;
 use crate::platform::embed;
 use crate::platform::navigation::use_site;
 use crate::platform::query::{self, QueryWarning};
+use crate::study::progress::activity::step_in_query;
 use crate::ui::presenter_link;
 use crate::ui::slider::Drag;
 use crate::ui::text_field::InputValue;
@@ -111,9 +112,14 @@ pub fn rewound<C: Config>(mut config: C) -> C {
     config
 }
 
-/// Resolves a URL's query to the lab's query: its own settings, or those of the story step that `present=` selects.
+/// Resolves a URL's query to the lab's query: its own settings, or those of the story step that `step=` or `present=`
+/// selects.
 fn resolve_query<C: Config>(query: &str) -> String {
     let (lab_query, slide) = presenter_link::split(query);
+    let steps = content::story_steps(C::LAB);
+    if let Some(at) = step_in_query(&lab_query, steps.len()) {
+        return query::encode_query(steps[at].scenario);
+    }
     // A prediction question must not reveal any of its run.
     if content::presets_of(C::LAB).iter().any(|preset| Some(preset.id) == slide.as_deref()) {
         return rewound(C::from_query(&lab_query).0).to_query();
@@ -122,7 +128,7 @@ fn resolve_query<C: Config>(query: &str) -> String {
     let step_number = slide
         .and_then(|slide| slide.parse::<usize>().ok())
         .filter(|step_number| *step_number > 1 && lab_query.is_empty());
-    match step_number.and_then(|step_number| content::story_steps(C::LAB).get(step_number - 1)) {
+    match step_number.and_then(|step_number| steps.get(step_number - 1)) {
         Some(step) => query::encode_query(step.scenario),
         None => lab_query,
     }

@@ -1,10 +1,11 @@
-//! The progress page: mastery per topic, review history and forecast, study settings, and backup export and import.
+//! The progress page: lessons and labs, mastery per topic, review history and forecast, study settings, and backups.
 
 use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::cards::cards_location;
+use super::course_progress::{activity_warning, course_totals, lessons_and_labs};
 use super::due::schedule;
 use super::study_settings::settings_form;
 use crate::content::{self, ListEntry, TextBundle, Topic};
@@ -14,9 +15,11 @@ use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::decks::use_decks;
+use crate::study::progress::activity::{is_in_backup, use_activity};
 use crate::study::progress::{BACKUP_FILE_NAME, CardCounts, Progress, ProgressHandle, use_progress};
 use crate::study::scheduler::forecast::reviews_per_day;
 use crate::study::scheduler::{LocalTime, Schedule};
+use crate::ui::format::pluralise;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, placeholder};
 use crate::viz::chart::heatmap::{days_of_weeks, heatmap};
@@ -28,6 +31,7 @@ const N_DAYS_AHEAD: u32 = 30;
 #[component]
 pub fn ProgressPage() -> Html {
     let handle = use_progress();
+    let activity = use_activity();
     let message = use_state(String::new);
     // Re-render once the misconception names have loaded.
     let has_misconceptions = handle.progress.reviews().iter().any(|review| review.misconception.is_some());
@@ -39,12 +43,16 @@ pub fn ProgressPage() -> Html {
     }
     let topics = use_decks().all_topics();
     let schedule = now.map(|now| schedule(&topics, &handle.selected_topics, &handle.progress, now));
-    let backup_controls = use_backup_controls(&handle, &message.setter());
+    let backup_controls = use_backup_controls(&handle, !activity.is_empty(), &message.setter());
     html! {
         <div class="page progress">
             <h1 tabindex="-1">{ "Your progress" }</h1>
-            <p class="lead">{ "Your answers are kept in this browser and nowhere else." }</p>
+            <p class="lead">{ "Your progress is kept in this browser and nowhere else." }</p>
+            { activity_warning(*handle.status) }
+            { course_totals(&activity) }
             { overview(&handle.progress, schedule.as_ref(), &topics) }
+            { lessons_and_labs(&activity) }
+            <h2>{ "Cards" }</h2>
             { topics_table(&handle.progress, &topics) }
             { misconceptions(&handle.progress) }
             { history_and_forecast(&handle.progress, schedule.as_ref().zip(*now)) }
@@ -99,8 +107,8 @@ fn topics_table(progress: &Progress, topics: &[&'static Topic]) -> Html {
     html! {
         <>
             { table("Cards by topic", &columns, topics.iter().map(|topic| topic_row(topic)).collect()) }
-            { hint("Known: right twice in a row, or once where nobody could guess. Learning: all others that you have \
-                    answered. A card that you know comes back shortly before you would forget it.") }
+            { hint("Known: answered correctly twice in a row, or once if the card cannot be guessed. Learning: any other \
+                    card that you have answered. A card that you know comes back shortly before you would forget it.") }
         </>
     }
 }
@@ -115,8 +123,8 @@ fn history_and_forecast(progress: &Progress, at: Option<(&Schedule, LocalTime)>)
             { heatmap("Reviews a day", &reviews, schedule.today) }
             <h2>{ "The next 30 days" }</h2>
             { review_forecast(&schedule.forecast(N_DAYS_AHEAD), schedule.today, progress.settings.exam) }
-            { hint("Filled: cards that you have seen before. Outlined: new cards. This is what comes if you study every day \
-                    and know each card. A card that you miss comes more often.") }
+            { hint("Filled: reviews. Outlined: new cards. The forecast assumes that you study every day and answer \
+                    correctly. A card that you miss comes back more often.") }
         </section>
     }
 }
@@ -134,7 +142,7 @@ fn misconceptions(progress: &Progress) -> Html {
     }
     html! {
         <section hidden={ranked.is_empty()}>
-            <h2>{ "Beliefs to look at again" }</h2>
+            <h2>{ "Misconceptions to review" }</h2>
             <ul>{ for ranked.into_iter().map(|(count, misconception)| html! {
                 <li key={misconception.id.clone()}>{ format!("“{}” ({count})", misconception.text) }</li>
             }) }</ul>
@@ -144,16 +152,19 @@ fn misconceptions(progress: &Progress) -> Html {
 
 /// Renders the Export, Import and Delete buttons.
 #[hook]
-fn use_backup_controls(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Html {
+fn use_backup_controls(handle: &ProgressHandle, has_activity: bool, message: &UseStateSetter<String>) -> Html {
     let is_confirming = use_state(|| false);
     let export = {
         let (handle, message) = (handle.clone(), message.clone());
         Callback::from(move |_| {
             message.set(match handle.back_up() {
-                Ok(()) => match handle.progress.reviews().len() {
-                    1 => format!("1 answer saved as {BACKUP_FILE_NAME}."),
-                    n => format!("{n} answers saved as {BACKUP_FILE_NAME}."),
-                },
+                Ok(()) => {
+                    let more = if has_activity { " and your progress in labs and lessons" } else { "" };
+                    format!(
+                        "{}{more} saved as {BACKUP_FILE_NAME}.",
+                        pluralise(handle.progress.reviews().len(), "answer")
+                    )
+                }
                 Err(_) => "The browser did not let the page save a file.".to_owned(),
             });
         })
@@ -179,7 +190,7 @@ fn use_backup_controls(handle: &ProgressHandle, message: &UseStateSetter<String>
         Callback::from(move |_| {
             if *is_confirming {
                 handle.delete_all();
-                message.set("Every answer is forgotten.".to_owned());
+                message.set("All progress has been deleted.".to_owned());
             }
             is_confirming.set(!*is_confirming);
         })
@@ -196,7 +207,7 @@ fn use_backup_controls(handle: &ProgressHandle, message: &UseStateSetter<String>
                 <input type="file" accept=".csv,.xlsx,text/csv" onchange={import} />
             </label>
             <button type="button" class={if *is_confirming { "danger" } else { "" }} onclick={delete_all}>
-                { if *is_confirming { "Yes, delete every answer" } else { "Delete all progress" } }
+                { if *is_confirming { "Yes, delete all progress" } else { "Delete all progress" } }
             </button>
             <button type="button" onclick={cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
         </div>
@@ -213,8 +224,10 @@ async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
 fn import_message(name: &str, handle: &ProgressHandle, text: &str) -> String {
     match handle.import(text) {
         Ok(imported) => {
-            format!("{} answers added from {name}; {} were there already.", imported.n_added, imported.n_known)
+            let more = if is_in_backup(text) { " Your progress in labs and lessons is restored." } else { "" };
+            let added = pluralise(imported.n_added, "answer");
+            format!("{added} added from {name}; {} were there already.{more}", imported.n_known)
         }
-        Err(error) => format!("{name} was not imported: {error}. Your answers are as they were."),
+        Err(error) => format!("{name} was not imported: {error}. Your progress is unchanged."),
     }
 }

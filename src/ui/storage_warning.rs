@@ -8,7 +8,7 @@ use super::widgets::{button, placeholder};
 use crate::platform::browser;
 use crate::platform::browser::storage::StorageError;
 use crate::platform::embed;
-use crate::study::progress::storage::{DECKS, PROGRESS, StoredDocument};
+use crate::study::progress::storage::{ACTIVITY, DECKS, PROGRESS, StoredDocument};
 use crate::study::progress::{ProgressHandle, StorageStatus};
 
 /// Maximum number of corrupt lines displayed. The downloaded file has them all.
@@ -32,8 +32,8 @@ fn status_warning(handle: &ProgressHandle) -> Html {
         StorageStatus::MemoryOnly(StorageError::Blocked) if embed::is_storage_disabled() => return placeholder(),
         StorageStatus::MemoryOnly(StorageError::Blocked) => (
             "This browser keeps nothing here",
-            "It blocks storage for this site, so your answers and decks last until you close the page. Save your \
-             answers as a file to keep them.",
+            "It blocks storage for this site, so your answers, decks and lab progress last until you close the page. \
+             Save your answers as a file, which includes your lab progress.",
         ),
         StorageStatus::MemoryOnly(StorageError::Full) => (
             "The browser's storage is full",
@@ -72,6 +72,9 @@ fn corrupt_lines_notice(handle: &ProgressHandle, store: &'static StoredDocument,
     let (title, file) = match store {
         store if *store == PROGRESS => {
             ("Some of your saved answers could not be read", "faultline-answers-damaged.txt")
+        }
+        store if *store == ACTIVITY => {
+            ("Some of your progress in labs and lessons could not be read", "faultline-activity-damaged.txt")
         }
         store if *store == DECKS => ("Some cards of your own decks could not be read", "faultline-decks-damaged.txt"),
         _ => ("A part of your saved exam could not be read", "faultline-exam-damaged.txt"),

@@ -10,7 +10,7 @@
 //! to its chunk.
 
 use crate::load::{Content, TopicContent};
-use crate::schema::{Challenge, Preset, Story, StoryStep};
+use crate::schema::{Challenge, Lab, Preset, Story, StoryStep};
 
 /// Serialises every lab's story, as the lab id and its lines: one for the whole story, then one per step.
 ///
@@ -21,6 +21,18 @@ use crate::schema::{Challenge, Preset, Story, StoryStep};
 pub fn stories(content: &Content) -> Vec<(String, String)> {
     let all = content.topics.iter().flat_map(|entry| &entry.stories);
     all.map(|story| (story.lab.get_ref().clone(), story_lines(story))).collect()
+}
+
+/// Returns the number of steps in a lab's story.
+pub fn n_steps(lab: &Lab, content: &Content) -> usize {
+    let mut all = content.topics.iter().flat_map(|entry| &entry.stories);
+    all.find(|story| story.lab.get_ref() == lab.id.get_ref()).map_or(0, |story| story.steps.len())
+}
+
+/// Returns the number of a lab's goals: those of its live run, and its challenges.
+pub fn n_goals(lab: &Lab, content: &Content) -> usize {
+    let lines = lab_exercises(lab.id.get_ref(), content);
+    lab.live_goals.len() + lines.lines().filter(|line| line.starts_with("challenge\t")).count()
 }
 
 /// Serialises a story. A question without a scenario inherits the previous step's scenario.

@@ -15,6 +15,7 @@ use crate::lab_kit::layout::{LabLayout, Mode, next_link};
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
 use crate::platform::{browser, embed, query};
+use crate::study::progress::activity::{self, Activity, Kind, use_activity};
 use crate::ui::icon::{self, icon};
 use crate::ui::presenter_link::{present_button, present_callback};
 use crate::ui::term::with_terms;
@@ -54,7 +55,7 @@ struct State {
     selected: Option<usize>,
     attempt: Attempt,
     is_hinted: bool,
-    /// Indices of the solved tasks.
+    /// Indices of the tasks solved on this visit.
     solved: Vec<usize>,
     /// The index of each answered prediction, and of the choice made.
     answers: Vec<(usize, usize)>,
@@ -113,7 +114,14 @@ fn Panel(PanelProps { layout, goals, checklists }: &PanelProps) -> Html {
     let is_preset =
         |task: &Task| matches!(task, Task::Prediction(preset) if embed::preset().as_deref() == Some(preset.id));
     let nth = state.selected.or_else(|| tasks.iter().position(is_preset)).unwrap_or_default();
-    let menu = Rc::new(Menu { layout: layout.clone(), base_query: goals.base_query, tasks, nth, state });
+    let saved = use_activity();
+    let menu = Rc::new(Menu { layout: layout.clone(), base_query: goals.base_query, tasks, nth, state, saved });
+    let just_solved = menu.state.solved.last().and_then(|nth| menu.saved_as(*nth));
+    use_effect_with((layout.lab, just_solved), |&(lab, just_solved)| {
+        if let Some((kind, id)) = just_solved {
+            activity::record(kind, lab, id);
+        }
+    });
     let task = menu.tasks.get(nth).copied();
     let on_judged = use_callback((nth, menu.state.dispatcher()), |is_met, (nth, state)| {
         let nth = *nth;
@@ -183,6 +191,8 @@ struct Menu {
     /// Index of the selected task.
     nth: usize,
     state: UseReducerHandle<State>,
+    /// Includes the tasks solved on earlier visits.
+    saved: Rc<Activity>,
 }
 
 impl Menu {
@@ -221,6 +231,21 @@ impl Menu {
         self.state.answers.iter().find(|(nth, _)| *nth == self.nth).map(|(_, choice)| *choice)
     }
 
+    /// Returns the kind and id under which a task is saved once it is solved.
+    fn saved_as(&self, nth: usize) -> Option<(Kind, &'static str)> {
+        Some(match self.tasks.get(nth)? {
+            // Live goals come first in the menu.
+            Task::Goal(_) => (Kind::Goal, *activity::live_goal_ids(self.layout.lab).get(nth)?),
+            Task::Challenge(challenge) => (Kind::Goal, challenge.id),
+            Task::Prediction(preset) => (Kind::Prediction, preset.id),
+        })
+    }
+
+    fn is_solved(&self, nth: usize) -> bool {
+        self.state.solved.contains(&nth)
+            || self.saved_as(nth).is_some_and(|(kind, id)| self.saved.contains(kind, self.layout.lab, id))
+    }
+
     fn n_goals(&self) -> usize {
         self.tasks.iter().filter(|task| !matches!(task, Task::Prediction(_))).count()
     }
@@ -228,14 +253,14 @@ impl Menu {
     /// Renders how many goals have been reached.
     fn score(&self) -> Html {
         let n_goals = self.n_goals();
-        let n_solved = self.state.solved.iter().filter(|nth| **nth < n_goals).count();
+        let n_solved = (0..n_goals).filter(|nth| self.is_solved(*nth)).count();
         dynamic_text(if n_goals == 0 { String::new() } else { format!(" {n_solved}/{n_goals}") })
     }
 
     fn select_field(self: &Rc<Self>) -> Html {
         let n_goals = self.n_goals();
         let option = |(nth, task): (usize, &Task)| {
-            let tick = if self.state.solved.contains(&nth) { "✓ " } else { "" };
+            let tick = if self.is_solved(nth) { "✓ " } else { "" };
             let text = match task {
                 Task::Goal(Goal { title, .. }) | Task::Challenge(Challenge { title, .. }) => {
                     format!("{tick}Goal {} of {n_goals}: {title}", nth + 1)

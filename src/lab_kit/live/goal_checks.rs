@@ -7,6 +7,7 @@ use super::run_cache::user_actions;
 use crate::content::{self, split_terms};
 use crate::lab_kit::challenges::{Goal, GoalContext};
 use crate::lab_kit::sim::live_params::{initial_config, phases};
+use crate::study::progress::activity::live_goal_ids;
 
 /// Simulates two seconds with the actions in `query` and returns the goal's count.
 fn reached<C: LiveLab>(goal: &Goal, query: &str) -> u32 {
@@ -22,6 +23,11 @@ fn reached<C: LiveLab>(goal: &Goal, query: &str) -> u32 {
 pub fn check_goals<C: LiveLab>() {
     assert_eq!(initial_config::<C>().scenario().steps, []);
     let glossary = content::TextBundle::Glossary.texts().expect("the glossary is embedded");
+    assert_eq!(
+        live_goal_ids(C::LAB).len(),
+        C::GOALS.len(),
+        "each goal needs an id in `live_goals` of content/labs.toml"
+    );
     for goal in C::GOALS {
         for text in [goal.title, goal.text, goal.hint, goal.why] {
             assert!(!text.is_empty(), "{}: a text is missing", goal.text);

@@ -6,7 +6,7 @@
 //!
 //! A step is just a lab configuration. So changing a setting by hand jumps to the step that matches. Any other change
 //! leaves the story and plays the new run to its end, and one button leads back. A URL with a non-empty query opens
-//! that configuration instead of the story. A summary follows the last step.
+//! that configuration instead of the story. A summary follows the last step. The query `step=3` opens the third step.
 
 mod panel;
 
@@ -18,7 +18,7 @@ use yew::prelude::*;
 use self::panel::{StoryView, choice_order};
 pub use self::panel::{choice_buttons, verdict};
 use super::layout::LabLayout;
-use super::presenter::{self, Presentation, Votes};
+use super::presenter::{self, Presentation};
 use super::session::{Session, rewound};
 use super::setting::Config;
 use crate::content::{self, Step};
@@ -27,6 +27,7 @@ use crate::platform::embed;
 use crate::platform::navigation::{Site, use_site};
 use crate::platform::query;
 use crate::platform::query_values::parse_duration_in;
+use crate::study::progress::activity::{self, Kind};
 use crate::ui::presenter_link;
 use crate::ui::widgets::placeholder;
 use crate::viz::playback::{PlaySegment, Playhead};
@@ -42,8 +43,6 @@ pub struct Story<C: Config> {
     position: UseStateHandle<Position>,
     /// The current step, or `None` if the user has left the story.
     current: Option<usize>,
-    /// The audience's votes in presenter mode.
-    votes: UseStateHandle<Votes>,
     site: Site,
 }
 
@@ -88,7 +87,6 @@ impl<C: Config> Clone for Story<C> {
             steps: self.steps.clone(),
             position: self.position.clone(),
             current: self.current,
-            votes: self.votes.clone(),
             site: self.site.clone(),
         }
     }
@@ -115,13 +113,13 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     });
     let position = use_state(|| {
         let nth = presenter::step_index(session.slide.as_ref());
+        let nth = nth.or_else(|| activity::step_in_query(&site.location.query, steps.len()));
         let nth = nth.filter(|nth| steps.get(*nth).is_some_and(|(run, _)| session.config.is_same_run(run, "")));
         // A preset opens on its question, not its answer.
         let nth = nth.or(preset_question.map(|_| 0));
         Position { last_opened: nth.or_else(|| matching_step(&steps, None, &session.config)), ..Position::default() }
     });
-    let votes = use_state(Votes::default);
-    use_preset_question(session, preset_question.map(|preset| preset.id), &steps, &position, &votes);
+    use_preset_question(session, preset_question.map(|preset| preset.id), &steps, &position);
     // The pressed button may have been replaced by a question's choices, or the other way round.
     use_effect_with((position.n_opened, position.is_at_summary), |&(n_opened, is_at_summary)| {
         if is_at_summary {
@@ -132,10 +130,25 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
         }
     });
     let current = matching_step(&steps, position.last_opened, &session.config);
-    let story = Story { steps, position, current, votes, site };
+    // Changing a setting by hand can reach a step too.
+    let is_user_edit = session.is_user_edit;
+    use_effect_with(current, move |current| {
+        if let Some(at) = current.filter(|_| is_user_edit) {
+            record_step(C::LAB, Some(at));
+        }
+    });
+    let story = Story { steps, position, current, site };
     // The controls render later in this pass and read it.
     session.highlighted.set(story.highlighted_keys());
     story
+}
+
+/// Saves the index of the step that the user has opened, or with `None` that they have reached the summary.
+fn record_step(lab: &str, step: Option<usize>) {
+    match step {
+        Some(at) => activity::record(Kind::Step, lab, &(at + 1).to_string()),
+        None => activity::record(Kind::Story, lab, ""),
+    }
 }
 
 /// In presenter mode, opens a preset at its question, before any of its run is visible.
@@ -145,9 +158,8 @@ fn use_preset_question<C: Config>(
     preset_question: Option<&'static str>,
     steps: &Rc<Vec<(C, &'static Step)>>,
     position: &UseStateHandle<Position>,
-    votes: &UseStateHandle<Votes>,
 ) {
-    let (session, steps, position, votes) = (session.clone(), steps.clone(), position.clone(), votes.clone());
+    let (session, steps, position) = (session.clone(), steps.clone(), position.clone());
     let had_question = use_mut_ref(|| false);
     use_effect_with(preset_question, move |preset_question| {
         if let (Some(_), Some((run, _))) = (preset_question, steps.first()) {
@@ -156,9 +168,7 @@ fn use_preset_question<C: Config>(
         } else if *had_question.borrow() {
             position.set(Position::default());
         }
-        if had_question.replace(preset_question.is_some()) || preset_question.is_some() {
-            votes.set(Votes::default());
-        }
+        had_question.replace(preset_question.is_some());
     });
 }
 
@@ -321,6 +331,7 @@ impl<C: Config> Story<C> {
     fn go_to(&self, session: &Session<C>, to: usize, guess: Option<usize>) {
         let Some(last) = self.steps.len().checked_sub(1) else { return };
         session.edit(self.steps[to.min(last)].0.clone());
+        record_step(C::LAB, (to <= last).then_some(to));
         let opened = self.position.open(to.min(last), guess);
         self.position.set(match to > last {
             // The run is not replayed for the summary.
@@ -353,7 +364,6 @@ impl<C: Config> Story<C> {
             last_opened: self.position.last_opened.filter(|_| is_step),
             is_at_summary: self.position.is_at_summary && current.is_some() && !is_preset,
             has_highlights: !self.highlighted_keys()[0].is_empty(),
-            votes: self.votes.clone(),
             site: self.site.clone(),
             playhead: playhead.cloned(),
             choice_order,

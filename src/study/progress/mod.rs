@@ -20,7 +20,10 @@
 //! share. `tab_sync` reconciles a tab with storage, `provider` shares the result with components, and `backup_reminder`
 //! guards against eviction. `fault_tests` simulates a month of storage failures. `tests/saved/` has a file in every
 //! released format, and all of them must keep loading.
+//!
+//! Progress in labs and lessons is a separate document: see [`activity`].
 
+pub mod activity;
 mod backup_reminder;
 #[cfg(test)]
 pub mod fault_tests;

@@ -12,13 +12,13 @@ use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::backup_reminder;
 use super::review::Review;
 use super::review_log::{MergeStats, Progress, ProgressError};
 use super::selected_topics::{self, SelectedTopics};
 use super::settings::StudySettings;
 use super::storage::{LocalStorage, StorageStatus, StoredDocument};
 use super::tab_sync::{Quarantined, TabState};
+use super::{activity, backup_reminder};
 use crate::platform::browser::{self, storage};
 
 /// File name of a backup.
@@ -92,6 +92,7 @@ impl ProgressHandle {
     /// Returns a `ProgressError` and changes nothing if the file is not a usable backup.
     pub fn import(&self, text: &str) -> Result<MergeStats, ProgressError> {
         let (imported, corrupt) = Progress::parse(text)?;
+        activity::import(text).map_err(ProgressError::TooNew)?;
         let result = (*self.progress).clone().join(&imported);
         self.state.dispatch(Action::Join(imported, corrupt));
         if let Some(selected_ids) = selected_topics::from_backup(text) {
@@ -108,7 +109,7 @@ impl ProgressHandle {
         browser::save_file(
             BACKUP_FILE_NAME,
             "text/csv",
-            &(self.state.tab.to_backup() + &selected_topics::to_line(&self.selected_topics)),
+            &(self.state.tab.to_backup() + &selected_topics::to_line(&self.selected_topics) + &activity::to_backup()),
         )?;
         self.postpone_backup();
         Ok(())
@@ -124,8 +125,9 @@ impl ProgressHandle {
         self.state.dispatch(Action::Discard(document));
     }
 
-    /// Deletes all reviews and the study settings.
+    /// Deletes all reviews, the study settings and the activity in labs and lessons.
     pub fn delete_all(&self) {
+        activity::delete_all();
         self.state.dispatch(Action::DeleteAll);
     }
 }

@@ -1,6 +1,6 @@
 //! Versioned documents in localStorage, with quarantine for corrupt data.
 //!
-//! Reviews, user decks and the exam in progress are each stored as one line-based text, under keys like these:
+//! Reviews, activity, user decks and the exam in progress are each stored as one line-based text, under such keys:
 //!
 //! ```text
 //! faultline.progress          the document
@@ -9,7 +9,7 @@
 //! faultline.progress.damaged  a whole text that an earlier release quarantined for one bad line; also .2 to .9
 //! ```
 //!
-//! The same rules apply to all three:
+//! The same rules apply to all four:
 //!
 //! - A text is overwritten only after everything in it has been parsed or quarantined.
 //! - While there is quarantined data, every page that asks cards shows a notice, until the student has viewed, saved or
@@ -85,6 +85,10 @@ pub const PROGRESS: StoredDocument =
 pub const DECKS: StoredDocument = StoredDocument { key: "faultline.decks", fallback_key: "faultline.decks.v1" };
 /// The exam in progress.
 pub const EXAM: StoredDocument = StoredDocument { key: "faultline.exam", fallback_key: "faultline.exam.v1" };
+
+/// The activity in labs and lessons.
+pub const ACTIVITY: StoredDocument =
+    StoredDocument { key: "faultline.activity", fallback_key: "faultline.activity.v1" };
 
 /// All stored texts of one document, as (key, text).
 pub type StoredTexts = Vec<(String, String)>;

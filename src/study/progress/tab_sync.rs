@@ -8,11 +8,11 @@
 use std::rc::Rc;
 
 use super::review_log::{Progress, ProgressError};
-use super::storage::{DECKS, EXAM, PROGRESS, Storage, StorageStatus, StoredDocument, StoredTexts};
+use super::storage::{ACTIVITY, DECKS, EXAM, PROGRESS, Storage, StorageStatus, StoredDocument, StoredTexts};
 use crate::platform::browser::storage::StorageError;
 
 /// Storage key for the time of the last "Delete all progress".
-const DELETED_AT_KEY: &str = "faultline.progress.forgotten";
+pub(super) const DELETED_AT_KEY: &str = "faultline.progress.forgotten";
 
 /// The quarantined text of each document that has any.
 pub type Quarantined = Vec<(&'static StoredDocument, String)>;
@@ -103,5 +103,5 @@ impl TabState {
 
 fn read_quarantined(storage: &dyn Storage) -> Quarantined {
     let lookup = |document: &'static StoredDocument| Some((document, storage.read(&document.quarantine_key()).ok()??));
-    [&PROGRESS, &DECKS, &EXAM].into_iter().filter_map(lookup).collect()
+    [&PROGRESS, &ACTIVITY, &DECKS, &EXAM].into_iter().filter_map(lookup).collect()
 }

@@ -1,0 +1,72 @@
+//! Records activity by appending lines to a journal. Every lab loads this code, so it parses no saved data.
+//!
+//! The journal is the document's fallback key. That key names the format version, so appending to it cannot damage the
+//! data of a newer release.
+
+use std::cell::RefCell;
+
+use super::log::{Kind, format_line};
+use crate::platform::browser;
+use crate::platform::browser::storage::StorageError;
+use crate::study::progress::storage::{ACTIVITY, LocalStorage, Storage};
+
+/// The query that opens a story step, without the step's number.
+pub(super) const STEP_QUERY: &str = "step=";
+
+/// The lines that this tab has recorded since it last synchronised with storage.
+#[derive(Debug, Default)]
+pub(super) struct Recorded {
+    pub lines: String,
+    /// Whether any of them could not be appended to the journal.
+    pub has_unsaved: bool,
+}
+
+impl Recorded {
+    /// Appends a line to the journal, and keeps a copy in case that fails or another tab overwrites it.
+    pub fn append(&mut self, storage: &impl Storage, line: &str) {
+        self.lines += line;
+        self.has_unsaved |= append_to_journal(storage, line).is_err();
+    }
+}
+
+fn append_to_journal(storage: &impl Storage, line: &str) -> Result<(), StorageError> {
+    let journal = storage.read(ACTIVITY.fallback_key)?.unwrap_or_default();
+    // A truncated last line must not damage the new one.
+    let gap = if journal.is_empty() || journal.ends_with('\n') { "" } else { "\n" };
+    storage.write(ACTIVITY.fallback_key, &[journal.as_str(), gap, line].concat())
+}
+
+thread_local! {
+    pub(super) static RECORDED: RefCell<Recorded> =
+        const { RefCell::new(Recorded { lines: String::new(), has_unsaved: false }) };
+}
+
+/// Records what the student has just done in the lab or topic `subject`. Does nothing in an embed or in presenter mode,
+/// where the host or the lecturer chooses what is shown.
+pub fn record(kind: Kind, subject: &str, item: &str) {
+    if !browser::has_root_attribute("data-embed") && !browser::has_root_attribute("data-presented") {
+        let line = format_line(kind, subject, item, browser::now_ms() as u64);
+        RECORDED.with_borrow_mut(|recorded| recorded.append(&LocalStorage, &line));
+    }
+}
+
+/// Returns the index of the step that a lab's query `step=3` opens, in a story of `n_steps`. A story may have been
+/// shortened, so a number beyond its end opens the last step.
+pub fn step_in_query(query: &str, n_steps: usize) -> Option<usize> {
+    query.strip_prefix(STEP_QUERY)?.parse::<usize>().ok()?.min(n_steps).checked_sub(1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_step_query_opens_that_step_or_the_last() {
+        for (query, index) in [("step=1", Some(0)), ("step=3", Some(2)), ("step=99", Some(4))] {
+            assert_eq!(step_in_query(query, 5), index, "{query}");
+        }
+        for query in ["", "step=0", "step=x", "step=2&n=3", "steps=2"] {
+            assert_eq!(step_in_query(query, 5), None, "{query}");
+        }
+    }
+}

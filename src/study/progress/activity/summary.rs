@@ -1,0 +1,203 @@
+//! Derives progress from the activity log: how far each lab is, and the place that "Continue" opens.
+
+use super::log::{Activity, Entry, Kind};
+use super::recorder::STEP_QUERY;
+use crate::content::{self, GOAL_COUNTS, LABS, LIVE_GOAL_IDS, Lab, STORY_LENGTHS, Topic};
+use crate::platform::course_path;
+use crate::platform::route::Route;
+use crate::study::progress::{Mastery, Progress};
+
+/// The student's progress in one lab.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LabProgress {
+    /// Whether the story has been finished.
+    pub is_finished: bool,
+    /// The step at which an unfinished story was left, from 1.
+    pub step: Option<usize>,
+    pub n_steps: usize,
+    /// Number of goals reached, including solved challenges.
+    pub n_reached: usize,
+    pub n_goals: usize,
+}
+
+impl LabProgress {
+    /// Returns the query that opens the lab where the student left its story.
+    pub fn query(&self) -> String {
+        self.step.filter(|step| *step > 1).map_or_else(String::new, |step| format!("{STEP_QUERY}{step}"))
+    }
+}
+
+/// The place that "Continue" opens.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ResumePoint {
+    /// `None` for the daily cards, which mix topics.
+    pub topic: Option<&'static Topic>,
+    pub lab: Option<&'static Lab>,
+    pub route: Route,
+    pub query: String,
+    pub title: &'static str,
+    /// Why this place is offered, such as "You stopped at step 3 of 5".
+    pub note: String,
+}
+
+impl ResumePoint {
+    fn new(route: Route, topic: Option<&'static Topic>, title: &'static str, note: String) -> ResumePoint {
+        ResumePoint { topic, lab: None, route, query: String::new(), title, note }
+    }
+}
+
+fn lab_index(lab: &str) -> usize {
+    LABS.iter().position(|other| other.id == lab).unwrap_or_default()
+}
+
+/// Returns the ids under which a lab's live goals are saved, in menu order.
+pub fn live_goal_ids(lab: &str) -> &'static [&'static str] {
+    LIVE_GOAL_IDS[lab_index(lab)]
+}
+
+impl Activity {
+    /// Returns the progress in a lab. Counts are limited to what the lab has today.
+    pub fn lab(&self, lab: &Lab) -> LabProgress {
+        let index = lab_index(lab.id);
+        let (n_steps, n_goals) = (usize::from(STORY_LENGTHS[index]), usize::from(GOAL_COUNTS[index]));
+        let is_finished = self.contains(Kind::Story, lab.id, "");
+        let step = self.entry(Kind::Step, lab.id, "").and_then(|entry| entry.item.parse::<usize>().ok());
+        let goals = self.entries.iter().filter(|entry| entry.kind == Kind::Goal && entry.subject == lab.id);
+        LabProgress {
+            is_finished,
+            step: step.filter(|_| !is_finished).map(|step| step.min(n_steps)),
+            n_steps,
+            n_reached: goals.count().min(n_goals),
+            n_goals,
+        }
+    }
+
+    /// Returns the number of labs whose story has been finished.
+    pub fn n_labs_finished(&self) -> usize {
+        LABS.iter().filter(|lab| self.contains(Kind::Story, lab.id, "")).count()
+    }
+
+    /// Returns whether a topic's lesson has been read, its labs have been finished and all of its cards are known.
+    pub fn is_topic_finished(&self, topic: &Topic, progress: &Progress) -> bool {
+        self.has_read(topic)
+            && topic.labs.iter().all(|lab| self.contains(Kind::Story, lab, ""))
+            && progress.count(content::card_ids(topic.id).iter().copied()).n_known == topic.n_cards
+    }
+
+    /// Returns the lab or lesson that the student used last or, if that is finished, the next unfinished part of the
+    /// course. Falls back to the daily cards, and returns `None` if the student has done nothing yet.
+    pub fn resume_point(&self, progress: &Progress) -> Option<ResumePoint> {
+        let path: Vec<Route> = course_path::steps().collect();
+        let place = |entry: &Entry| Some((entry.at, path.iter().position(|route| is_about(entry, route))?));
+        let latest = self.entries.iter().filter_map(place).max();
+        let onward = |(_, start): (u64, usize)| {
+            path[start..].iter().chain(&path[..start]).find_map(|route| self.resume_at(route, progress))
+        };
+        let daily = || ResumePoint::new(Route::Study, None, "Today’s cards", "Keep up your revision".to_owned());
+        latest.and_then(onward).or_else(|| (latest.is_some() || !progress.reviews().is_empty()).then(daily))
+    }
+
+    /// Returns where to resume a part of the course, or `None` if it is finished.
+    fn resume_at(&self, route: &Route, progress: &Progress) -> Option<ResumePoint> {
+        let point = |topic, title, note| ResumePoint::new(route.clone(), topic, title, note);
+        match *route {
+            Route::Topic(topic) if !self.has_read(topic) => {
+                let is_started = self.contains(Kind::Reading, topic.id, "");
+                let note = if is_started { "You were reading this lesson" } else { "Next lesson" };
+                Some(point(Some(topic), topic.title, note.to_owned()))
+            }
+            Route::Lab(lab) => {
+                let done = Some(self.lab(lab)).filter(|done| !done.is_finished)?;
+                let note = match done.step {
+                    Some(step) => format!("You stopped at step {step} of {}", done.n_steps),
+                    None => "Next lab".to_owned(),
+                };
+                let point = point(content::topic_of_lab(lab.id), lab.title, note);
+                Some(ResumePoint { lab: Some(lab), query: done.query(), ..point })
+            }
+            // Knowing a card takes days of reviews, so the course moves on once every card has been tried.
+            Route::TopicCards(topic) => {
+                let cards = content::card_ids(topic.id);
+                let masteries = progress.masteries(cards);
+                let first_new = masteries.iter().position(|mastery| *mastery == Mastery::New)?;
+                let note = match masteries.iter().filter(|mastery| **mastery != Mastery::New).count() {
+                    0 => format!("Next: {} cards", cards.len()),
+                    n_tried => format!("You have tried {n_tried} of {} cards", cards.len()),
+                };
+                Some(ResumePoint {
+                    query: format!("card={}", cards[first_new]),
+                    ..point(Some(topic), topic.title, note)
+                })
+            }
+            _ => None,
+        }
+    }
+}
+
+fn is_about(entry: &Entry, route: &Route) -> bool {
+    let is_lesson = matches!(entry.kind, Kind::Reading | Kind::Lesson);
+    match route {
+        Route::Topic(topic) => is_lesson && topic.id == entry.subject,
+        Route::Lab(lab) => !is_lesson && lab.id == entry.subject,
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::progress::activity::log::tests::activity;
+
+    /// Returns the URL that "Continue" opens after this activity and one answer to each of `cards`.
+    fn resumes_at(entries: &str, cards: &[&str]) -> Option<String> {
+        let reviews: String = cards.iter().map(|card| format!("{card},1,good,choice,,0\n")).collect();
+        let (progress, _) = Progress::parse(&format!("faultline-progress,2\n{reviews}")).expect("a review log");
+        activity(entries).resume_point(&progress).map(|point| format!("{}?{}", point.route.path(), point.query))
+    }
+
+    #[test]
+    fn continue_opens_the_latest_place_or_the_next_unfinished_one() {
+        for (entries, expected) in [
+            ("step,quorum,3,2 step,cap,2,1", "labs/quorum/?step=3"),
+            ("step,quorum,3,1 reading,cap,,2", "topics/cap/?"),
+            ("step,cap,2,1 lesson,cap,,2", "labs/cap/?step=2"),
+            ("story,quorum,,1 step,quorum,2,2", "labs/families/?"),
+            ("step,cap,2,1 step,removed,2,2", "labs/cap/?step=2"),
+        ] {
+            assert_eq!(resumes_at(entries, &[]).as_deref(), Some(expected), "{entries}");
+        }
+    }
+
+    #[test]
+    fn continue_leads_through_a_topics_cards_to_the_next_lesson() {
+        let cards = content::card_ids("cap");
+        assert_eq!(resumes_at("story,cap,,1", &cards[..10]), Some(format!("cards/cap/?card={}", cards[10])));
+        assert_eq!(resumes_at("story,cap,,1", cards).as_deref(), Some("topics/consensus/?"));
+    }
+
+    #[test]
+    fn answers_alone_lead_to_the_daily_cards() {
+        assert_eq!(resumes_at("", &[]), None);
+        assert_eq!(resumes_at("", &["any-card"]).as_deref(), Some("study/?"));
+    }
+
+    #[test]
+    fn every_task_of_every_lab_can_be_saved_and_is_counted() {
+        for lab in LABS {
+            let challenges = content::challenges_of(lab.id).iter().map(|challenge| challenge.id);
+            let goals: Vec<String> = live_goal_ids(lab.id)
+                .iter()
+                .copied()
+                .chain(challenges)
+                .map(|id| format!("goal,{},{id},1", lab.id))
+                .collect();
+            let presets =
+                content::presets_of(lab.id).iter().map(|preset| format!(" prediction,{},{},1", lab.id, preset.id));
+            let entries = format!("step,{},99,1 {}{}", lab.id, goals.join(" "), presets.collect::<String>());
+            let (n_steps, n_goals) = (content::story_steps(lab.id).len(), goals.len());
+            let expected =
+                LabProgress { is_finished: false, step: Some(n_steps), n_steps, n_reached: n_goals, n_goals };
+            assert_eq!(activity(&entries).lab(lab), expected, "{}", lab.id);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! Reconciles one tab's activity log with localStorage, by the same rules as `tab_sync` uses for reviews.
+
+use std::rc::Rc;
+
+use super::log::Activity;
+use super::recorder::Recorded;
+use crate::platform::browser::storage::StorageError;
+use crate::study::progress::storage::{ACTIVITY, Storage, StorageStatus};
+use crate::study::progress::tab_sync::DELETED_AT_KEY;
+
+/// One tab's copy of the activity log.
+#[derive(Debug, Clone)]
+pub struct ActivityState {
+    pub activity: Rc<Activity>,
+    pub status: StorageStatus,
+    /// The time of the last "Delete all progress" that this tab has seen.
+    deleted_at: Option<u64>,
+}
+
+impl Default for ActivityState {
+    fn default() -> ActivityState {
+        ActivityState { activity: Rc::default(), status: StorageStatus::NotLoaded, deleted_at: None }
+    }
+}
+
+/// The reason for a synchronisation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Trigger<'a> {
+    /// This tab has opened a page or is making a backup.
+    ThisTab,
+    /// Another tab has written. That tab may still be appending to the journal, and this tab's view of storage may lag
+    /// behind, so the journal is left in place.
+    OtherTab,
+    /// This text is being restored from a backup.
+    Import(&'a str),
+}
+
+impl ActivityState {
+    /// Merges this state, storage, the `recorded` lines and any imported text, and writes back if storage lacks
+    /// anything. `now` is Unix time in milliseconds.
+    pub fn sync(&self, storage: &dyn Storage, recorded: &Recorded, trigger: Trigger, now: u64) -> ActivityState {
+        let imported = if let Trigger::Import(text) = trigger { text } else { "" };
+        let mut activity = (*self.activity).clone();
+        let _ = activity.merge_text(&recorded.lines);
+        let deleted_at = storage.read(DELETED_AT_KEY).ok().flatten().and_then(|at| at.parse::<u64>().ok());
+        if deleted_at != self.deleted_at {
+            activity.entries.retain(|entry| Some(entry.at) > deleted_at);
+        }
+        let corrupt = activity.merge_text(imported).unwrap_or_default();
+        let Ok(texts) = ACTIVITY.read_all(storage) else {
+            let status = StorageStatus::MemoryOnly(StorageError::Blocked);
+            return ActivityState { activity: Rc::new(activity), status, deleted_at };
+        };
+        let mut stored = Activity::default();
+        let mut report = ACTIVITY.load(&texts, &mut |text| stored.merge_text(text));
+        report.corrupt += &corrupt;
+        activity.join(&stored);
+        // An entry from a clock that was ahead would otherwise hold "Continue" in place until that time.
+        activity.entries.iter_mut().for_each(|entry| entry.at = entry.at.min(now));
+        // If storage is empty, the user may have cleared site data on purpose. Write back only after new activity.
+        let has_new =
+            recorded.has_unsaved || !imported.is_empty() || matches!(self.status, StorageStatus::MemoryOnly(_));
+        let is_missing = activity != stored && (has_new || !texts.is_empty());
+        let mut written = Ok(());
+        if is_missing || report.needs_cleanup() && trigger != Trigger::OtherTab {
+            written = ACTIVITY.save(storage, &report, &activity.to_text());
+        }
+        ActivityState { activity: Rc::new(activity), status: report.status(written), deleted_at }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::progress::activity::log::tests::activity;
+    use crate::study::progress::fault_tests::FakeStorage;
+    use expect_test::expect;
+
+    const NOW: u64 = 100;
+
+    #[derive(Default)]
+    struct Tab {
+        state: ActivityState,
+        recorded: Recorded,
+    }
+
+    impl Tab {
+        fn record(&mut self, storage: &impl Storage, entry: &str) {
+            self.recorded.append(storage, &format!("{entry}\n"));
+        }
+
+        fn sync(&mut self, disk: &FakeStorage) -> Activity {
+            self.state = self.state.sync(&disk.view(), &std::mem::take(&mut self.recorded), Trigger::ThisTab, NOW);
+            (*self.state.activity).clone()
+        }
+    }
+
+    #[test]
+    fn the_journal_is_merged_into_the_document_and_damaged_lines_are_set_aside() {
+        let disk = FakeStorage::with(&[("faultline.activity.v1", "step,cap,2,1\nstep,ca")]);
+        Tab::default().record(&disk.view(), "step,cap,3,2");
+        Tab::default().sync(&disk);
+        expect![[r#"
+            [faultline.activity]
+            faultline-activity,1
+            step,cap,3,2
+            [faultline.activity.aside]
+            step,ca
+        "#]]
+        .assert_eq(&disk.dump());
+    }
+
+    #[test]
+    fn a_tab_whose_line_was_overwritten_writes_it_again() {
+        let (disk, mut one, mut other) = (FakeStorage::default(), Tab::default(), Tab::default());
+        let views = [disk.view(), disk.view()];
+        one.record(&views[0], "story,cap,,1");
+        other.record(&views[1], "lesson,cap,,2");
+        one.sync(&disk);
+        assert_eq!(Tab::default().sync(&disk), activity("story,cap,,1 lesson,cap,,2"));
+    }
+
+    #[test]
+    fn a_lagging_tab_does_not_remove_lines_that_it_has_not_seen() {
+        let (disk, mut lab) = (FakeStorage::default(), Tab::default());
+        lab.record(&disk.view(), "story,cap,,1");
+        let lagging = disk.view();
+        lab.record(&disk.view(), "goal,cap,a,2");
+        ActivityState::default().sync(&lagging, &Recorded::default(), Trigger::OtherTab, NOW);
+        assert_eq!(Tab::default().sync(&disk), activity("story,cap,,1 goal,cap,a,2"));
+    }
+
+    #[test]
+    fn blocked_storage_keeps_the_activity_in_memory() {
+        let (disk, mut tab) = (FakeStorage { is_blocked: true, ..FakeStorage::default() }, Tab::default());
+        tab.record(&disk.view(), "story,cap,,1");
+        tab.sync(&disk);
+        assert_eq!(tab.sync(&disk), activity("story,cap,,1"));
+        assert_eq!(tab.state.status, StorageStatus::MemoryOnly(StorageError::Blocked));
+    }
+
+    #[test]
+    fn full_storage_is_reported_and_written_once_there_is_room() {
+        let (disk, mut tab) = (FakeStorage::default(), Tab::default());
+        disk.bytes_max.replace(Some(0));
+        tab.record(&disk.view(), "story,cap,,1");
+        tab.sync(&disk);
+        assert_eq!(tab.state.status, StorageStatus::MemoryOnly(StorageError::Full));
+        disk.bytes_max.replace(None);
+        tab.sync(&disk);
+        assert_eq!(Tab::default().sync(&disk), activity("story,cap,,1"));
+    }
+
+    #[test]
+    fn a_newer_format_is_left_unchanged() {
+        let newer = "faultline-activity,2\nunknown\n";
+        let (disk, mut tab) = (FakeStorage::with(&[("faultline.activity", newer)]), Tab::default());
+        tab.record(&disk.view(), "story,cap,,1");
+        tab.sync(&disk);
+        assert_eq!(tab.state.status, StorageStatus::NewerVersion(2));
+        assert_eq!(Tab::default().sync(&disk), activity("story,cap,,1"));
+        assert_eq!(disk.texts.borrow()["faultline.activity"], newer);
+    }
+
+    #[test]
+    fn a_deletion_reaches_other_tabs_and_an_older_backup_can_still_be_restored() {
+        let (disk, mut tab) = (FakeStorage::default(), Tab::default());
+        tab.record(&disk.view(), "story,cap,,1");
+        tab.sync(&disk);
+        let disk = FakeStorage::with(&[(DELETED_AT_KEY, "5")]);
+        tab.record(&disk.view(), "story,raft,,6");
+        assert_eq!(tab.sync(&disk), activity("story,raft,,6"));
+        tab.state.sync(&disk.view(), &Recorded::default(), Trigger::Import("story,cap,,1\n"), NOW);
+        assert_eq!(Tab::default().sync(&disk), activity("story,cap,,1 story,raft,,6"));
+    }
+
+    #[test]
+    fn cleared_site_data_stays_cleared_until_there_is_new_activity() {
+        let (disk, mut tab) = (FakeStorage::default(), Tab::default());
+        tab.record(&disk.view(), "story,cap,,1");
+        disk.texts.take();
+        tab.sync(&disk);
+        assert_eq!(disk.dump(), "");
+    }
+
+    #[test]
+    fn an_entry_from_the_future_does_not_hide_later_steps() {
+        let (disk, mut tab) = (FakeStorage::with(&[("faultline.activity", "step,cap,5,999\n")]), Tab::default());
+        tab.sync(&disk);
+        tab.record(&disk.view(), "step,cap,2,101");
+        let state = tab.state.sync(&disk.view(), &tab.recorded, Trigger::ThisTab, 102);
+        assert_eq!(*state.activity, activity("step,cap,2,101"));
+    }
+}

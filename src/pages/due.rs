@@ -1,4 +1,4 @@
-//! Builds the review schedule shared by the home page, the quiz and the progress page.
+//! Builds the review schedule shared by the home page, the Quiz page, the daily cards and the progress page.
 
 use crate::content::{self, Topic};
 use crate::study::progress::{Mastery, Progress};

@@ -42,7 +42,7 @@ pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, topic
         <section>
             <h2 id="settings">{ "How to study" }</h2>
             <div class="transfer">
-                { choose("Cards to be known when they are due", &RETENTIONS, current.retention_percent.into(), " %", |settings, to| {
+                { choose("Desired retention (recall when a card is due)", &RETENTIONS, current.retention_percent.into(), " %", |settings, to| {
                     settings.retention_percent = to as u8;
                 }) }
                 { choose("New cards a day", &NEW_PER_DAY, current.new_per_day, "", |settings, to| settings.new_per_day = to) }
@@ -51,8 +51,8 @@ pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>, topic
             // Always render an element: a change in the child count would recreate the fields above and lose focus.
             { schedule.and_then(exam_plan).map_or_else(placeholder, hint) }
             { topic_selection(handle, topics) }
-            { hint("To know more of them, each is asked sooner: for 95 % after two fifths of the time that 90 % takes. \
-                    A day starts at four in the morning.") }
+            { hint("A higher retention brings each card back sooner: intervals for 95 % are two fifths of those for 90 %. \
+                    A study day starts at four in the morning.") }
         </section>
     }
 }
@@ -123,7 +123,7 @@ fn exam_plan(schedule: &Schedule) -> Option<String> {
             "Your exam is {when}. That is too soon to see every card: {n_new} are new today. Fewer topics help."
         ),
         (None, false) => format!(
-            "Your exam is {when}. To see every card before it, {n_new} are new today. Until then this holds in place of \
+            "Your exam is {when}. To see every card before it, {n_new} are new today. Until then, this replaces \
              “New cards a day”."
         ),
     })

@@ -22,7 +22,7 @@ export async function keepSite(root) {
   workers.controller?.postMessage({ faultline: 1, type: "keep the rest" });
 }
 
-/** "Keep everything": stores the whole site now, and says beside the button when that is done. */
+/** "Store in this browser": stores the whole site now, and says beside the button when that is done. */
 export default async function keepAll(button) {
   const said = button.parentElement.querySelector("[role=status]");
   const workers = navigator.serviceWorker;

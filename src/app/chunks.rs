@@ -35,13 +35,15 @@ enum EntryPoint {
 pub enum Chunk {
     /// The home page and its demo run.
     Home,
+    /// The gallery of labs and the course page.
+    Catalogue,
     /// Topics, glossary, myths and search.
     Reading,
     /// Flashcards.
     Studying,
     /// Interview preparation, including its runs.
     InterviewPrep,
-    /// The progress page.
+    /// The Quiz page and the progress page.
     Progress,
     /// Exams and numeric practice.
     Assessment,
@@ -64,13 +66,15 @@ impl Chunk {
             Route::Lab(lab) => Chunk::Lab(lab.id),
             Route::Study | Route::Cards | Route::TopicCards(_) => Chunk::Studying,
             Route::InterviewPrep => Chunk::InterviewPrep,
-            Route::Progress => Chunk::Progress,
+            Route::Quiz | Route::Progress => Chunk::Progress,
             Route::Exam | Route::Practice => Chunk::Assessment,
             Route::CapacityCalculator => Chunk::CapacityCalculator,
             Route::Deck => Chunk::UserDecks,
             Route::ProtocolEditor | Route::Play => Chunk::ProtocolEditor,
-            Route::Teachers | Route::ClassResults | Route::EmbedBuilder | Route::Embedding => Chunk::Teaching,
+            Route::Teachers | Route::CardExport | Route::ClassResults => Chunk::Teaching,
+            Route::EmbedBuilder | Route::Embedding => Chunk::Teaching,
             Route::Home => Chunk::Home,
+            Route::Labs | Route::Course => Chunk::Catalogue,
             Route::Topic(_) | Route::Glossary | Route::Myths | Route::Search | Route::NotFound(_) => Chunk::Reading,
         }
     }
@@ -79,6 +83,7 @@ impl Chunk {
     pub fn name(self) -> &'static str {
         match self {
             Chunk::Home => "opening",
+            Chunk::Catalogue => "catalogue",
             Chunk::Reading => "reading",
             Chunk::Studying => "studying",
             Chunk::InterviewPrep => "tonight",
@@ -89,6 +94,16 @@ impl Chunk {
             Chunk::Teaching => "teaching",
             Chunk::ProtocolEditor => "writing",
             Chunk::Lab(id) => id,
+        }
+    }
+
+    /// Returns the name of the style sheet in `static/css/labs/` that loads with the chunk.
+    pub fn stylesheet(self) -> Option<&'static str> {
+        match self {
+            Chunk::Home => Some("home"),
+            Chunk::Studying | Chunk::InterviewPrep | Chunk::Assessment => Some("studying"),
+            Chunk::Catalogue | Chunk::Progress | Chunk::Teaching | Chunk::Lab(_) => Some(self.name()),
+            _ => None,
         }
     }
 
@@ -122,6 +137,7 @@ mod registry {
     pub fn entry_point(chunk: Chunk) -> Option<EntryPoint> {
         Some(match chunk {
             Chunk::Home => EntryPoint::Pages(pages::home_page),
+            Chunk::Catalogue => EntryPoint::Pages(pages::catalogue_page),
             Chunk::Reading => EntryPoint::Pages(pages::reading_page),
             Chunk::Studying => EntryPoint::Pages(pages::study_page),
             Chunk::InterviewPrep => EntryPoint::Pages(pages::interview_prep_page),
@@ -162,9 +178,20 @@ mod registry {
     }
 
     pub async fn fetch(chunk: Chunk) -> Result<(), String> {
+        let stylesheet = chunk.stylesheet().and_then(loader::load_stylesheet);
+        let entry = fetch_code(chunk).await.map_err(error_message)?;
+        if let Some(stylesheet) = stylesheet {
+            let _ = stylesheet.await;
+        }
+        register(chunk, entry);
+        Ok(())
+    }
+
+    async fn fetch_code(chunk: Chunk) -> Result<EntryPoint, SplitLoaderError> {
         // Boxed, so that this future does not embed the futures of all chunks.
         let view: ChunkFuture<View> = match chunk {
             Chunk::Home => Box::pin(opening()),
+            Chunk::Catalogue => Box::pin(catalogue()),
             Chunk::Reading => Box::pin(reading()),
             Chunk::Studying => Box::pin(studying()),
             Chunk::InterviewPrep => Box::pin(tonight()),
@@ -174,19 +201,9 @@ mod registry {
             Chunk::UserDecks => Box::pin(own_decks()),
             Chunk::Teaching => Box::pin(teaching()),
             Chunk::ProtocolEditor => Box::pin(writing()),
-            Chunk::Lab(id) => {
-                let stylesheet = loader::load_stylesheet(id);
-                let view = labs::fetch(id).await.map_err(error_message)?;
-                if let Some(stylesheet) = stylesheet {
-                    let _ = stylesheet.await;
-                }
-                register(chunk, EntryPoint::Lab(view));
-                return Ok(());
-            }
+            Chunk::Lab(id) => return labs::fetch(id).await.map(EntryPoint::Lab),
         };
-        let view = view.await.map_err(error_message)?;
-        register(chunk, EntryPoint::Pages(view));
-        Ok(())
+        view.await.map(EntryPoint::Pages)
     }
 
     fn register(chunk: Chunk, entry: EntryPoint) {
@@ -200,6 +217,11 @@ mod registry {
     #[wasm_split(opening, fallible)]
     fn opening() -> Result<View, SplitLoaderError> {
         Ok(pages::home_page)
+    }
+
+    #[wasm_split(catalogue, fallible)]
+    fn catalogue() -> Result<View, SplitLoaderError> {
+        Ok(pages::catalogue_page)
     }
 
     #[wasm_split(reading, fallible)]

@@ -47,7 +47,7 @@ const SCROLL_DEBOUNCE_MS: u32 = 200;
 pub fn App(props: &AppProps) -> Html {
     let site = use_router(props);
     let theme = use_theme_picker();
-    let header = header(&site, theme, use_state(|| false));
+    let header = header(&site, theme, use_state(|| None));
     html! {
         <ContextProvider<Site> context={site.clone()}>
             <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
@@ -207,13 +207,16 @@ fn use_history(
     });
 }
 
-/// Renders the site header. On a phone, a lab's picture needs the room, so search and theme are behind a button.
-fn header(site: &Site, theme: Html, is_expanded: UseStateHandle<bool>) -> Html {
-    let class = classes!("site-header", matches!(site.location.route, Route::Lab(_)).then_some("compact"));
-    let expanded = is_expanded.to_string();
-    let onclick = Callback::from(move |_| is_expanded.set(!*is_expanded));
+/// Renders the site header. On a phone it is one row, and the tools are behind a menu button.
+///
+/// `menu_opened_at` is the navigation during which the menu was opened, so the next one closes it.
+fn header(site: &Site, theme: Html, menu_opened_at: UseStateHandle<Option<u32>>) -> Html {
+    let navigation_id = site.navigation_id;
+    let is_expanded = *menu_opened_at == Some(navigation_id);
+    let expanded = if is_expanded { "true" } else { "false" };
+    let onclick = Callback::from(move |_| menu_opened_at.set((!is_expanded).then_some(navigation_id)));
     html! {
-        <header {class}>
+        <header class="site-header">
             <Link to={Route::Home} class="brand">
                 <svg viewBox="0 0 30 30" width="30" height="30" aria-hidden="true">
                     <path class="brand-layers" d="M3 9H10.5M3 16H9M3 23H7.5M21 7H27M19.5 14H27M18 21H27" />
@@ -221,39 +224,42 @@ fn header(site: &Site, theme: Html, is_expanded: UseStateHandle<bool>) -> Html {
                 </svg>
                 <span>{ "Faultline" }</span>
             </Link>
-            <nav aria-label="Main">
-                <ul>
-                    <li><Link to={Route::Home} is_nav=true>{ "Course" }</Link></li>
-                    <li><Link to={Route::Study} is_nav=true>{ "Quiz" }</Link></li>
-                    <li><Link to={Route::Glossary} is_nav=true>{ "Glossary" }</Link></li>
-                    <li><Link to={Route::Progress} is_nav=true>{ "Progress" }</Link></li>
-                </ul>
-            </nav>
-            <button type="button" class="more" aria-label="Search and theme" aria-expanded={expanded} {onclick}>
+            <nav aria-label="Main">{ nav_links(MAIN_LINKS) }</nav>
+            <button type="button" class="more" aria-label="Menu" aria-expanded={expanded} {onclick}>
                 { icon(icon::MENU) }
             </button>
-            { search_box(site) }
-            { theme }
+            <div class="site-tools">{ search_box(site) }{ nav_links(TOOL_LINKS) }{ theme }</div>
         </header>
     }
+}
+
+type NavLinks = &'static [(Route, &'static str)];
+
+const MAIN_LINKS: NavLinks = &[
+    (Route::Labs, "Labs"),
+    (Route::Course, "Course"),
+    (Route::Quiz, "Quiz"),
+    (Route::ProtocolEditor, "Write"),
+    (Route::Teachers, "Teach"),
+];
+const TOOL_LINKS: NavLinks = &[(Route::Glossary, "Glossary"), (Route::Progress, "Progress")];
+const FOOTER_LINKS: NavLinks = &[
+    (Route::Myths, "Common myths"),
+    (Route::CapacityCalculator, "Your own service"),
+    (Route::Play, "Your own run"),
+    (Route::Embedding, "Embedding"),
+];
+
+fn nav_links(links: NavLinks) -> Html {
+    let link = |(route, name): &(Route, &'static str)| html! { <Link to={route.clone()} is_nav=true>{ *name }</Link> };
+    links.iter().map(link).collect()
 }
 
 fn footer() -> Html {
     html! {
         <footer class="site-footer">
-            <p>
-                { "Every number here is computed in your browser, and every link carries all that a result depends on. " }
-                { "Your answers stay in this browser. " }
-                <Link to={Route::Myths}>{ "Common myths" }</Link>
-                { " · " }
-                <Link to={Route::CapacityCalculator}>{ "Your own service" }</Link>
-                { " · " }
-                <Link to={Route::Play}>{ "Your own run" }</Link>
-                { " · " }
-                <Link to={Route::Teachers}>{ "For teachers" }</Link>
-                { " · " }
-                <Link to={Route::Embedding}>{ "Embedding" }</Link>
-            </p>
+            <p>{ "Everything is computed in your browser, and your answers stay there." }</p>
+            <nav aria-label="More">{ nav_links(FOOTER_LINKS) }</nav>
         </footer>
     }
 }

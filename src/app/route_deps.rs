@@ -54,7 +54,8 @@ pub fn text_bundles(route: &Route) -> Vec<TextBundle> {
         // page's size.
         Route::Home | Route::Lab(_) | Route::Search | Route::NotFound(_) => Vec::new(),
         Route::Progress | Route::Exam | Route::Practice | Route::Deck | Route::CapacityCalculator => Vec::new(),
-        Route::ProtocolEditor | Route::Play => Vec::new(),
+        Route::Labs | Route::Course | Route::CardExport | Route::ProtocolEditor | Route::Play => Vec::new(),
+        Route::Quiz => Vec::new(),
         Route::Teachers | Route::ClassResults | Route::EmbedBuilder | Route::Embedding => Vec::new(),
         Route::Topic(topic) => vec![TextBundle::Concept(topic)],
         Route::TopicCards(topic) => vec![TextBundle::Cards(topic)],
@@ -94,20 +95,17 @@ async fn prefetch(route: Route) {
     }
 }
 
-/// Returns the routes likely to be opened next: the topic's lesson, labs and cards, and the following lab.
+/// Returns the routes likely to be opened next: the topic's lesson, labs and cards.
 fn likely_next(route: &Route) -> Vec<Route> {
     let topic = match route {
         Route::Topic(topic) | Route::TopicCards(topic) => Some(*topic),
         Route::Lab(lab) => content::topic_of_lab(lab.id),
-        Route::Home => content::published_topics().next(),
+        Route::Home | Route::Labs => content::topic_of_lab(content::rows::QUORUM.id),
+        Route::Course => content::published_topics().next(),
         _ => None,
     };
     let Some(topic) = topic else { return vec![Route::Study] };
-    let following = match route {
-        Route::Lab(lab) => content::LABS.iter().skip_while(|other| other != lab).nth(1),
-        _ => None,
-    };
     let topic_labs = topic.labs.iter().map(|lab| Route::lab(lab));
-    let all = [Route::Topic(topic)].into_iter().chain(topic_labs).chain(following.map(Route::Lab));
+    let all = [Route::Topic(topic)].into_iter().chain(topic_labs);
     all.chain([Route::TopicCards(topic)]).filter(|next| next != route).collect()
 }

@@ -23,10 +23,9 @@ use super::tabs::Tab;
 use crate::content;
 use crate::lab_kit::share::{CopyStatus, fingerprint_notice};
 use crate::platform::loader::use_exercises;
-use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::navigation::{Site, use_site};
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};
-use crate::ui::icon::{self, icon};
 use crate::ui::notice::query_warnings;
 use crate::ui::term::with_terms;
 use crate::ui::viewport::{Viewport, use_viewport};
@@ -214,15 +213,9 @@ impl LabLayout {
     }
 }
 
-/// Renders the link to the next lab of the course, or to the cards after the last lab.
+/// Renders the link to the step of the course that follows a lab.
 pub fn next_link(lab: &str) -> Html {
-    let next = content::LABS.iter().skip_while(|other| other.id != lab).nth(1);
-    let (to, name) = match (next, content::topic_of_lab(lab)) {
-        (Some(next), _) => (Route::Lab(next), next.title),
-        (None, Some(topic)) => (Route::TopicCards(topic), "the cards"),
-        (None, None) => return placeholder(),
-    };
-    html! { <Link {to} class="button primary">{ format!("Next: {name}") }{ icon(icon::ARROW) }</Link> }
+    crate::ui::next_link::next_link(&Route::lab(lab))
 }
 
 /// Returns the prerendered visualisation, if this page was the entry page and still shows the same scenario.

@@ -78,7 +78,7 @@ fn hosting() -> Html {
                 { ", unless it names every page that may embed Faultline." }
             </p>
             <p>
-                { "Without a server: the page " }<Link to={Route::Teachers}>{ "For teachers" }</Link>
+                { "Without a server: the page " }<Link to={Route::Teachers}>{ "Teach" }</Link>
                 { " has packages for learning platforms, and the whole site in one file." }
             </p>
         </section>

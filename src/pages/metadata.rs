@@ -8,6 +8,9 @@ impl Route {
     pub fn title(&self) -> String {
         match self {
             Route::Home => "Faultline: a playground for reliable distributed systems".to_owned(),
+            Route::Labs => "Labs".to_owned(),
+            Route::Course => "Course".to_owned(),
+            Route::Quiz => "Quiz".to_owned(),
             Route::Topic(topic) => topic.title.to_owned(),
             Route::Lab(lab) => lab.title.to_owned(),
             Route::Study => "Quiz yourself".to_owned(),
@@ -24,7 +27,8 @@ impl Route {
             Route::Deck => "Your own decks".to_owned(),
             Route::ProtocolEditor => "Write it yourself".to_owned(),
             Route::Play => "Play your own run".to_owned(),
-            Route::Teachers => "For teachers".to_owned(),
+            Route::Teachers => "Teach".to_owned(),
+            Route::CardExport => "Export or print cards".to_owned(),
             Route::ClassResults => "Results of a class".to_owned(),
             Route::EmbedBuilder => "Embed a lab or a card".to_owned(),
             Route::Embedding => "Embedding, step by step".to_owned(),
@@ -44,6 +48,9 @@ impl Route {
     pub fn description(&self) -> String {
         match self {
             Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
+            Route::Labs => "Small distributed systems to break: quorums, CAP, Raft, sharding and more.".to_owned(),
+            Route::Course => "Every topic in order: read the lesson, try the labs, then answer the cards.".to_owned(),
+            Route::Quiz => "Revise with quiz cards: today’s cards, one topic, or a practice exam.".to_owned(),
             Route::Topic(topic) => content::outline(topic).summary.to_owned(),
             Route::Lab(lab) => lab.question.to_owned(),
             Route::Study => {
@@ -59,9 +66,8 @@ impl Route {
             Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
             Route::Myths => "What you may have heard, what is true, and the run that shows it.".to_owned(),
             Route::Search => "Every topic, term and card of Faultline on one page.".to_owned(),
-            Route::Teachers => {
-                "The cards as a file for Anki, Moodle or a spreadsheet, or as a sheet to print.".to_owned()
-            }
+            Route::Teachers => "Present a lab in a lecture, set it as homework, or run a practice exam.".to_owned(),
+            Route::CardExport => "Export cards to Anki, Moodle or a spreadsheet, or print a worksheet.".to_owned(),
             Route::ClassResults => "What the students of a class believe, from the reports of an exam.".to_owned(),
             Route::EmbedBuilder => {
                 "Choose what readers of your page see, look at it, and copy the line that does it.".to_owned()
@@ -78,8 +84,7 @@ impl Route {
                 "A number of questions, a limit of time, a report: the same for everybody with the link.".to_owned()
             }
             Route::CapacityCalculator => {
-                "Requests a second, servers, time-out: will your service hold, and what does an outage lead to?"
-                    .to_owned()
+                "Will your service hold? Size the servers for your SLO, and export Prometheus alert rules.".to_owned()
             }
             Route::ProtocolEditor => {
                 "Say in ten lines what a server does, break it, and find the shortest run that breaks it.".to_owned()

@@ -3,11 +3,17 @@
 //! Each `*_page` function here is the entry point of a chunk. It renders the page for a route that the chunk covers.
 
 mod capacity_calculator;
+mod card_origin;
+mod card_view;
 mod cards;
 mod class_results;
+mod continue_bar;
+mod course_progress;
+mod course;
 mod decks;
-mod downloads;
+mod door;
 mod due;
+mod due_today;
 mod embed_builder;
 pub mod embed_snippet;
 mod embedding;
@@ -17,6 +23,9 @@ mod home;
 mod home_demo;
 mod interview_prep;
 mod lab;
+mod lab_gallery;
+mod lab_tile;
+mod lesson_end;
 pub mod lesson_figure;
 mod lesson_text;
 mod metadata;
@@ -25,15 +34,18 @@ mod not_found;
 mod play;
 mod practice;
 mod progress;
+mod progress_marks;
 mod protocol_editor;
 mod query_state;
+mod quiz;
 mod search;
+mod sketches;
 mod study;
 mod study_settings;
 mod teachers;
+pub mod thumbnail;
 mod topic;
 mod topic_checkboxes;
-mod welcome_back;
 
 use yew::prelude::*;
 
@@ -48,6 +60,16 @@ pub use not_found::not_found;
 /// Renders the home page.
 pub fn home_page(route: &Route) -> Option<Html> {
     (*route == Route::Home).then(|| html! { <ProgressProvider><home::Home /></ProgressProvider> })
+}
+
+/// Renders the gallery of labs or the course page.
+pub fn catalogue_page(route: &Route) -> Option<Html> {
+    let page = match route {
+        Route::Labs => html! { <lab_gallery::LabGallery /> },
+        Route::Course => html! { <course::CoursePage /> },
+        _ => return None,
+    };
+    Some(html! { <ProgressProvider>{ page }</ProgressProvider> })
 }
 
 /// Renders a lesson, the glossary, the myths page, search or the 404 page.
@@ -81,10 +103,14 @@ pub fn interview_prep_page(route: &Route) -> Option<Html> {
     )
 }
 
-/// Renders the progress and backup page.
+/// Renders the Quiz page, or the progress and backup page.
 pub fn progress_page(route: &Route) -> Option<Html> {
-    let matches_route = *route == Route::Progress;
-    matches_route.then(|| html! { <ProgressProvider banner={StorageBanner(storage_warnings)}><progress::ProgressPage /></ProgressProvider> })
+    let page = match route {
+        Route::Quiz => html! { <quiz::QuizPage /> },
+        Route::Progress => html! { <progress::ProgressPage /> },
+        _ => return None,
+    };
+    Some(html! { <ProgressProvider banner={StorageBanner(storage_warnings)}>{ page }</ProgressProvider> })
 }
 
 /// Renders the exam or the numeric practice page.
@@ -116,6 +142,7 @@ pub fn user_decks_page(route: &Route) -> Option<Html> {
 pub fn teaching_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Teachers => html! { <teachers::TeachersPage /> },
+        Route::CardExport => html! { <teachers::CardExportPage /> },
         Route::ClassResults => html! { <class_results::ClassResultsPage /> },
         Route::EmbedBuilder => html! { <embed_builder::EmbedBuilder /> },
         Route::Embedding => html! { <embedding::EmbeddingPage /> },

@@ -16,9 +16,9 @@ pub fn not_found(path: &str) -> Html {
                 { "The link may be mistyped, or the page has moved. " }
                 <code>{ truncate(path) }</code>
             </p>
-            <p>{ "What there is:" }</p>
+            <p>{ "Try one of these pages:" }</p>
             <ul>
-                <li><Link to={Route::Home}>{ "The map of all topics" }</Link></li>
+                <li><Link to={Route::Course}>{ "The whole course" }</Link></li>
                 { for content::published_topics().map(|topic| html! {
                     <li key={topic.id}><Link to={Route::Topic(topic)}>{ topic.title }</Link></li>
                 }) }

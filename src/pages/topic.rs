@@ -2,11 +2,13 @@
 
 use yew::prelude::*;
 
+use super::lesson_end::LessonEnd;
 use super::lesson_text::blocks;
 use super::myths::myth_view;
 use crate::content::{self, Block, Texts, Topic, plain};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
+use crate::ui::next_link::next_link;
 use crate::ui::rich_text::definitions;
 
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
@@ -15,7 +17,7 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     let definitions = definitions(texts);
     html! {
         <div class="page">
-            <p class="crumbs"><Link to={Route::Home}>{ "Course" }</Link></p>
+            <p class="crumbs"><Link to={Route::Course}>{ "Course" }</Link></p>
             <h1 tabindex="-1">{ topic.title }</h1>
             <p class="lead">{ content::outline(topic).question }</p>
             { for topic.labs.iter().filter_map(|id| content::lab(id)).map(|lab| html! {
@@ -28,6 +30,7 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                 <nav class="contents" aria-label="On this page">{ contents(lesson, !myths.is_empty()) }</nav>
                 <div class="prose">
                     { blocks(lesson) }
+                    <LessonEnd {topic} />
                     <section hidden={myths.is_empty()}>
                         <h2 id="doubts">{ "Common myths" }</h2>
                         { for myths.iter().map(|myth| myth_view(myth, false)) }
@@ -36,11 +39,11 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                     <section>
                         <h2 id="cards">{ "Cards" }</h2>
                         <p>
-                            { format!("{} questions on this topic. Think first, then look. ", topic.n_cards) }
+                            { format!("{} questions on this topic. Think of your answer before you reveal it. ", topic.n_cards) }
                             <Link to={Route::TopicCards(topic)} class="button">{ "Quiz yourself" }</Link>
                         </p>
                     </section>
-                    { next_topic_link(topic) }
+                    <p class="onward">{ next_link(&Route::Topic(topic)) }</p>
                 </div>
             </div>
             { definitions }
@@ -57,14 +60,5 @@ fn contents(lesson: &[Block], has_myths: bool) -> Html {
     let all = headings.chain(myths).chain([("cards".to_owned(), "Cards".to_owned())]);
     html! {
         <ul>{ for all.map(|(id, text)| html! { <li key={id.clone()}><a href={format!("#{id}")}>{ text }</a></li> }) }</ul>
-    }
-}
-
-/// Links to the next published topic in teaching order.
-fn next_topic_link(topic: &'static Topic) -> Html {
-    let mut after = content::TOPICS.iter().skip_while(|other| other.id != topic.id).skip(1);
-    match after.find(|topic| topic.is_published) {
-        Some(next) => html! { <p class="onward">{ "Next: " }<Link to={Route::Topic(next)}>{ next.title }</Link></p> },
-        None => html! { <p class="onward"><Link to={Route::Home}>{ "Back to the course" }</Link></p> },
     }
 }

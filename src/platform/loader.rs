@@ -206,6 +206,24 @@ pub async fn fetch_text(url: &str) -> Result<String, String> {
     decode_utf8(read_body(window.fetch_with_str(url).into()).await?)
 }
 
+/// Returns the file name of a lab's prerendered thumbnail. The build compresses files with this extension.
+pub fn thumbnail_file(lab: &str) -> String {
+    format!("thumbnail-{lab}.bin")
+}
+
+/// Fetches the SVG markup of a lab's thumbnail, and the style sheet that it needs.
+///
+/// # Errors
+/// Returns the reason as a clause to end an error message with.
+pub async fn fetch_thumbnail(lab: &str) -> Result<String, String> {
+    let stylesheet = load_stylesheet(lab);
+    let markup = decode_utf8(read_body(request_file(&thumbnail_file(lab))?).await?)?;
+    if let Some(stylesheet) = stylesheet {
+        let _ = stylesheet.await;
+    }
+    Ok(markup)
+}
+
 /// Returns the file name of a lab's story.
 pub fn story_file(lab: &str) -> String {
     format!("story-{lab}.txt")

@@ -9,6 +9,7 @@
 //! - [`local_date`]: calendar days in the user's time zone
 
 pub(crate) mod browser;
+pub mod course_path;
 pub mod embed;
 pub(crate) mod file_import;
 pub mod jobs;

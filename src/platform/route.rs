@@ -9,10 +9,19 @@ use crate::platform::query;
 /// The query key and the file name through which `faultline play` passes a run to [`Route::Play`].
 pub const CLI_RUN: [&str; 2] = ["given", "given.run"];
 
+/// The query that scrolls [`Route::Course`] to its table of pillars.
+pub const PILLARS_QUERY: &str = "show=pillars";
+
 /// A page of the site.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Route {
     Home,
+    /// The gallery of labs.
+    Labs,
+    /// All topics as one numbered path.
+    Course,
+    /// The overview of the quiz cards.
+    Quiz,
     Topic(&'static Topic),
     Lab(&'static Lab),
     /// The cards that are due today.
@@ -39,8 +48,10 @@ pub enum Route {
     ProtocolEditor,
     /// The player for a run recorded by the user's own Rust code.
     Play,
-    /// Card exports and printouts for teachers.
+    /// The overview of the tools for teachers.
     Teachers,
+    /// Card exports and printable worksheets.
+    CardExport,
     /// A class's exam results.
     ClassResults,
     /// Generates the embed code for a lab or card.
@@ -56,6 +67,9 @@ impl Route {
     pub fn path(&self) -> String {
         match self {
             Route::Home => String::new(),
+            Route::Labs => "labs/".to_owned(),
+            Route::Course => "course/".to_owned(),
+            Route::Quiz => "quiz/".to_owned(),
             Route::Topic(topic) => format!("topics/{}/", topic.id),
             Route::Lab(lab) => format!("labs/{}/", lab.id),
             Route::Study => "study/".to_owned(),
@@ -73,6 +87,7 @@ impl Route {
             Route::ProtocolEditor => "write/".to_owned(),
             Route::Play => "play/".to_owned(),
             Route::Teachers => "teachers/".to_owned(),
+            Route::CardExport => "teachers/cards/".to_owned(),
             Route::ClassResults => "class/".to_owned(),
             Route::EmbedBuilder => "embed/".to_owned(),
             Route::Embedding => "embedding/".to_owned(),
@@ -87,6 +102,9 @@ impl Route {
         let published_topic = |id| content::topic(id).filter(|topic| topic.is_published);
         let route = match parts.as_slice() {
             [""] => Some(Route::Home),
+            ["labs"] => Some(Route::Labs),
+            ["course"] => Some(Route::Course),
+            ["quiz"] => Some(Route::Quiz),
             ["topics", id] => published_topic(id).map(Route::Topic),
             ["labs", id] => content::lab(id).map(Route::Lab),
             ["study"] => Some(Route::Study),
@@ -104,6 +122,7 @@ impl Route {
             ["write"] => Some(Route::ProtocolEditor),
             ["play"] => Some(Route::Play),
             ["teachers"] => Some(Route::Teachers),
+            ["teachers", "cards"] => Some(Route::CardExport),
             ["class"] => Some(Route::ClassResults),
             ["embed"] => Some(Route::EmbedBuilder),
             ["embedding"] => Some(Route::Embedding),
@@ -116,6 +135,9 @@ impl Route {
     pub fn all() -> Vec<Route> {
         let mut routes = vec![
             Route::Home,
+            Route::Labs,
+            Route::Course,
+            Route::Quiz,
             Route::Study,
             Route::Cards,
             Route::InterviewPrep,
@@ -130,6 +152,7 @@ impl Route {
             Route::ProtocolEditor,
             Route::Play,
             Route::Teachers,
+            Route::CardExport,
             Route::ClassResults,
             Route::EmbedBuilder,
             Route::Embedding,
@@ -172,7 +195,7 @@ mod tests {
 
     #[test]
     fn unknown_paths_are_not_found() {
-        for path in ["topics/nothing/", "labs/", "x", "cards/availability/y", "//"] {
+        for path in ["topics/nothing/", "labs/nothing/", "x", "cards/availability/y", "//"] {
             let route = Route::parse(path);
             let is_found = !matches!(route, Route::NotFound(_));
             assert_eq!(is_found, path == "//", "{path}");

@@ -10,7 +10,9 @@
 pub mod link_previews;
 pub mod lms_listing;
 mod render;
+mod thumbnails;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -43,7 +45,7 @@ const SHELL: &str = "shell.html";
 const ROOT_FINDER: &str = "lost.js";
 const DEPTH_MAX: usize = 5;
 
-/// The files of the content folder: text bundles, exercises, stories, embed options and lab style sheets.
+/// The files of the content folder: text bundles, exercises, stories, thumbnails, embed options and style sheets.
 struct ContentFiles {
     /// File names and contents.
     files: Vec<(String, Vec<u8>)>,
@@ -57,7 +59,7 @@ impl ContentFiles {
         let bundles = BUNDLES.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
         let exercises = EXERCISES.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
         let stories = STORIES.iter().map(|(lab, lines)| (story_file(lab), lines.as_bytes().to_vec()));
-        ContentFiles::new(bundles.chain(exercises).chain(stories).collect(), stylesheets)
+        ContentFiles::new(bundles.chain(exercises).chain(stories).chain(thumbnails::files()).collect(), stylesheets)
     }
 
     fn new(mut files: Vec<(String, Vec<u8>)>, stylesheets: Stylesheets) -> ContentFiles {
@@ -79,20 +81,21 @@ fn read_stylesheets(folder: &Path) -> Result<Stylesheets, String> {
         let path = folder.join(format!("{name}.css"));
         Ok((stylesheet_file(name), fs::read(&path).map_err(|error| io_error(&path, &error))?))
     };
-    LABS.iter().map(|lab| lab.id).chain([EDITOR_STYLES]).map(read).collect()
+    let of_chunks = Route::all().into_iter().filter_map(|route| Chunk::for_route(&route).stylesheet());
+    let names: BTreeSet<&str> = of_chunks.chain([EDITOR_STYLES]).collect();
+    names.into_iter().map(read).collect()
 }
 
-/// Returns the labs whose style sheets a page needs.
-fn labs_in(route: &Route) -> Vec<&str> {
+/// Returns the names of the lazily loaded style sheets that a page needs.
+fn stylesheets_of(route: &Route) -> Vec<&str> {
     let mut labs: Vec<&str> = match route {
-        Route::Lab(lab) => vec![lab.id],
         Route::ProtocolEditor => vec![EDITOR_STYLES],
         Route::Topic(topic) => {
             let blocks = TextBundle::Concept(topic).texts().map(|texts| texts.concept.iter()).into_iter().flatten();
             let lab = |block: &'static Block| if let Block::Figure(figure) = block { Some(&*figure.lab) } else { None };
             blocks.filter_map(lab).collect()
         }
-        _ => Vec::new(),
+        _ => Chunk::for_route(route).stylesheet().into_iter().collect(),
     };
     labs.sort();
     labs.dedup();
@@ -250,7 +253,8 @@ impl Template {
         let stylesheet_link = |lab: &&str| {
             format!("<link rel=\"stylesheet\" href=\"./{}{}\">", self.content_folder, stylesheet_file(lab))
         };
-        let stylesheets: String = labs_in(route).iter().filter(|_| self.has_stylesheets).map(stylesheet_link).collect();
+        let stylesheets: String =
+            stylesheets_of(route).iter().filter(|_| self.has_stylesheets).map(stylesheet_link).collect();
         let link = |url: &str| format!("<link rel=\"preload\" href=\"./{url}\" as=\"fetch\" crossorigin>");
         let chunk = Chunk::for_route(route).name();
         let code = self.chunks.iter().filter(|(name, _)| name == chunk).flat_map(|(_, files)| files);
@@ -311,7 +315,7 @@ mod tests {
             "data-root=\"../../\"",
             "href=\"../../a.css\"",
             "· Faultline</title>",
-            "href=\"../../study/\"",
+            "href=\"../../quiz/\"",
             "/concept-reliability.bin\" as=\"fetch\"",
         ] {
             assert!(html.contains(part), "{part} in {html}");

@@ -19,6 +19,7 @@ const LAYERS: &[&str] = &[
     "platform::permalink",
     "platform::jobs",
     "platform::route",
+    "platform::course_path",
     "platform::embed",
     "platform::navigation",
     "platform::loader",

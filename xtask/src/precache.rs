@@ -30,8 +30,8 @@ const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".t
 
 /// Name prefixes of the precached chunks: the students' pages, shared code, presenter mode and definitions. The others, such as the
 /// teachers' pages, custom decks and exams, are deferred.
-const PRECACHED_CHUNKS: [&str; 8] =
-    ["opening", "reading", "studying", "tonight", "progress", "shared_", "presenter", "definition"];
+const PRECACHED_CHUNKS: [&str; 9] =
+    ["opening", "catalogue", "reading", "studying", "tonight", "progress", "shared_", "presenter", "definition"];
 /// The labs that `content/labs.toml` marks for precaching. The content build reports any errors in that file.
 static PRECACHED_LABS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let labs_toml = fs::read_to_string(crate::root().join("content/labs.toml"));
@@ -41,6 +41,8 @@ static PRECACHED_LABS: LazyLock<Vec<String>> = LazyLock::new(|| {
 const DEFERRED_SUFFIXES: [&str; 1] = ["_search"];
 /// Name prefixes of lazy-loaded scripts: the XLSX reader and the QR code generator.
 const DEFERRED_SCRIPTS: [&str; 4] = ["workbook-", "fflate-", "numfmt-", "qr-"];
+/// The name prefix of the labs' thumbnails, which pages can do without.
+const THUMBNAIL_PREFIX: &str = "thumbnail-";
 /// The name prefix of a file that only deferred chunks share.
 pub const DEFERRED_PREFIX: &str = "later_";
 
@@ -81,6 +83,7 @@ fn is_page(path: &str) -> bool {
 pub fn is_precached(path: &str) -> bool {
     let name = file_name(path);
     let is_deferred = name.starts_with(DEFERRED_PREFIX)
+        || name.starts_with(THUMBNAIL_PREFIX)
         || [wasm::SCRIPT_WORKER_DIR, wasm::JOBS_WORKER_DIR].iter().any(|dir| path.contains(&format!("/{dir}")))
         || DEFERRED_SCRIPTS.iter().any(|prefix| name.starts_with(prefix))
         || name.strip_suffix(".bin").is_some_and(|chunk| path.contains("/program-") && is_deferred_chunk(chunk));

@@ -7,7 +7,7 @@
 use std::fmt::Write;
 
 use crate::bundles::bundles;
-use crate::exercises::{exercises, stories};
+use crate::exercises::{exercises, n_goals, n_steps, stories};
 use crate::load::{Content, TopicContent};
 use crate::schema::*;
 use crate::types::Texts;
@@ -27,7 +27,12 @@ pub fn generate_index(content: &Content) -> String {
     table("EXERCISES", "(&str, &str)", list(&exercises(content), |(lab, _)| include_text("lessons", lab)));
     table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| include_text("story", lab)));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
+    table("LAB_SUMMARIES", "LabSummary", list(&content.labs, lab_summary));
+    table("THUMBNAIL_QUERIES", "&str", list(&content.labs, |lab| format!("{:?}", lab.thumbnail)));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
+    table("LIVE_GOAL_IDS", "&[&str]", list(&content.labs, |lab| strings(&lab.live_goals)));
+    table("GOAL_COUNTS", "u8", list(&content.labs, |lab| n_goals(lab, content).to_string()));
+    table("STORY_LENGTHS", "u8", list(&content.labs, |lab| n_steps(lab, content).to_string()));
     out + &lab_rows(&content.labs)
 }
 
@@ -84,6 +89,10 @@ fn outline(entry: &TopicContent) -> String {
         topic.summary,
         strings(&topic.pillars),
     )
+}
+
+fn lab_summary(lab: &Lab) -> String {
+    format!("LabSummary {{ minutes: {}, key_terms: {:?} }}", lab.guide.minutes, lab.terms.join(", "))
 }
 
 fn pillar(pillar: &Pillar) -> String {

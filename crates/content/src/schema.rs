@@ -6,7 +6,7 @@
 use serde::Deserialize;
 use toml::Spanned;
 
-use crate::types::Evidence;
+use crate::types::{Evidence, Picture};
 
 macro_rules! entries {
     ($($(#[$doc:meta])* $file:ident . $key:ident : $entry:ident),* $(,)?) => {$(
@@ -59,9 +59,15 @@ pub struct Lab {
     /// The key terms that its story must name, as they appear in the text.
     #[serde(default)]
     pub terms: Vec<String>,
+    /// The query of the run that the gallery draws. Empty for the default run.
+    #[serde(default)]
+    pub thumbnail: String,
     /// Whether the service worker precaches the lab on a first visit.
     #[serde(default)]
     pub is_kept_at_once: bool,
+    /// The ids under which the goals of its live run are saved, in menu order.
+    #[serde(default)]
+    pub live_goals: Vec<String>,
     /// Teaching notes.
     pub guide: Guide,
 }
@@ -252,13 +258,6 @@ pub struct InterviewQuestion {
     pub asks: String,
     /// Inline Markdown: a spoken model answer of about two sentences, with the key terms emphasised.
     pub say: String,
-    /// Three times in the card's run, in milliseconds: where playback starts, where it pauses for the prediction, and
-    /// where the answer is visible. All zero if the run is not animated.
-    #[serde(default)]
-    pub moments_ms: [u32; 3],
-    /// For a run that is not animated: the lab query to show during the prediction.
-    #[serde(default)]
-    pub before: String,
 }
 
 /// A misconception, named so that several cards can share it.
@@ -335,6 +334,11 @@ pub struct Card {
     pub predict: Option<Predict>,
     /// The run that proves the answer.
     pub evidence: Option<Evidence>,
+    /// The id of the glossary term that the card teaches.
+    pub term: Option<String>,
+    /// What is drawn beside the question.
+    #[serde(default)]
+    pub picture: Picture,
 }
 
 /// A numeric question with randomly drawn inputs.

@@ -157,7 +157,7 @@ fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAct
             <Link to={Route::Study} query={query("topic")}>{ "Study" }</Link>
             <Link to={Route::Cards} query={query::write(&[("deck", deck.id.clone())])}>{ "All its cards" }</Link>
             <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
-            <Link to={Route::Teachers} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
+            <Link to={Route::CardExport} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
             { button("Edit", on_edit) }
             { save("toml", TOML_MIME, toml::write) }
             { save("csv", CSV_MIME, |deck| csv::for_spreadsheets(&deck.cards)) }

@@ -35,14 +35,14 @@ impl Step {
     /// Returns the captions before and after Ben's read completes. A test checks them against the runs.
     fn captions(self) -> [&'static str; 2] {
         match self {
-            Step::Connected => ["Three servers keep a copy each. Cut one cable before Ana’s 2 arrives.", ""],
+            Step::Connected => ["Three servers each keep a copy. Cut one cable before Ana’s 2 arrives.", ""],
             Step::Partitioned => [
-                "C missed the 2. Two servers of three have it, so Ana is told “saved”. Then Ben asks C …",
-                "C missed the 2. Two servers of three have it, so Ana is told “saved”. Then Ben asks C, and gets the old 1.",
+                "C misses the 2. Two of three servers have it, so Ana is told “saved”. Then Ben asks C …",
+                "C missed the 2, but Ana was told “saved”. Then Ben asked C and got the old 1. That is a stale read.",
             ],
             Step::QuorumRead => [
-                "The same cut. Now Ben waits for two answers …",
-                "Two servers saved the 2, two answered Ben, and there are only three. So one did both, and Ben gets the 2.",
+                "The same cut, but now Ben waits for two answers …",
+                "Two of three servers saved the 2 and two answered Ben, so one did both. That is how a quorum works.",
             ],
         }
     }
@@ -79,7 +79,7 @@ pub fn HomeDemo() -> Html {
         Step::Partitioned => button("Let Ben ask two servers", Step::QuorumRead),
         Step::QuorumRead => {
             let quorum = content::lab("quorum").map(Route::Lab).unwrap_or(Route::Study);
-            html! { <Link to={quorum} class="button primary">{ "Try more servers" }</Link> }
+            html! { <Link to={quorum} class="button primary">{ "Open the quorum lab" }</Link> }
         }
     };
     let has_answer = *step != Step::Connected && run.read_result.is_some_and(|(at, _)| at <= time.at);

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
-use crate::pages::downloads::STANDARDS;
+use crate::pages::teachers::packages::STANDARDS;
 use crate::pages::embed_snippet::markup::{escape_html, script};
 use crate::pages::topic_checkboxes::checkbox;
 use crate::platform::browser;

@@ -76,7 +76,7 @@ pub fn CardPicker(props: &CardPickerProps) -> Html {
     };
     html! {
         <div class="picking">
-            <button type="button" onclick={toggle} aria-expanded={is_open.to_string()}>{ "Choose single cards" }</button>
+            <button type="button" onclick={toggle} aria-expanded={is_open.to_string()}>{ "Choose individual cards" }</button>
             { if *is_open { list() } else { placeholder() } }
         </div>
     }

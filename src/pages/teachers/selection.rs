@@ -27,6 +27,9 @@ pub enum KindFilter {
 pub const KINDS: Choices<KindFilter> =
     &[("all", KindFilter::All), ("choices", KindFilter::Choices), ("recall", KindFilter::Recall)];
 
+/// The keys of a selection's query.
+pub const KEYS: [&str; 5] = ["topics", "cards", "without", "kinds", "answers"];
+
 /// A card with its topic.
 pub type Entry = (&'static Topic, &'static Card);
 
@@ -55,7 +58,7 @@ impl Selection {
             kinds: take_choice(&mut params, "kinds", KindFilter::All, KINDS),
             has_answers: take_choice(&mut params, "answers", false, &[("no", false), ("yes", true)]),
         };
-        (selection, params.finish(&["topics", "cards", "without", "kinds", "answers"]))
+        (selection, params.finish(&KEYS))
     }
 
     pub fn to_query(&self) -> String {

@@ -1,7 +1,8 @@
 // Smoke tests of everything around the labs. Like labs.spec.js, they run on the development build.
 import { CHOICE_CARD, cardPage, RECALL_CARD } from "../pages/cards.js";
 import { labPage, labPath } from "../pages/lab.js";
-import { follow, justStart, open, ready, STILL } from "../support/faultline.js";
+import { courseTopic, navLink } from "../pages/site.js";
+import { follow, open, ready, STILL } from "../support/faultline.js";
 import { expect, frameOf, listenToElements, test } from "../support/host.js";
 import { violations } from "../support/look.js";
 
@@ -9,6 +10,7 @@ test.use(STILL);
 
 test("the home page leads to a lesson, its lab and its cards, and Back returns", async ({ page }) => {
   await open(page, "");
+  await follow(page, navLink(page, "Course"), "**/course/");
   const main = page.getByRole("main");
   const heading = page.getByRole("heading", { level: 1 });
   await follow(page, main.getByRole("link", { name: /^CAP/ }).first(), "**/topics/cap/");
@@ -38,26 +40,25 @@ test("answered cards are counted and survive a reload", async ({ page }) => {
   await reveal.click();
   await button("Good").click();
   await page.getByRole("link", { name: "Course", exact: true }).first().click();
-  await expect(page.getByText(/1 of \d+ cards known, 2 tried/)).toBeVisible();
+  await expect(courseTopic(page, "Reliability and availability")).toContainText(/Cards 1 of \d+ known/);
   await page.reload();
   await ready(page);
-  await expect(page.getByText(/1 of \d+ cards known, 2 tried/)).toBeVisible();
+  await expect(courseTopic(page, "Reliability and availability")).toContainText(/Cards 1 of \d+ known/);
 
   await page.getByRole("link", { name: "Progress" }).first().click();
   const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
   await expect(row.getByRole("cell").nth(1)).toHaveText("1");
   await expect(row.getByRole("cell").nth(2)).toHaveText("1");
-  await expect(page.getByRole("heading", { name: "Beliefs to look at again" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Misconceptions to review" })).toBeVisible();
 });
 
 test("the daily quiz marks an answer and moves on", async ({ page }) => {
-  const { question, choices, button, next } = cardPage(page);
+  const { question, choices, button } = cardPage(page);
   await open(page, "study/");
-  await justStart(page);
   const first = await question.textContent();
   await choices.first().click();
-  await expect(button("Right:")).toBeVisible();
-  await next.click();
+  await expect(button("✓ Correct")).toBeVisible();
+  await page.keyboard.press("Enter");
   await expect(question).not.toHaveText(first);
 });
 
@@ -77,7 +78,7 @@ test("an imported deck can be studied", async ({ page }) => {
   await page.getByLabel("Open a file").setInputFiles({ name: "Week 1.csv", mimeType: "text/csv", buffer });
   await expect(page.getByText("“Week 1” opened: 1 card.")).toBeVisible();
   await page.getByRole("region", { name: "Week 1" }).getByRole("link", { name: "Study" }).click();
-  await expect(cardPage(page).question).toHaveText("Is a timeout a failure?");
+  await expect(cardPage(page).question).toHaveAccessibleName("Is a timeout a failure?");
 });
 
 test("an embedded lab locks a setting and reports changes to its host page", async ({ page, baseURL, host }) => {

@@ -1,6 +1,6 @@
 // Where a browser keeps nothing (a page embedded in another site, strict settings) everything works, until one leaves.
 import { availabilityLab as lab } from "../pages/availability.js";
-import { answeredOf, expect, follow, justStart, open, STILL, test } from "../support/faultline.js";
+import { answeredOf, expect, follow, open, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
@@ -30,16 +30,16 @@ for (const [name, block, said] of [
     await open(page, "");
     await page.getByLabel("Theme").selectOption("Dark");
     await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
-    await follow(page, page.getByRole("link", { name: /^Availability.* lab$/ }), /labs/);
+    await follow(page, page.getByRole("link", { name: /^Availability in series/ }), /labs/);
     await lab(page).tabs.open("Settings");
     await lab(page).text.fill("a 99%");
     await expect(lab(page).block("a, 99 %")).toBeVisible();
 
-    await follow(page, page.getByRole("link", { name: "Quiz", exact: true }), /study/);
-    await justStart(page);
+    await follow(page, page.getByRole("link", { name: "Quiz", exact: true }), /quiz/);
+    await follow(page, page.locator("main a[href$='study/']").first(), /study/);
     const answer = page.getByRole("article").getByRole("button").first();
     await answer.click();
-    await expect(page.getByRole("article").getByRole("button", { name: "Right:" })).toBeVisible();
+    await expect(page.getByRole("article").getByRole("button", { name: "✓ Correct" })).toBeVisible();
     const note = page.getByRole("status").filter({ hasText: said });
     await expect(note).toContainText("Save your answers as a file");
     // The answer lasts from page to page.

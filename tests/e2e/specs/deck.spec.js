@@ -2,6 +2,8 @@
 // nowhere.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { cardPage } from "../pages/cards.js";
+import { saveCards } from "../pages/teach.js";
 import { expect, open, ready, test } from "../support/faultline.js";
 
 const DECK = `title = "Week 3"
@@ -52,11 +54,9 @@ test("a TOML file is imported with its error located, and its cards reach exams 
     await expect(page.getByText("1 questions in 20 min: these topics have no more.")).toBeVisible();
     await page.getByRole("button", { name: "Begin" }).click();
     await expect(page.getByRole("heading", { name: "What does a time-out tell?" })).toBeVisible();
-    await open(page, "teachers/?topics=own-week-3");
+    await open(page, "teachers/cards/?topics=own-week-3");
     await expect(page.getByText("2 cards chosen.")).toBeVisible();
-    const download = page.waitForEvent("download");
-    await page.getByRole("button", { name: "GIFT" }).click();
-    expect(readFileSync(await (await download).path(), "utf8")).toContain("The answer may be lost.");
+    expect(readFileSync(await saveCards(page, "GIFT"), "utf8")).toContain("The answer may be lost.");
   });
 });
 
@@ -78,6 +78,7 @@ test("its cards are studied, and what is known of them survives a new file", asy
   await page.getByRole("button", { name: "Replace it" }).click();
   await expect(page.getByText("“Week 3” replaced, with what you know of its cards: 2 cards.")).toBeVisible();
   await open(page, "cards/?deck=week-3");
+  await cardPage(page).listToggle.click();
   await expect(page.getByRole("listitem").filter({ hasText: "generals" })).toContainText("known");
 });
 
@@ -199,6 +200,7 @@ test("cards are changed, added and removed in the page, and keep what is known o
   await cardFields(page, "Card 3")[0].fill("Newer?");
   await page.goto("about:blank");
   await open(page, "cards/?deck=week-3");
+  await cardPage(page).listToggle.click();
   for (const text of ["Can two generals agree?", "What does a time-out tell?", "Newer?"]) {
     await expect(page.getByRole("link", { name: text })).toBeVisible();
   }

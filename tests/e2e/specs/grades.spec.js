@@ -1,5 +1,6 @@
 // The grade that Moodle's default settings give for the packages on the page for teachers, over several days.
 import { readFileSync } from "node:fs";
+import { choosePackage } from "../pages/teach.js";
 import { answer, courseOf, tell, unpack, VERSIONS, value, withoutSite } from "../support/course.js";
 import { expect, STILL, test as base } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
@@ -12,9 +13,8 @@ const test = base.extend({
   /** Unpacks the package behind a link on the page for teachers. */
   download: async ({ page }, use) => {
     const packages = [];
-    await use(async (label) => {
-      await page.goto("teachers/");
-      const name = await page.getByRole("link", { name: label, includeHidden: true }).getAttribute("download");
+    await use(async (contents, format) => {
+      const name = await choosePackage(page, contents, format);
       packages.push(unpack(name.replace(".zip", "")));
       return packages.at(-1);
     });
@@ -30,7 +30,7 @@ const solve = (shell, { id }) => tell(shell, { type: "goal", goal: id, reached: 
 
 for (const standard of Object.keys(VERSIONS)) {
   test(`${standard}: one challenge of eight gives 12.5 %, and a second the next day 25 %`, async ({ page, download }) => {
-    const unpacked = await download(`All challenges, ${NAMES[standard]}`);
+    const unpacked = await download("All programming challenges", NAMES[standard]);
     const moodle = moodleActivity(page, unpacked, standard);
     const { units } = courseOf(unpacked, "all-challenges");
     await withoutSite(page);
@@ -50,7 +50,7 @@ for (const standard of Object.keys(VERSIONS)) {
   });
 
   test(`${standard}: a student who finishes a topic below the pass mark can improve`, async ({ page, download }) => {
-    const unpacked = await download(`CAP and consistency, ${NAMES[standard]}`);
+    const unpacked = await download("CAP and consistency", NAMES[standard]);
     const moodle = moodleActivity(page, unpacked, standard);
     const cards = cardsOf(courseOf(unpacked, "cap"));
     await withoutSite(page);
@@ -71,7 +71,7 @@ for (const standard of Object.keys(VERSIONS)) {
 }
 
 test("the whole course is graded by all its cards, and resumes at the last topic", async ({ page, download }) => {
-  const unpacked = await download("The whole course, SCORM 1.2");
+  const unpacked = await download("The whole course", "SCORM 1.2");
   const moodle = moodleActivity(page, unpacked, "scorm12");
   const { units } = courseOf(unpacked, "all-topics");
   const total = units.flatMap(cardsOf).length;
@@ -96,7 +96,7 @@ test("the whole course is graded by all its cards, and resumes at the last topic
 });
 
 test("each challenge keeps its program, in the browser if SCORM 1.2 has no room", async ({ page, download }) => {
-  const unpacked = await download("All challenges, SCORM 1.2");
+  const unpacked = await download("All programming challenges", "SCORM 1.2");
   const moodle = moodleActivity(page, unpacked, "scorm12");
   const { units } = courseOf(unpacked, "all-challenges");
   const program = ({ id }) => `c=${id}&p=${id.repeat(60)}`;
@@ -119,7 +119,7 @@ test("each challenge keeps its program, in the browser if SCORM 1.2 has no room"
 
 test("a program in the real editor solves its challenge in the combined package", async ({ page, download }) => {
   test.slow();
-  const unpacked = await download("All challenges, SCORM 1.2");
+  const unpacked = await download("All programming challenges", "SCORM 1.2");
   const moodle = moodleActivity(page, unpacked, "scorm12");
   const solution = readFileSync(new URL("../../../crates/script/ladder/1-solution.js", import.meta.url), "utf8");
   await moodle.visit(async (shell) => {
@@ -133,7 +133,7 @@ test("a program in the real editor solves its challenge in the combined package"
 });
 
 test("the menu of topics is accessible and fits a phone", async ({ page, download }) => {
-  const unpacked = await download("The whole course, SCORM 2004");
+  const unpacked = await download("The whole course", "SCORM 2004");
   await withoutSite(page);
   await page.goto(`${unpacked.url}all-topics.html`);
   await expect(page.getByLabel("Topic")).toBeVisible();

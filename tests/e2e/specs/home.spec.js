@@ -1,26 +1,45 @@
-// The map, and the way from it into the site; the pages as files, without the program and from any folder.
-import { expect, open, serveAtRoot, STILL, test } from "../support/faultline.js";
+// The home page, the gallery and the course; the pages as files, without the program and from any folder.
+import { LAB_IDS, labField } from "../pages/lab.js";
+import { courseTopic, navLink } from "../pages/site.js";
+import { expect, follow, open, serveAtRoot, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
-test("the home page lists the topics in teaching order and links to their pages", async ({ page }) => {
+test("each core feature is one press from the home page", async ({ page }) => {
   await open(page, "");
-  const titles = await page.getByRole("heading", { level: 3 }).allTextContents();
-  const order = ["Reliability and availability", "Fault tolerance", "Single-leader replication", "CAP and consistency"];
-  expect(titles.filter((title) => order.includes(title))).toEqual(order);
+  const labs = ["quorum", "cap", "availability"].map((id) => [labField(id, "title"), `**/labs/${id}/**`]);
+  for (const [name, address] of [...labs, ["Quiz cards", "**/quiz/"]]) {
+    await follow(page, page.getByRole("main").getByRole("link", { name }), address);
+    await page.goBack();
+  }
+  for (const id of ["map", "pillars"]) await expect(page.locator(`#${id}`)).toBeVisible();
+});
 
-  await test.step("the map leads to the topic, its lab and its cards", async () => {
-    const entry = page.getByRole("listitem").filter({ has: page.getByRole("heading", { name: "Reliability and availability" }) });
-    for (const [link, heading] of [
-      ["Reliability and availability", "Reliability and availability"],
-      [/^Availability in series and parallel/, "Availability in series and parallel"],
-      [/cards/, "Cards: Reliability and availability"],
-    ]) {
-      await entry.getByRole("link", { name: link }).click();
-      await expect(page.getByRole("heading", { level: 1, name: heading })).toBeVisible();
-      await page.goBack();
-      await expect(page.getByRole("heading", { level: 1, name: "What will Ben read?" })).toBeVisible();
-    }
+test("the course is a numbered path, and a lesson's Next leads to its lab", async ({ page }) => {
+  await open(page, "");
+  await follow(page, navLink(page, "Course"), "**/course/");
+  const topic = courseTopic(page, "CAP and consistency");
+  await expect(topic).toHaveText(/^7/);
+  await follow(page, topic.getByRole("link", { name: "Lesson" }), "**/topics/cap/");
+  await follow(page, page.getByRole("link", { name: "Next: CAP theorem lab" }), "**/labs/cap/**");
+});
+
+test("on a phone the header is one row, and its menu closes after a choice @phone-only", async ({ page }) => {
+  await open(page, "labs/quorum/");
+  expect((await page.getByRole("banner").boundingBox()).height).toBeLessThan(56);
+  const menu = page.getByRole("button", { name: "Menu", exact: true });
+  await menu.click();
+  await follow(page, page.getByRole("banner").getByRole("link", { name: "Glossary" }), "**/glossary/");
+  await expect(menu).toHaveAttribute("aria-expanded", "false");
+});
+
+test.describe("without Save-Data", () => {
+  test.use({ savesData: false });
+
+  test("the gallery has a picture and key terms for every lab", async ({ page }) => {
+    await open(page, "labs/");
+    await expect(page.locator(".tile:has(.thumbnail > svg)")).toHaveCount(LAB_IDS.length, { timeout: 30_000 });
+    await expect(page.getByRole("link", { name: labField("quorum", "title") })).toContainText("stale read");
   });
 });
 
@@ -59,7 +78,7 @@ test("a wrong address gets a page that helps on, in the site's own look", async 
   const origin = await serveAtRoot(page, baseURL);
   await page.goto(`${origin}/no/such/page`);
   await expect(page.getByRole("heading", { level: 1, name: "There is no page at this address" })).toBeVisible();
-  await page.getByRole("main").getByRole("link", { name: "Availability lab" }).click();
+  await page.getByRole("main").getByRole("link", { name: /^Availability .*lab$/ }).click();
   await expect(page.getByRole("tree", { name: "Block diagram" })).toBeVisible();
   expect(new URL(page.url()).pathname).toBe("/labs/availability/");
 });

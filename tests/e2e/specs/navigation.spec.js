@@ -2,13 +2,14 @@
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { labPage } from "../pages/lab.js";
-import { expect, follow, justStart, open, ready, test } from "../support/faultline.js";
+import { navLink } from "../pages/site.js";
+import { expect, follow, open, ready, test } from "../support/faultline.js";
 import { copyOfSite, openHost, remove, SITE } from "../support/builds.js";
 
 const title = (page) => page.getByRole("heading", { level: 1 });
 
 test("links, Back and the search box navigate without a page load", async ({ page }) => {
-  await open(page, "");
+  await open(page, "course/");
   await page.evaluate(() => (window.isSameDocument = true));
   const main = page.getByRole("main");
 
@@ -23,7 +24,7 @@ test("links, Back and the search box navigate without a page load", async ({ pag
   await follow(page, main.getByRole("link", { name: /\d+ cards/ }), "**/cards/quorums/");
   await expect(page).toHaveTitle("Cards: Leaderless replication and quorums · Faultline");
   await expect(page.getByRole("article").getByRole("heading").first()).toBeVisible();
-  await page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: "Course" }).click();
+  await navLink(page, "Course").click();
   await follow(page, main.getByRole("link", { name: /^CAP/ }).first(), "**/topics/cap/");
   await follow(page, main.getByRole("link", { name: "Open the lab" }).first(), "**/labs/cap/**");
   await expect(page.getByRole("button", { name: /^(Play|Pause)$/ }).first()).toBeVisible();
@@ -99,24 +100,23 @@ test("a part of the program that does not come is missed in words, and fetched w
   await expect(labPage(page, "once").picture).toBeVisible();
 });
 
-test("a tab that is older than the host's release finds cards that have moved", async ({ page, complaints }) => {
+test("a tab that is older than the host's release finds text that has moved", async ({ page, complaints }) => {
   complaints.allow(/404/);
   const folder = copyOfSite();
   const host = await openHost(folder);
-  await page.goto(`${host.address}cards/quorums/`);
+  await page.goto(`${host.address}doubts/`);
   await ready(page);
   // Another release: only its texts differ, and so does the name of their folder.
   const assets = join(folder, "assets");
   const words = readdirSync(assets).find((name) => name.startsWith("words-"));
   renameSync(join(assets, words), join(assets, "words-next"));
-  for (const path of ["study/index.html", "cards/quorums/index.html"]) {
+  for (const path of ["glossary/index.html", "doubts/index.html"]) {
     const text = readFileSync(join(folder, path), "utf8").replaceAll(words, "words-next");
     writeFileSync(join(folder, path), text.replace(/data-release="\w+"/, 'data-release="next"'));
   }
-  await page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: "Quiz" }).click();
+  await page.getByRole("banner").getByRole("link", { name: "Glossary" }).click();
   await expect(page.locator("html")).toHaveAttribute("data-release", "next");
-  await justStart(page);
-  await expect(page.getByRole("article")).toBeVisible();
+  await expect(page.getByRole("term").first()).toBeVisible();
   await page.goto("about:blank");
   await host.close();
   remove(folder);
@@ -124,14 +124,13 @@ test("a tab that is older than the host's release finds cards that have moved", 
 
 test("where the host does not say that the site was replaced, a page can be loaded again", async ({ page, complaints }) => {
   complaints.allow(/404/);
-  await open(page, "cards/quorums/");
+  await open(page, "doubts/");
   await page.route("**/*.bin", (route) => route.fulfill({ status: 404 }));
-  await page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: "Quiz" }).click();
+  await page.getByRole("banner").getByRole("link", { name: "Glossary" }).click();
   await expect(page.getByRole("alert")).toContainText("the server answered with status 404");
   await page.unroute("**/*.bin");
   await page.getByRole("link", { name: "Reload the page" }).click();
-  await justStart(page);
-  await expect(page.getByRole("article")).toBeVisible();
+  await expect(page.getByRole("term").first()).toBeVisible();
 });
 
 test("a tab that is older than the host's release loads the next page afresh", async ({ page, complaints }) => {
@@ -144,10 +143,10 @@ test("a tab that is older than the host's release loads the next page afresh", a
   const program = readdirSync(join(folder, "assets")).find((name) => name.startsWith("program-"));
   const text = readFileSync(join(folder, "glossary/index.html"), "utf8");
   const next = text.replace(/data-release="\w+"/, 'data-release="next"');
-  writeFileSync(join(folder, "study/index.html"), next.replace("<title>", "<title>The next release: "));
+  writeFileSync(join(folder, "quiz/index.html"), next.replace("<title>", "<title>The next release: "));
   const parts = join(folder, "assets", program);
   for (const part of readdirSync(parts).filter((name) => name.endsWith(".bin"))) rmSync(join(parts, part));
-  await page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: "Quiz" }).click();
+  await navLink(page, "Quiz").click();
   await expect(page.locator("html")).toHaveAttribute("data-release", "next");
   await page.goto("about:blank");
   await host.close();

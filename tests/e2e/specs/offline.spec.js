@@ -34,7 +34,7 @@ const TAKE_OVER_MS = 3_000;
 const LAB = "labs/quorum/?r=1&do=0+write+c0+x%3D1%3B3+read+c1+x";
 
 /** What comes after a story waits for the second visit. */
-const LATER = /later_\d+\.bin|__wasm_split/;
+const LATER = /later_\d+\.bin|__wasm_split|thumbnail-/;
 
 async function visit(page, address) {
   await page.goto(address);
@@ -97,7 +97,7 @@ const build = (page) => page.locator("html").getAttribute("data-build");
 test("a lecturer stores everything beforehand, and every lab opens without a network", async ({ page, host, complaints }) => {
   complaints.allow(/ERR_CONNECTION_REFUSED/);
   await visit(page, `${host.address}teachers/`);
-  await page.getByRole("button", { name: "Keep everything on this device" }).click();
+  await page.getByRole("button", { name: "Store in this browser" }).click();
   await expect(page.getByText("Every lab, text and card works here")).toBeVisible({ timeout: 60_000 });
   await host.close();
   for (const lab of ["raft", "storm", "cache", "alarm"]) {

@@ -99,7 +99,7 @@ test("the header's search finds a term and a card, and says when there is nothin
   await expect(found.first()).toHaveText(/^Card/);
   await field.fill("consistant hashing");
   await expect(page.getByRole("status").filter({ hasText: "“consistent”, not “consistant”" })).toBeVisible();
-  await expect(found.first()).toHaveText(/^LabRebalancing/);
+  await expect(found.first()).toHaveText(/^LabConsistent hashing/);
   await field.fill("xylophone");
   await expect(page.getByRole("status").filter({ hasText: "Nothing is called or mentions" })).toBeVisible();
 });
@@ -132,20 +132,20 @@ test("typing in the search leaves one entry in the history", async ({ page }) =>
 
 test("a new page starts at its heading, and Back returns to where one was", async ({ page }) => {
   await open(page, "topics/reliability/");
-  const next = page.getByText("Next:").getByRole("link");
+  const next = page.getByRole("link", { name: /^Next:/ });
   await next.scrollIntoViewIfNeeded();
   const y = await page.evaluate(() => scrollY);
   expect(y).toBeGreaterThan(500);
   await next.click();
-  await expect(page.getByRole("heading", { level: 1, name: "Fault tolerance" })).toBeFocused();
-  await expect(page).toHaveTitle("Fault tolerance · Faultline");
+  await expect(page.getByRole("heading", { level: 1, name: "Availability in series" })).toBeFocused();
+  await expect(page).toHaveTitle("Availability in series and parallel · Faultline");
   expect(await page.evaluate(() => scrollY)).toBe(0);
 
   await page.goBack();
   await expect(page).toHaveTitle("Reliability and availability · Faultline");
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(y - 200);
   await page.goForward();
-  await expect(page.getByRole("heading", { level: 1, name: "Fault tolerance" })).toBeVisible();
+  await expect(page.getByRole("heading", { level: 1, name: "Availability in series" })).toBeVisible();
 });
 
 test("a page with another part of the program starts at its top, and Back returns to where one was", async ({ page }) => {
@@ -167,11 +167,11 @@ test("a page with another part of the program starts at its top, and Back return
 test("texts that come late fill the page that was asked for, and its heading keeps the focus", async ({ page }) => {
   let release;
   const held = new Promise((resolve) => (release = resolve));
-  await page.route("**/words-*/**", async (route) => {
+  await page.route("**/words-*/*.bin", async (route) => {
     await held;
     await route.continue();
   });
-  await open(page, "");
+  await open(page, "course/");
   await page.getByRole("link", { name: "Fault tolerance" }).first().click();
   await expect(page.getByRole("heading", { level: 1, name: "Fault tolerance" })).toBeFocused();
   await expect(page.getByText("Fetching this part")).toBeVisible();
@@ -182,11 +182,11 @@ test("texts that come late fill the page that was asked for, and its heading kee
 
 test("texts that do not come are missed in words, and fetched when asked again", async ({ page, complaints }) => {
   complaints.allow(/words-/);
-  await page.route("**/words-*/**", (route) => route.abort());
+  await page.route("**/words-*/*.bin", (route) => route.abort());
   await open(page, "");
   await page.getByRole("link", { name: "Glossary", exact: true }).click();
   await expect(page.getByRole("alert")).toContainText("could not be fetched");
-  await page.unroute("**/words-*/**");
+  await page.unroute("**/words-*/*.bin");
   await page.getByRole("button", { name: "Try again" }).click();
   await expect(page.getByRole("term").first()).toBeVisible();
 });

@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { labField, labPage, sliderOf } from "../pages/lab.js";
-import { answeredOf, expect, justStart, ready, ROUTES, STILL, test as base } from "../support/faultline.js";
+import { navLink } from "../pages/site.js";
+import { answeredOf, expect, ready, ROUTES, STILL, test as base } from "../support/faultline.js";
 import { SITE } from "../support/builds.js";
 
 /** Opens the file in a folder where nothing else is; no request but for the file itself may be made. */
@@ -41,11 +42,12 @@ async function follow(page, link, address) {
   await ready(page);
 }
 
-test("from the map to a topic, a lab, a run and the cards, and back", async ({ page, file }) => {
+test("from the course to a topic, a lab, a run and the cards, and back", async ({ page, file }) => {
   await open(page, file);
   await expect(page).toHaveURL(`${file}#/`);
   await expect(page.getByRole("heading", { level: 1, name: "What will Ben read?" })).toBeVisible();
 
+  await follow(page, navLink(page, "Course"), /#\/course\/$/);
   const quorums = page.getByRole("main").getByRole("link", { name: "Leaderless replication and quorums" }).first();
   await follow(page, quorums, /#\/topics\/quorums\/$/);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Leaderless replication and quorums");
@@ -118,9 +120,8 @@ test("the search, places within a page and the theme work as on a host", async (
 
 test("an answered card is remembered when the file is opened again", async ({ page, file }) => {
   await open(page, `${file}#/study/`);
-  await justStart(page);
   await page.getByRole("article").getByRole("button").first().click();
-  await expect(page.getByRole("article").getByRole("button", { name: "Right:" })).toBeVisible();
+  await expect(page.getByRole("article").getByRole("button", { name: "✓ Correct" })).toBeVisible();
   await page.goto("about:blank");
   await open(page, `${file}#/progress/`);
   await expect.poll(() => answeredOf(page, "Reliability and availability")).toBe(1);

@@ -5,29 +5,22 @@ import { fileURLToPath } from "node:url";
 import gift from "gift-pegjs";
 import { labField, labPage } from "../pages/lab.js";
 import { presenter } from "../pages/presenter.js";
+import { choosePackage, saveCards } from "../pages/teach.js";
 import { expect, open, test } from "../support/faultline.js";
 
 const IMPORT = fileURLToPath(new URL("../support/anki_import.py", import.meta.url));
 
-async function save(page, name) {
-  const download = page.waitForEvent("download");
-  await page.getByRole("button", { name }).click();
-  const file = await download;
-  await expect(page.getByRole("status").filter({ hasText: `saved as ${file.suggestedFilename()}` })).toBeVisible();
-  return file.path();
-}
-
 /** The page with the cards of two topics chosen, and how many they are. */
 async function choose(page) {
-  await open(page, "teachers/?topics=cap,quorums");
+  await open(page, "teachers/cards/?topics=cap,quorums");
   const chosen = page.getByRole("status").filter({ hasText: /\d+ cards chosen/ });
-  await expect(page.getByRole("heading", { name: "CAP and consistency" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Print" })).toBeEnabled();
   return Number.parseInt(await chosen.textContent(), 10);
 }
 
 test("Anki, a GIFT parser and an XML parser read every exported card", async ({ page }) => {
   const n = await choose(page);
-  const path = await save(page, "Anki (text)");
+  const path = await saveCards(page, "Anki");
   const env = { ...process.env, PYTHONPATH: process.env.FAULTLINE_ANKI };
   const said = JSON.parse(execFileSync("python3", [IMPORT, path], { env, encoding: "utf8" }));
   expect(said.counts).toEqual([n, n]);
@@ -40,7 +33,7 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
   expect(said.tags).toContain("faultline");
 
   await test.step("a GIFT parser finds every question with its choices and their feedback", async () => {
-    const questions = gift.parse(readFileSync(await save(page, "GIFT"), "utf8"));
+    const questions = gift.parse(readFileSync(await saveCards(page, "GIFT"), "utf8"));
     const cards = questions.filter(({ type }) => type !== "Category");
     expect(cards).toHaveLength(n);
     const choices = cards.filter(({ type }) => type === "MC");
@@ -53,7 +46,7 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
   });
 
   await test.step("Moodle's XML is well-formed, and each question has one right answer", async () => {
-    const xml = readFileSync(await save(page, "Moodle (XML)"), "utf8");
+    const xml = readFileSync(await saveCards(page, "Moodle"), "utf8");
     const found = await page.evaluate((xml) => {
       const quiz = new DOMParser().parseFromString(xml, "application/xml");
       const of = (kind) => [...quiz.querySelectorAll(`question[type=${kind}]`)];
@@ -80,26 +73,28 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
 });
 
 test("a selection is a link, and the sheet has answers only where they are asked for @phone-only", async ({ page }) => {
-  await open(page, "teachers/");
+  await open(page, "teachers/cards/");
   const topics = page.getByRole("group", { name: "Topics" });
-  for (const box of await topics.getByRole("checkbox").all()) await box.uncheck();
+  await page.getByRole("button", { name: "Clear all topics" }).click();
   await expect(page.getByRole("status").filter({ hasText: "0 cards chosen" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "GIFT" })).toBeDisabled();
+  await expect(page.getByRole("button", { name: "Print" })).toBeDisabled();
   await topics.getByRole("checkbox", { name: /CAP/ }).check();
   await page.getByRole("combobox", { name: "Cards" }).selectOption("With choices");
   await expect(page.locator(".sheet li li").first()).toBeVisible();
   await expect(page.locator(".sheet")).not.toContainText("✓");
-  await page.getByRole("checkbox", { name: "Answers on the sheet" }).check();
+  await page.getByRole("checkbox", { name: "Print the answers" }).check();
   await expect(page.locator(".sheet")).toContainText("✓");
   expect(new URL(page.url()).search).toBe("?topics=cap&kinds=choices&answers=yes");
+  const lastCard = page.locator(".sheet > section > ol > li").last();
+  await expect(lastCard).toBeHidden();
   await page.emulateMedia({ media: "print" });
-  await expect(page.getByRole("button", { name: "GIFT" })).toBeHidden();
-  await expect(page.locator(".sheet")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Print" })).toBeHidden();
+  await expect(lastCard).toBeVisible();
 });
 
 test("single cards are found, ticked and kept in the link @phone-only", async ({ page }) => {
-  await open(page, "teachers/?topics=");
-  await page.getByRole("button", { name: "Choose single cards" }).click();
+  await open(page, "teachers/cards/?topics=");
+  await page.getByRole("button", { name: "Choose individual cards" }).click();
   await page.getByRole("searchbox", { name: "Find cards that mention" }).fill("sloppy quorum");
   const picking = page.locator(".picking");
   await picking.getByRole("checkbox").first().check();
@@ -110,18 +105,35 @@ test("single cards are found, ticked and kept in the link @phone-only", async ({
   await expect(page.getByRole("status").filter({ hasText: "1 card chosen" })).toBeVisible();
   // A card is left out of a whole topic.
   await page.getByRole("group", { name: "Topics" }).getByRole("checkbox", { name: /CAP/ }).check();
-  await page.getByRole("button", { name: "Choose single cards" }).click();
+  await page.getByRole("button", { name: "Choose individual cards" }).click();
   await page.getByRole("searchbox", { name: "Find cards that mention" }).fill("CAP and consistency");
   await picking.getByRole("checkbox", { name: /CAP and consistency$/ }).first().uncheck();
   expect(new URL(page.url()).search).toMatch(/^\?topics=cap&cards=[a-z0-9-]+&without=[a-z0-9-]+$/);
 });
 
-test("a lecturer reads what a lab teaches, and goes from there to the hall's screen", async ({ page }) => {
+test("a released link to a selection opens the export page, and Back leaves it", async ({ page }) => {
+  await open(page, "glossary/");
+  await open(page, "teachers/?topics=cap&answers=yes");
+  await expect(page).toHaveURL(/teachers\/cards\/\?topics=cap&answers=yes$/);
+  await expect(page.getByRole("checkbox", { name: "Print the answers" })).toBeChecked();
+  await page.goBack();
+  await expect(page).toHaveURL(/glossary\/$/);
+});
+
+test("the Teach page is short, keeps its anchors, and offers cmi5 only where there is such a package", async ({ page }) => {
+  expect(await choosePackage(page, "The whole course", "cmi5 (xAPI)")).toBe("faultline-cmi5.zip");
+  await page.getByRole("combobox", { name: "Contents" }).selectOption("Sharding");
+  await expect(page.getByRole("combobox", { name: "Format" })).toHaveValue("scorm12");
+  await expect(page.getByRole("link", { name: "Download the package" })).toHaveAttribute("href", /scorm12-sharding\.zip$/);
+  for (const id of ["packages", "one-file", "terms"]) await expect(page.locator(`#${id}`)).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollHeight / innerHeight)).toBeLessThan(2.5);
+});
+
+test("a lecturer reads a lab's teaching notes and presents it", async ({ page }) => {
   await open(page, "teachers/");
-  const lab = page.locator(".halls li").filter({ hasText: labField("quorum", "title") });
-  await expect(lab).toContainText(/\d+ minutes/);
-  await lab.getByText(labField("quorum", "question")).click();
-  for (const what of ["Aim:", "Students often believe:", "Ask:"]) await expect(lab.getByText(what)).toBeVisible();
-  await lab.getByRole("link").click();
-  await expect(presenter(labPage(page, "quorum")).next).toBeInViewport();
+  await expect(page.locator("#present")).toContainText("stale read");
+  await page.getByRole("combobox", { name: "Lab to present" }).selectOption(labField("cap", "title"));
+  await expect(page.locator("#present")).toContainText(/partition.*About \d+ minutes/);
+  await page.getByRole("link", { name: "Present", exact: true }).click();
+  await expect(presenter(labPage(page, "cap")).next).toBeInViewport();
 });

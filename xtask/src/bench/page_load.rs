@@ -59,9 +59,9 @@ fn build_empty_app() -> Result<PathBuf> {
     Ok(out_dir)
 }
 
-/// Selects one page per chunk: home, due cards, exams, custom decks, the teachers' page and each lab.
+/// Selects one page per chunk: home, the course, due cards, exams, custom decks, the teachers' page and each lab.
 fn is_representative(load: &FirstLoad) -> bool {
-    ["", "study/", "exam/", "deck/", "teachers/"].contains(&load.route.as_str()) || load.route.starts_with("labs/")
+    ["", "course/", "study/", "exam/", "deck/", "teachers/"].contains(&load.route.as_str()) || load.route.starts_with("labs/")
 }
 
 fn budget_row(load: &FirstLoad) -> Row {

@@ -1,0 +1,202 @@
+//! Exports a selection of cards for Anki, Moodle and other tools, or prints it as a worksheet. The selection is kept in
+//! the query string.
+
+use yew::prelude::*;
+
+use super::card_picker::CardPicker;
+use super::selection::{Entry, KINDS, KindFilter, Selection};
+use super::worksheet::worksheet;
+use crate::content::{TextBundle, Topic};
+use crate::pages::query_state::use_query_state;
+use crate::pages::topic_checkboxes::{checkbox, topic_checkboxes};
+use crate::platform::browser;
+use crate::platform::loader::use_text_bundles;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::QUERY_MAX;
+use crate::platform::query_values::choice_name;
+use crate::platform::route::Route;
+use crate::study::decks::{StorageStatus, use_decks};
+use crate::study::export::{Export, Format};
+use crate::ui::format::pluralise;
+use crate::ui::notice::query_warnings;
+use crate::ui::widgets::{client_only, dynamic_text, hint, select};
+
+/// A way to take the cards away.
+struct Output {
+    name: &'static str,
+    /// The file format, or `None` for paper.
+    format: Option<Format>,
+    /// The label of the button.
+    action: &'static str,
+    help: &'static str,
+}
+
+const OUTPUTS: [Output; 5] = [
+    Output { name: "Paper", format: None, action: "Print", help: "A worksheet, with or without the answers." },
+    Output {
+        name: "Anki",
+        format: Some(Format::Anki),
+        action: "Download for Anki",
+        help: "A text file for File › Import. Importing a newer file updates the cards and keeps their schedules. If \
+               your Anki is not in English, choose its basic note type in the import dialogue.",
+    },
+    Output {
+        name: "Moodle",
+        format: Some(Format::Moodle),
+        action: "Download for Moodle",
+        help: "XML for the question bank, with one category per topic and feedback for each wrong choice. Recall cards \
+               become essay questions. Delete the old “Faultline” category before you import again.",
+    },
+    Output {
+        name: "GIFT",
+        format: Some(Format::Gift),
+        action: "Download as GIFT",
+        help: "Plain text that Moodle and other systems read, and that is easy to edit by hand.",
+    },
+    Output {
+        name: "CSV",
+        format: Some(Format::Csv),
+        action: "Download as CSV",
+        help: "One row per card, for a spreadsheet. Text that looks like a formula starts with an apostrophe. “Your own \
+               decks” can open the file again.",
+    },
+];
+
+#[component]
+pub fn CardExportPage() -> Html {
+    let site = use_site();
+    let decks = use_decks();
+    let all_topics = decks.all_topics();
+    let (selection, warnings) = Selection::from_query(&site.location.query, &all_topics);
+    let warnings = if decks.status == StorageStatus::NotLoaded { Vec::new() } else { warnings };
+    let sources = selection.sources(&all_topics);
+    let loading = use_text_bundles(sources.iter().copied().map(TextBundle::Cards).collect());
+    let message = use_state(String::new);
+    let output = use_state(|| 0);
+    let latest = use_query_state(&selection);
+    let change = {
+        let (site, message) = (site.clone(), message.setter());
+        move |change: &dyn Fn(&mut Selection)| {
+            let before = latest.borrow().clone();
+            change(&mut latest.borrow_mut());
+            let query = latest.borrow().to_query();
+            if query.len() > QUERY_MAX {
+                latest.replace(before);
+                return message.set(QUERY_TOO_LONG.to_owned());
+            }
+            site.replace_query.emit(query);
+        }
+    };
+    let cards = selection.entries(&all_topics);
+    let is_loaded = sources.iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
+    let root = site.href(&Route::Home, "");
+    let save = {
+        let (cards, message, root) = (cards.clone(), message.setter(), root.clone());
+        move |format: Format| {
+            let export = Export { cards: cards.clone(), root: browser::absolute_url(&root) };
+            let (name, mime) = format.file();
+            message.set(match browser::save_file(name, mime, &format.write(&export)) {
+                Ok(()) => format!("{} saved as {name}.", pluralise(export.cards.len(), "card")),
+                Err(_) => "The browser did not let the page save a file.".to_owned(),
+            });
+        }
+    };
+    html! {
+        <div class="page card-export">
+            <header class="page-intro">
+                <h1 tabindex="-1">{ "Export or print cards" }</h1>
+                <Link to={Route::Teachers}>{ "Back to Teach" }</Link>
+            </header>
+            { query_warnings(&warnings) }
+            { client_only(|| html! {
+                <>
+                    <div class="export-form">
+                        { selection_form(&selection, &all_topics, change) }
+                        { output_choice(&output) }
+                        { hint(OUTPUTS[*output].help) }
+                        <div class="export-action">
+                            { export_button(&OUTPUTS[*output], is_loaded && !cards.is_empty(), save) }
+                            <p role="status">{ format!("{} chosen.", pluralise(cards.len(), "card")) }</p>
+                        </div>
+                        <p class="message" role="status">{ &*message }</p>
+                    </div>
+                    { worksheet(&cards, &sources, selection.has_answers, if is_loaded { None } else { Some(&loading) }) }
+                </>
+            }) }
+        </div>
+    }
+}
+
+/// Error shown if a change would make the query string too long.
+const QUERY_TOO_LONG: &str =
+    "That is too many individual cards for one link. Tick their topic, then untick the cards you do not want.";
+
+/// Renders the form for topics, card kinds, individual cards and whether to print answers.
+fn selection_form(
+    selection: &Selection,
+    all_topics: &[&'static Topic],
+    change: impl Fn(&dyn Fn(&mut Selection)) + Clone + 'static,
+) -> Html {
+    let topics = {
+        let (change, all) = (change.clone(), all_topics.to_vec());
+        topic_checkboxes(all_topics, &selection.topics, move |topic, is_on| {
+            change(&|selection| selection.set_topic(topic, is_on, &all));
+        })
+    };
+    let has_all = selection.topics.len() == all_topics.len();
+    let on_toggle_all = {
+        let (change, all) = (change.clone(), all_topics.to_vec());
+        Callback::from(move |_: MouseEvent| {
+            change(&|selection| all.iter().for_each(|topic| selection.set_topic(topic, !has_all, &all)));
+        })
+    };
+    let kinds = {
+        let change = change.clone();
+        let options = [("all", "All"), ("choices", "With choices"), ("recall", "Without choices")];
+        let options = options.map(|(word, name)| (word.to_owned(), name.to_owned())).to_vec();
+        let on_select = Callback::from(move |word: String| {
+            let chosen = KINDS.iter().find(|(known, _)| *known == word).map_or(KindFilter::All, |(_, kinds)| *kinds);
+            change(&|selection| selection.kinds = chosen);
+        });
+        select("Cards", options, choice_name(selection.kinds, KINDS), on_select)
+    };
+    let on_toggle_cards = {
+        let (change, all) = (change.clone(), all_topics.to_vec());
+        Callback::from(move |(entries, is_on): (Vec<Entry>, bool)| {
+            change(&|selection| selection.set_cards(&entries, is_on, &all));
+        })
+    };
+    let answers = checkbox("answers", "Print the answers".to_owned(), selection.has_answers, move |is_on| {
+        change(&|selection| selection.has_answers = is_on);
+    });
+    html! {
+        <div class="choosing">
+            <button type="button" class="plain" onclick={on_toggle_all}>
+                { dynamic_text(if has_all { "Clear all topics" } else { "Select all topics" }) }
+            </button>
+            { topics }
+            <div class="fields">{ kinds }{ answers }</div>
+            <CardPicker selection={selection.clone()} all_topics={all_topics.to_vec()} {on_toggle_cards} />
+        </div>
+    }
+}
+
+/// Renders a radio button for each of [`OUTPUTS`].
+fn output_choice(chosen: &UseStateHandle<usize>) -> Html {
+    let radio = |(at, output): (usize, &Output)| {
+        let setter = chosen.setter();
+        let onchange = Callback::from(move |_: Event| setter.set(at));
+        html! {
+            <label><input type="radio" name="format" checked={at == **chosen} {onchange} /><span>{ output.name }</span></label>
+        }
+    };
+    html! {
+        <fieldset class="segments"><legend>{ "Format" }</legend>{ for OUTPUTS.iter().enumerate().map(radio) }</fieldset>
+    }
+}
+
+fn export_button(output: &Output, is_enabled: bool, save: impl Fn(Format) + 'static) -> Html {
+    let format = output.format;
+    let onclick = Callback::from(move |_: MouseEvent| format.map_or_else(browser::print, &save));
+    html! { <button type="button" class="primary" {onclick} disabled={!is_enabled}>{ dynamic_text(output.action) }</button> }
+}

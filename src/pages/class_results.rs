@@ -1,25 +1,46 @@
 //! Class results page: aggregates the exam reports that students sent to their teacher.
 
+use std::rc::Rc;
+
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::platform::browser;
-use crate::platform::file_import;
+use crate::platform::file_import::mail::{self, MailText};
+use crate::platform::file_import::plain_text;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
-use crate::study::exam::class_results::{ClassResults, Mistake, Submission, parse_results};
+use crate::study::exam::class_results::{ClassResults, Mistake, Source, Submission, parse_results};
 use crate::ui::evidence_link::run_link;
+use crate::ui::lazy::{lazy_view, use_lazy_fn};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{button, client_only, hint};
 
-/// Maximum number of bytes read from a file. A report takes a few thousand.
-const FILE_MAX: usize = 2_000_000;
+/// Maximum size of a file, in bytes. A report takes a few thousand, but an email may carry photos.
+const FILE_MAX: usize = 50_000_000;
+
+/// The contents of a file or of the text area.
+type Bytes = Rc<[u8]>;
+
+lazy_view! { static MAIL_READER: Bytes => Vec<MailText> = teaching_mail::teaching_mail(read_mail); }
+
+fn read_mail(bytes: &Bytes) -> Vec<MailText> {
+    mail::read_mail(bytes)
+}
+
+/// Decodes a file. Returns `None` for an email while the mail reader has not loaded.
+fn decode(file: &str, bytes: &Bytes, read_mail: Option<fn(&Bytes) -> Vec<MailText>>) -> Option<Source> {
+    match mail::is_mail(bytes) {
+        true => Some(Source { file: file.to_owned(), texts: read_mail?(bytes) }),
+        false => Some(Source::from_text(file, plain_text(bytes))),
+    }
+}
 
 #[component]
 pub fn ClassResultsPage() -> Html {
     let pasted = use_state(String::new);
-    let files = use_state(Vec::<(String, String)>::new);
+    let files = use_state(Vec::<(String, Bytes)>::new);
     let on_input = {
         let pasted = pasted.setter();
         Callback::from(move |event: InputEvent| {
@@ -39,17 +60,33 @@ pub fn ClassResultsPage() -> Html {
             spawn_local(async move {
                 let mut all = (*files).clone();
                 for file in chosen {
-                    let bytes = browser::read_slice(&file, 0, FILE_MAX).await.unwrap_or_default();
-                    all.push((file.name(), file_import::plain_text(&bytes)));
+                    let bytes = browser::read_slice(&file, 0, FILE_MAX + 1).await.unwrap_or_default();
+                    all.push((file.name(), bytes.into()));
                 }
                 files.set(all);
             });
         })
     };
-    let texts: Vec<(String, String)> =
-        files.iter().cloned().chain(std::iter::once((String::new(), (*pasted).clone()))).collect();
-    let has_text = texts.iter().any(|(_, text)| !text.trim().is_empty());
-    let (classes, notes) = parse_results(&texts);
+    let on_remove = {
+        let files = files.setter();
+        Callback::from(move |_: MouseEvent| files.set(Vec::new()))
+    };
+    let pasted_bytes = Bytes::from(pasted.as_bytes());
+    let has_mail = mail::is_mail(&pasted_bytes) || files.iter().any(|(_, bytes)| mail::is_mail(bytes));
+    let mail_reader = use_lazy_fn(&MAIL_READER, has_mail);
+    let read_mail = mail_reader.as_ref().ok().copied();
+    let decoded = use_memo(((*files).clone(), read_mail.is_some()), |(files, _)| {
+        files.iter().filter_map(|(file, bytes)| decode(file, bytes, read_mail)).collect::<Vec<_>>()
+    });
+    let sources: Vec<Source> = decoded.iter().cloned().chain(decode("", &pasted_bytes, read_mail)).collect();
+    let (classes, mut notes) = parse_results(&sources);
+    for (file, _) in files.iter().filter(|(_, bytes)| bytes.len() > FILE_MAX) {
+        notes.push(format!("Only the first 50 MB of {file} were read. Save its emails as separate files."));
+    }
+    let status = match mail_reader {
+        Err(loading) if has_mail => loading,
+        _ => html! { { classes_sentence(!files.is_empty() || !pasted.trim().is_empty(), &classes) } },
+    };
     html! {
         <div class="page class-results">
             <h1 tabindex="-1">{ "Results of a class" }</h1>
@@ -67,22 +104,26 @@ pub fn ClassResultsPage() -> Html {
                         <textarea id="reports" rows="6" spellcheck="false" oninput={on_input} />
                     </div>
                     <label class="button file">
-                        <span>{ "Or open files" }</span>
-                        <input type="file" multiple=true accept=".txt,.eml,.md,text/*" onchange={on_open} />
+                        <span>{ "Or open text files or saved emails" }</span>
+                        <input type="file" multiple=true accept=".txt,.eml,.mbox,.md,text/*" onchange={on_open} />
                     </label>
+                    if !files.is_empty() {
+                        { " " }{ button("Remove the files", on_remove) }
+                    }
                     { hint("Nothing leaves this computer, and nothing is kept: closing the page forgets all names.") }
                 </div>
             }) }
-            <div role="status">{ classes_sentence(has_text, &classes) }</div>
+            <div role="status">{ status }</div>
             <ul class="notes" hidden={notes.is_empty()}>
                 { for notes.iter().map(|note| html! { <li>{ note.clone() }</li> }) }
             </ul>
             { for classes.iter().map(class_view) }
             <h2>{ "How it counts" }</h2>
             <ul>
-                <li>{ "The same report counts once, also if it came in two mails. Of two different reports of one student the first counts." }</li>
+                <li>{ "A report counts once, even if it arrived twice. Different reports with the same name all count, and are numbered." }</li>
+                <li>{ "Saved emails (.eml or .mbox) are read with their text attachments and forwarded messages." }</li>
                 <li>{ "A report that was cut off on its way is named and left out." }</li>
-                <li>{ "Students write their name above “Copy the report”. If one has not, the name of the file stands in, or a number." }</li>
+                <li>{ "Students write their name above “Copy the report”. A report without a name takes that of its sender or its file, or else a number." }</li>
                 <li>{ "A mistake is common if at least a fifth of the class made it. Each leads to the run that shows what is right." }</li>
                 <li>{ "Reports of different exams are kept apart. Send the same link to everybody." }</li>
             </ul>

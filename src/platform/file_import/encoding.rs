@@ -41,17 +41,22 @@ const ANKI_ERROR: &str = "This is a package of Anki. In Anki, choose File, Expor
                     here.";
 pub const BINARY_FILE_ERROR: &str = "This is no text file. Save your table as CSV, and open that file here.";
 
-/// Decodes a file and normalises its line endings to LF.
+/// Decodes a file, or only its first Markdown code block if it has one.
 ///
 /// # Errors
 /// Fails if the file is binary or its encoding is ambiguous.
 pub fn decode(bytes: &[u8], options: ImportOptions) -> Result<String, ImportBlocked> {
-    let text = match detect_encoding(bytes, options)? {
+    let text = decode_as(bytes, detect_encoding(bytes, options)?);
+    Ok(code_block(&text).unwrap_or(text))
+}
+
+/// Decodes bytes in a known encoding and normalises their line endings to LF.
+pub fn decode_as(bytes: &[u8], label: &str) -> String {
+    let text = match label {
         "utf-8" => String::from_utf8_lossy(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)).into_owned(),
         label => Decoder::new(label).decode(bytes, true),
     };
-    let text = text.replace('\0', "").replace("\r\n", "\n").replace('\r', "\n");
-    Ok(code_block(&text).unwrap_or(text))
+    text.replace('\0', "").replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// Detects a file's encoding from its first bytes.
@@ -232,7 +237,7 @@ fn count_anomalies(text: &str) -> usize {
     n_anomalies
 }
 
-/// A streaming text decoder.
+/// A streaming text decoder. With an unknown label, it returns no text.
 #[cfg(target_arch = "wasm32")]
 pub struct Decoder(Option<web_sys::TextDecoder>);
 
@@ -253,19 +258,19 @@ impl Decoder {
 
 /// Native equivalent for tests, using `encoding_rs` (Firefox's decoder).
 #[cfg(not(target_arch = "wasm32"))]
-pub struct Decoder(encoding_rs::Decoder);
+pub struct Decoder(Option<encoding_rs::Decoder>);
 
 #[cfg(not(target_arch = "wasm32"))]
 impl Decoder {
     pub fn new(label: &str) -> Decoder {
-        let encoding = encoding_rs::Encoding::for_label(label.as_bytes()).expect("an Encoding Standard label");
-        Decoder(encoding.new_decoder_with_bom_removal())
+        Decoder(encoding_rs::Encoding::for_label(label.as_bytes()).map(|it| it.new_decoder_with_bom_removal()))
     }
 
     /// Decodes the next bytes. A character split across calls is buffered.
     pub fn decode(&mut self, bytes: &[u8], is_last: bool) -> String {
-        let mut text = String::with_capacity(self.0.max_utf8_buffer_length(bytes.len()).unwrap_or_default());
-        let _ = self.0.decode_to_string(bytes, &mut text, is_last);
+        let Some(decoder) = &mut self.0 else { return String::new() };
+        let mut text = String::with_capacity(decoder.max_utf8_buffer_length(bytes.len()).unwrap_or_default());
+        let _ = decoder.decode_to_string(bytes, &mut text, is_last);
         text
     }
 }

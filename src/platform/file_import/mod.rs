@@ -16,6 +16,7 @@
 pub mod delimited;
 mod encoding;
 pub mod key_list;
+pub mod mail;
 
 use std::fmt;
 use std::pin::Pin;
@@ -138,13 +139,12 @@ const IMPORTERS: Importers = Importers {
 
 /// Decodes a plain text file in any encoding. Returns an empty string for binary files.
 pub fn plain_text(bytes: &[u8]) -> String {
-    match encoding::decode(bytes, ImportOptions::default()) {
+    let label = match encoding::detect_encoding(bytes, ImportOptions::default()) {
         // A wrong character in a name is better than no text at all.
-        Err(ImportBlocked::Ambiguous(ambiguity)) => {
-            encoding::decode(bytes, ambiguity.candidates[0].1).unwrap_or_default()
-        }
-        text => text.unwrap_or_default(),
-    }
+        Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.candidates[0].1.encoding,
+        label => label.ok(),
+    };
+    label.map(|label| encoding::decode_as(bytes, label)).unwrap_or_default()
 }
 
 /// Returns the first non-empty sheet.

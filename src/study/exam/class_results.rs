@@ -5,6 +5,7 @@
 
 use crate::content::Evidence;
 use crate::platform::file_import::delimited::{BOM, format_row};
+use crate::platform::file_import::mail::MailText;
 
 /// A mistake counts as common if at least one in this many students made it.
 const COMMON_MISTAKE_ONE_IN: usize = 5;
@@ -16,10 +17,41 @@ const RIGHT: &str = "right: ";
 const MISCONCEPTION: &str = "belief: ";
 const RUN: &str = "run: ";
 
+/// A file or the pasted text, decoded.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Source {
+    /// The file's name. Empty for pasted text.
+    pub file: String,
+    /// Its texts. An email has one for its body and for each attachment; any other file has one, without a sender.
+    pub texts: Vec<MailText>,
+}
+
+impl Source {
+    /// Creates the source for a file that is not an email.
+    pub fn from_text(file: &str, text: String) -> Source {
+        Source { file: file.to_owned(), texts: vec![MailText { sender: String::new(), text }] }
+    }
+
+    /// Extracts all reports. The only report in a text takes the name of the sender or the file, if it has none.
+    fn reports(&self) -> Vec<Submission> {
+        let stem = self.file.rsplit_once('.').map_or(self.file.as_str(), |(stem, _)| stem);
+        let reports_in = |MailText { sender, text }: &MailText| {
+            let mut reports = parse_reports(text);
+            if let [only] = reports.as_mut_slice()
+                && only.name.is_empty()
+            {
+                only.name = normalise_spaces(if sender.is_empty() { stem } else { sender });
+            }
+            reports
+        };
+        self.texts.iter().flat_map(reports_in).collect()
+    }
+}
+
 /// One student's parsed report.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Submission {
-    /// From the report or its file name. Empty if neither has one.
+    /// From the report, its sender or its file name. Empty if none of them has one.
     pub name: String,
     pub n_right: usize,
     /// Number of questions.
@@ -59,16 +91,16 @@ pub struct Mistake {
     pub answer: ReportedAnswer,
 }
 
-/// Parses (file name, text) pairs; the name may be empty. Returns the results per exam, largest class first, and notes
-/// on reports that were not counted.
-pub fn parse_results(texts: &[(String, String)]) -> (Vec<ClassResults>, Vec<String>) {
+/// Returns the results per exam, largest class first, and notes on files and reports that need the teacher's attention.
+pub fn parse_results(sources: &[Source]) -> (Vec<ClassResults>, Vec<String>) {
     let (mut classes, mut notes) = (Vec::<ClassResults>::new(), Vec::new());
-    for (file, text) in texts {
-        let mut reports = parse_reports(text);
-        if let [only] = reports.as_mut_slice()
-            && only.name.is_empty()
-        {
-            only.name = file.rsplit_once('.').map_or(file.as_str(), |(stem, _)| stem).to_owned();
+    for source in sources {
+        let reports = source.reports();
+        if reports.is_empty() && !source.file.is_empty() {
+            notes.push(format!(
+                "No report was found in {}. Save the email as an .eml or text file, or paste its text.",
+                source.file
+            ));
         }
         for submission in reports {
             let subject = if submission.name.is_empty() {
@@ -91,19 +123,40 @@ pub fn parse_results(texts: &[(String, String)]) -> (Vec<ClassResults>, Vec<Stri
             let class = &mut classes[at];
             if class.submissions.contains(&submission) {
                 notes.push(format!("{subject} is there twice, and counts once."));
-            } else if !submission.name.is_empty() && class.submissions.iter().any(|other| other.name == submission.name)
-            {
-                notes.push(format!("There are two different reports of {}. The first one counts.", submission.name));
             } else {
                 class.submissions.push(submission);
             }
         }
     }
     classes.sort_by_key(|class| std::cmp::Reverse(class.submissions.len()));
+    classes.iter_mut().for_each(|class| number_namesakes(&mut class.submissions, &mut notes));
     let unnamed =
         classes.iter_mut().flat_map(|class| &mut class.submissions).filter(|submission| submission.name.is_empty());
     unnamed.zip(1..).for_each(|(submission, nth)| submission.name = format!("Without a name {nth}"));
     (classes, notes)
+}
+
+/// Numbers the reports that share a name, and adds a note for each such name.
+fn number_namesakes(submissions: &mut [Submission], notes: &mut Vec<String>) {
+    for at in 0..submissions.len() {
+        let name = submissions[at].name.clone();
+        let namesakes: Vec<_> = submissions.iter_mut().filter(|other| other.name == name).collect();
+        if namesakes.len() > 1 && !name.is_empty() {
+            notes.push(format!(
+                "{} different reports have the name {name}. They are numbered, and each counts. If one student sat \
+                 the exam again, remove the attempt that should not count.",
+                namesakes.len()
+            ));
+            namesakes.into_iter().zip(1..).for_each(|(submission, nth)| submission.name = format!("{name} ({nth})"));
+        }
+    }
+}
+
+/// Trims a line, collapses all kinds of white space to single spaces, and drops the invisible characters that mail
+/// programs insert.
+fn normalise_spaces(line: &str) -> String {
+    let visible = line.replace(['\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', BOM], "");
+    visible.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Extracts all reports from a text.
@@ -130,10 +183,13 @@ fn parse_reports(text: &str) -> Vec<Submission> {
 fn unwrap_lines(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {
-        let line = line.trim_start_matches(['>', ' ', '\t', '\u{feff}']).trim_end();
+        let line = normalise_spaces(line);
+        let line = line.trim_start_matches(['>', ' ']);
         let can_continue = lines.last().is_some_and(|last| !last.is_empty() && is_answer_line(last));
+        // A question may have been wrapped just before a number that ends a sentence.
+        let is_in_question = lines.last().is_some_and(|last| question(last).is_some_and(|it| verdict(it).is_none()));
         match lines.last_mut() {
-            Some(last) if can_continue && !is_start(line) => {
+            Some(last) if can_continue && (!is_start(line) || is_in_question && question(line).is_some()) => {
                 last.push(' ');
                 last.push_str(line);
             }
@@ -145,7 +201,11 @@ fn unwrap_lines(text: &str) -> Vec<String> {
 
 /// Returns whether a line starts a new item rather than continuing the previous one.
 fn is_start(line: &str) -> bool {
-    line.is_empty() || line.starts_with(NAME_PREFIX) || parse_header(line).is_some() || is_answer_line(line)
+    line.is_empty()
+        || line.starts_with("```")
+        || line.starts_with(NAME_PREFIX)
+        || parse_header(line).is_some()
+        || is_answer_line(line)
 }
 
 /// Returns whether a line starts a question or one of its answer fields.
@@ -160,6 +220,12 @@ fn question(line: &str) -> Option<&str> {
     (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(text)
 }
 
+/// Splits a question's line into the question and whether it was answered correctly.
+fn verdict(text: &str) -> Option<(&str, bool)> {
+    let verdicts = [(" (not right)", false), (" (right)", true)];
+    verdicts.iter().find_map(|(verdict, is_right)| Some((text.strip_suffix(verdict)?, *is_right)))
+}
+
 /// Parses the first line of a report.
 fn parse_header(line: &str) -> Option<Submission> {
     let (score, time) = line.strip_prefix("Faultline: ")?.split_once(" right in ")?;
@@ -172,9 +238,7 @@ fn parse_line(report: &mut Submission, line: &str) {
     if let Some((exam, _)) = line.strip_prefix("Exam ").and_then(|rest| rest.split_once(',')) {
         report.exam = exam.to_owned();
     } else if let Some(text) = question(line) {
-        let marked = [(" (not right)", false), (" (right)", true)];
-        let found = marked.iter().find_map(|(verdict, is_right)| Some((text.strip_suffix(verdict)?, *is_right)));
-        if let Some((question, is_right)) = found {
+        if let Some((question, is_right)) = verdict(text) {
             report.answers.push(ReportedAnswer {
                 question: question.to_owned(),
                 is_right,
@@ -261,6 +325,8 @@ impl ClassResults {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::platform::file_import::mail::{is_mail, read_mail};
+    use crate::platform::file_import::plain_text;
 
     /// Builds a report from choice indices: `Some(0)` is correct and `None` is unanswered.
     fn report(name: &str, given: [Option<usize>; 2]) -> String {
@@ -295,7 +361,7 @@ mod tests {
     }
 
     fn read_one(text: &str) -> (Vec<ClassResults>, Vec<String>) {
-        parse_results(&[(String::new(), text.to_owned())])
+        parse_results(&[Source::from_text("", text.to_owned())])
     }
 
     #[test]
@@ -331,15 +397,13 @@ mod tests {
         let whole = report("Ana", [Some(1), Some(0)]);
         let truncated = report("Ben", [Some(0), Some(0)]);
         let truncated = truncated.split("\n2. ").next().expect("the first half");
-        let other = report("Ana", [Some(0), Some(0)]);
-        let (classes, notes) = read_one(&[&whole, &whole, truncated, &other].map(|text| text.to_owned()).join("\n"));
+        let (classes, notes) = read_one(&[&whole, &whole, truncated].map(|text| text.to_owned()).join("\n"));
         assert_eq!(classes[0].submissions.len(), 1);
         assert_eq!(
             notes,
             [
                 "The report of Ana is there twice, and counts once.",
                 "The report of Ben is cut off: it has 1 of 2 questions. Ask for the whole text.",
-                "There are two different reports of Ana. The first one counts.",
             ]
         );
     }
@@ -347,10 +411,65 @@ mod tests {
     #[test]
     fn an_unnamed_report_takes_its_file_name() {
         let text = report("", [Some(0), Some(0)]);
-        let (classes, _) = parse_results(&[("=ana.txt".to_owned(), text.clone()), (String::new(), text + "\n")]);
+        let (classes, _) = parse_results(&[Source::from_text("=ana.txt", text.clone()), Source::from_text("", text)]);
         let names: Vec<&str> = classes[0].submissions.iter().map(|submission| submission.name.as_str()).collect();
         assert_eq!(names, ["=ana", "Without a name 1"]);
         assert!(classes[0].csv().contains("\r\n'=ana,2,"), "names are escaped against formula injection");
+    }
+
+    const PLAIN: &str = include_str!("../../../tests/samples/report-plain.txt");
+
+    #[test]
+    fn saved_emails_give_the_same_result_as_the_plain_report() {
+        let (expected, _) = read_one(PLAIN);
+        assert!(expected[0].csv().ends_with("\r\nZoë Beispiel,2,4,2 s,0,,1,1\r\n"));
+        for (name, bytes) in [
+            ("quoted-printable", include_bytes!("../../../tests/samples/report-quoted-printable.eml").as_slice()),
+            ("base64", include_bytes!("../../../tests/samples/report-base64.eml")),
+            ("multipart", include_bytes!("../../../tests/samples/report-multipart.eml")),
+            ("HTML only", include_bytes!("../../../tests/samples/report-html-only.eml")),
+            ("attached in UTF-16", include_bytes!("../../../tests/samples/report-attached.eml")),
+            ("forwarded, named by its sender", include_bytes!("../../../tests/samples/report-forwarded.eml")),
+        ] {
+            assert!(is_mail(bytes), "{name}");
+            let source = Source { file: "mail.eml".to_owned(), texts: read_mail(bytes) };
+            assert_eq!(parse_results(&[source]), (expected.clone(), Vec::new()), "{name}");
+        }
+    }
+
+    #[test]
+    fn unusual_spaces_and_line_wrapping_change_nothing() {
+        for text in [
+            include_str!("../../../tests/samples/report-no-break-spaces.txt").to_owned(),
+            PLAIN.replace(' ', "\u{a0}"),
+            PLAIN.replace("   ", "\u{200b}\u{3000}"),
+            PLAIN.replace('\n', "\r\n\r\n"),
+            PLAIN.replace("holds 100.", "holds\n100."),
+            format!("```\nHello\n```\n```\n{PLAIN}```\n"),
+        ] {
+            assert_eq!(read_one(&plain_text(text.as_bytes())), read_one(PLAIN), "{text}");
+        }
+    }
+
+    #[test]
+    fn two_students_with_one_name_both_count() {
+        let (classes, notes) = read_one(include_str!("../../../tests/samples/two-students-one-name.txt"));
+        let rows: Vec<_> = classes[0].submissions.iter().map(|it| (it.name.as_str(), it.n_right)).collect();
+        assert_eq!((rows, classes[0].average()), (vec![("Sam Example (1)", 1), ("Sam Example (2)", 0)], 5));
+        assert!(
+            notes.len() == 1 && notes[0].starts_with("2 different reports have the name Sam Example."),
+            "{notes:?}"
+        );
+    }
+
+    #[test]
+    fn a_file_without_a_report_is_named() {
+        let (classes, notes) = parse_results(&[
+            Source::from_text("ana.txt", PLAIN.to_owned()),
+            Source::from_text("ben.msg", String::new()),
+        ]);
+        assert_eq!(classes[0].submissions.len(), 1);
+        assert!(notes.len() == 1 && notes[0].starts_with("No report was found in ben.msg."), "{notes:?}");
     }
 
     #[test]

@@ -1,5 +1,6 @@
 // A lecturer puts the reports of an exam together.
 import { expect, open, test } from "../support/faultline.js";
+import { sample } from "../support/samples.js";
 
 test("the reports of a class become a table, and the common mistake leads to its run", async ({ page }) => {
   // Two students hand in the same exam, with the first choice of each question.
@@ -29,4 +30,17 @@ test("the reports of a class become a table, and the common mistake leads to its
   await expect(page.getByText("30 of 30 had no answer").first()).toBeVisible();
   await page.getByRole("link", { name: "Show it in the lab" }).first().click();
   await expect(page).toHaveURL(/labs\//);
+});
+
+test("saved emails are decoded, and students with the same name all count", async ({ page }) => {
+  await open(page, "class/");
+  const files = ["report-base64.eml", "report-attached.eml", "two-students-one-name.txt", "keys-padded.csv"];
+  await page.getByLabel("Or open text files or saved emails").setInputFiles(files.map(sample));
+  await expect(page.getByRole("status").filter({ hasText: "3 reports." })).toBeVisible();
+  await expect(page.getByRole("row", { name: /^Zoë Beispiel/ })).toContainText("2 of 4");
+  await expect(page.getByRole("row", { name: /^Sam Example \(2\)/ })).toContainText("0 of 4");
+  await expect(page.getByText("The report of Zoë Beispiel is there twice")).toBeVisible();
+  await expect(page.getByText("No report was found in keys-padded.csv.")).toBeVisible();
+  await page.getByRole("button", { name: "Remove the files" }).click();
+  await expect(page.getByRole("row")).toHaveCount(0);
 });

@@ -137,19 +137,23 @@ impl Cursor<'_> {
 /// The byte order mark, which makes Excel read a file as UTF-8.
 pub const BOM: char = '\u{feff}';
 
-/// Returns whether a spreadsheet could run the cell as a formula, ignoring leading apostrophes.
+/// Characters after which a spreadsheet may start a new cell inside a quoted one. Where the list separator is the
+/// semicolon, it does not recognise a quote that follows a comma.
+const CELL_BREAKS: [char; 2] = [';', '\n'];
+
+/// Returns whether a spreadsheet could run the cell as a formula, ignoring leading apostrophes and quotes.
 fn is_formula(cell: &str) -> bool {
-    cell.trim_start_matches('\'').starts_with(['=', '+', '-', '@', '\t', '\r'])
+    cell.trim_start_matches(['\'', '"']).starts_with(['=', '+', '-', '@', '\t', '\r'])
 }
 
-/// Prefixes an apostrophe where needed to prevent CSV formula injection.
+/// Inserts apostrophes where needed to prevent CSV formula injection, whether commas or semicolons separate the cells.
 pub fn escape_formula(cell: String) -> String {
-    if is_formula(&cell) { format!("'{cell}") } else { cell }
+    cell.split_inclusive(CELL_BREAKS).flat_map(|part| [if is_formula(part) { "'" } else { "" }, part]).collect()
 }
 
 /// Quotes a cell if necessary.
 pub fn quote_cell(text: &str) -> String {
-    if text.bytes().any(|byte| matches!(byte, b',' | b'"' | b'\n' | b'\r' | b'\t' | b'#')) {
+    if text.bytes().any(|byte| matches!(byte, b',' | b';' | b'"' | b'\n' | b'\r' | b'\t' | b'#')) {
         format!("\"{}\"", text.replace('"', "\"\""))
     } else {
         text.to_owned()
@@ -163,10 +167,8 @@ pub fn format_row(row: Vec<String>) -> String {
 
 /// Reverses [`escape_formula`].
 pub fn unescape_formula(cell: String) -> String {
-    match cell.strip_prefix('\'') {
-        Some(text) if is_formula(text) => text.to_owned(),
-        _ => cell,
-    }
+    let parts = cell.split_inclusive(CELL_BREAKS);
+    parts.map(|part| part.strip_prefix('\'').filter(|text| is_formula(text)).unwrap_or(part)).collect()
 }
 
 /// Restores the original format of a backup that a spreadsheet has re-saved.
@@ -198,8 +200,8 @@ pub fn normalise_backup(text: String) -> Result<String, ImportBlocked> {
                 row = known.iter().map(|name| (*name).to_owned()).collect();
             } else if columns.is_empty() && !["faultline-progress", "settings"].contains(&row[0].as_str()) {
                 continue;
-            } else if columns.is_empty() {
-                // Spreadsheets pad the lines above the header to the longest row.
+            } else if columns.is_empty() || row[0].starts_with("faultline-progress-") {
+                // These lines are not reviews, and spreadsheets pad them to the longest row.
                 row.truncate(row.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1));
             } else {
                 let cell = |at: &Option<usize>| at.and_then(|at| row.get(at).cloned()).unwrap_or_default();

@@ -100,10 +100,36 @@ fn a_backup_survives_being_resaved_by_a_spreadsheet() {
     ] {
         assert_eq!((IMPORTERS.backup)(text.as_bytes()), Ok(backup.to_owned()), "{text}");
     }
+    let longer = format!("{backup}faultline-progress-topics,a,b,c,d,e,f,g\nfaultline-progress-activity,story,cap,,9\n");
+    assert_eq!(
+        (IMPORTERS.backup)(longer.replace(",9", ",9,,,").replace(',', ";").as_bytes())
+            .map(|text| text.ends_with(&longer[backup.len()..])),
+        Ok(true)
+    );
     let rounded = backup.replace(",7,", ",1.76E+12,");
     assert!(
         matches!((IMPORTERS.backup)(rounded.as_bytes()), Err(ImportBlocked::Invalid(message)) if message.contains("rounded"))
     );
+}
+
+#[test]
+fn a_formula_after_a_semicolon_is_escaped() {
+    assert_eq!(delimited::format_row(vec!["Ben;=1+1;".into(), "a;b".into()]), "\"Ben;'=1+1;\",\"a;b\"\r\n");
+}
+
+proptest::proptest! {
+    #[test]
+    fn written_text_stays_text_with_either_separator(cells in proptest::collection::vec("[a=+@;,'\"\n-]{1,8}", 1..4)) {
+        let line = delimited::format_row(cells.clone());
+        // A spreadsheet that splits at semicolons and ignores the quotes.
+        for cell in line.split([';', '\n']) {
+            assert!(!cell.trim_start_matches('"').starts_with(['=', '+', '-', '@']), "{line}");
+        }
+        let row = delimited::Rows::new(&format!("x,{line}"), ',').next().expect("one row").expect("valid CSV");
+        let read: Vec<String> = row.into_iter().skip(1).map(|(cell, _)| cell).collect();
+        assert!(!read.iter().any(|cell| cell.starts_with(['=', '+', '-', '@'])), "{line}");
+        assert_eq!(read.into_iter().map(delimited::unescape_formula).collect::<Vec<_>>(), cells);
+    }
 }
 
 /// Imports a deck as the decks page does.

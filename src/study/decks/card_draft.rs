@@ -74,7 +74,8 @@ pub const FIELD_NAMES: [&str; 14] = [
 ];
 
 const N_DISTRACTORS_MAX: usize = 8;
-const N_STEPS: std::ops::RangeInclusive<usize> = 3..=7;
+/// The number of steps that an ordering card can have.
+pub const N_STEPS: std::ops::RangeInclusive<usize> = 3..=7;
 
 /// Parses a column name into a field name and index: `wrong 2` becomes (`wrong #`, 2).
 pub fn parse_field_name(name: &str) -> Option<(&'static str, usize)> {

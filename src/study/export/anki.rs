@@ -10,7 +10,7 @@
 //! ```
 //!
 //! The first column is the note's GUID. If Anki already has that note, importing updates it and keeps its schedule. The
-//! note type is *Basic*, which every collection has, though under another name in other languages.
+//! note type is *Basic*. Anki looks it up by that exact name, so in other languages the user has to choose it.
 
 use super::{COLLECTION, Choice, Export, choices, html, steps};
 use crate::content::{Card, Inline, Topic};

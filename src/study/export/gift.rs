@@ -21,7 +21,7 @@ pub fn write(export: &Export) -> String {
     for (topic, card) in &export.cards {
         if category != topic.id {
             category = topic.id;
-            text += &format!("$CATEGORY: $course$/top/{COLLECTION}/{}\n\n", topic.title.replace('/', "//"));
+            text += &format!("$CATEGORY: top/{COLLECTION}/{}\n\n", topic.title.replace('/', "//"));
         }
         text += &question(export, card);
     }

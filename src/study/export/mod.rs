@@ -177,7 +177,7 @@ mod tests {
             Format::Gift,
             &[CHOICE],
             expect![[r#"
-                $CATEGORY: $course$/top/Faultline/Reliability and availability
+                $CATEGORY: top/Faultline/Reliability and availability
 
                 // question: nines-four-a-week  name: nines-four-a-week
                 ::nines-four-a-week::[html]<p>A table lists the downtime that 99.99 % allows\: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p> {
@@ -216,7 +216,7 @@ mod tests {
             expect![[r#"
                 <?xml version="1.0" encoding="UTF-8"?>
                 <quiz>
-                <question type="category"><category><text>$course$/top/Faultline/Reliability and availability</text></category>
+                <question type="category"><category><text>top/Faultline/Reliability and availability</text></category>
                 </question>
                 <question type="multichoice">
                 <name><text>nines-four-a-week</text></name>

@@ -22,7 +22,7 @@ pub fn write(export: &Export) -> String {
 }
 
 fn category_question(topic: &Topic) -> String {
-    let path = format!("$course$/top/{COLLECTION}/{}", topic.title.replace('/', "//"));
+    let path = format!("top/{COLLECTION}/{}", topic.title.replace('/', "//"));
     format!("<question type=\"category\">{}</question>\n", element("category", &text_element(&path)))
 }
 

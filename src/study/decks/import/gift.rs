@@ -6,11 +6,11 @@
 //!
 //! A question with one correct option becomes a multiple-choice card, matching pairs of step and position an ordering
 //! card, and a numerical question a numeric card with its tolerance. Any other question with an answer becomes a recall
-//! card. Several correct options are an error.
+//! card, including one with several correct options. Partial credit counts as wrong, unless no option earns more.
 
 use super::anki::CellCleaner;
 use super::spreadsheet::{build_cards, escape_backslashes};
-use crate::study::decks::card_draft::{Field, generated_id};
+use crate::study::decks::card_draft::{Field, N_STEPS, generated_id};
 use crate::study::decks::numeric_card::numeric;
 use crate::study::decks::{ID_MAX, ImportError, ParsedDeck, Position, slug};
 
@@ -19,21 +19,43 @@ pub fn parse(text: &str) -> Option<ParsedDeck> {
     let questions = split_questions(text);
     let is_gift =
         |(_, text): &(usize, String)| GiftQuestion::parse(text).is_some_and(|question| question.is_clearly_gift());
-    let has_first = questions.first().is_some_and(|(_, text)| GiftQuestion::parse(text).is_some());
+    let has_first =
+        questions.first().is_some_and(|(_, text)| is_description(text) || GiftQuestion::parse(text).is_some());
     if !has_first || !questions.iter().any(is_gift) {
         return None;
     }
     let mut parsed = ParsedDeck::default();
     let mut used_ids: Vec<String> = Vec::new();
+    let cleaner = CellCleaner { is_html: true, ..CellCleaner::default() };
+    let (descriptions, questions): (Vec<_>, Vec<_>) = questions.into_iter().partition(|(_, text)| is_description(text));
     let rows = questions.into_iter().map(|(line, text)| {
         let position = Position { line, column: 1 };
         let question = GiftQuestion::parse(&text).ok_or("it has no answers in braces, such as `{=right ~wrong}`");
-        let row = question.and_then(|question| question.fields(position, &mut used_ids));
+        let row = question.map(|question| question.fields(position, &mut used_ids, &cleaner));
         (position, row.map_err(|message| ImportError { position, message: message.to_owned() }))
     });
     let rows = rows.collect();
-    build_cards(rows, '\t', &mut parsed);
+    // As in comma-separated files, numbers have a decimal point.
+    build_cards(rows, ',', &mut parsed);
+    parsed.notes.extend(cleaner.note());
+    if !descriptions.is_empty() {
+        let lines: Vec<String> = descriptions.iter().map(|(line, _)| line.to_string()).collect();
+        parsed
+            .notes
+            .push(format!("Descriptions have no answers in braces and were left out: line {}.", lines.join(", ")));
+    }
     Some(parsed)
+}
+
+/// Returns whether an item is a description: a named text without an answer block.
+fn is_description(text: &str) -> bool {
+    text.starts_with("::") && find_unescaped(text, "{").is_none()
+}
+
+/// Splits off a leading format marker, such as `[html]`.
+fn split_format(text: &str) -> Option<(&str, &str)> {
+    let marked = text.trim_start().strip_prefix('[')?.split_once(']');
+    marked.filter(|(format, _)| ["html", "moodle", "plain", "markdown"].contains(format))
 }
 
 /// Splits the text into questions at blank lines, with the line number of each.
@@ -71,9 +93,7 @@ impl<'a> GiftQuestion<'a> {
             None => ("", text.trim()),
         };
         let text = text.strip_prefix("::").unwrap_or(text).trim_start();
-        let format = text.strip_prefix('[').and_then(|text| text.split_once(']'));
-        let format = format.filter(|(format, _)| ["html", "moodle", "plain", "markdown"].contains(format));
-        let (format, text) = format.unwrap_or(("", text));
+        let (format, text) = split_format(text).unwrap_or(("", text));
         let start = find_unescaped(text, "{")?;
         let length = find_unescaped(&text[start..], "}")?;
         let (answers, after) = (&text[start + 1..start + length], &text[start + length + 1..]);
@@ -85,16 +105,18 @@ impl<'a> GiftQuestion<'a> {
         self.answers.starts_with(['=', '~', '#']) || true_false(self.answers).is_some() || !self.name.is_empty()
     }
 
-    fn plain_text(&self, text: &str) -> String {
+    /// Converts a text to plain text. It has the question's format, unless it has a marker of its own.
+    fn plain_text(&self, text: &str, cleaner: &CellCleaner) -> String {
+        let (format, text) = split_format(text).unwrap_or((self.format, text));
         let text = unescape(text.trim());
-        let cleaner = CellCleaner { is_html: self.format == "html", ..CellCleaner::default() };
-        escape_backslashes(if cleaner.is_html { cleaner.clean(&text) } else { text }, false)
+        escape_backslashes(if format == "html" { cleaner.clean(&text).trim().to_owned() } else { text }, false)
     }
 
     /// Converts the question to card fields. Its name becomes the card id, unless already taken.
-    fn fields(&self, position: Position, used_ids: &mut Vec<String>) -> Result<Vec<Field>, &'static str> {
+    fn fields(&self, position: Position, used_ids: &mut Vec<String>, cleaner: &CellCleaner) -> Vec<Field> {
+        let plain = |text: &str| self.plain_text(text, cleaner);
         let gap = if self.after.trim().is_empty() { "" } else { " _____ " };
-        let prompt = self.plain_text(self.before) + gap + &self.plain_text(self.after);
+        let prompt = plain(self.before) + gap + &plain(self.after);
         let (answers, general) = match find_unescaped(self.answers, "####") {
             Some(at) => (self.answers[..at].trim(), &self.answers[at + 4..]),
             None => (self.answers, ""),
@@ -106,26 +128,34 @@ impl<'a> GiftQuestion<'a> {
             add("id", 0, id.clone());
             used_ids.push(id);
         }
-        add("question", 0, prompt);
         if answers.is_empty() {
-            add("answer", 0, self.plain_text(general));
-            return Ok(fields);
+            add("question", 0, prompt);
+            add("answer", 0, plain(general));
+            return fields;
         }
-        add("why", 0, self.plain_text(general));
+        let number = answers.strip_prefix('#');
+        let options = GiftOption::parse_all(number.unwrap_or(answers));
+        let top_weight = options.iter().map(|option| option.weight).max().unwrap_or_default();
+        let has_choices = number.is_none() && options.iter().any(|option| option.is_choice);
+        // Where no choice earns full marks, the student has to tick all that earn some.
+        let weight_min = if has_choices && top_weight < 100 { 1 } else { top_weight.max(1) };
+        let (correct, wrong): (Vec<&GiftOption>, Vec<&GiftOption>) =
+            options.iter().partition(|option| option.weight >= weight_min);
+        let is_multiple = has_choices && correct.len() > 1;
+        let listed = options.iter().filter(|_| is_multiple).map(|option| format!("\n• {}", plain(option.text)));
+        add("question", 0, prompt + &listed.collect::<String>());
         if let Some((is_true, feedback)) = true_false(answers) {
             let [answer, wrong] = if is_true { ["True", "False"] } else { ["False", "True"] };
+            add("why", 0, plain(general));
             add("answer", 0, answer.to_owned());
             add("wrong #", 1, wrong.to_owned());
-            add(
-                "why wrong #",
-                1,
-                self.plain_text(find_unescaped(feedback, "#").map_or(feedback, |at| &feedback[..at])),
-            );
-            return Ok(fields);
+            add("why wrong #", 1, plain(find_unescaped(feedback, "#").map_or(feedback, |at| &feedback[..at])));
+            return fields;
         }
-        if let Some(number) = answers.strip_prefix('#') {
-            let number = number.trim_start_matches('=').lines().next().unwrap_or_default();
-            let number = find_unescaped(number, "#").map_or(number, |at| &number[..at]).trim();
+        let praise = correct.first().map_or("", |option| option.feedback);
+        add("why", 0, plain(if general.trim().is_empty() { praise } else { general }));
+        if number.is_some() {
+            let number = correct.first().map_or("", |option| option.text.trim());
             let (number, tolerance) = number.split_once(':').unwrap_or((number, ""));
             add("answer", 0, number.to_owned());
             // Negative numbers and ranges become recall cards.
@@ -133,26 +163,21 @@ impl<'a> GiftQuestion<'a> {
                 add("unit", 0, "count".to_owned());
                 add("tolerance", 0, tolerance.to_owned());
             }
-            return Ok(fields);
+        } else if let Some(steps) = steps(&options) {
+            steps.into_iter().zip(1..).for_each(|(step, n)| add("step #", n, plain(step)));
+        } else {
+            let answer = |option: &GiftOption| match option.text.split_once(" -> ").filter(|_| !has_choices) {
+                // A pair without a left side is a distractor in a matching question.
+                Some((left, right)) => (!left.trim().is_empty()).then(|| format!("{}: {}", plain(left), plain(right))),
+                None => Some(plain(option.text)),
+            };
+            add("answer", 0, correct.into_iter().filter_map(answer).collect::<Vec<_>>().join("\n"));
+            for (option, n) in wrong.into_iter().filter(|_| has_choices && !is_multiple).zip(1..) {
+                add("wrong #", n, plain(option.text));
+                add("why wrong #", n, plain(option.feedback));
+            }
         }
-        let options = GiftOption::parse_all(answers);
-        if let Some(steps) = steps(&options) {
-            steps.into_iter().zip(1..).for_each(|(step, n)| add("step #", n, self.plain_text(step)));
-            return Ok(fields);
-        }
-        let (correct, wrong): (Vec<&GiftOption>, Vec<&GiftOption>) = options.iter().partition(|option| option.is_right);
-        if correct.len() > 1 && !wrong.is_empty() || options.iter().any(|option| option.has_partial_credit) {
-            return Err("it has several right answers; ask about one of them");
-        }
-        // Without distractors, several correct answers are synonyms or matching pairs.
-        let correct: Vec<String> =
-            correct.into_iter().map(|option| self.plain_text(option.text).replace(" -> ", ": ")).collect();
-        add("answer", 0, correct.join("\n"));
-        for (option, n) in wrong.into_iter().zip(1..) {
-            add("wrong #", n, self.plain_text(option.text));
-            add("why wrong #", n, self.plain_text(option.feedback));
-        }
-        Ok(fields)
+        fields
     }
 }
 
@@ -160,16 +185,19 @@ impl<'a> GiftQuestion<'a> {
 struct GiftOption<'a> {
     text: &'a str,
     feedback: &'a str,
-    is_right: bool,
-    has_partial_credit: bool,
+    /// Whether it starts with `~`, which makes the question multiple choice.
+    is_choice: bool,
+    /// The marks that it earns, in whole per cent. A penalty counts as 0.
+    weight: u8,
 }
 
 impl<'a> GiftOption<'a> {
-    /// Parses an answer block, in which each option starts with `=` or `~`.
-    fn parse_all(mut answers: &'a str) -> Vec<GiftOption<'a>> {
-        let mut options = Vec::new();
-        while let Some(marker) = answers.chars().next() {
-            let rest = &answers[marker.len_utf8()..];
+    /// Parses an answer block, in which each option starts with `=` or `~`. A sole answer needs no marker.
+    fn parse_all(answers: &'a str) -> Vec<GiftOption<'a>> {
+        let (mut options, mut answers) = (Vec::new(), answers.trim_start());
+        while !answers.is_empty() {
+            let is_choice = answers.starts_with('~');
+            let rest = answers.strip_prefix(['=', '~']).unwrap_or(answers);
             let end = [find_unescaped(rest, "="), find_unescaped(rest, "~")]
                 .into_iter()
                 .flatten()
@@ -181,10 +209,9 @@ impl<'a> GiftOption<'a> {
             };
             // `~%50%text` gives partial credit.
             let weighted = text.trim_start().strip_prefix('%').and_then(|text| text.split_once('%'));
-            let (weight, text) = weighted.unwrap_or((if marker == '=' { "100" } else { "" }, text));
-            let is_right = weight == "100";
-            let has_partial_credit = !is_right && weight.starts_with(|digit: char| ('1'..='9').contains(&digit));
-            options.push(GiftOption { text, feedback, is_right, has_partial_credit });
+            let (weight, text) = weighted.unwrap_or((if is_choice { "0" } else { "100" }, text));
+            let weight = weight.split('.').next().and_then(|whole| whole.parse().ok()).unwrap_or(0);
+            options.push(GiftOption { text, feedback, is_choice, weight });
             answers = &rest[end..];
         }
         options
@@ -196,7 +223,7 @@ fn steps<'a>(options: &[GiftOption<'a>]) -> Option<Vec<&'a str>> {
     let pair = |option: &GiftOption<'a>| option.text.rsplit_once("->").map(|(step, position)| (position.trim(), step));
     let pairs: Vec<(&str, &str)> = options.iter().map(pair).collect::<Option<_>>()?;
     let step = |n: usize| pairs.iter().find(|(position, _)| *position == n.to_string()).map(|(_, step)| *step);
-    (1..=pairs.len()).map(step).collect::<Option<Vec<_>>>().filter(|steps| steps.len() > 2)
+    (1..=pairs.len()).map(step).collect::<Option<Vec<_>>>().filter(|steps| N_STEPS.contains(&steps.len()))
 }
 
 /// Parses a true/false answer block into its value and feedback.
@@ -266,8 +293,6 @@ A leader {~waits =sends} heartbeats.
 Who leads? {=the leader =the primary}
 
 Why? {}
-
-Which? {~%50%a ~%50%b ~c}
 ",
         );
         let parsed = parsed.expect("it is GIFT");
@@ -283,11 +308,37 @@ Which? {~%50%a ~%50%b ~c}
         "#]]
         .assert_eq(&csv::write(&parsed.cards));
         let errors: Vec<String> = parsed.errors.iter().map(ImportError::to_string).collect();
+        assert_eq!(errors, ["line 20, column 1: it has no answer; write one"]);
+    }
+
+    #[test]
+    fn a_moodle_export_loses_no_question() {
+        let text = include_str!("../../../../tests/samples/moodle-export.gift");
+        let parsed = crate::study::decks::parse("quiz.txt", text, Default::default()).expect("it is unambiguous");
+        assert_eq!(parsed.errors, []);
+        expect![[r#"
+            id,question,answer,why,wrong 1,why wrong 1,wrong 2,unit,tolerance
+            majority,How many of five servers are a majority?,3,More than half.,,,,count,0
+            pi,What is pi?,3.142,To three decimals.,,,,count,0.001
+            frost,What is 2 - 7?,-5,,,,,,
+            lease,What is a lease?,A lock that expires,Its holder renews it.,A lock,It may be held for ever.,A log,,
+            consensus,"Which are consensus protocols?
+            • Raft
+            • Paxos
+            • Gossip","Raft
+            Paxos",,,,,,
+            leader,Who accepts writes?,the leader,,,,,,
+            clocks,Clocks never drift.,False,,True,Quartz drifts.,,,
+            systems,Match each system with its protocol.,"etcd: Raft
+            ZooKeeper: Zab",,,,,,
+            essay,Why replicate?,To survive failures.,,,,,,
+        "#]]
+        .assert_eq(&csv::write(&parsed.cards));
         assert_eq!(
-            errors,
+            parsed.notes,
             [
-                "line 20, column 1: it has no answer; write one",
-                "line 22, column 1: it has several right answers; ask about one of them",
+                "A picture or sound was left out: cards here have texts only.",
+                "Descriptions have no answers in braces and were left out: line 6."
             ]
         );
     }

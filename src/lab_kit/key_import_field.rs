@@ -1,7 +1,8 @@
 //! Form field for importing keys: pasted, opened as a file or dropped. The keys never leave the browser.
 //!
 //! Input is read in pieces, so 50 MB do not block the page and the import can be cancelled. The format is detected from
-//! the first rows; if it is ambiguous, the field shows the columns and asks. A file without keys changes nothing.
+//! the first rows; if it is ambiguous, the field shows the columns and asks. It also asks before it uses a total row or
+//! padded keys. A file without keys changes nothing.
 //! Invalid rows are reported separately by [`import_report`], wherever the result is stored.
 
 use std::cell::Cell;
@@ -13,6 +14,7 @@ use web_sys::{Blob, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::key_cleanup::{Cleanup, write_csv};
 use crate::platform::browser;
 use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
 use crate::ui::format::format_thousands;
@@ -50,7 +52,6 @@ impl PartialEq for KeyImportFieldProps {
     }
 }
 
-#[derive(Clone, PartialEq)]
 enum ImportState {
     Idle,
     Reading {
@@ -62,6 +63,10 @@ enum ImportState {
     Failed(&'static str),
     /// The format is ambiguous, so the user must choose.
     Ambiguous(Blob, Ambiguity),
+    /// The keys were read, and the user must accept or decline a correction.
+    Questionable(Rc<KeyImport>, Cleanup),
+    /// Every row was invalid.
+    Rejected(Box<ImportedKeys>),
 }
 
 /// A text area, a file picker and the import's progress.
@@ -138,6 +143,21 @@ fn progress(state: &ImportState, importer: Importer) -> Html {
             let blob = blob.clone();
             ("", ambiguity.view(&Callback::from(move |options| importer.start(Some(blob.clone()), options))))
         }
+        ImportState::Questionable(import, cleanup) => {
+            let (question, labels) = cleanup.prompt(&import.imported);
+            let choice = |(label, at)| (label, ImportOptions { encoding: None, selection: Some(at) });
+            let ambiguity = Ambiguity { question, candidates: labels.into_iter().zip(0..).map(choice).collect() };
+            let (import, cleanup) = (import.clone(), cleanup.clone());
+            let on_choose = Callback::from(move |options: ImportOptions| {
+                let import = match options.selection {
+                    Some(0) => importer.corrected(&import, &cleanup),
+                    _ => (*import).clone(),
+                };
+                importer.finish(import, Some(&cleanup));
+            });
+            (key_strings::WAITING, ambiguity.view(&on_choose))
+        }
+        ImportState::Rejected(imported) => (key_strings::ALL_BAD, bad_rows(imported)),
         ImportState::Reading { n_bytes, n_read } => {
             let onclick = Callback::from(move |_: MouseEvent| importer.cancel());
             let (max, value) = (n_bytes.to_string(), n_read.to_string());
@@ -175,17 +195,34 @@ impl Importer {
                 return;
             }
             match result {
+                Ok(result) if result.imported.keys.is_empty() && result.imported.n_bad > 0 => {
+                    importer.state.set(ImportState::Rejected(Box::new(result.imported)))
+                }
                 Ok(result) if result.imported.keys.is_empty() => {
                     importer.state.set(ImportState::Failed(key_strings::NOTHING))
                 }
-                Ok(result) => {
-                    importer.state.set(ImportState::Idle);
-                    importer.on_import.emit(result);
-                }
+                Ok(result) => importer.finish(result, None),
                 Err(ImportBlocked::Invalid(error)) => importer.state.set(ImportState::Failed(error)),
                 Err(ImportBlocked::Ambiguous(ambiguity)) => importer.state.set(ImportState::Ambiguous(blob, ambiguity)),
             }
         });
+    }
+
+    /// Offers the next correction, or hands over the keys if there is none.
+    fn finish(&self, import: KeyImport, answered: Option<&Cleanup>) {
+        match Cleanup::next(&import.imported, answered) {
+            Some(cleanup) => self.state.set(ImportState::Questionable(Rc::new(import), cleanup)),
+            None => {
+                self.state.set(ImportState::Idle);
+                self.on_import.emit(import);
+            }
+        }
+    }
+
+    fn corrected(&self, import: &KeyImport, cleanup: &Cleanup) -> KeyImport {
+        let imported = cleanup.apply(&import.imported);
+        let text = import.text.as_ref().map(|_| to_csv(&imported)).filter(|text| text.len() <= self.text_max);
+        KeyImport { imported, text }
     }
 
     fn cancel(&self) {
@@ -262,21 +299,21 @@ const UTF_8: &str = "utf-8";
 
 /// Serialises the keys and their columns as unambiguous CSV with a header.
 pub fn to_csv(imported: &ImportedKeys) -> String {
-    let columns = [("reads", &imported.reads), ("writes", &imported.writes), ("bytes", &imported.bytes)];
-    let columns = columns.into_iter().filter_map(|(name, column)| Some((name, column.as_ref()?)));
-    let mut text = columns.clone().fold("key".to_owned(), |text, (name, _)| text + "," + name);
-    for (at, key) in imported.keys.iter().enumerate() {
-        let key = String::from_utf8_lossy(key);
-        text.push('\n');
-        text += &if key.contains([',', '"']) { format!("\"{}\"", key.replace('"', "\"\"")) } else { key.into_owned() };
-        columns.clone().for_each(|(_, column)| text += &format!(",{}", column[at]));
-    }
-    text
+    write_csv(imported, imported.keys.iter().enumerate())
 }
 
 /// Renders an import summary and the first invalid rows, each with its fix. `n_keys` is passed separately because the
 /// keys may have been moved out of `imported`.
 pub fn import_report(imported: &ImportedKeys, n_keys: usize) -> Html {
+    html! {
+        <div>
+            <p role="status">{ import_summary(imported, n_keys) }</p>
+            { bad_rows(imported) }
+        </div>
+    }
+}
+
+fn bad_rows(imported: &ImportedKeys) -> Html {
     let bad_row = |bad: &BadRow| Row {
         class: "",
         name: text(bad.line.to_string()),
@@ -285,7 +322,6 @@ pub fn import_report(imported: &ImportedKeys, n_keys: usize) -> Html {
     let n_more = imported.n_bad as usize - imported.bad.len();
     html! {
         <div>
-            <p role="status">{ import_summary(imported, n_keys) }</p>
             if !imported.bad.is_empty() {
                 { table(key_strings::BAD, &head(&key_strings::BAD_HEAD), imported.bad.iter().map(bad_row).collect()) }
                 if n_more > 0 {
@@ -335,9 +371,21 @@ mod tests {
             reader.feed(text.as_bytes());
             reader.finish()
         };
-        for text in ["key,reads\nann,3\n\"Smith, \"\"Jo\"\"\",4", "key\nann", "key,writes,bytes\na,1,2"] {
+        for text in
+            ["key,reads\nann,3\n\"Smith, \"\"Jo\"\"\",4", "key\nann", "key\n\"a\nb\"", "key,writes,bytes\na,1,2"]
+        {
             assert_eq!(to_csv(&read(text)), text);
         }
+    }
+
+    #[test]
+    fn numbers_with_exponents_are_named() {
+        let text = include_bytes!("../../tests/samples/keys-exponent.csv");
+        let mut reader = Reader::new(text.len());
+        reader.feed(text);
+        let imported = reader.finish();
+        assert_eq!((imported.keys.len(), imported.n_bad), (0, 5));
+        assert!(imported.bad[0].fault.to_string().starts_with("`3.0E+01` is no number of reads"));
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //!
 //! Modules:
 //!
-//! - [`descriptor`]: a lab's interface to the rest of the app
+//! - [`descriptor`], [`clip`]: a lab's interface to the rest of the app, and its runs as cards play them
 //! - [`setting`], [`controls`], [`service_inputs`], [`session`]: declarative settings, their controls, and undo
 //! - [`layout`], [`tabs`]: the page layout and the tabs below the visualisation
 //! - [`challenges`], [`share`]: Challenges mode and the Share tab, which every lab has
@@ -12,9 +12,11 @@
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
 pub mod challenges;
+pub mod clip;
 pub(crate) mod cluster_page;
 pub mod controls;
 pub mod descriptor;
+mod key_cleanup;
 pub mod key_import_field;
 pub mod last_result;
 pub mod layout;

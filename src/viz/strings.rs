@@ -105,6 +105,8 @@ pub mod own_keys {
     pub const STOPPED: &str = "Stopped. The keys on the page have not changed.";
     pub const FAILED: &str = "The browser could not read the file. If it was moved or changed, open it again.";
     pub const NOTHING: &str = "There are no keys here, so nothing has changed. Write one key per line.";
+    pub const ALL_BAD: &str = "No row could be used, so the keys on the page have not changed.";
+    pub const WAITING: &str = "The keys have been read. Choose how to use them.";
     pub const BAD: &str = "Rows that could not be used";
     pub const BAD_HEAD: [&str; 3] = ["Line", "Row", "What is wrong, and how to fix it"];
 }

@@ -1,6 +1,7 @@
 // The sharding lab: the same keys under five placement strategies.
 import { enter, labPage, openLab, openLabWithAllTabs } from "../pages/lab.js";
 import { expect, open, parameter, STILL, test } from "../support/faultline.js";
+import { sample } from "../support/samples.js";
 import { asPhone } from "../support/page-checks.js";
 
 test.use(STILL);
@@ -78,6 +79,21 @@ test("a short list of custom keys travels in the link, and a file stays in its t
   await open(other, page.url());
   await labPage(other, "placement").tabs.showAll();
   await expect(other.getByText(/stayed in the browser where it was opened/)).toBeVisible();
+});
+
+test("a total row, padded keys and unreadable numbers are pointed out", async ({ page }) => {
+  const lab = await openLabWithAllTabs(page, "placement");
+  const panel = lab.region("Your own keys");
+  const file = panel.locator("input[type=file]");
+  await file.setInputFiles(sample("keys-exponent.csv"));
+  await expect(panel.getByRole("row", { name: /^2/ })).toContainText("3.0E+01 is no number of reads");
+  await file.setInputFiles(sample("keys-total-row.csv"));
+  await lab.button("Leave out “Total”").click();
+  await expect(panel.getByRole("status").last()).toContainText("5 keys from 6 rows");
+  await lab.expectParameter("own", expect.stringMatching(/erin,7,0,4200$/));
+  await file.setInputFiles(sample("keys-padded.csv"));
+  await lab.button("Keep the spaces").click();
+  await lab.expectParameter("own", expect.stringContaining(" alice ,"));
 });
 
 test("placing a million keys can be stopped and continued", async ({ page }) => {

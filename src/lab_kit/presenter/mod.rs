@@ -11,6 +11,7 @@
 mod remote;
 mod slides;
 mod votes;
+mod wake_lock;
 
 use std::rc::Rc;
 
@@ -18,7 +19,6 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 pub use self::slides::Presentation;
-pub use self::votes::Votes;
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
 use crate::ui::lazy::{lazy_view, use_lazy};
@@ -48,8 +48,6 @@ impl PartialEq for SlideProps {
 #[component]
 pub fn Slide(props: &SlideProps) -> Html {
     let slide = use_lazy(&LAZY_SLIDE);
-    // Focus "next", for keyboard users and for remotes that send Space.
-    use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
     slide.render(&props.presentation)
 }
 

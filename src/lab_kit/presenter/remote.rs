@@ -66,7 +66,13 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 3]> {
             // A remote may have no other keys, so these work wherever the focus is.
             "PageDown" => click(NEXT),
             "PageUp" => click(BACK),
-            key if is_typing(event) => key == "Enter" && is_within(event, VOTE) && click(NEXT),
+            // A remote's start button sends F5, which must never reload the page.
+            "F5" => {
+                click(FULLSCREEN);
+                true
+            }
+            // A vote count needs only digits and editing keys, none of which is a shortcut.
+            _ if is_within(event, TEXT_INPUTS) && !is_within(event, VOTE) => false,
             key => focus_vote_input(key) || handle_shortcut(key, event),
         };
         if is_handled {
@@ -87,17 +93,19 @@ pub fn blank_screen() {
 
 /// Runs a key's shortcut. Returns whether the key was handled.
 fn handle_shortcut(key: &str, event: &KeyboardEvent) -> bool {
+    let is_in_count = is_within(event, VOTE);
+    let arrows_navigate = is_in_count || !browser::is_in_field(event);
     match key {
-        "ArrowRight" | "ArrowDown" if !browser::is_in_field(event) => click(NEXT),
-        "ArrowLeft" | "ArrowUp" if !browser::is_in_field(event) => click(BACK),
-        " " | "Enter" if !is_within(event, ACTIVATABLE) => click(NEXT),
+        "ArrowRight" | "ArrowDown" if arrows_navigate => click(NEXT),
+        "ArrowLeft" | "ArrowUp" if arrows_navigate => click(BACK),
+        " " | "Enter" if is_in_count || !is_within(event, ACTIVATABLE) => click(NEXT),
         "." | "b" | "B" => {
             blank_screen();
             true
         }
         "p" | "P" => click(PAUSE),
         "r" | "R" => click(REWIND),
-        "f" | "F" | "F5" => click(FULLSCREEN),
+        "f" | "F" => click(FULLSCREEN),
         "l" | "L" => click(COPY_LINK),
         _ => false,
     }
@@ -116,12 +124,6 @@ fn focus_vote_input(key: &str) -> bool {
         }
         None => false,
     }
-}
-
-/// Returns whether the key is text input. A letter in a vote count input is a shortcut to another choice instead.
-fn is_typing(event: &KeyboardEvent) -> bool {
-    let is_letter = event.key().len() == 1 && event.key().as_bytes()[0].is_ascii_alphabetic();
-    is_within(event, TEXT_INPUTS) && !(is_within(event, VOTE) && is_letter)
 }
 
 /// Returns whether the event's target is inside an element that matches `selector`.

@@ -11,8 +11,11 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::votes::{Ballot, Votes};
+use super::SlideProps;
+use super::votes::{self, Ballot};
+use super::wake_lock::use_wake_lock;
 use crate::content::{self, Preset, Step};
+use crate::platform::browser;
 use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
 use crate::platform::route::Route;
@@ -55,7 +58,6 @@ pub struct Presentation {
     pub is_at_summary: bool,
     /// Whether the step changed a setting, whose control is then shown in the sidebar.
     pub has_highlights: bool,
-    pub votes: UseStateHandle<Votes>,
     pub site: Site,
     /// The playhead, if the visualisation is animated.
     pub playhead: Option<Playhead>,
@@ -88,10 +90,20 @@ struct SlideContent {
 
 /// Renders the current slide.
 pub fn render(presentation: &Presentation) -> Html {
+    html! { <SlideView presentation={presentation.clone()} /> }
+}
+
+#[component]
+fn SlideView(SlideProps { presentation }: &SlideProps) -> Html {
+    use_wake_lock();
+    // Focus "next", for keyboard users and for remotes that send Space.
+    use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
+    let rerender = use_force_update();
+    let on_vote = Callback::from(move |()| rerender.force_update());
     let content = match presentation.current {
         Some(at) if presentation.is_at_summary => presentation.summary(at),
-        Some(at) if presentation.steps[at].is_question() => presentation.question(at),
-        Some(at) => presentation.step(at),
+        Some(at) if presentation.steps[at].is_question() => presentation.question(at, &on_vote),
+        Some(at) => presentation.step(at, &on_vote),
         None => presentation.custom(),
     };
     presentation.view(content)
@@ -102,12 +114,12 @@ impl Presentation {
         self.on_go.reform(move |_| step)
     }
 
-    fn question(&self, at: usize) -> SlideContent {
+    fn question(&self, at: usize, on_vote: &Callback<()>) -> SlideContent {
         // A preset's question is about its own run, which is already loaded. Only a paused playhead hides the result.
         let is_hidden = self.preset_index().is_some() && self.playhead.is_none();
         SlideContent {
             headline: headline(self.steps[at].say),
-            sidebar: self.choices(at, true, false),
+            sidebar: self.choices(at, true, false, on_vote),
             class: if is_hidden { "hall asks unseen" } else { "hall asks" },
             next: Some((SHOW_IT, self.open_step(at + 1))),
             back: self.before_step(at),
@@ -116,7 +128,7 @@ impl Presentation {
         }
     }
 
-    fn step(&self, at: usize) -> SlideContent {
+    fn step(&self, at: usize, on_vote: &Callback<()>) -> SlideContent {
         let step = self.steps[at];
         let run = self.run_state();
         let question = at.checked_sub(1).filter(|before| self.steps[*before].is_question());
@@ -129,7 +141,7 @@ impl Presentation {
         };
         SlideContent {
             headline: cause_and_result(step, is_finished),
-            sidebar: question.map_or_else(placeholder, |question| self.choices(question, false, is_finished)),
+            sidebar: question.map_or_else(placeholder, |question| self.choices(question, false, is_finished, on_vote)),
             class: if question.is_some() { "hall polls" } else { "hall" },
             next,
             back: self.before_step(at),
@@ -200,12 +212,13 @@ impl Presentation {
         }
     }
 
-    fn choices(&self, question: usize, is_open: bool, is_revealed: bool) -> Html {
+    fn choices(&self, question: usize, is_open: bool, is_revealed: bool, on_vote: &Callback<()>) -> Html {
+        let preset = self.preset_index().map(|at| content::presets_of(self.lab)[at].id);
         let step = self.steps[question];
         let order = (self.choice_order)(step);
         let ballot = Ballot {
-            votes: &self.votes,
-            question,
+            key: votes::storage_key(self.lab, preset, question),
+            on_change: on_vote,
             texts: order.iter().map(|nth| step.choices[*nth]).collect(),
             correct: order.iter().position(|nth| *nth == 0).filter(|_| is_revealed),
             is_open,

@@ -1,10 +1,14 @@
 //! Audience votes in presenter mode: the lecturer counts raised hands and enters a number for each choice.
 //!
-//! Votes are kept in memory only, not in the URL.
+//! The counts are kept in sessionStorage, so they survive a reload, and a new tab starts without any.
+
+use std::cell::RefCell;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
+
+use crate::platform::browser::{IS_BROWSER, storage};
 
 use crate::ui::number::Quantity;
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -12,23 +16,38 @@ use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
 /// Maximum votes for one choice.
 const VOTES_MAX: u16 = 9_999;
 
-/// Vote counts for each question's choices.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct Votes(Vec<(usize, Vec<u16>)>);
+thread_local! {
+    /// The counts entered since the page loaded, by storage key. They keep voting usable where storage is blocked.
+    static COUNTS: RefCell<Vec<(String, Vec<u16>)>> = const { RefCell::new(Vec::new()) };
+}
 
-impl Votes {
-    /// Returns the counts for a question's `n` choices, in display order.
-    pub fn counts(&self, question: usize, n: usize) -> Vec<u16> {
-        let mut counts =
-            self.0.iter().find(|(id, _)| *id == question).map_or_else(Vec::new, |(_, counts)| counts.clone());
-        counts.resize(n, 0);
-        counts
-    }
+/// Returns the storage key for a step of a lab's story, or of one of its presets.
+pub fn storage_key(lab: &str, preset: Option<&str>, step: usize) -> String {
+    format!("faultline-votes/{lab}/{}/{step}", preset.unwrap_or_default())
+}
 
-    fn with(&self, question: usize, counts: Vec<u16>) -> Votes {
-        let others = self.0.iter().filter(|(id, _)| *id != question).cloned();
-        Votes(others.chain([(question, counts)]).collect())
+/// Returns the counts for a question's `n` choices, in display order.
+fn load_counts(key: &str, n: usize) -> Vec<u16> {
+    let entered = COUNTS.with_borrow(|all| all.iter().find(|(it, _)| it == key).map(|(_, counts)| counts.clone()));
+    let stored = || IS_BROWSER.then(|| storage::read_session(key)).flatten().map(|text| parse_stored(&text));
+    let mut counts = entered.or_else(stored).unwrap_or_default();
+    counts.resize(n, 0);
+    counts
+}
+
+fn save_counts(key: &str, counts: Vec<u16>) {
+    if IS_BROWSER {
+        storage::write_session(key, &counts.iter().map(u16::to_string).collect::<Vec<_>>().join(","));
     }
+    COUNTS.with_borrow_mut(|all| {
+        all.retain(|(it, _)| it != key);
+        all.push((key.to_owned(), counts));
+    });
+}
+
+/// Parses stored counts. A damaged one is 0.
+fn parse_stored(text: &str) -> Vec<u16> {
+    text.split(',').map(|count| count.parse().ok().filter(|n| *n <= VOTES_MAX).unwrap_or(0)).collect()
 }
 
 /// Parses a vote count. An empty field is zero.
@@ -47,8 +66,10 @@ fn choice_labels(texts: &[&str]) -> Vec<char> {
 
 /// A question's choices, each with a label, a vote count and a bar.
 pub struct Ballot<'a> {
-    pub votes: &'a UseStateHandle<Votes>,
-    pub question: usize,
+    /// The question's [`storage_key`].
+    pub key: String,
+    /// Called after a count has changed.
+    pub on_change: &'a Callback<()>,
     /// The choices in display order.
     pub texts: Vec<&'static str>,
     /// The index of the correct choice, once it is revealed.
@@ -59,7 +80,7 @@ pub struct Ballot<'a> {
 
 impl Ballot<'_> {
     pub fn view(&self) -> Html {
-        let counts = self.votes.counts(self.question, self.texts.len());
+        let counts = load_counts(&self.key, self.texts.len());
         let labels = choice_labels(&self.texts);
         let max_count = counts.iter().copied().max().unwrap_or_default().max(1);
         let choice = |index: usize| {
@@ -107,11 +128,12 @@ impl Ballot<'_> {
     /// Renders a count input with decrement and increment buttons.
     fn counter(&self, index: usize, name: char, n: u16) -> Html {
         let set = {
-            let (votes, question, n_choices) = (self.votes.clone(), self.question, self.texts.len());
+            let (key, on_change, n_choices) = (self.key.clone(), self.on_change.clone(), self.texts.len());
             move |n: u16| {
-                let mut counts = votes.counts(question, n_choices);
+                let mut counts = load_counts(&key, n_choices);
                 counts[index] = n.min(VOTES_MAX);
-                votes.set(votes.with(question, counts));
+                save_counts(&key, counts);
+                on_change.emit(());
             }
         };
         let set_to = |n: u16| {
@@ -151,11 +173,19 @@ mod tests {
 
     #[test]
     fn each_question_has_its_own_counts() {
-        let votes = Votes::default().with(1, vec![31, 40, 9]).with(3, vec![5]);
-        assert_eq!(votes.counts(1, 3), [31, 40, 9]);
-        assert_eq!(votes.with(1, vec![1, 0, 0]).counts(1, 3), [1, 0, 0]);
-        assert_eq!(votes.counts(3, 2), [5, 0], "a question has a number for each choice");
-        assert_eq!(votes.counts(2, 2), [0, 0]);
+        let key = storage_key("quorum", None, 1);
+        save_counts(&key, vec![1, 0, 0]);
+        save_counts(&key, vec![31, 40, 9]);
+        assert_eq!(load_counts(&key, 4), [31, 40, 9, 0], "a question has a number for each choice");
+        for other in [storage_key("quorum", None, 3), storage_key("quorum", Some("a"), 1), storage_key("cap", None, 1)]
+        {
+            assert_eq!(load_counts(&other, 2), [0, 0], "{other}");
+        }
+    }
+
+    #[test]
+    fn damaged_stored_counts_are_zero() {
+        assert_eq!(parse_stored("31,x,,10000,9"), [31, 0, 0, 0, 9]);
     }
 
     #[test]

@@ -81,6 +81,46 @@ test.describe("with reduced motion", () => {
     await expect(story.currentStep).toHaveText("5");
   });
 
+  test("the remote works inside a vote count, and the counts survive a reload", async ({ page }) => {
+    const lab = await openLab(page, "quorum", "present=2");
+    const { story } = lab;
+    const count = (name) => page.getByRole("textbox", { name: `Votes for ${name}` });
+    await expect(presenter(lab).next).toBeFocused();
+    await page.keyboard.type("a31b9");
+    // A headless browser does not reload on F5, so check that a real one would be stopped.
+    const f5 = { key: "F5", bubbles: true, cancelable: true };
+    expect(await count("B").evaluate((field, init) => field.dispatchEvent(new KeyboardEvent("keydown", init)), f5)).toBe(false);
+    await page.keyboard.press(".");
+    await expect(story.region).toBeHidden();
+    await open(page, page.url());
+    await expect(count("A")).toHaveValue("31");
+    await expect(count("B")).toHaveValue("9");
+    await count("B").press("ArrowRight");
+    await expect(story.region).toContainText("of 40 answered correctly.");
+  });
+
+  test("the screen stays awake until the presentation ends", async ({ page }) => {
+    await page.addInitScript(() => {
+      globalThis.wakeLocks = [];
+      const request = async (type) => {
+        const index = globalThis.wakeLocks.push(type) - 1;
+        return { release: async () => globalThis.wakeLocks.splice(index, 1, "released") };
+      };
+      Object.defineProperty(navigator, "wakeLock", { value: { request } });
+    });
+    const locks = () => page.evaluate(() => globalThis.wakeLocks);
+    const lab = await openLab(page, "quorum", "present=2");
+    await expect(presenter(lab).next).toBeFocused();
+    await page.keyboard.press("PageDown");
+    await expect(lab.story.currentStep).toHaveText("3");
+    await expect.poll(locks).toEqual(["screen"]);
+    // A browser drops the lock while the tab is hidden.
+    await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+    await expect.poll(locks).toEqual(["released", "screen"]);
+    await page.keyboard.press("Escape");
+    await expect.poll(locks).toEqual(["released", "released"]);
+  });
+
   test("Escape closes a definition before it ends the presentation", async ({ page }) => {
     const lab = await openLab(page, "quorum", "present=1");
     await lab.terms.inText().click();

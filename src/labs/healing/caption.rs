@@ -3,7 +3,7 @@
 use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident, KubernetesOutcome, PodPhase, Settings, Snapshot};
 use faultline_model::tick::Tick;
 
-use super::strings::{no_recovery_reason, pods};
+use super::strings::{ONLY_NODE_DOWN, no_recovery_reason, pods};
 use super::view_model::{Activity, activity_in};
 
 /// Explains the run at time `at`. The text may link to the glossary.
@@ -33,6 +33,9 @@ fn has_recovered(outcome: &KubernetesOutcome, second: u32) -> bool {
 
 fn ongoing(settings: &Settings, snapshot: &Snapshot) -> String {
     let activity = activity_in(settings, snapshot);
+    if settings.trouble == Incident::Silent && settings.n_nodes == 1 && !matches!(activity, Some(Activity::Detecting)) {
+        return ONLY_NODE_DOWN.to_owned();
+    }
     let cause = match activity {
         Some(Activity::Detecting) => {
             "Kubernetes has not detected the failure yet, so it still sends requests to the dead node."
@@ -120,6 +123,8 @@ mod tests {
             ("pods=9&busy=80", "failed for 385 s: the other nodes lacked the headroom"),
             ("trouble=update&ready=off", "readiness probe"),
             ("trouble=bug", "crash loop"),
+            ("nodes=1&at=5m", "real Kubernetes evicts no pods"),
+            ("nodes=1", "The only node is down"),
         ] {
             let config = HealingConfig::from_query(query).0;
             let caption = caption(&config.run, &outcome(&config.run), config.initial_time()).replace('\u{a0}', " ");

@@ -39,6 +39,17 @@ pub const PROBES: &str = "Probes";
 pub const CHANGES: &str = "Updates and autoscaling";
 pub const INCIDENT_PANEL: &str = "Incident";
 
+// Assumptions of the model, shown below the settings that they concern.
+pub const NODE_FAILURE_HINT: &str = "Real Kubernetes evicts no pods while every node is down. This lab still evicts \
+    them if you choose a single node.";
+pub const PROBES_HINT: &str = "The liveness probe has an initial delay that covers the start-up time. Without a delay \
+    or a startup probe, Kubernetes would keep restarting a pod that starts slowly.";
+pub const CHANGES_HINT: &str = "The autoscaler has a “behavior” section with the default policy: each step may double \
+    the pods or add four. Without that section, a step may double them or reach four in total.";
+/// Explains a run in which the only node fails.
+pub const ONLY_NODE_DOWN: &str = "The only node is down, so every request fails. Unlike this lab, real Kubernetes \
+    evicts no pods while every node is down.";
+
 pub const GUARANTEES: &str = "Guarantees";
 /// Summary of the Settings tab.
 pub const SETTINGS: &str = "Cluster · Probes";
@@ -190,6 +201,7 @@ fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static st
 /// Explains why the cluster has not recovered by the end of the run.
 pub fn no_recovery_reason(settings: &Settings) -> &'static str {
     match (settings.trouble, settings.version) {
+        (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
         (Incident::Load, _) if settings.target_percent.is_none() => {
             "No autoscaler adds pods. You can choose one under Settings."
         }

@@ -14,7 +14,7 @@ use crate::lab_kit::session::Session;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
 use crate::lab_kit::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{client_only, panel};
+use crate::ui::widgets::{client_only, hint, panel};
 use crate::viz::verdicts::verdicts;
 
 /// A run together with the session that produced it.
@@ -59,6 +59,7 @@ fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
 
 fn settings_tab(session: &Session<HealingConfig>) -> Html {
     let all = |keys: &[&str]| vec![fields(session, "", keys)];
+    let hinted = |keys: &[&str], text: &'static str| vec![fields(session, "", keys), hint(text)];
     html! {
         <div class="panels">
             <div class="column">
@@ -66,9 +67,9 @@ fn settings_tab(session: &Session<HealingConfig>) -> Html {
                 { panel("nodes-and-pods", strings::CLUSTER, all(&["nodes", "pods", "limit", "start"])) }
             </div>
             <div class="column">
-                { panel("silence", strings::NODE_FAILURE, all(&["grace", "luck", "tolerate"])) }
-                { panel("probes", strings::PROBES, all(&["ready", "asks", "probe", "failures"])) }
-                { panel("changes", strings::CHANGES, all(&["surge", "missing", "scale"])) }
+                { panel("silence", strings::NODE_FAILURE, hinted(&["grace", "luck", "tolerate"], strings::NODE_FAILURE_HINT)) }
+                { panel("probes", strings::PROBES, hinted(&["ready", "asks", "probe", "failures"], strings::PROBES_HINT)) }
+                { panel("changes", strings::CHANGES, hinted(&["surge", "missing", "scale"], strings::CHANGES_HINT)) }
             </div>
         </div>
     }

@@ -5,7 +5,7 @@
 //! two timers matters, as with lease renewals and the node monitor, it is a setting whose default is the worst case.
 //!
 //! Every pod requests one CPU, which does [`PROCESSOR`] units of work a second. The rules are those of Kubernetes 1.32
-//! with its defaults:
+//! with its defaults, except where stated:
 //!
 //! 1. Requests are spread evenly over the pods that Kubernetes considers *ready*. Requests beyond a pod's capacity
 //!    fail, as do those sent to a pod that is unreachable or still starting.
@@ -18,12 +18,17 @@
 //!    backoff resets after ten minutes without an exit.
 //! 5. Every [`SCALE_S`] seconds the horizontal pod autoscaler compares CPU utilisation with its target. A pod counts as
 //!    idle until it has been ready for that long. One step at most doubles the pods or adds four, whichever is more.
+//!    That is the default policy of an autoscaler with a `behavior` field. Without the field, a step may double the
+//!    pods or reach four in total, which is slower from three pods or fewer.
+//! 6. The liveness probe's `initialDelaySeconds` covers the start-up, so it never kills a starting container. The
+//!    default is no delay.
 //!
 //! Sources: the defaults in `nodelifecycle/config/v1alpha1`, `defaulttolerationseconds/admission.go`, `apps/v1`,
 //! `core/v1`, `podautoscaler/config` and `autoscaling/v2`, and the backoff in `kubelet.go`.
 //!
-//! Not modelled: full nodes, scheduler preferences, scaling down, graceful termination, and client retries (see
-//! [`crate::retry_storm`]).
+//! Not modelled: full nodes, scheduler preferences, scaling down, graceful termination, startup probes, and client
+//! retries (see [`crate::retry_storm`]). Kubernetes also suspends evictions while no node is ready, whereas the model
+//! evicts the pods of a one-node cluster. Every request fails either way.
 
 pub mod closed_form;
 mod event;

@@ -118,7 +118,7 @@ fn resolve_query<C: Config>(query: &str) -> String {
     let (lab_query, slide) = presenter_link::split(query);
     let steps = content::story_steps(C::LAB);
     if let Some(at) = step_in_query(&lab_query, steps.len()) {
-        return query::encode_query(steps[at].scenario);
+        return step_query(&steps[at]);
     }
     // A prediction question must not reveal any of its run.
     if content::presets_of(C::LAB).iter().any(|preset| Some(preset.id) == slide.as_deref()) {
@@ -129,9 +129,14 @@ fn resolve_query<C: Config>(query: &str) -> String {
         .and_then(|slide| slide.parse::<usize>().ok())
         .filter(|step_number| *step_number > 1 && lab_query.is_empty());
     match step_number.and_then(|step_number| steps.get(step_number - 1)) {
-        Some(step) => query::encode_query(step.scenario),
+        Some(step) => step_query(step),
         None => lab_query,
     }
+}
+
+/// Returns a query for a story step's run. It is never empty, because an empty query opens the first step.
+fn step_query(step: &content::Step) -> String {
+    if step.scenario.is_empty() { "&".to_owned() } else { query::encode_query(step.scenario) }
 }
 
 thread_local! {

@@ -26,6 +26,7 @@ pub mod single_leader;
 pub mod storm;
 
 use crate::content;
+use crate::lab_kit::clip::RunClip;
 pub use crate::lab_kit::descriptor::{EmbedOption, LabDescriptor, Report, StaticViewProps};
 use crate::ui::lazy::LazyView;
 
@@ -104,6 +105,21 @@ pub fn embed_options(id: &str) -> Option<&'static EmbedOptions> {
 /// Returns a lab's lazily loaded static view.
 pub fn static_view(id: &str) -> Option<&'static LazyView<StaticViewProps>> {
     STATIC_VIEWS.iter().find(|(lab, _)| *lab == id).map(|(_, view)| *view)
+}
+
+/// Returns a lab's lazily loaded clips, if it has any. They share the chunk of its static view.
+pub fn clip(id: &str) -> Option<&'static LazyView<StaticViewProps, RunClip>> {
+    Some(match id {
+        "availability" => &availability::CLIP,
+        "cap" => &cap::CLIP,
+        "families" => &families::CLIP,
+        "membership" => &membership::CLIP,
+        "multi_leader" => &multi_leader::CLIP,
+        "quorum" => &quorum::CLIP,
+        "raft" => &raft::CLIP,
+        "single_leader" => &single_leader::CLIP,
+        _ => return None,
+    })
 }
 
 /// Returns a lab's descriptor.

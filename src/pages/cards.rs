@@ -1,10 +1,12 @@
 //! Card browser: shows cards one at a time in teaching order, for one topic, all topics or a user-created deck.
 //!
 //! The query string holds the card (`?card=nines-week`), so a question can be shared and the Back button works. It also
-//! holds the deck (`?deck=week-3`), which exists only in this browser.
+//! holds the deck (`?deck=week-3`), which exists only in this browser. `?page=summary` ends the set.
 
 use yew::prelude::*;
 
+use super::card_view::set::{Mark, key_terms, set_header};
+use super::card_view::{CardMode, CardView};
 use crate::content::{self, Card, ListEntry, TextBundle, Texts, Topic};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
@@ -12,21 +14,20 @@ use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;
 use crate::study::decks::{self, StorageStatus, use_decks};
-use crate::study::progress::{Mastery, use_progress};
-use crate::ui::flashcard::Flashcard;
+use crate::study::progress::{Mastery, Review, use_progress};
+use crate::ui::next_link::next_link;
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{client_only, placeholder};
+
+/// The value of `page=` that shows the summary of the set.
+const SUMMARY: &str = "summary";
 
 /// Renders the browser for one topic's cards.
 pub fn topic_cards(topic: &'static Topic, texts: &'static Texts) -> Html {
     let list_entry = |card: &Card| ListEntry { id: card.id.clone(), text: card.title() };
     let prompts: Vec<ListEntry> = texts.cards.iter().map(list_entry).collect();
     html! {
-        <div class="page cards">
-            <p class="crumbs">
-                <Link to={Route::Home}>{ "Course" }</Link>{ " › " }<Link to={Route::Topic(topic)}>{ topic.title }</Link>
-            </p>
-            <h1 tabindex="-1">{ format!("Cards: {}", topic.title) }</h1>
+        <div class="page card-set">
             <CardBrowser route={Route::TopicCards(topic)} {prompts} />
         </div>
     }
@@ -35,7 +36,7 @@ pub fn topic_cards(topic: &'static Topic, texts: &'static Texts) -> Html {
 /// Renders the browser for all cards.
 pub fn all_cards() -> Html {
     html! {
-        <div class="page cards">
+        <div class="page card-set">
             <CardBrowser route={Route::Cards} prompts={Vec::new()} />
         </div>
     }
@@ -78,13 +79,27 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
     let current_id = order.get(at).map(|prompt| prompt.id.as_str()).unwrap_or_default();
     let loading = use_text_bundles(content::topic_of_card(current_id).map(TextBundle::Cards).into_iter().collect());
     let card = content::card(current_id);
+    let is_summary = QueryParams::parse(&site.location.query).take_text("page").as_deref() == Some(SUMMARY);
+    let last_answered = use_state_eq(String::new);
+    // While the student retries the missed cards, Previous and Next skip the others.
+    let retried = use_state_eq(Vec::<usize>::new);
     // Move focus to the question after navigating, for keyboard and screen reader users, but not on the first card.
-    let previous_at = use_mut_ref(|| at);
-    use_effect_with((at, card.is_some()), move |(at, is_loaded)| {
-        if *is_loaded && previous_at.replace(*at) != *at {
-            browser::focus_and_scroll_up(".prompt");
-        }
-    });
+    let position = (at, is_summary);
+    let previous_position = use_mut_ref(|| position);
+    {
+        let (last_answered, retried) = (last_answered.setter(), retried.setter());
+        use_effect_with((position, card.is_some()), move |(position, is_loaded)| {
+            close_card_list();
+            last_answered.set(String::new());
+            if is_summary {
+                retried.set(Vec::new());
+            }
+            if *is_loaded && previous_position.replace(*position) != *position {
+                browser::focus_and_scroll_up(".prompt");
+            }
+        });
+    }
+    let _ = use_text_bundles(if is_summary { vec![TextBundle::Glossary] } else { Vec::new() });
     if order.is_empty() {
         return match (deck, &decks.status) {
             (Some(_), StorageStatus::NotLoaded) => html! { <p role="status">{ "Looking for the deck …" }</p> },
@@ -92,28 +107,30 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
             (None, _) => html! { <p>{ "There are no cards here yet." }</p> },
         };
     }
-    let query_for = |id: &str| match &deck {
-        Some(deck) => query::write(&[("deck", deck.clone()), ("card", id.to_owned())]),
-        None => card_query(id),
+    let location = |key: &'static str, value: &str| {
+        let pairs: Vec<_> = deck.iter().map(|deck| ("deck", deck.clone())).chain([(key, value.to_owned())]).collect();
+        Location { route: props.route.clone(), query: query::write(&pairs) }
     };
-    let location = |prompt: &ListEntry| Location { route: props.route.clone(), query: query_for(&prompt.id) };
-    let step = |to: Option<&ListEntry>| to.map(location);
-    let (previous, next) = (step(at.checked_sub(1).and_then(|at| order.get(at))), step(order.get(at + 1)));
-    let on_next = {
-        let (navigate, next) = (site.push_in_page.clone(), next.clone());
-        Callback::from(move |()| next.iter().for_each(|next| navigate.emit(next.clone())))
+    let go_to = |location: Location| site.push_in_page.reform(move |_: MouseEvent| location.clone());
+    let go_to_card = |at: usize| go_to(location("card", &order[at].id));
+    let is_included = |other: &usize| !retried.contains(&at) || retried.contains(other);
+    let on_previous = (0..at).rfind(is_included).map(go_to_card);
+    let (next_name, on_next) = match (at + 1..order.len()).find(is_included) {
+        Some(next) => ("Next card", go_to_card(next)),
+        None => ("Finish", go_to(location("page", SUMMARY))),
     };
-    let button = |text: &'static str, target: Option<Location>, class: &'static str| {
-        let navigate = site.push_in_page.clone();
-        let is_missing = target.is_none();
-        let onclick =
-            Callback::from(move |_: MouseEvent| target.iter().for_each(|target| navigate.emit(target.clone())));
-        html! { <button type="button" {class} {onclick} disabled={is_missing}>{ text }</button> }
-    };
+    let buttons = Callback::from(move |is_finished: bool| {
+        html! {
+            <>
+                <button type="button" disabled={on_previous.is_none()} onclick={on_previous.clone()}>{ "Previous" }</button>
+                <button type="button" class={classes!(is_finished.then_some("primary"))} onclick={on_next.clone()}>{ next_name }</button>
+            </>
+        }
+    });
     let ids: Vec<&str> = order.iter().map(|prompt| prompt.id.as_str()).collect();
     let masteries = progress.masteries(&ids);
     let entry = |(prompt, mastery): (&ListEntry, &Mastery)| {
-        let to = location(prompt);
+        let to = location("card", &prompt.id);
         let is_current = requested.is_some() && prompt.id == current_id;
         html! {
             <li key={prompt.id.clone()} class={classes!(is_current.then_some("current"))}>
@@ -125,60 +142,89 @@ fn CardBrowser(props: &CardBrowserProps) -> Html {
     // The list of all topics' cards is too long to prerender. Each topic's page prerenders its own.
     let card_list = || {
         html! {
-            <details class="all-cards" open=true>
+            <details class="all-cards">
                 <summary>{ format!("All {} questions", order.len()) }</summary>
                 <ol>{ for order.iter().zip(&masteries).map(entry) }</ol>
             </details>
         }
     };
+    let tools = if !is_all_cards {
+        card_list()
+    } else if deck.is_none() && content::prompts().is_empty() {
+        listing.view()
+    } else {
+        client_only(card_list)
+    };
+    let mark = |(index, mastery): (usize, &Mastery)| match mastery {
+        _ if index == at && !is_summary && last_answered.as_str() != current_id => Mark::Current,
+        Mastery::New => Mark::Open,
+        mastery => Mark::from_result(*mastery != Mastery::Missed),
+    };
+    let marks: Vec<Mark> = masteries.iter().enumerate().map(mark).collect();
+    let position = if is_summary { "Finished".to_owned() } else { format!("{} of {}", at + 1, order.len()) };
+    let body = match card {
+        _ if is_summary => {
+            let missed: Vec<usize> = (0..marks.len()).filter(|at| marks[*at] == Mark::Missed).collect();
+            let on_retry = missed.first().map(|first| {
+                let (retried, missed) = (retried.setter(), missed.clone());
+                go_to_card(*first).reform(move |event| {
+                    retried.set(missed.clone());
+                    event
+                })
+            });
+            summary(&props.route, &ids, &marks, on_retry)
+        }
+        Some(card) => {
+            let last_answered = last_answered.setter();
+            let on_review = Callback::from(move |review: Review| last_answered.set(review.card));
+            html! {
+                <CardView key={card.id.clone()} {card} mode={CardMode::Browse} position={position.clone()} {buttons}
+                    on_marked={on_review.clone()} on_rated={on_review} />
+            }
+        }
+        None => loading.view(),
+    };
+    let title = match (&props.route, user_topic) {
+        (Route::TopicCards(topic), _) => format!("Cards: {}", topic.title),
+        (_, Some(topic)) => topic.title.to_owned(),
+        _ => "All cards".to_owned(),
+    };
     html! {
         <>
-            { heading(is_all_cards, user_topic) }
+            { set_header(html! { <h1 tabindex="-1">{ title }</h1> }, position, &marks, tools) }
             { query_warnings(&warnings) }
-            <div class="session">
-                if let Some(card) = card {
-                    <Flashcard key={card.id.clone()} {card} position={format!("{} of {}", at + 1, order.len())} {on_next} />
-                } else {
-                    { loading.view() }
-                }
-                <p class="session-moves">
-                    { button("Previous", previous, "") }
-                    { button("Next card", next, "primary") }
-                </p>
-            </div>
-            {
-                if !is_all_cards {
-                    card_list()
-                } else if deck.is_none() && content::prompts().is_empty() {
-                    listing.view()
-                } else {
-                    client_only(card_list)
-                }
-            }
+            <div>{ body }</div>
+            { user_topic.map_or_else(placeholder, |_| html! { <p class="study-more"><Link to={Route::Deck}>{ "Your own decks" }</Link></p> }) }
         </>
     }
 }
 
-/// Renders the heading for all cards or a user deck. A topic's page has its own.
-fn heading(is_all_cards: bool, user_topic: Option<&'static Topic>) -> Html {
-    match user_topic {
-        _ if !is_all_cards => placeholder(),
-        None => html! {
+fn close_card_list() -> Option<()> {
+    browser::document()?.query_selector(".all-cards").ok()??.remove_attribute("open").ok()
+}
+
+/// Renders the end of the set: the score by each card's latest answer, the terms, a retry and the next step.
+fn summary(route: &Route, ids: &[&str], marks: &[Mark], on_retry: Option<Callback<MouseEvent>>) -> Html {
+    let answered = ids.iter().zip(marks).filter(|(_, mark)| **mark != Mark::Open);
+    let results: Vec<(&str, bool)> = answered.map(|(id, mark)| (*id, *mark == Mark::Correct)).collect();
+    let n_correct = results.iter().filter(|(_, is_right)| *is_right).count();
+    let note = match ids.len() - results.len() {
+        0 => "These cards are now part of your daily quiz.".to_owned(),
+        n_skipped => format!("You have not answered {n_skipped} of them yet."),
+    };
+    let retry = on_retry.map(|onclick| {
+        html! { <button type="button" {onclick}>{ format!("Retry the {} you missed", results.len() - n_correct) }</button> }
+    });
+    html! {
+        <div class="set-summary">
             <div>
-                <h1 tabindex="-1">{ "All cards" }</h1>
-                <p class="lead">
-                    { "Every topic, in teaching order. " }
-                    <Link to={Route::Study}>{ "Quiz" }</Link>
-                    { " asks you each card on the day it is due." }
-                </p>
+                <h2 class="prompt" tabindex="-1">{ format!("{n_correct} of {} correct", ids.len()) }</h2>
+                <p class="lead">{ note }</p>
+                <p class="actions">{ next_link(route) }{ for retry }</p>
+                <p><Link to={Route::Quiz}>{ "Back to Quiz" }</Link></p>
             </div>
-        },
-        Some(topic) => html! {
-            <div>
-                <p class="crumbs"><Link to={Route::Deck}>{ "Your own decks" }</Link></p>
-                <h1 tabindex="-1">{ topic.title }</h1>
-            </div>
-        },
+            { key_terms(&results) }
+        </div>
     }
 }
 
@@ -224,6 +270,7 @@ fn card_from_query(query: &str, order: &[ListEntry], allows_deck: bool) -> (Opti
     if allows_deck {
         params.take_text("deck");
     }
+    params.take_known("page", |page| (page == SUMMARY).then_some(()), |page| format!("there is no page `{page}`"));
     let find = |id: &str| order.iter().position(|prompt| prompt.id == id);
     let at = params.take_known("card", find, |id| format!("there is no card `{id}` here; this is the first one"));
     (at, params.finish(&["card"]))

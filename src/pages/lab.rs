@@ -17,6 +17,7 @@ pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
                 <p>{ lab.question }</p>
                 { for content::topic_of_lab(lab.id).map(topic_links) }
             </header>
+            <super::card_origin::CardOrigin />
             { view() }
             <Definitions />
             <PresenterMode />

@@ -7,6 +7,8 @@
 use faultline_model::prng;
 use yew::prelude::*;
 
+use super::card_view::set::set_header;
+use super::card_view::{CardMode, CardView};
 use crate::content::{self, Card, CardKind, TextBundle, Topic};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
@@ -14,7 +16,6 @@ use crate::platform::navigation::{Link, Location, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;
 use crate::study::progress::Review;
-use crate::ui::flashcard::Flashcard;
 use crate::ui::notice::query_warnings;
 use crate::ui::widgets::{placeholder, select};
 
@@ -78,7 +79,6 @@ pub fn PracticePage() -> Html {
     let (params, warnings) = PracticeParams::from_query(&site.location.query);
     let loading = use_text_bundles(params.topics().into_iter().map(TextBundle::Cards).collect());
     let score = use_state(|| (0_u32, 0_u32));
-    let answered = use_state(|| None::<String>);
     let query = params.query();
     let is_loaded = params.topics().into_iter().all(|topic| TextBundle::Cards(topic).texts().is_some());
     // The cards of all topics are too many to prerender.
@@ -99,42 +99,36 @@ pub fn PracticePage() -> Html {
             (navigate.clone(), PracticeParams { seed: params.seed.wrapping_add(1), ..params.clone() });
         Callback::from(move |()| navigate(&params))
     };
-    let on_review = {
-        let (score, answered, query) = (score.clone(), answered.clone(), query.clone());
-        Callback::from(move |review: Review| {
-            let (n_right, n) = *score;
-            score.set((n_right + u32::from(review.is_right()), n + 1));
-            answered.set(Some(query.clone()));
+    let (n_right, n) = *score;
+    let on_marked = Callback::from(move |review: Review| score.set((n_right + u32::from(review.is_right()), n + 1)));
+    let buttons = {
+        let (toggle, onclick) = (template_toggle(card, &params, navigate.clone()), next.reform(|_: MouseEvent| ()));
+        Callback::from(move |is_finished: bool| {
+            html! {
+                <>
+                    { toggle.clone() }
+                    <button type="button" class={classes!(is_finished.then_some("primary"))} onclick={onclick.clone()}>
+                        { "Next question" }
+                    </button>
+                </>
+            }
         })
     };
-    let onclick = next.reform(|_: MouseEvent| ());
-    let is_answered = *answered == Some(query.clone());
-    let (n_right, n) = *score;
+    let title = html! { <h1 tabindex="-1">{ Route::Practice.title() }</h1> };
+    let tally = if n > 0 { format!("{n_right} of {n} correct") } else { String::new() };
     html! {
-        <div class="page">
-            <h1 tabindex="-1">{ Route::Practice.title() }</h1>
-            <p class="lead">{ "Questions with numbers, each drawn anew, worked out once you have answered." }</p>
+        <div class="page card-set">
+            { set_header(title, tally, &[], topic_select(params.clone(), navigate)) }
             { query_warnings(&warnings) }
-            <div class="study-head">
-                { topic_select(params.clone(), navigate.clone()) }
-                <p role="status">{ if n > 0 { format!("{n_right} of {n} right") } else { String::new() } }</p>
-            </div>
-            <div class="session">
+            <div>
                 if let Some(card) = card {
-                    <Flashcard key={query.clone()} {card} seed={params.seed} is_practice=true {on_review}
-                        on_next={next.clone()}
+                    <CardView key={query.clone()} {card} mode={CardMode::Practice} seed={params.seed} {on_marked} {buttons}
                         position={content::topic_of_card(&card.id).map_or("", |topic| topic.title)} />
                 } else if is_loaded && !content::is_prerendering() {
-                    <p>{ "No card of this topic asks for a number. Choose another." }</p>
+                    <p>{ "This topic has no calculations. Choose another topic." }</p>
                 } else {
                     { loading.view() }
                 }
-                <p class="session-moves" hidden={card.is_none()}>
-                    { template_toggle(card, &params, navigate) }
-                    <button type="button" class={if is_answered { "primary" } else { "" }} {onclick}>
-                        { "Another one" }
-                    </button>
-                </p>
             </div>
             <p class="study-more">
                 { "Everyone who opens the address above gets the same question. " }
@@ -151,7 +145,7 @@ fn topic_select(params: PracticeParams, navigate: impl Fn(&PracticeParams) + 'st
     let on_select = Callback::from(move |id: String| {
         navigate(&PracticeParams { topic: content::topic(&id), template: None, ..params });
     });
-    select("Questions of", options.collect(), topic, on_select)
+    select("Topic", options.collect(), topic, on_select)
 }
 
 /// Renders the button that toggles between practising only this template and all questions.

@@ -7,7 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Version of the `postMessage` protocol.
-pub const VERSION: f64 = 1.0;
+const VERSION: f64 = 1.0;
 /// Limits on the height that an iframe may request, in pixels.
 const HEIGHT_MIN: f64 = 200.0;
 const HEIGHT_MAX: f64 = 2_000.0;
@@ -46,12 +46,12 @@ pub fn AutoIframe(props: &AutoIframeProps) -> Html {
 }
 
 /// Reads a property of an untrusted JavaScript value.
-pub fn js_property(object: &JsValue, key: &str) -> Option<JsValue> {
+fn js_property(object: &JsValue, key: &str) -> Option<JsValue> {
     Reflect::get(object, &JsValue::from_str(key)).ok()
 }
 
 /// Returns the type and data of a message event, if it comes from this iframe and uses our protocol version.
-pub fn message_from(event: &Event, iframe: &Element) -> Option<(String, JsValue)> {
+fn message_from(event: &Event, iframe: &Element) -> Option<(String, JsValue)> {
     let target = js_property(iframe.as_ref(), "contentWindow").filter(JsValue::is_object)?;
     let data = js_property(event.as_ref(), "data").filter(JsValue::is_object)?;
     if !Object::is(&js_property(event.as_ref(), "source")?, &target)
@@ -63,7 +63,7 @@ pub fn message_from(event: &Event, iframe: &Element) -> Option<(String, JsValue)
 }
 
 /// Sets the iframe's height from a `height` message, clamped to the limits and at least `min_height` pixels.
-pub fn resize(iframe: &Element, data: &JsValue, min_height: f64) {
+fn resize(iframe: &Element, data: &JsValue, min_height: f64) {
     let height = js_property(data, "height").and_then(|height| height.as_f64()).unwrap_or(min_height);
     let height = height.max(min_height).clamp(HEIGHT_MIN, HEIGHT_MAX) as u32;
     // Fails only for an invalid attribute name.

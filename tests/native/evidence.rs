@@ -120,7 +120,7 @@ fn authored() -> &'static faultline_content::Content {
     &CONTENT
 }
 
-fn catalog() -> &'static Catalog {
+pub fn catalog() -> &'static Catalog {
     static CATALOG: LazyLock<Catalog> = LazyLock::new(|| authored().catalog());
     &CATALOG
 }

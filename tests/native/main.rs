@@ -5,6 +5,7 @@
 //! automatically. Update golden files with `UPDATE_EXPECT=1 cargo test --test native`.
 
 mod architecture;
+mod card_pictures;
 mod content_errors;
 mod corpus;
 mod embed;

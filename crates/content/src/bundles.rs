@@ -197,6 +197,8 @@ mod tests {
             why: text("[See](doubt:d)"),
             distractors: vec![distractor],
             evidence: evidence(),
+            term: String::new(),
+            picture: Default::default(),
         };
         TopicText { id: id.into(), concept: vec![Block::Paragraph(text(concept))], cards: vec![card] }
     }

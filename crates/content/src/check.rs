@@ -105,13 +105,6 @@ impl<'a> Checker<'a, '_> {
                 Some(card) if card.predict.is_none() => self.error(&at, "is not a prediction card"),
                 Some(_) => {}
             }
-            let [from, ask, until] = question.moments_ms;
-            if until > 0 && !(from <= ask && ask < until) {
-                self.error(
-                    &at,
-                    "has `moments_ms` out of order; expected the start, then the question, then the answer",
-                );
-            }
         }
         for myth in &content.myths {
             let at = SourceSpan::new("doubts.toml", &myth.id);
@@ -272,6 +265,22 @@ impl<'a> Checker<'a, '_> {
             self.error(at, "has more than three wrong choices");
         }
         self.evidence(at, card.evidence.as_ref());
+        self.references(at, "term", card.term.as_slice(), |known| &known.terms);
+        self.picture(at, card);
+    }
+
+    fn picture(&mut self, at: &SourceSpan, card: &Card) {
+        let (picture, has_run) = (&card.picture, card.evidence.is_some() || card.predict.is_some());
+        let is_drawn = picture.is_shown_first() || picture.until_ms.is_some();
+        if is_drawn && (picture.hidden || !has_run) {
+            self.error(at, "says how to draw its run in `picture`, but has no run or hides it");
+        }
+        if picture.until_ms.is_some_and(|until| until <= picture.pause_ms.unwrap_or_default()) {
+            self.error(at, "stops its picture before it starts; `until_ms` must be after `pause_ms`");
+        }
+        if picture.timeline.iter().any(|operation| operation.to_ms <= operation.from_ms) {
+            self.error(at, "has an operation in its `timeline` whose `to_ms` is not after its `from_ms`");
+        }
     }
 
     /// Checks the fields that are specific to a card's kind.

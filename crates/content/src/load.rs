@@ -106,8 +106,6 @@ fn convert_interview_question(question: &InterviewQuestion) -> types::InterviewQ
         name: question.name.clone(),
         question: question.asks.clone(),
         model_answer: text(&question.say),
-        moments_ms: question.moments_ms,
-        before: question.before.clone(),
     }
 }
 
@@ -146,6 +144,8 @@ fn convert_card(card: &Card) -> types::Card {
         why: card.why.as_deref().map(text).unwrap_or_default(),
         distractors: card.distractors.iter().map(distractor).collect(),
         evidence: card.evidence.clone(),
+        term: card.term.clone().unwrap_or_default(),
+        picture: card.picture.clone(),
     };
     if let Some(numeric) = &card.numeric {
         converted.kind = CardKind::Numeric(card_kinds::numeric(numeric).0);

@@ -180,11 +180,6 @@ pub struct InterviewQuestion {
     pub question: String,
     /// A spoken model answer, with the key terms emphasised.
     pub model_answer: Vec<Inline>,
-    /// Three times in the run, in milliseconds: where playback starts, where it pauses for the prediction, and where
-    /// the answer is visible. All zero if the run is not animated.
-    pub moments_ms: [u32; 3],
-    /// For a run that is not animated: the lab query to show during the prediction, or empty.
-    pub before: String,
 }
 
 /// A list entry: an id with plain text.
@@ -278,6 +273,48 @@ pub struct Card {
     pub distractors: Vec<Distractor>,
     /// The run that proves the answer, or the run to predict. In a numeric card it has `{placeholders}`.
     pub evidence: Option<Evidence>,
+    /// The id of the glossary term that the card teaches, or empty.
+    pub term: String,
+    /// What is drawn beside the question.
+    pub picture: Picture,
+}
+
+/// What a card draws. By default, its run is drawn only after the answer.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Picture {
+    /// The time at which the run is drawn until the card is answered, in milliseconds.
+    pub pause_ms: Option<u32>,
+    /// The time at which playback stops, in milliseconds. Defaults to the end of the run.
+    pub until_ms: Option<u32>,
+    /// For a lab without a timeline: the query to draw until the card is answered, or empty.
+    pub before: String,
+    /// Whether the run is only linked to, because its picture shows something other than the question.
+    pub hidden: bool,
+    /// For a card without a run: the operations that its question describes.
+    pub timeline: Vec<TimedOperation>,
+}
+
+impl Picture {
+    /// Returns whether the run is drawn before the card is answered.
+    pub fn is_shown_first(&self) -> bool {
+        self.pause_ms.is_some() || !self.before.is_empty()
+    }
+}
+
+/// An operation in a card's timeline.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TimedOperation {
+    /// Who does what, such as `Ben reads 2`.
+    pub label: String,
+    /// When it is invoked.
+    pub from_ms: u32,
+    /// When it returns.
+    pub to_ms: u32,
+    /// What is wrong with it, or empty. Shown only after the answer.
+    #[serde(default)]
+    pub violation: String,
 }
 
 /// The kind of question that a card asks.
@@ -457,7 +494,8 @@ mod tests {
             let prompt = vec![Inline::Text(text.to_owned())];
             let (answer, why, distractors) = (Vec::new(), Vec::new(), Vec::new());
             let (id, syllabus) = (String::new(), Vec::new());
-            Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None }.title()
+            let (term, picture) = (String::new(), Picture::default());
+            Card { id, syllabus, kind, prompt, answer, why, distractors, evidence: None, term, picture }.title()
         };
         let (unit, tolerance) = (Unit::Count, Tolerance::Absolute(0));
         let numeric = || CardKind::Numeric(Numeric { model: String::new(), draw: Vec::new(), unit, tolerance });

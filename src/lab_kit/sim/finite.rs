@@ -8,6 +8,8 @@ use yew::Html;
 
 use super::panels::stored_lines;
 use super::system::{System, end, fingerprint, trace_indexes};
+use crate::content::strip_terms;
+use crate::lab_kit::clip::RunClip;
 use crate::viz::cluster::canvas::{Canvas, Overlay};
 use crate::viz::cluster::draw::participant_name;
 use crate::viz::cluster::labels::{self, Term, Tone};
@@ -94,6 +96,39 @@ impl FiniteRun {
     /// Renders the run at `at` as one SVG image, for lesson figures and previews.
     pub fn static_view(&self, at: Tick) -> Html {
         self.static_view_with(at, |_| Html::default())
+    }
+
+    /// Returns a clip of the run that `build` lays out, given whether to use the narrow layout. A card's picture is
+    /// about square, which suits one narrow system, or several side by side.
+    pub fn clip(build: impl Fn(bool) -> FiniteRun, overlay: Overlay) -> RunClip {
+        let run = Rc::new(Some(build(true)).filter(|run| run.systems.len() == 1).unwrap_or_else(|| build(false)));
+        let stops = std::iter::successors(Some(Tick::ZERO), |at| run.timeline.stop_after(*at));
+        let stops = stops.chain([run.timeline.end()]).collect();
+        let (caption, drawn) = (run.caption.clone(), run.clone());
+        let result = move |at| run.latest_results(at);
+        RunClip {
+            stops,
+            frame: Rc::new(move |at| drawn.static_view_with(at, overlay)),
+            caption: Rc::new(move |at| strip_terms(&caption(at))),
+            result: Rc::new(result),
+        }
+    }
+
+    /// Describes each system's latest response up to `at`, and returns the time of the last one.
+    fn latest_results(&self, at: Tick) -> Option<(Tick, String)> {
+        // Without requests, the history has a lab's own marks instead of responses.
+        self.systems.first()?.index.recording().operations().first()?;
+        let model = &self.run.model;
+        let results = &model.results[..model.n_results(at)];
+        let sentence = |index| strip_terms(&model.explain_at(index, at));
+        let of_system = |(row, system): (u8, &System)| {
+            Some(format!("{}: {}\n", system.name, sentence(results.iter().rposition(|result| result.row == row)?)))
+        };
+        let text = match self.systems.len() {
+            1 => sentence(results.len().checked_sub(1)?),
+            _ => (0..).zip(self.systems.iter()).filter_map(of_system).collect(),
+        };
+        Some((results.last()?.returned, text))
     }
 
     /// Like [`Self::static_view`], with a lab's overlay.

@@ -8,6 +8,7 @@
 //! The `toolbar`, the block `editor` and the `tabs` are lazy-loaded. Lessons use `static_view`.
 
 mod challenge;
+mod clip;
 mod context;
 mod controls;
 mod crashes;
@@ -61,6 +62,8 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
         ("d=2+of+3+app+mtbf+1000h+mttr+4h+>+db+3+nines&beta=5&mttr=30m&seed=42", "6dct6jc"),
     ],
 };
+
+pub use self::clip::CLIP;
 
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = availability_static::availability_static(render_static); }
 

@@ -13,8 +13,17 @@ use super::view_model::{BlockBox, Direction, Metrics, view_model};
 
 /// Renders a configuration's diagram and result.
 pub fn static_diagram(config: &AvailabilityConfig, direction: Direction) -> Html {
+    diagram_with_result(config, direction, result_lines(config))
+}
+
+/// Returns the system's availability and its downtime, as text.
+pub fn result_lines(config: &AvailabilityConfig) -> [String; 2] {
+    result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system))
+}
+
+/// Renders a configuration's diagram, with `lines` in the place of the result.
+pub fn diagram_with_result(config: &AvailabilityConfig, direction: Direction, lines: [String; 2]) -> Html {
     let vm = view_model(&config.diagram, direction, Metrics::FIGURE);
-    let lines = result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system));
     let layout = result_label::label_layout(&vm, direction, &lines);
     let [left, top, width, height] = layout.view;
     let label = format!("{}: {}. {}", strings::DIAGRAM_LABEL, config.diagram, lines.join(", "));

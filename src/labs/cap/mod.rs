@@ -48,6 +48,8 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
+pub use self::view::CLIP;
+
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = cap_static::cap_static(render_static); }
 
 /// Renders a scenario without interaction.

@@ -12,8 +12,11 @@ use super::settings::{CapConfig, Side};
 use super::strings;
 use super::tabs;
 use super::triangle::{self, Response, Responses};
+use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::live::TimeSeries;
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
@@ -92,4 +95,12 @@ fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
 pub fn static_view(config: &CapConfig, viewport: Viewport) -> Html {
     let finite = finite_run(&(config.clone(), viewport.is_narrow));
     finite.static_view_with(config.initial_playhead(finite.timeline.end()), triangle::overlay)
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = cap_static::cap_clip(clip); }
+
+/// Runs a scenario for a card to play. It has no C/A/P diagram, which would answer some questions.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = CapConfig::from_query(&props.query).0;
+    FiniteRun::clip(|is_narrow| FiniteRun::new(systems(&config, &CapRun::new(&config)), is_narrow), |_| Html::default())
 }

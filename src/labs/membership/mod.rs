@@ -56,6 +56,8 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
+pub use self::view::CLIP;
+
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = membership_static::membership_static(render_static); }
 
 /// Renders the static visualisation for a query.

@@ -10,8 +10,11 @@ use super::ring::{self, omit_fault_labels};
 use super::run::MembershipRun;
 use super::settings::MembershipConfig;
 use super::tabs;
+use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::descriptor::StaticViewProps;
 use crate::lab_kit::live::{LiveLab, LiveViewModel};
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MEMBERSHIP;
 use crate::lab_kit::sim::page::SimPage;
@@ -55,4 +58,12 @@ fn finite_run((config, is_narrow): &(MembershipConfig, bool)) -> FiniteRun {
 pub fn static_view(config: &MembershipConfig, viewport: Viewport) -> Html {
     let finite = finite_run(&(config.clone(), viewport.is_narrow));
     finite.static_view_with(config.initial_playhead(finite.timeline.end()), MembershipConfig::overlay)
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = membership_static::membership_clip(clip); }
+
+/// Runs a scenario for a card to play.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = MembershipConfig::from_query(&props.query).0;
+    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), MembershipConfig::overlay)
 }

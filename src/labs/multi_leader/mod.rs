@@ -49,6 +49,8 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
+pub use self::view::CLIP;
+
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = multi_leader_static::multi_leader_static(render_static); }
 
 /// Renders the static visualisation for a query.

@@ -9,7 +9,10 @@ use super::controls::main_controls;
 use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::tabs;
+use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::MULTI_LEADER;
@@ -50,4 +53,12 @@ fn system(config: &MultiConfig) -> System {
 pub fn static_view(config: &MultiConfig, viewport: Viewport) -> Html {
     let run = finite_run(&(config.clone(), viewport.is_narrow));
     run.static_view(config.initial_playhead(run.timeline.end()))
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = multi_leader_static::multi_leader_clip(clip); }
+
+/// Runs a scenario for a card to play.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = MultiConfig::from_query(&props.query).0;
+    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), |_| Html::default())
 }

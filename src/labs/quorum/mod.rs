@@ -53,6 +53,8 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
+pub use self::view::CLIP;
+
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = quorum_static::quorum_static(render_static); }
 
 /// Renders a scenario without interaction.

@@ -5,7 +5,10 @@ use yew::prelude::*;
 use super::controls::sizes;
 use super::settings::QuorumConfig;
 use super::tabs;
+use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::LEADERLESS;
 use crate::lab_kit::sim::page::SimPage;
@@ -38,4 +41,12 @@ fn finite_run((config, is_narrow): &(QuorumConfig, bool)) -> FiniteRun {
 pub fn static_view(config: &QuorumConfig, viewport: Viewport) -> Html {
     let run = finite_run(&(config.clone(), viewport.is_narrow));
     run.static_view(config.initial_playhead(run.timeline.end()))
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = quorum_static::quorum_clip(clip); }
+
+/// Runs a scenario for a card to play.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = QuorumConfig::from_query(&props.query).0;
+    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), |_| Html::default())
 }

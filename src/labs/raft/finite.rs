@@ -10,11 +10,15 @@ use super::layout::cluster_layout;
 use super::overlay::overlay;
 use super::settings::RaftConfig;
 use super::{narration, run};
+use crate::lab_kit::clip::RunClip;
+use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::RAFT;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::lab_kit::sim::stored_at;
 use crate::lab_kit::sim::system::System;
+use crate::ui::lazy::lazy_view;
 use crate::ui::viewport::Viewport;
 use crate::viz::cluster::view_model::LabData;
 
@@ -48,4 +52,12 @@ pub fn finite_run((config, is_narrow): &(RaftConfig, bool)) -> FiniteRun {
 pub fn render_static(config: &RaftConfig, viewport: Viewport) -> Html {
     let finite = finite_run(&(config.clone(), viewport.is_narrow));
     finite.static_view_with(config.initial_playhead(finite.timeline.end()), overlay)
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = raft_static::raft_clip(clip); }
+
+/// Runs a scenario for a card to play.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = RaftConfig::from_query(&props.query).0;
+    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), overlay)
 }

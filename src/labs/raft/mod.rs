@@ -54,6 +54,8 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
+pub use self::finite::CLIP;
+
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = raft_static::raft_static(render_static); }
 
 /// Renders a scenario as a static visualisation.

@@ -51,6 +51,8 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     ],
 };
 
+pub use self::view::CLIP;
+
 lazy_view! { pub static STATIC_VIEW: StaticViewProps = single_leader_static::single_leader_static(render_static); }
 
 /// Renders the static visualisation for a query.

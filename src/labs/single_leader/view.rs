@@ -6,7 +6,10 @@ use super::controls::main_controls;
 use super::run;
 use super::settings::LeaderConfig;
 use super::tabs;
+use crate::lab_kit::clip::RunClip;
 use crate::lab_kit::cluster_page::ClusterSpec;
+use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::finite::FiniteRun;
 use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
 use crate::lab_kit::sim::page::SimPage;
@@ -49,4 +52,12 @@ fn system(config: LeaderConfig) -> System {
 pub fn static_view(config: &LeaderConfig, viewport: Viewport) -> Html {
     let run = finite_run(&(config.clone(), viewport.is_narrow));
     run.static_view(config.initial_playhead(run.timeline.end()))
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = single_leader_static::single_leader_clip(clip); }
+
+/// Runs a scenario for a card to play.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = LeaderConfig::from_query(&props.query).0;
+    FiniteRun::clip(|is_narrow| finite_run(&(config.clone(), is_narrow)), |_| Html::default())
 }

@@ -14,6 +14,7 @@ use crate::platform::route::Route;
 use crate::study::exam::class_results::NAME_PREFIX;
 use crate::study::exam::{ExamConfig, ExamQuestion, Grade, Report};
 use crate::ui::evidence_link::evidence_link;
+use crate::ui::flashcard::misconception_note;
 use crate::ui::rich_text::definition;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{client_only, hint, placeholder};
@@ -106,7 +107,7 @@ fn graded_question(item: &ExamQuestion, grade: &Grade) -> Html {
             } else {
                 <div>{ "Right: " }{ answer_view(&grade.right) }</div>
             }
-            { misconception_note(grade) }
+            { grade.distractor.and_then(feedback_for).map_or_else(placeholder, |note| misconception_note(note, definition)) }
             if item.card.why.is_empty() {
                 { placeholder() }
             } else {
@@ -114,19 +115,5 @@ fn graded_question(item: &ExamQuestion, grade: &Grade) -> Html {
             }
             { evidence_link(item.evidence().as_ref()) }
         </li>
-    }
-}
-
-fn misconception_note(grade: &Grade) -> Html {
-    match grade.distractor.and_then(feedback_for) {
-        Some(note) => {
-            html! {
-                <p class="misconception">
-                    <strong>{ note.quoted() }</strong>
-                    { definition(note.because) }
-                </p>
-            }
-        }
-        None => placeholder(),
     }
 }

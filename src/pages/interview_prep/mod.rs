@@ -1,11 +1,10 @@
 //! Interview preparation ("Interview tonight"): predict a run, watch it, answer aloud and compare with a model answer.
 //!
-//! Everything fits in one window. `session` tracks progress, `question` renders a question, `run_view` its run, and
+//! Everything fits in one window. `session` tracks progress, `question` renders a question in the card view, and
 //! `summary` the results and the answer sheet. The query string can select a question (`?card=interview-quorum`) or the
 //! answer sheet (`?page=answers`). Progress is saved in sessionStorage, so a reload resumes where it stopped.
 
 mod question;
-mod run_view;
 mod session;
 mod summary;
 
@@ -15,12 +14,14 @@ use self::question::QuestionView;
 use self::session::PrepSession;
 use self::summary::{answer_sheet, round_summary};
 use crate::content::{self, Card, InterviewQuestion, Texts};
+use crate::pages::card_view::set::{Mark, set_header};
 use crate::pages::cards::card_query;
 use crate::platform::browser::{self, storage};
-use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::navigation::{Location, use_site};
 use crate::platform::query::{self, QueryParams};
 use crate::platform::route::Route;
 use crate::ui::format::pluralise;
+use crate::ui::widgets::{dynamic_text, placeholder};
 
 const KEY: &str = "faultline.tonight";
 /// Value of `page=` that opens the answer sheet.
@@ -85,24 +86,12 @@ pub fn InterviewPrep(props: &InterviewPrepProps) -> Html {
     let previous = use_mut_ref(|| position);
     use_effect_with(position, move |position| {
         if previous.replace(*position) != *position {
-            browser::focus("h1");
+            browser::focus_and_scroll_up(".evening :is(.prompt, .ending h1, .answers-page h1)");
         }
     });
     html! {
-        <div class="evening">
-            <div class="slim">
-                <Link to={Route::Home} class="brand">
-                    <svg viewBox="0 0 30 30" width="28" height="28" aria-hidden="true">
-                        <path d="M3 9H10.5M3 16H9M3 23H7.5M21 7H27M19.5 14H27M18 21H27" />
-                        <path class="brand-fault" d="M18 3 12 27" />
-                    </svg>
-                    <span class="hidden-name">{ "Faultline, home" }</span>
-                </Link>
-                <strong>{ Route::InterviewPrep.title() }</strong>
-                if turn.is_some() {
-                    { progress_dots(&session) }
-                }
-            </div>
+        <div class="page card-set evening">
+            { turn.map_or_else(placeholder, |_| header(&session)) }
             { match turn {
                 _ if is_answers => answer_sheet(questions),
                 None => round_summary(questions, &session, &change, &open_answers),
@@ -116,24 +105,19 @@ pub fn InterviewPrep(props: &InterviewPrepProps) -> Html {
 }
 
 /// Renders the round's progress and estimated remaining time.
-fn progress_dots(session: &PrepSession) -> Html {
-    let n = session.queue.len();
-    let dot = |at: usize| {
-        let class = match at.cmp(&session.at) {
-            std::cmp::Ordering::Less => "past",
-            std::cmp::Ordering::Equal => "present",
-            std::cmp::Ordering::Greater => "",
-        };
-        html! { <li key={at} {class}></li> }
+fn header(session: &PrepSession) -> Html {
+    let mark = |(at, queued): (usize, &session::QueuedQuestion)| match session.results[queued.question] {
+        _ if at == session.at => Mark::Current,
+        result if at < session.at && result.is_recalled.is_some() => Mark::from_result(result.is_passed()),
+        _ => Mark::Open,
     };
+    let marks: Vec<Mark> = session.queue.iter().enumerate().map(mark).collect();
     let round = if session.is_first_round { "" } else { "Once more: " };
-    html! {
-        <>
-            <ol class="beads" aria-hidden="true">{ for (0..n).map(dot) }</ol>
-            <p class="meta">
-                <span>{ format!("{round}{} of {n}, ", session.at + 1) }</span>
-                { format!("about {} left", pluralise(session.minutes_left(), "minute")) }
-            </p>
-        </>
-    }
+    let time_left = format!("about {} left", pluralise(session.minutes_left(), "minute"));
+    set_header(
+        html! { <h1 tabindex="-1">{ Route::InterviewPrep.title() }</h1> },
+        format!("{round}{} of {}", session.at + 1, marks.len()),
+        &marks,
+        html! { <p class="card-place">{ dynamic_text(time_left) }</p> },
+    )
 }

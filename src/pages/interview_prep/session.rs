@@ -35,7 +35,7 @@ pub struct PrepSession {
 }
 
 impl QuestionResult {
-    fn is_passed(self) -> bool {
+    pub fn is_passed(self) -> bool {
         self.is_predicted == Some(true) && self.is_recalled == Some(true)
     }
 }

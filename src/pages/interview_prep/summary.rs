@@ -7,6 +7,8 @@ use super::Questions;
 use super::session::{PrepSession, minutes};
 use crate::content::{InterviewQuestion, plain};
 use crate::platform::browser;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
 use crate::ui::format::pluralise;
 use crate::ui::rich_text::rich_text;
 
@@ -34,7 +36,7 @@ pub fn round_summary(
         html! {
             <li key={queued.question}>
                 <strong>{ name(queued.question) }</strong>
-                <span class="meta">{ if queued.is_full { "guess and say it" } else { "only say it" } }</span>
+                <span class="meta">{ if queued.is_full { "predict, then answer aloud" } else { "answer aloud" } }</span>
             </li>
         }
     };
@@ -47,7 +49,7 @@ pub fn round_summary(
                     <p><button type="button" class="primary" onclick={on_answers.clone()}>{ format!("Read the {n} answers") }</button></p>
                 } else {
                     <h1 tabindex="-1">{ format!("{} of {n} went well", passed.len()) }</h1>
-                    <p class="lead">{ "The others come once more, now, while you still remember why." }</p>
+                    <p class="lead">{ "Repeat the others now, while you still remember the explanations." }</p>
                     <ul class="missed">{ for missed.iter().map(line) }</ul>
                     <p class="actions">
                         <button type="button" class="primary" onclick={on_repeat}>
@@ -61,6 +63,7 @@ pub fn round_summary(
                         { format!("Went well: {}. ", passed.join(", ")) }
                     }
                     <button type="button" class="plain" onclick={restart}>{ "Start again" }</button>
+                    { " · " }<Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                 </p>
             </section>
             <button type="button" class="train" onclick={on_answers}>

@@ -62,7 +62,7 @@ pub fn Done(props: &DoneProps) -> Html {
             }
             { tomorrow.unwrap_or_else(|| html! { <p>{ next_due_sentence(props.next) }</p> }) }
             <p class="actions">
-                <Link to={Route::Home} class="button">{ "Back to the start page" }</Link>
+                <Link to={Route::Course} class="button primary">{ "Next: continue the course" }</Link>
                 { props.extra.clone() }
             </p>
         </section>
@@ -74,11 +74,11 @@ fn day_summary(n_done: usize, n_missed: usize) -> String {
     let n_recalled = n_done.saturating_sub(n_missed);
     match (n_done, n_missed) {
         (0, _) => "Nothing is due today.".to_owned(),
-        (1, 0) => "Your card held.".to_owned(),
+        (1, 0) => "You knew your card.".to_owned(),
         (1, _) => "Your card comes back soon.".to_owned(),
-        (_, 0) => format!("All of your {n_done} cards held."),
-        (_, 1) => format!("{n_recalled} of your {n_done} cards held. The dashed one comes back soon."),
-        _ => format!("{n_recalled} of your {n_done} cards held. The {n_missed} dashed ones come back soon."),
+        (_, 0) => format!("All {n_done} correct."),
+        (_, 1) => format!("{n_recalled} of {n_done} correct. The card you missed comes back soon."),
+        _ => format!("{n_recalled} of {n_done} correct. The {n_missed} cards you missed come back soon."),
     }
 }
 
@@ -149,11 +149,11 @@ mod tests {
     fn day_summary_counts_recalled_and_missed_cards() {
         for (n_done, n_missed, expected) in [
             (0, 0, "Nothing is due today."),
-            (1, 0, "Your card held."),
-            (14, 0, "All of your 14 cards held."),
+            (1, 0, "You knew your card."),
+            (14, 0, "All 14 correct."),
             (1, 1, "Your card comes back soon."),
-            (3, 1, "2 of your 3 cards held. The dashed one comes back soon."),
-            (14, 2, "12 of your 14 cards held. The 2 dashed ones come back soon."),
+            (3, 1, "2 of 3 correct. The card you missed comes back soon."),
+            (14, 2, "12 of 14 correct. The 2 cards you missed come back soon."),
         ] {
             assert_eq!(day_summary(n_done, n_missed), expected);
         }

@@ -4,28 +4,26 @@
 //! card and an undo stack of reviews. The query string can restrict it to one topic (`?topic=quorums`).
 
 mod done;
-mod onboarding;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use self::done::Done;
-use self::onboarding::{Onboarding, is_first_visit};
+use super::card_view::set::{Mark, key_terms, set_header};
+use super::card_view::{CardMode, CardView};
 use super::due::schedule;
 use crate::content::{self, TextBundle, Topic};
 use crate::platform::browser;
-use crate::platform::embed;
 use crate::platform::loader::{LoadState, use_text_bundles};
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::route::Route;
 use crate::study::decks::{self, use_decks};
-use crate::study::progress::{AnswerMode, Progress, ProgressHandle, Review, StorageStatus, use_progress};
+use crate::study::progress::{Progress, ProgressHandle, Review, StorageStatus, use_progress};
 use crate::study::scheduler::{DailyPlan, Day, LocalTime};
-use crate::ui::flashcard::Flashcard;
 use crate::ui::notice::query_warnings;
-use crate::ui::widgets::{placeholder, select, tool_button};
+use crate::ui::widgets::{select, tool_button};
 
 /// State of the study session at the current card.
 #[derive(Clone)]
@@ -80,7 +78,7 @@ pub fn StudyPage() -> Html {
     };
     let card = controller.state.as_ref().and_then(|state| state.card);
     let loading = use_text_bundles(card.and_then(content::topic_of_card).map(TextBundle::Cards).into_iter().collect());
-    // Move focus to each question, because the card's keyboard shortcuts need it.
+    // Move focus to each question, so that screen readers read it.
     let is_card_loaded = card.is_none_or(|id| content::card(id).is_some());
     use_effect_with(
         (controller.state.as_ref().map(|state| state.n), is_card_loaded),
@@ -100,30 +98,14 @@ pub fn StudyPage() -> Html {
             }
         })
     };
-    let now = controller.state.as_ref().map(|state| state.now);
-    // Skip onboarding if the URL names a topic or the page is embedded.
-    let is_first = is_first_visit(&controller.handle.progress, now) && topic.is_none() && !embed::is_embedded();
-    let quiz = || {
-        html! {
-            <>
-                <div class="study-head">
-                    { topic_select(&site, topic, &all_topics) }
-                    { controller.progress_view(plan.as_ref().as_ref()) }
-                </div>
-                <div class="session">{ controller.view(plan.as_ref().as_ref(), &loading) }</div>
-            </>
-        }
-    };
+    let plan = plan.as_ref().as_ref();
     html! {
-        <div class="page" {onkeydown}>
-            <h1 tabindex="-1">{ "Quiz yourself" }</h1>
-            <p class="lead">{ "A few cards a day, each asked again shortly before you would forget it." }</p>
+        <div class="page card-set" {onkeydown}>
+            { controller.header(plan, topic_select(&site, topic, &all_topics)) }
             { query_warnings(&warnings) }
-            { match now.filter(|_| is_first) {
-                Some(now) => html! { <Onboarding all_topics={all_topics.clone()} today={now.day()} /> },
-                None => quiz(),
-            } }
+            <div>{ controller.view(plan, &loading) }</div>
             <p class="study-more">
+                { "Keys: letters answer, 1 to 4 rate, Enter continues, Ctrl+Z undoes. " }
                 <Link to={Route::Cards}>{ "All cards" }</Link>
                 { " · " }
                 <Link to={Route::Practice}>{ "Practice with numbers" }</Link>
@@ -221,24 +203,26 @@ impl SessionController {
         self.state.set(Some(SessionState { n, now, card, undo_stack, extra }));
     }
 
-    /// Handles a review. A self-graded card advances immediately. An auto-graded one stays, so that the student can
-    /// read the feedback.
-    fn on_review(&self, review: Review) {
+    /// Returns the undo stack with `review` on top. Rating a marked answer replaces its earlier review.
+    fn undo_stack_with(&self, review: Review) -> Vec<(usize, Review)> {
         let n = self.state.as_ref().map_or(0, |state| state.n);
         let mut undo_stack = self.undo_stack();
-        // Re-rating the same question replaces the earlier review.
         undo_stack.pop_if(|(question_n, _)| *question_n == n);
-        undo_stack.push((n, review.clone()));
-        match (review.mode, &*self.state) {
-            (AnswerMode::Choice | AnswerMode::Number | AnswerMode::Order | AnswerMode::Prediction, Some(state)) => {
-                self.state.set(Some(SessionState { undo_stack, ..state.clone() }))
-            }
-            _ => {
-                let mut progress = (*self.handle.progress).clone();
-                progress.merge(&[review]);
-                self.advance(&progress, undo_stack, self.extra());
-            }
-        }
+        undo_stack.push((n, review));
+        undo_stack
+    }
+
+    /// Handles a marked answer. The card stays, so that the student can read the feedback.
+    fn on_marked(&self, review: Review) {
+        let undo_stack = self.undo_stack_with(review);
+        self.state.set(self.state.as_ref().map(|state| SessionState { undo_stack, ..state.clone() }));
+    }
+
+    /// Handles a rating by showing the next card.
+    fn on_rated(&self, review: Review) {
+        let mut progress = (*self.handle.progress).clone();
+        progress.merge(std::slice::from_ref(&review));
+        self.advance(&progress, self.undo_stack_with(review), self.extra());
     }
 
     fn can_undo(&self) -> bool {
@@ -256,57 +240,53 @@ impl SessionController {
         }
     }
 
-    /// Renders the remaining counts and the progress bar.
-    fn progress_view(&self, plan: Option<&DailyPlan>) -> Html {
-        let Some((state, plan)) = self.state.as_ref().zip(plan) else { return placeholder() };
+    /// Renders the title, the remaining counts and the progress line.
+    fn header(&self, plan: Option<&DailyPlan>, tools: Html) -> Html {
+        let title = html! { <h1 tabindex="-1">{ "Due today" }</h1> };
+        let Some((state, plan)) = self.state.as_ref().zip(plan) else {
+            return set_header(title, String::new(), &[], tools);
+        };
         let n_again = state.extra.mistakes.len();
         let again = if n_again > 0 { format!(" · {n_again} to repeat") } else { String::new() };
-        let (n_done, n_left) = (state.undo_stack.len(), plan.queue.len() + n_again);
-        let waiting = match plan.n_postponed {
+        let postponed = match plan.n_postponed {
             0 => String::new(),
-            n => format!("Welcome back. {n} more wait for the next days. New cards come after that."),
+            n => format!(" · {n} more spread over the next days"),
         };
-        html! {
-            <>
-                <p>{ format!("{} due · {} new{again}", plan.n_due, plan.n_new) }</p>
-                <p class="meta" hidden={waiting.is_empty()}>{ &waiting }</p>
-                <progress aria-label="Done in this visit" value={n_done.to_string()} max={(n_done + n_left).max(1).to_string()} />
-            </>
-        }
+        let mut marks: Vec<Mark> =
+            state.undo_stack.iter().map(|(_, review)| Mark::from_result(review.is_right())).collect();
+        let is_asking = state.card.is_some() && state.undo_stack.last().is_none_or(|(n, _)| *n != state.n);
+        let n_left = (plan.queue.len() + n_again).max(usize::from(is_asking));
+        marks.extend((0..n_left).map(|nth| if nth == 0 && is_asking { Mark::Current } else { Mark::Open }));
+        set_header(title, format!("{} due · {} new{again}{postponed}", plan.n_due, plan.n_new), &marks, tools)
     }
 
     fn view(&self, plan: Option<&DailyPlan<'static>>, loading: &LoadState) -> Html {
         let (Some(state), Some(plan)) = (&*self.state, plan) else {
             return html! { <p role="status">{ "Counting the cards that are due …" }</p> };
         };
-        let is_answered = state.undo_stack.last().is_some_and(|(n, _)| *n == state.n);
-        let (for_next, for_undo) = (self.clone(), self.clone());
-        let onclick = Callback::from(move |_| for_next.next());
-        let on_undo = Callback::from(move |_| for_undo.undo());
-        html! {
-            <>
-                { self.card_view(state, plan, loading) }
-                <p class="session-moves">
-                    { tool_button("Undo", self.can_undo(), on_undo) }
-                    <button type="button" class="primary" hidden={state.card.is_none() || !is_answered} {onclick}>
-                        { "Next card" }
-                    </button>
-                </p>
-                <p class="keys" hidden={state.card.is_none()}>
-                    { "Keys: 1 to 4 choose and rate, Enter reveals and goes on, Ctrl+Z takes back." }
-                </p>
-            </>
-        }
-    }
-
-    fn card_view(&self, state: &SessionState, plan: &DailyPlan<'static>, loading: &LoadState) -> Html {
         let Some(id) = state.card else { return self.done(plan, state) };
         let Some(card) = content::card(id) else { return loading.view() };
-        let topic_title = content::topic_of_card(id).map_or("", |topic| topic.title);
-        let (for_review, for_next) = (self.clone(), self.clone());
-        let on_review = Callback::from(move |review| for_review.on_review(review));
-        let on_next = Callback::from(move |()| for_next.next());
-        html! { <Flashcard key={state.n} {card} position={topic_title} {on_review} {on_next} /> }
+        let position = content::topic_of_card(id).map_or("", |topic| topic.title);
+        let (for_marked, for_rated, controller) = (self.clone(), self.clone(), self.clone());
+        let on_marked = Callback::from(move |review| for_marked.on_marked(review));
+        let on_rated = Callback::from(move |review| for_rated.on_rated(review));
+        let buttons = Callback::from(move |is_finished: bool| {
+            let for_next = controller.clone();
+            html! {
+                <>
+                    { controller.undo_button() }
+                    <button type="button" class="primary" hidden={!is_finished} onclick={move |_: MouseEvent| for_next.next()}>
+                        { "Next card" }
+                    </button>
+                </>
+            }
+        });
+        html! { <CardView key={state.n} {card} mode={CardMode::Study} {position} {on_marked} {on_rated} {buttons} /> }
+    }
+
+    fn undo_button(&self) -> Html {
+        let controller = self.clone();
+        tool_button("Undo", self.can_undo(), Callback::from(move |_| controller.undo()))
     }
 
     /// Renders the end-of-day screen, with the next due date and options for extra study.
@@ -330,12 +310,20 @@ impl SessionController {
                 if n_missed > 0 {
                     { extra_button(format!("Today’s mistakes again ({n_missed})"), ExtraStudy { mistakes, ..state.extra.clone() }) }
                 }
+                { self.undo_button() }
             </>
         };
         let progress = self.handle.progress.clone();
         let tomorrow = self.plan(&progress, state.now.tomorrow(), &ExtraStudy::default()).queue;
         let tomorrow = tomorrow.first().map(|first| (*first, tomorrow.len()));
-        html! { <Done {progress} n_done={plan.n_done} {n_missed} {tomorrow} next={plan.next} {extra} /> }
+        let results: Vec<_> =
+            state.undo_stack.iter().map(|(_, review)| (review.card.as_str(), review.is_right())).collect();
+        html! {
+            <div class="set-summary">
+                <Done {progress} n_done={plan.n_done} {n_missed} {tomorrow} next={plan.next} {extra} />
+                { key_terms(&results) }
+            </div>
+        }
     }
 }
 

@@ -50,7 +50,8 @@ fn card(id: String, draft: &CardDraft, misconceptions: &mut Vec<Misconception>) 
         }
     };
     let evidence = draft.lab.as_ref().map(to_evidence);
-    Card { id, syllabus: Vec::new(), kind, prompt, answer, why, distractors, evidence }
+    let (term, picture) = (String::new(), content::Picture::default());
+    Card { id, syllabus: Vec::new(), kind, prompt, answer, why, distractors, evidence, term, picture }
 }
 
 /// Converts a built-in topic to a deck, as a starting point for the user's own.

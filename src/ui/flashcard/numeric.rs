@@ -89,24 +89,29 @@ fn with_unit(typed: &str, unit: &str) -> String {
     }
 }
 
-/// Renders the verdict with the correct answer and the worked solution.
-pub fn number_result(checked: &CheckedNumber, card: &Card, question: &NumericQuestion) -> Html {
-    let (class, sign) = match checked.verdict {
-        Verdict::Right => ("right", "✓ Right"),
-        Verdict::Near => ("wrong", "✗ Close, but not within the tolerance"),
-        Verdict::Wrong => ("wrong", "✗ Not quite"),
-    };
-    let parsed_note =
-        if checked.parsed == checked.typed { String::new() } else { format!(", read as {}", checked.parsed) };
-    html! {
-        <div role="status">
-            <p class={format!("checked {class}")}>
-                <strong>{ sign }</strong>{ format!(": you wrote {}{parsed_note}.", checked.typed) }
+/// Renders the student's answer, if they gave one, with the correct answer and the worked solution.
+pub fn number_result(checked: Option<&CheckedNumber>, card: &Card, question: &NumericQuestion) -> Html {
+    let given = checked.map(|checked| {
+        let (class, mark) = match checked.verdict {
+            Verdict::Right => ("right", "✓ Correct"),
+            Verdict::Near => ("wrong", "✗ Not close enough"),
+            Verdict::Wrong => ("wrong", "✗ Not correct"),
+        };
+        let reading =
+            if checked.parsed == checked.typed { String::new() } else { format!(", read as {}", checked.parsed) };
+        html! {
+            <p class={classes!("choice", class)}>
+                <span>{ format!("You said {}{reading}", checked.typed) }</span><span class="mark">{ mark }</span>
             </p>
-            <div class="answer">
-                <p>{ rich_text(&question.text(&card.answer)) }</p>
-                <p class="working">{ question.working() }</p>
-            </div>
+        }
+    });
+    html! {
+        <div class="marked-answer">
+            { for given }
+            <p class="choice point right">
+                <b>{ rich_text(&question.text(&card.answer)) }</b><br />
+                <span class="working">{ question.working() }</span>
+            </p>
         </div>
     }
 }

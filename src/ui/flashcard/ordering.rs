@@ -9,12 +9,7 @@ use crate::study::shuffle::{Arrangement, moved};
 use crate::ui::rich_text::definition;
 
 /// Renders the unanswered question.
-pub fn ordering_question(
-    steps: &[Vec<Inline>],
-    arrangement: &Arrangement,
-    set: &UseStateSetter<Arrangement>,
-    on_check: &Callback<MouseEvent>,
-) -> Html {
+pub fn ordering_question(steps: &[Vec<Inline>], arrangement: &Arrangement, set: &UseStateSetter<Arrangement>) -> Html {
     let announcement = arrangement.moved_to.map(|position| {
         let step = plain(&steps[arrangement.order[position]]);
         format!("{step}: now {} of {}", position + 1, arrangement.order.len())
@@ -28,7 +23,6 @@ pub fn ordering_question(
         <div>
             { sortable_list(&texts, &on_move) }
             <p class="hidden-name" role="status">{ announcement }</p>
-            <p><button type="button" class="primary" onclick={on_check.clone()}>{ "Check" }</button></p>
         </div>
     }
 }
@@ -142,36 +136,21 @@ fn drop_position(dragged_index: usize, y: f64, middles: impl Iterator<Item = f64
     middles.enumerate().filter(|(position, middle)| *position != dragged_index && *middle < y).count()
 }
 
-/// Renders the submitted order with each step marked. The answer is correct only if all steps are.
+/// Renders the steps in the correct order, each marked with where the student put it. `order` is empty if they gave up.
 pub fn ordering_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
-    let step = |(position, step): (usize, &usize)| {
-        let (class, mark) = match position == *step {
-            true => ("right", "✓ ".to_owned()),
-            false => ("wrong", format!("✗ comes as number {}: ", step + 1)),
+    let step = |(position, text): (usize, &Vec<Inline>)| {
+        let (class, mark) = match order.iter().position(|step| *step == position) {
+            None => ("", String::new()),
+            Some(given) if given == position => ("", "✓ Correct".to_owned()),
+            Some(given) => ("wrong", format!("✗ You said {}", given + 1)),
         };
-        html! { <li key={position} {class}><span class="mark">{ mark }</span>{ definition(&steps[*step]) }</li> }
+        html! {
+            <li key={position} class={classes!("choice", class)} data-key={(position + 1).to_string()}>
+                <span class="step-text">{ definition(text) }</span><span class="mark">{ mark }</span>
+            </li>
+        }
     };
-    let n_right = order.iter().enumerate().filter(|(position, step)| position == *step).count();
-    let verdict = match n_right {
-        n if n == order.len() => "✓ Right: every step is in its place.".to_owned(),
-        n => format!(
-            "✗ Not quite: {n} of {} steps are in their places, and every step must be in its place.",
-            order.len()
-        ),
-    };
-    html! {
-        <div role="status">
-            <p class={if n_right == order.len() { "checked right" } else { "checked wrong" }}>{ verdict }</p>
-            <ol class="ordered">{ for order.iter().enumerate().map(step) }</ol>
-            if n_right < order.len() {
-                <div class="answer">
-                    <ol>{ for steps.iter().map(|step| html! { <li>{ definition(step) }</li> }) }</ol>
-                </div>
-            } else {
-                <p hidden=true></p>
-            }
-        </div>
-    }
+    html! { <ol class="marked-answer" aria-label="The correct order">{ for steps.iter().enumerate().map(step) }</ol> }
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Keyboard shortcuts for flashcards and exam questions. They apply while focus is in the question.
+//! Keyboard shortcuts for the questions of exams and stories. They apply while focus is in the question.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;

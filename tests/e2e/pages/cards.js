@@ -21,8 +21,14 @@ export function cardPage(root) {
     button: (name) => card.getByRole("button", { name }),
     reveal: card.getByRole("button", { name: "Reveal the answer" }),
     next: root.getByRole("button", { name: "Next card" }),
-    /** The card's entry in the deck's list of questions. */
-    listEntry: (question) =>
-      root.getByRole("listitem").filter({ has: root.getByRole("link", { name: question }) }).first(),
+    /** The run beside the question, and the sentence under it. */
+    picture: card.locator(".card-run svg").first(),
+    caption: card.locator(".card-caption p"),
+    /** Opens and closes the deck's list of questions. */
+    listToggle: root.getByText(/^All \d+ questions/),
+    /** The card's entry in that list, whether or not the list is open. */
+    listEntry: (question) => root.locator(".all-cards li").filter({ hasText: question }).first(),
+    /** Returns the key that answers with a choice. */
+    keyOf: (name) => card.getByRole("button", { name }).getAttribute("aria-keyshortcuts"),
   };
 }

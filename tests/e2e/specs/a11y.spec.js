@@ -41,7 +41,7 @@ check("an open definition", "topics/reliability/", async (page) => {
 });
 check("a card with a wrong answer", "cards/reliability/?card=reliability-always-503", async (page) => {
   await page.getByRole("button", { name: /every single request gets an answer/ }).click();
-  await expect(page.getByRole("article").getByText("Not quite:")).toBeVisible();
+  await expect(page.getByRole("article").getByText("You said")).toBeVisible();
 });
 check("a revealed card", "cards/reliability/?card=reliability-planned-maintenance", async (page) => {
   await page.getByRole("button", { name: "Reveal the answer" }).click();

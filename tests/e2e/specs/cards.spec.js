@@ -13,9 +13,11 @@ const entry = (page, question) => cardPage(page).listEntry(question);
 test("a wrong choice names its misconception and shows the right one", async ({ page }) => {
   await open(page, CHOICES);
   await choice(page, WRONG).click();
-  await expect(choice(page, WRONG)).toContainText("Not quite:");
-  await expect(choice(page, RIGHT)).toContainText("Right:");
-  await expect(card(page).getByRole("status")).toContainText(/^“.+” .{20,}/);
+  await expect(choice(page, WRONG)).toContainText("You said");
+  await expect(choice(page, RIGHT)).toContainText("✓ Correct");
+  const note = card(page).locator(".misconception");
+  await expect(note.locator("p")).toHaveText([/^Common mistake: “.+”/, /^In fact: .{20,}/]);
+  await expect(note.locator("b, strong")).toHaveText(["Common mistake:", "In fact:"]);
   await expect(card(page)).toContainText("Availability is about doing the job");
   for (const button of await card(page).getByRole("list", { name: "Choices" }).getByRole("button").all()) {
     await expect(button).toBeDisabled();
@@ -27,8 +29,8 @@ test("a right choice is said to be right, by keyboard too", async ({ page }) => 
   await open(page, CHOICES);
   await choice(page, RIGHT).focus();
   await page.keyboard.press("Enter");
-  await expect(choice(page, RIGHT)).toContainText("Right:");
-  await expect(card(page)).not.toContainText("Not quite:");
+  await expect(choice(page, RIGHT)).toContainText("✓ Correct");
+  await expect(card(page)).not.toContainText("You said");
   await expect(card(page)).toContainText("Availability is about doing the job");
   await expect(entry(page, "All application servers are down")).toContainText("right once");
 });
@@ -43,11 +45,12 @@ test("a card without choices is revealed and rated, and links to its evidence", 
   await expect(entry(page, "A database never fails")).toContainText("not yet known");
 
   await test.step("the evidence of a card opens the lab at the state that proves it", async () => {
-    await follow(page, card(page).getByRole("link", { name: "See it in the lab" }), /labs/);
+    await follow(page, card(page).getByRole("link", { name: "Open this run in the lab" }), /labs/);
     await expect(lab(page).text).toHaveValue("db down 2h/month");
     await lab(page).tabs.open("This run");
     await expect(lab(page).result).toContainText("99.7262 %");
-    await page.goBack();
+    await expect(page.getByText("A database never fails")).toBeVisible();
+    await page.getByRole("link", { name: "Back to the cards" }).click();
     await expect(card(page).getByRole("heading")).toContainText("A database never fails");
   });
 });
@@ -79,12 +82,12 @@ test("every next card starts at its top with the focus in it", async ({ page }) 
   // An unknown card is reported, and the deck starts at its first card.
   await open(page, "cards/reliability/?card=no-such");
   await expect(page.getByRole("status").filter({ hasText: "there is no card no-such here" })).toBeVisible();
-  await expect(card(page)).toContainText("1 of");
+  await expect(card(page)).toHaveAccessibleName(/^Card 1 of/);
   for (const place of ["2 of", "3 of", "4 of"]) {
     const next = page.getByRole("button", { name: "Next card" });
     await next.scrollIntoViewIfNeeded();
     await next.click();
-    await expect(card(page)).toContainText(place);
+    await expect(card(page)).toHaveAccessibleName(new RegExp(place));
     await expect(card(page).getByRole("heading")).toBeInViewport();
     expect(await page.evaluate(() => document.activeElement.matches("h1, article, article *"))).toBe(true);
   }
@@ -100,9 +103,45 @@ test("a card of another topic comes late, and its question gets the focus", asyn
   });
   await open(page, "cards/");
   const question = page.getByRole("link", { name: "A disk of a mirrored pair dies" });
+  await cardPage(page).listToggle.click();
   await question.click();
   await expect(page.getByText("Fetching this part")).toBeVisible();
   release();
   await expect(card(page).getByRole("heading")).toContainText("A disk of a mirrored pair dies");
   await expect(card(page).getByRole("heading")).toBeFocused();
+});
+
+test("a run waits for the answer, plays in place, and can be skipped", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await open(page, "cards/quorums/?card=leaderless-back-with-old-data");
+  const { picture, caption, button, keyOf } = cardPage(page);
+  await expect(caption).toHaveText("Ben asks C to read x.");
+  await expect(picture).not.toContainText("Got");
+  // The keys work on arrival, without a click.
+  await page.keyboard.press(await keyOf("The old 1"));
+  await button("Skip").click();
+  await expect(picture).toContainText("stale read");
+  await expect(caption).toContainText("returned 1");
+  await button("stale read").click();
+  await expect(page.getByRole("note")).toContainText("Stale read");
+});
+
+test("a run that would give the answer away appears only afterwards", async ({ page }) => {
+  await open(page, "cards/quorums/?card=quorum-half-and-half");
+  const { picture, button } = cardPage(page);
+  await expect(card(page)).toContainText("Answer first");
+  await expect(picture).toHaveCount(0);
+  await button("I don’t know").click();
+  await expect(picture).toBeVisible();
+  await expect(entry(page, "N = 4, W = 2")).toContainText("not yet known");
+
+  await test.step("the set ends with its score, its terms, a retry and the next step", async () => {
+    await open(page, "cards/quorums/?page=summary");
+    await expect(page.getByRole("heading", { name: /^0 of \d+ correct$/ })).toBeVisible();
+    await expect(page.getByRole("listitem").filter({ hasText: "Quorum overlap" })).toBeVisible();
+    await expect(page.getByRole("link", { name: /^Next: / })).toBeVisible();
+    await page.getByRole("button", { name: "Retry the 1 you missed" }).click();
+    await expect(card(page).getByRole("heading")).toContainText("N = 4, W = 2");
+    await expect(button("Finish")).toBeVisible();
+  });
 });

@@ -488,7 +488,7 @@ test.describe("with the pages of the site", () => {
     // What stands before the program does hears no click.
     await expect(inside.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 15_000 });
     await inside.getByRole("button", { name: "No: no client can read the stale value" }).click();
-    await inside.getByRole("link", { name: "See it in the lab" }).click();
+    await inside.getByRole("link", { name: "Open this run in the lab" }).click();
     await expect(page.getByRole("button", { name: "Lab: CAP (seen)" })).toHaveAttribute("aria-current", "step");
     await expect(page.locator("main iframe")).toHaveAttribute("src", /labs\/cap\/index\.html\?side=cp&.*embed=1/);
   });

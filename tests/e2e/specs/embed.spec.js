@@ -339,7 +339,7 @@ test("a frame keeps nothing unless its host allows that", async ({ page, baseURL
     await page.goto(await host(`${script(baseURL)}${card(more)}`));
     const frame = await frameOf(page, "#b");
     await frame.getByRole("button", { name: /every single request gets an answer/ }).click();
-    await expect(frame.getByRole("article").getByText("Not quite:")).toBeVisible();
+    await expect(frame.getByRole("article").getByText("You said")).toBeVisible();
     // The host decided that, so nobody is warned of it.
     await expect(frame.getByText("This browser keeps nothing here")).toHaveCount(0);
     const n = await page.frames().at(-1).evaluate((isAllowed) => (isAllowed ? localStorage.length : -1), kept === 1);
@@ -355,7 +355,7 @@ test("a single card says nothing of others, nor when it comes again where nothin
     await expect(card).toBeVisible();
     await expect(page.getByText(/^\d+ of \d+$/)).toBeHidden();
     await card.getByRole("button", { name: "only useful responses count" }).click();
-    await expect(card.getByRole("button", { name: "Right:" })).toBeVisible();
+    await expect(card.getByRole("button", { name: "✓ Correct" })).toBeVisible();
     const days = card.getByText(/^(in \d+ days|tomorrow|today)$/).filter({ visible: true });
     await expect(days).toHaveCount(isKept ? 3 : 0);
   }

@@ -1,5 +1,5 @@
 // Cards that ask for more than a word: a number, an order, a run to predict; and practice with numbers.
-import { readFileSync } from "node:fs";
+import { cardPage } from "../pages/cards.js";
 import { expect, open, parameter, ready, test } from "../support/faultline.js";
 
 const card = (page) => page.getByRole("article", { name: /^Card/ });
@@ -7,7 +7,6 @@ const field = (page) => card(page).getByLabel("Your answer");
 const check = (page) => card(page).getByRole("button", { name: "Check" });
 const PRACTICE = "practice/?topic=reliability&seed=3";
 const ORDER = "cards/cap/";
-const PREDICT = "cards/reliability/";
 
 test("a number is read as people write it, marked with its working, and asked anew", async ({ page }) => {
   await open(page, PRACTICE);
@@ -21,9 +20,9 @@ test("a number is read as people write it, marked with its working, and asked an
   await expect(card(page)).toContainText("“soon” cannot be read here");
   await field(page).fill("0");
   await field(page).press("Enter");
-  await expect(card(page)).toContainText("you wrote 0");
+  await expect(card(page)).toContainText("You said 0");
   const working = await card(page).locator(".working").textContent();
-  await expect(page.getByText("0 of 1 right")).toBeVisible();
+  await expect(page.getByText("0 of 1 correct")).toBeVisible();
 
   // The link asks the same question again, and what the working comes to is accepted.
   await page.reload();
@@ -31,8 +30,8 @@ test("a number is read as people write it, marked with its working, and asked an
   await expect(card(page).getByRole("heading")).toHaveText(question);
   await field(page).fill(working.split(" = ").pop());
   await field(page).press("Enter");
-  await expect(card(page)).toContainText("✓ Right");
-  await expect(page.getByText("1 of 1 right")).toBeVisible();
+  await expect(card(page)).toContainText("✓ Correct");
+  await expect(page.getByText("1 of 1 correct")).toBeVisible();
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/seed=4/);
   await expect(check(page)).toBeVisible();
@@ -45,7 +44,7 @@ test("practice stays with a question where it is asked to, and draws other numbe
   await page.getByRole("button", { name: "Only this question, other numbers" }).click();
   const template = parameter(page, "template");
   expect(template).toMatch(/^[a-z0-9-]+$/);
-  await page.getByRole("button", { name: "Another one" }).click();
+  await page.getByRole("button", { name: "Next question" }).click();
   expect(parameter(page, "template")).toBe(template);
   expect(await page.evaluate(() => localStorage.getItem("faultline.progress"))).toBeNull();
 });
@@ -70,7 +69,7 @@ test("steps are put in order by keyboard, and each is marked", async ({ page }) 
   await page.keyboard.press("Alt+ArrowDown");
   expect(await texts()).toEqual([before[1], before[0], ...before.slice(2)]);
   await expect(down.nth(1)).toBeFocused();
-  await expect(card(page).getByRole("status")).toContainText("now 2 of");
+  await expect(card(page).getByRole("status").filter({ hasText: "now 2 of" })).toBeAttached();
   await page.keyboard.press("Alt+ArrowUp");
   expect(await texts()).toEqual(before);
   // The first step is dragged below the last one, and back above all.
@@ -84,8 +83,8 @@ test("steps are put in order by keyboard, and each is marked", async ({ page }) 
   await page.mouse.up();
   expect(await texts()).toEqual(before);
   await check(page).click();
-  await expect(card(page)).toContainText("Not quite:");
-  const right = await card(page).locator(".answer li").allTextContents();
+  await expect(card(page)).toContainText("You said");
+  const right = await card(page).locator(".marked-answer .step-text").allTextContents();
   expect([...right].sort()).toEqual([...before].sort());
 
   await page.reload();
@@ -96,21 +95,16 @@ test("steps are put in order by keyboard, and each is marked", async ({ page }) 
     }
   }
   await check(page).click();
-  await expect(card(page)).toContainText("✓ Right");
-  await card(page).getByRole("button", { name: /^Good/ }).click();
-  await expect(card(page).getByRole("button", { name: /^Good/ })).toHaveAttribute("aria-pressed", "true");
+  await expect(card(page).getByText("✓ Correct")).toHaveCount(right.length);
 });
 
-test("a prediction is kept, the run plays in a frame, and what it shows is said beside it", async ({ page }) => {
-  // The prediction of the topic: two web servers in parallel before one database.
-  const source = readFileSync(new URL("../../../content/reliability/cards.toml", import.meta.url), "utf8");
-  const id = source.split("[[cards]]").find((part) => part.includes("\npredict =")).match(/id = "([^"]+)"/)[1];
-  await open(page, `${PREDICT}?card=${id}`);
-  await card(page).getByRole("list", { name: "Choices" }).getByRole("button").first().click();
-  await expect(card(page)).toContainText("Your prediction:");
-  const frame = page.frameLocator("iframe");
-  await expect(frame.locator("main svg").first()).toBeVisible({ timeout: 20_000 });
-  await expect(card(page).locator(".outcome")).toContainText(/^The run shows/, { timeout: 25_000 });
-  await expect(card(page).getByText("Right:")).toBeVisible();
-  await expect(card(page).getByRole("link", { name: "Open the run in the lab" })).toBeVisible();
+test("a prediction hides the result of its diagram until it is answered, and then shows the working", async ({ page }) => {
+  await open(page, "cards/reliability/?card=predict-doubled-web-server");
+  const { picture, caption, choices, button } = cardPage(page);
+  await expect(picture).toHaveAccessibleName(/\?/);
+  await expect(picture).not.toContainText("98.99");
+  await choices.first().click();
+  await expect(button("✓ Correct")).toContainText("About 99 %");
+  await expect(picture).toContainText("98.99");
+  await expect(caption).toContainText("0.9999 × 0.99 = 0.9899");
 });

@@ -14,7 +14,7 @@ const give = (page, name, text) =>
 async function answerOneCard(page) {
   await open(page, "cards/reliability/?card=reliability-always-503");
   await page.getByRole("button", { name: /only useful responses count/ }).click();
-  await expect(page.getByRole("article").getByRole("button", { name: /Right:/ })).toBeVisible();
+  await expect(page.getByRole("article").getByRole("button", { name: /✓ Correct/ })).toBeVisible();
 }
 
 test("answers are exported, forgotten and restored from the file", async ({ page }) => {

@@ -1,4 +1,5 @@
 // Studying day by day: what is due comes, what is done rests until its day, and the next visit knows.
+import { cardPage } from "../pages/cards.js";
 import { expect, open, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
@@ -13,17 +14,13 @@ const NOW = new Date("2026-11-21T10:00:00Z");
 const DAY = 24 * 3600 * 1000;
 
 test.use({ timezoneId: "UTC" });
+// The fake clock's animation frame ids do not fit the 32 bits that the app keeps, so a playing run could not be stopped.
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
 const card = (page) => page.getByRole("article", { name: /^Card/ });
 const question = (page) => card(page).getByRole("heading");
 const done = (page) => page.getByRole("heading", { name: "Done for today" });
 const kept = (page) => page.evaluate((key) => localStorage.getItem(key), KEY);
-
-/** The place of a choice, from 1. */
-async function place(page, name) {
-  const choices = await card(page).getByRole("list", { name: "Choices" }).getByRole("button").allTextContents();
-  return choices.findIndex((text) => name.test(text)) + 1;
-}
 
 /** Opens the page at a moment, with the settings and reviews that are kept; without reviews, with new cards. */
 async function study(page, { at = NOW, newADay = 0, reviews = [] } = {}) {
@@ -48,13 +45,13 @@ test("a day's cards are studied by keyboard alone, until it is done", async ({ p
   await expect(question(page)).toBeFocused();
   await expect(question(page)).toContainText("All application servers are down");
   // What was not known comes again, once all others are done.
-  await page.keyboard.press((await place(page, WRONG)).toString());
-  await expect(card(page).getByRole("button", { name: WRONG })).toContainText("Not quite:");
+  await page.keyboard.press(await cardPage(page).keyOf(WRONG));
+  await expect(card(page).getByRole("button", { name: WRONG })).toContainText("You said");
   await page.keyboard.press("Enter");
   await expect(page.getByText("1 due · 0 new")).toBeVisible();
   await expect(question(page)).toBeFocused();
-  await page.keyboard.press((await place(page, RIGHT)).toString());
-  await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("Right:");
+  await page.keyboard.press(await cardPage(page).keyOf(RIGHT));
+  await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("✓ Correct");
   await page.keyboard.press("Enter");
   await expect(done(page)).toBeFocused();
 });
@@ -76,7 +73,7 @@ test("a card rests until its day, and a day begins at four in the morning", asyn
   for (const [at, isDue] of [["2026-11-22T03:59:00Z", false], ["2026-11-22T04:00:00Z", true]]) {
     await page.clock.setFixedTime(new Date(at));
     await open(page, "study/");
-    await expect(isDue ? question(page).and(page.getByText("A database never fails")) : done(page)).toBeVisible();
+    await expect(isDue ? question(page).filter({ hasText: "A database never fails" }) : done(page)).toBeVisible();
   }
 });
 
@@ -96,14 +93,12 @@ test("a right choice counts as good and can be called hard", async ({ page }) =>
   await study(page, { reviews: [[CHOICE, 9, "good"]] });
   await card(page).getByRole("button", { name: RIGHT }).click();
   const ratings = card(page).getByRole("group", { name: "How well did you know it?" });
-  await expect(ratings.getByRole("button", { pressed: true })).toHaveText(/Good/);
+  expect(await kept(page)).toMatch(/,good,choice,,0\n$/);
   await expect(ratings.getByRole("button", { name: "Again" })).toHaveCount(0);
   await page.keyboard.press("2");
-  await expect(ratings.getByRole("button", { pressed: true })).toHaveText(/Hard/);
+  await expect(done(page)).toBeVisible();
   const lines = (await kept(page)).trim().split("\n").slice(-2).map((line) => line.split(",")[2]);
   expect(lines).toEqual(["undone", "hard"]);
-  await page.getByRole("button", { name: "Next card" }).click();
-  await expect(done(page)).toBeVisible();
 });
 
 test("new cards come as many a day as the settings say, of one topic if one is chosen", async ({ page }) => {
@@ -115,6 +110,7 @@ test("new cards come as many a day as the settings say, of one topic if one is c
   await open(page, "progress/");
   await page.getByLabel("New cards a day").selectOption("20");
   await page.getByRole("link", { name: "Quiz", exact: true }).click();
+  await page.getByRole("link", { name: "Start", exact: true }).click();
   await expect(page.getByText("0 due · 20 new")).toBeVisible();
 });
 
@@ -124,7 +120,7 @@ test("whoever is done can repeat today's mistakes and take ten more cards", asyn
   await page.getByRole("button", { name: "Today’s mistakes again (1)" }).click();
   await expect(question(page)).toContainText("All application servers are down");
   await card(page).getByRole("button", { name: RIGHT }).click();
-  await page.getByRole("button", { name: "Next card" }).click();
+  await card(page).getByRole("button", { name: /^Good/ }).click();
   await expect(done(page)).toBeFocused();
   await page.getByRole("button", { name: "10 more new cards" }).click();
   await expect(page.getByText("0 due · 10 new")).toBeVisible();
@@ -146,7 +142,7 @@ test("the choices stand in another order the next time", async ({ page }) => {
 });
 
 test("what leads on is in sight after an answer, and covers nothing that has the focus @phone-only", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 600 });
+  await page.setViewportSize({ width: 390, height: 844 });
   await study(page, { reviews: [[RECALL, 9, "good"], [CHOICE, 3, "good"]] });
   await page.getByRole("button", { name: "Reveal the answer" }).click();
   await expect(card(page).getByRole("button", { name: /^Good/ })).toBeInViewport({ ratio: 1 });
@@ -168,16 +164,21 @@ test("what leads on is in sight after an answer, and covers nothing that has the
   await expect(question(page)).toBeInViewport();
 });
 
-test("the first visit asks for the exam, and a few days touch all of its topics", async ({ page }) => {
+test("a revision plan takes new cards from the topics of the exam", async ({ page }) => {
   await page.clock.setFixedTime(NOW);
-  await open(page, "study/");
-  await expect(page.getByRole("heading", { name: "When is your exam, and on which topics?" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Start", exact: true })).toBeDisabled();
-  await page.getByLabel("Exam on").fill("2026-12-16");
-  await page.getByRole("checkbox", { name: "CAP and consistency" }).check();
-  await page.getByRole("checkbox", { name: "Sharding" }).check();
-  await expect(page.getByText(/^\d+ cards in 25 days: \d+ new cards a day, about \d+ minutes with repeating\.$/)).toBeVisible();
-  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await open(page, "quiz/?plan=1");
+  const plan = page.getByRole("dialog", { name: "Plan my revision" });
+  await plan.getByLabel("Date of the exam").fill("2026-12-16");
+  await plan.getByRole("checkbox", { name: "CAP and consistency" }).check();
+  await plan.getByRole("checkbox", { name: "Sharding" }).check();
+  await expect(plan.getByRole("status")).toHaveText(/^\d+ cards to learn in 25 days: \d+ new cards a day, or about \d+ minutes/);
+  await plan.getByRole("button", { name: "Save the plan" }).click();
+  await expect(page.getByText("Your exam is in 25 days.")).toBeVisible();
+  await page.getByRole("button", { name: "Change the plan" }).click();
+  await plan.getByRole("checkbox", { name: "Sharding" }).uncheck();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("button", { name: "Change the plan" })).toBeFocused();
+  await page.getByRole("link", { name: "Start", exact: true }).click();
   await expect(card(page)).toContainText("CAP and consistency");
   await open(page, "");
   await open(page, "study/");
@@ -186,7 +187,7 @@ test("the first visit asks for the exam, and a few days touch all of its topics"
   await expect(page.getByText("New cards come from 2 of 15 topics")).toBeVisible();
 });
 
-test("after a break the cards that wait are spread, and the home page says so", async ({ page }) => {
+test("after a break the cards that wait are spread, and the Quiz page says so", async ({ page }) => {
   await page.clock.setFixedTime(NOW);
   await open(page, "cards/reliability/");
   const ids = await page.locator(".all-cards a").evaluateAll((links) =>
@@ -194,10 +195,11 @@ test("after a break the cards that wait are spread, and the home page says so", 
   );
   await study(page, { newADay: 10, reviews: ids.map((id, nth) => [id, 9 + nth / 1000, "good"]) });
   await expect(page.getByText("20 due · 0 new")).toBeVisible();
-  await expect(page.getByText("Welcome back. 20 more wait for the next days")).toBeVisible();
+  await expect(page.getByText("20 more spread over the next days")).toBeVisible();
   await open(page, "");
-  await expect(page.getByRole("heading", { level: 1, name: "Welcome back. 20 today" })).toBeVisible();
-  await expect(page.getByRole("listitem").filter({ hasText: "Sunday" })).toContainText("7 cards");
+  await page.getByRole("link", { name: "20 cards due today" }).click();
+  await expect(page.getByRole("heading", { name: "Welcome back: 20 cards today" })).toBeVisible();
+  await expect(page.getByRole("link", { name: /^Forecast/ })).toContainText("Today 20 Sun 7");
   await page.getByRole("link", { name: "Start", exact: true }).click();
   await expect(question(page)).toBeVisible();
 });
@@ -205,9 +207,9 @@ test("after a break the cards that wait are spread, and the home page says so", 
 test("the keys choose after a click anywhere on the page, and units are typed by buttons", async ({ page }) => {
   await study(page, { reviews: [[CHOICE, 9, "good"]] });
   await expect(card(page)).toBeVisible();
-  await page.getByText("A few cards a day").click();
-  await page.keyboard.press((await place(page, RIGHT)).toString());
-  await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("Right:");
+  await page.getByText("1 due · 0 new").click();
+  await page.keyboard.press(await cardPage(page).keyOf(RIGHT));
+  await expect(card(page).getByRole("button", { name: RIGHT })).toContainText("✓ Correct");
   await open(page, "practice/?template=number-downtime&seed=1");
   const field = page.getByLabel("Your answer");
   await field.fill("43");

@@ -80,11 +80,6 @@ export async function ready(page) {
   await page.waitForFunction(() => document.documentElement?.dataset.app === "ready");
 }
 
-/** On a first visit the quiz asks for the exam; this goes on without one. */
-export async function justStart(page) {
-  await page.getByRole("button", { name: "No exam, just start" }).click();
-}
-
 /** Opens a page by its address and waits until the app has taken over. */
 export async function open(page, path) {
   await page.goto(path);

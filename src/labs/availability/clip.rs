@@ -1,0 +1,40 @@
+//! The diagram as a card plays it: first without its result, then the working line by line, and then the result.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+
+use super::settings::AvailabilityConfig;
+use super::static_view::{diagram_with_result, result_lines};
+use super::view_model::Direction;
+use super::{strings, working};
+use crate::content::strip_terms;
+use crate::lab_kit::clip::RunClip;
+use crate::lab_kit::descriptor::StaticViewProps;
+use crate::lab_kit::setting::Config;
+use crate::ui::lazy::lazy_view;
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::availability_clip(clip); }
+
+/// Returns a clip in which each second adds a line of the working.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = AvailabilityConfig::from_query(&props.query).0;
+    let line = |step: &working::Step| format!("{} = {}", step.formula, working::decimal(step.value));
+    let lines: Vec<String> = match working::dependence(&config) {
+        Some(dependence) => vec![strip_terms(&strings::dependence(&dependence, &config, None))],
+        None => working::steps(&config.diagram).iter().map(line).collect(),
+    };
+    let end = lines.len().max(1) as u64;
+    let second = |at: Tick| at.0 / Tick::SECOND.0;
+    let result = result_lines(&config);
+    let frame = move |at| {
+        let shown = if second(at) < end { ["?".to_owned(), String::new()] } else { result.clone() };
+        diagram_with_result(&config, Direction::Down, shown)
+    };
+    RunClip {
+        stops: (0..=end).map(|second| Tick(second * Tick::SECOND.0)).collect(),
+        frame: Rc::new(frame),
+        caption: Rc::new(move |at| lines[..lines.len().min(second(at) as usize)].join("\n")),
+        result: Rc::new(|_| None),
+    }
+}

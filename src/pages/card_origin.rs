@@ -1,0 +1,46 @@
+//! The note above a lab that was opened from a card: the card's question, and a link back.
+
+use std::cell::RefCell;
+
+use yew::prelude::*;
+
+use crate::content::Lab;
+use crate::platform::navigation::{Link, Location, Site, use_site};
+use crate::platform::route::Route;
+use crate::ui::widgets::placeholder;
+
+struct Origin {
+    /// The navigation that opens the lab. The note disappears with the next one.
+    navigation_id: u32,
+    lab: &'static Lab,
+    cards: Location,
+    question: String,
+}
+
+thread_local! {
+    static ORIGIN: RefCell<Option<Origin>> = const { RefCell::new(None) };
+}
+
+/// Remembers that the next navigation opens `lab` from a card on the current page.
+pub fn remember(site: &Site, lab: &'static Lab, question: &str) {
+    let (navigation_id, cards) = (site.navigation_id + 1, site.location.clone());
+    ORIGIN.set(Some(Origin { navigation_id, lab, cards, question: question.to_owned() }));
+}
+
+/// The note, or nothing if the lab was not opened from a card.
+#[component]
+pub fn CardOrigin() -> Html {
+    let site = use_site();
+    ORIGIN.with_borrow(|origin| {
+        let is_current =
+            |it: &&Origin| it.navigation_id == site.navigation_id && site.location.route == Route::Lab(it.lab);
+        origin.as_ref().filter(is_current).map_or_else(placeholder, |Origin { cards, question, .. }| {
+            html! {
+                <p class="card-origin">
+                    { question.clone() }{ " " }
+                    <Link to={cards.route.clone()} query={cards.query.clone()}>{ "Back to the cards" }</Link>
+                </p>
+            }
+        })
+    })
+}

@@ -1,0 +1,45 @@
+//! A card's keyboard shortcuts. A letter or digit presses the control with that `aria-keyshortcuts`, and Enter or Space
+//! presses the primary button.
+//!
+//! They apply while the focus is in the card or on no control at all, so they work as soon as the page opens.
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::platform::browser;
+
+/// Listens for the shortcuts until the result is dropped.
+pub fn listen() -> Option<EventListener> {
+    let (document, options) = (browser::document()?, EventListenerOptions::enable_prevent_default());
+    Some(EventListener::new_with_options(&document, "keydown", options, |event| {
+        if let Some(control) = event.dyn_ref().and_then(control_for) {
+            event.prevent_default();
+            control.click();
+        }
+    }))
+}
+
+fn control_for(event: &KeyboardEvent) -> Option<HtmlElement> {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat() || event.default_prevented() {
+        return None;
+    }
+    let target: Element = event.target()?.dyn_into().ok()?;
+    let is_target = |selector| target.matches(selector).unwrap_or_default();
+    if !is_target("body, main, h1, .card-view *") || is_target("textarea, [type=text]") {
+        return None;
+    }
+    let key = event.key();
+    let selector = match key.as_bytes() {
+        b"Enter" if !is_target("a, button") => ".card-view .primary".to_owned(),
+        b" " if !is_target("a, button, input") => ".card-view .primary".to_owned(),
+        [key] if key.is_ascii_alphanumeric() => {
+            format!(".card-view [aria-keyshortcuts='{}']", char::from(key.to_ascii_uppercase()))
+        }
+        _ => return None,
+    };
+    let control: HtmlElement = browser::document()?.query_selector(&selector).ok()??.dyn_into().ok()?;
+    // An embed can hide the buttons.
+    (control.offset_width() > 0).then_some(control)
+}

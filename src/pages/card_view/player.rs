@@ -1,0 +1,178 @@
+//! Draws a card's run: one frame until the card is answered, and then the rest with Skip and Replay.
+//!
+//! Playback gives each gap between two events the same time, so a timeout does not crowd out the messages.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use crate::content::{Evidence, Picture};
+use crate::lab_kit::clip::{RunClip, pause_time};
+use crate::labs::{self, StaticViewProps};
+use crate::platform::{loader, query};
+use crate::ui::lazy::use_lazy_fn;
+use crate::ui::viewport::{Viewport, use_viewport};
+use crate::ui::widgets::{dynamic_text, placeholder};
+use crate::viz::playback::{PlaySegment, animated, use_clip};
+
+/// The length of one gap between events on the playhead's own clock.
+const GAP: u64 = 1_000_000;
+/// The real time for one gap, and the limits for a whole playback, in milliseconds.
+const GAP_MS: u64 = 450;
+const PLAYBACK_MS: [u64; 2] = [1_500, 8_000];
+/// The number of gaps in a run whose lab does not list its events.
+const N_EVEN_GAPS: u64 = 12;
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct RunProps {
+    pub run: Evidence,
+    pub picture: &'static Picture,
+    pub is_answered: bool,
+}
+
+pub fn render(props: &RunProps) -> Html {
+    match labs::clip(&props.run.lab) {
+        Some(_) => html! { <LabClip ..props.clone() /> },
+        None => html! { <StaticRun ..props.clone() /> },
+    }
+}
+
+/// A run whose lab supplies its frames and captions.
+#[component]
+fn LabClip(props: &RunProps) -> Html {
+    let lazy = labs::clip(&props.run.lab).expect("`render` has checked the lab");
+    let load = use_lazy_fn(lazy, true);
+    let clip = use_memo((props.run.scenario.clone(), load.is_ok()), |(scenario, _)| {
+        let request = StaticViewProps { query: query::encode_query(scenario), viewport: Viewport::default() };
+        load.as_ref().ok().map(|load| load(&request))
+    });
+    with_player(props, (*clip).clone().ok_or_else(|| load.err().unwrap_or_default()))
+}
+
+/// A run that is drawn by its lab's static view.
+#[component]
+fn StaticRun(props: &RunProps) -> Html {
+    let lazy = labs::static_view(&props.run.lab).expect("the stage has checked the lab");
+    let draw = use_lazy_fn(lazy, true);
+    let viewport = use_viewport();
+    with_player(props, draw.map(|draw| static_clip(props, draw, viewport)))
+}
+
+fn static_clip(props: &RunProps, draw: fn(&StaticViewProps) -> Html, viewport: Viewport) -> RunClip {
+    let Picture { before, pause_ms, until_ms, .. } = props.picture;
+    let scenario = if props.is_answered || before.is_empty() { &props.run.scenario } else { before }.clone();
+    let (from, until) = (u64::from(pause_ms.unwrap_or_default()), until_ms.map(u64::from));
+    let stop = |gap, until: u64| Tick((from + until.saturating_sub(from) * gap / N_EVEN_GAPS) * Tick::MILLISECOND.0);
+    let frame = move |at: Tick| {
+        let at = until.map(|_| format!("&at={}ms", at.0 / Tick::MILLISECOND.0)).unwrap_or_default();
+        draw(&StaticViewProps { query: query::encode_query(&format!("{scenario}{at}")), viewport })
+    };
+    RunClip {
+        stops: until.iter().flat_map(|until| (1..=N_EVEN_GAPS).map(|gap| stop(gap, *until))).collect(),
+        frame: Rc::new(frame),
+        caption: Rc::new(|_| String::new()),
+        result: Rc::new(|_| None),
+    }
+}
+
+/// Renders the player, or the loading message.
+fn with_player(props: &RunProps, clip: Result<RunClip, Html>) -> Html {
+    match clip {
+        Ok(clip) => html! { <Player {clip} run={props.clone()} /> },
+        Err(message) => html! { <div class="card-scene squared">{ message }</div> },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PlayerProps {
+    clip: RunClip,
+    run: RunProps,
+}
+
+#[component]
+fn Player(PlayerProps { clip, run }: &PlayerProps) -> Html {
+    let RunProps { picture, is_answered, .. } = *run;
+    use_effect_with(run.run.lab.clone(), |lab| drop(loader::load_stylesheet(lab)));
+    let pause = picture.pause_ms.map_or(Tick::ZERO, pause_time);
+    let stops = stops(&clip.stops, pause, picture.until_ms.map(|ms| Tick(u64::from(ms) * Tick::MILLISECOND.0)));
+    let position = |index: usize| Tick(index as u64 * GAP);
+    let (paused_at, end) = (position(stops.partition_point(|stop| *stop < pause)), position(stops.len() - 1));
+    let playhead = use_clip(paused_at, end);
+    let play_from = {
+        let playhead = playhead.clone();
+        move |from: Tick| {
+            let lasts_ms = Some(((end.0 - from.0) / GAP * GAP_MS).clamp(PLAYBACK_MS[0], PLAYBACK_MS[1]));
+            playhead.request_segment(PlaySegment { from: Some(from), until: Some(end), lasts_ms });
+        }
+    };
+    {
+        let play_from = play_from.clone();
+        use_effect_with(is_answered, move |is_answered| {
+            if *is_answered {
+                play_from(paused_at);
+            }
+        });
+    }
+    // Until the card is answered, no other time can be drawn, wherever the playhead is.
+    let time_at = move |position: Tick| if is_answered { interpolate(&stops, position) } else { pause };
+    let (now, is_playing) = (time_at(playhead.at), playhead.is_playing);
+    let result = (clip.result)(now).filter(|(at, _)| is_answered && playhead.at == end && *at > pause);
+    let caption = result.map_or_else(|| (clip.caption)(now), |(_, sentence)| sentence);
+    let onclick = {
+        let playhead = playhead.clone();
+        Callback::from(move |_: MouseEvent| if is_playing { playhead.seek(end) } else { play_from(Tick::ZERO) })
+    };
+    let control = match is_answered {
+        _ if end == Tick::ZERO => placeholder(),
+        false => html! { <span class="meta">{ "Paused until you answer" }</span> },
+        true => {
+            html! { <button type="button" {onclick}>{ dynamic_text(if is_playing { "Skip" } else { "Replay" }) }</button> }
+        }
+    };
+    let frame = clip.frame.clone();
+    html! {
+        <>
+            <div class="card-scene squared">{ animated(&playhead, move |position| frame(time_at(position))) }</div>
+            <div class="card-caption" hidden={caption.is_empty() && end == Tick::ZERO}>
+                <p>{ dynamic_text(caption) }</p>
+                { control }
+            </div>
+        </>
+    }
+}
+
+/// Returns the times that playback passes, in order: the start, the pause, and the events up to `until`.
+fn stops(events: &[Tick], pause: Tick, until: Option<Tick>) -> Vec<Tick> {
+    let events = events.iter().copied().filter(|at| until.is_none_or(|until| *at < until));
+    let before = std::iter::once(Tick::ZERO).chain(events.clone()).filter(|at| *at < pause);
+    let mut stops: Vec<Tick> = before.chain([pause]).chain(events.chain(until).filter(|at| *at > pause)).collect();
+    stops.dedup();
+    stops
+}
+
+/// Converts a playhead position to simulated time.
+fn interpolate(stops: &[Tick], position: Tick) -> Tick {
+    let stop = |index: u64| stops[(index as usize).min(stops.len() - 1)].0;
+    let (from, to) = (stop(position.0 / GAP), stop(position.0 / GAP + 1));
+    Tick(from + (to - from) * (position.0 % GAP) / GAP)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn playback_passes_the_pause_and_ends_at_until() {
+        let events = [0, 10, 20, 90, 200].map(Tick);
+        assert_eq!(stops(&events, Tick(14), Some(Tick(100))), [0, 10, 14, 20, 90, 100].map(Tick));
+        assert_eq!(stops(&events, Tick::ZERO, None), events);
+        assert_eq!(stops(&[], Tick::ZERO, None), [Tick::ZERO]);
+    }
+
+    #[test]
+    fn every_gap_takes_the_same_time() {
+        let times = [0, GAP / 2, GAP, GAP * 3 / 2, 2 * GAP].map(|at| interpolate(&[0, 10, 110].map(Tick), Tick(at)));
+        assert_eq!(times, [0, 5, 10, 60, 110].map(Tick));
+    }
+}

@@ -1,0 +1,149 @@
+//! Splits a card's texts into sentences, and links its glossary term. Pure.
+
+use crate::content::{Inline, Target, Term, plain};
+
+/// A shorter sentence, such as "Yes.", is not a point of its own.
+const POINT_CHARS_MIN: usize = 20;
+/// An answer with more sentences is shown as running text.
+const POINTS_MAX: usize = 6;
+
+/// Splits a prompt into the situation, which may be empty, and its last sentence.
+pub fn setup_and_question(prompt: &[Inline]) -> (Vec<Inline>, Vec<Inline>) {
+    let mut sentences = sentences(prompt);
+    let question = sentences.pop().unwrap_or_default();
+    (sentences.concat(), question)
+}
+
+/// Splits a recall card's answer into points to tick. Returns nothing if it makes only one point.
+pub fn points(answer: &[Inline]) -> Vec<Vec<Inline>> {
+    let mut points: Vec<Vec<Inline>> = Vec::new();
+    for sentence in sentences(answer) {
+        match points.last_mut() {
+            Some(last) if plain(last).len() < POINT_CHARS_MIN => last.extend(sentence),
+            _ => points.push(sentence),
+        }
+    }
+    if (2..=POINTS_MAX).contains(&points.len()) { points } else { Vec::new() }
+}
+
+/// Splits text after each sentence, except inside formatting and links. Joining the parts restores the text.
+fn sentences(text: &[Inline]) -> Vec<Vec<Inline>> {
+    let (mut sentences, mut current) = (Vec::new(), Vec::new());
+    for part in text {
+        let Inline::Text(text) = part else {
+            current.push(part.clone());
+            continue;
+        };
+        let mut start = 0;
+        for (space, _) in text.match_indices(' ') {
+            let (before, after) = text.split_at(space + 1);
+            let words = before.trim_end_matches([' ', '”', ')']);
+            let is_abbreviation = ["e.g.", "i.e.", " vs."].iter().any(|short| words.ends_with(short));
+            if words.ends_with(['.', '?', '!']) && !is_abbreviation && !after.starts_with(is_continuation) {
+                current.push(Inline::Text(before[start..].to_owned()));
+                sentences.push(std::mem::take(&mut current));
+                start = before.len();
+            }
+        }
+        current.extend((start < text.len()).then(|| Inline::Text(text[start..].to_owned())));
+    }
+    sentences.extend((!current.is_empty()).then_some(current));
+    sentences
+}
+
+fn is_continuation(first: char) -> bool {
+    first.is_ascii_lowercase() || first == ' '
+}
+
+/// Links the first mention of `term` in an explanation, or appends the term if it is not mentioned.
+pub fn with_term(mut why: Vec<Inline>, term: Option<&Term>) -> Vec<Inline> {
+    let Some(term) = term else { return why };
+    let link = |words: &str| Inline::Link(Target::Term(term.id.clone()), vec![Inline::Text(words.to_owned())]);
+    if why.iter().any(|part| matches!(part, Inline::Link(Target::Term(id), _) if *id == term.id)) {
+        return why;
+    }
+    let name = term.title.split(" (").next().unwrap_or_default().to_ascii_lowercase();
+    let mention = why.iter().enumerate().find_map(|(index, part)| {
+        let Inline::Text(text) = part else { return None };
+        let (start, end) = find_word(text, &name)?;
+        Some((
+            index,
+            [Inline::Text(text[..start].to_owned()), link(&text[start..end]), Inline::Text(text[end..].to_owned())],
+        ))
+    });
+    let (index, parts) = match mention {
+        Some((index, parts)) => {
+            why.remove(index);
+            (index, parts)
+        }
+        None => (why.len(), [Inline::Text(" Key term: ".to_owned()), link(&term.title), Inline::Text(".".to_owned())]),
+    };
+    [&why[..index], &parts[..], &why[index..]].concat()
+}
+
+/// Returns the byte range of the lower-case `name` or its plural, as whole words.
+fn find_word(text: &str, name: &str) -> Option<(usize, usize)> {
+    let text = text.to_ascii_lowercase();
+    let is_in_word = |c: char| c.is_ascii_alphanumeric() || c == '-';
+    text.match_indices(name).find_map(|(start, _)| {
+        let end = start + name.len() + usize::from(text[start + name.len()..].starts_with('s'));
+        (!text[..start].ends_with(is_in_word) && !text[end..].starts_with(is_in_word)).then_some((start, end))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::content::{self, TextBundle};
+
+    fn text(source: &str) -> Vec<Inline> {
+        vec![Inline::Text(source.to_owned())]
+    }
+
+    #[test]
+    fn the_question_is_the_last_sentence() {
+        for (prompt, setup, question) in [
+            (
+                "It is up 99.9 % of the time. How long is it down?",
+                "It is up 99.9 % of the time. ",
+                "How long is it down?",
+            ),
+            ("Ana is told “done.” Is it safe?", "Ana is told “done.” ", "Is it safe?"),
+            ("Name a store, e.g. Redis.", "", "Name a store, e.g. Redis."),
+            ("", "", ""),
+        ] {
+            let parts = setup_and_question(&text(prompt));
+            assert_eq!((plain(&parts.0).as_str(), plain(&parts.1).as_str()), (setup, question));
+        }
+    }
+
+    #[test]
+    fn a_short_sentence_joins_the_next_point() {
+        let points = |answer| points(&text(answer)).iter().map(|point| plain(point)).collect::<Vec<_>>();
+        assert_eq!(
+            points("Yes. Users cannot reach it. That is downtime."),
+            ["Yes. Users cannot reach it. ", "That is downtime."]
+        );
+        assert!(points("Yes. Users cannot reach it.").is_empty());
+    }
+
+    #[test]
+    fn a_term_is_linked_in_place_or_appended() {
+        let linked = |why| with_term(text(why), content::terms().iter().find(|term| term.id == "replica"));
+        let link = Inline::Link(Target::Term("replica".to_owned()), text("Replicas"));
+        assert_eq!(linked("No replication. Replicas lag.")[1], link);
+        assert_eq!(plain(&linked("No replication.")), "No replication. Key term: Replica.");
+    }
+
+    #[test]
+    fn every_card_keeps_its_prompt_and_links_its_term() {
+        let bundles = content::published_topics().filter_map(|topic| TextBundle::Cards(topic).texts());
+        for card in bundles.flat_map(|texts| &texts.cards) {
+            let (setup, question) = setup_and_question(&card.prompt);
+            assert_eq!(plain(&setup) + &plain(&question), plain(&card.prompt));
+            let why = with_term(card.why.clone(), content::terms().iter().find(|term| term.id == card.term));
+            let is_link = |part: &Inline| matches!(part, Inline::Link(Target::Term(id), _) if *id == card.term);
+            assert!(why.iter().any(is_link), "`{}` needs a glossary `term`", card.id);
+        }
+    }
+}

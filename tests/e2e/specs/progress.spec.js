@@ -45,6 +45,7 @@ test("answers are exported, forgotten and restored from the file", async ({ page
   await give(page, "mine.csv", text);
   await expect(message(page, "1 were there already")).toBeVisible();
   await page.reload();
+  await ready(page);
   await expect(answered(page)).toHaveText("1");
 });
 

@@ -163,7 +163,7 @@ test("a lost visitor finds back wherever the site lies on its host", async ({ pa
     await expect(page.locator("body")).toHaveCSS("margin", "0px"); // by our style sheet
     await expect(page).toHaveURL(host.address + path);
   }
-  await page.getByRole("main").getByRole("link", { name: "Quorums lab" }).click();
+  await page.getByRole("main").getByRole("link", { name: /^Quorums.* lab$/ }).click();
   await expect(page).toHaveURL(`${host.address}labs/quorum/`);
   await page.goto("about:blank");
   await host.close();

@@ -103,14 +103,18 @@ pub fn ClassResultsPage() -> Html {
                         <label for="reports">{ "Paste the reports, one below the other" }</label>
                         <textarea id="reports" rows="6" spellcheck="false" oninput={on_input} />
                     </div>
-                    <label class="button file">
-                        <span>{ "Or open text files or saved emails" }</span>
-                        <input type="file" multiple=true accept=".txt,.eml,.mbox,.md,text/*" onchange={on_open} />
-                    </label>
-                    if !files.is_empty() {
-                        { " " }{ button("Remove the files", on_remove) }
-                    }
-                    { hint("Nothing leaves this computer, and nothing is kept: closing the page forgets all names.") }
+                    <div>
+                        <div class="tools">
+                            <label class="button file">
+                                <span>{ "Or open text files or saved emails" }</span>
+                                <input type="file" multiple=true accept=".txt,.eml,.mbox,.md,text/*" onchange={on_open} />
+                            </label>
+                            if !files.is_empty() {
+                                { button("Remove the files", on_remove) }
+                            }
+                        </div>
+                        { hint("Nothing leaves this computer, and nothing is kept: closing the page forgets all names.") }
+                    </div>
                 </div>
             }) }
             <div role="status">{ status }</div>

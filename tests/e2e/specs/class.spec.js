@@ -34,7 +34,7 @@ test("the reports of a class become a table, and the common mistake leads to its
 
 test("saved emails are decoded, and students with the same name all count", async ({ page }) => {
   await open(page, "class/");
-  const files = ["report-base64.eml", "report-attached.eml", "two-students-one-name.txt", "keys-padded.csv"];
+  const files = ["report-base64.eml", "report-html-only.eml", "two-students-one-name.txt", "keys-padded.csv"];
   await page.getByLabel("Or open text files or saved emails").setInputFiles(files.map(sample));
   await expect(page.getByRole("status").filter({ hasText: "3 reports." })).toBeVisible();
   await expect(page.getByRole("row", { name: /^Zoë Beispiel/ })).toContainText("2 of 4");

@@ -36,13 +36,15 @@ enum EntryPoint {
 pub enum Chunk {
     /// The home page and its demo run.
     Home,
+    /// The gallery of labs and the course page.
+    Catalogue,
     /// Topics, glossary, myths and search.
     Reading,
     /// Flashcards.
     Studying,
     /// Interview preparation, including its runs.
     InterviewPrep,
-    /// The progress page.
+    /// The Quiz page and the progress page.
     Progress,
     /// Exams and numeric practice.
     Assessment,
@@ -65,13 +67,15 @@ impl Chunk {
             Route::Lab(lab) => Chunk::Lab(lab.id),
             Route::Study | Route::Cards | Route::TopicCards(_) => Chunk::Studying,
             Route::InterviewPrep => Chunk::InterviewPrep,
-            Route::Progress => Chunk::Progress,
+            Route::Quiz | Route::Progress => Chunk::Progress,
             Route::Exam | Route::Practice => Chunk::Assessment,
             Route::CapacityCalculator => Chunk::CapacityCalculator,
             Route::Deck => Chunk::UserDecks,
             Route::ProtocolEditor | Route::Play => Chunk::ProtocolEditor,
-            Route::Teachers | Route::ClassResults | Route::EmbedBuilder | Route::Embedding => Chunk::Teaching,
+            Route::Teachers | Route::CardExport | Route::ClassResults => Chunk::Teaching,
+            Route::EmbedBuilder | Route::Embedding => Chunk::Teaching,
             Route::Home => Chunk::Home,
+            Route::Labs | Route::Course => Chunk::Catalogue,
             Route::Topic(_) | Route::Glossary | Route::Myths | Route::Search | Route::NotFound(_) => Chunk::Reading,
         }
     }
@@ -80,6 +84,7 @@ impl Chunk {
     pub fn name(self) -> &'static str {
         match self {
             Chunk::Home => "opening",
+            Chunk::Catalogue => "catalogue",
             Chunk::Reading => "reading",
             Chunk::Studying => "studying",
             Chunk::InterviewPrep => "tonight",
@@ -93,9 +98,15 @@ impl Chunk {
         }
     }
 
-    /// Returns the name of the style sheet in `static/css/labs/` that loads with the chunk.
-    pub fn stylesheet(self) -> &'static str {
-        if let Chunk::Lab(id) = self { id } else { PAGE_STYLES }
+    /// Returns the names of the style sheets in `static/css/labs/` that load with the chunk, in cascade order.
+    pub fn stylesheets(self) -> Vec<&'static str> {
+        match self {
+            Chunk::Lab(id) => vec![id],
+            Chunk::Home => vec![PAGE_STYLES, "home"],
+            Chunk::Studying | Chunk::InterviewPrep | Chunk::Assessment => vec![PAGE_STYLES, "studying"],
+            Chunk::Catalogue | Chunk::Progress | Chunk::Teaching => vec![PAGE_STYLES, self.name()],
+            _ => vec![PAGE_STYLES],
+        }
     }
 
     pub fn is_loaded(self) -> bool {
@@ -128,6 +139,7 @@ mod registry {
     pub fn entry_point(chunk: Chunk) -> Option<EntryPoint> {
         Some(match chunk {
             Chunk::Home => EntryPoint::Pages(pages::home_page),
+            Chunk::Catalogue => EntryPoint::Pages(pages::catalogue_page),
             Chunk::Reading => EntryPoint::Pages(pages::reading_page),
             Chunk::Studying => EntryPoint::Pages(pages::study_page),
             Chunk::InterviewPrep => EntryPoint::Pages(pages::interview_prep_page),
@@ -168,9 +180,9 @@ mod registry {
     }
 
     pub async fn fetch(chunk: Chunk) -> Result<(), String> {
-        let stylesheet = loader::load_stylesheet(chunk.stylesheet());
+        let stylesheets: Vec<_> = chunk.stylesheets().into_iter().filter_map(loader::load_stylesheet).collect();
         let entry = fetch_code(chunk).await.map_err(error_message)?;
-        if let Some(stylesheet) = stylesheet {
+        for stylesheet in stylesheets {
             let _ = stylesheet.await;
         }
         register(chunk, entry);
@@ -181,6 +193,7 @@ mod registry {
         // Boxed, so that this future does not embed the futures of all chunks.
         let view: ChunkFuture<View> = match chunk {
             Chunk::Home => Box::pin(opening()),
+            Chunk::Catalogue => Box::pin(catalogue()),
             Chunk::Reading => Box::pin(reading()),
             Chunk::Studying => Box::pin(studying()),
             Chunk::InterviewPrep => Box::pin(tonight()),
@@ -206,6 +219,11 @@ mod registry {
     #[wasm_split(opening, fallible)]
     fn opening() -> Result<View, SplitLoaderError> {
         Ok(pages::home_page)
+    }
+
+    #[wasm_split(catalogue, fallible)]
+    fn catalogue() -> Result<View, SplitLoaderError> {
+        Ok(pages::catalogue_page)
     }
 
     #[wasm_split(reading, fallible)]

@@ -10,6 +10,7 @@
 pub mod link_previews;
 pub mod lms_listing;
 mod render;
+mod thumbnails;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -44,7 +45,7 @@ const SHELL: &str = "shell.html";
 const ROOT_FINDER: &str = "lost.js";
 const DEPTH_MAX: usize = 5;
 
-/// The files of the content folder: text bundles, exercises, stories, embed options and lab style sheets.
+/// The files of the content folder: text bundles, exercises, stories, thumbnails, embed options and style sheets.
 struct ContentFiles {
     /// File names and contents.
     files: Vec<(String, Vec<u8>)>,
@@ -58,7 +59,7 @@ impl ContentFiles {
         let bundles = BUNDLES.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
         let exercises = EXERCISES.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
         let stories = STORIES.iter().map(|(lab, lines)| (story_file(lab), lines.as_bytes().to_vec()));
-        ContentFiles::new(bundles.chain(exercises).chain(stories).collect(), stylesheets)
+        ContentFiles::new(bundles.chain(exercises).chain(stories).chain(thumbnails::files()).collect(), stylesheets)
     }
 
     fn new(mut files: Vec<(String, Vec<u8>)>, stylesheets: Stylesheets) -> ContentFiles {
@@ -80,7 +81,7 @@ fn read_stylesheets(folder: &Path) -> Result<Stylesheets, String> {
         let path = folder.join(format!("{name}.css"));
         Ok((stylesheet_file(name), fs::read(&path).map_err(|error| io_error(&path, &error))?))
     };
-    let of_chunks = Route::all().into_iter().map(|route| Chunk::for_route(&route).stylesheet());
+    let of_chunks = Route::all().into_iter().flat_map(|route| Chunk::for_route(&route).stylesheets());
     let names: BTreeSet<&str> = of_chunks.chain([EDITOR_STYLES]).collect();
     names.into_iter().map(read).collect()
 }
@@ -98,8 +99,7 @@ fn stylesheets_of(route: &Route) -> Vec<&str> {
     };
     labs.sort();
     labs.dedup();
-    labs.insert(0, Chunk::for_route(route).stylesheet());
-    labs
+    [Chunk::for_route(route).stylesheets(), labs].concat()
 }
 
 /// Makes labs render without their lazily loaded views.
@@ -315,7 +315,7 @@ mod tests {
             "data-root=\"../../\"",
             "href=\"../../a.css\"",
             "· Faultline</title>",
-            "href=\"../../study/\"",
+            "href=\"../../quiz/\"",
             "/concept-reliability.bin\" as=\"fetch\"",
         ] {
             assert!(html.contains(part), "{part} in {html}");

@@ -11,13 +11,13 @@ mod remote;
 mod slides;
 mod tools;
 mod votes;
+mod wake_lock;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 pub use self::slides::Presentation;
-pub use self::votes::Votes;
 use crate::platform::browser;
 use crate::platform::navigation::use_site;
 use crate::ui::lazy::{lazy_view, use_lazy, use_lazy_if};
@@ -48,8 +48,6 @@ impl PartialEq for SlideProps {
 #[component]
 pub fn Slide(props: &SlideProps) -> Html {
     let slide = use_lazy(&LAZY_SLIDE);
-    // Focus "next", for keyboard users and for remotes that send Space.
-    use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
     slide.render(&props.presentation)
 }
 

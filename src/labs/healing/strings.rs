@@ -9,6 +9,7 @@ use faultline_model::tick::Tick;
 
 use super::settings::seconds;
 use super::view_model::Activity;
+use crate::ui::format::duration_against;
 use crate::viz::verdicts::{VerdictLine, VerdictStatus};
 
 pub const BUSY: &str = "Utilisation of each pod (%)";
@@ -37,6 +38,17 @@ pub const NODE_FAILURE: &str = "Node failure";
 pub const PROBES: &str = "Probes";
 pub const CHANGES: &str = "Updates and autoscaling";
 pub const INCIDENT_PANEL: &str = "Incident";
+
+// Assumptions of the model, shown below the settings that they concern.
+pub const NODE_FAILURE_HINT: &str = "Real Kubernetes evicts no pods while every node is down. This lab still evicts \
+    them if you choose a single node.";
+pub const PROBES_HINT: &str = "The liveness probe has an initial delay that covers the start-up time. Without a delay \
+    or a startup probe, Kubernetes would keep restarting a pod that starts slowly.";
+pub const CHANGES_HINT: &str = "The autoscaler has a “behavior” section with the default policy: each step may double \
+    the pods or add four. Without that section, a step may double them or reach four in total.";
+/// Explains a run in which the only node fails.
+pub const ONLY_NODE_DOWN: &str = "The only node is down, so every request fails. Unlike this lab, real Kubernetes \
+    evicts no pods while every node is down.";
 
 pub const GUARANTEES: &str = "Guarantees";
 /// Summary of the Settings tab.
@@ -159,6 +171,11 @@ fn format_seconds(ms: u32) -> String {
     format!("{}.{}\u{a0}s", ms / 1_000, ms / 100 % 10)
 }
 
+/// Formats a downtime that a verdict compares with a limit.
+fn downtime_against(ms: u32, limit_s: u32) -> String {
+    duration_against(Tick(u64::from(ms) * 1_000), seconds(limit_s), |time| format_seconds((time.0 / 1_000) as u32))
+}
+
 fn after(after_s: Option<u32>) -> String {
     match after_s {
         Some(0) => "always".to_owned(),
@@ -184,6 +201,7 @@ fn recovered_by(settings: &Settings, outcome: &KubernetesOutcome) -> &'static st
 /// Explains why the cluster has not recovered by the end of the run.
 pub fn no_recovery_reason(settings: &Settings) -> &'static str {
     match (settings.trouble, settings.version) {
+        (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
         (Incident::Load, _) if settings.target_percent.is_none() => {
             "No autoscaler adds pods. You can choose one under Settings."
         }
@@ -209,7 +227,7 @@ pub fn verdicts(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<Verdict
     };
     let downtime = match downtime_ms {
         0 => "No request failed.".to_owned(),
-        _ => format!("The failed requests are equivalent to {} of full downtime.", format_seconds(downtime_ms)),
+        _ => format!("The failed requests are equivalent to {} of full downtime.", downtime_against(downtime_ms, 0)),
     };
     let is_healed = restored.is_some() && outcome.errors_end_after_s().is_some();
     let healed = match restored.filter(|_| is_healed) {
@@ -310,8 +328,8 @@ pub fn time(at: Tick) -> String {
 
 // --- Challenge conditions
 
-pub fn goal_downtime(max: &str, now_ms: u32) -> String {
-    format!("Equivalent full downtime of at most {max} s (now {})", format_seconds(now_ms))
+pub fn goal_downtime(max: u32, now_ms: u32) -> String {
+    format!("Equivalent full downtime of at most {max} s (now {})", downtime_against(now_ms, max))
 }
 
 pub fn goal_healed(max: &str, now: Option<u32>) -> String {

@@ -123,7 +123,7 @@ mod tests {
             ("pods=9&busy=80", "failed for 385 s: the other nodes lacked the headroom"),
             ("trouble=update&ready=off", "readiness probe"),
             ("trouble=bug", "crash loop"),
-            ("nodes=1&at=5m", "real Kubernetes evicts no pods"),
+            ("nodes=1&at=5m", "Kubernetes evicts no pods"),
             ("nodes=1", "The only node is down"),
         ] {
             let config = HealingConfig::from_query(query).0;

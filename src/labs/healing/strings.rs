@@ -40,15 +40,13 @@ pub const CHANGES: &str = "Updates and autoscaling";
 pub const INCIDENT_PANEL: &str = "Incident";
 
 // Assumptions of the model, shown below the settings that they concern.
-pub const NODE_FAILURE_HINT: &str = "Real Kubernetes evicts no pods while every node is down. This lab still evicts \
-    them if you choose a single node.";
 pub const PROBES_HINT: &str = "The liveness probe has an initial delay that covers the start-up time. Without a delay \
     or a startup probe, Kubernetes would keep restarting a pod that starts slowly.";
 pub const CHANGES_HINT: &str = "The autoscaler has a “behavior” section with the default policy: each step may double \
     the pods or add four. Without that section, a step may double them or reach four in total.";
 /// Explains a run in which the only node fails.
-pub const ONLY_NODE_DOWN: &str = "The only node is down, so every request fails. Unlike this lab, real Kubernetes \
-    evicts no pods while every node is down.";
+pub const ONLY_NODE_DOWN: &str = "The only node is down, so every request fails. Kubernetes evicts no pods while \
+    every node is down.";
 
 pub const GUARANTEES: &str = "Guarantees";
 /// Summary of the Settings tab.
@@ -251,7 +249,7 @@ pub fn results(settings: &Settings, outcome: &KubernetesOutcome) -> Vec<[String;
     let left = n - rollout_limits(settings, n)[1];
     let is_update = settings.trouble == Incident::Update && settings.has_readiness;
     let (answered, restored) = match settings.trouble {
-        Incident::Silent if settings.target_percent.is_none() => {
+        Incident::Silent if settings.target_percent.is_none() && settings.n_nodes > 1 => {
             (range(recovery_s(settings)), range(replaced_s(settings)))
         }
         Incident::Load => {

@@ -68,7 +68,7 @@ fn settings_tab(session: &Session<HealingConfig>) -> Html {
                 { panel("nodes-and-pods", strings::CLUSTER, all(&["nodes", "pods", "limit", "start"])) }
             </div>
             <div class="column">
-                { panel("silence", strings::NODE_FAILURE, hinted(&["grace", "luck", "tolerate"], strings::NODE_FAILURE_HINT)) }
+                { panel("silence", strings::NODE_FAILURE, all(&["grace", "luck", "tolerate"])) }
                 { panel("probes", strings::PROBES, hinted(&["ready", "asks", "probe", "failures"], strings::PROBES_HINT)) }
                 { panel("changes", strings::CHANGES, hinted(&["surge", "missing", "scale"], strings::CHANGES_HINT)) }
             </div>

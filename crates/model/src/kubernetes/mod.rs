@@ -12,6 +12,7 @@
 //! 2. A node renews its lease every [`LEASE_S`] seconds, and the node controller checks every [`NODE_MONITOR_S`]
 //!    seconds. A node that has been silent for longer than `grace_s` is *not ready*, and its pods get no more requests.
 //!    They are evicted `toleration_s` later, and only then does their Deployment create replacements on other nodes.
+//!    While no node is ready, no pod is evicted.
 //! 3. A rolling update stays within `surge_percent` above and `unavailable_percent` below the desired replica count. It
 //!    waits for new pods to become ready, and never rolls back.
 //! 4. A container that exits is restarted at once, then with a backoff of 10, 20, 40 … 300 s (CrashLoopBackOff). The
@@ -27,8 +28,7 @@
 //! `core/v1`, `podautoscaler/config` and `autoscaling/v2`, and the backoff in `kubelet.go`.
 //!
 //! Not modelled: full nodes, scheduler preferences, scaling down, graceful termination, startup probes, and client
-//! retries (see [`crate::retry_storm`]). Kubernetes also suspends evictions while no node is ready, whereas the model
-//! evicts the pods of a one-node cluster. Every request fails either way.
+//! retries (see [`crate::retry_storm`]).
 
 pub mod closed_form;
 mod event;

@@ -215,7 +215,8 @@ impl<'a> Cluster<'a> {
             self.is_not_ready = true;
             self.record(EventKind::Noticed { node });
         }
-        if self.second == detected_s + u32::from(self.settings.toleration_s) {
+        // The controller suspends evictions while no node is ready.
+        if self.second == detected_s + u32::from(self.settings.toleration_s) && self.settings.n_nodes > 1 {
             let n_before = self.pods.len();
             self.pods.retain(|pod| pod.node != node);
             let n = (n_before - self.pods.len()) as u8;

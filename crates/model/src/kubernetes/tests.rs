@@ -25,6 +25,13 @@ fn first(outcome: &KubernetesOutcome, predicate: fn(&EventKind) -> bool) -> Opti
 }
 
 #[test]
+fn no_pod_is_evicted_from_the_only_node() {
+    let outcome = run(&Settings { n_nodes: 1, ..NODE_FAILURE });
+    assert!(first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. })).is_some());
+    assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Deleted { .. })), None);
+}
+
+#[test]
 fn failed_node_is_detected_in_40_to_55_s_and_evicted_300_s_later() {
     for (phase_s, detected_s, evicted_s) in [(0, 55, 355), (15, 40, 340)] {
         let outcome = run(&Settings { luck_s: phase_s, ..NODE_FAILURE });

@@ -137,6 +137,15 @@ impl Feedback<'_> {
     pub fn quoted(&self) -> String {
         quoted(self.misconception)
     }
+
+    /// Returns the text that goes before the explanation where no styling marks the misconception as false.
+    pub fn lead_in(&self) -> String {
+        if self.misconception.is_empty() {
+            String::new()
+        } else {
+            format!("Common mistake: {}In fact: ", self.quoted())
+        }
+    }
 }
 
 /// Returns the feedback for a distractor, if there is any.

@@ -25,7 +25,7 @@ fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String
     let mut row = vec![id, title, plain(&card.prompt), plain(&card.answer), plain(&card.why)];
     for choice in choices(card).iter().filter(|choice| !choice.is_right) {
         row.push(plain(choice.text));
-        row.push(choice.note.map_or_else(String::new, |note| note.quoted() + &plain(note.because)));
+        row.push(choice.note.map_or_else(String::new, |note| note.lead_in() + &plain(note.because)));
     }
     row.resize(COLUMNS.len() + 2 * n_wrong, String::new());
     row.extend(steps(card).iter().map(|step| plain(step)));

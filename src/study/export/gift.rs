@@ -3,7 +3,7 @@
 //! ```text
 //! ::nines-week::[html]<p>How much …</p> {
 //!   =<p>10 min 4.8 s</p>
-//!   ~<p>1 min 5 s</p>#<p>“…” …</p>
+//!   ~<p>1 min 5 s</p>#<p>Common mistake\: “…” In fact\: …</p>
 //!   ####<p>…</p>
 //! }
 //! ```

@@ -58,7 +58,7 @@ impl Choice {
     /// Renders the feedback as HTML. Returns `None` if there is none, as for the correct option.
     fn feedback(&self, root: &str) -> Option<String> {
         let note = self.note?;
-        Some(format!("{}{}", html::escape(&note.quoted()), html::html(note.because, root)))
+        Some(format!("{}{}", html::escape(&note.lead_in()), html::html(note.because, root)))
     }
 }
 
@@ -182,8 +182,8 @@ mod tests {
                 // question: nines-four-a-week  name: nines-four-a-week
                 ::nines-four-a-week::[html]<p>A table lists the downtime that 99.99 % allows\: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p> {
                   =The week\: it should say 1 min 0.5 s
-                  ~The month\: it should say 5 min 15 s#<p>“A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.</p>
-                  ~None of them\: the four figures agree#<p>“If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps\: a week must have seven times the downtime of a day.</p>
+                  ~The month\: it should say 5 min 15 s#<p>Common mistake\: “A month is about a tenth of a year” In fact\: A month is a twelfth of a year. For a budget in minutes, the difference matters.</p>
+                  ~None of them\: the four figures agree#<p>Common mistake\: “If a figure is in print, somebody has checked it” In fact\: Tables are copied with their mistakes. A quick test helps\: a week must have seven times the downtime of a day.</p>
                   ####<p>A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because <a href\="https\://example.org/f/doubts/?doubt\=four-nines-a-week">this error was published</a>.</p><p><a href\="https\://example.org/f/labs/availability/?d\=service+99.99%25">See it in the lab</a></p>
                 }
 
@@ -194,7 +194,7 @@ mod tests {
             &[CHOICE],
             expect![[r#"
                 id,topic,question,answer,why,wrong 1,why wrong 1,wrong 2,why wrong 2
-                nines-four-a-week,Reliability and availability,"A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?",The week: it should say 1 min 0.5 s,"A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because this error was published.",The month: it should say 5 min 15 s,"“A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.",None of them: the four figures agree,"“If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day."
+                nines-four-a-week,Reliability and availability,"A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?",The week: it should say 1 min 0.5 s,"A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because this error was published.",The month: it should say 5 min 15 s,"Common mistake: “A month is about a tenth of a year” In fact: A month is a twelfth of a year. For a budget in minutes, the difference matters.",None of them: the four figures agree,"Common mistake: “If a figure is in print, somebody has checked it” In fact: Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day."
             "#]],
         );
         check(
@@ -207,7 +207,7 @@ mod tests {
                 #guid column:1
                 #deck column:2
                 #tags column:5
-                faultline-nines-four-a-week	Faultline::Reliability and availability	"<p>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p><ol type=""A""><li>The week: it should say 1 min 0.5 s</li><li>The month: it should say 5 min 15 s</li><li>None of them: the four figures agree</li></ol>"	"<p>The week: it should say 1 min 0.5 s</p><p>A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because <a href=""https://example.org/f/doubts/?doubt=four-nines-a-week"">this error was published</a>.</p><p><a href=""https://example.org/f/labs/availability/?d=service+99.99%25"">See it in the lab</a></p><ol type=""A""><li>✓</li><li>✗ “A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.</li><li>✗ “If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.</li></ol>"	faultline reliability
+                faultline-nines-four-a-week	Faultline::Reliability and availability	"<p>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p><ol type=""A""><li>The week: it should say 1 min 0.5 s</li><li>The month: it should say 5 min 15 s</li><li>None of them: the four figures agree</li></ol>"	"<p>The week: it should say 1 min 0.5 s</p><p>A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because <a href=""https://example.org/f/doubts/?doubt=four-nines-a-week"">this error was published</a>.</p><p><a href=""https://example.org/f/labs/availability/?d=service+99.99%25"">See it in the lab</a></p><ol type=""A""><li>✓</li><li>✗ Common mistake: “A month is about a tenth of a year” In fact: A month is a twelfth of a year. For a budget in minutes, the difference matters.</li><li>✗ Common mistake: “If a figure is in print, somebody has checked it” In fact: Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.</li></ol>"	faultline reliability
             "##]],
         );
         check(
@@ -233,10 +233,10 @@ mod tests {
                 <text>The week: it should say 1 min 0.5 s</text><feedback format="html"><text></text></feedback>
                 </answer>
                 <answer fraction="0" format="html">
-                <text>The month: it should say 5 min 15 s</text><feedback format="html"><text>&lt;p&gt;“A month is about a tenth of a year” A month is a twelfth of a year. For a budget in minutes, the difference matters.&lt;/p&gt;</text></feedback>
+                <text>The month: it should say 5 min 15 s</text><feedback format="html"><text>&lt;p&gt;Common mistake: “A month is about a tenth of a year” In fact: A month is a twelfth of a year. For a budget in minutes, the difference matters.&lt;/p&gt;</text></feedback>
                 </answer>
                 <answer fraction="0" format="html">
-                <text>None of them: the four figures agree</text><feedback format="html"><text>&lt;p&gt;“If a figure is in print, somebody has checked it” Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.&lt;/p&gt;</text></feedback>
+                <text>None of them: the four figures agree</text><feedback format="html"><text>&lt;p&gt;Common mistake: “If a figure is in print, somebody has checked it” In fact: Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.&lt;/p&gt;</text></feedback>
                 </answer>
                 <tags><tag><text>reliability</text></tag>
                 </tags>

@@ -39,6 +39,9 @@ use zip::ZipPool;
 pub const PACKAGES_DIR: &str = "packages";
 /// The route of the protocol editor.
 const EDITOR_ROUTE: &str = "write/";
+/// The chunks that pages load on demand, apart from each lab's own, as route prefix and chunk name prefix: glossary
+/// popups, card pictures and the readers for imported keys.
+const LAZY_CHUNKS: [(&str, &str); 3] = [("", "definition"), ("cards/", "studying_"), ("labs/placement/", "files")];
 /// The player's HTML template.
 const LAUNCH_TEMPLATE: &str = "course.html";
 /// The directory of the player's other files within a package.
@@ -179,12 +182,12 @@ impl Packager<'_> {
         Ok(package_paths)
     }
 
-    /// Returns the files of a lab's lazy-loaded chunks, such as its lower panels and lesson figures. No page refers to
-    /// them.
+    /// Returns the files of the chunks that a page loads on demand, such as a lab's tabs. No page refers to them.
     fn lazy_chunk_files(&self, page: &str) -> impl Iterator<Item = &str> {
-        let prefix = page.strip_prefix("labs/").map(|lab| format!("{}_", lab.trim_end_matches('/')));
-        let chunks =
-            self.chunk_list.lines().filter(move |line| prefix.as_ref().is_some_and(|prefix| line.starts_with(prefix)));
+        let of_lab = page.strip_prefix("labs/").map(|lab| format!("{}_", lab.trim_end_matches('/')));
+        let others = LAZY_CHUNKS.iter().filter(|(route, _)| page.starts_with(route));
+        let prefixes: Vec<String> = others.map(|(_, chunk)| (*chunk).to_owned()).chain(of_lab).collect();
+        let chunks = self.chunk_list.lines().filter(move |line| prefixes.iter().any(|prefix| line.starts_with(prefix)));
         chunks.flat_map(|line| line.split_whitespace().skip(1))
     }
 

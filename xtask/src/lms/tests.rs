@@ -16,7 +16,8 @@ const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n
     card\tproxy\ttold\n";
 
 const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_tabs assets/shared.bin assets/cap_tabs.bin\n\
-                     cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_tabs assets/q.bin\n";
+                     cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_tabs assets/q.bin\n\
+                     definition assets/definition.bin\nstudying_player assets/player.bin\n";
 
 /// The real template, so that the tests catch an unfilled placeholder.
 const TEMPLATE: &str = include_str!("../../../static/course/course.html");
@@ -42,6 +43,8 @@ fn site() -> TempDir {
         ("assets/cap_tabs.bin", "tabs".to_owned()),
         ("assets/cap_more.bin", "more".to_owned()),
         ("assets/cap_static.bin", "static view".to_owned()),
+        ("assets/definition.bin", "glossary popup".to_owned()),
+        ("assets/player.bin", "card pictures".to_owned()),
         ("assets/shared.bin", "shared".to_owned()),
         ("assets/q.bin", "of another lab".to_owned()),
         ("assets/words-1/cards-cap.bin", "words".repeat(100)),
@@ -116,7 +119,9 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
         "site/assets/cap_more.bin",
         "site/assets/cap_static.bin",
         "site/assets/cap_tabs.bin",
+        "site/assets/definition.bin",
         "site/assets/lab.css",
+        "site/assets/player.bin",
         "site/assets/print.js",
         "site/assets/shared.bin",
         "site/assets/words-1/cards-cap.bin",

@@ -1,5 +1,5 @@
 // Fetches the parts of the program. The build writes all files into FILES, and one export for each part, by the name
-// that the program imports, with the places of its files in that list.
+// that the program imports, with the gaps between its files' indices in that list.
 //
 // A file is a compressed module: most hosts compress only files whose type they know. The modules share the memory and
 // the tables of the main module and need nothing of each other, so their order does not matter.
@@ -40,8 +40,9 @@ for (const { href } of document.querySelectorAll("link[rel=preload]")) {
 }
 
 /** The program asks for a part and is called back when it is there, or has failed. */
-const part = (places) => async (callback, data) => {
-  const outcome = await Promise.all(places.map((at) => load(FILES[at]))).then(
+const part = (gaps) => async (callback, data) => {
+  let index = 0;
+  const outcome = await Promise.all(gaps.map((gap) => load(FILES[(index += gap)]))).then(
     () => true,
     (error) => (console.error(error), false),
   );

@@ -49,9 +49,10 @@ function filesOf(part) {
   const assets = join(process.env.FAULTLINE_SERVER_ROOT, process.env.FAULTLINE_NESTED, "assets");
   const program = readdirSync(assets).find((name) => name.startsWith("program-"));
   const script = readFileSync(join(assets, program, "__wasm_split.js"), "utf8");
-  const [, places] = new RegExp(`load_${part}=\\w+\\((.*?)\\)`).exec(script);
+  const [, gaps] = new RegExp(`load_${part}=\\w+\\((.*?)\\)`).exec(script);
   const files = script.match(/\w+\.bin/g);
-  return JSON.parse(places).map((at) => files[at]);
+  let index = 0;
+  return JSON.parse(gaps).map((gap) => files[(index += gap)]);
 }
 
 test("a lab fetches the glossary's chunk only when a term is pressed", async ({ page }) => {

@@ -9,9 +9,9 @@ use std::convert::Infallible;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{
-    CodeSection, DataCountSection, DataSection, ElementSection, FunctionSection, ImportSection, Module, TypeSection,
+    CodeSection, ConstExpr, DataSection, ElementSection, Elements, FunctionSection, ImportSection, Module, TypeSection,
 };
-use wasmparser::{FuncType, Import, Parser, Payload, TypeRef};
+use wasmparser::{DataKind, ElementItems, ElementKind, FuncType, Import, Operator, Parser, Payload, TypeRef};
 
 /// The combined sections of the modules added so far.
 #[derive(Default)]
@@ -22,10 +22,15 @@ struct MergedModule<'a> {
     memories: Vec<Import<'a>>,
     globals: Vec<Import<'a>>,
     functions: FunctionSection,
-    elements: ElementSection,
+    /// Function indices by table slot.
+    elements: Vec<Segment<u32>>,
     code: CodeSection,
-    data: DataSection,
+    /// Bytes by memory address.
+    data: Vec<Segment<u8>>,
 }
+
+/// An active segment of the first table or memory, as its offset and its contents.
+type Segment<T> = (i32, Vec<T>);
 
 /// The mapping from one module's indices to those of the merged module.
 struct IndexMap {
@@ -34,8 +39,6 @@ struct IndexMap {
     memories: Vec<u32>,
     globals: Vec<u32>,
     first_function: u32,
-    first_element: u32,
-    first_data: u32,
 }
 
 impl Reencode for IndexMap {
@@ -60,14 +63,6 @@ impl Reencode for IndexMap {
     fn function_index(&mut self, index: u32) -> Result<u32, Error> {
         Ok(self.first_function + index)
     }
-
-    fn element_index(&mut self, index: u32) -> Result<u32, Error> {
-        Ok(self.first_element + index)
-    }
-
-    fn data_index(&mut self, index: u32) -> Result<u32, Error> {
-        Ok(self.first_data + index)
-    }
 }
 
 /// Merges modules that import only tables, memories and globals, and export nothing.
@@ -90,8 +85,6 @@ impl<'a> MergedModule<'a> {
             memories: Vec::new(),
             globals: Vec::new(),
             first_function: self.functions.len(),
-            first_element: self.elements.len(),
-            first_data: self.data.len(),
         };
         let reencode_error = |error: Error| anyhow!("cannot re-encode the module: {error}");
         for payload in Parser::new(0).parse_all(module) {
@@ -117,13 +110,30 @@ impl<'a> MergedModule<'a> {
                     indices.parse_function_section(&mut self.functions, section).map_err(reencode_error)?;
                 }
                 Payload::ElementSection(section) => {
-                    indices.parse_element_section(&mut self.elements, section).map_err(reencode_error)?;
+                    for element in section {
+                        let element = element?;
+                        let (
+                            ElementKind::Active { table_index: None | Some(0), offset_expr },
+                            ElementItems::Functions(items),
+                        ) = (element.kind, element.items)
+                        else {
+                            bail!("an element segment is not a list of functions for the first table");
+                        };
+                        let functions = items.into_iter().map(|index| Ok(indices.first_function + index?));
+                        self.elements.push((constant(&offset_expr)?, functions.collect::<Result<_>>()?));
+                    }
                 }
                 Payload::CodeSectionEntry(body) => {
                     indices.parse_function_body(&mut self.code, body).map_err(reencode_error)?;
                 }
                 Payload::DataSection(section) => {
-                    indices.parse_data_section(&mut self.data, section).map_err(reencode_error)?;
+                    for data in section {
+                        let data = data?;
+                        let DataKind::Active { memory_index: 0, offset_expr } = data.kind else {
+                            bail!("a data segment does not initialise the first memory");
+                        };
+                        self.data.push((constant(&offset_expr)?, data.data.to_vec()));
+                    }
                 }
                 Payload::Version { .. }
                 | Payload::DataCountSection { .. }
@@ -147,14 +157,39 @@ impl<'a> MergedModule<'a> {
         for import in self.tables.into_iter().chain(self.memories).chain(self.globals) {
             encoder.parse_import(&mut imports, import).expect("it was parsed from a valid module");
         }
-        let mut module = Module::new();
-        module.section(&types).section(&imports).section(&self.functions).section(&self.elements);
-        if !self.data.is_empty() {
-            module.section(&DataCountSection { count: self.data.len() });
+        let (mut elements, mut data) = (ElementSection::new(), DataSection::new());
+        for (slot, functions) in coalesce(self.elements) {
+            elements.active(None, &ConstExpr::i32_const(slot), Elements::Functions(functions.into()));
         }
-        module.section(&self.code).section(&self.data);
+        for (address, bytes) in coalesce(self.data) {
+            data.active(0, &ConstExpr::i32_const(address), bytes);
+        }
+        let mut module = Module::new();
+        module.section(&types).section(&imports).section(&self.functions).section(&elements);
+        module.section(&self.code).section(&data);
         module.finish()
     }
+}
+
+/// Returns the value of a segment's offset expression.
+fn constant(expression: &wasmparser::ConstExpr) -> Result<i32> {
+    match expression.get_operators_reader().read()? {
+        Operator::I32Const { value } => Ok(value),
+        other => bail!("a segment's offset is not a constant: {other:?}"),
+    }
+}
+
+/// Sorts segments by offset and joins adjacent ones. Most are a few bytes long, so their headers add up.
+fn coalesce<T>(mut segments: Vec<Segment<T>>) -> Vec<Segment<T>> {
+    segments.sort_by_key(|(offset, _)| *offset);
+    let mut joined: Vec<Segment<T>> = Vec::new();
+    for (offset, contents) in segments {
+        match joined.last_mut() {
+            Some((start, last)) if usize::try_from(offset - *start) == Ok(last.len()) => last.extend(contents),
+            _ => joined.push((offset, contents)),
+        }
+    }
+    joined
 }
 
 /// Returns the index of `new` in `items`, appending it if it is not there yet.

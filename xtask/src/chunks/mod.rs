@@ -15,7 +15,7 @@ use crate::{
     wasm::{CHUNK_LOADER, MAIN_MODULE},
 };
 use anyhow::{Result, ensure};
-use std::{collections::BTreeMap, fmt::Write as _, path::Path};
+use std::{collections::BTreeMap, fmt::Write as _, mem, path::Path};
 
 /// The splitter's output: one line per chunk, with its name and its modules.
 const MODULE_LIST: &str = "parts.txt";
@@ -47,6 +47,7 @@ pub fn merge(dir: &Path) -> Result<String> {
     let (names, groups) = plan::plan(&module_list, read_module, main_size)?;
 
     let mut files_by_chunk: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
+    let mut all_files = Vec::new();
     let mut merge_list = String::new();
     for (index, group) in groups.iter().enumerate() {
         let users = || names.iter().enumerate().filter(|(bit, _)| group.chunks & 1 << bit != 0).map(|(_, name)| *name);
@@ -58,35 +59,32 @@ pub fn merge(dir: &Path) -> Result<String> {
         for name in users() {
             files_by_chunk.entry(name).or_default().push(file.clone());
         }
+        all_files.push(file);
     }
     files::write(&dir.join(MERGE_LIST), &merge_list)?;
     let mut merger = shell::command(bundle_tools::path(bundle_tools::SPLITTER)?);
     shell::run(merger.arg("--merge").arg(dir), "merging the wasm modules")?;
-    for file in merge_list.lines().filter_map(|line| line.split_whitespace().next()) {
+    for file in &all_files {
         gzip::compress_in_place(&dir.join(file))?;
     }
     files::remove(&dir.join(MODULE_LIST))?;
     let template = files::read_to_string(&crate::root().join(LOADER_TEMPLATE))?;
-    files::write(&loader, loader_script(&template, &files_by_chunk)?)?;
+    files::write(&loader, loader_script(&template, &all_files, &files_by_chunk)?)?;
     Ok(files_by_chunk.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
 }
 
-/// Fills in the loader template. Chunks refer to files by index, because most files are shared and every page loads
-/// this script.
-fn loader_script(template: &str, files_by_chunk: &BTreeMap<&str, Vec<String>>) -> Result<String> {
+/// Fills in the loader template.
+///
+/// Every page loads this script, so a chunk lists its files as the gaps between their indices in `all_files`, which
+/// compress well.
+fn loader_script(template: &str, all_files: &[String], files_by_chunk: &BTreeMap<&str, Vec<String>>) -> Result<String> {
     const PLACEHOLDER: &str = "const FILES = [];";
     ensure!(template.contains(PLACEHOLDER), "{LOADER_TEMPLATE} does not contain `{PLACEHOLDER}`");
-    let mut all_files: Vec<&String> = Vec::new();
     let mut exports = String::new();
     for (name, files) in files_by_chunk {
-        let intern = |file| {
-            all_files.iter().position(|known| *known == file).unwrap_or_else(|| {
-                all_files.push(file);
-                all_files.len() - 1
-            })
-        };
-        let indices: Vec<usize> = files.iter().map(intern).collect();
-        writeln!(exports, "export const __wasm_split_load_{name} = part({indices:?});")?;
+        let indices = (0..all_files.len()).filter(|index| files.contains(&all_files[*index]));
+        let gaps: Vec<usize> = indices.scan(0, |previous, index| Some(index - mem::replace(previous, index))).collect();
+        writeln!(exports, "export const __wasm_split_load_{name} = part({gaps:?});")?;
     }
     Ok(template.replace(PLACEHOLDER, &format!("const FILES = {all_files:?};")) + &exports)
 }
@@ -99,8 +97,9 @@ mod tests {
     fn the_loader_exports_each_chunk_under_the_name_that_the_app_imports() {
         let template = files::read_to_string(&crate::root().join(LOADER_TEMPLATE)).unwrap();
         let chunk = |name: &'static str| (name, vec!["shared_0.bin".to_string(), format!("{name}.bin")]);
-        let script = loader_script(&template, &BTreeMap::from([chunk("cap"), chunk("raft")])).unwrap();
-        assert!(script.contains(r#"const FILES = ["shared_0.bin", "cap.bin", "raft.bin"];"#), "{script}");
-        assert!(script.ends_with("export const __wasm_split_load_raft = part([0, 2]);\n"), "{script}");
+        let all_files = ["other.bin", "shared_0.bin", "cap.bin", "raft.bin"].map(String::from);
+        let script = loader_script(&template, &all_files, &BTreeMap::from([chunk("cap"), chunk("raft")])).unwrap();
+        assert!(script.contains(r#"const FILES = ["other.bin", "shared_0.bin", "cap.bin", "raft.bin"];"#), "{script}");
+        assert!(script.ends_with("export const __wasm_split_load_raft = part([1, 2]);\n"), "{script}");
     }
 }

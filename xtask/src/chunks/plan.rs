@@ -8,13 +8,15 @@ use crate::{gzip, precache};
 use anyhow::{Result, ensure};
 use std::{array::from_fn, collections::BTreeMap};
 
-/// The default first-load target, in gzipped bytes. The planner can miss a target by up to 10% where chunks share much
-/// code, so the tests enforce the higher limits in [`size_budget`](crate::size_budget).
-const DEFAULT_TARGET: u64 = 325_000;
-/// The target for labs, the home page and lessons.
-const LAB_TARGET: u64 = 305_000;
-/// The targets for labs that need more code.
-const LARGE_LAB_TARGETS: [(&str, u64); 2] = [("families", 320_000), ("cap", 315_000)];
+/// The default first-load target, in gzipped bytes. The planner can miss a target where chunks share much code, so the
+/// tests enforce the higher limits in [`size_budget`](crate::size_budget). Targets that no page can reach would give all
+/// pages the maximum weight, and so no priority to the largest.
+const DEFAULT_TARGET: u64 = 345_000;
+/// The target for labs and lessons.
+const LAB_TARGET: u64 = 322_000;
+/// The targets of the chunks that need more or less code than most.
+const CHUNK_TARGETS: [(&str, u64); 4] =
+    [("families", 330_000), ("cap", 325_000), ("availability", 308_000), ("opening", 308_000)];
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
 /// The gzipped size of the content bundles of text-heavy pages, by chunk.
@@ -29,6 +31,8 @@ const MIN_WEIGHT: u64 = 1_000;
 const MAX_WEIGHT: u64 = 10_000;
 /// The weight of a chunk that loads after its page is interactive.
 const NON_BLOCKING_WEIGHT: u64 = 150;
+/// The weight of the service worker, which eventually fetches every file.
+const CACHE_WEIGHT: u64 = 2_000;
 /// The size of merged, tightly compressed modules, as a percentage of the estimate for their concatenation.
 const MERGED_SIZE_PERCENT: u64 = 93;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
@@ -97,11 +101,8 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
 fn allowance(name: &str, names: &[&str], main_size: u64) -> Option<u64> {
     let is_lab = names.contains(&format!("{name}_static").as_str());
     let is_non_blocking = names.iter().any(|other| name.strip_prefix(other).is_some_and(|rest| rest.starts_with('_')));
-    let target = match name {
-        _ if is_lab => LARGE_LAB_TARGETS.iter().find(|(lab, _)| *lab == name).map_or(LAB_TARGET, |(_, bytes)| *bytes),
-        "opening" | "reading" => LAB_TARGET,
-        _ => DEFAULT_TARGET,
-    };
+    let default = if is_lab || name == "reading" { LAB_TARGET } else { DEFAULT_TARGET };
+    let target = CHUNK_TARGETS.iter().find(|(chunk, _)| *chunk == name).map_or(default, |(_, bytes)| *bytes);
     let content = CONTENT_SIZES.iter().find(|(chunk, _)| *chunk == name).map_or(0, |(_, bytes)| *bytes);
     (!is_non_blocking).then(|| (target - PAGE_OVERHEAD - content).saturating_sub(main_size).max(1))
 }
@@ -121,7 +122,8 @@ fn fit_to_allowances(
     let mut best: Option<(u64, Vec<ModuleGroup>)> = None;
     for _ in 0..MAX_ROUNDS {
         let (eager, deferred) = groups.iter().cloned().partition(|group| group.chunks & precached != 0);
-        let candidate = [merge_greedily(eager, &weights), merge_greedily(deferred, &weights)].concat();
+        let candidate =
+            [merge_greedily(eager, &weights, CACHE_WEIGHT), merge_greedily(deferred, &weights, CACHE_WEIGHT)].concat();
         let sizes: Vec<u64> = candidate.iter().map(&compressed_size).collect();
         let bytes_loaded_by = |chunk: usize| -> u64 {
             let loaded = candidate.iter().zip(&sizes).filter(|(group, _)| group.chunks >> chunk & 1 == 1);
@@ -148,7 +150,9 @@ fn fit_to_allowances(
 }
 
 /// Merges the most profitable pair of groups until no merge saves more in requests than it costs in unneeded bytes.
-fn merge_greedily(groups: Vec<ModuleGroup>, weights: &[u64]) -> Vec<ModuleGroup> {
+///
+/// Every merge also saves a request for the offline cache, whose weight is `cache_weight`.
+fn merge_greedily(groups: Vec<ModuleGroup>, weights: &[u64], cache_weight: u64) -> Vec<ModuleGroup> {
     // The weight of a set is needed millions of times, so each byte of the bit set gets a lookup table.
     let weight_of_byte = |byte: usize, bits: usize| -> u64 {
         let weights = weights.iter().skip(8 * byte).take(8).enumerate();
@@ -159,7 +163,7 @@ fn merge_greedily(groups: Vec<ModuleGroup>, weights: &[u64]) -> Vec<ModuleGroup>
         tables.iter().zip(chunks.to_le_bytes()).map(|(table, bits)| table[usize::from(bits)]).sum()
     };
     let gain = |a: &ModuleGroup, b: &ModuleGroup| {
-        let saved = REQUEST_COST * weight(a.chunks & b.chunks);
+        let saved = REQUEST_COST * (weight(a.chunks & b.chunks) + cache_weight);
         let wasted = a.bytes * weight(b.chunks & !a.chunks) + b.bytes * weight(a.chunks & !b.chunks);
         saved.checked_sub(wasted).filter(|gain| *gain > 0)
     };
@@ -204,7 +208,7 @@ mod tests {
     fn merges_small_shared_modules_but_not_large_ones() {
         let check = |groups: Vec<ModuleGroup>, expected: &[&[&str]]| {
             let mut actual: Vec<_> =
-                merge_greedily(groups, &[1, 1, 1]).into_iter().map(|group| group.modules).collect();
+                merge_greedily(groups, &[1, 1, 1], 0).into_iter().map(|group| group.modules).collect();
             actual.iter_mut().for_each(|modules| modules.sort());
             actual.sort();
             assert_eq!(actual, expected);

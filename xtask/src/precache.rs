@@ -3,7 +3,7 @@
 //! The manifest is one line, prepended to `static/root/sw.js`. It has two lists:
 //!
 //! - `files` are precached on the first visit: the main module, the commonly used chunks, content bundles, scripts,
-//!   style sheets, the web app manifest and icons. The only page among them is the app shell, in which the app can
+//!   style sheets and the web app manifest. The only page among them is the app shell, in which the app can
 //!   render any route.
 //! - `pages` are cached when first requested, and the hash shows whether a cached copy belongs to this build. They are
 //!   the prerendered pages and the rarely used chunks ([`is_deferred_chunk`]), which returning visitors also prefetch.
@@ -28,19 +28,22 @@ const ICONS_DIR: &str = "icons/";
 /// Extensions of the cacheable files in `assets/`.
 const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".txt", ".woff2"];
 
-/// Name prefixes of the precached chunks: the students' pages, shared code, presenter mode and definitions. The others, such as the
-/// teachers' pages, custom decks and exams, are deferred.
+/// Name prefixes of the precached chunks: the students' pages, shared code, presenter mode and definitions. The
+/// others, such as the teachers' pages, custom decks and exams, are deferred.
 const PRECACHED_CHUNKS: [&str; 9] =
     ["opening", "catalogue", "reading", "studying", "tonight", "progress", "shared_", "presenter", "definition"];
-/// The labs that `content/labs.toml` marks for precaching. The content build reports any errors in that file.
-static PRECACHED_LABS: LazyLock<Vec<String>> = LazyLock::new(|| {
+/// Each lab's id, and whether `content/labs.toml` marks it for precaching. The content build reports any errors in
+/// that file.
+static LABS: LazyLock<BTreeMap<String, bool>> = LazyLock::new(|| {
     let labs_toml = fs::read_to_string(crate::root().join("content/labs.toml"));
-    labs_toml.ok().and_then(|text| parse_precached_labs(&text)).unwrap_or_default()
+    labs_toml.ok().and_then(|text| parse_labs(&text)).unwrap_or_default()
 });
 /// Name suffixes of the chunks that are deferred in every lab: the counterexample search.
 const DEFERRED_SUFFIXES: [&str; 1] = ["_search"];
 /// Name prefixes of lazy-loaded scripts: the XLSX reader and the QR code generator.
 const DEFERRED_SCRIPTS: [&str; 4] = ["workbook-", "fflate-", "numfmt-", "qr-"];
+/// Name prefixes of the files that belong to one lab: its style sheet, story, exercises and embed options.
+const LAB_FILE_PREFIXES: [&str; 4] = ["looks-", "story-", "lessons-", "lab-"];
 /// The name prefix of the labs' thumbnails, which pages can do without.
 const THUMBNAIL_PREFIX: &str = "thumbnail-";
 /// The name prefix of a file that only deferred chunks share.
@@ -83,7 +86,10 @@ fn is_page(path: &str) -> bool {
 pub fn is_precached(path: &str) -> bool {
     let name = file_name(path);
     let is_deferred = name.starts_with(DEFERRED_PREFIX)
+        // Browsers read the app icons only while they install the app.
+        || path.starts_with(ICONS_DIR)
         || name.starts_with(THUMBNAIL_PREFIX)
+        || belongs_to_deferred_lab(name)
         || [wasm::SCRIPT_WORKER_DIR, wasm::JOBS_WORKER_DIR].iter().any(|dir| path.contains(&format!("/{dir}")))
         || DEFERRED_SCRIPTS.iter().any(|prefix| name.starts_with(prefix))
         || name.strip_suffix(".bin").is_some_and(|chunk| path.contains("/program-") && is_deferred_chunk(chunk));
@@ -92,15 +98,25 @@ pub fn is_precached(path: &str) -> bool {
 
 /// Returns whether a chunk is left out of the first visit's precache.
 pub fn is_deferred_chunk(name: &str) -> bool {
-    let mut precached = PRECACHED_CHUNKS.into_iter().chain(PRECACHED_LABS.iter().map(String::as_str));
+    let labs = LABS.iter().filter(|(_, is_precached)| **is_precached).map(|(id, _)| id.as_str());
+    let mut precached = PRECACHED_CHUNKS.into_iter().chain(labs);
     DEFERRED_SUFFIXES.iter().any(|suffix| name.ends_with(suffix)) || !precached.any(|prefix| name.starts_with(prefix))
 }
 
-fn parse_precached_labs(labs_toml: &str) -> Option<Vec<String>> {
+/// Returns whether a file is of use only to a lab whose code is deferred.
+fn belongs_to_deferred_lab(name: &str) -> bool {
+    let stem = name.split('.').next().unwrap_or_default();
+    LAB_FILE_PREFIXES.iter().filter_map(|prefix| stem.strip_prefix(prefix)).any(|id| LABS.get(id) == Some(&false))
+}
+
+fn parse_labs(labs_toml: &str) -> Option<BTreeMap<String, bool>> {
     let document = toml::de::DeTable::parse(labs_toml).ok()?.into_inner();
     let labs = document.get("lab")?.get_ref().as_array()?.iter().map(|lab| lab.get_ref());
-    let marked = labs.filter(|lab| lab.get("is_kept_at_once").and_then(|flag| flag.get_ref().as_bool()) == Some(true));
-    marked.map(|lab| Some(lab.get("id")?.get_ref().as_str()?.to_owned())).collect()
+    labs.map(|lab| {
+        let is_precached = lab.get("is_kept_at_once").and_then(|flag| flag.get_ref().as_bool()) == Some(true);
+        Some((lab.get("id")?.get_ref().as_str()?.to_owned(), is_precached))
+    })
+    .collect()
 }
 
 /// Formats the manifest. Its version is a hash of the other fields, so identical sites get identical service workers.
@@ -143,6 +159,8 @@ mod tests {
     fn labs_toml_decides_which_labs_are_precached() {
         let chunks = ["quorum", "quorum_tabs", "quorum_search", "flips"];
         assert_eq!(chunks.map(is_deferred_chunk), [false, false, true, true]);
+        let files = ["looks-quorum.css", "looks-pages.css", "cards-cap.bin", "looks-flips.css", "lessons-flips.txt"];
+        assert_eq!(files.map(|name| is_precached(&format!("assets/words-1/{name}"))), [true, true, true, false, false]);
     }
 
     #[test]

@@ -94,6 +94,8 @@ struct Draft {
     value: AttrValue,
     /// The value that was emitted but has not come back as a prop yet. A fast typist is a few characters ahead by then.
     pending: Option<String>,
+    /// The value that was still pending when its edit ended. Its arrival must not overwrite the next edit.
+    late: Option<String>,
     /// The props from before the current edit, once it has emitted a value.
     before: Option<Rc<TextFieldProps>>,
 }
@@ -102,10 +104,12 @@ impl Draft {
     /// Adopts a value that was set from outside the field.
     fn sync(&mut self, props: &TextFieldProps) {
         let value = props.value.as_str();
-        // Keep a draft that differs from the canonical form only in spelling, such as spacing.
-        if self.value != props.value && self.pending.is_none() && props.parse(&self.text).ok().as_deref() != Some(value)
-        {
-            self.text = value.to_owned();
+        if self.value != props.value && self.pending.is_none() {
+            let is_own = self.late.take().is_some_and(|late| late == value);
+            // Keep a draft that differs from the canonical form only in spelling, such as spacing.
+            if !is_own && props.parse(&self.text).ok().as_deref() != Some(value) {
+                self.text = value.to_owned();
+            }
         }
         self.value = props.value.clone();
         self.pending.take_if(|pending| pending == value);
@@ -132,7 +136,7 @@ impl Draft {
         self.before = None;
         // A restored value that is still on its way must not overwrite the rejected text.
         if props.quantity.is_none() || props.parse(&self.text).is_ok() {
-            self.pending = None;
+            self.late = self.pending.take().or(self.late.take());
         }
     }
 }
@@ -188,7 +192,6 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     // Hidden rather than left out, because Yew would rebuild the input if its siblings changed, and it would lose focus.
     let restore_button = props.quantity.is_some().then(|| {
         let name = match props.value.as_str() {
-            _ if !is_rejected => String::new(),
             "" => "Clear".to_owned(),
             value => format!("Restore {value}"),
         };
@@ -285,6 +288,23 @@ pub fn error_sentence<E: std::fmt::Display>(error: E) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_value_that_arrives_after_its_edit_leaves_the_next_edit_alone() {
+        let props = |value: &'static str| {
+            let validate: Validator =
+                Rc::new(|text| text.parse::<u8>().map(|n| n.to_string()).map_err(|_| Html::default()));
+            Rc::new(yew::props!(TextFieldProps { id: "n", label: "N", value, validate, on_input: Callback::noop() }))
+        };
+        let mut draft = Draft { text: "2".into(), value: "1".into(), ..Draft::default() };
+        assert!(draft.apply(&props("1")).is_some());
+        draft.end_edit(&props("1"));
+        draft.text = "?".into();
+        draft.sync(&props("2"));
+        assert_eq!(draft.text, "?");
+        draft.sync(&props("3"));
+        assert_eq!(draft.text, "3", "a value from elsewhere replaces the text");
+    }
 
     #[test]
     fn a_reading_is_shown_unless_it_is_obvious() {

@@ -25,6 +25,7 @@ const LAYERS: &[&str] = &[
     "platform::navigation",
     "platform::loader",
     "platform::file_import",
+    "ui::number",
     "study::shuffle",
     "study::practice",
     "study::progress",

@@ -14,13 +14,13 @@ export function numberField(page, id) {
   const leave = () =>
     input.evaluate(async (/** @type {HTMLInputElement} */ input) => {
       input.blur();
-      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      // A long render is spread over several tasks.
+      await new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve, { timeout: 2_000 })));
       const part = (/** @type {string} */ selector) => input.parentElement.querySelector(selector).textContent;
       return {
         text: input.value,
         isRejected: input.ariaInvalid === "true",
         message: part("[role=status]"),
-        // Known only while the text is rejected.
         valueInEffect: part(".restore").replace(/^Restore |^Clear$/, ""),
       };
     });

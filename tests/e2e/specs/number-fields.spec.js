@@ -75,23 +75,27 @@ async function checkFields(page, seen = new Set()) {
   return seen;
 }
 
-test("the labs' fields take or reject a decimal comma, and reject a value beyond the limit", async ({ page }) => {
-  test.slow();
-  await openLab(page, "flips");
-  const withoutFields = [];
-  for (const id of LAB_IDS) {
-    const [lab, seen] = [labPage(page, id), new Set()];
-    for (const query of STATES[id] ?? ["seed=1"]) {
-      await test.step(`${id}?${query}`, async () => {
-        await lab.reopen(query);
-        await lab.tabs.showAll();
-        await checkFields(page, seen);
-      });
+const WITHOUT_FIELDS = ["flips", "healing"];
+const LABS_PER_TEST = 3;
+
+for (let first = 0; first < LAB_IDS.length; first += LABS_PER_TEST) {
+  const ids = LAB_IDS.slice(first, first + LABS_PER_TEST);
+  test(`fields take or reject a decimal comma, and reject a value beyond the limit: ${ids.join(", ")}`, async ({ page }) => {
+    test.slow();
+    await openLab(page, "flips");
+    for (const id of ids) {
+      const [lab, seen] = [labPage(page, id), new Set()];
+      for (const query of STATES[id] ?? ["seed=1"]) {
+        await test.step(`${id}?${query}`, async () => {
+          await lab.reopen(query);
+          await lab.tabs.showAll();
+          await checkFields(page, seen);
+        });
+      }
+      expect(seen.size > 0, `${id} has numeric fields`).toBe(!WITHOUT_FIELDS.includes(id));
     }
-    if (!seen.size) withoutFields.push(id);
-  }
-  expect(withoutFields).toEqual(["flips", "healing"]);
-});
+  });
+}
 
 test("so do the fields of the block editor, a vote and the other pages", async ({ page }) => {
   const lab = availabilityLab(page);

@@ -13,9 +13,9 @@ use yew::prelude::*;
 
 use super::setting::Config;
 use crate::content;
-use crate::platform::embed;
 use crate::platform::navigation::use_site;
 use crate::platform::query::{self, QueryWarning};
+use crate::platform::{browser, embed};
 use crate::study::progress::activity::step_in_query;
 use crate::ui::presenter_link;
 use crate::ui::slider::Drag;
@@ -374,10 +374,11 @@ pub fn use_session<C: Config>() -> Session<C> {
         let write = site.replace_query.clone();
         use_effect_with((history.present.clone(), slide.clone()), move |latest| {
             let (present, slide) = latest.clone();
+            let slide_before = slide_in_url();
             let timer = Timeout::new(URL_DEBOUNCE_MS, move || {
                 let query = present.to_query();
                 // On a busy machine the timer can fire after the state has moved on, before the effect cancels it.
-                let is_latest = latest_query().is_none_or(|latest| latest == query);
+                let is_latest = latest_query().is_none_or(|latest| latest == query) && slide_in_url() == slide_before;
                 // Leave an equivalent URL as it is, such as an empty query for the defaults.
                 if is_latest && UndoHistory::<C>::from_query(&url_query).present != present {
                     write.emit(presenter_link::with_slide(&query, slide.as_deref()));
@@ -401,6 +402,11 @@ pub fn use_session<C: Config>() -> Session<C> {
         history: history.dispatcher(),
         settings_query: Rc::default(),
     }
+}
+
+/// Returns the value of `present` in the address bar, which changes before the next render.
+fn slide_in_url() -> Option<String> {
+    presenter_link::split(browser::path_and_query()?.1.trim_start_matches('?')).1
 }
 
 /// Assertions shared by every lab's query string tests.

@@ -33,6 +33,8 @@ export function watchFields() {
   addEventListener("resize", fitAll);
   // Attributes of the root select the theme and presenter mode, and with them the font size.
   new MutationObserver(fitAll).observe(document.documentElement, { attributes: true });
+  // A lazily loaded style sheet can arrive after its text areas. `load` does not bubble, so it is captured.
+  document.addEventListener("load", ({ target }) => target instanceof HTMLLinkElement && fitAll(), true);
   document.fonts.addEventListener("loadingdone", fitAll);
   document.fonts.ready.then(fitAll);
 }

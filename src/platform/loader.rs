@@ -165,7 +165,9 @@ pub fn load_stylesheet(lab: &str) -> Option<JsFuture> {
             let _ = link.add_event_listener_with_callback(event, &resolve);
         }
     });
-    document.head()?.append_child(&link).ok()?;
+    // The shared styles go before the labs' own, whichever loads first, so that a lab can override them.
+    let first_of_labs = document.query_selector("head link[href*='/looks-']").ok()?.filter(|_| lab == PAGE_STYLES);
+    document.head()?.insert_before(&link, first_of_labs.as_deref()).ok()?;
     Some(settled.into())
 }
 

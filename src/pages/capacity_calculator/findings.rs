@@ -65,7 +65,7 @@ pub fn verdict(assessment: &Assessment, findings: &[Finding]) -> (Verdict, Strin
             "The queue grows without limit. It takes {} just to keep up with the load.",
             servers_text(fleet.servers_min())
         );
-        let lead_in = format!(" Even with {}:", servers_text(assessment.described.service.servers));
+        let lead_in = format!(" Even {} would leave a risk.", servers_text(assessment.described.service.servers));
         (Severity::Failing, format!("{} cannot keep up.", servers_text(fleet.service.servers)), needed, lead_in)
     } else if let Some(worst) = problems.next() {
         (worst.severity, worst.headline.clone(), String::new(), "Also:".to_owned())

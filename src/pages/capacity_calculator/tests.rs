@@ -47,7 +47,11 @@ fn query_round_trips_and_reports_invalid_values() {
 
 #[test]
 fn the_verdict_is_the_worst_result() {
-    check("", "8 servers cannot keep up.", &["It takes 13 servers", "Even with 16 servers: After", "Run 16 servers"]);
+    check(
+        "",
+        "8 servers cannot keep up.",
+        &["It takes 13 servers", "Even 16 servers would leave a risk. After", "Run 16 servers"],
+    );
     check("servers=16", "After a 10-second outage, the service stays down.", &["Add servers above 340 requests"]);
     check("servers=16&db=20", "The database is overloaded", &["Also: After", "Scale the database to at least 36"]);
     check("servers=16&timeout=30000&db=100", "A cold cache overloads", &["Warm the cache"]);

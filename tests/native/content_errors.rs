@@ -139,8 +139,8 @@ fn a_misspelt_key() {
         "distractors =",
         "distractor =",
         expect![[r#"
-        content/reliability/cards.toml:6: unknown field `distractor`, expected one of `id`, `syllabus`, `prompt`, `answer`, `why`, `distractors`, `numeric`, `order`, `predict`, `evidence`
-    "#]],
+            content/reliability/cards.toml:6: unknown field `distractor`, expected one of `id`, `syllabus`, `prompt`, `answer`, `why`, `distractors`, `numeric`, `order`, `predict`, `evidence`, `term`, `picture`
+        "#]],
     );
 }
 

@@ -100,8 +100,8 @@ for (const lab of FINGERPRINT_LABS) {
 test("a card marks an answer, and the answer survives a reload", async ({ site }) => {
   await site.open(CHOICE_CARD.path);
   await expect(async () => {
-    if (!(await site.text(SELECTORS.card)).includes("Right:")) await site.press(SELECTORS.cardChoice, CHOICE_CARD.right.source);
-    expect(await site.text(SELECTORS.card)).toContain("Right:");
+    if (!(await site.text(SELECTORS.card)).includes("✓ Correct")) await site.press(SELECTORS.cardChoice, CHOICE_CARD.right.source);
+    expect(await site.text(SELECTORS.card)).toContain("✓ Correct");
   }).toPass({ timeout: 30_000 });
   await site.open(CHOICE_CARD.path);
   await expect.poll(() => site.text("main")).toContain("right once");

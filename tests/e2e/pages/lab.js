@@ -262,6 +262,8 @@ function playback(page) {
     stepUntil: (check) =>
       expect(async () => {
         await stage.getByRole("button", { name: "Step forward" }).dispatchEvent("click");
+        // Otherwise the check could pass on the previous step, with this one still to be drawn.
+        await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve))));
         await check();
       }).toPass({ intervals: [20], timeout: 30_000 }),
     /** Returns the playhead's time in microseconds. */

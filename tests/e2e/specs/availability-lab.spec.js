@@ -106,8 +106,9 @@ test("the diagram is edited as text", async ({ page }) => {
     await page.evaluate(() => {
       const write = history.replaceState.bind(history);
       history.replaceState = (...parameters) => {
-        history.replaceState = write;
         write(...parameters);
+        if (!new URLSearchParams(location.search).get("d").includes("b")) return;
+        history.replaceState = write;
         queueMicrotask(() => {
           const field = document.getElementById("notation");
           field.value = "a 99% > b 99% > c 99%";

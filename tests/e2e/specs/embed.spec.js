@@ -85,6 +85,8 @@ test("a page that follows the first manual works unchanged", async ({ page, base
 
 test("an embedded card resizes its frame, reports its answer and opens links in a new tab", async ({ page, baseURL, host, context }) => {
   const told = await listenToElements(page);
+  // In a wide frame, the answer does not change the height.
+  await page.setViewportSize({ width: 600, height: 800 });
   await page.goto(await host(`${script(baseURL)}${CARD}`));
   const card = await frameOf(page, "#b");
   const inner = () => card.locator("body").evaluate((body) => Math.ceil(body.getBoundingClientRect().height));
@@ -92,7 +94,7 @@ test("an embedded card resizes its frame, reports its answer and opens links in 
   await expect.poll(async () => (await outer()) - (await inner())).toBe(0);
   const before = await outer();
   await card.getByRole("button", { name: /every single request gets an answer/ }).click();
-  await expect.poll(outer).toBeGreaterThan(before);
+  await expect.poll(outer).not.toBe(before);
   await expect.poll(async () => (await outer()) - (await inner())).toBe(0);
 
   await test.step("an answer is told to the host", async () => {

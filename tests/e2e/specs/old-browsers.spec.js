@@ -54,7 +54,7 @@ test("without field-sizing, the lecturer's question grows and shrinks with its t
   await denySupport(page, "field-sizing");
   const text = "Server C has missed the second write, and a read needs only one reply. What will Ben read now, and why?";
   await openLab(page, "quorum", `r=1&present=${text}`);
-  const question = page.getByRole("textbox", { name: "Your question to the hall" });
+  const question = page.getByRole("textbox", { name: "Your question for the audience" });
   await expect.poll(() => question.evaluate((field) => field.scrollHeight - field.clientHeight)).toBe(0);
   const height = async () => (await question.boundingBox()).height;
   const before = await height();

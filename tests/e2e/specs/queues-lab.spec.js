@@ -53,7 +53,7 @@ test("the story, the load and a user's own numbers drive the picture and the ver
     await service.getByRole("textbox", { name: "Mean service time" }).fill("40");
     await service.getByRole("textbox", { name: "Servers", exact: true }).fill("8");
     await expect(page.getByText("Utilisation is 150 %.")).toBeVisible();
-    await expect(page.getByText("You need at least 13, better 16.")).toBeVisible();
+    await expect(page.getByText("You need at least 13.")).toBeVisible();
     await expect(lab.caption).toContainText("the queue grows without bound");
     await lab.expectParameter("load", "300");
     await lab.modes.open("Story");

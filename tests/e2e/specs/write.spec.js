@@ -1,5 +1,5 @@
 // Ten lines that say what a server does: typed, run beside the page, broken, and mended.
-import { expect, open, parameter, test } from "../support/faultline.js";
+import { expect, open, openOrigin, parameter, test } from "../support/faultline.js";
 
 const program = (page) => page.getByRole("textbox", { name: "Program" });
 const results = (page) => page.getByRole("region", { name: "How good is it?" });
@@ -94,7 +94,7 @@ test("homework by link has the teacher's words, program and run", async ({ page,
 });
 
 test("a frame tells its host that a challenge is solved, and hides what it is asked to", async ({ page, baseURL }) => {
-  await page.goto(`${baseURL}embed.js`);
+  await openOrigin(page);
   await page.setContent(`<iframe width="1000" height="900" title="Task"></iframe>`);
   await page.evaluate((address) => {
     window.told = [];

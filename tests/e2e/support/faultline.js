@@ -86,11 +86,16 @@ export async function open(page, path) {
   await ready(page);
 }
 
-/** Writes to the site's local storage without starting the app. */
-export async function seedStorage(page, key, value) {
+/** Opens a document of the site's origin without starting the app. */
+export async function openOrigin(page) {
   // A script names no icon, so the browser asks for the default one.
   await page.route("**/favicon.ico", (route) => route.fulfill({ status: 204 }), { times: 1 });
   await page.goto("embed.js");
+}
+
+/** Writes to the site's local storage without starting the app. */
+export async function seedStorage(page, key, value) {
+  await openOrigin(page);
   await page.evaluate(([key, value]) => localStorage.setItem(key, value), [key, value]);
 }
 

@@ -129,10 +129,12 @@ async fn an_unknown_path_shows_the_not_found_page() {
 
 #[wasm_bindgen_test]
 async fn text_bundles_decode_and_topics_render_from_them() {
+    assert!(content::Texts::decode(&[9, 9, 9]).is_none(), "a corrupt bundle is rejected");
     for bundle in TextBundle::all() {
-        assert!(bundle.register(&[9, 9, 9]).is_err() && bundle.texts().is_none(), "a corrupt bundle is rejected");
+        assert!(bundle.texts().is_none(), "no text is compiled in");
         let (_, bytes) = BUNDLES.iter().find(|(name, _)| *name == bundle.name()).expect("every bundle has a file");
-        bundle.register(bytes).expect("embedded bundles are valid");
+        bundle.register(bytes.to_vec());
+        assert!(bundle.texts().is_some(), "{} decodes", bundle.name());
     }
     for topic in content::published_topics() {
         let page = Page::open(Route::Topic(topic), "");

@@ -124,7 +124,11 @@ impl PendingFetch {
         }
         let mut result = Ok(());
         for (bundle, request) in self.bundles {
-            let bytes = read_body(request).await;
+            // A bundle is decoded only later, so a host's fallback page or a Wi-Fi login page must be caught here.
+            let bytes = read_body(request).await.and_then(|bytes| match bytes.trim_ascii_start() {
+                [b'<', b'!' | b'h' | b'H', ..] => Err("the server sent a web page instead".to_owned()),
+                _ => Ok(bytes),
+            });
             result = result.and(bytes.map(|bytes| bundle.register(bytes)));
         }
         result

@@ -123,6 +123,17 @@ test("a tab that is older than the host's release finds text that has moved", as
   remove(folder);
 });
 
+test("a web page in place of the course text gives a message, and another try succeeds", async ({ page }) => {
+  await open(page, "course/");
+  const glossary = "**/words-*/glossary.bin";
+  await page.route(glossary, (route) => route.fulfill({ contentType: "text/html", body: "<!doctype html><p>Log in" }));
+  await page.getByRole("banner").getByRole("link", { name: "Glossary" }).click();
+  await expect(page.getByRole("alert")).toContainText("the server sent a web page instead");
+  await page.unroute(glossary);
+  await page.getByRole("button", { name: "Try again" }).click();
+  await expect(page.getByRole("term").first()).toBeVisible();
+});
+
 test("where the host does not say that the site was replaced, a page can be loaded again", async ({ page, complaints }) => {
   complaints.allow(/404/);
   await open(page, "doubts/");

@@ -106,7 +106,7 @@ test("the protocol editor reports an error at its line and stops an endless loop
 });
 
 for (const [name, path, landmark] of [
-  ["the home page", "", (page) => page.getByRole("heading", { name: "CAP and consistency" })],
+  ["the home page", "", (page) => page.getByRole("heading", { name: "CAP theorem" })],
   ["the quorum lab", labPath("quorum"), (page) => labPage(page, "quorum").tabs.tab("Share")],
   ["a card", CHOICE_CARD.path, (page) => cardPage(page).question],
 ]) {

@@ -75,9 +75,15 @@ test("a fault is drawn in the next frame, even after ten minutes", async ({ page
     (button) =>
       new Promise((resolve) => {
         requestAnimationFrame(() => {
+          // Yew yields after 16 ms of rendering. With its clock stopped, the machine's speed does not matter.
+          const [now, stopped] = [Date.now, Date.now()];
+          Date.now = () => stopped;
           // A message posted during a frame arrives once that frame has been painted.
           const channel = new MessageChannel();
-          channel.port1.onmessage = () => resolve(document.querySelector(".hand.broken")?.ariaLabel);
+          channel.port1.onmessage = () => {
+            Date.now = now;
+            resolve(document.querySelector(".hand.broken")?.ariaLabel);
+          };
           button.dispatchEvent(new MouseEvent("click", { bubbles: true }));
           channel.port2.postMessage(null);
         });

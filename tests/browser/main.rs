@@ -102,7 +102,7 @@ async fn every_lab_shows_its_title_and_visualisation() {
     for descriptor in DESCRIPTORS {
         let page = Page::open(Route::Lab(&descriptor.lab), "");
         assert!(page.text_of("h1").await.starts_with(descriptor.lab.title));
-        assert!(!page.text_of("main svg").await.is_empty());
+        assert!(!page.text_of("#picture svg:has(text)").await.is_empty(), "{}", descriptor.lab.id);
         assert_eq!(page.find(".notice"), None, "the defaults give no warning");
         page.close();
     }
@@ -123,7 +123,7 @@ async fn an_invalid_parameter_warns_and_the_page_still_works() {
 async fn an_unknown_path_shows_the_not_found_page() {
     let page = Page::open(Route::parse("labs/nowhere/"), "");
     assert!(page.text_of("h1").await.contains("no page"));
-    assert!(page.find("main a[href='/']").is_some(), "there is a link to the home page");
+    assert!(page.find("main a[href='/course/']").is_some(), "there is a link to the course");
     page.close();
 }
 

@@ -94,7 +94,11 @@ test("an embedded card resizes its frame, reports its answer and opens links in 
   await expect.poll(async () => (await outer()) - (await inner())).toBe(0);
   const before = await outer();
   await card.getByRole("button", { name: /every single request gets an answer/ }).click();
-  await expect.poll(outer).not.toBe(before);
+  await expect.poll(outer).toBeLessThan(before);
+  await expect.poll(async () => (await outer()) - (await inner())).toBe(0);
+  const answered = await outer();
+  await page.setViewportSize({ width: 320, height: 800 });
+  await expect.poll(outer).toBeGreaterThan(answered);
   await expect.poll(async () => (await outer()) - (await inner())).toBe(0);
 
   await test.step("an answer is told to the host", async () => {

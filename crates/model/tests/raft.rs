@@ -223,3 +223,13 @@ fn a_partial_partition_disrupts_the_leader_without_pre_vote() {
         assert_eq!(partial_partition(Raft { has_pre_vote: true, ..protocol }), (0.0, 0.0));
     }
 }
+
+#[test]
+fn leader_stickiness_protects_the_leader_during_a_partial_partition() {
+    let sticky = Raft::new(3).with_leader_stickiness(true);
+    for seed in 0..100 {
+        let elections = |steps| leadership_intervals(&run(&sticky, &setup(seed, 3, steps)).trace).len() - 1;
+        assert_eq!(elections("0 partition r0 | r2;10..2990/50 write c1 x"), 0, "seed {seed}");
+        assert!(elections("100 crash r0;3000 read c1 x") > 0, "seed {seed}");
+    }
+}

@@ -489,7 +489,7 @@ mod protocols_raft_trials {
 
 mod protocols_single_leader {
     use faultline_model::protocols::single_leader::{
-        Apply, Batched, Entry, Failover, Message, Note, Reads, Replica, SingleLeader, Term, Timer,
+        Apply, Batched, Entry, Failover, Message, Note, Options, Reads, Replica, SingleLeader, Term, Timer, WithOptions,
     };
 }
 

@@ -5,7 +5,7 @@ use faultline_model::checks::{Verdict, WriteOrder, consistent_prefix, monotonic_
 use faultline_model::explore::{Explored, Faults, Scope, State, explore};
 use faultline_model::history::Operation;
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::single_leader::{Entry, Failover, Reads, Replica, SingleLeader};
+use faultline_model::protocols::single_leader::{Entry, Failover, Options, Reads, Replica, SingleLeader, WithOptions};
 use faultline_model::scenario::{Action, ClientRequest, Step};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Run, run};
@@ -119,6 +119,15 @@ fn at_their_own_replicas(mut scenario: TestScenario) -> TestScenario {
     scenario
 }
 
+/// Runs a scenario with a leader that hides unacknowledged writes.
+fn run_hiding(scenario: &TestScenario) -> (WithOptions, Run<WithOptions>) {
+    let (AnyProtocol::SingleLeader(inner), setup) = parse(&scenario.text()) else { panic!("{}", scenario.text()) };
+    let mut options = Options::default();
+    options.hides_unacknowledged = true;
+    let protocol = WithOptions { inner, options };
+    (protocol, run(&protocol, &setup))
+}
+
 /// Generates many reads and writes of two keys, each at the client's own replica.
 fn busy_clients() -> impl Strategy<Value = Vec<String>> {
     let request = (0u32..90, 0u8..3, select(&["read", "read", "write"][..]), select(&["x", "y"][..]));
@@ -178,6 +187,28 @@ proptest! {
         let Run { trace, replicas } = run_scenario(&scenario);
         assert!(is_linearizable(&trace.operations), "{}\n{}", scenario.text(), event_log(&trace));
         assert_at_most_once(&replicas);
+    }
+
+    #[test]
+    fn a_fixed_leader_that_hides_unacknowledged_writes_is_linearizable(
+        scenario in scenarios(protocol("failover=off reads=leader", enough_acks), strategies::network(), StepKinds::Any),
+    ) {
+        let (_, Run { trace, replicas }) = run_hiding(&scenario);
+        assert!(is_linearizable(&trace.operations), "{}\n{}", scenario.text(), event_log(&trace));
+        assert_at_most_once(&replicas);
+    }
+
+    #[test]
+    fn hidden_writes_are_applied_or_discarded_once_faults_are_healed(
+        mut scenario in scenarios(protocol(SAFE, enough_acks), fast_network(), StepKinds::Any),
+    ) {
+        scenario.steps.extend(HEAL_ALL.iter().map(|step| (*step).to_owned()));
+        let (protocol, Run { trace, replicas }) = run_hiding(&scenario);
+        for (replica, _) in &replicas {
+            let context = || format!("{}\n{}", scenario.text(), event_log(&trace));
+            assert!(replica.entries().all(|(_, is_applied)| is_applied), "{}", context());
+            assert_eq!(protocol.holdings(replica), protocol.holdings(&replicas[0].0), "{}", context());
+        }
     }
 
     #[test]

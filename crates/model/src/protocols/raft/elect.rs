@@ -109,6 +109,10 @@ impl Raft {
         last: LogPosition,
         out: &mut Outbox<Self>,
     ) {
+        if self.rules.is_sticky && term > replica.term && self.hears_leader(replica, out.clock) {
+            // It neither adopts the term nor replies.
+            return out.note(Note::Refuses { candidate: from, why: VoteRejection::HearsLeader });
+        }
         self.observe_term(replica, term, out);
         let rejection = self.vote_rejection(replica, from, term, last);
         match rejection {
@@ -120,6 +124,12 @@ impl Raft {
             }
         }
         out.send(from, Message::Vote { term: replica.term, is_yes: rejection.is_none() });
+    }
+
+    /// Returns whether the server is the leader, or has heard from one within the minimum election timeout.
+    fn hears_leader(&self, replica: &Replica, now: Tick) -> bool {
+        let is_recent = |heard: Tick| now.0.saturating_sub(heard.0) < self.timeout.0.0;
+        replica.is_leader() || replica.last_leader_contact.is_some_and(is_recent)
     }
 
     /// Returns the reason to reject a candidate, or `None` to grant the vote.
@@ -168,8 +178,7 @@ impl Raft {
         last: LogPosition,
         out: &mut Outbox<Self>,
     ) {
-        let is_recent = |heard: Tick| out.clock.0.saturating_sub(heard.0) < self.timeout.0.0;
-        let rejection = match replica.is_leader() || replica.last_leader_contact.is_some_and(is_recent) {
+        let rejection = match self.hears_leader(replica, out.clock) {
             true => Some(VoteRejection::HearsLeader),
             false => self.vote_rejection(replica, from, term, last),
         };

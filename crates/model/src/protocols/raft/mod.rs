@@ -14,7 +14,7 @@
 //! **Differences from etcd.** Reads go through the log, as in the paper's basic form, whereas etcd confirms leadership
 //! with a majority (ReadIndex). A new leader therefore needs no immediate no-op entry; the next request serves that
 //! purpose. A partitioned leader stays leader and commits nothing, whereas etcd's steps down after a while
-//! (CheckQuorum).
+//! (CheckQuorum). etcd always has [leader stickiness](Raft::with_leader_stickiness), which is optional here.
 //!
 //! **At-most-once execution.** A leader ignores an operation if its log already has the same or a later one from that
 //! client. A leader that commits an entry it accepted itself responds to the client even if it crashed in between,
@@ -81,7 +81,7 @@ pub struct Replica {
     commit_index: u32,
     /// Id of the current election timer, or 0 for none. Each reset replaces it.
     election_timer: u64,
-    /// Local time of the last contact from a leader. Only kept with PreVote.
+    /// Local time of the last contact from a leader. Only kept with PreVote or leader stickiness.
     last_leader_contact: Option<Tick>,
     /// Requests queued until a leader is known.
     queued: Vec<Request>,
@@ -144,6 +144,16 @@ impl Raft {
             has_pre_vote: false,
             bystander: None,
         }
+    }
+
+    /// Returns the configuration with leader stickiness on or off. With it, a leader ignores candidates, and so does a
+    /// follower that has heard from a leader within the minimum election timeout (Ongaro's thesis, §4.2.3), as in etcd.
+    ///
+    /// The setting is part of `rules`, so replacing that field resets it.
+    #[must_use]
+    pub fn with_leader_stickiness(mut self, is_on: bool) -> Raft {
+        self.rules.is_sticky = is_on;
+        self
     }
 
     /// Returns the quorum size, which includes the candidate or leader itself.

@@ -3,7 +3,7 @@
 use super::{Entry, InitialLogs, Message, Note, Raft, Replica, Timer};
 use crate::ids::{OpId, ShortStr};
 use crate::maths::latency::Leg;
-use crate::protocol::{Effect, EffectSink, Origin, Outbox, Protocol, Request, StoredValue};
+use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
 
 /// The client and the accepting server of a given entry, which no request created.
 pub(super) const NOBODY: u8 = u8::MAX;
@@ -16,30 +16,6 @@ pub(super) const NOBODY: u8 = u8::MAX;
 pub struct RaftWithLogs {
     pub raft: Raft,
     pub logs: Option<InitialLogs>,
-}
-
-/// Passes the inner protocol's effects on as the wrapper's.
-struct Forward<'a>(&'a mut dyn EffectSink<RaftWithLogs>);
-
-impl EffectSink<Raft> for Forward<'_> {
-    fn apply_effect(&mut self, replica: u8, effect: Effect<Raft>) {
-        let effect = match effect {
-            Effect::Send(to, message) => Effect::Send(to, message),
-            Effect::Answer(client, answer) => Effect::Answer(client, answer),
-            Effect::Timer(delay, timer) => Effect::Timer(delay, timer),
-            Effect::Background(delay, timer) => Effect::Background(delay, timer),
-            Effect::Note(note) => Effect::Note(note),
-            Effect::Lead(term) => Effect::Lead(term),
-            Effect::Follow => Effect::Follow,
-        };
-        self.0.apply_effect(replica, effect);
-    }
-}
-
-/// Calls a handler of the inner protocol.
-fn delegate(out: &mut Outbox<RaftWithLogs>, handler: impl FnOnce(&mut Outbox<Raft>)) {
-    let (me, n_replicas, clock) = (out.me, out.n_replicas, out.clock);
-    handler(&mut Outbox { me, n_replicas, clock, rng: &mut *out.rng, effects: &mut Forward(&mut *out.effects) });
 }
 
 impl Protocol for RaftWithLogs {
@@ -62,23 +38,23 @@ impl Protocol for RaftWithLogs {
     }
 
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        delegate(out, |out| self.raft.on_start(replica, out));
+        out.delegate(|out| self.raft.on_start(replica, out));
     }
 
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
-        delegate(out, |out| self.raft.on_request(replica, request, out));
+        out.delegate(|out| self.raft.on_request(replica, request, out));
     }
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
-        delegate(out, |out| self.raft.on_message(replica, from, message, out));
+        out.delegate(|out| self.raft.on_message(replica, from, message, out));
     }
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
-        delegate(out, |out| self.raft.on_timer(replica, timer, out));
+        out.delegate(|out| self.raft.on_timer(replica, timer, out));
     }
 
     fn on_stand(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        delegate(out, |out| self.raft.on_stand(replica, out));
+        out.delegate(|out| self.raft.on_stand(replica, out));
     }
 
     fn on_crash(&self, replica: &mut Replica) {

@@ -2,8 +2,8 @@
 //!
 //! A follower acknowledges an entry on receipt and applies it after the replication lag, as a database writes its log
 //! before its tables. Entries' lags run concurrently, but no entry overtakes an earlier one (with [`Apply::PerKey`], an
-//! earlier one for the same key). A leader applies entries immediately, and a new leader first applies its whole
-//! backlog.
+//! earlier one for the same key). A leader applies entries immediately, or once they are acknowledged if its
+//! [`Options`](super::Options) say so. A new leader first applies its whole backlog.
 
 use super::{Apply, Entry, Note, Replica, SingleLeader, Timer};
 use crate::protocol::Outbox;
@@ -16,10 +16,17 @@ impl SingleLeader {
         replica.log.push(entry);
         let index = replica.log.len();
         if replica.leader_state.is_some() {
-            replica.log.apply(index);
-            return self.answer_waiting(replica, out);
+            return self.apply_as_leader(replica, out);
         }
         self.start_lag(replica, index, term, out);
+    }
+
+    /// Applies the entries that a leader may show to its readers.
+    pub(super) fn apply_as_leader(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
+        let hiding = replica.leader_state.as_ref().filter(|_| replica.options.hides_unacknowledged);
+        let first_hidden = hiding.and_then(|leader_state| leader_state.first_pending());
+        replica.log.apply_before(first_hidden.unwrap_or(replica.log.len() + 1));
+        self.answer_waiting(replica, out);
     }
 
     fn start_lag(&self, replica: &mut Replica, index: u32, term: super::Term, out: &mut Outbox<Self>) {
@@ -52,7 +59,7 @@ impl SingleLeader {
         self.answer_waiting(replica, out);
     }
 
-    /// Restarts the lag of all unapplied entries after a restart.
+    /// Restarts the lag of all unapplied entries, after a restart or after stepping down.
     pub(super) fn restart_lags(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for index in replica.log.unapplied() {
             if let Some(term) = replica.log.get(index).map(|entry| entry.term) {

@@ -344,7 +344,9 @@ impl SingleLeader {
             replica.enter_term(term);
             out.note(Note::Follows { term });
         }
-        out.send(term.leader, Message::Appended { term, upto: replica.log.len() });
+        if !replica.is_isolated_from(term) {
+            out.send(term.leader, Message::Appended { term, upto: replica.log.len() });
+        }
     }
 
     /// Discards the entries that the leader's log lacks. No later leader's log has them either.

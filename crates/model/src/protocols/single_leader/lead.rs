@@ -2,7 +2,7 @@
 //!
 //! While the leader spends `service` on a write, everything else queues, including followers' pings, so a load spike
 //! makes it look dead. Waiting for acknowledgements does not block other requests. Writes are answered in log order,
-//! and reads see unacknowledged writes.
+//! and reads see unacknowledged writes unless the [`Options`](super::Options) hide them.
 //!
 //! A promoted cold standby starts up first, and queues the requests that arrive in the meantime.
 
@@ -105,6 +105,8 @@ impl SingleLeader {
         if replica.leader_state.take().is_some_and(|leader_state| leader_state.is_ready) {
             out.follow();
         }
+        // A follower applies whatever it stores, including writes that it hid as leader.
+        self.restart_lags(replica, out);
     }
 
     pub(super) fn enqueue(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
@@ -153,7 +155,7 @@ impl SingleLeader {
     /// Appends a write to the log and sends it to the followers.
     fn execute(&self, replica: &mut Replica, request: Request, out: &mut Outbox<Self>) {
         let Request { op, client, key, action, .. } = request;
-        let found = replica.log.read(key).map(|(seen, _)| seen);
+        let found = replica.log.newest(key);
         let value = action.apply(found.as_ref().map(|found| &found.value));
         replica.origins.push(Origin::new(op, found.iter().map(|found| found.write)));
         // Report the previous value even for an overwrite, because the log's total order makes it well defined.
@@ -162,10 +164,10 @@ impl SingleLeader {
         let entry = Entry { term: replica.term, op, client, key, value: value.clone() };
         let index = replica.log.len() + 1;
         out.note(Note::Writes { entry: entry.clone(), index });
-        self.store(replica, entry, out);
         if let Some(leader_state) = &mut replica.leader_state {
             leader_state.pending.push(PendingWrite { index, client, op, key, value, outcome });
         }
+        self.store(replica, entry, out);
         self.ship(replica, out);
         self.respond_to_acked(replica, out);
     }
@@ -183,10 +185,18 @@ impl SingleLeader {
             }
             out.answer(client, Answer { op, outcome, context: index_context(index) });
         }
+        if replica.options.hides_unacknowledged {
+            self.apply_as_leader(replica, out);
+        }
     }
 }
 
 impl LeaderState {
+    /// Returns the index of the oldest write that awaits acknowledgements.
+    pub fn first_pending(&self) -> Option<u32> {
+        self.pending.first().map(|pending| pending.index)
+    }
+
     fn new(is_new: bool, progress: Progress, n_replicas: u8) -> LeaderState {
         LeaderState {
             is_new,

@@ -114,6 +114,13 @@ impl Log {
         Some((ReadValue { value: entry.value.clone()?, write: entry.op }, index))
     }
 
+    /// Returns a key's newest value in a leader's log, applied or not.
+    pub fn newest(&self, key: ShortStr) -> Option<ReadValue> {
+        let mut unapplied = self.entries[self.n_applied..].iter().rev().filter(|entry| entry.key == key);
+        let hidden = unapplied.find_map(|entry| Some(ReadValue { value: entry.value.clone()?, write: entry.op }));
+        hidden.or_else(|| Some(self.read(key)?.0))
+    }
+
     /// Returns whether an entry is applied. Index 0 counts as applied.
     pub fn is_applied(&self, index: u32) -> bool {
         index == 0 || self.stages.get(index as usize - 1) == Some(&Stage::Applied)
@@ -152,6 +159,13 @@ impl Log {
             self.n_applied += 1;
         }
         self.serve(index);
+    }
+
+    /// Applies all entries before index `end`, in order.
+    pub fn apply_before(&mut self, end: u32) {
+        while self.n_applied as u32 + 1 < end {
+            self.apply(self.n_applied as u32 + 1);
+        }
     }
 
     fn serve(&mut self, index: u32) {

@@ -17,8 +17,8 @@
 //! client. A duplicate request therefore has no effect and gets no second response.
 //!
 //! **Caveats.** A write with too few acknowledgements is not rolled back: its client times out, but it stays in the
-//! log. Reads on the leader return writes that no follower has yet. A request forwarded to a crashed leader is lost and
-//! not retried.
+//! log. Reads on the leader return writes that no follower has yet, unless its [`Options`] hide them. A request
+//! forwarded to a crashed leader is lost and not retried.
 //!
 //! Not modelled: snapshots and log compaction, membership changes, multi-key transactions, and clients that discover
 //! the new leader themselves (service discovery).
@@ -29,6 +29,7 @@ mod failover;
 mod lead;
 mod log;
 mod message;
+mod options;
 mod reads;
 mod replicate;
 
@@ -36,6 +37,7 @@ pub use batched::Batched;
 pub use failover::Failover;
 pub use log::{Entry, Term};
 pub use message::{Message, Note};
+pub use options::{Options, WithOptions};
 pub use reads::Reads;
 
 use crate::ids::ShortStr;
@@ -80,6 +82,8 @@ pub enum Apply {
 #[derive(Clone, Debug)]
 pub struct Replica {
     id: u8,
+    /// Set by [`WithOptions`]. They are not in [`SingleLeader`], where a new field would break struct literals.
+    options: Options,
     /// Durable.
     log: Log,
     /// Durable: the current term and its leader, which may be this replica.
@@ -161,6 +165,11 @@ impl Replica {
     pub fn leads(&self) -> Option<Term> {
         self.leader_state.as_ref().filter(|leader| leader.is_ready).map(|_| self.term)
     }
+
+    /// Returns whether it ignores the leader of `term` because it follows another, or is another.
+    fn is_isolated_from(&self, term: Term) -> bool {
+        self.options.isolates_leaders && term != self.term
+    }
 }
 
 impl Protocol for SingleLeader {
@@ -172,6 +181,7 @@ impl Protocol for SingleLeader {
     fn replica(&self, id: u8) -> Replica {
         Replica {
             id,
+            options: Options::default(),
             log: Log::default(),
             term: Term { number: 1, leader: 0 },
             promised: 1,

@@ -6,8 +6,9 @@
 //! A follower that is far behind gets one batch at a time, each after it has acknowledged the previous one.
 //!
 //! With fencing, entries are accepted only from the leader of the highest known term, and only after its announcement
-//! has reconciled the logs ([`failover`](super::failover)). Without fencing, any leader's entries are accepted. If two
-//! leaders fill the same index, the first entry to arrive stays and the logs diverge permanently.
+//! has reconciled the logs ([`failover`](super::failover)). Without fencing, any leader's entries are accepted, unless
+//! the [`Options`](super::Options) isolate the leaders. If two leaders fill the same index, the first entry to arrive
+//! stays and the logs diverge permanently.
 
 use std::rc::Rc;
 
@@ -83,7 +84,8 @@ impl SingleLeader {
         entries: &[Entry],
         out: &mut Outbox<Self>,
     ) {
-        if self.reject_if_stale(replica, from, term, out) || self.has_fencing() && term != replica.term {
+        let is_ignored = self.has_fencing() && term != replica.term || replica.is_isolated_from(term);
+        if self.reject_if_stale(replica, from, term, out) || is_ignored {
             return;
         }
         let has_gap = first > replica.log.len() + 1;

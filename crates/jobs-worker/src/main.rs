@@ -16,7 +16,7 @@ use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
-use faultline_model::protocols::single_leader::SingleLeader;
+use faultline_model::protocols::single_leader::{SingleLeader, WithOptions};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The number of work units between clock checks: a few milliseconds for the most expensive jobs.
@@ -74,7 +74,7 @@ fn start(request: &str) -> Option<BoxedJob> {
         TaskKind::LeaderlessSearch => start_as::<SearchTask<Leaderless>>(request),
         TaskKind::MultiLeaderSearch => start_as::<SearchTask<MultiLeader>>(request),
         TaskKind::RaftSearch => start_as::<SearchTask<Raft>>(request),
-        TaskKind::SingleLeaderSearch => start_as::<SearchTask<SingleLeader>>(request),
+        TaskKind::SingleLeaderSearch => start_as::<SearchTask<WithOptions<SingleLeader>>>(request),
         TaskKind::RaftRuns => start_as::<RaftRuns>(request),
         TaskKind::Rebalancing => start_as::<rebalance::Setup>(request),
         TaskKind::Placement => start_as::<PlacementTask>(request),

@@ -147,7 +147,8 @@ fn a_search_in_a_worker_matches_the_main_thread() {
     }
     assert!(is_found(search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)));
     assert!(is_found(search_spec(MultiLeader::new(3), Property::NoAckedWriteLost)));
-    assert!(is_found(search_spec(SingleLeader::new(3), Property::NoStaleRead)));
+    let single_leader = WithOptions { inner: SingleLeader::new(3), options: Default::default() };
+    assert!(is_found(search_spec(single_leader, Property::NoStaleRead)));
     let consensus = CasPaxos { timeout: Tick(100_000), retry_pause_max: Tick(10_000), n_tries_max: 3 };
     let short = Scope { n_steps: 2, n_late: 0, n_long: 0, special: 1, can_stand: true };
     assert!(!is_found(SearchSpec { scope: short, ..search_spec(consensus, Property::Linearizable) }));

@@ -15,7 +15,7 @@ use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials};
-use faultline_model::protocols::single_leader::SingleLeader;
+use faultline_model::protocols::single_leader::{SingleLeader, WithOptions};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 use serde::de::DeserializeOwned;
@@ -50,7 +50,7 @@ impl Searchable for MultiLeader {
     const KIND: TaskKind = TaskKind::MultiLeaderSearch;
 }
 
-impl Searchable for SingleLeader {
+impl Searchable for WithOptions<SingleLeader> {
     const KIND: TaskKind = TaskKind::SingleLeaderSearch;
 }
 

@@ -54,6 +54,8 @@ pub struct RaftConfig {
     pub logs: Option<InitialLogs>,
     pub rules: SafetyRules,
     pub has_pre_vote: bool,
+    /// Whether servers ignore candidates while they hear from a leader.
+    pub has_sticky_leader: bool,
     /// A server whose election timer never starts an election.
     pub bystander: Option<u8>,
     pub heartbeat: Tick,
@@ -74,6 +76,7 @@ impl Default for RaftConfig {
             logs: None,
             rules: SafetyRules::ALL,
             has_pre_vote: false,
+            has_sticky_leader: false,
             bystander: None,
             heartbeat: Tick(50_000),
             election_timeout: Tick(150_000),
@@ -96,6 +99,7 @@ impl RaftConfig {
             has_pre_vote: self.has_pre_vote,
             bystander: self.bystander,
         }
+        .with_leader_stickiness(self.has_sticky_leader)
     }
 
     /// Returns the protocol configuration with the initial logs.
@@ -233,6 +237,7 @@ impl Config for RaftConfig {
             },
         ),
         row("prevote", strings::PRE_VOTE, &BoolSetting { lens: lens!(has_pre_vote), is_inverted: false }),
+        row("sticky", strings::STICKY_LEADER, &BoolSetting { lens: lens!(has_sticky_leader), is_inverted: false }),
         row(
             "never",
             strings::BYSTANDER,
@@ -322,7 +327,7 @@ mod tests {
     proptest! {
         #[test]
         fn any_query_round_trips(
-            query in "((newest|first|log|vote|match|majority|own|logs|servers|prevote|never|beat|wait|spread|lat|loss|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
+            query in "((newest|first|log|vote|match|majority|own|logs|servers|prevote|sticky|never|beat|wait|spread|lat|loss|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
         ) {
             testing::assert_query_round_trip::<RaftConfig>(&query)?;
         }

@@ -24,6 +24,7 @@ pub const INITIAL_LOGS: &str = "Initial logs";
 
 pub const ELECTIONS: &str = "Elections";
 pub const PRE_VOTE: &str = "Pre-vote: ask before starting an election";
+pub const STICKY_LEADER: &str = "Leader stickiness: ignore candidates while a leader is heard";
 pub const BYSTANDER: &str = "Server that never becomes a candidate";
 pub const HEARTBEAT: &str = "Heartbeat interval";
 pub const ELECTION_TIMEOUT: &str = "Minimum election timeout";

@@ -24,12 +24,12 @@ pub fn main_controls(session: &LeaderSession) -> Html {
 
 /// Renders the settings for replication lag and read routing.
 pub fn read_settings(session: &LeaderSession) -> Html {
-    panel("reading", strings::READING, vec![fields(session, "", &["reads", "ask", "lag", "apply"])])
+    panel("reading", strings::READING, vec![fields(session, "", &["reads", "visible", "ask", "lag", "apply"])])
 }
 
 /// Renders the settings for failure detection and failover.
 pub fn failover_settings(session: &LeaderSession) -> Html {
-    let keys = ["failover", "ping", "timeout", "majority", "fencing", "standby", "service"];
+    let keys = ["failover", "ping", "timeout", "majority", "fencing", "rivals", "standby", "service"];
     panel("replacing", strings::FAILOVER_PANEL, vec![fields(session, "", &keys)])
 }
 

@@ -6,7 +6,7 @@
 
 use faultline_model::closed_loop::{Phase, play};
 use faultline_model::history::Value;
-use faultline_model::protocols::single_leader::{Batched, Message};
+use faultline_model::protocols::single_leader::{Batched, Message, WithOptions};
 use faultline_model::tick::Tick;
 use std::collections::BTreeMap;
 
@@ -101,7 +101,8 @@ impl LiveLab for LeaderConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let phases: Vec<Phase<Batched>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
+        let phases: Vec<Phase<WithOptions<Batched>>> =
+            phases.iter().map(|(from, config)| config.phase(*from)).collect();
         let mut logs = LogRecorder::with_initial_leader(config.followers + 1);
         let setup = with_clients(config.setup(), 2, Tick(6_000), CLIENT_TIMEOUT);
         let run = play(&setup, &phases, until, &mut |moment| {
@@ -124,7 +125,7 @@ impl LiveLab for LeaderConfig {
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<Batched>(&*traces[0])
+        trace_fingerprint::<WithOptions<Batched>>(&*traces[0])
     }
 
     fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
@@ -150,9 +151,10 @@ impl LiveLab for LeaderConfig {
 }
 
 impl LeaderConfig {
-    fn phase(&self, from: Tick) -> Phase<Batched> {
-        let protocol = Batched { inner: self.protocol(), pause: if self.acks == 0 { BATCH } else { Tick::ZERO } };
-        Phase { from, protocol, round: leader_workload(PERIOD) }
+    fn phase(&self, from: Tick) -> Phase<WithOptions<Batched>> {
+        let WithOptions { inner, options } = self.protocol();
+        let inner = Batched { inner, pause: if self.acks == 0 { BATCH } else { Tick::ZERO } };
+        Phase { from, protocol: WithOptions { inner, options }, round: leader_workload(PERIOD) }
     }
 }
 

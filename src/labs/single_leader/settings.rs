@@ -3,7 +3,7 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::single_leader::{Apply, Failover, Reads, SingleLeader};
+use faultline_model::protocols::single_leader::{Apply, Failover, Options, Reads, SingleLeader, WithOptions};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
@@ -33,6 +33,8 @@ const SERVICE_MAX: Tick = Tick(1_000_000);
 const APPLY: Choices<Apply> = &[("log", Apply::InOrder), ("key", Apply::PerKey)];
 const READS: Choices<Reads> =
     &[("any", Reads::Any), ("leader", Reads::Leader), ("own", Reads::OwnFromLeader), ("wait", Reads::WaitForVersion)];
+const VISIBILITY: Choices<bool> = &[("once", false), ("acked", true)];
+const RIVALS: Choices<bool> = &[("replicate", false), ("ignore", true)];
 const ROUTINGS: Choices<Routing> = &[("own", Routing::Own), ("stay", Routing::Sticky), ("turn", Routing::Rotate)];
 
 /// Query keys that belong to the replication log lab but still appear in old URLs of this one.
@@ -54,6 +56,7 @@ pub struct LeaderConfig {
     pub routing: Routing,
     pub has_failover: bool,
     pub failover: Failover,
+    pub options: Options,
     /// Service time of a write at the leader.
     pub service: Tick,
     pub latency: Latency,
@@ -81,6 +84,7 @@ impl Default for LeaderConfig {
                 fencing: true,
                 startup: Tick::ZERO,
             },
+            options: Options::default(),
             service: Tick::ZERO,
             latency: Latency::Constant(Tick(2_000)),
             loss: Decimal::default(),
@@ -92,8 +96,8 @@ impl Default for LeaderConfig {
 
 impl LeaderConfig {
     /// Returns the single-leader protocol.
-    pub fn protocol(&self) -> SingleLeader {
-        SingleLeader {
+    pub fn protocol(&self) -> WithOptions {
+        let inner = SingleLeader {
             acks: self.acks,
             lag: self.lag,
             apply: self.apply,
@@ -102,7 +106,8 @@ impl LeaderConfig {
             service: self.service,
             retry: RETRY,
             ..SingleLeader::new(self.followers + 1)
-        }
+        };
+        WithOptions { inner, options: self.options }
     }
 
     /// Returns the cluster and scenario.
@@ -178,6 +183,15 @@ impl Config for LeaderConfig {
         row("apply", strings::APPLY_LABEL, &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: strings::apply }),
         row("reads", strings::READS_LABEL, &ChoiceSetting { lens: lens!(reads), choices: READS, name: strings::reads }),
         row(
+            "visible",
+            strings::VISIBILITY_LABEL,
+            &ChoiceSetting {
+                lens: lens!(options.hides_unacknowledged),
+                choices: VISIBILITY,
+                name: strings::visibility,
+            },
+        ),
+        row(
             "ask",
             strings::ROUTING_LABEL,
             &ChoiceSetting { lens: lens!(routing), choices: ROUTINGS, name: strings::routing },
@@ -206,6 +220,11 @@ impl Config for LeaderConfig {
             "fencing",
             strings::FENCING_LABEL,
             &ChoiceSetting { lens: lens!(failover.fencing), choices: OFF_ON, name: strings::fencing },
+        ),
+        row(
+            "rivals",
+            strings::RIVALS_LABEL,
+            &ChoiceSetting { lens: lens!(options.isolates_leaders), choices: RIVALS, name: strings::rivals },
         ),
         row(
             "standby",
@@ -311,7 +330,7 @@ mod tests {
                 loss: expected a percentage from 0 to 100, such as 99.9, not `101`; used 0 instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 log: the log has a lab of its own now, with these settings: labs/replication_log/?log=tree&script=drop;insert+author=bob
-                color: this page has no such setting and ignored it; it knows live, followers, acks, lag, apply, reads, ask, failover, ping, timeout, majority, fencing, standby, service, lat, loss, dup, seed, do, at, set, trace"#]],
+                color: this page has no such setting and ignored it; it knows live, followers, acks, lag, apply, reads, visible, ask, failover, ping, timeout, majority, fencing, rivals, standby, service, lat, loss, dup, seed, do, at, set, trace"#]],
         );
     }
 
@@ -324,7 +343,7 @@ mod tests {
     proptest! {
         #[test]
         fn any_query_round_trips(
-            query in "((followers|acks|lag|apply|reads|ask|failover|ping|timeout|majority|fencing|standby|service|lat|loss|dup|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
+            query in "((followers|acks|lag|apply|reads|visible|ask|failover|ping|timeout|majority|fencing|rivals|standby|service|lat|loss|dup|seed|do|at|trace)=[a-z0-9 .;=-]{0,12}&?){0,8}"
         ) {
             testing::assert_query_round_trip::<LeaderConfig>(&query)?;
         }

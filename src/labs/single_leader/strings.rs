@@ -21,6 +21,7 @@ pub const ACKS_LABEL: &str = "Synchronous followers (0 = asynchronous)";
 
 pub const READING: &str = "Reading from followers";
 pub const READS_LABEL: &str = "Reads are answered by";
+pub const VISIBILITY_LABEL: &str = "The leader shows a write to readers";
 pub const ROUTING_LABEL: &str = "Clients send requests to";
 pub const LAG_LABEL: &str = "Replication lag: delay before a follower applies an entry";
 pub const LAG_HINT: &str = "10ms, 5ms..40ms (uniform), exp 10ms (exponential)";
@@ -32,6 +33,7 @@ pub const PING_LABEL: &str = "Heartbeat interval";
 pub const TIMEOUT_LABEL: &str = "Timeout before followers suspect the leader";
 pub const MAJORITY_LABEL: &str = "An election needs";
 pub const FENCING_LABEL: &str = "Fencing";
+pub const RIVALS_LABEL: &str = "Without fencing, two leaders";
 pub const STANDBY_LABEL: &str = "New leader’s start-up time";
 pub const STANDBY_HINT: &str = "hot for a hot standby, or a time such as 60ms for a cold one";
 pub const SERVICE_LABEL: &str = "Leader’s service time per write";
@@ -63,6 +65,14 @@ pub fn reads(reads: Reads) -> &'static str {
         Reads::OwnFromLeader => "the leader, if the client has written the key",
         Reads::WaitForVersion => "any server that has what the client saw",
     }
+}
+
+pub fn visibility(hides_unacknowledged: bool) -> &'static str {
+    if hides_unacknowledged { "once it is acknowledged" } else { "at once" }
+}
+
+pub fn rivals(are_isolated: bool) -> &'static str {
+    if are_isolated { "ignore each other" } else { "replicate to each other" }
 }
 
 pub fn routing(routing: Routing) -> &'static str {

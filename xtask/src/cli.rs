@@ -1,12 +1,12 @@
 //! Parses xtask's command line.
 //!
-//! The parser is a plain `match`: there are only five commands, and every dependency of xtask has to compile before
+//! The parser is a plain `match`: there are only six commands, and every dependency of xtask has to compile before
 //! the user sees any output.
 
 use crate::{
     bench,
     build::{self, Mode},
-    test,
+    record, test,
 };
 use anyhow::{Result, bail};
 use std::path::PathBuf;
@@ -28,9 +28,9 @@ build                    Write the static site to dist/
 
 test [GROUP]...          Run tests (default: quick)
     quick                Formatting, clippy, JavaScript lint, unit and native tests, browser smoke tests
-    extended             Clippy for wasm32, docs, prometheus, e2e, compat and install
+    extended             Clippy for wasm32, Python lint, docs, prometheus, e2e, compat and install
     full                 quick and extended
-    lint                 Formatting, clippy (native and wasm32) and JavaScript lint and types
+    lint                 Formatting, clippy (native and wasm32), and lint and types for JavaScript and Python
     js                   JavaScript lint, types and unit tests
     native               Native tests of the whole workspace
     smoke                Browser smoke tests on a development build
@@ -53,7 +53,10 @@ bench [GROUP]...         Run benchmarks (default: all groups)
     --no-build           Measure the existing dist/
     --beside <DIR>       Compare the quorum lab with the page in DIR; other groups then run only if named
 
-setup                    Install all tools and list them
+record [PREFIX]...       Record scenarios on etcd, PostgreSQL and Valkey (default: all; Linux only)
+    --check              Write nothing, and fail if an outcome differs from its recording
+
+setup                    Install all tools, except the servers for `record`, and list them
 
 Each command installs the tools it needs. See CONTRIBUTING.md for details.";
 
@@ -64,6 +67,7 @@ pub enum Command {
     Build(build::Options),
     Test(test::Options),
     Bench(bench::Options),
+    Record(record::Options),
     Setup,
     Help,
 }
@@ -83,6 +87,7 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
         "build" => Command::Build(build::Options::new(Mode::Release)),
         "test" => Command::Test(test::Options { playwright_args: forwarded.to_vec(), ..test::Options::default() }),
         "bench" => Command::Bench(bench::Options::default()),
+        "record" => Command::Record(record::Options::default()),
         "setup" => Command::Setup,
         "help" | "--help" | "-h" => Command::Help,
         other => bail!("unknown command `{other}`\n\n{USAGE}"),
@@ -112,6 +117,8 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
             (Command::Test(options), group) if test::Group::parse(group).is_some() => {
                 options.groups.extend(test::Group::parse(group));
             }
+            (Command::Record(options), "--check") => options.check = true,
+            (Command::Record(options), prefix) if !prefix.starts_with('-') => options.prefixes.push(prefix.to_owned()),
             (_, other) => bail!("unexpected argument `{other}` for `{name}`\n\n{USAGE}"),
         }
     }
@@ -187,6 +194,8 @@ mod tests {
         check(&format!("build --site-url {url}"), Ok(Command::Build(options)));
         let options = bench::Options { groups: vec!["labs".into()], compare_with: None, no_build: true };
         check("bench labs --no-build", Ok(Command::Bench(options)));
+        let options = record::Options { check: true, prefixes: vec!["etcd".into()] };
+        check("record etcd --check", Ok(Command::Record(options)));
         check(
             "test native e2e --no-build -- --grep lab",
             Ok(Command::Test(test::Options {

@@ -21,6 +21,7 @@ mod lms;
 mod minify;
 mod minify_imports;
 mod precache;
+mod record;
 mod references;
 mod serve;
 mod setup;
@@ -43,6 +44,7 @@ fn main() -> ExitCode {
         Command::Build(options) => build::run(&options),
         Command::Test(options) => test::run(&options),
         Command::Bench(options) => bench::run(&options),
+        Command::Record(options) => record::run(&options),
         Command::Setup => setup::run(),
         Command::Help => {
             println!("{}", cli::USAGE);

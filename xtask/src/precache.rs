@@ -183,7 +183,9 @@ mod tests {
 
     #[test]
     fn unlisted_and_on_demand_chunks_are_deferred() {
-        for chunk in ["a_new_lab", "a_new_lab_tabs", "a_new_lab_static", "teaching", "later_7", "quorum_search"] {
+        for chunk in
+            ["a_new_lab", "a_new_lab_tabs", "a_new_lab_static", "teaching", "later_7", "quorum_search", "real_system"]
+        {
             assert!(is_deferred_chunk(chunk), "{chunk}");
         }
         for chunk in ["quorum", "quorum_tabs", "cap_static", "shared_3", "studying"] {

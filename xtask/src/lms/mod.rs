@@ -40,8 +40,15 @@ pub const PACKAGES_DIR: &str = "packages";
 /// The route of the protocol editor.
 const EDITOR_ROUTE: &str = "write/";
 /// The chunks that pages load on demand, apart from each lab's own, as route prefix and chunk name prefix: glossary
-/// popups, card pictures and the readers for imported keys.
-const LAZY_CHUNKS: [(&str, &str); 3] = [("", "definition"), ("cards/", "studying_"), ("labs/placement/", "files")];
+/// popups, card pictures, the readers for imported keys and the recordings of real systems.
+const LAZY_CHUNKS: [(&str, &str); 6] = [
+    ("", "definition"),
+    ("cards/", "studying_"),
+    ("labs/placement/", "files"),
+    ("labs/single_leader/", "real_system"),
+    ("labs/raft/", "real_system"),
+    ("labs/cap/", "real_system"),
+];
 /// The player's HTML template.
 const LAUNCH_TEMPLATE: &str = "course.html";
 /// The directory of the player's other files within a package.

@@ -14,12 +14,14 @@ mod npm;
 mod prometheus;
 mod python;
 mod rust;
+mod servers;
 
 pub use browser::{chromedriver, chromium, headless_chromium};
 pub use compat::{firefox, nginx};
 pub use npm::{e2e_dir, esbuild, hash_rings_dir, lightningcss, vendored_licences, vendored_modules, wasm_opt};
 pub use prometheus::promtool;
-pub use python::{anki_dir, simpy_dir};
+pub use python::{anki_dir, python_linters_path, simpy_dir};
+pub use servers::servers_path;
 
 use crate::{background, build::Mode, bundle_tools, shell};
 use anyhow::{Context, Result};
@@ -27,8 +29,9 @@ use browser::{CHROMEDRIVER, CHROMIUM, HEADLESS_CHROMIUM};
 use compat::{FIREFOX, NGINX, WEBKIT};
 use npm::{E2E_PACKAGES, HASH_RINGS, NODE, OPTIMISERS, VENDORED_PACKAGES};
 use prometheus::PROMTOOL;
-use python::{ANKI, PYTHON, SIMPY};
+use python::{ANKI, MYPY, PYTHON, RUFF, SIMPY};
 use rust::{LINT_COMPONENTS, RUSTC, WASM_TARGET};
+use servers::SERVERS;
 use std::{path::PathBuf, sync::Mutex, time::Instant};
 
 /// An external program or package that a command needs.
@@ -89,6 +92,10 @@ pub const E2E: &[Tool] = &[NODE, PYTHON, ANKI, E2E_PACKAGES, CHROMIUM, HEADLESS_
 pub const COMPAT: &[Tool] = &[NODE, PYTHON, E2E_PACKAGES, HEADLESS_CHROMIUM, FIREFOX, WEBKIT, NGINX];
 /// Tools for the tests of the Prometheus rules.
 pub const PROMETHEUS: &[Tool] = &[PROMTOOL];
+/// Tools for the recorder's lint and type check.
+pub const PYTHON_LINT: &[Tool] = &[PYTHON, RUFF, MYPY];
+/// Tools for recording real systems.
+pub const RECORD: &[Tool] = &[PYTHON, SERVERS];
 /// Tools for the hash ring benchmark.
 pub const RING_BENCH: &[Tool] = &[NODE, HASH_RINGS];
 /// Tools for the queue benchmark.
@@ -138,6 +145,7 @@ pub fn run() -> Result<()> {
         QUEUE_BENCH,
         COMPAT,
         PROMETHEUS,
+        PYTHON_LINT,
     ];
     for tool in all.into_iter().flatten() {
         if !listed.contains(&tool.name) {

@@ -3,7 +3,7 @@
 use super::{Tool, tools_dir};
 use crate::{files, shell};
 use anyhow::{Context, Result};
-use std::{fs, path::PathBuf, sync::Mutex};
+use std::{env, ffi::OsString, fs, path::PathBuf, sync::Mutex};
 
 struct PipPackage {
     name: &'static str,
@@ -12,6 +12,8 @@ struct PipPackage {
 
 const ANKI_PACKAGE: PipPackage = PipPackage { name: "anki", version: "26.9.3" };
 const SIMPY_PACKAGE: PipPackage = PipPackage { name: "simpy", version: "4.1.2" };
+const RUFF_PACKAGE: PipPackage = PipPackage { name: "ruff", version: "0.17.8" };
+const MYPY_PACKAGE: PipPackage = PipPackage { name: "mypy", version: "2.5.0" };
 /// A marker file, written once the installation has succeeded.
 const INSTALLED_VERSION_FILE: &str = "installed-version";
 
@@ -33,6 +35,25 @@ pub const SIMPY: Tool = Tool {
     install: || SIMPY_PACKAGE.install(),
     lock: &PIP_LOCK,
 };
+pub const RUFF: Tool = Tool {
+    name: "ruff",
+    find: || Ok(RUFF_PACKAGE.find()),
+    install_time: "a few seconds",
+    install: || RUFF_PACKAGE.install(),
+    lock: &PIP_LOCK,
+};
+pub const MYPY: Tool = Tool {
+    name: "mypy",
+    find: || Ok(MYPY_PACKAGE.find()),
+    install_time: "a few seconds",
+    install: || MYPY_PACKAGE.install(),
+    lock: &PIP_LOCK,
+};
+
+/// Returns the `PYTHONPATH` for ruff and mypy.
+pub fn python_linters_path() -> Result<OsString> {
+    Ok(env::join_paths([RUFF_PACKAGE.name, MYPY_PACKAGE.name].map(tools_dir))?)
+}
 
 /// Returns the `PYTHONPATH` entry for the Anki library.
 pub fn anki_dir() -> PathBuf {

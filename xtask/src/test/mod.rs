@@ -191,7 +191,14 @@ mod tests {
     fn lint_covers_both_targets() {
         assert_eq!(
             step_names(&[Group::Lint]),
-            ["Formatting", "JavaScript lint", "JavaScript types", "Clippy", "Clippy for wasm32"]
+            [
+                "Formatting",
+                "JavaScript lint",
+                "JavaScript types",
+                "Clippy",
+                "Python lint and types",
+                "Clippy for wasm32"
+            ]
         );
     }
 

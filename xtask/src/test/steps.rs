@@ -5,7 +5,7 @@ use super::{
     TestRun, playwright, site_build, wasm_tests,
 };
 use crate::{
-    background, build, files, install_test,
+    background, build, files, install_test, record,
     setup::{self, Tool},
     shell, size_budget,
 };
@@ -34,6 +34,12 @@ pub const STEPS: &[Step] = &[
     Step { name: "Native tests", groups: &[Quick, Native], tools: setup::NATIVE, run: native_tests },
     Step { name: "Development build", groups: &[Quick, Smoke], tools: &[], run: |run| run.sites.wait_for_dev() },
     Step { name: "Smoke tests", groups: &[Quick, Smoke], tools: setup::SMOKE, run: smoke_tests },
+    Step {
+        name: "Python lint and types",
+        groups: &[Extended, Lint],
+        tools: setup::PYTHON_LINT,
+        run: |_| record::lint(),
+    },
     // The next three steps come before the release build, whose link-time optimisation leaves a core free for them.
     Step {
         name: "Clippy for wasm32",

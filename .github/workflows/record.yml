@@ -1,0 +1,19 @@
+# Checks that etcd, PostgreSQL and Valkey still behave as recorded. See docs/validation.md.
+name: record
+on:
+  schedule:
+    - cron: "41 4 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install stable --profile minimal && rustup default stable
+      # `cargo xtask record` installs the servers with the runner's conda.
+      - run: PATH="$PATH:$CONDA/bin" cargo xtask record --check

@@ -47,6 +47,26 @@ const CLAIMS: &[Claim] = &[
         ],
     },
     Claim {
+        statement: "a leader that hides unacknowledged writes can be behind its follower",
+        lab: "single_leader",
+        query: "visible=acked&acks=2&failover=off&lag=0ms&do=0 write c0 r0 x=7;10 crash r2;11 write c0 r0 x=8;\
+                120 read c1 r1 x;125 read c1 r0 x",
+        lines: &["c1 read x: 8", "c1 read x: 7"],
+    },
+    Claim {
+        statement: "a failover without a majority of the replicas loses a write that two of three have",
+        lab: "single_leader",
+        query: "majority=off&acks=1&lag=0ms&do=0 write c0 r0 x=1;10 partition r0 r2 | r1;11 write c0 r0 x=2;120 heal;\
+                250 read c1 r1 x",
+        lines: &["c0 write x=2: done", "c1 read x: 1", "Acknowledged writes lost: 1"],
+    },
+    Claim {
+        statement: "with leader stickiness, one cut link does not depose the leader",
+        lab: "raft",
+        query: "sticky=on&do=0 partition r0 | r2;10..910/100 write c1 r1 x",
+        lines: &["r2 hears no leader, and stands for election", "Elections won: 0", "Without a working leader: 0"],
+    },
+    Claim {
         statement: "a remote data centre writes quickly to its own leader and slowly to a single leader",
         lab: "multi_leader",
         query: "do=0 write c0 x=1;200 write c1 x=2",

@@ -73,7 +73,7 @@ pub const KNOWN_SYSTEMS: [[&str; 4]; 7] = [
     ],
     [
         "etcd",
-        "C: writes and reads need a majority",
+        "C: writes and reads need a majority, and otherwise time out",
         "serializable reads (--consistency=s): any member answers",
         "API guarantees",
     ],

@@ -8,6 +8,7 @@
 //! - [`challenges`], [`share`]: Challenges mode and the Share tab, which every lab has
 //! - [`story`], [`presenter`]: the guided opening, and presenter mode
 //! - `sim`, `live`, `cluster_page`: finite scenarios, live runs and their page, for the labs that run the simulator
+//! - [`real_system`]: recordings of real databases, and the settings that imitate them
 //! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
@@ -24,6 +25,7 @@ pub(crate) mod live;
 pub mod presenter;
 pub mod prometheus_rules;
 pub mod queue_page;
+pub mod real_system;
 pub mod service_inputs;
 pub mod session;
 pub mod setting;

@@ -1,4 +1,4 @@
-//! The four tabs below a lab's picture. Each lab declares its sections in a table, and at most one tab is open.
+//! The tabs below a lab's picture. Each lab declares its sections in a table, and at most one tab is open.
 //!
 //! The open tab re-renders on every change. Closed tabs re-render only when the page is idle, so that they never slow
 //! down a slider. They stay in the DOM, hidden, because the print script and embed hosts that ask for the result read
@@ -27,13 +27,17 @@ pub enum Tab {
     Run,
     /// The settings that are not beside the picture.
     Settings,
+    /// Recordings of real systems.
+    RealSystem,
     Share,
 }
 
+pub const REAL_SYSTEM: &str = "On a real system";
 /// Each tab with its DOM id and its name.
-const TABS: [(Tab, &str, &str); 4] = [
+const TABS: [(Tab, &str, &str); 5] = [
     (Tab::Theory, "tab-theory", "Theory"),
     (Tab::Run, "tab-run", "This run"),
+    (Tab::RealSystem, "tab-real", REAL_SYSTEM),
     (Tab::Settings, "tab-settings", "Settings"),
     (Tab::Share, "tab-share", "Share"),
 ];

@@ -36,6 +36,10 @@ pub const PREDICTIONS: EmbedOption = ("predictions", crate::lab_kit::challenges:
 pub const CHALLENGES: EmbedOption = ("challenges", crate::lab_kit::challenges::CHALLENGES);
 /// The share tab, which every lab has.
 pub const SHARE: EmbedOption = ("take", crate::lab_kit::share::SHARE);
+/// The recordings of real systems.
+pub const REAL_SYSTEM: EmbedOption = ("real-system", crate::lab_kit::tabs::REAL_SYSTEM);
+/// The settings that imitate real systems.
+pub const NAMED_CONFIGS: EmbedOption = ("named-configs", crate::lab_kit::real_system::named_configs::TITLE);
 /// The timeline, in labs that use the simulator.
 pub const TIMELINE: EmbedOption = ("timeline", crate::viz::strings::TIMELINE);
 

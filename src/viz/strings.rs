@@ -202,7 +202,8 @@ pub fn replica_state(state: &ReplicaState) -> String {
 
 /// Describes a leader: `leader, term 2`.
 pub fn leader(term: u16) -> String {
-    format!("leader, term {term}")
+    // Terms start at 1. A recording of a real system has none.
+    if term == 0 { LEADER.to_owned() } else { format!("leader, term {term}") }
 }
 
 /// Label of a leader in the cluster view.

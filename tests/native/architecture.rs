@@ -37,6 +37,7 @@ const LAYERS: &[&str] = &[
     "viz",
     "lab_kit",
     "lab_kit::sim",
+    "lab_kit::real_system",
     "lab_kit::live",
     "lab_kit::cluster_page",
     "labs",

@@ -19,6 +19,7 @@ mod markup;
 mod pages;
 mod parity;
 mod project;
+mod real_systems;
 mod reports;
 mod source;
 mod syllabus;

@@ -105,6 +105,12 @@ impl Experiment {
         Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
     }
 
+    /// Wraps a run that was recorded elsewhere, given each replica's final values and whether it is up.
+    pub fn from_recording(recording: Rc<dyn Recording>, replicas: Vec<(Vec<StoredValue>, bool)>) -> Experiment {
+        let check_inputs = Rc::new(CheckInputs { origins: Vec::new(), awaited: Vec::new(), n_homes: replicas.len() });
+        Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
+    }
+
     /// Sets whether the protocol merges concurrent writes.
     pub fn with_merging(self, merges: bool) -> Experiment {
         Experiment { merges, ..self }

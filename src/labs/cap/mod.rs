@@ -76,6 +76,7 @@ const HIDEABLE: &[EmbedOption] = &[
     ("log-panel", labels::LOG),
     ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
+    labs::REAL_SYSTEM,
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::SHARE,

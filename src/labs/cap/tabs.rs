@@ -12,6 +12,7 @@ use super::run::{AllRuns, CapRun, SideRun, search_spec};
 use super::settings::{CapConfig, Side, Story};
 use super::strings;
 use crate::lab_kit::last_result::LastResult;
+use crate::lab_kit::real_system::tab::real_system_section;
 use crate::lab_kit::session::Session;
 use crate::lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table_with};
 use crate::lab_kit::sim::counterexample::goal::challenges;
@@ -87,6 +88,7 @@ static TABS: TabSet<CapTabProps> = TabSet {
         section(Tab::Theory, "Definitions", definitions_tab),
         section(Tab::Theory, "PACELC", delay_tab),
         section(Tab::Theory, "Consistency models", levels_tab),
+        section(Tab::RealSystem, "etcd · Valkey", |props| real_system_section(&props.page.layout)),
         section(Tab::Settings, "Bank or cart · Network", settings),
     ],
     report: |props| strings::report(props.page.config(), &props.run),

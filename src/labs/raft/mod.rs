@@ -76,6 +76,8 @@ const HIDEABLE: &[EmbedOption] = &[
     ("log-panel", labels::LOG),
     ("held", labels::STORED),
     ("steps-panel", labels::STEPS),
+    labs::NAMED_CONFIGS,
+    labs::REAL_SYSTEM,
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::SHARE,

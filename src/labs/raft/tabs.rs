@@ -13,6 +13,8 @@ use super::trials::TrialsPanel;
 use super::{run, strings, theory};
 use crate::lab_kit::challenges::challenges;
 use crate::lab_kit::controls::fields;
+use crate::lab_kit::real_system::named_configs::{BASIC_RAFT, ETCD, named_configs_panel};
+use crate::lab_kit::real_system::tab::real_system_section;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
 use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
@@ -48,6 +50,7 @@ static TABS: TabSet<RaftPage> = TabSet {
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Run, "1,000 runs", trials).also_live(),
         challenges_section(render_challenges),
+        section(Tab::RealSystem, "etcd", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Timers · Network", settings),
     ],
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
@@ -61,13 +64,14 @@ pub fn render_tabs(page: &RaftPage) -> Html {
 /// Renders the tab of advanced settings.
 fn settings(page: &RaftPage) -> Html {
     let session = &page.session;
-    let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "never"]);
+    let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "sticky", "never"]);
     html! {
         <div class="panels">
             { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(page.config()))]) }
             { panel("network", strings::NETWORK, vec![
                 fields(session, "", &["servers", "lat", "loss", "seed"]), hint(strings::commit_latency_hint(page.config())),
             ]) }
+            { named_configs_panel(session, &[BASIC_RAFT, ETCD]) }
         </div>
     }
 }

@@ -10,6 +10,8 @@ use super::failover::failover_panel;
 use super::logs::log_panel;
 use super::settings::LeaderConfig;
 use super::{run, strings};
+use crate::lab_kit::real_system::named_configs::{POSTGRES, TEXTBOOK_SINGLE_LEADER, VALKEY, named_configs_panel};
+use crate::lab_kit::real_system::tab::{lost_write_offer, real_system_section};
 use crate::lab_kit::sim::counterexample::goal::challenges;
 use crate::lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use crate::lab_kit::sim::page::SimPage;
@@ -41,6 +43,7 @@ static TABS: TabSet<LeaderPage> = TabSet {
         challenges_section(render_challenges),
         dynamic_section(Tab::Run, "Replica logs", |page| client_only(|| log_panel(page.config(), page.playhead.at))),
         section(Tab::Theory, strings::COSTS, |page| client_only(|| failover_tab(page))),
+        section(Tab::RealSystem, "PostgreSQL · Valkey", |page| real_system_section(&page.layout)),
         section(Tab::Settings, "Reads · Failover · Network", settings_tab),
     ],
     report: |page| strings::report(page.config(), &page.systems[0].experiment),
@@ -48,14 +51,15 @@ static TABS: TabSet<LeaderPage> = TabSet {
 
 pub fn render_tabs(page: &LeaderPage) -> Html {
     run::check(&page.systems[0].experiment);
-    page.tabs(page.clone(), &TABS)
+    html! { <><div>{ lost_write_offer(page) }</div>{ page.tabs(page.clone(), &TABS) }</> }
 }
 
 /// Renders the less common settings.
 fn settings_tab(page: &LeaderPage) -> Html {
+    let named = named_configs_panel(&page.session, &[TEXTBOOK_SINGLE_LEADER, POSTGRES, VALKEY]);
     html! {
         <div class="panels">
-            <div class="column">{ read_settings(&page.session) }{ network(&page.session) }</div>
+            <div class="column">{ named }{ read_settings(&page.session) }{ network(&page.session) }</div>
             <div class="column">{ failover_settings(&page.session) }</div>
         </div>
     }

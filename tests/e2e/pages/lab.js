@@ -271,12 +271,12 @@ function playback(page) {
   };
 }
 
-const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-settings", Share: "tab-share" };
+const TAB_IDS = { Theory: "tab-theory", "This run": "tab-run", Settings: "tab-settings", Share: "tab-share", "On a real system": "tab-real" };
 
 function tabs(page) {
   const tab = (name) => page.locator(`.drawer-names [aria-controls=${TAB_IDS[name]}]`);
   return {
-    /** `name` is "Theory", "This run", "Settings" or "Share". */
+    /** `name` is "Theory", "This run", "On a real system", "Settings" or "Share". */
     tab,
     panel: (name) => page.locator(`#${TAB_IDS[name]}`),
     panels: page.locator(".drawer"),

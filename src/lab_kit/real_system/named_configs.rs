@@ -1,0 +1,81 @@
+//! Named configurations: the settings under which the model behaves like a product.
+//!
+//! Choosing one sets the lab's ordinary settings, so a link does not depend on it.
+
+use yew::{Callback, Html};
+
+use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::{Config, Setting};
+use crate::ui::widgets::{hint, panel, select};
+
+pub const TITLE: &str = "Named configurations";
+const LABEL: &str = "Configure the cluster";
+const CUSTOM: &str = "with your own settings";
+
+/// Values for some of a lab's settings.
+#[derive(Debug, Clone, Copy)]
+pub struct NamedConfig {
+    pub name: &'static str,
+    /// Keys and values in their URL form.
+    pub settings: &'static [(&'static str, &'static str)],
+    pub description: &'static str,
+}
+
+pub const TEXTBOOK_SINGLE_LEADER: NamedConfig = NamedConfig {
+    name: "like a textbook",
+    settings: &[("visible", "once"), ("majority", "on"), ("fencing", "on"), ("rivals", "replicate")],
+    description: "The leader shows each write at once. A majority elects its successor, and fencing stops an old leader.",
+};
+pub const POSTGRES: NamedConfig = NamedConfig {
+    name: "like PostgreSQL",
+    settings: &[("visible", "acked"), ("majority", "off"), ("fencing", "off"), ("rivals", "ignore")],
+    description: "The primary hides a write until its synchronous standbys have it. Promotion needs no majority, and \
+                  nothing stops an old primary: PostgreSQL leaves both to a tool such as Patroni.",
+};
+pub const VALKEY: NamedConfig = NamedConfig {
+    name: "like Valkey with Sentinel",
+    settings: &[("visible", "once"), ("majority", "off"), ("fencing", "on"), ("rivals", "ignore")],
+    description: "The primary shows each write at once. A failover needs a majority of the Sentinels, not of the servers \
+                  that hold the data. The Sentinels demote an old primary when they reach it again.",
+};
+pub const BASIC_RAFT: NamedConfig = NamedConfig {
+    name: "like basic Raft",
+    settings: &[("prevote", "off"), ("sticky", "off")],
+    description: "Any candidate with a newer term deposes the leader.",
+};
+pub const ETCD: NamedConfig = NamedConfig {
+    name: "like etcd",
+    settings: &[("prevote", "on"), ("sticky", "on")],
+    description: "Servers ignore candidates while they hear from a leader. Pre-vote is on, as it is by default since \
+                  etcd 3.5. The timers stay as you have set them.",
+};
+
+impl NamedConfig {
+    /// Returns `query` with those of these settings that it does not set itself.
+    pub fn extend(&self, query: &str) -> String {
+        let is_set = |key: &str| query.split('&').any(|pair| pair.split('=').next() == Some(key));
+        let missing = self.settings.iter().filter(|(key, _)| !is_set(key));
+        missing.map(|(key, value)| format!("{key}={value}&")).collect::<String>() + query
+    }
+
+    fn rows<C: Config>(&self) -> impl Iterator<Item = (&'static Setting<C>, &'static str)> {
+        let row = |(key, value): &(&str, &'static str)| Some((C::SETTINGS.iter().find(|row| row.key == *key)?, *value));
+        self.settings.iter().filter_map(row)
+    }
+}
+
+/// Renders a drop-down of named configurations, with the description of the one that the settings match.
+pub fn named_configs_panel<C: Config>(session: &Session<C>, configs: &'static [NamedConfig]) -> Html {
+    let current =
+        configs.iter().find(|named| named.rows::<C>().all(|(row, value)| row.value.write(&session.config) == value));
+    let names = configs.iter().map(|named| named.name).chain(current.is_none().then_some(CUSTOM));
+    let options = names.map(|name| (name.to_owned(), name.to_owned())).collect();
+    let session = session.clone();
+    let on_select = Callback::from(move |name: String| {
+        let Some(named) = configs.iter().find(|named| named.name == name) else { return };
+        // The comparison with the recordings checks that these values are valid.
+        session.change(false, |config| named.rows::<C>().for_each(|(row, value)| drop(row.value.read(config, value))));
+    });
+    let (selected, description) = current.map_or((CUSTOM, ""), |named| (named.name, named.description));
+    panel("named-configs", TITLE, vec![select(LABEL, options, selected, on_select), hint(description)])
+}

@@ -1,0 +1,162 @@
+//! Plays a recording in the cluster picture, beside the list of its steps.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::catalogue::{EXHIBITS, Exhibit};
+use super::recording::RealRun;
+use super::replay::{Replay, ReplayStep, rest};
+use crate::content::strip_terms;
+use crate::lab_kit::layout::STAGE_ID;
+use crate::platform::markup::html;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::platform::{browser, query};
+use crate::ui::icon::{self, icon};
+use crate::ui::term::with_terms;
+use crate::ui::viewport::use_viewport;
+use crate::ui::widgets::{dynamic_text, error_message, hint, select};
+use crate::viz::cluster::canvas::Canvas;
+use crate::viz::playback::{Playhead, Timeline, animated, use_timeline};
+
+const METHOD: &str = "A script ran real servers on one machine and injected the faults. It recorded requests, responses \
+                      and each server’s value, but not the messages between servers. Playback gives every step the same time.";
+
+/// Renders the recordings that a lab offers.
+pub fn render(lab: &&'static str) -> Html {
+    html! { <Recordings lab={*lab} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct RecordingsProps {
+    lab: &'static str,
+}
+
+#[component]
+fn Recordings(RecordingsProps { lab }: &RecordingsProps) -> Html {
+    let offered = || EXHIBITS.iter().enumerate().filter(|(_, exhibit)| exhibit.labs.contains(lab));
+    let chosen = use_state(|| offered().next().map_or(0, |(index, _)| index));
+    use_effect_with((), |()| {
+        browser::scroll_to("tab-real");
+        // The button that offered a recording has just been removed.
+        browser::focus_if_lost(".real-system select");
+    });
+    let options = offered().map(|(index, exhibit)| (index.to_string(), exhibit.title.to_owned())).collect();
+    let setter = chosen.setter();
+    let on_select = Callback::from(move |index: String| setter.set(index.parse().unwrap_or_default()));
+    let player = match RealRun::parse(EXHIBITS[*chosen].recording) {
+        Ok(real) => html! { <Player key={*chosen} index={*chosen} {real} /> },
+        Err(error) => error_message(error),
+    };
+    html! { <>{ select("Recording", options, &chosen.to_string(), on_select) }<div>{ for [player] }</div></> }
+}
+
+#[derive(Properties, PartialEq)]
+struct PlayerProps {
+    /// An index into [`EXHIBITS`].
+    index: usize,
+    real: RealRun<'static>,
+}
+
+#[component]
+fn Player(PlayerProps { index, real }: &PlayerProps) -> Html {
+    let exhibit = &EXHIBITS[*index];
+    let viewport = use_viewport();
+    let replay = use_memo(viewport.is_narrow, |is_narrow| Replay::new(real, *is_narrow));
+    let opening = replay.time_of(exhibit.opens_at).unwrap_or(replay.end());
+    let playhead = use_timeline(replay.clone(), opening, &Callback::noop());
+    let current = replay.step_at(playhead.at);
+    let step = &replay.steps[current];
+    let is_settled = playhead.at >= step.settled || browser::prefers_reduced_motion();
+    let caption = if is_settled { describe(&step.caption, step.message) } else { describe(&step.interim, None) };
+    let row = |(index, step): (usize, &ReplayStep)| {
+        html! {
+            <li aria-current={(index == current).then_some("step")}>
+                <span class="real-time">{ seconds(step.real_time) }</span>{ describe(&strip_terms(&step.caption), step.message) }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <p class="real-summary">{ with_terms(exhibit.summary) }</p>
+            <div class="real-columns">
+                <div>
+                    <p class="real-product"><b>{ format!("Recorded on {} {}", real.system, real.version) }</b></p>
+                    <div class="squared">{ picture(&replay, &playhead) }</div>
+                    { controls(&replay, &playhead, opening) }
+                    <p class="real-caption" aria-live={if playhead.is_playing { "off" } else { "polite" }}>{ caption }</p>
+                </div>
+                <ol aria-label="Recorded steps">{ for replay.steps.iter().enumerate().map(row) }</ol>
+            </div>
+            { comparison(exhibit) }
+            { hint(real.settings.map_or_else(|| METHOD.to_owned(), |settings| format!("{METHOD} Settings: {settings}."))) }
+        </>
+    }
+}
+
+/// Renders a caption, followed by the server's own message.
+fn describe(caption: &str, message: Option<&'static str>) -> Html {
+    let message = message.map(|message| html! { <samp translate="no">{ message }</samp> });
+    html! { <span key={caption.to_owned()}>{ with_terms(caption) }{ " " }{ for message }</span> }
+}
+
+/// Formats a time as seconds with three decimals.
+fn seconds(at: Tick) -> String {
+    format!("{}.{:03} s", at.0 / 1_000_000, at.0 / 1_000 % 1_000)
+}
+
+fn picture(replay: &Rc<Replay>, playhead: &Playhead) -> Html {
+    let (run, layouts) = (replay.run.run.clone(), replay.run.layouts.clone());
+    let canvas = Canvas { run, layouts, label: "", overlay: |_| Html::default(), input: None };
+    let (replay, is_still) = (replay.clone(), browser::prefers_reduced_motion());
+    animated(playhead, move |at| {
+        let index = replay.step_at(at);
+        let description =
+            format!("The recorded cluster at step {}. {}", index + 1, strip_terms(&replay.steps[index].caption));
+        canvas.static_view(if is_still { rest(index) } else { at }, description)
+    })
+}
+
+/// Renders the playback buttons. From `opening`, the step that is shown first, playback starts at the beginning.
+fn controls(replay: &Replay, playhead: &Playhead, opening: Tick) -> Html {
+    let (current, last) = (replay.step_at(playhead.at), replay.steps.len() - 1);
+    let restarts = [opening, replay.end()].contains(&playhead.at) && !playhead.is_playing;
+    let (name, path) = match playhead.is_playing {
+        true => ("Pause", icon::PAUSE),
+        false => (if restarts { "Play from the start" } else { "Continue" }, icon::PLAY),
+    };
+    let toggled = playhead.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if restarts {
+            toggled.seek(Tick::ZERO);
+        }
+        toggled.toggle();
+    });
+    let step_button = |name: &'static str, path: &'static str, to: usize| {
+        let playhead = playhead.clone();
+        let onclick = Callback::from(move |_: MouseEvent| playhead.seek(rest(to)));
+        html! { <button type="button" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+    };
+    html! {
+        <div class="real-controls" role="group" aria-label="Playback of the recording">
+            { step_button("Previous step", icon::STEP_BACK, current.saturating_sub(1)) }
+            { step_button("Next step", icon::STEP_FORWARD, last.min(current + 1)) }
+            <button type="button" {onclick}>{ icon(path) }{ dynamic_text(name) }</button>
+            <span>{ dynamic_text(format!("Step {} of {}", current + 1, last + 1)) }</span>
+        </div>
+    }
+}
+
+fn comparison(exhibit: &Exhibit) -> Html {
+    let (to, query) = (Route::lab(exhibit.scenario.lab), query::encode_query(&exhibit.scenario.full_query()));
+    // A link within a lab does not scroll.
+    let onclick = Callback::from(|_: MouseEvent| browser::scroll_to(STAGE_ID));
+    html! {
+        <>
+            <p>{ exhibit.comparison }</p>
+            <p class="real-links"><span {onclick}><Link {to} {query}>{ "Simulate the same steps" }</Link></span></p>
+        </>
+    }
+}

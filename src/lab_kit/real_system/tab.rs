@@ -1,0 +1,56 @@
+//! The tab "On a real system", and the button that opens it when a simulated run has lost a write.
+
+use faultline_model::checks::Property;
+use yew::prelude::*;
+
+use super::player;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::sim::page::SimPage;
+use crate::lab_kit::sim::scenario::SimConfig;
+use crate::lab_kit::tabs::{REAL_SYSTEM, Tab};
+use crate::platform::embed;
+use crate::platform::markup::html;
+use crate::ui::lazy::{lazy_view, use_lazy_fn};
+use crate::ui::widgets::{button, panel, placeholder};
+
+lazy_view! { static PLAYER: &'static str = real_system::real_system(player::render); }
+
+/// Renders the tab's section. The recordings are fetched only once the tab is open.
+pub fn real_system_section(layout: &LabLayout) -> Html {
+    let player = layout.is_open(Tab::RealSystem).then(|| html! { <LazyPlayer lab={layout.lab} /> });
+    panel("real-system", REAL_SYSTEM, player.into_iter().collect())
+}
+
+#[derive(Properties, PartialEq)]
+struct LazyPlayerProps {
+    lab: &'static str,
+}
+
+#[component]
+fn LazyPlayer(LazyPlayerProps { lab }: &LazyPlayerProps) -> Html {
+    use_lazy_fn(&PLAYER, true).map_or_else(|message| message, |render| render(lab))
+}
+
+/// Offers the lab's first recording, which must be that of a lost write, once the run has lost a write.
+pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
+    let (layout, at) = (&page.layout, page.playhead.at);
+    let has_lost_write = match &page.live {
+        Some(live) => live.run.model.results.iter().any(|result| result.lost_at.is_some_and(|lost| lost <= at)),
+        // Waiting for the last response keeps a prediction's answer secret.
+        None => page.systems.iter().any(|system| {
+            let mut responses = system.experiment.recording.operations().iter().filter_map(|it| it.returned);
+            responses.all(|returned| returned <= at) && system.experiment.violates(Property::NoAckedWriteLost)
+        }),
+    };
+    if !has_lost_write || layout.is_open(Tab::RealSystem) || embed::is_embedded() {
+        return placeholder();
+    }
+    let open_tab = layout.open_tab.setter();
+    let onclick = Callback::from(move |_| open_tab.set(Some(Tab::RealSystem)));
+    html! {
+        <p class="real-offer">
+            { "This run lost an acknowledged write. Do real databases do that?" }
+            { button("Watch PostgreSQL lose one", onclick) }
+        </p>
+    }
+}

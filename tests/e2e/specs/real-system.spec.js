@@ -1,0 +1,42 @@
+// The tab "On a real system", and the named configurations.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
+import { expectNoViolations } from "../support/look.js";
+
+test.use(STILL);
+
+const LOST_WRITE = "lag=0ms&do=0 write c0 r0 x=7;10 partition r0 | r1 r2;11 write c0 r0 x=8;16 crash r0;60 read c1 r1 x";
+
+test("one press leads from a lost write to the same loss on PostgreSQL", async ({ page }) => {
+  const lab = await openLab(page, "single_leader", LOST_WRITE);
+  const section = page.getByRole("region", { name: "On a real system" });
+  const current = section.locator("[aria-current=step]");
+  await lab.button("Watch PostgreSQL lose one").click();
+  await expect(section).toContainText(/Recorded on PostgreSQL \d+/);
+  await expect(section.getByRole("img", { name: /recorded cluster/ })).toContainText("lost write");
+  await expect(current).toContainText("Ben’s read of x returned 1");
+  await expect(section.getByRole("combobox")).toBeFocused();
+  await section.getByRole("button", { name: "Previous step" }).click();
+  await expect(current).toContainText("B is promoted");
+  await expectNoViolations(page);
+
+  await section.getByRole("combobox").selectOption("PostgreSQL: a cancelled commit is lost");
+  await expect(section).toContainText("WARNING: canceling wait for synchronous replication");
+  await section.getByRole("button", { name: "Play from the start" }).click();
+  await expect(current).toContainText("write of x=1");
+  await section.getByRole("link", { name: "Simulate the same steps" }).click();
+  await lab.expectParameter("visible", "acked");
+  await expect(lab.stage).toBeInViewport();
+});
+
+test("a named configuration sets the lab's settings, and follows them", async ({ page }) => {
+  const lab = await openLab(page, "raft", "seed=1");
+  const named = page.getByRole("combobox", { name: "Configure the cluster" });
+  await lab.tabs.open("Settings");
+  await named.selectOption("like etcd");
+  await lab.expectParameter("sticky", "on");
+  await page.getByRole("checkbox", { name: /Pre-vote/ }).uncheck();
+  await expect(named).toHaveValue("with your own settings");
+  await lab.tabs.open("On a real system");
+  await expect(lab.tabs.panel("On a real system")).toContainText("Cleo’s read of x returned 1");
+});

@@ -67,14 +67,15 @@ fn scenarios() -> Vec<Scenario> {
         raft(
             "etcd-newest-log-wins",
             with_etcd_timers!(
-                "prevote=off&do=0 write c0 r0 x=1;45 partition r0 | r2;50 write c0 r0 x=3;70 crash r0;80 write c1 r1 x=4;\
-             6000 read c2 r2 x"
+                "prevote=off&do=0 write c0 r0 x=1;45 partition r0 | r2;50 write c0 r0 x=3;70 crash r0;\
+             80 write c1 r1 x=4;6000 read c2 r2 x"
             ),
         ),
         raft(
             "etcd-leader-paused",
             with_etcd_timers!(
-                "prevote=off&do=0 write c0 r0 x=1;50 hold r0 | r1 r2;4000 write c1 r1 x=3;4100 read c0 r0 x;4150 release"
+                "prevote=off&do=0 write c0 r0 x=1;50 hold r0 | r1 r2;4000 write c1 r1 x=3;4100 read c0 r0 x;\
+                 4150 release"
             ),
         ),
         raft(

@@ -57,11 +57,11 @@ pub static EXHIBITS: [Exhibit; 6] = [
         recording: recording!("postgres-lost-write"),
         labs: &["single_leader"],
         title: "PostgreSQL: a failover loses a write",
-        summary: "Replication is asynchronous, which is the default. A acknowledges Ana’s 2 and crashes before B has it. \
-                  B takes over, so the 2 is a [lost write](term:lost-write).",
+        summary: "Replication is asynchronous, which is the default. A acknowledges Ana’s 2 and crashes before B has \
+                  it. B takes over, so the 2 is a [lost write](term:lost-write).",
         opens_at: "stale read",
-        comparison: "The simulation gives the same answers, but its failover is automatic: here a script promoted B and \
-                     rewound A.",
+        comparison: "The simulation gives the same answers, but its failover is automatic: here a script promoted B \
+                     and rewound A.",
     },
     Exhibit {
         scenario: Scenario {
@@ -74,10 +74,12 @@ pub static EXHIBITS: [Exhibit; 6] = [
         recording: recording!("postgres-cancelled-commit"),
         labs: &["single_leader"],
         title: "PostgreSQL: a cancelled commit is lost",
-        summary: "With [synchronous replication](term:synchronous-replication), Ana’s commit waits for B, which A cannot \
-                  reach. She cancels it, and PostgreSQL reports success with a warning. A failover then loses her 2.",
+        summary: "With [synchronous replication](term:synchronous-replication), Ana’s commit waits for B, which A \
+                  cannot reach. She cancels it, and PostgreSQL reports success with a warning. A failover then loses \
+                  her 2.",
         opens_at: "stale read",
-        comparison: "The simulation differs: its clients cannot cancel, so Ana’s write times out and nobody sees the 2.",
+        comparison: "The simulation differs: its clients cannot cancel, so Ana’s write times out and nobody sees the \
+                     2.",
     },
     Exhibit {
         scenario: Scenario {
@@ -90,8 +92,8 @@ pub static EXHIBITS: [Exhibit; 6] = [
         recording: recording!("postgres-standby-ahead"),
         labs: &["single_leader"],
         title: "PostgreSQL: a standby is ahead of its primary",
-        summary: "A waits for both standbys, but C is down. B already shows Ana’s 2, while A hides it until C confirms. \
-                  So Ben reads 2 and then 1.",
+        summary: "A waits for both standbys, but C is down. B already shows Ana’s 2, while A hides it until C \
+                  confirms. So Ben reads 2 and then 1.",
         opens_at: "non-monotonic read",
         comparison: "The simulation gives the same answers if its leader shows a write only once it is acknowledged.",
     },
@@ -122,11 +124,11 @@ pub static EXHIBITS: [Exhibit; 6] = [
         recording: recording!("etcd-leader-partitioned"),
         labs: &["raft", "cap"],
         title: "etcd: the minority times out",
-        summary: "A is partitioned from the majority. It does not refuse Ana’s write or Cleo’s read: both time out after \
-                  seven seconds. It refuses at once only when Ana’s request requires a leader.",
+        summary: "A is partitioned from the majority. It does not refuse Ana’s write or Cleo’s read: both time out \
+                  after seven seconds. It refuses at once only when Ana’s request requires a leader.",
         opens_at: "x=2 timed out",
-        comparison: "The simulated Raft times out too, but its old leader steps down only when the partition heals, and \
-                     its clients cannot require a leader.",
+        comparison: "The simulated Raft times out too, but its old leader steps down only when the partition heals, \
+                     and its clients cannot require a leader.",
     },
     Exhibit {
         scenario: Scenario {
@@ -139,10 +141,11 @@ pub static EXHIBITS: [Exhibit; 6] = [
         recording: recording!("valkey-split-brain"),
         labs: &["single_leader", "cap"],
         title: "Valkey with Sentinel: split brain",
-        summary: "Three Sentinels, which are not drawn, lose contact with A and promote B. Both A and B now acknowledge \
-                  writes: a [split brain](term:split-brain). When A is demoted, Ana’s writes are discarded.",
+        summary: "Three Sentinels, which are not drawn, lose contact with A and promote B. Both A and B now \
+                  acknowledge writes: a [split brain](term:split-brain). When A is demoted, Ana’s writes are \
+                  discarded.",
         opens_at: "x=4 was acknowledged",
-        comparison: "The simulation gives the same answers, but its old leader steps down as soon as the partition heals, \
-                     whereas the Sentinels took several more seconds.",
+        comparison: "The simulation gives the same answers, but its old leader steps down as soon as the partition \
+                     heals, whereas the Sentinels took several more seconds.",
     },
 ];

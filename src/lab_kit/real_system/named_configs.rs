@@ -24,7 +24,8 @@ pub struct NamedConfig {
 pub const TEXTBOOK_SINGLE_LEADER: NamedConfig = NamedConfig {
     name: "like a textbook",
     settings: &[("visible", "once"), ("majority", "on"), ("fencing", "on"), ("rivals", "replicate")],
-    description: "The leader shows each write at once. A majority elects its successor, and fencing stops an old leader.",
+    description: "The leader shows each write at once. A majority elects its successor, and fencing stops an old \
+                  leader.",
 };
 pub const POSTGRES: NamedConfig = NamedConfig {
     name: "like PostgreSQL",
@@ -35,8 +36,8 @@ pub const POSTGRES: NamedConfig = NamedConfig {
 pub const VALKEY: NamedConfig = NamedConfig {
     name: "like Valkey with Sentinel",
     settings: &[("visible", "once"), ("majority", "off"), ("fencing", "on"), ("rivals", "ignore")],
-    description: "The primary shows each write at once. A failover needs a majority of the Sentinels, not of the servers \
-                  that hold the data. The Sentinels demote an old primary when they reach it again.",
+    description: "The primary shows each write at once. A failover needs a majority of the Sentinels, not of the \
+                  servers that hold the data. The Sentinels demote an old primary when they reach it again.",
 };
 pub const BASIC_RAFT: NamedConfig = NamedConfig {
     name: "like basic Raft",

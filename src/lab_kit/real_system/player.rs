@@ -21,8 +21,9 @@ use crate::ui::widgets::{dynamic_text, error_message, hint, select};
 use crate::viz::cluster::canvas::Canvas;
 use crate::viz::playback::{Playhead, Timeline, animated, use_timeline};
 
-const METHOD: &str = "A script ran real servers on one machine and injected the faults. It recorded requests, responses \
-                      and each server’s value, but not the messages between servers. Playback gives every step the same time.";
+const METHOD: &str = "A script ran real servers on one machine and injected the faults. It recorded requests, \
+                      responses and each server’s value, but not the messages between servers. Playback gives every \
+                      step the same time.";
 
 /// Renders the recordings that a lab offers.
 pub fn render(lab: &&'static str) -> Html {
@@ -71,10 +72,14 @@ fn Player(PlayerProps { index, real }: &PlayerProps) -> Html {
     let step = &replay.steps[current];
     let is_settled = playhead.at >= step.settled || browser::prefers_reduced_motion();
     let caption = if is_settled { describe(&step.caption, step.message) } else { describe(&step.interim, None) };
+    let method = real.settings.map_or_else(|| METHOD.to_owned(), |settings| format!("{METHOD} Settings: {settings}."));
+    // A screen reader could not keep up with playback.
+    let announces = if playhead.is_playing { "off" } else { "polite" };
     let row = |(index, step): (usize, &ReplayStep)| {
         html! {
             <li aria-current={(index == current).then_some("step")}>
-                <span class="real-time">{ seconds(step.real_time) }</span>{ describe(&strip_terms(&step.caption), step.message) }
+                <span class="real-time">{ seconds(step.real_time) }</span>
+                { describe(&strip_terms(&step.caption), step.message) }
             </li>
         }
     };
@@ -86,12 +91,12 @@ fn Player(PlayerProps { index, real }: &PlayerProps) -> Html {
                     <p class="real-product"><b>{ format!("Recorded on {} {}", real.system, real.version) }</b></p>
                     <div class="squared">{ picture(&replay, &playhead) }</div>
                     { controls(&replay, &playhead, opening) }
-                    <p class="real-caption" aria-live={if playhead.is_playing { "off" } else { "polite" }}>{ caption }</p>
+                    <p class="real-caption" aria-live={announces}>{ caption }</p>
                 </div>
                 <ol aria-label="Recorded steps">{ for replay.steps.iter().enumerate().map(row) }</ol>
             </div>
             { comparison(exhibit) }
-            { hint(real.settings.map_or_else(|| METHOD.to_owned(), |settings| format!("{METHOD} Settings: {settings}."))) }
+            { hint(method) }
         </>
     }
 }

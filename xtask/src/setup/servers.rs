@@ -39,8 +39,8 @@ fn find() -> Result<Option<String>> {
 
 fn install() -> Result<()> {
     let installer = ["micromamba", "mamba", "conda"].into_iter().find_map(shell::which).context(
-        "recording needs etcd, PostgreSQL and Valkey. Install micromamba or conda, with which this command fetches them, \
-         or install the Debian packages etcd-server, postgresql and valkey-server",
+        "recording needs etcd, PostgreSQL and Valkey. Install micromamba or conda, with which this command fetches \
+         them, or install the Debian packages etcd-server, postgresql and valkey-server",
     )?;
     let mut create = shell::command(installer);
     create.args(["create", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"]);

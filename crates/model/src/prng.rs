@@ -37,6 +37,19 @@ pub fn uniform_53(rng: &mut SimRng) -> u64 {
     (rng.next_u64() >> 11) + 1
 }
 
+/// Draws an integer from `low` to `high`, inclusive. The bias is below 2^-32.
+pub fn between(rng: &mut SimRng, low: u32, high: u32) -> u32 {
+    low + (rng.next_u64() % (u64::from(high - low) + 1)) as u32
+}
+
+/// Draws one of the items.
+///
+/// # Panics
+/// If there are none.
+pub fn pick<T: Copy>(rng: &mut SimRng, items: &[T]) -> T {
+    items[between(rng, 1, items.len() as u32) as usize - 1]
+}
+
 /// Encodes the top 35 bits of a hash as seven lower-case characters of Crockford's base 32, as a readable fingerprint.
 pub fn base32_id(hash: u64) -> String {
     const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";

@@ -4,8 +4,10 @@
 mod availability;
 mod checks;
 mod common;
+mod consistency;
 mod determinism;
 mod edits;
+mod logical_time;
 mod membership;
 mod multi_leader;
 mod notation;

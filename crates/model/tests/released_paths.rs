@@ -113,6 +113,15 @@ mod commit {
     use faultline_model::commit::{CommitRun, Fate, Keeper, Participant, Plan, Run, STEPS, Silence, Step, run, table};
 }
 
+mod consistency {
+    use faultline_model::consistency::generate::{Recipe, long_history, short_history};
+    use faultline_model::consistency::{
+        Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, LongCheck, Model, OPEN_MAX, OPS_MAX,
+        Obstacle, Op, OpKind, POINTS_PER_TICK, ParseError, QUICK_BUDGET, Record, SHORT_MAX, Time, Verdict, View,
+        assess, assess_short,
+    };
+}
+
 mod counterexample {
     use faultline_model::counterexample::{Answer, Counterexample, Long, Question, Scope, Search, length};
 }
@@ -181,6 +190,13 @@ mod job {
 
 mod living {
     use faultline_model::living::{Moment, Phase, Request, Round, Turn, Whom, play};
+}
+
+mod logical_time {
+    use faultline_model::logical_time::{
+        Awaited, BroadcastRun, Crossings, Delivery, DeliveryOrder, Diagram, Event, EventKind, Inversion, LAST_TICK,
+        Marker, Overtaking, Process, Relation, SKEW_MAX_MS, Snapshot, Timestamp, lamport_order, random_diagram,
+    };
 }
 
 mod maths_availability {

@@ -1,0 +1,161 @@
+//! Checks a history of any length for linearizability, key by key, and narrows its first violation to a conflict.
+//!
+//! Linearizability is local: a history is linearizable if each key's history is (Herlihy and Wing 1990).
+
+use std::rc::Rc;
+
+use super::register_search::{Access, Finding, INITIAL, RegisterSearch, Test, merge_unobserved};
+use super::shrink::Shrinker;
+use super::timeline::{Interner, sorted_by};
+use super::{Assessment, Completion, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, Verdict, explain};
+use crate::job::Job;
+
+/// The steps per operation that a key may take even if other keys have used up the budget.
+const RESERVED_STEPS: u64 = 50;
+
+/// The job that checks linearizability. If it holds, so do the other models; otherwise they stay undecided.
+pub struct LongCheck {
+    history: Rc<History>,
+    /// Each key's operations, by start time.
+    keys: Vec<Vec<Access>>,
+    n_checked: usize,
+    search: Option<RegisterSearch>,
+    steps_left: u64,
+    orders: Vec<Vec<usize>>,
+    obstacle: Option<Obstacle>,
+    /// The earliest violation so far, with its key.
+    violation: Option<(usize, Access)>,
+    /// Once all keys are checked, shrinks the violation. Its suspects are indices into the key's operations.
+    shrinker: Option<Shrinker>,
+}
+
+impl LongCheck {
+    pub fn new(history: Rc<History>) -> LongCheck {
+        LongCheck {
+            keys: if history.is_timed { accesses_by_key(&history) } else { Vec::new() },
+            obstacle: (!history.is_timed).then_some(Obstacle::NoTimes),
+            history,
+            n_checked: 0,
+            search: None,
+            steps_left: FULL_BUDGET,
+            orders: Vec::new(),
+            violation: None,
+            shrinker: None,
+        }
+    }
+
+    /// Returns the next search, or `None` if the result is known.
+    fn next_search(&mut self) -> Option<RegisterSearch> {
+        if let Some(accesses) = self.keys.get(self.n_checked) {
+            let until = self.violation.map_or(u64::MAX, |(_, culprit)| culprit.to);
+            let budget = self.steps_left.max(RESERVED_STEPS * accesses.len() as u64);
+            return Some(RegisterSearch::new(accesses.clone(), until, budget));
+        }
+        let (key, culprit) = self.violation?;
+        let started = &self.keys[key][..self.keys[key].partition_point(|access| access.from <= culprit.to)];
+        let shrinker = self.shrinker.get_or_insert_with(|| {
+            self.steps_left = FULL_BUDGET;
+            Shrinker::new(0..started.len())
+        });
+        let kept = shrinker.trial()?;
+        if self.steps_left == 0 {
+            shrinker.is_minimal = false;
+            return None;
+        }
+        Some(RegisterSearch::new(relaxed(started, &kept), culprit.to, self.steps_left.div_ceil(4)))
+    }
+
+    fn record(&mut self, finding: Finding) {
+        match (&mut self.shrinker, finding) {
+            (Some(shrinker), Finding::GaveUp(_)) => return shrinker.record(None),
+            (Some(shrinker), finding) => return shrinker.record(Some(matches!(finding, Finding::Violation(_)))),
+            (None, Finding::Order(order)) => self.orders.push(order),
+            (None, Finding::Violation(culprit)) => self.violation = Some((self.n_checked, culprit)),
+            (None, Finding::GaveUp(obstacle)) => self.obstacle = Some(obstacle),
+        }
+        self.n_checked += 1;
+    }
+
+    fn assessment(&mut self) -> Assessment {
+        let model = Model::Linearizable;
+        let mut verdicts = [Verdict::Undecided(Obstacle::TooLong); 6];
+        let mut evidence = Evidence::None;
+        if let (Some((key, culprit)), Some(shrinker)) = (self.violation, &self.shrinker) {
+            let ops: Vec<usize> = shrinker.conflict().into_iter().map(|nth| self.keys[key][nth].op).collect();
+            let conflict = explain::conflict(&self.history, model, &ops, culprit.op, shrinker.is_minimal);
+            (verdicts[0], evidence) = (Verdict::Forbidden, Evidence::Conflict(conflict));
+        } else if let Some(obstacle) = self.obstacle {
+            verdicts[0] = Verdict::Undecided(obstacle);
+        } else {
+            (verdicts, evidence) = ([Verdict::Allowed; 6], Evidence::KeyOrders(std::mem::take(&mut self.orders)));
+        }
+        Assessment { verdicts, model, evidence }
+    }
+}
+
+impl Job for LongCheck {
+    type Output = Assessment;
+
+    fn advance(&mut self, units: u32) -> Option<Assessment> {
+        let Some(mut search) = self.search.take().or_else(|| self.next_search()) else {
+            return Some(self.assessment());
+        };
+        match search.advance(units.max(1).into()) {
+            Some(finding) => {
+                self.steps_left = self.steps_left.saturating_sub(search.n_steps);
+                self.record(finding);
+            }
+            None => self.search = Some(search),
+        }
+        None
+    }
+
+    fn done_permille(&self) -> u16 {
+        // The keys make up the first nine tenths.
+        let current = self.search.as_ref().filter(|_| self.shrinker.is_none()).map_or(0, RegisterSearch::done_permille);
+        ((self.n_checked as u64 * 1_000 + current) * 9 / (10 * self.keys.len().max(1) as u64)) as u16
+    }
+}
+
+fn accesses_by_key(history: &History) -> Vec<Vec<Access>> {
+    let intervals = history.intervals();
+    let (mut key_ids, mut keys) = (Interner::default(), Vec::<(Interner, Vec<Access>)>::new());
+    for index in sorted_by(intervals.len(), &|index| (0, intervals[index][0])) {
+        let (op, [from, to]) = (&history.ops[index], intervals[index]);
+        let key = key_ids.id(&op.key);
+        if key == keys.len() {
+            let mut values = Interner::default();
+            assert_eq!(values.id(&history.initial), INITIAL as usize);
+            keys.push((values, Vec::new()));
+        }
+        let (values, accesses) = &mut keys[key];
+        let test = match (op.kind, op.completion) {
+            (OpKind::Write, _) => Test::Any,
+            (OpKind::Read, _) => Test::Is(values.id(&op.value) as u32),
+            (OpKind::Cas, Completion::Failed) => Test::IsNot(values.id(&op.expected) as u32),
+            (OpKind::Cas, _) => Test::Is(values.id(&op.expected) as u32),
+        };
+        let write = op.writes().then(|| values.id(&op.value) as u32);
+        accesses.push(Access { op: index, test, write, from, to, is_optional: op.is_timed_out() });
+    }
+    keys.into_iter().map(|(_, accesses)| accesses).collect()
+}
+
+/// Relaxes the accesses whose indices are not in `kept`, which is sorted.
+fn relaxed(accesses: &[Access], kept: &[usize]) -> Vec<Access> {
+    let relax = |(nth, access): (usize, &Access)| match kept.binary_search(&nth) {
+        Ok(_) => Some(*access),
+        Err(_) => access.write.map(|_| Access { test: Test::Any, is_optional: true, ..*access }),
+    };
+    let mut relaxed: Vec<Access> = accesses.iter().enumerate().filter_map(relax).collect();
+    merge_unobserved(&mut relaxed);
+    // Of the writes that end before anything kept starts, one for each value is enough.
+    let start = kept.first().map_or(u64::MAX, |first| accesses[*first].from);
+    let mut early = Vec::new();
+    relaxed.retain(|access| {
+        let is_new = access.to >= start || !early.contains(&access.write);
+        early.extend((is_new && access.to < start).then_some(access.write));
+        is_new
+    });
+    relaxed
+}

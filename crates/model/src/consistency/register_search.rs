@@ -1,0 +1,373 @@
+//! The search for a linearization of one register's operations, in histories of any length.
+//!
+//! It is a depth-first search with just-in-time linearization (Lowe 2017): it goes through the responses in order, and
+//! lets operations take effect only when a response forces it to. A state is the next response, the register's value,
+//! the open operations that have taken effect, and the timed-out operations that have been used up. These rules keep
+//! the search small and complete:
+//!
+//! - A read takes effect as soon as it fits.
+//! - A write that need not take effect does so only if something then reads its value.
+//! - Values that nothing compares with count as one, and timed-out operations that do the same are used oldest first.
+//! - A state is skipped if an equal one that used up no more timed-out operations has been visited.
+//! - A first pass may use each timed-out operation any number of times, which leaves few states. If even that pass gets
+//!   stuck, the exact pass only has to reach the same response, and need not exhaust its states.
+
+use std::ops::Range;
+
+use super::Obstacle;
+use super::timeline::sorted_by;
+use super::visited::Visited;
+
+/// The largest number of operations on one key that may be in progress at once, apart from those that time out.
+pub const OPEN_MAX: usize = 64;
+/// The register's initial value.
+pub(super) const INITIAL: u32 = 0;
+/// Stands for every value that nothing compares with.
+const UNOBSERVED: u32 = u32::MAX;
+/// How many cheap checks count as one step.
+const CHECKS_PER_STEP: usize = 16;
+
+/// What an operation requires of the register's value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Test {
+    Any,
+    Is(u32),
+    IsNot(u32),
+}
+
+impl Test {
+    fn accepts(self, value: u32) -> bool {
+        match self {
+            Test::Any => true,
+            Test::Is(expected) => value == expected,
+            Test::IsNot(other) => value != other,
+        }
+    }
+}
+
+/// An operation as the search sees it, with numbered values.
+#[derive(Clone, Copy)]
+pub(super) struct Access {
+    /// Its index in the history.
+    pub op: usize,
+    pub test: Test,
+    pub write: Option<u32>,
+    /// The interval in which it can take effect. `to` is `u64::MAX` if it timed out.
+    pub from: u64,
+    pub to: u64,
+    /// Whether it need not take effect.
+    pub is_optional: bool,
+}
+
+/// The result of a search.
+pub(super) enum Finding {
+    Order(Vec<usize>),
+    /// The earliest response that no order explains.
+    Violation(Access),
+    GaveUp(Obstacle),
+}
+
+/// A response, with the operations that are in progress just before it.
+struct Response {
+    /// Indices into `open`. The operation that responds is the first.
+    open: Range<usize>,
+    /// Whether any of them depends on the register's value.
+    has_tests: bool,
+}
+
+/// Timed-out operations with the same test and value, by start time.
+struct Alike {
+    test: Test,
+    value: u32,
+    members: Vec<Access>,
+}
+
+#[derive(Clone, Copy)]
+struct State {
+    response: usize,
+    value: u32,
+    /// The slots of the open operations that have taken effect.
+    done: u64,
+    /// The offset in `counts` of how many members of each [`Alike`] are used up.
+    used: u32,
+    /// Whether an optional write has just taken effect, and nothing has read it yet.
+    is_unread: bool,
+}
+
+struct Frame {
+    state: State,
+    /// The number of moves that have been tried.
+    n_tried: usize,
+    /// The length of `order` in this state.
+    n_ordered: usize,
+}
+
+pub(super) struct RegisterSearch {
+    accesses: Vec<Access>,
+    responses: Vec<Response>,
+    /// The open operations of every response, as slot and index into `accesses`.
+    open: Vec<(u8, u32)>,
+    timeouts: Vec<Alike>,
+    /// For each value, whether a timed-out CAS expects it.
+    is_awaited: Vec<bool>,
+    /// Whether `responses` ends early, because too many operations were open.
+    is_truncated: bool,
+    reuses_timeouts: bool,
+    /// The response at which the first pass got stuck.
+    bound: Option<usize>,
+    deepest: usize,
+    stack: Vec<Frame>,
+    order: Vec<usize>,
+    visited: Visited,
+    counts: Vec<u16>,
+    pub n_steps: u64,
+    budget: u64,
+}
+
+impl RegisterSearch {
+    /// Prepares to explain the responses up to time `until`. `accesses` must be sorted by `from`.
+    pub fn new(accesses: Vec<Access>, until: u64, budget: u64) -> RegisterSearch {
+        let mut search = RegisterSearch {
+            n_steps: accesses.len() as u64,
+            accesses,
+            responses: Vec::new(),
+            open: Vec::new(),
+            timeouts: Vec::new(),
+            is_awaited: Vec::new(),
+            is_truncated: false,
+            reuses_timeouts: false,
+            bound: None,
+            deepest: 0,
+            stack: Vec::new(),
+            order: Vec::new(),
+            visited: Visited::default(),
+            counts: Vec::new(),
+            budget,
+        };
+        merge_unobserved(&mut search.accesses);
+        search.list_responses(until);
+        search.group_timeouts();
+        search.restart(!search.timeouts.is_empty());
+        search
+    }
+
+    fn list_responses(&mut self, until: u64) {
+        let accesses = &self.accesses;
+        let (mut in_progress, mut slots, mut n_started) = (Vec::<(u8, u32)>::new(), 0_u64, 0);
+        for index in sorted_by(accesses.len(), &|index| (0, accesses[index].to)) {
+            let at = accesses[index].to;
+            if at > until || at == u64::MAX {
+                return;
+            }
+            while let Some(started) = accesses.get(n_started).filter(|access| access.from <= at) {
+                if started.to != u64::MAX {
+                    self.is_truncated = in_progress.len() == OPEN_MAX;
+                    if self.is_truncated {
+                        return;
+                    }
+                    let slot = slots.trailing_ones();
+                    slots |= 1 << slot;
+                    // Those that respond soonest most likely took effect first.
+                    let place = in_progress.partition_point(|(_, other)| accesses[*other as usize].to <= started.to);
+                    in_progress.insert(place, (slot as u8, n_started as u32));
+                }
+                n_started += 1;
+            }
+            let has_tests = in_progress.iter().any(|(_, open)| accesses[*open as usize].test != Test::Any);
+            self.responses.push(Response { open: self.open.len()..self.open.len() + in_progress.len(), has_tests });
+            self.open.extend(&in_progress);
+            slots &= !(1 << in_progress.remove(0).0);
+        }
+    }
+
+    fn group_timeouts(&mut self) {
+        for access in self.accesses.iter().filter(|access| access.to == u64::MAX) {
+            let (test, Some(value)) = (access.test, access.write) else { continue };
+            match self.timeouts.iter_mut().find(|alike| (alike.test, alike.value) == (test, value)) {
+                Some(alike) => alike.members.push(*access),
+                // A CAS is tried before a write, which is of use in more states.
+                None if test == Test::Any => self.timeouts.push(Alike { test, value, members: vec![*access] }),
+                None => self.timeouts.insert(0, Alike { test, value, members: vec![*access] }),
+            }
+            if let Test::Is(expected) = test {
+                mark(&mut self.is_awaited, expected);
+            }
+        }
+    }
+
+    fn restart(&mut self, reuses_timeouts: bool) {
+        (self.reuses_timeouts, self.deepest, self.visited) = (reuses_timeouts, 0, Visited::default());
+        self.counts = vec![0; self.timeouts.len()];
+        self.stack.clear();
+        self.order.clear();
+        self.enter(State { response: 0, value: INITIAL, done: 0, used: 0, is_unread: false });
+    }
+
+    /// Returns the progress in thousandths.
+    pub fn done_permille(&self) -> u64 {
+        self.n_steps * 1_000 / self.budget.max(self.n_steps).max(1)
+    }
+
+    /// Searches for about `steps` steps. Returns the finding once there is one.
+    pub fn advance(&mut self, steps: u64) -> Option<Finding> {
+        let pause = self.n_steps.saturating_add(steps);
+        while self.n_steps < pause {
+            let goal = self.bound.unwrap_or(self.responses.len());
+            let is_exhausted = self.stack.is_empty();
+            if self.deepest >= goal || is_exhausted {
+                self.bound = if self.deepest < goal { Some(self.deepest) } else { self.bound };
+                if !self.reuses_timeouts {
+                    return Some(self.finding(self.is_truncated.then_some(Obstacle::TooConcurrent)));
+                }
+                self.restart(false);
+            } else if self.n_steps > self.budget {
+                return Some(self.finding(Some(Obstacle::Budget)));
+            } else {
+                self.step();
+            }
+        }
+        None
+    }
+
+    fn finding(&mut self, obstacle: Option<Obstacle>) -> Finding {
+        match (self.bound, obstacle) {
+            (Some(response), _) => Finding::Violation(self.responder(response)),
+            (None, Some(obstacle)) => Finding::GaveUp(obstacle),
+            (None, None) => Finding::Order(std::mem::take(&mut self.order)),
+        }
+    }
+
+    fn responder(&self, response: usize) -> Access {
+        self.accesses[self.open[self.responses[response].open.start].1 as usize]
+    }
+
+    /// Makes the next possible move from the top state, or backtracks if there is none.
+    fn step(&mut self) {
+        let Some(mut frame) = self.stack.pop() else { return };
+        self.order.truncate(frame.n_ordered);
+        let response = &self.responses[frame.state.response];
+        let (n_open, n_alike) = (response.open.len(), if response.has_tests { self.timeouts.len() } else { 0 });
+        let n_moves = 1 + n_open + n_alike * if self.is_awaited.is_empty() { 1 } else { 2 };
+        let (first, mut next) = (frame.n_tried, None);
+        while next.is_none() && frame.n_tried < n_moves {
+            next = match frame.n_tried.checked_sub(1) {
+                None => self.skip(frame.state),
+                Some(nth) if nth < n_open => self.apply_open(frame.state, nth),
+                Some(nth) => self.apply_timeout(frame.state, (nth - n_open) % n_alike, nth - n_open < n_alike),
+            };
+            frame.n_tried += 1;
+        }
+        self.n_steps += 1 + ((frame.n_tried - first + n_open) / CHECKS_PER_STEP) as u64;
+        if let Some(next) = next {
+            self.stack.push(frame);
+            self.enter(next);
+        }
+    }
+
+    /// Lets an optional operation respond without taking effect.
+    fn skip(&self, state: State) -> Option<State> {
+        let (slot, index) = self.open[self.responses[state.response].open.start];
+        (self.accesses[index as usize].is_optional && !state.is_unread)
+            .then_some(State { done: state.done | 1 << slot, ..state })
+    }
+
+    /// Lets the `nth` open operation take effect, if it is a write that fits.
+    fn apply_open(&mut self, state: State, nth: usize) -> Option<State> {
+        let (slot, index) = self.open[self.responses[state.response].open.start + nth];
+        let access = &self.accesses[index as usize];
+        let value = access.write.filter(|_| state.done >> slot & 1 == 0 && fits(access.test, state))?;
+        // The operation that responds may be read by one that starts later.
+        let is_unread = access.is_optional && nth > 0;
+        if is_unread && (value == state.value || !self.is_wanted(state, value) && !is_marked(&self.is_awaited, value)) {
+            return None;
+        }
+        self.order.push(access.op);
+        Some(State { value, done: state.done | 1 << slot, is_unread, ..state })
+    }
+
+    /// Lets a timed-out operation take effect: for an open operation if `is_direct`, and otherwise for a timed-out CAS.
+    fn apply_timeout(&mut self, state: State, nth: usize, is_direct: bool) -> Option<State> {
+        let Alike { test, value, ref members } = self.timeouts[nth];
+        let is_useful =
+            || self.is_wanted(state, value) == is_direct && (is_direct || is_marked(&self.is_awaited, value));
+        if value == state.value || !fits(test, state) || !is_useful() {
+            return None;
+        }
+        let (counts, mut used) = (state.used as usize, state.used);
+        let member = members.get(usize::from(self.counts[counts + nth]))?;
+        if member.from > self.responder(state.response).to {
+            return None;
+        }
+        self.order.push(member.op);
+        if !self.reuses_timeouts {
+            used = self.counts.len() as u32;
+            self.counts.extend_from_within(counts..counts + self.timeouts.len());
+            self.counts[used as usize + nth] += 1;
+            self.n_steps += (self.timeouts.len() / CHECKS_PER_STEP) as u64;
+        }
+        Some(State { value, used, is_unread: true, ..state })
+    }
+
+    /// Returns whether an open operation that has not taken effect could read `value`.
+    fn is_wanted(&self, state: State, value: u32) -> bool {
+        self.open[self.responses[state.response].open.clone()].iter().any(|&(slot, index)| {
+            let test = self.accesses[index as usize].test;
+            state.done >> slot & 1 == 0 && test != Test::Any && test.accepts(value)
+        })
+    }
+
+    /// Lets the reads that fit take effect, passes the responses that are explained, and pushes the state if it is new.
+    fn enter(&mut self, mut state: State) {
+        while let Some(response) = self.responses.get(state.response) {
+            let open = &self.open[response.open.clone()];
+            for &(slot, index) in open {
+                let access = &self.accesses[index as usize];
+                if state.done >> slot & 1 == 0 && access.write.is_none() && access.test.accepts(state.value) {
+                    (state.done, state.is_unread) = (state.done | 1 << slot, false);
+                    self.order.push(access.op);
+                }
+            }
+            if state.done >> open[0].0 & 1 == 0 {
+                break;
+            }
+            (state.response, state.done) = (state.response + 1, state.done & !(1 << open[0].0));
+        }
+        self.deepest = self.deepest.max(state.response);
+        let (counts, n, n_steps) = (&self.counts, self.timeouts.len(), &mut self.n_steps);
+        let covers = |other: u32| {
+            *n_steps += (n / CHECKS_PER_STEP) as u64 + u64::from(other != state.used);
+            counts[other as usize..][..n].iter().zip(&counts[state.used as usize..]).all(|(other, own)| other <= own)
+        };
+        let key = [state.done, (state.response as u64) << 32 | u64::from(state.value)];
+        if self.visited.insert(key, state.used, covers) {
+            self.stack.push(Frame { state, n_tried: 0, n_ordered: self.order.len() });
+        }
+    }
+}
+
+/// Returns whether a write with this test may come next. A plain write would make an unread one pointless.
+fn fits(test: Test, state: State) -> bool {
+    test.accepts(state.value) && !(state.is_unread && test == Test::Any)
+}
+
+fn mark(values: &mut Vec<bool>, value: u32) {
+    values.resize(values.len().max(value as usize + 1), false);
+    values[value as usize] = true;
+}
+
+fn is_marked(values: &[bool], value: u32) -> bool {
+    values.get(value as usize) == Some(&true)
+}
+
+/// Replaces the written values that nothing compares with by a single one.
+pub(super) fn merge_unobserved(accesses: &mut [Access]) {
+    let mut is_observed = Vec::new();
+    for access in &*accesses {
+        if let Test::Is(value) | Test::IsNot(value) = access.test {
+            mark(&mut is_observed, value);
+        }
+    }
+    for value in accesses.iter_mut().filter_map(|access| access.write.as_mut()) {
+        *value = if is_marked(&is_observed, *value) { *value } else { UNOBSERVED };
+    }
+}

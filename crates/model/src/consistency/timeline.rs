@@ -1,0 +1,205 @@
+//! The times of a history: reading them, replacing them with small whole numbers, and placing linearization points.
+
+use std::collections::{BTreeMap, BinaryHeap};
+
+use super::{History, Op, ParseError};
+
+/// The resolution of a linearization point.
+pub const POINTS_PER_TICK: u64 = 1_024;
+/// The number of decimal places that a [`Time`] keeps.
+const PLACES: i32 = 18;
+/// The latest time that a history keeps as it was given.
+const TICK_MAX: i128 = 999_999_999;
+
+/// An exact decimal time in any unit.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Time(i128);
+
+/// An operation as it was recorded. The client index and the times of `op` are ignored.
+#[derive(Clone, Debug)]
+pub struct Record {
+    pub client: String,
+    pub op: Op,
+    pub start: Time,
+    /// Equal to `start` if there was no response.
+    pub end: Time,
+}
+
+impl Time {
+    /// Parses a number such as `12`, `-0.5` or `1e-5`. Decimal places beyond the eighteenth are dropped.
+    pub fn parse(text: &str) -> Option<Time> {
+        let (sign, text) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
+        let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        let mut power = i32::from(exponent.parse::<i8>().ok()?) + PLACES + i32::try_from(whole.len()).ok()?;
+        let mut sum: i128 = 0;
+        for digit in whole.chars().chain(fraction.chars()) {
+            let digit = i128::from(digit.to_digit(10)?);
+            power -= 1;
+            if power >= 0 && digit > 0 {
+                sum = sum.checked_add(10_i128.checked_pow(power as u32)?.checked_mul(digit)?)?;
+            }
+        }
+        (whole.len() + fraction.len() > 0).then_some(Time(sign * sum))
+    }
+
+    /// Returns the time as a tick, if it is a small whole number.
+    fn tick(self) -> Option<u32> {
+        let unit = Time::from(1).0;
+        (self.0 % unit == 0 && (0..=TICK_MAX).contains(&(self.0 / unit))).then(|| (self.0 / unit) as u32)
+    }
+}
+
+impl From<u32> for Time {
+    fn from(tick: u32) -> Time {
+        Time(i128::from(tick) * 10_i128.pow(PLACES as u32))
+    }
+}
+
+/// Returns the indices below `n`, stably sorted by key. A heap is a fraction of the code of `sort_by_key`.
+pub(super) fn sorted_by(n: usize, key: &dyn Fn(usize) -> (i128, u64)) -> Vec<usize> {
+    let heap: BinaryHeap<_> = (0..n).map(|index| (key(index), index)).collect();
+    heap.into_sorted_vec().into_iter().map(|(_, index)| index).collect()
+}
+
+/// Numbers names in order of first appearance.
+#[derive(Default)]
+pub(super) struct Interner<'a>(BTreeMap<&'a str, usize>);
+
+impl<'a> Interner<'a> {
+    pub fn id(&mut self, name: &'a str) -> usize {
+        let next = self.0.len();
+        *self.0.entry(name).or_insert(next)
+    }
+}
+
+impl History {
+    /// Builds a history from records that list each client's operations in program order. The clients in `first` come
+    /// first, even if they have no operations.
+    ///
+    /// Times are kept if they are small whole numbers. Otherwise only the order of the starts and ends is kept.
+    ///
+    /// # Errors
+    /// Fails if one client's operations overlap.
+    pub fn from_records(first: &[&str], records: &[Record], initial: &str) -> Result<History, ParseError> {
+        let (mut ids, mut clients) = (Interner::default(), Vec::new());
+        let names = first.iter().copied().chain(records.iter().map(|record| record.client.as_str()));
+        let mut client_of = Vec::new();
+        for name in names {
+            let id = ids.id(name);
+            clients.extend((id == clients.len()).then(|| name.to_owned()));
+            client_of.push(id);
+        }
+        let client_of = &client_of[first.len()..];
+        let mut history = History { clients, ops: Vec::new(), initial: initial.to_owned(), is_timed: true };
+        let (mut spans, mut are_ticks) = (Vec::<[Time; 2]>::new(), true);
+        for index in sorted_by(records.len(), &|index| (0, client_of[index] as u64)) {
+            let Record { client: name, op, start, end } = &records[index];
+            let client = client_of[index];
+            if let (Some(last), Some([_, last_end])) = (history.ops.last(), spans.last())
+                && last.client == client
+                && last_end > start
+            {
+                let message = format!(
+                    "{name} starts {op} before {last} has ended; a client does one thing at a time, so correct the \
+                     times or give one of them to another client"
+                );
+                return Err(ParseError { line: op.line, message });
+            }
+            let ticks = start.tick().zip(end.tick()).filter(|(start, end)| start < end || op.is_timed_out());
+            are_ticks &= ticks.is_some();
+            let ticks = ticks.unwrap_or_default();
+            history.ops.push(Op { client, start: ticks.0, end: ticks.1, ..op.clone() });
+            spans.push([*start, *end]);
+        }
+        if !are_ticks {
+            history.respace(&spans);
+        }
+        Ok(history)
+    }
+
+    /// Replaces the times with the smallest that keep the real-time order and give each operation two ticks. The last
+    /// tick is then at most three times the number of operations.
+    pub fn compact(&mut self) {
+        let spans: Vec<[Time; 2]> = self.ops.iter().map(|op| [op.start.into(), op.end.into()]).collect();
+        self.respace(&spans);
+    }
+
+    fn respace(&mut self, spans: &[[Time; 2]]) {
+        // Events at one instant take turns: an operation that touches its client's previous one starts a turn later.
+        let mut turns = Vec::new();
+        let mut last = None;
+        for (op, &[start, end]) in self.ops.iter().zip(spans) {
+            let touched = last.filter(|&(client, at, _)| (client, at) == (op.client, start));
+            let turn = touched.map_or(0, |(_, _, turn): (_, _, u64)| turn + 1);
+            let end_turn = if start == end { turn } else { 0 };
+            turns.extend([turn, end_turn]);
+            if !op.is_timed_out() {
+                last = Some((op.client, end, end_turn));
+            }
+        }
+        // Event 2i is the start of operation i, and 2i + 1 its end. Within a turn, starts come first.
+        let key = |event: usize| (spans[event / 2][event % 2].0, turns[event] * 2 + event as u64 % 2);
+        let (mut now, mut was_end) = (0, false);
+        for event in sorted_by(turns.len(), &key) {
+            let (op, is_end, [start, end]) = (&mut self.ops[event / 2], event % 2 == 1, spans[event / 2]);
+            if !is_end {
+                now += u32::from(was_end);
+                (op.start, op.end, was_end) = (now, now, false);
+            } else if start < end || !op.is_timed_out() {
+                now = (now + u32::from(!was_end)).max(op.start + 2);
+                (op.end, was_end) = (now, true);
+            }
+        }
+        // A client may time out and go on at the same instant.
+        for next in 1..self.ops.len() {
+            if self.ops[next - 1].client == self.ops[next].client {
+                self.ops[next - 1].end = self.ops[next - 1].end.min(self.ops[next].start);
+            }
+        }
+    }
+
+    /// Returns the interval in which each operation can take effect, in half ticks. One operation precedes another in
+    /// real time if its interval ends strictly before the other's starts.
+    ///
+    /// So touching operations of two clients are concurrent. An operation that touches its own client's previous one
+    /// starts just after that instant, and follows everything that ended then.
+    pub(super) fn intervals(&self) -> Vec<[u64; 2]> {
+        let mut last = None;
+        let interval = |op: &Op| {
+            let from = 2 * u64::from(op.start) + u64::from(last == Some((op.client, op.start)));
+            if op.is_timed_out() {
+                return [from, u64::MAX];
+            }
+            last = Some((op.client, op.end));
+            [from, from.max(2 * u64::from(op.end))]
+        };
+        self.ops.iter().map(interval).collect()
+    }
+
+    /// Returns the time of the last response.
+    pub fn end(&self) -> u32 {
+        self.ops.iter().map(|op| op.end).max().unwrap_or_default()
+    }
+
+    /// Returns an instant for each operation of a linearization, in units of 1 / [`POINTS_PER_TICK`]. The instants do
+    /// not decrease, and each lies between its operation's request and response.
+    pub fn linearization_points(&self, order: &[usize]) -> Vec<u64> {
+        let mut deadlines = vec![0; order.len()];
+        let mut deadline = u64::from(self.end()) + 1;
+        for (nth, &index) in order.iter().enumerate().rev() {
+            if !self.ops[index].is_timed_out() {
+                deadline = deadline.min(self.ops[index].end.into());
+            }
+            deadlines[nth] = deadline * POINTS_PER_TICK;
+        }
+        let mut now = 0;
+        let point = |(nth, &index): (usize, &usize)| {
+            let n_sharing = deadlines[nth..].iter().take_while(|deadline| **deadline == deadlines[nth]).count();
+            let from = (u64::from(self.ops[index].start) * POINTS_PER_TICK).max(now);
+            now = from + deadlines[nth].saturating_sub(from) / (n_sharing as u64 + 1);
+            now
+        };
+        order.iter().enumerate().map(point).collect()
+    }
+}

@@ -1,0 +1,49 @@
+//! Seeded random diagrams, for exercises.
+
+use super::{Diagram, Event, EventKind, LAST_TICK, Process};
+use crate::prng::{SimRng, between};
+
+/// Draws a legible diagram of three processes: with three broadcasts, or with four messages and three local events.
+pub fn random_diagram(rng: &mut SimRng, is_broadcast: bool) -> Diagram {
+    loop {
+        if let Some(diagram) = attempt(rng, is_broadcast).filter(is_legible) {
+            return diagram;
+        }
+    }
+}
+
+fn attempt(rng: &mut SimRng, is_broadcast: bool) -> Option<Diagram> {
+    let mut draw = |low: u8, high: u8| between(rng, low.into(), high.into()) as u8;
+    let processes = ['A', 'B', 'C'].map(|name| {
+        let is_exact = is_broadcast || name == 'A';
+        Process { name, skew_ms: if is_exact { 0 } else { i32::from(draw(0, 8)) * 10 - 40 } }
+    });
+    let (kind, n_messages, delay_max) =
+        if is_broadcast { (EventKind::Broadcast, 3, 10) } else { (EventKind::Send, 4, 4) };
+    let (mut events, mut tick) = (Vec::new(), draw(1, 2));
+    for nth in 1..=n_messages {
+        let (sender, message, only) = (usize::from(draw(0, 2)), format!("m{nth}"), usize::from(draw(1, 2)));
+        for offset in (1..=2).filter(|offset| is_broadcast || *offset == only) {
+            let (process, tick) = ((sender + offset) % 3, tick + draw(2, delay_max));
+            events.push(Event { process, tick, kind: EventKind::Receive, message: message.clone() });
+        }
+        events.push(Event { process: sender, tick, kind, message });
+        tick += draw(2, 4);
+    }
+    for process in (0..3).filter(|_| !is_broadcast) {
+        events.push(Event { process, tick: draw(1, LAST_TICK), kind: EventKind::Local, message: String::new() });
+    }
+    Diagram::new(processes.to_vec(), events).ok()
+}
+
+/// Returns whether no two events are side by side, and no arrow passes through an event on the middle line.
+fn is_legible(diagram: &Diagram) -> bool {
+    let events = diagram.events();
+    let is_crossed = |arrow: &[usize; 2]| {
+        let [from, to] = arrow.map(|event| &events[event]);
+        let is_in_the_way = |middle: usize| (2 * events[middle].tick).abs_diff(from.tick + to.tick) < 2;
+        from.process.abs_diff(to.process) == 2 && diagram.lane(1).any(is_in_the_way)
+    };
+    events.iter().all(|event| diagram.at(event.process, event.tick + 1).is_none())
+        && !diagram.arrows().iter().any(is_crossed)
+}

@@ -1,0 +1,186 @@
+//! Logical time in space-time diagrams: happens-before, Lamport and vector clocks, consistent cuts and ordered broadcast.
+//!
+//! ```
+//! use faultline_model::logical_time::{Diagram, Relation};
+//!
+//! let diagram: Diagram = "A: local@1 send(m1)@3 ; B: local@2 recv(m1)@5".parse().unwrap();
+//! let [a1, b1, b2] = ["a1", "b1", "b2"].map(|name| diagram.find(name).unwrap());
+//! let clocks = diagram.timestamps();
+//! assert_eq!(clocks[b2].vector, [2, 2]);
+//! assert_eq!(clocks[a1].relation_to(&clocks[b1]), Relation::Concurrent);
+//! ```
+//!
+//! Channels are reliable, and processes do not crash. An event is identified by its index in [`Diagram::events`].
+
+mod broadcast;
+mod cut;
+mod generate;
+mod notation;
+mod timestamps;
+
+pub use broadcast::{Awaited, BroadcastRun, Delivery, DeliveryOrder, Inversion};
+pub use cut::{Crossings, Marker, Overtaking, Snapshot};
+pub use generate::random_diagram;
+pub use timestamps::{Relation, Timestamp, lamport_order};
+
+/// The last tick at which an event can happen. The first is 1.
+pub const LAST_TICK: u8 = 15;
+/// The largest offset of a wall clock, in milliseconds.
+pub const SKEW_MAX_MS: i32 = 50;
+
+/// What happens at an event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EventKind {
+    Local,
+    Send,
+    /// A message arrives. A broadcast message may be delivered later.
+    Receive,
+    Broadcast,
+}
+
+/// A step of one process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Event {
+    /// Index into [`Diagram::processes`].
+    pub process: usize,
+    /// The true time, which no process can see.
+    pub tick: u8,
+    pub kind: EventKind,
+    /// The message's name; empty for a local event.
+    pub message: String,
+}
+
+/// A process with its wall clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Process {
+    /// A capital letter.
+    pub name: char,
+    /// How far its clock is ahead of the true time.
+    pub skew_ms: i32,
+}
+
+/// A valid space-time diagram of two to four processes. It has either broadcasts, or local events and sends.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagram {
+    processes: Vec<Process>,
+    events: Vec<Event>,
+}
+
+impl Diagram {
+    /// Creates a diagram from events in any order.
+    ///
+    /// # Errors
+    /// Describes the first rule that the diagram breaks, without a full stop.
+    pub fn new(processes: Vec<Process>, unsorted: Vec<Event>) -> Result<Diagram, String> {
+        if !(2..=4).contains(&processes.len()) || unsorted.iter().any(|event| event.process >= processes.len()) {
+            return Err("a diagram needs two to four processes, as in `A: local@1 ; B: local@2`".to_owned());
+        }
+        if let Some(Process { name, .. }) = processes.iter().find(|it| it.skew_ms.unsigned_abs() > SKEW_MAX_MS as u32) {
+            return Err(format!("{name}’s clock can be off by at most {SKEW_MAX_MS} ms"));
+        }
+        let mut events: Vec<Event> = Vec::new();
+        for event in unsorted {
+            if !(1..=LAST_TICK).contains(&event.tick) {
+                return Err(format!("times run from 1 to {LAST_TICK}"));
+            }
+            match events.binary_search_by_key(&(event.process, event.tick), |it| (it.process, it.tick)) {
+                Ok(_) => {
+                    let (name, tick) = (processes[event.process].name, event.tick);
+                    return Err(format!("{name} has two events at time {tick}; move one of them"));
+                }
+                Err(at) => events.insert(at, event),
+            }
+        }
+        let diagram = Diagram { processes, events };
+        (0..diagram.events.len()).try_for_each(|event| diagram.check_message(event))?;
+        Ok(diagram)
+    }
+
+    fn check_message(&self, index: usize) -> Result<(), String> {
+        let Event { process, tick, kind, message } = &self.events[index];
+        if self.is_broadcast() && matches!(kind, EventKind::Local | EventKind::Send) {
+            return Err("a diagram with `bcast` can have only `bcast` and `recv` events".to_owned());
+        }
+        if *kind == EventKind::Local {
+            return Ok(());
+        }
+        let Some(origin) = self.origin(message) else {
+            return Err(format!("nobody sends {message}; add `send({message})` to another process"));
+        };
+        let (sent, n_receipts) = (&self.events[origin], self.receipts(message).count());
+        let reaches = |other: usize| self.receipts(message).any(|receipt| self.events[receipt].process == other);
+        let n_reached = (0..self.processes.len()).filter(|other| reaches(*other)).count();
+        let problem = match kind {
+            EventKind::Receive if sent.process == *process => "must go to another process",
+            EventKind::Receive if *tick <= sent.tick => "must arrive after it is sent",
+            EventKind::Receive => return Ok(()),
+            _ if origin != index => "is sent twice; give each message its own name",
+            EventKind::Send if n_receipts != 1 => "needs exactly one `recv`",
+            EventKind::Broadcast if [n_receipts, n_reached] != [self.processes.len() - 1; 2] => {
+                "needs one `recv` at every other process"
+            }
+            _ => return Ok(()),
+        };
+        Err(format!("{message} {problem}"))
+    }
+
+    pub fn processes(&self) -> &[Process] {
+        &self.processes
+    }
+
+    /// Returns the events, sorted by process and then by time.
+    pub fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    /// Returns whether the diagram has broadcasts.
+    pub fn is_broadcast(&self) -> bool {
+        self.events.iter().any(|event| event.kind == EventKind::Broadcast)
+    }
+
+    /// Returns the events of one process, in order.
+    pub fn lane(&self, process: usize) -> std::ops::Range<usize> {
+        let start = |process: usize| self.events.partition_point(|event| event.process < process);
+        start(process)..start(process + 1)
+    }
+
+    /// Returns the event of a process at a tick.
+    pub fn at(&self, process: usize, tick: u8) -> Option<usize> {
+        self.lane(process).find(|event| self.events[*event].tick == tick)
+    }
+
+    /// Returns all events by time, and by process within a tick.
+    pub fn in_time_order(&self) -> impl Iterator<Item = usize> {
+        (1..=LAST_TICK).flat_map(move |tick| (0..self.processes.len()).filter_map(move |it| self.at(it, tick)))
+    }
+
+    /// Returns the event that sends or broadcasts a message.
+    pub fn origin(&self, message: &str) -> Option<usize> {
+        self.events
+            .iter()
+            .position(|it| matches!(it.kind, EventKind::Send | EventKind::Broadcast) && it.message == message)
+    }
+
+    /// Returns the events at which a message arrives.
+    pub fn receipts(&self, message: &str) -> impl Iterator<Item = usize> {
+        (0..self.events.len())
+            .filter(move |it| self.events[*it].kind == EventKind::Receive && self.events[*it].message == message)
+    }
+
+    /// Returns each send or broadcast with each of its receipts, in order of arrival.
+    pub fn arrows(&self) -> Vec<[usize; 2]> {
+        let receipts = self.in_time_order().filter(|event| self.events[*event].kind == EventKind::Receive);
+        receipts.filter_map(|receipt| Some([self.origin(&self.events[receipt].message)?, receipt])).collect()
+    }
+
+    /// Names an event by its process and position: `b2`.
+    pub fn name(&self, event: usize) -> String {
+        let process = self.events[event].process;
+        format!("{}{}", self.processes[process].name.to_ascii_lowercase(), event - self.lane(process).start + 1)
+    }
+
+    /// Returns the event with this name.
+    pub fn find(&self, name: &str) -> Option<usize> {
+        (0..self.events.len()).find(|event| self.name(*event) == name)
+    }
+}

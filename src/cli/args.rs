@@ -57,6 +57,18 @@ pub enum Command {
         /// A challenge of "Write it yourself", such as `wait-for-two`
         challenge: String,
     },
+    /// Check which consistency models allow a history of reads, writes and compare-and-set operations
+    #[command(
+        after_help = "Exits with 0 if the history is linearizable, 1 if it is not, and 2 if that is not decided or \
+                            the file cannot be read.\n\nExample:\n  faultline check history.edn"
+    )]
+    Check {
+        /// A history: Jepsen EDN, a Jepsen log, CSV, JSON lines, or text such as `A: W(x)1@0..3; B: R(x)0@5..8`
+        file: String,
+        /// Print one JSON object, with `true`, `false` or `null` (not decided) for each model
+        #[arg(long)]
+        json: bool,
+    },
     /// Print the licences of Faultline and of the libraries and fonts that it includes
     #[command(alias = "licenses")]
     Licences,

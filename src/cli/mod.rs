@@ -1,8 +1,11 @@
-//! The native `faultline` command. It serves the playground offline, prints lab reports, and runs server scripts.
+//! The native `faultline` command. It serves the playground offline, prints lab reports, checks histories and runs
+//! server scripts.
 //!
-//! The exit code is 2 for any error in the arguments or the input, and 1 if prerendering fails.
+//! The exit code is 2 for any error in the arguments or the input, and 1 if prerendering fails. `check` also reports
+//! its verdict in the exit code.
 
 mod args;
+mod check;
 mod play;
 mod report;
 mod serve;
@@ -33,6 +36,13 @@ pub fn main() -> ExitCode {
         Command::Hunt { file, challenge } => {
             read(&file).and_then(|script| play::search(&script, &challenge)).map(print)
         }
+        Command::Check { file, json } => match check::check(&file, json) {
+            Ok((text, code)) => {
+                print(text);
+                return ExitCode::from(code);
+            }
+            Err(error) => Err(error),
+        },
         Command::Licences => serve::licences().map(print),
         Command::Pages(options) => return exit_code(prerender(&options), 1),
     };

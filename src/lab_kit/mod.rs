@@ -8,6 +8,8 @@
 //! - [`challenges`], [`share`]: Challenges mode and the Share tab, which every lab has
 //! - [`story`], [`presenter`]: the guided opening, and presenter mode
 //! - `sim`, `live`, `cluster_page`: finite scenarios, live runs and their page, for the labs that run the simulator
+//! - [`drag_surface`], [`editor_controls`], [`exam_question`]: for labs whose picture is an editor
+//! - [`history_link`]: opens a run in the consistency models lab
 //! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
 //! - [`key_import_field`], [`prometheus_rules`], [`last_result`]: key import, alert rule export and a memoisation cache
 
@@ -16,6 +18,10 @@ pub mod clip;
 pub(crate) mod cluster_page;
 pub mod controls;
 pub mod descriptor;
+pub mod drag_surface;
+pub mod editor_controls;
+pub mod exam_question;
+pub mod history_link;
 mod key_cleanup;
 pub mod key_import_field;
 pub mod last_result;

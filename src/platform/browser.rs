@@ -115,6 +115,13 @@ pub fn replace_url(url: &str) {
     }
 }
 
+/// Goes to the previous history entry, as the Back button does.
+pub fn go_back() {
+    if let Some(history) = window().and_then(|window| window.history().ok()) {
+        let _ = history.back();
+    }
+}
+
 /// Saves the scroll position in the current history entry.
 pub fn save_scroll() {
     let Some(window) = window() else { return };

@@ -8,7 +8,7 @@ use crate::platform::route::Route;
 /// The ids of the topics in course order, grouped into the parts of the course.
 pub const PARTS: [&[&str]; 4] = [
     &["reliability", "fault-tolerance", "membership"],
-    &["single-leader", "multi-leader", "quorums", "cap", "consensus"],
+    &["single-leader", "multi-leader", "quorums", "cap", "clocks", "consistency", "consensus"],
     &["sharding", "rebalancing", "traffic", "scaling"],
     &["messaging", "durability", "operations"],
 ];

@@ -22,3 +22,5 @@ pub mod permalink;
 pub mod query;
 pub(crate) mod query_values;
 pub mod route;
+
+pub use file_import::history as history_file;

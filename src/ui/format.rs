@@ -70,6 +70,14 @@ pub fn format_thousands(number: u64) -> String {
     text
 }
 
+/// Joins items as in a sentence: `a, b and c`.
+pub fn join_words(items: &[String], conjunction: &str) -> String {
+    match items {
+        [others @ .., last] if !others.is_empty() => format!("{} {conjunction} {last}", others.join(", ")),
+        _ => items.concat(),
+    }
+}
+
 /// Formats a count with its noun: `1 card`, `2 cards`.
 pub fn pluralise(n: usize, noun: &str) -> String {
     format!("{n} {noun}{}", if n == 1 { "" } else { "s" })

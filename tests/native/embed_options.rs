@@ -7,8 +7,9 @@ use std::collections::BTreeSet;
 use faultline::labs::{DESCRIPTORS, EMBED_OPTIONS, EmbedOption, LabDescriptor};
 
 /// Query keys that are not settings, and so cannot be locked: the playhead, the components crashed in a block diagram,
-/// the fingerprint of imported keys, a live run's progress and setting changes, the selected row and the fingerprint.
-const NOT_LOCKABLE: [&str; 7] = ["at", "down", "keys", "live", "row", "set", "trace"];
+/// the fingerprint of imported keys, a live run's progress and setting changes, the selected row or event, the lab that
+/// a history came from, and the fingerprint.
+const NOT_LOCKABLE: [&str; 9] = ["at", "down", "from", "keys", "live", "pick", "row", "set", "trace"];
 
 /// Returns the query keys that a lab accepts, which it lists in its warning about an unknown key.
 fn known_keys(descriptor: &LabDescriptor) -> BTreeSet<String> {

@@ -8,7 +8,7 @@ use std::cell::RefCell;
 
 use faultline_jobs::message::{self, RESUME, Report};
 use faultline_jobs::placement_job::PlacementTask;
-use faultline_jobs::tasks::{RaftRuns, SearchTask};
+use faultline_jobs::tasks::{LinearizabilityTask, RaftRuns, SearchTask};
 use faultline_jobs::{Task, TaskKind};
 use faultline_model::job::Job;
 use faultline_model::placement::rebalance;
@@ -78,6 +78,7 @@ fn start(request: &str) -> Option<BoxedJob> {
         TaskKind::RaftRuns => start_as::<RaftRuns>(request),
         TaskKind::Rebalancing => start_as::<rebalance::Setup>(request),
         TaskKind::Placement => start_as::<PlacementTask>(request),
+        TaskKind::Linearizability => start_as::<LinearizabilityTask>(request),
     }
 }
 

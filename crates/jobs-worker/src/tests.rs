@@ -189,6 +189,14 @@ fn placement_and_rebalancing_match_the_main_thread() {
 }
 
 #[test]
+fn a_long_history_gets_the_same_verdict_in_a_worker() {
+    let task = || LinearizabilityTask(faultline_model::consistency::generate::long_history(1, 500, true).into());
+    let assessment = run_locally(task());
+    assert!(assessment.conflict().is_some());
+    assert_eq!(Browser::new(2).run(&[task()]), [assessment]);
+}
+
+#[test]
 fn the_first_worker_starts_alone_and_one_core_stays_free() {
     let mut browser = Browser::new(4);
     let batch = browser.send(&[1, 2, 3, 4, 5].map(plan));

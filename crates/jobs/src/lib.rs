@@ -35,4 +35,5 @@ pub enum TaskKind {
     RaftRuns,
     Rebalancing,
     Placement,
+    Linearizability,
 }

@@ -1,11 +1,14 @@
-//! Task types for the model's jobs: a counterexample search, a range of Raft's thousand runs, and a rebalancing scheme.
+//! Task types for the model's jobs: a counterexample search, a range of Raft's thousand runs, a rebalancing scheme,
+//! and the linearizability of a long history.
 //!
 //! The thousand runs are split by seed and rebalancing by scheme. A search is never split.
 
 use std::fmt::Debug;
 use std::ops::Range;
+use std::rc::Rc;
 
 use faultline_model::checks::Property;
+use faultline_model::consistency::{Assessment, History, LongCheck};
 use faultline_model::counterexample::{DeepSearch, Scope, Search, SearchResult, SearchSpec};
 use faultline_model::job::Job;
 use faultline_model::placement::rebalance::{self, Plan, PlanError, RebalanceOutcome};
@@ -146,5 +149,18 @@ impl Job for RebalanceJob {
 
     fn done_permille(&self) -> u16 {
         self.0.as_ref().map_or(0, Plan::done_permille)
+    }
+}
+
+/// The check of a long history for linearizability.
+#[derive(Serialize, Deserialize)]
+pub struct LinearizabilityTask(pub Rc<History>);
+
+impl Task for LinearizabilityTask {
+    const KIND: TaskKind = TaskKind::Linearizability;
+    type Output = Assessment;
+
+    fn into_job(self) -> Option<impl Job<Output = Assessment> + 'static> {
+        Some(LongCheck::new(self.0))
     }
 }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::live_sections;
 use crate::lab_kit::challenges::LiveGoals;
+use crate::lab_kit::history_link;
 use crate::lab_kit::live::{self, LiveLab, report_text};
 use crate::lab_kit::sim::live_params::initial_config;
 use crate::lab_kit::sim::page::{LivePart, SimPage};
@@ -18,6 +19,7 @@ use crate::lab_kit::sim::system::{System, fingerprint};
 use crate::lab_kit::tabs::{Shared, Tab, TabSet, dynamic_section};
 use crate::platform::markup::html;
 use crate::ui::widgets::{client_only, panel, placeholder};
+use crate::viz::cluster::view_model::NEVER;
 use crate::viz::event_log::event_log;
 use crate::viz::fault_state::ClusterState;
 use crate::viz::message_style::legend;
@@ -54,7 +56,8 @@ impl<C: LiveLab> SimPage<C> {
                 dynamic_section(Tab::Run, "Log", Self::log_and_steps),
             ],
         };
-        all.extend(self.layout.render_sections(&page, &common, memo_key));
+        let links = dynamic_section(Tab::Run, "", Self::history_links);
+        all.extend(self.layout.render_sections(&page, std::iter::once(&links).chain(&common), memo_key));
         let since = initial_config::<C>().scenario().live.until.unwrap_or_default();
         let run = self.live.as_ref().map(|live| (live.run.clone(), [since, live.rewound_from.max(self.playhead.at)]));
         let reported = page.clone();
@@ -96,6 +99,22 @@ impl<C: LiveLab> SimPage<C> {
             strings: self.config().strings(),
             describe_change: C::describe_change,
         })
+    }
+
+    /// Renders a link to each system's history so far. It follows the playhead, so only an open tab has it.
+    fn history_links(&self) -> Html {
+        if !self.layout.is_open(Tab::Run) {
+            return placeholder();
+        }
+        let (runs, until): (Vec<_>, _) = match &self.live {
+            Some(LivePart { run, rewound_from, .. }) => {
+                let titles = run.model.panels.iter().map(|panel| panel.title);
+                let operations = run.model.traces.iter().map(|trace| history_link::operations_of(&**trace));
+                (titles.zip(operations).collect(), self.playhead.at.max(*rewound_from))
+            }
+            None => (self.systems.iter().map(|it| (it.name, it.experiment.recording.operations())).collect(), NEVER),
+        };
+        history_link::links(C::LAB, &runs, until)
     }
 
     fn diagram(&self) -> Html {

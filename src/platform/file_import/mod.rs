@@ -15,6 +15,7 @@
 
 pub mod delimited;
 mod encoding;
+pub mod history;
 pub mod key_list;
 pub mod mail;
 

@@ -19,6 +19,10 @@ pub enum QuestionFilter {
 
 const KINDS: Choices<QuestionFilter> = &[("all", QuestionFilter::All), ("predict", QuestionFilter::Predictions)];
 
+/// A query with a seed and no `topics` means this many of the first built-in topics. It must never change, because
+/// released URLs and saved exams rely on it. So new topics go at the end of `content/topics.toml`.
+const N_IMPLIED_TOPICS: usize = 15;
+
 /// Everything that determines an exam, apart from the cards themselves.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ExamConfig {
@@ -41,7 +45,10 @@ impl ExamConfig {
     /// Parses a query, which may refer to any of `all_topics`.
     pub fn from_query(query: &str, all_topics: &[&'static Topic]) -> (ExamConfig, Vec<QueryWarning>) {
         let mut params = QueryParams::parse(query);
-        let default = ExamConfig::default();
+        let mut default = ExamConfig::default();
+        if ExamConfig::has_seed(query) {
+            default.topics.truncate(N_IMPLIED_TOPICS);
+        }
         let config = ExamConfig {
             seed: params.take("seed", default.seed, parse_seed),
             n: params.take("n", default.n, |text| parse_count(text, 1, ExamConfig::N_MAX)),
@@ -55,13 +62,19 @@ impl ExamConfig {
     /// Serialises the config. Seed, size and time are written even if they equal the defaults, because defaults may
     /// change and a shared exam must not.
     pub fn to_query(&self) -> String {
+        let implied = content::published_topics().take(N_IMPLIED_TOPICS).map(|topic| topic.id);
+        let ids: Vec<&str> = self.topics.iter().map(|topic| topic.id).collect();
+        query::write(&self.pairs((!implied.eq(ids.iter().copied())).then(|| ("topics", ids.join(",")))))
+    }
+
+    fn pairs(&self, topics: Option<(&'static str, String)>) -> Vec<(&'static str, String)> {
         let numbers = [self.seed, self.n.into(), self.minutes.into()].map(|number| number.to_string());
         let mut pairs: Vec<(&str, String)> = ExamConfig::KEYS.into_iter().zip(numbers).collect();
-        pairs.extend(topics_param(&self.topics));
+        pairs.extend(topics);
         if self.kinds != QuestionFilter::All {
             pairs.push(("kinds", choice_name(self.kinds, KINDS).to_owned()));
         }
-        query::write(&pairs)
+        pairs
     }
 
     /// Returns whether a query identifies one exam. Without a seed, each visit gets a different one.
@@ -71,8 +84,7 @@ impl ExamConfig {
 
     /// Returns the query without the seed, for a similar exam with different questions.
     pub fn to_unseeded_query(&self) -> String {
-        let query = self.to_query();
-        query.split_once('&').map_or_else(String::new, |(_, rest)| rest.to_owned())
+        query::write(&self.pairs(topics_param(&self.topics))[1..])
     }
 
     /// Returns whether a card passes the filter and can be graded automatically.
@@ -141,6 +153,20 @@ mod tests {
         assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap");
         assert_eq!(config.to_unseeded_query(), "n=20&minutes=20&topics=quorums,cap");
         assert_eq!([config.to_query(), config.to_unseeded_query()].map(|it| ExamConfig::has_seed(&it)), [true, false]);
+    }
+
+    #[test]
+    fn a_released_seed_keeps_its_topics_and_a_new_exam_has_all() {
+        let (released, _) = ExamConfig::from_query("seed=7&n=20&minutes=15", &known());
+        let ids: Vec<&str> = released.topics.iter().map(|topic| topic.id).collect();
+        assert_eq!(
+            ids.join(" "),
+            "reliability fault-tolerance single-leader multi-leader quorums cap sharding rebalancing consensus \
+             membership traffic messaging durability operations scaling"
+        );
+        assert_eq!(released.to_query(), "seed=7&n=20&minutes=15");
+        assert_eq!(ExamConfig::from_query(&released.to_unseeded_query(), &known()).0.topics, released.topics);
+        assert_eq!(ExamConfig::from_query("n=20", &known()).0.topics, known());
     }
 
     #[test]

@@ -184,7 +184,7 @@ test("a revision plan takes new cards from the topics of the exam", async ({ pag
   await open(page, "study/");
   await expect(card(page)).toBeVisible();
   await open(page, "progress/");
-  await expect(page.getByText("New cards come from 2 of 15 topics")).toBeVisible();
+  await expect(page.getByText("New cards come from 2 of 17 topics")).toBeVisible();
 });
 
 test("after a break the cards that wait are spread, and the Quiz page says so", async ({ page }) => {

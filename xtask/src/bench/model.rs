@@ -17,6 +17,11 @@ const DELIVERIES_TARGET: f64 = 3e6;
 /// The rates of a bare prototype in wasm: trials evaluated and latencies sampled.
 const PROTOTYPE_REPLAYS_PER_S: f64 = 20e6;
 const PROTOTYPE_SAMPLES_PER_S: f64 = 8e6;
+/// The benchmarks of the history checker, each with its label and its budget in milliseconds.
+const HISTORY_CHECKS: [(&str, &str, f64); 2] = [
+    ("history_short", "Six verdicts and a conflict for 16 operations", 50.0),
+    ("history_long", "Generating 5,000 operations and finding their violation", 300.0),
+];
 
 /// The duration of one call to a benchmark.
 pub(super) struct Timing {
@@ -41,6 +46,12 @@ pub(super) fn rows(binaries: &Binaries) -> Result<Vec<Row>> {
     for replicas in [3, 9] {
         rows.push(replay_row(replicas, &binaries.measure(&format!("replay_{replicas}"))?));
         rows.push(sampling_row(replicas, &binaries.measure(&format!("draw_{replicas}"))?));
+    }
+    for (name, what, budget_ms) in HISTORY_CHECKS {
+        let timing = binaries.measure(name)?;
+        for (target, ms) in [("native", timing.native_ms), ("wasm in Chromium", timing.wasm_ms)] {
+            rows.push(time_row(format!("{what}, {target}"), ms, "budget", budget_ms));
+        }
     }
     Ok(rows)
 }

@@ -172,7 +172,7 @@ mod tests {
     fn continue_leads_through_a_topics_cards_to_the_next_lesson() {
         let cards = content::card_ids("cap");
         assert_eq!(resumes_at("story,cap,,1", &cards[..10]), Some(format!("cards/cap/?card={}", cards[10])));
-        assert_eq!(resumes_at("story,cap,,1", cards).as_deref(), Some("topics/consensus/?"));
+        assert_eq!(resumes_at("story,cap,,1", cards).as_deref(), Some("topics/clocks/?"));
     }
 
     #[test]

@@ -1,0 +1,215 @@
+//! Lazily loaded generator of exam questions, of six kinds in turn. A question's number must keep its meaning.
+//!
+//! The answer is drawn first, so that all answers are equally likely. Diagrams are then drawn until one fits.
+
+use faultline_model::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, random_diagram};
+use faultline_model::prng::{self, SimRng, between, pick};
+
+use super::settings::{ClocksConfig, Stamp, View};
+use super::strings;
+use crate::lab_kit::exam_question::Question;
+
+type Draft = Option<Question<ClocksConfig>>;
+
+pub fn question(number: &u32) -> Question<ClocksConfig> {
+    let rng = &mut prng::stream((*number).into(), "clocks-exam", "");
+    let kinds: [fn(&mut SimRng, usize) -> Draft; 6] = [delivery_order, relation, lamport, vector, inference, cut];
+    // Divisible by every number of answers.
+    let answer = between(rng, 0, 11) as usize;
+    loop {
+        if let Some(question) = kinds[*number as usize % kinds.len()](rng, answer) {
+            return question;
+        }
+    }
+}
+
+/// A random diagram with two events on different processes.
+struct Pair {
+    diagram: Diagram,
+    events: [usize; 2],
+    names: [String; 2],
+    stamps: [Timestamp; 2],
+}
+
+impl Pair {
+    fn draw(rng: &mut SimRng) -> Option<Pair> {
+        let diagram = random_diagram(rng, false);
+        let (all, stamps): (Vec<usize>, _) = ((0..diagram.events().len()).collect(), diagram.timestamps());
+        let events = [pick(rng, &all), pick(rng, &all)];
+        let [a, b] = events.map(|event| &diagram.events()[event]);
+        let is_clear = a.process != b.process && a.tick.abs_diff(b.tick) > 2;
+        is_clear.then(|| Pair {
+            names: events.map(|it| diagram.name(it)),
+            stamps: events.map(|it| stamps[it].clone()),
+            events,
+            diagram,
+        })
+    }
+
+    /// Asks about the first `n_marked` events. The answer shows these timestamps.
+    fn ask(
+        &self,
+        stamp: Stamp,
+        n_marked: usize,
+        [text, why]: [String; 2],
+        choices: Vec<String>,
+        correct: usize,
+    ) -> Question<ClocksConfig> {
+        let mut scene = ClocksConfig { stamp, ..ClocksConfig::default() };
+        scene.set_diagram(self.diagram.clone(), Some(self.events[0]));
+        Question {
+            text,
+            choices,
+            correct,
+            why,
+            scene,
+            marked: (n_marked > 0).then(|| self.events[..n_marked].to_vec()),
+        }
+    }
+}
+
+fn relation(rng: &mut SimRng, answer: usize) -> Draft {
+    let (pair, correct) = (Pair::draw(rng)?, answer % 3);
+    let ([a, b], [first, second]) = (&pair.names, pair.stamps.each_ref().map(|it| strings::vector(&it.vector)));
+    let words = [format!("How are {a} and {b} related?"), format!("Compare {first} with {second}, entry by entry.")];
+    let choices = vec![format!("{a} → {b}"), format!("{b} → {a}"), "They are concurrent".to_owned()];
+    let fits = pair.stamps[0].relation_to(&pair.stamps[1])
+        == [Relation::Before, Relation::After, Relation::Concurrent][correct];
+    fits.then(|| pair.ask(Stamp::Vector, 2, words, choices, correct))
+}
+
+fn lamport(rng: &mut SimRng, answer: usize) -> Draft {
+    let (pair, correct) = (Pair::draw(rng)?, answer % 4);
+    let (name, Timestamp { lamport, vector, .. }) = (&pair.names[0], &pair.stamps[0]);
+    // Counting the events of its own process must not be enough.
+    if *lamport <= 3 || *lamport == vector[pair.diagram.events()[pair.events[0]].process] {
+        return None;
+    }
+    let words = [
+        format!("What is the Lamport timestamp of {name}? Counters start at 0, and every event adds 1."),
+        format!("The longest chain of events that ends in {name} has {lamport} events."),
+    ];
+    Some(pair.ask(
+        Stamp::Lamport,
+        1,
+        words,
+        (0..4).map(|nth| (lamport + nth - correct as u32).to_string()).collect(),
+        correct,
+    ))
+}
+
+fn vector(rng: &mut SimRng, answer: usize) -> Draft {
+    let (pair, correct) = (Pair::draw(rng).filter(|pair| !pair.stamps[0].vector.contains(&0))?, answer % 4);
+    let (name, exact) = (&pair.names[0], between(rng, 0, 2) as usize);
+    // The choices have one of two neighbouring values in each of two entries.
+    let choice = |nth: usize| {
+        let mut vector = pair.stamps[0].vector.clone();
+        for (bit, entry) in (0..3).rev().filter(|entry| *entry != exact).enumerate() {
+            vector[entry] = vector[entry] + ((nth >> bit) & 1) as u32 - ((correct >> bit) & 1) as u32;
+        }
+        strings::vector(&vector)
+    };
+    let words = [
+        format!("What is the vector timestamp of {name}, in the order A, B, C? Every event adds 1."),
+        format!("Count the shaded past on each line, and {name} itself."),
+    ];
+    Some(pair.ask(Stamp::Vector, 1, words, (0..4).map(choice).collect(), correct))
+}
+
+fn inference(rng: &mut SimRng, answer: usize) -> Draft {
+    let (pair, is_tie) = (Pair::draw(rng)?, answer % 2 == 1);
+    let ([a, b], [first, second]) = (&pair.names, pair.stamps.each_ref().map(|it| it.lamport));
+    let words = [
+        format!(
+            "All you know is that two events on different processes have the Lamport timestamps L({a}) = {first} and L({b}) = {second}. What follows?"
+        ),
+        "A cause always has a smaller timestamp than its effect. That rules orders out, but never proves one."
+            .to_owned(),
+    ];
+    let choices = vec![
+        format!("{a} → {b}"),
+        "They are concurrent".to_owned(),
+        format!("Either {a} → {b}, or they are concurrent"),
+        "Nothing at all".to_owned(),
+    ];
+    let (fits, correct) = if is_tie { (first == second, 1) } else { (first + 1 < second, 2) };
+    fits.then(|| pair.ask(Stamp::Lamport, 0, words, choices, correct))
+}
+
+fn cut(rng: &mut SimRng, answer: usize) -> Draft {
+    let (diagram, correct) = (random_diagram(rng, false), answer % 2);
+    let cut: Vec<u8> = (0..3).map(|_| between(rng, 3, 12) as u8).collect();
+    let crossings = diagram.crossings(&cut);
+    let fits = if correct == 0 {
+        crossings.is_consistent() && !crossings.in_transit.is_empty()
+    } else {
+        !crossings.is_consistent()
+    };
+    fits.then(|| Question {
+        text: "Is this cut consistent?".to_owned(),
+        choices: vec!["Yes".to_owned(), "No".to_owned()],
+        correct,
+        why: "A message may cross the cut from inside to outside, but never the other way.".to_owned(),
+        scene: ClocksConfig { view: View::Cut, messages: diagram.into(), cut, ..ClocksConfig::default() },
+        marked: Some(Vec::new()),
+    })
+}
+
+fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
+    let (diagram, correct, process) = (random_diagram(rng, true), answer % 3, between(rng, 0, 2) as usize);
+    let (order, name) = pick(
+        rng,
+        &[(DeliveryOrder::Fifo, "FIFO"), (DeliveryOrder::Causal, "causal"), (DeliveryOrder::Causal, "causal")],
+    );
+    let (deliveries, who) = (&diagram.deliver(order).deliveries[process], diagram.processes()[process].name);
+    let message = |event: usize| diagram.events()[event].message.as_str();
+    let choices = ["m1, m2, m3", "m1, m3, m2", "m2, m1, m3"];
+    let why = match deliveries.iter().find(|it| it.awaited.is_some()) {
+        Some(held) => format!("{who} has to hold {} back.", message(held.message)),
+        // In a quarter of the questions, the order of arrival may be the answer.
+        None if answer < 3 => format!("Nothing has to wait at {who}."),
+        None => return None,
+    };
+    (deliveries.iter().map(|it| message(it.message)).collect::<Vec<_>>().join(", ") == choices[correct]).then(|| Question {
+        text: format!("The arrows show when messages arrive. In which order does {who} deliver them under {name} broadcast, if it never waits longer than it must?"),
+        choices: choices.map(str::to_owned).to_vec(),
+        correct,
+        why,
+        scene: ClocksConfig { view: View::Broadcast, broadcasts: diagram.clone().into(), order, ..ClocksConfig::default() },
+        marked: Some(Vec::new()),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+    use crate::labs::clocks::report::report;
+
+    #[test]
+    fn every_answer_occurs_and_agrees_with_the_report() {
+        let mut answers = BTreeSet::new();
+        for number in 1..=360 {
+            let Question { text, choices, correct, scene, marked, .. } = question(&number);
+            let (report, name, answer) = (report(&scene), &scene.pick, &choices[correct]);
+            let line = |start: String| report.lines().find(|line| line.starts_with(&start)).unwrap().to_owned();
+            let agrees = match number % 6 {
+                0 => report.contains(&format!("{} delivers {answer}", &text.split("does ").nth(1).unwrap()[..1])),
+                1 => line(format!("{} {name}", ["Future of", "Past of", "Concurrent with"][correct]))
+                    .contains(&scene.diagram().name(marked.unwrap()[1])),
+                2 => line(format!("{name}:")).contains(&format!("Lamport {answer},")),
+                3 => line(format!("{name}:")).contains(answer),
+                4 => {
+                    let other = &choices[0][choices[0].len() - 2..];
+                    !line(format!("Past of {name}")).contains(other)
+                        && (correct == 2 || line(format!("Concurrent with {name}")).contains(other))
+                }
+                _ => report.contains(["\nConsistent.", "\nInconsistent."][correct]),
+            };
+            assert!(agrees, "{number}: {text} {answer}\n{report}");
+            answers.insert((number % 6, correct));
+        }
+        assert_eq!(answers.len(), 3 + 3 + 4 + 4 + 2 + 2);
+    }
+}

@@ -1,0 +1,232 @@
+//! Settings of the logical clocks lab and their query-string encoding.
+
+use std::rc::Rc;
+
+use faultline_model::logical_time::{DeliveryOrder, Diagram, EventKind, LAST_TICK};
+
+use super::strings;
+use crate::lab_kit::exam_question::{EXAM_LABEL, EXAM_MAX, ExamConfig};
+use crate::lab_kit::setting::{
+    BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, fingerprint_field, lens, row,
+};
+use crate::platform::query::truncate;
+use crate::platform::query_values::{Choices, parse_builtin};
+
+const MESSAGES: &str = "A: local@1 send(m1)@3 local@7 recv(m3)@14 ; B(-40): local@2 recv(m1)@5 send(m2)@8 local@11 ; \
+                        C(+20): local@2 local@5 recv(m2)@10 send(m3)@12";
+const BROADCASTS: &str = "A: bcast(m1)@1 recv(m2)@9 ; B: recv(m1)@3 bcast(m2)@5 ; C: recv(m2)@8 recv(m1)@14";
+/// Where the cut crosses a process that the configuration gives no tick for.
+const CUT_TICK: u8 = 7;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum View {
+    Causality,
+    Cut,
+    Broadcast,
+}
+
+/// The timestamps that are written beside the events.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stamp {
+    None,
+    Wall,
+    Lamport,
+    Vector,
+}
+
+pub const VIEWS: Choices<View> = &[("causality", View::Causality), ("cut", View::Cut), ("broadcast", View::Broadcast)];
+pub const STAMPS: Choices<Stamp> =
+    &[("none", Stamp::None), ("wall", Stamp::Wall), ("lamport", Stamp::Lamport), ("vector", Stamp::Vector)];
+pub const ORDERS: Choices<DeliveryOrder> = &[
+    ("none", DeliveryOrder::Unordered),
+    ("fifo", DeliveryOrder::Fifo),
+    ("causal", DeliveryOrder::Causal),
+    ("total", DeliveryOrder::Total),
+];
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct ClocksConfig {
+    pub view: View,
+    /// The diagram of the causality and cut views.
+    pub messages: Rc<Diagram>,
+    /// The diagram of the broadcast view.
+    pub broadcasts: Rc<Diagram>,
+    pub stamp: Stamp,
+    pub order: DeliveryOrder,
+    /// Each process's last tick inside the cut.
+    pub cut: Vec<u8>,
+    /// Whether the Chandy–Lamport algorithm determines the cut, starting from the first process's tick.
+    pub has_markers: bool,
+    /// The name of the selected event, or empty.
+    pub pick: String,
+    pub shows_results: bool,
+    /// The number of the exam question, or 0.
+    pub exam: u32,
+    /// Fingerprint of the run at the time its URL was shared.
+    pub trace: Option<String>,
+}
+
+impl Default for ClocksConfig {
+    fn default() -> Self {
+        ClocksConfig {
+            view: View::Causality,
+            messages: Rc::new(parse_builtin(MESSAGES)),
+            broadcasts: Rc::new(parse_builtin(BROADCASTS)),
+            stamp: Stamp::None,
+            order: DeliveryOrder::Causal,
+            cut: vec![CUT_TICK; 3],
+            has_markers: false,
+            pick: String::new(),
+            shows_results: true,
+            exam: 0,
+            trace: None,
+        }
+    }
+}
+
+impl ClocksConfig {
+    /// Returns the diagram of the current view.
+    pub fn diagram(&self) -> &Rc<Diagram> {
+        if self.view == View::Broadcast { &self.broadcasts } else { &self.messages }
+    }
+
+    /// Returns the query key of the current view's diagram.
+    pub fn diagram_key(&self) -> &'static str {
+        if self.view == View::Broadcast { "b" } else { "d" }
+    }
+
+    /// Replaces a diagram and selects an event. Changes to a view that can show it.
+    pub fn set_diagram(&mut self, diagram: Diagram, selected: Option<usize>) {
+        if diagram.is_broadcast() {
+            self.view = View::Broadcast;
+        } else if self.view == View::Broadcast && !diagram.events().is_empty() {
+            self.view = View::Causality;
+        }
+        self.pick = selected.map(|event| diagram.name(event)).unwrap_or_default();
+        *(if self.view == View::Broadcast { &mut self.broadcasts } else { &mut self.messages }) = diagram.into();
+    }
+
+    /// Returns the cut with one tick for each process of the diagram.
+    pub fn padded_cut(&self) -> Vec<u8> {
+        (0..self.messages.processes().len()).map(|process| self.cut.get(process).copied().unwrap_or(CUT_TICK)).collect()
+    }
+}
+
+fn parse_diagram(text: &str, is_broadcast: bool) -> Result<Rc<Diagram>, String> {
+    let diagram: Diagram = text.parse()?;
+    match (diagram.is_broadcast(), is_broadcast) {
+        (true, false) => Err("a diagram with broadcasts goes in `b`, together with `view=broadcast`".to_owned()),
+        (false, true) if diagram.events().iter().any(|event| event.kind != EventKind::Broadcast) => {
+            Err("a diagram without broadcasts goes in `d`".to_owned())
+        }
+        _ => Ok(diagram.into()),
+    }
+}
+
+fn parse_cut(text: &str) -> Result<Vec<u8>, String> {
+    let ticks: Option<Vec<u8>> = text.split('.').map(|tick| tick.parse().ok().filter(|it| *it <= LAST_TICK)).collect();
+    ticks.filter(|ticks| (2..=4).contains(&ticks.len())).ok_or_else(|| {
+        format!("expected each process's last tick from 0 to {LAST_TICK}, such as 8.6.10, not `{}`", truncate(text))
+    })
+}
+
+fn parse_pick(text: &str) -> Result<String, String> {
+    match text.as_bytes() {
+        [] | [b'a'..=b'z', b'1'..=b'9'] | [b'a'..=b'z', b'1', b'0'..=b'5'] => Ok(text.to_owned()),
+        _ => Err(format!("expected the name of an event, such as b3, not `{}`", truncate(text))),
+    }
+}
+
+impl Config for ClocksConfig {
+    const LAB: &'static str = super::LAB.id;
+    const SETTINGS: &'static [Setting<Self>] = &[
+        row(
+            "view",
+            strings::VIEW_LABEL,
+            &ChoiceSetting { lens: lens!(view), choices: VIEWS, name: strings::view_name },
+        ),
+        row(
+            "stamp",
+            strings::STAMP_LABEL,
+            &ChoiceSetting { lens: lens!(stamp), choices: STAMPS, name: strings::stamp_name },
+        ),
+        row(
+            "order",
+            strings::ORDER_LABEL,
+            &ChoiceSetting { lens: lens!(order), choices: ORDERS, name: strings::order_name },
+        ),
+        row(
+            "d",
+            strings::DIAGRAM_LABEL,
+            &TextSetting {
+                lens: lens!(messages),
+                parse: |text| parse_diagram(text, false),
+                format: |diagram| diagram.to_text(";"),
+                control: Control::Hidden,
+            },
+        ),
+        row(
+            "b",
+            strings::BROADCASTS_LABEL,
+            &TextSetting {
+                lens: lens!(broadcasts),
+                parse: |text| parse_diagram(text, true),
+                format: |diagram| diagram.to_text(";"),
+                control: Control::Hidden,
+            },
+        ),
+        row(
+            "cut",
+            strings::CUT_LABEL,
+            &TextSetting {
+                lens: lens!(cut),
+                parse: parse_cut,
+                format: |cut| cut.iter().map(u8::to_string).collect::<Vec<_>>().join("."),
+                control: Control::Text { chars_max: 11 },
+            },
+        ),
+        row("markers", strings::MARKERS_LABEL, &BoolSetting { lens: lens!(has_markers), is_inverted: false }),
+        row(
+            "pick",
+            "",
+            &TextSetting { lens: lens!(pick), parse: parse_pick, format: String::clone, control: Control::Hidden },
+        ),
+        row("results", strings::RESULTS_LABEL, &BoolSetting { lens: lens!(shows_results), is_inverted: false }),
+        row("exam", EXAM_LABEL, &IntegerSetting { lens: lens!(exam), min: 0, max: EXAM_MAX, stops: &[] }),
+    ];
+
+    fingerprint_field!(trace);
+}
+
+impl ExamConfig for ClocksConfig {
+    fn exam_mut(&mut self) -> &mut u32 {
+        &mut self.exam
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::expect;
+
+    use super::*;
+    use crate::lab_kit::session::testing;
+
+    #[test]
+    fn query_is_canonicalised_and_invalid_values_are_reported() {
+        testing::check::<ClocksConfig>(
+            "pick=b1&cut=0.15&d=A: SEND(x)@1 ; B(-10): recv(x)@2&view=cut",
+            expect![[r#"
+                view=cut&d=A:+send(x)@1;B(-10):+recv(x)@2&cut=0.15&pick=b1
+            "#]],
+        );
+        testing::check::<ClocksConfig>(
+            "cut=16.1&pick=B&d=A: bcast(m)@1;B: recv(m)@2&b=A: local@1;B:",
+            expect![[r#"
+
+                d: a diagram with broadcasts goes in `b`, together with `view=broadcast`; used A: local@1 send(m1)@3 local@7 recv(m3)@14;B(-40): local@2 recv(m1)@5 send(m2)@8 local@11;C(+20): local@2 local@5 recv(m2)@10 send(m3)@12 instead
+                b: a diagram without broadcasts goes in `d`; used A: bcast(m1)@1 recv(m2)@9;B: recv(m1)@3 bcast(m2)@5;C: recv(m2)@8 recv(m1)@14 instead
+                cut: expected each process's last tick from 0 to 15, such as 8.6.10, not `16.1`; used 7.7.7 instead
+                pick: expected the name of an event, such as b3, not `B`; ignored"#]],
+        );
+    }
+}

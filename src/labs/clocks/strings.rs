@@ -1,0 +1,295 @@
+//! Labels, definitions and captions of the logical clocks lab.
+
+use faultline_model::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, Relation, Timestamp};
+
+use super::settings::{ClocksConfig, Stamp, View};
+use super::view_model::Scene;
+use crate::ui::format::join_words;
+
+pub const VISUALISATION: &str = "The space-time diagram";
+pub const CONTROLS: &str = "The diagram as text, and the definition";
+pub const DEFINITIONS: &str = "Definitions";
+pub const EVENTS: &str = "Events and their timestamps";
+pub const SETTINGS: &str = "More settings";
+pub const RESET: &str = "Back to the first diagram";
+pub const VIEW_LABEL: &str = "View";
+pub const STAMP_LABEL: &str = "Timestamps";
+pub const ORDER_LABEL: &str = "Delivery order";
+pub const DIAGRAM_LABEL: &str = "Diagram";
+pub const BROADCASTS_LABEL: &str = "Broadcast diagram";
+pub const DIAGRAM_HINT: &str = "One line for each process, up to four. @ gives the tick, and B(-40) a skew in ms.";
+pub const CUT_LABEL: &str = "Last ticks inside the cut";
+pub const MARKERS_LABEL: &str = "Let Chandy–Lamport choose the cut";
+pub const RESULTS_LABEL: &str = "Show timestamps, verdicts and deliveries";
+pub const KEYS: &str = "Enter selects an event. The left and right arrow keys move an event or a handle, the up and down \
+                        arrow keys move an event to another process, and Delete removes it with its message.";
+
+/// A term, its meaning and its source.
+pub type Definition = [&'static str; 3];
+
+/// Those of the four kinds of timestamp, of a cut, and of the four delivery orders.
+pub const ALL_DEFINITIONS: [Definition; 9] = [
+    [
+        "Happens-before",
+        "a → b if a comes earlier on the same process, or a sends the message that b receives, or a chain of such steps \
+         leads from a to b. If neither a → b nor b → a, they are concurrent.",
+        "Lamport 1978",
+    ],
+    [
+        "Wall clocks",
+        "Each process reads its own clock, which is off by its skew. If the receiver’s clock lags the sender’s by more \
+         than the delay, a message appears to arrive before it was sent.",
+        "Lamport 1978",
+    ],
+    [
+        "Lamport clocks",
+        "Add 1 at every event. On a receive, first take the maximum of your counter and the message’s. If a → b, then \
+         L(a) < L(b); the converse does not hold.",
+        "Lamport 1978",
+    ],
+    [
+        "Vector clocks",
+        "Add 1 to your own entry at every event. On a receive, first take the entry-wise maximum. a → b exactly if \
+         V(a) ≤ V(b) in every entry and the two differ.",
+        "Fidge 1988; Mattern 1989",
+    ],
+    [
+        "Consistent cuts",
+        "A cut takes a prefix of every process’s events. It is consistent if every message that is received inside the \
+         cut was also sent inside it.",
+        "Chandy and Lamport 1985; Mattern 1989",
+    ],
+    [
+        "Unordered broadcast",
+        "Every message is delivered to the application as soon as it arrives.",
+        "Hadzilacos and Toueg 1994",
+    ],
+    [
+        "FIFO broadcast",
+        "The messages of one sender are delivered in the order in which it sent them. Those of different senders may \
+         interleave in any way.",
+        "Hadzilacos and Toueg 1994",
+    ],
+    [
+        "Causal broadcast",
+        "A message is delivered only after every message that its sender had sent or delivered before. This implies FIFO \
+         order. Concurrent messages may still be delivered in different orders.",
+        "Birman and Joseph 1987",
+    ],
+    [
+        "Total order broadcast",
+        "Every process delivers all messages in the same order. Here the first process numbers them and keeps each \
+         sender’s order, which makes the order causal too. Even the sender waits for the number.",
+        "Hadzilacos and Toueg 1994",
+    ],
+];
+
+pub fn definition(config: &ClocksConfig) -> Definition {
+    ALL_DEFINITIONS[match config.view {
+        View::Causality => config.stamp as usize,
+        View::Cut => 4,
+        View::Broadcast => 5 + config.order as usize,
+    }]
+}
+
+pub fn view_name(view: View) -> &'static str {
+    ["Causality", "Cut", "Broadcast"][view as usize]
+}
+
+pub fn stamp_name(stamp: Stamp) -> &'static str {
+    ["None", "Wall clock", "Lamport", "Vector"][stamp as usize]
+}
+
+pub fn order_name(order: DeliveryOrder) -> &'static str {
+    ["None", "FIFO", "Causal", "Total"][order as usize]
+}
+
+pub fn vector(entries: &[u32]) -> String {
+    format!("[{}]", entries.iter().map(u32::to_string).collect::<Vec<_>>().join(","))
+}
+
+pub fn timestamp(stamp: &Timestamp, kind: Stamp) -> String {
+    match kind {
+        Stamp::None => String::new(),
+        Stamp::Wall => format!("{} ms", stamp.wall_ms),
+        Stamp::Lamport => stamp.lamport.to_string(),
+        Stamp::Vector => vector(&stamp.vector),
+    }
+}
+
+/// Returns what an event does, such as "sends m1".
+pub fn action(scene: &Scene, event: usize) -> String {
+    let verb = match scene.diagram.events()[event].kind {
+        EventKind::Local => return "local event".to_owned(),
+        EventKind::Send => "sends",
+        EventKind::Receive => "receives",
+        EventKind::Broadcast => "broadcasts",
+    };
+    format!("{verb} {}", scene.message(event))
+}
+
+/// Describes an event with all that the picture shows about it.
+pub fn describe(scene: &Scene, event: usize) -> String {
+    let diagram = scene.diagram;
+    let mut text =
+        format!("{}, {}, at tick {}", diagram.name(event), action(scene, event), diagram.events()[event].tick);
+    if scene.stamp != Stamp::None {
+        text += &format!(", timestamp {}", timestamp(&scene.stamps[event], scene.stamp));
+    }
+    let word = match scene.relation(event) {
+        Some(Relation::Before) => "before",
+        Some(Relation::After) => "after",
+        Some(Relation::Concurrent) => "concurrent with",
+        Some(Relation::Same) | None => return text,
+    };
+    format!("{text}, {word} {}", scene.config.pick)
+}
+
+/// Returns what a process delivers, such as "C delivers m1, m2".
+pub fn deliveries(scene: &Scene, run: &BroadcastRun, process: usize) -> String {
+    let messages: Vec<&str> = run.deliveries[process].iter().map(|it| scene.message(it.message)).collect();
+    format!(
+        "{} delivers {}",
+        scene.process_name(process),
+        if messages.is_empty() { "nothing".to_owned() } else { messages.join(", ") }
+    )
+}
+
+/// Returns the three orders, each with whether the run satisfies it.
+pub fn orders_kept(run: &BroadcastRun) -> [(&'static str, bool); 3] {
+    [("FIFO", run.against_fifo), ("Causal", run.against_causal), ("Total", run.against_total)]
+        .map(|(name, against)| (name, against.is_none()))
+}
+
+/// The sentence below the picture.
+#[derive(Default)]
+pub struct Caption {
+    /// Empty if there is none.
+    pub verdict: &'static str,
+    pub is_violation: bool,
+    pub reason: String,
+}
+
+fn plain(reason: impl Into<String>) -> Caption {
+    Caption { reason: reason.into(), ..Caption::default() }
+}
+
+fn violation(verdict: &'static str, reason: String) -> Caption {
+    Caption { verdict, is_violation: true, reason }
+}
+
+pub fn caption(scene: &Scene) -> Caption {
+    match (&scene.run, scene.config.view) {
+        _ if !scene.shows_results => Caption::default(),
+        (Some(run), _) => broadcast_caption(scene, run),
+        (None, View::Cut) => cut_caption(scene),
+        (None, _) => causality_caption(scene),
+    }
+}
+
+fn broadcast_caption(scene: &Scene, run: &BroadcastRun) -> Caption {
+    if scene.diagram.events().is_empty() {
+        return plain("Press a line to broadcast from it.");
+    }
+    if let Some(inversion) = run.against_fifo.or(run.against_causal) {
+        let (early, late) = (scene.message(inversion.early), scene.message(inversion.late));
+        let [who, sender] =
+            [inversion.process, scene.diagram.events()[inversion.early].process].map(|it| scene.process_name(it));
+        let (verdict, cause) = match run.against_fifo {
+            Some(_) => ("Not in FIFO order.", format!("sent {late} first")),
+            None => ("Not in causal order.", format!("knew of {late} when it sent {early}")),
+        };
+        return violation(verdict, format!("{who} delivers {early} before {late}, although {sender} {cause}."));
+    }
+    let all = run.deliveries.iter().enumerate().flat_map(|(process, row)| row.iter().map(move |it| (process, it)));
+    let held = all
+        .filter_map(|(process, it)| Some((process, it, it.awaited?)))
+        .rev()
+        .max_by_key(|(_, it, _)| it.delivered - it.arrived);
+    let waiting =
+        held.map_or("Every message is delivered as soon as it arrives.".to_owned(), |(process, delivery, awaited)| {
+            let until = match awaited {
+                Awaited::Message(message) => format!("has delivered {}", scene.message(message)),
+                Awaited::SequenceNumber => "learns the sequence number".to_owned(),
+            };
+            format!("{} holds {} back until it {until}.", scene.process_name(process), scene.message(delivery.message))
+        });
+    plain(match run.against_total {
+        Some(it) => {
+            let ([first, other], [late, early]) =
+                ([0, it.process].map(|it| scene.process_name(it)), [it.late, it.early].map(|it| scene.message(it)));
+            format!("{waiting} {first} and {other} deliver {late} and {early} in opposite orders.")
+        }
+        None => format!("{waiting} All processes deliver in the same order."),
+    })
+}
+
+fn cut_caption(scene: &Scene) -> Caption {
+    let diagram = scene.diagram;
+    if let Some(overtaking) = scene.overtaking {
+        let [fast, slow] = [overtaking.fast, overtaking.slow].map(|event| scene.message(event));
+        return plain(format!("The Chandy–Lamport algorithm needs FIFO channels, but {fast} overtakes {slow}."));
+    }
+    if let Some([send, receive]) =
+        diagram.arrows().into_iter().find(|[_, receive]| scene.crossings.orphans.contains(receive))
+    {
+        let (message, [send, receive]) = (scene.message(send), [send, receive].map(|event| diagram.name(event)));
+        let reason = format!(
+            "{message} is received inside the cut ({receive}) but sent outside it ({send}): an effect without its cause."
+        );
+        return violation("Inconsistent.", reason);
+    }
+    let why = match scene.markers.is_empty() {
+        true => "Every message received inside the cut was also sent inside it.",
+        false => "Each process records its state when its first marker (dotted) arrives.",
+    };
+    let moving: Vec<String> = scene.crossings.in_transit.iter().map(|event| scene.message(*event).to_owned()).collect();
+    let reason = match &moving[..] {
+        [] => format!("{why} No message is in transit."),
+        [only] => format!("{why} {only} is in transit, and belongs to the snapshot too."),
+        _ => format!("{why} {} are in transit, and belong to the snapshot too.", join_words(&moving, "and")),
+    };
+    Caption { verdict: "Consistent.", is_violation: false, reason }
+}
+
+fn causality_caption(scene: &Scene) -> Caption {
+    let (diagram, stamps) = (scene.diagram, &scene.stamps);
+    if let Some([send, receive]) = diagram.arrows().into_iter().find(|arrow| scene.is_backwards(*arrow)) {
+        let (message, [sent, received]) = (scene.message(send), [send, receive].map(|event| stamps[event].wall_ms));
+        let reason = format!(
+            "{message} is sent at {sent} ms and received at {received} ms. “Last write wins” would keep the earlier write."
+        );
+        return violation("The timestamps contradict causality.", reason);
+    }
+    let Some(centre) = scene.centre() else {
+        return plain(match scene.stamp {
+            Stamp::Wall => {
+                "No message appears to arrive before it was sent, but only because the skews are small compared with the delays."
+            }
+            _ => "Select an event to shade its causal past and future.",
+        });
+    };
+    let (others, name, own) = (scene.related(Relation::Concurrent), diagram.name(centre), &stamps[centre]);
+    let Some(&first) = others.first() else {
+        return plain(format!("Nothing is concurrent with {name}: every other event is in its past or its future."));
+    };
+    let why = match scene.stamp {
+        Stamp::Lamport => {
+            let other = others.iter().copied().find(|other| stamps[*other].lamport < own.lamport).unwrap_or(first);
+            let (other, theirs) = (diagram.name(other), stamps[other].lamport);
+            format!(
+                "Its timestamp is {} and {other}’s is {theirs}, yet neither could have influenced the other.",
+                own.lamport
+            )
+        }
+        Stamp::Vector => {
+            let [ahead, behind] = [own.entry_ahead_of(&stamps[first]), stamps[first].entry_ahead_of(own)]
+                .map(|it| scene.process_name(it.unwrap_or_default()));
+            let (ours, other, theirs) = (vector(&own.vector), diagram.name(first), vector(&stamps[first].vector));
+            format!("Its {ours} is ahead of {other}’s {theirs} in {ahead}’s entry and behind in {behind}’s.")
+        }
+        Stamp::None | Stamp::Wall => "No chain of messages leads from one to the other.".to_owned(),
+    };
+    let others: Vec<String> = others.iter().map(|other| diagram.name(*other)).collect();
+    plain(format!("{name} is concurrent with {}. {why}", join_words(&others, "and")))
+}

@@ -1,0 +1,323 @@
+//! Draws a space-time diagram: a line for each process, its events, the messages between them, and the view's results.
+
+use faultline_model::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, LAST_TICK, Relation};
+use yew::prelude::*;
+
+use super::settings::{Stamp, View};
+use super::strings;
+use super::view_model::{Geometry, Scene};
+use crate::platform::markup::html;
+use crate::viz::primitives::text;
+
+/// The attributes with the index of an event, and of the process that a handle or a line belongs to.
+pub const EVENT: &str = "data-event";
+pub const HANDLE: &str = "data-handle";
+pub const LINE: &str = "data-line";
+
+/// The state of the editor.
+pub struct Interaction<'a> {
+    pub can_edit: bool,
+    pub can_cut: bool,
+    /// The events that an exam question is about.
+    pub marked: &'a [usize],
+}
+
+/// Renders the picture. Without an `interaction`, it is a single image.
+pub fn render(scene: &Scene, geometry: Geometry, interaction: Option<&Interaction>) -> Html {
+    let [width, height] = geometry.size;
+    let (role, name) = match interaction {
+        Some(_) => ("group", "The diagram: one line for each process, with time from left to right".to_owned()),
+        None => ("img", text_alternative(scene)),
+    };
+    let picture = Picture { scene, geometry, interaction };
+    let handles = (0..scene.cut.len()).filter(|_| interaction.is_some_and(|it| it.can_cut));
+    html! {
+        <svg class="people-picture clocks-picture" {role} aria-label={name} viewBox={format!("0 0 {width} {height}")}
+            aria-describedby={interaction.is_some_and(|it| it.can_edit).then_some("clocks-keys")}>
+            <g class="overlay">{ for picture.regions() }</g>
+            <g>{ for picture.lines() }</g>
+            <g class="overlay">{ for picture.arrows() }</g>
+            <g class="overlay">{ for scene.run.iter().flat_map(|run| picture.deliveries(run)) }</g>
+            <g class="overlay">{ for picture.timestamps() }</g>
+            <g>{ for (0..scene.diagram.events().len()).map(|event| picture.event(event)) }</g>
+            <g>{ for handles.map(|process| picture.handle(process)) }</g>
+            <g class="overlay">{ for picture.notes() }</g>
+        </svg>
+    }
+}
+
+fn text_alternative(scene: &Scene) -> String {
+    let events: Vec<String> = (0..scene.diagram.events().len()).map(|event| strings::describe(scene, event)).collect();
+    let ticks = scene
+        .cut
+        .iter()
+        .enumerate()
+        .map(|(process, tick)| format!(" The cut takes {} up to tick {tick}.", scene.process_name(process)));
+    let caption = strings::caption(scene);
+    format!(
+        "A space-time diagram. {}.{} {} {}",
+        events.join("; "),
+        ticks.collect::<String>(),
+        caption.verdict,
+        caption.reason
+    )
+}
+
+fn rect(class: &'static str, [x, y]: [i32; 2], [width, height]: [i32; 2]) -> Html {
+    let [x, y, width, height] = [x, y, width, height].map(|n| n.to_string());
+    html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
+}
+
+fn circle(class: &'static str, [x, y]: [i32; 2], radius: i32) -> Html {
+    html! { <circle {class} cx={x.to_string()} cy={y.to_string()} r={radius.to_string()} /> }
+}
+
+fn path(class: &'static str, d: String) -> Html {
+    html! { <path {class} {d} /> }
+}
+
+/// Draws an arrow that stays `gap` away from both ends, with its name at `percent` of the way.
+fn arrow(class: &'static str, [from, to]: [[i32; 2]; 2], gap: i32, name: &str, percent: i32) -> Html {
+    let (dx, dy) = (to[0] - from[0], to[1] - from[1]);
+    let length = (dx * dx + dy * dy).isqrt().max(1);
+    let at = |along: i32, side: i32| {
+        [from[0] + (dx * along - dy * side) / length, from[1] + (dy * along + dx * side) / length]
+    };
+    let tip = length - gap - 1;
+    let [start, end, tip, left, right] =
+        [at(gap, 0), at(tip - 8, 0), at(tip, 0), at(tip - 11, 5), at(tip - 11, -5)].map(|[x, y]| format!("{x} {y}"));
+    let [x, y] = at(length * percent / 100, if dy > 0 { -14 } else { 14 });
+    html! {
+        <g class={classes!("message-arrow", class)}>
+            { path("shaft", format!("M{start}L{end}")) }
+            { path("arrow-head", format!("M{tip}L{left}L{right}z")) }
+            { for (!name.is_empty()).then(|| text("", [x, y + 4], 13, name.to_owned())) }
+        </g>
+    }
+}
+
+struct Picture<'a> {
+    scene: &'a Scene<'a>,
+    geometry: Geometry,
+    interaction: Option<&'a Interaction<'a>>,
+}
+
+impl Picture<'_> {
+    fn at(&self, event: usize) -> [i32; 2] {
+        let event = &self.scene.diagram.events()[event];
+        [self.geometry.x(event.tick), self.geometry.y(event.process)]
+    }
+
+    fn is_wrong(&self, arrow: [usize; 2]) -> bool {
+        self.scene.is_backwards(arrow) || self.scene.crossings.orphans.contains(&arrow[1])
+    }
+
+    /// Returns a line from top to bottom that crosses each process at its `x`.
+    fn outline(&self, xs: &[i32]) -> String {
+        let Geometry { radius, size, .. } = self.geometry;
+        let crossing =
+            |(process, x): (usize, &i32)| format!("L{x} {}v{}", self.geometry.y(process) - radius, 2 * radius);
+        format!("{} 0{}V{}", xs[0], xs.iter().enumerate().map(crossing).collect::<String>(), size[1])
+    }
+
+    /// Shades the inside of the cut, or the past and the future of the selected event.
+    fn regions(&self) -> Vec<Html> {
+        let (scene, geometry, width) = (self.scene, self.geometry, self.geometry.size[0]);
+        let region = |class, side: i32, xs: &[i32]| path(class, format!("M{side} 0L{}H{side}z", self.outline(xs)));
+        if !scene.cut.is_empty() {
+            let xs: Vec<i32> = scene.cut.iter().map(|tick| geometry.x_after(*tick)).collect();
+            let class = if scene.crossings.is_consistent() { "cut-edge" } else { "cut-edge at-fault" };
+            return vec![region("causal-past", 0, &xs), path(class, format!("M{}", self.outline(&xs)))];
+        }
+        let Some(centre) = scene.centre() else { return Vec::new() };
+        let edge = |relation: Relation| -> Vec<i32> {
+            let crossing = |process: usize| {
+                let lane = scene.diagram.lane(process);
+                let mut xs = lane
+                    .clone()
+                    .filter(|event| scene.relation(*event) == Some(relation))
+                    .map(|event| self.at(event)[0]);
+                match relation {
+                    _ if lane.contains(&centre) => self.at(centre)[0],
+                    Relation::Before => xs.next_back().map_or(0, |x| x + geometry.unit / 2),
+                    _ => xs.next().map_or(width, |x| x - geometry.unit / 2),
+                }
+            };
+            (0..scene.diagram.processes().len()).map(crossing).collect()
+        };
+        vec![region("causal-past", 0, &edge(Relation::Before)), region("causal-future", width, &edge(Relation::After))]
+    }
+
+    fn lines(&self) -> impl Iterator<Item = Html> {
+        let Geometry { left, size: [width, _], is_narrow, .. } = self.geometry;
+        (0..self.scene.diagram.processes().len()).map(move |process| {
+            let y = self.geometry.y(process);
+            html! {
+                <g data-line={process.to_string()}>
+                    { rect("line-target", [left, y - 22], [width - left, 44]) }
+                    { path("process-line", format!("M{} {y}H{}", left + 4, width - 4)) }
+                    { text("", [left / 2 + 2, y + 6], if is_narrow { 15 } else { 20 }, self.scene.process_name(process).to_string()) }
+                </g>
+            }
+        })
+    }
+
+    fn arrows(&self) -> Vec<Html> {
+        let (scene, geometry) = (self.scene, self.geometry);
+        let message = |ends: [usize; 2]| {
+            let class = match scene.crossings.in_transit.contains(&ends[1]) {
+                _ if self.is_wrong(ends) => "at-fault",
+                true => "in-transit",
+                false => "",
+            };
+            let [from, to] = ends.map(|event| scene.diagram.events()[event].process);
+            let name = if scene.config.view == View::Broadcast { "" } else { scene.message(ends[0]) };
+            // The middle of an arrow that skips a process lies on that process's line.
+            arrow(
+                class,
+                ends.map(|event| self.at(event)),
+                geometry.radius,
+                name,
+                if from.abs_diff(to) == 2 { 25 } else { 50 },
+            )
+        };
+        let markers = scene.markers.iter().map(|it| {
+            let ends = [(it.sent, it.from), (it.received, it.to)]
+                .map(|(tick, process)| [geometry.x_after(tick), geometry.y(process)]);
+            arrow("snapshot-marker", ends, 3, "", 0)
+        });
+        scene.diagram.arrows().into_iter().map(message).chain(markers).collect()
+    }
+
+    /// Draws a tag for each delivery, and a band for the time that the message was held back.
+    fn deliveries(&self, run: &BroadcastRun) -> Vec<Html> {
+        let (scene, geometry, mut parts) = (self.scene, self.geometry, Vec::new());
+        let (half, breach) = (if geometry.is_narrow { 12 } else { 16 }, run.against_fifo.or(run.against_causal));
+        for (process, deliveries) in run.deliveries.iter().enumerate() {
+            // The right end of each row of tags.
+            let mut ends: Vec<i32> = Vec::new();
+            for delivery in deliveries {
+                let [from, to] = [delivery.arrived, delivery.delivered].map(|tick| geometry.x(tick));
+                // Deliveries at the same tick are stacked in their order.
+                let is_free = |row: &usize| ends[*row] <= from - half + 4 && !ends[*row..].contains(&(to + half));
+                let row = (0..ends.len()).find(is_free).unwrap_or(ends.len());
+                ends.resize(ends.len().max(row + 1), 0);
+                ends[row] = to + half;
+                let offset = geometry.radius + 12 + row as i32 * 18;
+                let top = (geometry.y(process) + if process == 0 { -offset } else { offset } - 8)
+                    .clamp(0, geometry.size[1] - 17);
+                if let Some(awaited) = delivery.awaited {
+                    let words = match awaited {
+                        _ if to - from < 50 => String::new(),
+                        _ if to - from < 170 => "held".to_owned(),
+                        Awaited::Message(message) => format!("held back for {}", scene.message(message)),
+                        Awaited::SequenceNumber => "held back for its number".to_owned(),
+                    };
+                    parts.push(rect("held-back", [from, top], [to - from, 17]));
+                    parts.push(text("soft", [(from + to - half) / 2, top + 13], 13, words));
+                }
+                let is_early = breach.is_some_and(|it| (it.process, it.early) == (process, delivery.message));
+                let name = format!("{}{}", scene.message(delivery.message), if is_early { "!" } else { "" });
+                parts.push(rect(
+                    if is_early { "delivery at-fault" } else { "delivery" },
+                    [to - half, top],
+                    [2 * half, 17],
+                ));
+                parts.push(text("on-delivery", [to, top + 13], 13, name));
+            }
+        }
+        parts
+    }
+
+    /// Writes each timestamp on the side of its line where it does not run into the previous one.
+    fn timestamps(&self) -> Vec<Html> {
+        let (scene, Geometry { radius, is_narrow, size, .. }) = (self.scene, self.geometry);
+        let (events, arrows, mut is_flipped) = (scene.diagram.events(), scene.diagram.arrows(), false);
+        let timestamp = |event: usize| {
+            let (mut words, [x, y]) = (strings::timestamp(&scene.stamps[event], scene.stamp), self.at(event));
+            if is_narrow {
+                words = words.replace(" ms", "");
+            }
+            let (process, width) = (events[event].process, words.len() as i32 * if is_narrow { 6 } else { 7 });
+            is_flipped = !is_flipped && event > scene.diagram.lane(process).start && x - self.at(event - 1)[0] < width;
+            let is_above = (process + 1 < scene.diagram.processes().len()) != is_flipped;
+            let own = arrows.iter().find(|ends| ends.contains(&event));
+            let is_crossed = own.is_some_and(|ends| (events[ends[0] + ends[1] - event].process < process) == is_above);
+            let shift = if is_crossed && !is_narrow { width / 3 } else { 0 };
+            let x = if events[event].kind == EventKind::Receive { x + shift } else { x - shift };
+            let is_wrong = own.is_some_and(|ends| ends[1] == event && scene.is_backwards(*ends));
+            let at = [x.min(size[0] - width / 2 - 2), if is_above { y - radius - 8 } else { y + radius + 18 }];
+            text(if is_wrong { "timestamp at-fault" } else { "timestamp" }, at, if is_narrow { 13 } else { 14 }, words)
+        };
+        (0..events.len()).filter(|_| scene.stamp != Stamp::None).map(timestamp).collect()
+    }
+
+    fn event(&self, index: usize) -> Html {
+        let (scene, radius, [x, y]) = (self.scene, self.geometry.radius, self.at(index));
+        let (event, is_selected) = (&scene.diagram.events()[index], scene.selected == Some(index));
+        let is_wrong = scene.diagram.origin(&event.message).is_some_and(|send| self.is_wrong([send, index]));
+        let state = match scene.relation(index) {
+            _ if is_selected || self.interaction.is_some_and(|it| it.marked.contains(&index)) => "chosen",
+            Some(Relation::Before) => "earlier",
+            Some(Relation::After) => "later",
+            Some(_) => "unrelated",
+            None if is_wrong => "at-fault",
+            None => {
+                if event.kind == EventKind::Broadcast {
+                    "earlier"
+                } else {
+                    ""
+                }
+            }
+        };
+        let name = if scene.config.view == View::Broadcast { event.message.clone() } else { scene.diagram.name(index) };
+        let if_live = |value: String| self.interaction.map(|_| value);
+        html! {
+            <g class={classes!("clock-event", state, self.interaction.is_some_and(|it| it.can_edit).then_some("draggable"))}
+                data-event={index.to_string()} tabindex={if_live("0".to_owned())} role={if_live("button".to_owned())}
+                aria-pressed={if_live(is_selected.to_string())} aria-label={if_live(strings::describe(scene, index))}>
+                { circle("event-ring", [x, y], radius + 4) }
+                { circle("event-dot", [x, y], radius) }
+                { text("", [x, y + 4], 13, name) }
+            </g>
+        }
+    }
+
+    fn handle(&self, process: usize) -> Html {
+        let (scene, geometry, tick) = (self.scene, self.geometry, self.scene.cut[process]);
+        let lane = &scene.diagram.events()[scene.diagram.lane(process)];
+        let inside =
+            format!("{} of {} events inside", lane.iter().filter(|event| event.tick <= tick).count(), lane.len());
+        // On a phone the events are too close for a handle between them.
+        let (x, y) = (geometry.x_after(tick), geometry.y(process) - if geometry.is_narrow { 25 } else { 0 });
+        html! {
+            <g class="cut-handle draggable" data-handle={process.to_string()} tabindex="0" role="slider"
+                aria-label={format!("Cut on {}", scene.process_name(process))} aria-valuemin="0"
+                aria-valuemax={LAST_TICK.to_string()} aria-valuenow={tick.to_string()} aria-valuetext={inside}>
+                { rect("event-ring", [x - 13, y - 19], [26, 38]) }
+                { rect("handle-knob", [x - 7, y - 14], [14, 28]) }
+                { path("handle-grip", format!("M{} {}v12m4 0v-12", x - 2, y - 6)) }
+            </g>
+        }
+    }
+
+    fn notes(&self) -> Vec<Html> {
+        let (config, [width, height]) = (self.scene.config, self.geometry.size);
+        let key = match config.view {
+            View::Cut => "inside the cut",
+            View::Broadcast if self.scene.run.is_none() => "A filled circle is a broadcast.",
+            View::Broadcast if self.geometry.is_narrow => "Circles: sent or arrived. Tags: delivered.",
+            View::Broadcast => {
+                "A circle is a broadcast (filled) or an arrival. A tag is a delivery to the application."
+            }
+            View::Causality => "",
+        };
+        let has_sequencer = config.view == View::Broadcast && config.order == DeliveryOrder::Total;
+        let sequencer = has_sequencer
+            .then(|| text("start soft", [8, 14], 13, format!("{} is the sequencer", self.scene.process_name(0))));
+        [text("start soft", [8, height - 7], 13, key), text("end soft", [width - 8, height - 7], 13, "time →")]
+            .into_iter()
+            .chain(sequencer)
+            .collect()
+    }
+}

@@ -1,0 +1,113 @@
+//! Lazily loaded chunk of the logical clocks lab: the tabs, the buttons of Play mode and the text area.
+
+use faultline_model::logical_time::{Diagram, random_diagram};
+use faultline_model::prng;
+use yew::prelude::*;
+
+use super::challenge::condition;
+use super::settings::{ClocksConfig, Stamp, View};
+use super::view_model::Scene;
+use super::{fingerprint, report, strings};
+use crate::lab_kit::challenges::challenges;
+use crate::lab_kit::controls::{fields, session_tools};
+use crate::lab_kit::editor_controls::{action_button, notation_field};
+use crate::lab_kit::exam_question::exam_button;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::platform::markup::html;
+use crate::platform::{browser, embed};
+use crate::ui::table::{head, row, table};
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{hint, panel};
+
+const RULES: &str = "A wall clock reads 100 ms, plus 10 ms for each tick, plus its skew. No message is lost or duplicated, \
+                     and no process crashes. A sequence number reaches the others one tick after it is assigned.";
+
+/// Props of the lazily loaded views.
+#[derive(Clone)]
+pub struct ClocksTabProps {
+    pub session: Session<ClocksConfig>,
+    pub layout: LabLayout,
+}
+
+static TABS: TabSet<ClocksTabProps> = TabSet {
+    sections: &[
+        challenges_section(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
+        }),
+        section(Tab::Theory, strings::DEFINITIONS, |_| {
+            let rows = strings::ALL_DEFINITIONS
+                .map(|[term, meaning, source]| row(term, vec![meaning.to_owned(), source.to_owned()]));
+            let terms = table(strings::DEFINITIONS, &head(&["Term", "Definition", "Source"]), rows.to_vec());
+            panel("definitions", strings::DEFINITIONS, vec![terms, hint(RULES)])
+        }),
+        section(Tab::Run, strings::EVENTS, |props| {
+            panel("timestamps", strings::EVENTS, vec![events(&props.session.config)])
+        }),
+        section(Tab::Settings, strings::SETTINGS, |props| {
+            let tools = html! { <p class="tools">{ session_tools(&props.session, strings::RESET) }</p> };
+            panel(
+                "more-settings",
+                strings::SETTINGS,
+                vec![fields(&props.session, "many", &["cut", "markers", "results", "exam"]), tools],
+            )
+        }),
+    ],
+    report: |props| report::report(&props.session.config),
+};
+
+pub fn render_tabs(props: &ClocksTabProps) -> Html {
+    props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {
+        props.session.config.to_permalink_query(&fingerprint(&props.session.config))
+    })
+}
+
+fn events(config: &ClocksConfig) -> Html {
+    let scene = Scene::new(config, config.shows_results && config.exam == 0);
+    if scene.stamps.is_empty() {
+        return hint("Timestamps are listed in the causality and cut views, outside exam questions.");
+    }
+    let rows = scene.stamps.iter().enumerate().map(|(event, stamp)| {
+        let stamps = [Stamp::Wall, Stamp::Lamport, Stamp::Vector].map(|kind| strings::timestamp(stamp, kind));
+        row(scene.diagram.name(event), [strings::action(&scene, event)].into_iter().chain(stamps).collect())
+    });
+    table(strings::EVENTS, &head(&["Event", "Action", "Wall clock", "Lamport", "Vector"]), rows.collect())
+}
+
+/// Renders the buttons that replace the diagram.
+pub fn render_play(ClocksTabProps { session, layout }: &ClocksTabProps) -> Html {
+    let replace = |make: fn(&ClocksConfig) -> Option<Diagram>| {
+        let (session, is_locked) = (session.clone(), embed::locks(session.config.diagram_key()));
+        let change =
+            move |config: &mut ClocksConfig| make(config).map_or((), |diagram| config.set_diagram(diagram, None));
+        (!is_locked).then(|| Callback::from(move |()| session.change(false, change)))
+    };
+    let random = replace(|config| {
+        let rng = &mut prng::stream(browser::new_seed().unwrap_or_default(), "clocks", "");
+        Some(random_diagram(rng, config.view == View::Broadcast))
+    });
+    let clear = replace(|config| Diagram::new(config.diagram().processes().to_vec(), Vec::new()).ok());
+    html! {
+        <>
+            <div class="moves">{ action_button("primary", "Draw a random diagram", random) }{ exam_button(session, layout) }</div>
+            <p class="sheet-row">{ action_button("plain", "Clear", clear) }</p>
+        </>
+    }
+}
+
+/// Renders the diagram as editable text.
+pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
+    let (text, session) = (session.config.diagram().to_text("\n"), session.clone());
+    let label = if session.config.view == View::Broadcast { strings::BROADCASTS_LABEL } else { strings::DIAGRAM_LABEL };
+    if embed::locks(session.config.diagram_key()) {
+        return hint(text);
+    }
+    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
+        if let Ok(diagram) = text.parse() {
+            session.change(is_gesture, move |config| config.set_diagram(diagram, None));
+        }
+    });
+    notation_field([label, strings::DIAGRAM_HINT], text, |text| Ok(text.parse::<Diagram>()?.to_text("\n")), on_input)
+}

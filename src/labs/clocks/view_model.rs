@@ -1,0 +1,132 @@
+//! What the picture, the caption and the report of the logical clocks lab show, and where it goes in the picture.
+
+use faultline_model::logical_time::{
+    BroadcastRun, Crossings, Diagram, LAST_TICK, Marker, Overtaking, Relation, Timestamp,
+};
+
+use super::settings::{ClocksConfig, Stamp, View};
+
+/// A diagram with the results of its view. They are empty while they are hidden.
+pub struct Scene<'a> {
+    pub config: &'a ClocksConfig,
+    pub diagram: &'a Diagram,
+    pub shows_results: bool,
+    pub selected: Option<usize>,
+    /// Empty in the broadcast view.
+    pub stamps: Vec<Timestamp>,
+    /// The timestamps to write beside the events.
+    pub stamp: Stamp,
+    /// Empty outside the cut view.
+    pub cut: Vec<u8>,
+    pub crossings: Crossings,
+    pub markers: Vec<Marker>,
+    /// Why the Chandy–Lamport algorithm cannot run.
+    pub overtaking: Option<Overtaking>,
+    pub run: Option<BroadcastRun>,
+}
+
+impl<'a> Scene<'a> {
+    pub fn new(config: &'a ClocksConfig, shows_results: bool) -> Scene<'a> {
+        let (diagram, view) = (&**config.diagram(), config.view);
+        let has_stamps = shows_results && view != View::Broadcast;
+        let mut cut = if view == View::Cut { config.padded_cut() } else { Vec::new() };
+        let (mut markers, mut overtaking) = (Vec::new(), None);
+        match cut.first().filter(|_| config.has_markers).map(|start| diagram.snapshot(0, *start)) {
+            Some(Ok(snapshot)) => (cut, markers) = (snapshot.cut, snapshot.markers),
+            Some(Err(problem)) => overtaking = Some(problem),
+            None => {}
+        }
+        Scene {
+            selected: diagram.find(&config.pick),
+            stamps: if has_stamps { diagram.timestamps() } else { Vec::new() },
+            stamp: if has_stamps { config.stamp } else { Stamp::None },
+            crossings: if has_stamps && view == View::Cut { diagram.crossings(&cut) } else { Crossings::default() },
+            run: (shows_results && view == View::Broadcast).then(|| diagram.deliver(config.order)),
+            config,
+            diagram,
+            shows_results,
+            cut,
+            markers,
+            overtaking,
+        }
+    }
+
+    /// Returns the event whose past and future are shaded.
+    pub fn centre(&self) -> Option<usize> {
+        self.selected.filter(|_| self.shows_results && self.config.view == View::Causality)
+    }
+
+    /// Returns how an event is related to the centre.
+    pub fn relation(&self, event: usize) -> Option<Relation> {
+        self.centre().map(|centre| self.stamps[event].relation_to(&self.stamps[centre]))
+    }
+
+    /// Returns the events that have this relation to the centre.
+    pub fn related(&self, relation: Relation) -> Vec<usize> {
+        (0..self.diagram.events().len()).filter(|event| self.relation(*event) == Some(relation)).collect()
+    }
+
+    /// Returns whether the wall clocks are shown, and say that a message arrives before it was sent.
+    pub fn is_backwards(&self, [send, receive]: [usize; 2]) -> bool {
+        self.stamp == Stamp::Wall
+            && self.config.view == View::Causality
+            && self.stamps[receive].wall_ms < self.stamps[send].wall_ms
+    }
+
+    pub fn message(&self, event: usize) -> &str {
+        &self.diagram.events()[event].message
+    }
+
+    pub fn process_name(&self, process: usize) -> char {
+        self.diagram.processes()[process].name
+    }
+}
+
+/// The layout of the picture, in the units of its view box.
+#[derive(Clone, Copy)]
+pub struct Geometry {
+    pub size: [i32; 2],
+    pub is_narrow: bool,
+    pub left: i32,
+    /// The width of a tick.
+    pub unit: i32,
+    pub radius: i32,
+    top: i32,
+    pitch: i32,
+    n_processes: i32,
+}
+
+impl Geometry {
+    pub fn new(scene: &Scene, is_narrow: bool) -> Geometry {
+        let (size, left, top, radius) = if is_narrow { ([360, 264], 14, 50, 10) } else { ([760, 350], 30, 62, 14) };
+        let n_processes = scene.diagram.processes().len() as i32;
+        // Deliveries need a tick more on the right, and room for their tags at the bottom.
+        let (ticks, bottom) = if scene.config.view == View::Broadcast { (17, top + 26) } else { (16, top + 4) };
+        let pitch = (size[1] - top - bottom) / (n_processes - 1);
+        Geometry { size, is_narrow, left, unit: (size[0] - left) / ticks, radius, top, pitch, n_processes }
+    }
+
+    pub fn x(&self, tick: u8) -> i32 {
+        self.left + i32::from(tick) * self.unit
+    }
+
+    /// Returns the position halfway to the next tick, where a cut crosses a line.
+    pub fn x_after(&self, tick: u8) -> i32 {
+        self.x(tick) + self.unit / 2
+    }
+
+    pub fn y(&self, process: usize) -> i32 {
+        self.top + process as i32 * self.pitch
+    }
+
+    /// Returns the nearest process and tick.
+    pub fn slot_at(&self, [x, y]: [i32; 2]) -> (usize, u8) {
+        let process = ((y - self.top + self.pitch / 2) / self.pitch).clamp(0, self.n_processes - 1);
+        (process as usize, self.tick_before(x + self.unit / 2).max(1))
+    }
+
+    /// Returns the last tick that is not right of `x`, or 0.
+    pub fn tick_before(&self, x: i32) -> u8 {
+        ((x - self.left) / self.unit).clamp(0, LAST_TICK.into()) as u8
+    }
+}

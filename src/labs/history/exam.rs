@@ -1,0 +1,141 @@
+//! Lazily loaded generator of exam questions, of three kinds in turn. A question's number must keep its meaning.
+//!
+//! The answer is drawn first, so that all answers are equally likely. Histories are then drawn until one fits.
+
+use faultline_model::consistency::generate::{Recipe, short_history};
+use faultline_model::consistency::{History, Model, Op, OpKind, QUICK_BUDGET, Verdict, assess_short};
+use faultline_model::prng::{self, SimRng, between, pick};
+
+use super::settings::HistoryConfig;
+use crate::lab_kit::exam_question::Question;
+use crate::ui::format::join_words;
+
+/// Programs that make the rare levels of the hierarchy common.
+const PROGRAMS: [&[&str]; 4] = [&["WW", "RW", "RR"], &["W", "RW", "RRR"], &["WR", "RW", "RR"], &["WR", "WRW", "RR"]];
+/// The sets of values that a blanked read may turn out to allow.
+const VALUE_SETS: [&[u8]; 6] = [&[0], &[1], &[2], &[0, 1], &[1, 2], &[0, 1, 2]];
+
+pub fn question(number: &u32) -> Question<HistoryConfig> {
+    let rng = &mut prng::stream((*number).into(), "history-exam", "");
+    match number % 3 {
+        1 => strongest_model(rng),
+        2 => is_linearizable(rng),
+        _ => possible_values(rng),
+    }
+}
+
+/// Returns the index of the strongest of the first four models that allows the history, or 4.
+fn level(history: &History) -> usize {
+    let verdicts = assess_short(history, Model::Linearizable, QUICK_BUDGET).verdicts;
+    verdicts[..4].iter().take_while(|verdict| **verdict == Verdict::Forbidden).count()
+}
+
+fn count(history: &History, is_counted: fn(&Op) -> bool) -> usize {
+    history.ops.iter().filter(|op| is_counted(op)).count()
+}
+
+fn asking(
+    text: &str,
+    choices: Vec<String>,
+    correct: usize,
+    why: &str,
+    scene: HistoryConfig,
+) -> Question<HistoryConfig> {
+    Question { text: text.to_owned(), choices, correct, why: why.to_owned(), scene, marked: Some(Vec::new()) }
+}
+
+fn strongest_model(rng: &mut SimRng) -> Question<HistoryConfig> {
+    let correct = between(rng, 0, 4) as usize;
+    let history = loop {
+        let (clients, keys) = (pick(rng, &PROGRAMS), pick(rng, &[&["x"][..], &["x"], &["x", "y"]]));
+        let history = short_history(rng, &Recipe { clients, keys, has_cas: false, noise_percent: 90 });
+        if history.ops.len() >= 5 && count(&history, Op::reads) >= 2 && level(&history) == correct {
+            break history;
+        }
+    };
+    let choices =
+        Model::ALL[..4].iter().map(|model| model.name()).chain(["None of these"]).map(str::to_owned).collect();
+    let why = if correct == 0 {
+        "The picture shows a linearization."
+    } else {
+        "The picture shows what the next stronger model forbids."
+    };
+    let scene = HistoryConfig::of(history, Model::ALL[correct.saturating_sub(1)]);
+    asking("Which is the strongest model that allows this history?", choices, correct, why, scene)
+}
+
+fn is_linearizable(rng: &mut SimRng) -> Question<HistoryConfig> {
+    let correct = between(rng, 0, 1) as usize;
+    let history = loop {
+        let clients = [0; 4].map(|_| pick(rng, &["??", "???"]));
+        let history = short_history(rng, &Recipe { clients: &clients, keys: &["x"], has_cas: true, noise_percent: 30 });
+        let has_cas = count(&history, |op| op.kind == OpKind::Cas) > 0;
+        if (8..=10).contains(&history.ops.len()) && has_cas && level(&history) == correct {
+            break history;
+        }
+    };
+    let text = "Is this history linearizable? CAS(x)1→2 sets x to 2 if it holds 1, and fails otherwise.";
+    let why = ["The picture shows a linearization.", "The picture shows the conflict in red."][correct];
+    asking(text, vec!["Yes".to_owned(), "No".to_owned()], correct, why, HistoryConfig::of(history, Model::Linearizable))
+}
+
+fn possible_values(rng: &mut SimRng) -> Question<HistoryConfig> {
+    let (model, correct) = (pick(rng, &Model::ALL[..3]), between(rng, 0, 5) as usize);
+    let (history, blank) = loop {
+        let clients = [0; 3].map(|_| pick(rng, &["?", "??", "???"]));
+        let mut history =
+            short_history(rng, &Recipe { clients: &clients, keys: &["x"], has_cas: false, noise_percent: 30 });
+        if !(5..=7).contains(&history.ops.len()) || count(&history, Op::writes) != 2 {
+            continue;
+        }
+        let blank = pick(rng, &(0..history.ops.len()).filter(|op| history.ops[*op].reads()).collect::<Vec<_>>());
+        let allows = |value: &u8| {
+            history.ops[blank].value = value.to_string();
+            level(&history) <= model as usize
+        };
+        if (0..3).filter(allows).eq(VALUE_SETS[correct].iter().copied()) {
+            history.ops[blank].value = VALUE_SETS[correct][0].to_string();
+            break (history, blank);
+        }
+    };
+    let choice = |values: &[u8]| match values {
+        [only] => format!("Only {only}"),
+        _ => join_words(&values.iter().map(u8::to_string).collect::<Vec<_>>(), "or"),
+    };
+    let property = ["linearizable", "sequentially consistent", "causally consistent"][model as usize];
+    let text = format!("Which values can the read marked “?” return if the history is {property}?");
+    let why = format!("That read is now {}. Select it to try the other values.", history.describe(blank));
+    let choices = VALUE_SETS.map(choice).to_vec();
+    Question { marked: Some(vec![blank]), ..asking(&text, choices, correct, &why, HistoryConfig::of(history, model)) }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+    use crate::labs::history::{edit, report};
+
+    #[test]
+    fn every_answer_occurs_and_agrees_with_the_report() {
+        let mut answers = BTreeSet::new();
+        for number in 1..=240 {
+            let Question { choices, correct, scene, marked, .. } = question(&number);
+            assert!(edit::is_editable(&scene.history));
+            let (answer, blank) = (&choices[correct], marked.unwrap_or_default().pop());
+            let line = match number % 3 {
+                1 => format!("Strongest model: {}", answer.replace("None of these", "weaker than PRAM")),
+                2 => format!("Linearizable: {}", answer.to_lowercase()),
+                _ => format!("{}: yes", scene.model.name()),
+            };
+            assert!(report::report(&scene).contains(&line), "{number}");
+            for (blank, value) in blank.into_iter().flat_map(|blank| ["0", "1", "2"].map(|value| (blank, value))) {
+                let history = edit::changed(&scene.history, blank, |op| op.value = value.to_owned()).0;
+                let report = report::report(&HistoryConfig::of(history, scene.model));
+                assert_eq!(report.contains(&line), answer.contains(value), "{number}: {value}");
+            }
+            answers.insert(answer.clone());
+        }
+        assert_eq!(answers.len(), 5 + 2 + 6);
+    }
+}

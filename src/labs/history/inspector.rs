@@ -1,0 +1,108 @@
+//! The buttons that edit a history: those for the selected operation, and those that add to it. Together they do
+//! everything that dragging does.
+
+use std::rc::Rc;
+
+use faultline_model::consistency::{Completion, History, Op, OpKind};
+use yew::prelude::*;
+
+use super::edit::{self, Edited};
+use super::strings;
+use crate::lab_kit::editor_controls::{action_button, labelled_button, switch};
+use crate::platform::markup::html;
+use crate::ui::widgets::{dynamic_text, hint};
+
+/// Receives an edited history, and the operation to select.
+pub type OnEdit = Callback<(History, Option<usize>)>;
+
+fn action(on_edit: &OnEdit, edited: Option<Edited>) -> Option<Callback<()>> {
+    edited.map(|(history, index)| on_edit.reform(move |()| (history.clone(), Some(index))))
+}
+
+/// Renders the controls for the selected operation. `on_edit` is `None` if the history cannot be edited.
+pub fn inspector(history: &Rc<History>, selected: Option<usize>, on_edit: Option<&OnEdit>) -> Html {
+    let parts = match (selected, on_edit) {
+        (Some(index), Some(on_edit)) => controls(history, index, on_edit),
+        (Some(index), None) => {
+            let op = &history.ops[index];
+            let line = if op.line > 1 { format!(", line {} of the file", op.line) } else { String::new() };
+            let completion = if op.completion == Completion::Ok { "succeeded" } else { strings::completion(op) };
+            vec![html! { <p>{ dynamic_text(format!("{} {completion}{line}.", history.describe(index))) }</p> }]
+        }
+        (None, Some(_)) => {
+            vec![hint("Drag a bar or one of its ends, or use the arrow keys. Select a bar to change its value.")]
+        }
+        (None, None) if edit::is_editable(history) => Vec::new(),
+        (None, None) => {
+            vec![hint("Only up to 16 operations of five clients can be edited. Select a bar for its details.")]
+        }
+    };
+    html! { <div class={classes!("sheet-row", "sheet-inspector", selected.is_none().then_some("idle"))}>{ for parts }</div> }
+}
+
+fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> {
+    let op = &history.ops[index];
+    let text_switch = |label: &'static str, options: Vec<&str>, current: &str, field: fn(&mut Op) -> &mut String| {
+        let (history, owned) = (history.clone(), options.iter().map(|it| (*it).to_owned()).collect::<Vec<_>>());
+        let on_choose = on_edit.reform(move |nth: usize| {
+            (edit::changed(&history, index, |op| field(op).clone_from(&owned[nth])).0, Some(index))
+        });
+        let buttons = switch(label, &options, options.iter().position(|it| *it == current), Some(on_choose));
+        html! { <span key={label} class="sheet-group"><span aria-hidden="true">{ label }</span>{ buttons }</span> }
+    };
+    let keys = if ["x", "y"].contains(&op.key.as_str()) { vec!["x", "y"] } else { vec!["x", "y", &op.key] };
+    let mut parts = vec![text_switch("Key", keys, &op.key, |op| &mut op.key)];
+    if op.kind == OpKind::Cas {
+        parts.push(text_switch("From", edit::values(history, op, &op.expected, true), &op.expected, |op| {
+            &mut op.expected
+        }));
+    }
+    let values = edit::values(history, op, &op.value, op.kind == OpKind::Read);
+    parts.push(text_switch(["Returns", "Value", "To"][op.kind as usize], values, &op.value, |op| &mut op.value));
+    if op.kind != OpKind::Read {
+        const COMPLETIONS: [Completion; 3] = [Completion::Ok, Completion::TimedOut, Completion::Failed];
+        let (names, edited) =
+            (&["OK", "Timed out", "Failed"][..if op.kind == OpKind::Cas { 3 } else { 2 }], history.clone());
+        let on_choose = on_edit.reform(move |nth: usize| {
+            let change = |op: &mut Op| (op.completion, op.end) = (COMPLETIONS[nth], op.end.max(op.start + 1));
+            (edit::changed(&edited, index, change).0, Some(index))
+        });
+        let current = COMPLETIONS.iter().position(|it| *it == op.completion);
+        // A timeout without a bar has no room for a response.
+        let buttons = switch("Outcome", names, current, Some(on_choose).filter(|_| op.end > op.start));
+        parts.push(html! { <span key="outcome">{ buttons }</span> });
+    }
+    let shift = |shifts| edit::shifted(history, index, op.client, shifts);
+    let moves = [
+        ("←", "Move earlier", shift([-1, -1])),
+        ("→", "Move later", shift([1, 1])),
+        ("↑", "Give to the client above", edit::to_next_client(history, index, -1)),
+        ("↓", "Give to the client below", edit::to_next_client(history, index, 1)),
+        ("−", "Shorten", shift([0, -1])),
+        ("+", "Lengthen", shift([0, 1])),
+    ];
+    let moves = moves.map(|(text, label, edited)| labelled_button("", text, Some(label), action(on_edit, edited)));
+    let rest = edit::removed(history, index);
+    let delete = action_button("plain", "Delete", Some(on_edit.reform(move |()| (rest.clone(), None))));
+    parts.push(html! { <span key="moves" class="sheet-group nudges">{ for moves }{ delete }</span> });
+    parts
+}
+
+/// Renders the buttons that add an operation or a client.
+pub fn add_buttons(history: &History, selected: Option<usize>, on_edit: Option<&OnEdit>) -> Html {
+    let button = |(text, kind, completion)| {
+        let added = || edit::added(history, kind, completion, selected.map(|op| history.ops[op].client));
+        action_button("", text, on_edit.and_then(|on_edit| action(on_edit, added())))
+    };
+    let kinds = [
+        ("+ Write", OpKind::Write, Completion::Ok),
+        ("+ Read", OpKind::Read, Completion::Ok),
+        ("+ Compare-and-set", OpKind::Cas, Completion::Ok),
+        ("+ Timed-out write", OpKind::Write, Completion::TimedOut),
+    ];
+    let add_client = on_edit.and_then(|on_edit| {
+        let larger = edit::with_client(history)?;
+        Some(on_edit.reform(move |()| (larger.clone(), None)))
+    });
+    html! { <>{ for kinds.map(button) }{ action_button("", "+ Client", add_client) }</> }
+}

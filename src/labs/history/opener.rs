@@ -1,0 +1,148 @@
+//! Lazily loaded chunk that opens a history from a file or a sample.
+
+use faultline_model::consistency::generate::long_history;
+use faultline_model::consistency::{History, Model};
+use web_sys::{File, HtmlInputElement};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::settings::HistoryConfig;
+use crate::lab_kit::editor_controls::action_button;
+use crate::platform::browser;
+use crate::platform::file_import::history::{self, BYTES_MAX, ImportedHistory, TOO_LARGE};
+use crate::platform::file_import::read_bytes;
+use crate::platform::markup::html;
+use crate::platform::query_values::parse_builtin;
+use crate::ui::widgets::{error_message, hint};
+
+const TITLE: &str = "Open a history";
+const FORMATS: &str = "Or drop it on the picture. It stays on your device. It can be Jepsen’s EDN or log, the text \
+                       notation, or CSV or JSON lines with client, op, key, value, expected, start, end and outcome.";
+
+/// A built-in history, with the name of its button and a sentence about its origin.
+struct Sample {
+    name: &'static str,
+    origin: &'static str,
+    history: fn() -> History,
+}
+
+/// The recordings' times are in milliseconds.
+const SAMPLES: [Sample; 3] = [
+    Sample {
+        name: "etcd: a serializable read",
+        origin: "Recorded on etcd 3.4.16. Cleo makes a serializable read from the old leader, which is cut off.",
+        history: || {
+            parse_builtin(
+                "init nil; Ana: W(x)1@0.019..10.066 W(x)2?@10.1..510.879; Ben: W(x)3@1570.684..1577.308; \
+                 Cleo: R(x)1@1577.323..1584.358",
+            )
+        },
+    },
+    Sample {
+        name: "PostgreSQL: an asynchronous standby",
+        origin: "Recorded on PostgreSQL. Ana writes to the primary, and reads from a standby that is cut off for a while.",
+        history: || {
+            parse_builtin(
+                "init nil; Ana: W(x)1@7.143..49.8 W(x)2@155.666..163.672 R(x)1@167.296..170.876 R(x)2@212.126..214.384",
+            )
+        },
+    },
+    Sample {
+        name: "5,000 generated operations",
+        origin: "Generated from a correct register, with one stale read added.",
+        history: || long_history(1, 5_000, true),
+    },
+];
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct OpenerProps {
+    /// The file that was last dropped on the page.
+    pub dropped: Option<File>,
+    /// Receives the opened history, or `None` if the panel is closed without one.
+    pub on_close: Callback<Option<HistoryConfig>>,
+}
+
+pub fn render(props: &OpenerProps) -> Html {
+    html! { <Opener ..props.clone() /> }
+}
+
+fn config(history: History, origin: &str) -> HistoryConfig {
+    HistoryConfig { origin: Some(origin.into()), ..HistoryConfig::of(history, Model::Linearizable) }
+}
+
+async fn open(file: &File) -> Result<HistoryConfig, String> {
+    if file.size() > BYTES_MAX as f64 {
+        return Err(TOO_LARGE.to_owned());
+    }
+    let bytes = read_bytes(file).await.map_err(|_| "the browser could not read it; choose it again")?;
+    let ImportedHistory { history, format, n_left_out } = history::read(&bytes).map_err(|error| error.to_string())?;
+    let left_out = match n_left_out {
+        0 => String::new(),
+        n => format!(" Operations left out because they failed or returned nothing: {n}."),
+    };
+    Ok(config(history, &format!("{}, read as {format}.{left_out}", file.name())))
+}
+
+#[component]
+fn Opener(OpenerProps { dropped, on_close }: &OpenerProps) -> Html {
+    let error = use_state(String::new);
+    let on_file = {
+        let (on_close, error) = (on_close.clone(), error.setter());
+        Callback::from(move |file: File| {
+            let (on_close, error) = (on_close.clone(), error.clone());
+            spawn_local(async move {
+                match open(&file).await {
+                    Ok(config) => on_close.emit(Some(config)),
+                    Err(problem) => {
+                        error.set(format!("Cannot open {}: {}.", file.name(), problem.trim_end_matches('?')))
+                    }
+                }
+            });
+        })
+    };
+    {
+        let on_file = on_file.clone();
+        use_effect_with(dropped.clone(), move |dropped| {
+            browser::focus_into_view(".history-opener input");
+            dropped.iter().for_each(|file| on_file.emit(file.clone()));
+        });
+    }
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        input.files().and_then(|files| files.get(0)).into_iter().for_each(|file| on_file.emit(file));
+        // Lets the same file be chosen again once it has been corrected.
+        input.set_value("");
+    });
+    let sample = |sample: &'static Sample| {
+        action_button("", sample.name, Some(on_close.reform(|()| Some(config((sample.history)(), sample.origin)))))
+    };
+    let close = on_close.reform(|()| None);
+    let on_escape = close.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
+    html! {
+        <section class="panel history-opener" aria-label={TITLE} onkeydown={move |event| { on_escape.emit(event); }}>
+            <div class="sheet-row"><h2 class="push-right">{ TITLE }</h2>{ action_button("plain", "Close", Some(close)) }</div>
+            <label class="button primary file">{ "Choose a file" }<input type="file" {onchange} /></label>
+            { hint(FORMATS) }
+            { error_message((*error).clone()) }
+            <div class="sheet-row"><span>{ "Samples" }</span>{ for SAMPLES.iter().map(sample) }</div>
+        </section>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::consistency::{Op, QUICK_BUDGET, assess};
+
+    use super::*;
+
+    #[test]
+    fn each_sample_has_a_stale_read() {
+        for Sample { name, history, .. } in SAMPLES {
+            let history = history();
+            let assessment = assess(&history, Model::Linearizable, QUICK_BUDGET);
+            let read = &history.ops[assessment.conflict().expect(name).culprit];
+            let is_source = |op: &Op| op.writes() && op.value == read.value && op.end < read.start;
+            assert!(read.reads() && history.ops.iter().any(is_source), "{name}");
+        }
+    }
+}

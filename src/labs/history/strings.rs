@@ -1,0 +1,122 @@
+//! UI text of the consistency models lab.
+
+use faultline_model::consistency::{Assessment, Completion, Evidence, History, Model, Obstacle, Op, Verdict};
+
+pub const VISUALISATION: &str = "The history and its verdicts";
+pub const CONTROLS: &str = "Story and definitions";
+pub const WITNESS: &str = "Witness or conflict";
+pub const DEFINITIONS: &str = "The six models";
+pub const OPERATIONS: &str = "Operations";
+pub const SETTINGS: &str = "Verdicts and exam";
+pub const RESET: &str = "Start again";
+
+pub const HISTORY_LABEL: &str = "History as text";
+pub const HISTORY_HINT: &str =
+    "W(x)1 · R(x)0 · CAS(x)0>1 · CAS(x)0>1! failed · W(x)1? timed out · @2..5 times (optional)";
+pub const MODEL_LABEL: &str = "Consistency model";
+pub const VERDICTS_LABEL: &str = "Show the verdicts";
+
+pub const UNLINKABLE: &str = "the history came from a file that does not fit a link, so open that file again";
+pub const TOO_LONG_FOR_TEXT: &str = "text and links hold up to 200 operations; open a longer history as a file";
+pub const NO_NOTATION: &str = "This history cannot be shown as text or shared as a link. Share its file instead.";
+pub const KEYS: &str = "Left and right arrows move an operation; with Shift they move only its end. Up and down arrows \
+                        change its client. Enter selects it, and then changes its value. Delete removes it.";
+
+/// A model's texts.
+pub struct ModelText {
+    /// The verdict if the model allows the history, and if it forbids it.
+    pub verdicts: [&'static str; 2],
+    pub definition: &'static str,
+    pub source: &'static str,
+    /// Whether a system with this model can keep answering in a partition.
+    pub in_partition: &'static str,
+    /// How to read the witness.
+    witness: &'static str,
+}
+
+pub fn model_text(model: Model) -> &'static ModelText {
+    &MODEL_TEXTS[model as usize]
+}
+
+static MODEL_TEXTS: [ModelText; 6] = [
+    ModelText {
+        verdicts: ["Linearizable.", "Not linearizable."],
+        definition: "There is one order of all operations in which every read returns the latest write, and which \
+                     respects real time: what finished before another operation started comes first.",
+        source: "Herlihy and Wing 1990",
+        in_partition: "unavailable",
+        witness: "Each operation can take effect at its point, and then every read returns the latest write.",
+    },
+    ModelText {
+        verdicts: ["Sequentially consistent.", "Not sequentially consistent."],
+        definition: "There is one order of all operations in which every read returns the latest write, and which \
+                     respects each client’s program order. Real time does not matter.",
+        source: "Lamport 1979",
+        in_partition: "unavailable",
+        witness: "In the numbered order, every read returns the latest write, and each client keeps its own order.",
+    },
+    ModelText {
+        verdicts: ["Causally consistent.", "Not causally consistent."],
+        definition: "Each client has its own order of all writes and its own reads. Every such order puts causes \
+                     first: a write follows everything that its client had written or read before.",
+        source: "Ahamad, Neiger, Burns, Kohli and Hutto 1995",
+        in_partition: "sticky available",
+        witness: "Each client has an order that explains its reads and puts causes before effects.",
+    },
+    ModelText {
+        verdicts: ["PRAM consistent.", "Not PRAM consistent."],
+        definition: "Each client has its own order of all writes and its own reads. One client’s writes appear \
+                     everywhere in the order in which it issued them. It is also called FIFO consistency.",
+        source: "Lipton and Sandberg 1988",
+        in_partition: "sticky available",
+        witness: "Each client has an order that explains its reads and keeps every writer’s writes in sequence.",
+    },
+    ModelText {
+        verdicts: ["Read-your-writes holds.", "Read-your-writes is violated."],
+        definition: "After a client has written a key, its reads of that key return that write or a newer one.",
+        source: "After Terry et al. 1994",
+        in_partition: "sticky available",
+        witness: "No client reads a value older than its own last write to that key.",
+    },
+    ModelText {
+        verdicts: ["Reads are monotonic.", "Reads are not monotonic."],
+        definition: "After a client has read a key, its later reads of that key return the same write or a newer one.",
+        source: "After Terry et al. 1994",
+        in_partition: "available",
+        witness: "No client’s reads of a key go back to an older value.",
+    },
+];
+
+/// Returns the verdict of `model` in a few words, and its explanation.
+pub fn caption(history: &History, assessment: &Assessment, model: Model) -> (&'static str, String) {
+    let text = model_text(model);
+    let (verdict, reason) = match (assessment.verdict(model), &assessment.evidence) {
+        (Verdict::Allowed, _) if history.ops.is_empty() => (text.verdicts[0], "There are no operations to explain."),
+        (Verdict::Allowed, evidence) if *evidence == Evidence::None || assessment.model != model => {
+            (text.verdicts[0], "This follows from a stronger model.")
+        }
+        (Verdict::Allowed, _) => (text.verdicts[0], text.witness),
+        (Verdict::Forbidden, _) => (text.verdicts[1], assessment.conflict().map_or("", |it| &it.sentence)),
+        (Verdict::Undecided(Obstacle::NoTimes), _) if !history.is_long() => {
+            ("Not decided.", "Linearizability needs real time. Move a bar to adopt the times as drawn.")
+        }
+        (Verdict::Undecided(obstacle), _) => ("Not decided.", obstacle.sentence()),
+    };
+    (verdict, reason.to_owned())
+}
+
+/// Returns `failed`, `timed out` or nothing.
+pub fn completion(op: &Op) -> &'static str {
+    match op.completion {
+        Completion::Ok => "",
+        Completion::Failed => "failed",
+        Completion::TimedOut => "timed out",
+    }
+}
+
+/// Describes an operation for a screen reader: `Ana: W(x)1, timed out, from 2 to 5`.
+pub fn describe(history: &History, op: &Op, label: &str) -> String {
+    let times = if history.is_timed { format!("from {} to {}", op.start, op.end) } else { String::new() };
+    let parts = [&format!("{}: {label}", history.clients[op.client]), completion(op), &times];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,148 @@
+//! Lazily loaded chunk of the consistency models lab: the tabs, the buttons of Play mode and the text area.
+
+use std::rc::Rc;
+
+use faultline_model::consistency::generate::{Recipe, short_history};
+use faultline_model::consistency::{History, Model};
+use faultline_model::prng::{self, pick};
+use yew::prelude::*;
+
+use super::challenge::condition;
+use super::settings::{HistoryConfig, notation, parse_history};
+use super::{edit, fingerprint, report, strings, view_model};
+use crate::content;
+use crate::lab_kit::challenges::challenges;
+use crate::lab_kit::controls::{fields, session_tools};
+use crate::lab_kit::editor_controls::{action_button, notation_field};
+use crate::lab_kit::exam_question::exam_button;
+use crate::lab_kit::history_link::LINK_OPS_MAX;
+use crate::lab_kit::layout::LabLayout;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::tabs::{Tab, TabSet, challenges_section, section};
+use crate::platform::markup::html;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::platform::{browser, embed};
+use crate::ui::table::{head, row, table};
+use crate::ui::text_field::InputValue;
+use crate::ui::widgets::{hint, panel, placeholder};
+
+const RULES: &str = "An operation that timed out takes effect once, at any time after it started, or never. Bars of two \
+                     clients that only touch are concurrent. Eventual consistency has no box, because no finite history \
+                     can violate it.";
+
+/// Props of the lazily loaded views.
+#[derive(Clone)]
+pub struct HistoryTabProps {
+    pub session: Session<HistoryConfig>,
+    pub layout: LabLayout,
+    /// Whether the browser's previous page is the one that linked here.
+    pub can_go_back: bool,
+}
+
+static TABS: TabSet<HistoryTabProps> = TabSet {
+    sections: &[
+        challenges_section(|props| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &props.session.config))
+        }),
+        section(Tab::Theory, strings::DEFINITIONS, |_| definitions()),
+        section(Tab::Run, strings::OPERATIONS, |props| operations(&props.session.config)),
+        section(Tab::Settings, strings::SETTINGS, |props| {
+            let tools = html! { <p class="tools">{ session_tools(&props.session, strings::RESET) }</p> };
+            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results", "exam"]), tools])
+        }),
+    ],
+    report: |props| report::report(&props.session.config),
+};
+
+pub fn render_tabs(props: &HistoryTabProps) -> Html {
+    // Histories that do not fit a link all have the same query.
+    let memo_key = format!("{} {:p}", props.session.memo_key(), props.session.config.history);
+    props.layout.render_tabs(props, &TABS, &memo_key, |props| {
+        props.session.config.to_permalink_query(&fingerprint(&props.session.config))
+    })
+}
+
+fn definitions() -> Html {
+    let model_row = |model: Model| {
+        let text = strings::model_text(model);
+        row(model.name(), [text.definition, text.in_partition, text.source].map(str::to_owned).to_vec())
+    };
+    let columns = head(&["Model", "Definition", "In a partition", "Source"]);
+    let models = table(strings::DEFINITIONS, &columns, Model::ALL.map(model_row).to_vec());
+    panel("definitions", strings::DEFINITIONS, vec![models, hint(RULES)])
+}
+
+fn operations(config: &HistoryConfig) -> Html {
+    let history = &config.history;
+    let content = if history.ops.len() > LINK_OPS_MAX || config.exam > 0 {
+        hint("The operations are not listed for an exam question, or for a history of more than 200.")
+    } else {
+        let rows = history.ops.iter().map(|op| {
+            let times = if history.is_timed { format!("{} to {}", op.start, op.end) } else { "unknown".to_owned() };
+            let completion = Some(strings::completion(op)).filter(|it| !it.is_empty()).unwrap_or("succeeded");
+            row(history.clients[op.client].clone(), vec![op.to_string(), times, completion.to_owned()])
+        });
+        table(strings::OPERATIONS, &head(&["Client", "Operation", "Time", "Outcome"]), rows.collect())
+    };
+    panel("operations", strings::OPERATIONS, vec![content])
+}
+
+fn random_history() -> History {
+    let rng = &mut prng::stream(browser::new_seed().unwrap_or_default(), "history", "");
+    let (clients, keys) = ([0; 3].map(|_| pick(rng, &["??", "???"])), pick(rng, &[&["x"][..], &["x"], &["x", "y"]]));
+    short_history(rng, &Recipe { clients: &clients, keys, has_cas: false, noise_percent: 50 })
+}
+
+/// Renders where the history came from, and the buttons that replace it.
+pub fn render_play(HistoryTabProps { session, layout, can_go_back }: &HistoryTabProps) -> Html {
+    let config = &session.config;
+    let replace = |make: fn(&Rc<History>) -> History| {
+        let session = session.clone();
+        let change = move |config: &mut HistoryConfig| config.set_history(make(&config.history).into());
+        (!embed::locks("h")).then(|| Callback::from(move |()| session.change(false, change)))
+    };
+    let toggle_times =
+        replace(|history| History { is_timed: !history.is_timed, ..History::clone(&view_model::drawn(history)) });
+    let times = if config.history.is_timed { "Remove the times" } else { "Use the times as drawn" };
+    let clear = replace(|_| History { ops: Vec::new(), ..Rc::unwrap_or_clone(HistoryConfig::default().history) });
+    let origin = match (&config.origin, content::lab(&config.from)) {
+        (Some(origin), _) => hint(origin.to_string()),
+        (None, Some(lab)) => {
+            let back = match can_go_back {
+                true => action_button("plain", "Back to the run", Some(Callback::from(|()| browser::go_back()))),
+                false => html! { <Link to={Route::Lab(lab)}>{ "Open that lab" }</Link> },
+            };
+            html! { <p class="hint">{ format!("A run from the lab “{}”. ", lab.title) }{ back }</p> }
+        }
+        (None, None) => placeholder(),
+    };
+    html! {
+        <>
+            <div class="history-origin" role="status">{ origin }</div>
+            <div class="moves">
+                { action_button("primary", "Draw a random history", replace(|_| random_history())) }
+                { exam_button(session, layout) }
+            </div>
+            <p class="sheet-row">
+                { action_button("plain", "Clear", clear) }
+                { action_button("plain", times, toggle_times.filter(|_| edit::is_editable(&config.history))) }
+            </p>
+        </>
+    }
+}
+
+/// Renders the history as editable text.
+pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Html {
+    let Some(text) = notation(&session.config.history, "\n") else { return hint(strings::NO_NOTATION) };
+    let session = session.clone();
+    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
+        // One line, so that the operations get no line numbers.
+        if let Ok(history) = parse_history(&text.replace('\n', ";")) {
+            session.change(is_gesture, move |config| config.set_history(history.into()));
+        }
+    });
+    let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
+    notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input)
+}

@@ -1,0 +1,114 @@
+//! Page component of the consistency models lab.
+
+use faultline_model::consistency::{QUICK_BUDGET, assess_short};
+use web_sys::File;
+use yew::prelude::*;
+
+use super::opener::{self, OpenerProps};
+use super::settings::HistoryConfig;
+use super::sheet::{Sheet, SheetProps};
+use super::tabs::{self, HistoryTabProps};
+use super::{exam, fingerprint, long, strings, view_model};
+use crate::lab_kit::editor_controls::{action_button, definition};
+use crate::lab_kit::exam_question::{Question, use_exam};
+use crate::lab_kit::layout::{Mode, PageSlots, use_layout};
+use crate::lab_kit::session::use_session;
+use crate::lab_kit::story::use_story;
+use crate::platform::markup::html;
+use crate::platform::navigation::{NavigationKind, use_site};
+use crate::platform::{browser, embed};
+use crate::ui::lazy::{lazy_view, use_lazy_idle, use_lazy_if};
+use crate::ui::widgets::placeholder;
+
+lazy_view! { static LAZY_TABS: HistoryTabProps = history_tabs::history_tabs(tabs::render_tabs); }
+lazy_view! { static LAZY_PLAY: HistoryTabProps = history_tabs::history_play(tabs::render_play); }
+lazy_view! { static LAZY_NOTATION: HistoryTabProps = history_tabs::history_notation(tabs::render_notation); }
+lazy_view! { static LAZY_LONG: SheetProps = history_long::history_long(long::render); }
+lazy_view! { static LAZY_OPENER: OpenerProps = history_files::history_files(opener::render); }
+lazy_view! { static LAZY_EXAM: u32 => Question<HistoryConfig> = history_exam::history_exam(exam::question); }
+
+/// The lab's root component.
+#[component]
+pub fn HistoryLab() -> Html {
+    let (session, site) = (use_session::<HistoryConfig>(), use_site());
+    let (layout, story) = (use_layout(super::LAB.id), use_story(&session));
+    let exam = use_exam(&session, session.config.exam, &LAZY_EXAM);
+    let config = exam.open.as_ref().map_or(&session.config, |question| &question.scene);
+    let is_asking = story.is_asking() || exam.is_asking;
+    let history = (*use_memo(config.history.clone(), view_model::drawn)).clone();
+    let is_judged = config.shows_verdicts && !is_asking && !history.is_long();
+    let assessment = use_memo((history.clone(), config.model, is_judged), |(history, model, is_judged)| {
+        is_judged.then(|| assess_short(history, *model, QUICK_BUDGET).into())
+    });
+    // `Some` while the panel for opening a history is shown, with the file that was dropped.
+    let opening = use_state(|| None::<Option<File>>);
+    let arrival = use_state(|| (site.navigation_kind == NavigationKind::Link).then_some(site.navigation_id));
+    let (tabs, play, notation) = (use_lazy_idle(&LAZY_TABS), use_lazy_idle(&LAZY_PLAY), use_lazy_idle(&LAZY_NOTATION));
+    let (long, opener) = (use_lazy_if(&LAZY_LONG, history.is_long()), use_lazy_if(&LAZY_OPENER, opening.is_some()));
+
+    let on_open = (!embed::has_locks()).then(|| {
+        let opening = opening.setter();
+        Callback::from(move |file: Option<File>| opening.set(Some(file)))
+    });
+    let on_close = {
+        let (session, mode, opening) = (session.clone(), layout.mode.setter(), opening.setter());
+        Callback::from(move |opened: Option<HistoryConfig>| {
+            opening.set(None);
+            browser::focus(".open-history");
+            if let Some(config) = opened {
+                session.edit(config);
+                mode.set(Some(Mode::Play));
+            }
+        })
+    };
+    let sheet = SheetProps {
+        session: session.clone(),
+        assessment: (*assessment).clone(),
+        status: if is_asking {
+            "The verdicts appear when you have answered."
+        } else {
+            "The verdicts are hidden. Settings can show them."
+        },
+        is_asking,
+        blank: exam.open.as_ref().and_then(|question| question.marked.as_ref()?.first().copied()),
+        is_narrow: layout.viewport.is_narrow,
+        open_button: action_button(
+            "plain open-history",
+            "Open a history",
+            on_open.as_ref().map(|it| it.reform(|()| None)),
+        ),
+        history,
+    };
+    let ondrop = Callback::from(move |event: DragEvent| {
+        event.prevent_default();
+        let file = event.data_transfer().and_then(|transfer| transfer.files()?.get(0));
+        file.zip(on_open.as_ref()).into_iter().for_each(|(file, on_open)| on_open.emit(Some(file)));
+    });
+    let stage = html! {
+        <div {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
+            <div>{ (*opening).clone().map_or_else(placeholder, |dropped| opener.render(&OpenerProps { dropped, on_close })) }</div>
+            <div>{ if sheet.history.is_long() { long.render(&sheet) } else { html! { <Sheet ..sheet /> } } }</div>
+        </div>
+    };
+    let can_go_back = *arrival == Some(site.navigation_id);
+    let props = HistoryTabProps { session: session.clone(), layout: layout.clone(), can_go_back };
+    let text = strings::model_text(config.model);
+    let controls = html! {
+        <>
+            <div hidden={is_asking}>{ notation.render(&props) }</div>
+            <div hidden={is_asking}>{ definition(config.model.name(), text.definition, text.source) }</div>
+        </>
+    };
+    let page = PageSlots {
+        class: "history editor-lab simulated",
+        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        story: story.view(&session, None, &layout),
+        fingerprint: Some(&|| fingerprint(&session.config)),
+        stage,
+        play: exam.panel.clone().unwrap_or_else(|| play.render(&props)),
+        controls,
+        below: tabs.render(&props),
+        ..PageSlots::default()
+    };
+    layout.view(&session, page)
+}

@@ -1,0 +1,139 @@
+use expect_test::expect;
+use proptest::prelude::*;
+
+use super::*;
+
+const CSV: &str = "client,op,key,value,expected,start,end,outcome\n\
+    1,write,x,1,,0,3.5,ok\n2,read,x,,,1,2,\n1,cas,x,2,1.0,4,9,failed\n2,write,y,7,,5,,\n2,read,x,,,6,7,timeout\n";
+const EDN: &str = "; A comment\n[{:process 0, :type :invoke, :f :write, :value 1}\n\
+    {:process :nemesis, :type :info, :f :start, :value \"cut [\"}\n\
+    {:process 1, :type :invoke, :f :read, :value nil, :latency 0.5}\n{:process 1, :type :ok, :f :read, :value nil}\n\
+    {:process 0, :type :info, :f :write, :value 1}\n\
+    {:process 1, :type :invoke, :f :cas, :value [1 2]}\n{:process 1, :type :fail, :f :cas, :value [1 2]}\n\
+    {:process 2, :type :invoke, :f :read, :value nil}\n{:process 2, :type :ok, :f :read, :value 1}]\n";
+
+fn describe(bytes: impl AsRef<[u8]>) -> String {
+    match read(bytes.as_ref()) {
+        Ok(ImportedHistory { mut history, format, n_left_out }) => {
+            history.compact();
+            format!("{format}, {n_left_out} left out: {}", history.to_text(" ; "))
+        }
+        Err(error) => error.to_string(),
+    }
+}
+
+#[test]
+fn each_format_is_recognised_and_read_in_its_dialect() {
+    let files = [
+        CSV,
+        EDN,
+        "#jepsen.history.Op{:process 0 :type :invoke :f :cas :value [:k [0 1]]}\n\
+         #jepsen.history.Op{:process 0 :type :ok :f :cas :value [:k [0 1]]}\n\
+         #jepsen.history.Op{:process 0 :type :invoke :f :read :value [:k nil]}\n\
+         #jepsen.history.Op{:process 0 :type :ok :f :read :value [:k 1]}",
+        "INFO  jepsen.core - Starting\nINFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil\n\
+         INFO  jepsen.util - :nemesis\t:info\t:start\tnil\n\
+         INFO  jepsen.util - 1\t:invoke\t:cas\t[1 2]\nINFO  jepsen.util - 1\t:fail\t:cas\t[1 2]\n\
+         INFO  jepsen.util - 1\t:invoke\t:write\t3\nINFO  jepsen.util - 1\t:info\t:write\t:timed-out\n",
+        "{\"client\": \"Ana\", \"op\": \"write\", \"value\": 1, \"start\": 1764000000000000001, \"end\": 1764000000000000002}\n\
+         {\"client\": \"Ben\", \"op\": \"read\", \"value\": null, \"start\": 1764000000000000003, \"end\": 1764000000000000004}",
+        "[{\"process\": 0, \"type\": \"invoke\", \"f\": \"cas\", \"value\": [0, 1]},\n\
+         {\"process\": 0, \"type\": \"ok\", \"f\": \"cas\", \"value\": [0, 1]}]",
+        "# Stale\nAna: W(x)1@0..3\n1 :r(x)0@5..8",
+    ];
+    expect![[r#"
+        CSV, 1 left out: init nil ; P1: W(x)1@0..2 CAS(x)1>2!@3..5 ; P2: R(x)nil@0..2 W(y)7?@3..
+        Jepsen EDN, 2 left out: P0: W(x)1?@0..2 ; P2: R(x)1@3..5
+        Jepsen EDN, 0 left out: P0: CAS(k)0>1@0..2 R(k)1@3..5
+        Jepsen log, 0 left out: init nil ; P0: R(x)nil@0..2 ; P1: CAS(x)1>2!@3..5 W(x)3?@6..8
+        JSON lines, 0 left out: init nil ; Ana: W(x)1@0..2 ; Ben: R(x)nil@3..5
+        Jepsen JSON, 0 left out: P0: CAS(x)0>1@0..2
+        text, 0 left out: Ana: W(x)1@0..2 ; 1: R(x)0@3..5"#]]
+    .assert_eq(&files.map(describe).join("\n"));
+}
+
+#[test]
+fn files_are_read_as_spreadsheets_and_windows_save_them() {
+    for original in [CSV, EDN] {
+        let utf16: Vec<u8> = format!("\u{feff}{original}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        assert_eq!(describe(utf16), describe(original));
+        assert_eq!(describe(format!("\u{feff}{}", original.replace('\n', "\r\n"))), describe(original));
+    }
+    let variants = [
+        CSV.replace(',', ";").replace("3.5", "3,5"),
+        CSV.replace(',', "\t"),
+        format!("Run 7\n\n{}\n,,,\n", CSV.replace("client,op", "Client, Operation").replace("start", "Start (ms)")),
+    ];
+    for variant in variants {
+        assert_eq!(describe(&variant), describe(CSV), "{variant}");
+    }
+}
+
+#[test]
+fn a_malformed_file_gets_the_line_and_the_fix() {
+    let files = [
+        String::new(),
+        "PK\u{3}\u{4}".to_owned(),
+        "name,age\nAna,7".to_owned(),
+        CSV.replace(",end", ",finish"),
+        CSV.replace("3.5", "3,5"),
+        CSV.replace("3.5", "soon"),
+        CSV.replace("3.5", "1.76E+12"),
+        CSV.replace("3.5", "4.5"),
+        CSV.replace("failed", "maybe"),
+        CSV.replace("cas", "append"),
+        EDN.replace("}]", "}"),
+        EDN.replace(":value [1 2]}", ":value [1 2}"),
+        EDN.replace(":f :cas", ":f :txn"),
+        EDN.replace(":process 2, :type :ok", ":process 3, :type :ok"),
+        EDN.replace(":process 2, :type :ok", ":process 2, :type :invoke"),
+        EDN.replace(":value 1}]", ":value #{1 2}}]"),
+        "0\t:invoke\t:read\tnil\n0\t:ok\t:read".to_owned(),
+        "{\"client\": 1, \"op\": \"read\", \"value\": 1, \"start\": 0, \"end\": 1}\n{\"client\": 1,}".to_owned(),
+        "{\"client\": 1, \"op\": \"read\", \"start\": 0, \"end\": 1}".to_owned(),
+    ];
+    expect![[r#"
+        the file has no operations; write one such as `A: W(x)1@0..3`
+        this is not a text file; unpack it, or save the table as CSV
+        line 1: `name,age` needs a client in front, as in `P1: W(x)1`; a table needs a header with `client`, `op`, `value`, `start` and `end`
+        line 1: the header needs a column `end`
+        line 2: this row has more cells than the header; put any `,` in quotes
+        line 2: the `end` is `soon`; write a plain number such as 1200.5, in any one unit
+        line 2: a spreadsheet has rounded the `end` to `1.76E+12`; use the original file
+        line 4: P1 starts CAS(x)1→2 before W(x)1 has ended; a client does one thing at a time, so correct the times or give one of them to another client
+        line 4: `maybe` is not an outcome; use `ok`, `failed` or `timeout`
+        line 4: `append` is not an operation on a register; use `read`, `write` or `cas`
+        line 11: a bracket or a string is not closed, or a key has no value; is the file cut short?
+        line 7: `}` has no opening bracket; remove it
+        line 7: transactions (`txn`) cannot be checked; only `read`, `write` and `cas` on registers can
+        line 10: process 3 completes an operation that it did not start; add its `invoke`
+        line 10: process 2 is still waiting for its operation on line 9; add its completion
+        line 10: the value is not that of a register; use a number or a word, or `[key value]`
+        line 2: this entry is incomplete; it needs a type, an operation and a value
+        line 2: this is not valid JSON; check column 14
+        line 1: the `value` is missing; write `null` for nil"#]].assert_eq(&files.map(describe).join("\n"));
+}
+
+#[test]
+fn files_beyond_the_limits_are_refused() {
+    let rows =
+        |n: usize| (0..n).fold("client,op,value,start,end\n".to_owned(), |csv, at| csv + &format!("1,w,1,{at},{at}\n"));
+    assert!(read(rows(20_000).as_bytes()).is_ok());
+    assert!(describe(rows(20_001)).starts_with("line 20002: the history has more than 20,000 operations"));
+    assert!(
+        describe("0 :invoke :write 1\n0 :ok :write 1\n".repeat(20_001)).starts_with("line 40001: the history has more")
+    );
+    assert_eq!(describe(vec![b' '; BYTES_MAX as usize + 1]), TOO_LARGE);
+}
+
+proptest! {
+    #[test]
+    fn a_damaged_file_is_read_or_explained(is_edn: bool, at in 0..150_usize, n_cut in 0..20_usize, junk in "\\PC{0,3}") {
+        let original = if is_edn { EDN } else { CSV };
+        let text = [&original[..at.min(original.len())], &junk, original.get(at + n_cut..).unwrap_or_default()].concat();
+        match read(text.as_bytes()) {
+            Ok(imported) => prop_assert!(imported.history.ops.is_sorted_by_key(|op| (op.client, op.start))),
+            Err(error) => prop_assert!(error.line as usize <= text.lines().count() + 1 && !error.message.is_empty()),
+        }
+    }
+}

@@ -1,0 +1,33 @@
+// The logical clocks lab.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
+
+test.use(STILL);
+
+test("a dragged message orders two events, and the keys move a cut", async ({ page }) => {
+  const lab = await openLab(page, "clocks", "stamp=vector&pick=a1&d=A: local@2;B: local@12");
+  await expect(lab.caption).toContainText("a1 is concurrent with b1");
+  const [from, to] = [await lab.button(/^a1,/).boundingBox(), await lab.button(/^b1,/).boundingBox()];
+  await page.mouse.move(from.x + from.width / 2, from.y + from.height / 2);
+  await page.mouse.down();
+  await page.mouse.move((from.x + to.x + to.width) / 2, to.y + to.height / 2, { steps: 4 });
+  await page.mouse.up();
+  await expect(lab.button(/^b2, local event, at tick 12, timestamp \[1,2\]/)).toBeVisible();
+
+  await lab.button("Cut", { exact: true }).click();
+  await expect(lab.caption).toContainText(/^Consistent\./);
+  await lab.slider("Cut on A").press("Home");
+  await expect(lab.caption).toContainText("Inconsistent. m1 is received inside the cut");
+  await lab.button("Run Chandy–Lamport").click();
+  await expect(lab.caption).toContainText("Consistent. Each process records its state");
+});
+
+test("an exam question hides the results until it is answered", async ({ page }) => {
+  const lab = await openLab(page, "clocks", "exam=5");
+  await expect(lab.caption).toContainText("The results appear when you have answered.");
+  await lab.button("Yes", { exact: true }).click();
+  await expect(lab.caption).toContainText(/^(Inc|C)onsistent\./);
+  await lab.button("Next question").click();
+  await expect(page.getByText("In which order does")).toBeVisible();
+  await expect(page.locator(".delivery")).toHaveCount(0);
+});

@@ -79,8 +79,14 @@ pub fn operations_of(trace: &dyn Any) -> &[Operation] {
     fn of<P: Protocol + 'static>(trace: &dyn Any) -> Option<&[Operation]> {
         Some(&trace.downcast_ref::<Trace<P>>()?.operations)
     }
-    let protocols =
-        [of::<Leaderless>, of::<CasPaxos>, of::<SingleLeader>, of::<WithOptions<Batched>>, of::<MultiLeader>, of::<RaftWithLogs>];
+    let protocols = [
+        of::<Leaderless>,
+        of::<CasPaxos>,
+        of::<SingleLeader>,
+        of::<WithOptions<Batched>>,
+        of::<MultiLeader>,
+        of::<RaftWithLogs>,
+    ];
     protocols.iter().find_map(|of| of(trace)).unwrap_or_default()
 }
 

@@ -9,6 +9,7 @@ use super::catalogue::{EXHIBITS, Exhibit};
 use super::recording::RealRun;
 use super::replay::{Replay, ReplayStep, rest};
 use crate::content::strip_terms;
+use crate::lab_kit::history_link;
 use crate::lab_kit::layout::STAGE_ID;
 use crate::platform::markup::html;
 use crate::platform::navigation::Link;
@@ -48,7 +49,7 @@ fn Recordings(RecordingsProps { lab }: &RecordingsProps) -> Html {
     let setter = chosen.setter();
     let on_select = Callback::from(move |index: String| setter.set(index.parse().unwrap_or_default()));
     let player = match RealRun::parse(EXHIBITS[*chosen].recording) {
-        Ok(real) => html! { <Player key={*chosen} index={*chosen} {real} /> },
+        Ok(real) => html! { <Player key={*chosen} lab={*lab} index={*chosen} {real} /> },
         Err(error) => error_message(error),
     };
     html! { <>{ select("Recording", options, &chosen.to_string(), on_select) }<div>{ for [player] }</div></> }
@@ -56,13 +57,14 @@ fn Recordings(RecordingsProps { lab }: &RecordingsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct PlayerProps {
+    lab: &'static str,
     /// An index into [`EXHIBITS`].
     index: usize,
     real: RealRun<'static>,
 }
 
 #[component]
-fn Player(PlayerProps { index, real }: &PlayerProps) -> Html {
+fn Player(PlayerProps { lab, index, real }: &PlayerProps) -> Html {
     let exhibit = &EXHIBITS[*index];
     let viewport = use_viewport();
     let replay = use_memo(viewport.is_narrow, |is_narrow| Replay::new(real, *is_narrow));
@@ -75,6 +77,8 @@ fn Player(PlayerProps { index, real }: &PlayerProps) -> Html {
     let method = real.settings.map_or_else(|| METHOD.to_owned(), |settings| format!("{METHOD} Settings: {settings}."));
     // A screen reader could not keep up with playback.
     let announces = if playhead.is_playing { "off" } else { "polite" };
+    let operations = replay.run.systems[0].experiment.recording.operations();
+    let history = history_link::links(lab, &[(real.system, operations)], replay.end());
     let row = |(index, step): (usize, &ReplayStep)| {
         html! {
             <li aria-current={(index == current).then_some("step")}>
@@ -95,7 +99,7 @@ fn Player(PlayerProps { index, real }: &PlayerProps) -> Html {
                 </div>
                 <ol aria-label="Recorded steps">{ for replay.steps.iter().enumerate().map(row) }</ol>
             </div>
-            { comparison(exhibit) }
+            { comparison(exhibit, history) }
             { hint(method) }
         </>
     }
@@ -154,14 +158,17 @@ fn controls(replay: &Replay, playhead: &Playhead, opening: Tick) -> Html {
     }
 }
 
-fn comparison(exhibit: &Exhibit) -> Html {
+fn comparison(exhibit: &Exhibit, history_link: Html) -> Html {
     let (to, query) = (Route::lab(exhibit.scenario.lab), query::encode_query(&exhibit.scenario.full_query()));
     // A link within a lab does not scroll.
     let onclick = Callback::from(|_: MouseEvent| browser::scroll_to(STAGE_ID));
     html! {
         <>
             <p>{ exhibit.comparison }</p>
-            <p class="real-links"><span {onclick}><Link {to} {query}>{ "Simulate the same steps" }</Link></span></p>
+            <div class="real-links">
+                <span {onclick}><Link class="button" {to} {query}>{ "Simulate the same steps" }</Link></span>
+                { history_link }
+            </div>
         </>
     }
 }

@@ -39,4 +39,7 @@ test("a named configuration sets the lab's settings, and follows them", async ({
   await expect(named).toHaveValue("with your own settings");
   await lab.tabs.open("On a real system");
   await expect(lab.tabs.panel("On a real system")).toContainText("Cleo’s read of x returned 1");
+  await lab.tabs.panel("On a real system").getByRole("link", { name: "Open this run as a history" }).click();
+  await expect(lab.heading).toHaveText("Consistency models");
+  await lab.expectParameter("h", expect.stringMatching(/W\(x\)2\?.*R\(x\)1/s));
 });

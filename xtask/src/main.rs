@@ -23,6 +23,7 @@ mod lms;
 mod minify;
 mod minify_imports;
 mod precache;
+mod record;
 mod references;
 mod serve;
 mod setup;
@@ -45,6 +46,7 @@ fn main() -> ExitCode {
         Command::Build(options) => build::run(&options),
         Command::Test(options) => test::run(&options),
         Command::Bench(options) => bench::run(&options),
+        Command::Record(options) => record::run(&options),
         Command::Setup => setup::run(),
         Command::TrunkHook => editor::add_to_trunk_site(),
         Command::Help => {

@@ -170,9 +170,9 @@ pub fn Tools(ToolsProps { session, on_edit }: &ToolsProps) -> Html {
     };
     html! {
         <div class="sheet-row sheet-tools">
-            <span class="sheet-group">{ "On" }{ menu(0, "Process") }</span>
+            { menu(0, "Process") }
             { action_button("", if is_broadcast { "+ Broadcast" } else { "+ Event" }, add_event) }
-            <span class="sheet-group" hidden={is_broadcast}>{ action_button("", "+ Message to", add_message) }{ menu(1, "Receiver") }</span>
+            <span class="sheet-group" hidden={is_broadcast}>{ action_button("", "+ Message", add_message) }{ menu(1, "Receiver") }</span>
             <span class="sheet-group nudges">
                 { nudge("←", "Move the selected event earlier", [0, -1]) }
                 { nudge("→", "Move the selected event later", [0, 1]) }

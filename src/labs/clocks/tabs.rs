@@ -101,9 +101,6 @@ pub fn render_play(ClocksTabProps { session, layout }: &ClocksTabProps) -> Html 
 pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     let (text, session) = (session.config.diagram().to_text("\n"), session.clone());
     let label = if session.config.view == View::Broadcast { strings::BROADCASTS_LABEL } else { strings::DIAGRAM_LABEL };
-    if embed::locks(session.config.diagram_key()) {
-        return hint(text);
-    }
     let on_input = Callback::from(move |InputValue { text, is_gesture }| {
         if let Ok(diagram) = text.parse() {
             session.change(is_gesture, move |config| config.set_diagram(diagram, None));

@@ -36,7 +36,7 @@ test("a file and a long sample are checked, and a bad file is explained", async 
 
 for (const id of ["quorum", "single_leader", "multi_leader", "cap", "raft", "families"]) {
   test(`a run of the ${id} lab opens as a history`, async ({ page }) => {
-    const source = await openLab(page, id, "live=400ms");
+    const source = await openLab(page, id, id === "cap" ? "live=400ms&workload=value" : "live=400ms");
     await source.tabs.open("This run");
     await page.getByRole("link", { name: /this run as a history/ }).first().click();
     await expect(page.locator(".history-picture .op").first()).toBeVisible();

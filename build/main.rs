@@ -3,6 +3,7 @@
 //!
 //! A native release build also embeds the whole site in the CLI binary (see [`site`]).
 
+mod pack;
 mod site;
 
 use std::env;

@@ -9,25 +9,24 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs, io};
 
+use crate::pack;
+
 /// The environment variable that names a prebuilt site.
 const PREBUILT_ENV: &str = "FAULTLINE_SITE";
 /// Folders that are not copied with the source.
 const EXCLUDED: [&str; 5] = ["target", "dist", ".git", ".tools", "node_modules"];
 const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Puts the site into `OUT_DIR/site`, or leaves that folder empty.
+/// Packs the site into `OUT_DIR`, or packs an empty one.
 pub fn embed(out_dir: &Path, root: &Path) -> Result<(), String> {
-    let site = out_dir.join("site");
-    let io_error = |error: io::Error| format!("cannot write the site to {}: {error}", site.display());
-    if site.exists() {
-        fs::remove_dir_all(&site).map_err(io_error)?;
-    }
-    fs::create_dir_all(&site).map_err(io_error)?;
+    let pack = |site: Option<&Path>| {
+        pack::write(site, out_dir).map_err(|error| format!("cannot write the site to {}: {error}", out_dir.display()))
+    };
     println!("cargo::rerun-if-env-changed={PREBUILT_ENV}");
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|it| it == value);
     let should_embed = is("PROFILE", "release") || env::var_os(PREBUILT_ENV).is_some();
     if env::var_os("CARGO_FEATURE_SITE").is_none() || !should_embed || is("CARGO_CFG_TARGET_ARCH", "wasm32") {
-        return Ok(());
+        return pack(None);
     }
     if let Some(folder) = env::var_os(PREBUILT_ENV).map(PathBuf::from) {
         println!("cargo::rerun-if-changed={}", folder.display());
@@ -37,14 +36,14 @@ pub fn embed(out_dir: &Path, root: &Path) -> Result<(), String> {
                 folder.display()
             ));
         }
-        return copy(&folder, &site).map_err(io_error);
+        return pack(Some(&folder));
     }
     for name in ["src", "crates", "static", "index.html", "xtask"] {
         println!("cargo::rerun-if-changed={name}");
     }
     let source = out_dir.join("source");
     build(root, &source)?;
-    fs::remove_dir_all(&site).and_then(|()| fs::rename(source.join("dist"), &site)).map_err(io_error)?;
+    pack(Some(&source.join("dist")))?;
     // The copy takes several gigabytes and is no longer needed.
     let _ = fs::remove_dir_all(source);
     Ok(())

@@ -7,6 +7,7 @@ mod args;
 mod play;
 mod report;
 mod serve;
+mod site;
 
 use std::io::{self, Write};
 use std::process::ExitCode;

@@ -3,10 +3,7 @@
 use std::process::Command;
 use std::sync::Arc;
 
-use include_dir::{Dir, include_dir};
-
-/// The built site. It is empty in a debug build.
-static SITE: Dir = include_dir!("$OUT_DIR/site");
+use super::site;
 
 const NO_SITE: &str = "this debug build has no embedded site. Run `cargo xtask serve` and open the file at \
                        http://127.0.0.1:8080/play/, or install a release with `cargo install --path .`";
@@ -22,7 +19,7 @@ pub struct StartPage {
 
 /// Serves the site until the process is stopped.
 pub fn serve(port: u16, open_browser: bool, page: StartPage) -> Result<(), String> {
-    if SITE.entries().is_empty() {
+    if site::is_empty() {
         return if page.url.is_empty() { run_dev_server(port) } else { Err(NO_SITE.to_owned()) };
     }
     let (listener, address) = faultline_static_server::listen(port, "faultline")?;
@@ -34,7 +31,7 @@ pub fn serve(port: u16, open_browser: bool, page: StartPage) -> Result<(), Strin
     let extra_file = Arc::new(page.extra_file);
     let read = move |path: &str| match &*extra_file {
         Some((extra_path, bytes)) if extra_path == path => Some(bytes.clone()),
-        _ => SITE.get_file(path).map(|file| file.contents().to_vec()),
+        _ => site::read(path),
     };
     faultline_static_server::serve(&listener, move |request| faultline_static_server::serve_file(request, &read));
     Ok(())
@@ -42,9 +39,9 @@ pub fn serve(port: u16, open_browser: bool, page: StartPage) -> Result<(), Strin
 
 /// Returns the embedded site's licence notices, which also cover the crates in this binary.
 pub fn licences() -> Result<String, String> {
-    let text = SITE.get_file("LICENSE.txt").and_then(|file| file.contents_utf8());
+    let text = site::read("LICENSE.txt").and_then(|bytes| String::from_utf8(bytes).ok());
     let missing = "this debug build has no embedded site. Run `cargo xtask build` and read dist/LICENSE.txt";
-    text.map(str::to_owned).ok_or_else(|| missing.to_owned())
+    text.ok_or_else(|| missing.to_owned())
 }
 
 /// Delegates to `cargo xtask serve`, so that `cargo run` works in a checkout.

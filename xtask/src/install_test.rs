@@ -19,7 +19,7 @@ use std::{
 };
 
 /// Selects the browser tests that run against the installed CLI's server.
-const PLAYWRIGHT_ARGS: [&str; 2] = ["quorum-lab", "--project=desktop"];
+const PLAYWRIGHT_ARGS: [&str; 3] = ["quorum-lab", "downloads.spec", "--project=desktop"];
 const REPORT_ARGS: [&str; 3] = ["report", "quorum", "r=1&do=0 write c0 x=1;30 read c1 x"];
 const EXPECTED_IN_REPORT: &str = "c1 read x: 1";
 

@@ -17,7 +17,8 @@
 //   node bench.mjs live <name> <address>     frames a second while a live run plays
 //   node bench.mjs deck <name> <site>        a deck of 2,000 cards with 20 reviews each: until its list stands, until a
 //                                            question is asked, and the longest task meanwhile
-//   node bench.mjs beside <site> <other>     the quorum lab in one folder and the page in another by turns: until each can
+//   node bench.mjs beside <site> <other> [selector]
+//                                            the quorum lab in one folder and the page in another by turns: until each can
 //                                            be used, and from a press of an arrow key on its first slider to the next paint
 //   node bench.mjs frames <name> <folder>    a page of another site with six frames of the built site: until the first
 //                                            and until all can be used, and the bytes sent, together and each alone
@@ -92,7 +93,12 @@ async function load() {
 }
 
 /** In the page: once it has loaded, our program has started, and the browser has nothing else to do. */
-async function whenUsable() {
+async function whenUsable(selector) {
+  // Another page may name the element that shows its result.
+  if (selector) {
+    while (!document.querySelector(selector)?.textContent.trim()) await new Promise(requestAnimationFrame);
+    return performance.now();
+  }
   // Our pages name their program, and say when it has started.
   const isAwaited = () => document.querySelector("script[data-wasm]") && document.documentElement.dataset.app !== "ready";
   while (document.readyState !== "complete" || isAwaited()) await new Promise(requestAnimationFrame);
@@ -132,7 +138,7 @@ async function besides() {
         const page = await context.newPage();
         await slow(page, slowdown, isSlowNetwork);
         await page.goto(address, { waitUntil: "commit" });
-        ready[which].push(await page.evaluate(whenUsable));
+        ready[which].push(await page.evaluate(whenUsable, which === "other" ? subject : undefined));
         const slider = page.locator(SLIDERS).first();
         if (!isSlowNetwork && (await slider.count()) > 0) {
           await page.waitForTimeout(SETTLE_MS);

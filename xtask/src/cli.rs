@@ -53,6 +53,7 @@ bench [GROUP]...         Run benchmarks (default: all groups)
     search               Counterexample search, compared with stateright
     --no-build           Measure the existing dist/
     --beside <DIR>       Compare the quorum lab with the page in DIR; other groups then run only if named
+    --ready <SELECTOR>   Count that page as ready once this element has text, instead of once it is idle
 
 setup                    Install all tools and list them
 
@@ -112,6 +113,10 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
                 (options.site_url, options.base_path) = (Some(url), path);
             }
             (Command::Bench(options), "--beside") => options.compare_with = Some(parse_page_dir(rest.next())?),
+            (Command::Bench(options), "--ready") => match rest.next() {
+                Some(selector) => options.ready_selector = Some(selector.clone()),
+                None => bail!("`--ready` needs a CSS selector, such as `--ready '#result'`"),
+            },
             (Command::Bench(options), "--no-build") => options.no_build = true,
             (Command::Bench(options), group) if bench::is_group(group) => options.groups.push(group.to_owned()),
             (Command::Test(options), "--no-build") => options.no_build = true,
@@ -191,7 +196,7 @@ mod tests {
         let url = "https://example.org/a/";
         let options = build::Options { base_path: "/a/".into(), site_url: Some(url.into()), ..release() };
         check(&format!("build --site-url {url}"), Ok(Command::Build(options)));
-        let options = bench::Options { groups: vec!["labs".into()], compare_with: None, no_build: true };
+        let options = bench::Options { groups: vec!["labs".into()], no_build: true, ..bench::Options::default() };
         check("bench labs --no-build", Ok(Command::Bench(options)));
         check(
             "test native e2e --no-build -- --grep lab",

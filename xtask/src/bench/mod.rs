@@ -55,6 +55,8 @@ pub struct Options {
     pub groups: Vec<String>,
     /// The directory of another page to compare the quorum lab with.
     pub compare_with: Option<PathBuf>,
+    /// A CSS selector: that page is ready once the first match has text.
+    pub ready_selector: Option<String>,
     /// Whether to measure the existing `dist/`.
     pub no_build: bool,
 }
@@ -82,7 +84,7 @@ pub fn run(options: &Options) -> Result<()> {
     }
     if let Some(other) = &options.compare_with {
         println!("\n=== compared with {} ===", other.display());
-        println!("\n{}", markdown_table(&compare::rows(&dist, other)?));
+        println!("\n{}", markdown_table(&compare::rows(&dist, other, options.ready_selector.as_deref())?));
     }
     Ok(())
 }
@@ -171,7 +173,7 @@ mod tests {
     fn runs_all_groups_unless_a_group_or_page_is_given() {
         let selected = |groups: &[&str], compare_with: Option<&str>| -> Vec<&str> {
             let groups = groups.iter().map(ToString::to_string).collect();
-            let options = Options { groups, compare_with: compare_with.map(PathBuf::from), no_build: false };
+            let options = Options { groups, compare_with: compare_with.map(PathBuf::from), ..Options::default() };
             GROUPS.iter().map(|(name, _)| *name).filter(|name| options.includes(name)).collect()
         };
         assert_eq!(selected(&[], None), ["bytes", "start", "labs", "model", "search"]);

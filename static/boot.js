@@ -156,6 +156,28 @@ async function start() {
   slow.stop();
 }
 
+/** A button of the prerendered page acknowledges a press at once, and the app's own button gets the press later. */
+function keepEarlyPress() {
+  const nameOf = (button) => button.getAttribute("aria-label") ?? button.textContent;
+  let pressed;
+  const remember = ({ target }) => {
+    const button = target.closest("button");
+    if (over || !button || button.closest(".take")) return;
+    pressed?.removeAttribute("aria-busy");
+    pressed = button;
+    button.setAttribute("aria-busy", "true");
+    boot.hidden = false;
+  };
+  app.addEventListener("click", remember);
+  ready().then(() => {
+    app.removeEventListener("click", remember);
+    if (!pressed) return;
+    const button = [...app.querySelectorAll("button")].find((own) => own.offsetParent && nameOf(own) === nameOf(pressed));
+    button?.focus();
+    button?.click();
+  });
+}
+
 /** Has the site kept for times without a network; not in other people's pages. */
 function keepSite() {
   if (/^http/.test(location.protocol) && !/[?&]embed=1/.test(location.search)) {
@@ -201,6 +223,7 @@ function onError(event) {
 
 addEventListener("error", onError);
 addEventListener("unhandledrejection", onError);
+keepEarlyPress();
 ready().then(finish);
 ready().then(keepSite);
 ready()

@@ -51,3 +51,20 @@ test("a download that stalls shows a progress bar and then gives up", async ({ p
   await page.clock.runFor(21_000);
   await expect(page.getByRole("status")).toContainText("nothing arrived for 20 seconds");
 });
+
+for (const path of ["", "labs/quorum/", "labs/availability/"]) {
+  test(`a press before the app is ready is acknowledged and carried out on /${path}`, async ({ page }) => {
+    let release;
+    const released = new Promise((resolve) => (release = resolve));
+    await page.route("**/faultline_bg.wasm", (route) => released.then(() => route.continue()));
+    await page.goto(path, { waitUntil: "domcontentloaded" });
+    const button = page.locator("main button.primary").first();
+    const label = await button.textContent();
+    await button.click();
+    await expect(button).toHaveAttribute("aria-busy", "true");
+    await expect(page.locator("#boot")).toBeVisible();
+    release();
+    await expect(page.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 30_000 });
+    await expect(button).not.toHaveText(label);
+  });
+}

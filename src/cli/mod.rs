@@ -9,6 +9,7 @@ mod check;
 mod play;
 mod report;
 mod serve;
+mod site;
 
 use std::io::{self, Write};
 use std::process::ExitCode;

@@ -97,22 +97,25 @@ async function download(url, touch) {
       out.enqueue(chunk);
     },
   });
-  // Some hosts do not know the type of a .wasm file, and without it the browser would refuse to compile as it downloads.
-  return new Response(response.body.pipeThrough(count), { headers: { "content-type": "application/wasm" } });
+  return new Response(response.body.pipeThrough(count));
 }
 
-async function compile(response) {
+async function compile([glue, response]) {
+  let bytes;
   try {
-    return await WebAssembly.compileStreaming(response);
+    // Only a split release packs its modules.
+    bytes = await (glue.unpack?.(response) ?? response.arrayBuffer());
+  } catch {
+    throw new Trouble(`${fileName(wasm)} arrived incomplete or damaged`);
+  }
+  try {
+    return [glue, await WebAssembly.compile(bytes)];
   } catch (error) {
     if (/Content Security Policy|blocked by CSP/.test(error.message)) {
       const needed = "needs 'wasm-unsafe-eval' in its script-src";
       throw new Trouble(`the policy of this host forbids WebAssembly: its Content-Security-Policy ${needed}`);
     }
-    if (error instanceof WebAssembly.CompileError) {
-      throw new Trouble(`this browser could not compile the program (${error.message})`);
-    }
-    throw new Trouble("the download broke off");
+    throw new Trouble(`this browser could not compile the program (${error.message})`);
   }
 }
 
@@ -137,11 +140,11 @@ async function start() {
   if (!isSupportedBrowser()) {
     throw new Unsupported("this browser is too old. Use Safari or iOS 16.4, Firefox 121 or Chrome 111, or a later version");
   }
-  if (typeof WebAssembly !== "object" || !WebAssembly.compileStreaming) {
+  if (typeof WebAssembly !== "object") {
     throw new Trouble("this browser has no WebAssembly, or it is switched off");
   }
   const stalled = watchdog(STALL_MS, new Trouble(`nothing arrived for ${STALL_MS / 1000} seconds`));
-  const loaded = Promise.all([loadGlue(), download(wasm, stalled.touch).then(compile)]);
+  const loaded = Promise.all([loadGlue(), download(wasm, stalled.touch)]).then(compile);
   const [glue, module] = await Promise.race([loaded, stalled.bark]);
   stalled.stop();
 

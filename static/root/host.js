@@ -17,7 +17,6 @@ const NEEDED = {
 const TYPES = [
   ["page", "pages", /^text\/html/, "text/html"],
   ["script", ".js", /^(text|application)\/(x-)?(java|ecma)script/, "text/javascript"],
-  ["program", ".wasm", /^application\/wasm/, "application/wasm"],
   ["style", ".css", /^text\/css/, "text/css"],
 ];
 const POLICY =
@@ -34,7 +33,6 @@ async function files() {
   return {
     page: "./",
     script: named("script[data-js]", "data-js"),
-    program: named("script[data-wasm]", "data-wasm"),
     style: named("link[rel=stylesheet]", "href"),
   };
 }

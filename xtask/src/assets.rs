@@ -73,9 +73,9 @@ fn hash_sources(sources: &Sources) -> Result<HashedSite> {
     Ok(HashedSite { template, bundle_dir, files, unreferenced })
 }
 
-/// Fills in the main module's uncompressed size, which the progress bar needs and the browser cannot know.
+/// Fills in the main module's file size, which the progress bar needs. A host that compresses it reports another.
 fn with_wasm_size(template: &str, sources: &Sources) -> String {
-    let bytes = sources.get(wasm::MAIN_MODULE).map_or(0, Vec::len);
+    let bytes = sources.get(wasm::PACKED_MAIN_MODULE).or(sources.get(wasm::MAIN_MODULE)).map_or(0, Vec::len);
     template.replace(WASM_SIZE_PLACEHOLDER, &format!("data-wasm-bytes=\"{bytes}\""))
 }
 

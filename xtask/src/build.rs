@@ -236,13 +236,13 @@ fn template(mode: Mode) -> Result<String> {
     let is_dropped = |line: &str| line.contains("data-trunk") || mode.is_split() && line.contains(ALL_LAB_STYLES);
     let lines = page.split_inclusive('\n').filter(|line| !is_dropped(line));
     let page = lines.collect::<String>().replace("=\"/", "=\"./");
-    let (glue, main) = (wasm::GLUE, wasm::MAIN_MODULE);
+    let (glue, main) = (wasm::GLUE, if mode.is_split() { wasm::PACKED_MAIN_MODULE } else { wasm::MAIN_MODULE });
     // The glue imports the chunk loader. Preloading both saves a round trip.
     let scripts = [glue].into_iter().chain(mode.is_split().then_some(wasm::CHUNK_LOADER));
     let preloads: String = scripts.map(|path| format!("<link rel=\"modulepreload\" href=\"./{path}\">")).collect();
     let end_of_head = format!(
         "{preloads}\
-         <link rel=\"preload\" href=\"./{main}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\
+         <link rel=\"preload\" href=\"./{main}\" as=\"fetch\" crossorigin>\
          <script type=\"module\" src=\"./static/boot.js\" data-js=\"./{glue}\" data-wasm=\"./{main}\" \
          data-wasm-bytes=\"0\"></script></head>"
     );

@@ -38,12 +38,7 @@ impl FirstLoad {
     }
 
     pub fn total(&self) -> Size {
-        self.total_with_suffix("")
-    }
-
-    /// Returns the total size of the files whose names end with `suffix`.
-    pub fn total_with_suffix(&self, suffix: &str) -> Size {
-        self.files.iter().filter(|(path, _)| path.ends_with(suffix)).map(|(_, size)| *size).sum()
+        self.files.values().copied().sum()
     }
 }
 
@@ -158,7 +153,6 @@ mod tests {
             assert_eq!(load.name(), name);
             assert_eq!(load.files.keys().collect::<Vec<_>>(), expected, "{name}");
             assert_eq!(load.total().gzip, 2 * expected.len() as u64);
-            assert_eq!(load.total_with_suffix(".css").raw, 1);
         };
         assert_eq!(loads.len(), 2);
         let common = ["assets/a.css", "assets/b.svg", "assets/boot.js", "assets/now.js"];

@@ -1,7 +1,7 @@
 //! Builds the wasm bundle: compiles, splits, binds and optimises the app and its two Web Workers.
 //!
 //! ```text
-//! source ─cargo▶ one module ─split, wasm-bindgen▶ main module, glue, split modules ─Binaryen▶ ─merge▶ chunks
+//! source ─cargo▶ one module ─split, wasm-bindgen▶ main module, glue, split modules ─Binaryen▶ ─merge, pack▶ chunks
 //! ```
 //!
 //! A release is code-split into lazy-loaded chunks. Development and `--unsplit` builds stay in one module. The script
@@ -26,6 +26,8 @@ pub const GLUE: &str = "program/faultline.js";
 /// The script that fetches and instantiates chunks.
 pub const CHUNK_LOADER: &str = "program/__wasm_split.js";
 pub const MAIN_MODULE: &str = "program/faultline_bg.wasm";
+/// The main module of a split build, which is packed like its chunks.
+pub const PACKED_MAIN_MODULE: &str = "program/faultline_bg.bin";
 /// The splitter's main module before wasm-bindgen has processed it.
 const UNBOUND_MODULE: &str = "faultline.wasm";
 

@@ -1,8 +1,8 @@
 // Fetches the parts of the program. The build writes all files into FILES, and one export for each part, by the name
 // that the program imports, with the gaps between its files' indices in that list.
 //
-// A file is a compressed module: most hosts compress only files whose type they know. The modules share the memory and
-// the tables of the main module and need nothing of each other, so their order does not matter.
+// A file is a packed module; the build prepends `unpack.js` to this script. The modules share the memory and the tables
+// of the main module and need nothing of each other, so their order does not matter.
 
 import { initSync } from "./faultline.js";
 
@@ -24,9 +24,7 @@ function once(work) {
 const compile = once(async (file) => {
   const answer = await fetch(new URL(file, import.meta.url));
   if (!answer.ok) throw new Error(`${file}: status ${answer.status}`);
-  const unpacked = answer.body.pipeThrough(new DecompressionStream("gzip"));
-  // Compiled while it arrives, whatever type the host gives it.
-  return WebAssembly.compileStreaming(new Response(unpacked, { headers: { "content-type": "application/wasm" } }));
+  return WebAssembly.compile(await unpack(answer));
 });
 
 const load = once(async (file) => {
@@ -36,7 +34,7 @@ const load = once(async (file) => {
 // A page names the files that the program will ask for first. They need not wait for the main module.
 for (const { href } of document.querySelectorAll("link[rel=preload]")) {
   const file = href.slice(href.lastIndexOf("/") + 1);
-  if (file.endsWith(".bin") && href.includes("/program-")) compile(file);
+  if (FILES.includes(file) && href.includes("/program-")) compile(file);
 }
 
 /** The program asks for a part and is called back when it is there, or has failed. */

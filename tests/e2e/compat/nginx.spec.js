@@ -61,7 +61,7 @@ test("a folder without its final slash redirects without naming nginx's own port
 test("files have the recommended headers, and a missing page gets the site's 404 page", async ({ request }) => {
   const bundle = readdirSync(join(SITE, "assets")).find((name) => name.startsWith("program-"));
   const cors = { "access-control-allow-origin": "*" };
-  expect((await request.get(`assets/${bundle}/faultline_bg.wasm`)).headers()).toMatchObject({
+  expect((await request.get(`assets/${bundle}/worker/faultline_bg.wasm`)).headers()).toMatchObject({
     "content-type": "application/wasm",
     "content-encoding": "gzip",
     "cache-control": "public, max-age=31536000, immutable",

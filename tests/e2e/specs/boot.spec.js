@@ -12,15 +12,19 @@ function check(name, { prepare, sentence }) {
 }
 
 check("a missing wasm file is named", {
-  prepare: (page) => page.route("**/*.wasm", (route) => route.fulfill({ status: 404 })),
+  prepare: (page) => page.route("**/faultline_bg.*", (route) => route.fulfill({ status: 404 })),
   sentence: "the server answered 404 for faultline_bg",
 });
 check("a lost network is named", {
-  prepare: (page) => page.route("**/*.wasm", (route) => route.abort()),
+  prepare: (page) => page.route("**/faultline_bg.*", (route) => route.abort()),
   sentence: "faultline_bg",
 });
 check("a damaged wasm file is named", {
-  prepare: (page) => page.route("**/*.wasm", (route) => route.fulfill({ body: "nonsense" })),
+  prepare: (page) => page.route("**/faultline_bg.*", (route) => route.fulfill({ body: "nonsense" })),
+  sentence: "faultline_bg.bin arrived incomplete or damaged",
+});
+check("a module that the browser rejects is reported", {
+  prepare: (page) => page.addInitScript(() => (WebAssembly.compile = () => WebAssembly.instantiate(new Uint8Array(8)))),
   sentence: "this browser could not compile the program",
 });
 check("a host whose policy forbids WebAssembly is told which word is missing", {
@@ -43,7 +47,7 @@ check("a browser without WebAssembly is told", {
 
 test("a download that stalls shows a progress bar and then gives up", async ({ page }) => {
   await page.clock.install();
-  await page.route("**/*.wasm", () => {});
+  await page.route("**/faultline_bg.*", () => {});
   await page.goto("", { waitUntil: "commit" });
   await page.waitForFunction(() => document.readyState !== "loading");
   await page.clock.runFor(1000);
@@ -56,7 +60,7 @@ for (const path of ["", "labs/quorum/", "labs/availability/"]) {
   test(`a press before the app is ready is acknowledged and carried out on /${path}`, async ({ page }) => {
     let release;
     const released = new Promise((resolve) => (release = resolve));
-    await page.route("**/faultline_bg.wasm", (route) => released.then(() => route.continue()));
+    await page.route("**/faultline_bg.*", (route) => released.then(() => route.continue()));
     await page.goto(path, { waitUntil: "domcontentloaded" });
     const button = page.locator("main button.primary").first();
     const label = await button.textContent();

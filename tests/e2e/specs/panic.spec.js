@@ -5,7 +5,7 @@ test("a panic shows what happened, the link and the ways on, and keeps the page'
   complaints.allow(/the page has an #app|unreachable|RuntimeError/);
   let release;
   const held = new Promise((resolve) => (release = resolve));
-  await page.route("**/*.wasm", async (route) => {
+  await page.route("**/faultline_bg.*", async (route) => {
     await held;
     await route.continue();
   });

@@ -14,12 +14,12 @@ test("the chosen theme is there before the first paint of every later visit", as
       if (document.documentElement?.dataset.theme) globalThis.themeWasEarly ??= !document.body;
     }).observe(document, { childList: true, subtree: true, attributes: true });
   });
-  await page.route("**/*.wasm", () => {});
+  await page.route("**/faultline_bg.*", () => {});
   await page.goto("glossary/");
   await expect(root).toHaveAttribute("data-theme", "dark");
   expect(await page.evaluate(() => globalThis.themeWasEarly)).toBe(true);
 
-  await page.unroute("**/*.wasm");
+  await page.unroute("**/faultline_bg.*");
   await page.reload();
   await ready(page);
   await expect(page.getByLabel("Theme")).toHaveValue("dark");

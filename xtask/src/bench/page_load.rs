@@ -70,15 +70,13 @@ fn budget_row(load: &FirstLoad) -> Row {
     bytes_row(label, load.total().gzip, "budget", size_budget::page_budget(load))
 }
 
-fn baseline_rows(load: &FirstLoad, baseline: &FirstLoad) -> [Row; 4] {
+fn baseline_rows(load: &FirstLoad, baseline: &FirstLoad) -> [Row; 3] {
     let (total, baseline_total) = (load.total(), baseline.total());
-    let [wasm, baseline_wasm] = [load, baseline].map(|load| load.total_with_suffix(".wasm").gzip);
     let label = |encoding: &str| format!("first load of {}, {encoding}", load.name());
     [
         bytes_row(label("gzip"), total.gzip, "empty app", baseline_total.gzip),
         bytes_row(label("brotli"), total.brotli, "empty app", baseline_total.brotli),
         bytes_row(label("raw"), total.raw, "empty app", baseline_total.raw),
-        bytes_row(format!("wasm of {}, gzip", load.name()), wasm, "empty app", baseline_wasm),
     ]
 }
 

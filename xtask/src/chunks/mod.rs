@@ -3,18 +3,21 @@
 //! A *chunk* is a unit of code splitting that the app loads by name. The splitter emits one *module* for each set of
 //! chunks that share code, so a hundred chunks become two thousand modules, most of them tiny, and a page would make
 //! hundreds of requests. [`plan`] groups the modules into a few files, and `xtask/bundle` merges each group.
+//! [`pack`] then compresses those files and the main module.
 //!
 //! The splitter's own loader fetches every module separately, so `xtask/tools/parts.js` replaces it.
 
+mod pack;
 mod plan;
 
 use crate::{
     bundle_tools,
     files::{self, file_name},
-    gzip, precache, shell,
-    wasm::{CHUNK_LOADER, MAIN_MODULE},
+    precache, shell,
+    wasm::{CHUNK_LOADER, GLUE, MAIN_MODULE, PACKED_MAIN_MODULE},
 };
 use anyhow::{Result, ensure};
+use pack::Packer;
 use std::{collections::BTreeMap, fmt::Write as _, mem, path::Path};
 
 /// The splitter's output: one line per chunk, with its name and its modules.
@@ -22,6 +25,7 @@ const MODULE_LIST: &str = "parts.txt";
 /// The merger's input: one line per output file, with its name and its modules.
 const MERGE_LIST: &str = "merge.txt";
 const LOADER_TEMPLATE: &str = "xtask/tools/parts.js";
+const DECODER_TEMPLATE: &str = "xtask/tools/unpack.js";
 /// Code in the splitter's loader whose behaviour [`LOADER_TEMPLATE`] reproduces. If it changes, the template must too.
 const EXPECTED_LOADER_CODE: [&str; 3] = [
     "return async (callbackIndex, callbackData) =>",
@@ -29,7 +33,7 @@ const EXPECTED_LOADER_CODE: [&str; 3] = [
     "initSync(undefined, undefined)",
 ];
 
-/// Merges and gzips the modules in the bundle directory `dir`, and replaces the loader.
+/// Merges and packs the modules in the bundle directory `dir`, and replaces the loader.
 ///
 /// Returns the chunk list: one line per chunk, with its name and its files.
 ///
@@ -43,7 +47,8 @@ pub fn merge(dir: &Path) -> Result<String> {
     }
     let module_list = files::read_to_string(&dir.join(MODULE_LIST))?;
     let read_module = |module: &str| files::read(&dir.join(module));
-    let main_size = gzip::estimate_size(&read_module(file_name(MAIN_MODULE))?);
+    let mut packer = Packer::default();
+    let main_size = pack_main_module(dir, &mut packer)?;
     let (names, groups) = plan::plan(&module_list, read_module, main_size)?;
 
     let mut files_by_chunk: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
@@ -65,12 +70,32 @@ pub fn merge(dir: &Path) -> Result<String> {
     let mut merger = shell::command(bundle_tools::path(bundle_tools::SPLITTER)?);
     shell::run(merger.arg("--merge").arg(dir), "merging the wasm modules")?;
     for file in &all_files {
-        gzip::compress_in_place(&dir.join(file))?;
+        files::write(&dir.join(file), packer.pack(&read_module(file)?)?)?;
     }
     files::remove(&dir.join(MODULE_LIST))?;
     let template = files::read_to_string(&crate::root().join(LOADER_TEMPLATE))?;
-    files::write(&loader, loader_script(&template, &all_files, &files_by_chunk)?)?;
+    files::write(&loader, decoder_script(&packer)? + &loader_script(&template, &all_files, &files_by_chunk)?)?;
     Ok(files_by_chunk.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
+}
+
+/// Replaces the main module with its packed form, and returns its new size.
+fn pack_main_module(dir: &Path, packer: &mut Packer) -> Result<u64> {
+    let [plain, packed, glue, loader] = [MAIN_MODULE, PACKED_MAIN_MODULE, GLUE, CHUNK_LOADER].map(file_name);
+    let bytes = packer.pack(&files::read(&dir.join(plain))?)?;
+    files::write(&dir.join(packed), &bytes)?;
+    files::remove(&dir.join(plain))?;
+    // `static/boot.js` gets the decoder from the glue.
+    let script = files::read_to_string(&dir.join(glue))?.replace(plain, packed);
+    files::write(&dir.join(glue), format!("{script}\nexport {{ unpack }} from \"./{loader}\";\n"))?;
+    Ok(bytes.len() as u64)
+}
+
+/// Returns the script that unpacks what `packer` has packed.
+fn decoder_script(packer: &Packer) -> Result<String> {
+    const PLACEHOLDER: &str = "const TEMPLATES = [];";
+    let template = files::read_to_string(&crate::root().join(DECODER_TEMPLATE))?;
+    ensure!(template.contains(PLACEHOLDER), "{DECODER_TEMPLATE} does not contain `{PLACEHOLDER}`");
+    Ok(template.replace(PLACEHOLDER, &format!("const TEMPLATES = {};", packer.templates_as_javascript())))
 }
 
 /// Fills in the loader template.

@@ -11,12 +11,12 @@ use std::{array::from_fn, collections::BTreeMap};
 /// The default first-load target, in gzipped bytes. The planner can miss a target where chunks share much code, so the
 /// tests enforce the higher limits in [`size_budget`](crate::size_budget). Targets that no page can reach would give all
 /// pages the maximum weight, and so no priority to the largest.
-const DEFAULT_TARGET: u64 = 345_000;
+const DEFAULT_TARGET: u64 = 298_000;
 /// The target for labs and lessons.
-const LAB_TARGET: u64 = 322_000;
+const LAB_TARGET: u64 = 276_000;
 /// The targets of the chunks that need more or less code than most.
 const CHUNK_TARGETS: [(&str, u64); 4] =
-    [("families", 330_000), ("cap", 325_000), ("availability", 308_000), ("opening", 308_000)];
+    [("families", 285_000), ("cap", 278_000), ("availability", 255_000), ("opening", 240_000)];
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
 /// The gzipped size of the content bundles of text-heavy pages, by chunk.
@@ -33,8 +33,8 @@ const MAX_WEIGHT: u64 = 10_000;
 const NON_BLOCKING_WEIGHT: u64 = 150;
 /// The weight of the service worker, which eventually fetches every file.
 const CACHE_WEIGHT: u64 = 2_000;
-/// The size of merged, tightly compressed modules, as a percentage of the estimate for their concatenation.
-const MERGED_SIZE_PERCENT: u64 = 93;
+/// The size of merged and packed modules, as a percentage of the estimate for their concatenation.
+const MERGED_SIZE_PERCENT: u64 = 78;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
 const LOAD_ORDER: [(&str, &str); 2] = [("_tabs", ""), ("_search", "_tabs")];
 
@@ -53,7 +53,7 @@ pub struct ModuleGroup {
 
 /// Returns the chunk names in the splitter's `module_list`, and the groups to merge.
 ///
-/// `main_size` is the gzipped size of the main module.
+/// `main_size` is the packed size of the main module.
 pub fn plan(
     module_list: &str,
     read_module: impl Fn(&str) -> Result<Vec<u8>>,

@@ -40,6 +40,13 @@ function finish() {
   over = true;
   clearTimeout(show);
   boot.hidden = true;
+  if (root.dataset.fonts) loadDeferredFonts();
+}
+
+/** Switches to all fonts at once, because each switch lays out the whole page again. */
+async function loadDeferredFonts() {
+  await Promise.allSettled([...document.fonts].filter((font) => font.style === "normal").map((font) => font.load()));
+  delete root.dataset.fonts;
 }
 
 function fail(error) {

@@ -27,4 +27,6 @@
     }
   }
   if (/^(light|dark|projector)$/.test(theme)) root.theme = theme;
+  // If this small file was slow to arrive, the fonts would delay the app. boot.js loads them afterwards.
+  if (performance.getEntriesByName(document.currentScript.src)[0]?.duration > 120) root.fonts = "deferred";
 }

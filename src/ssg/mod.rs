@@ -38,6 +38,9 @@ const CHARSET: &str = "<meta charset=\"utf-8\">";
 
 /// The template's placeholder for the release hash.
 const RELEASE_PLACEHOLDER: &str = "data-release=\"\"";
+/// Where a page's preloads go: before the blocking theme script. In a page with a CSP `<meta>`, Chromium requests
+/// nothing after that script until it has run, which would cost a round trip.
+const PRELOADS_MARKER: &str = "<!-- preloads -->";
 /// The empty app shell.
 const SHELL: &str = "shell.html";
 /// The script that finds the site root for `404.html` (`static/root/lost.js`), and the number of folder levels searched
@@ -286,7 +289,7 @@ impl Template {
     fn fill(&self, title: &str, description: &str, preloads: &str, root: &str) -> String {
         self.text
             .replace(CHARSET, &format!("{CHARSET}{CSP_META}"))
-            .replace("</head>", &format!("{preloads}</head>"))
+            .replace(PRELOADS_MARKER, preloads)
             .replace("\"./", &format!("\"{root}"))
             .replace("<title>Faultline</title>", &format!("<title>{title}</title>"))
             .replace("%DESCRIPTION%", description)
@@ -302,7 +305,7 @@ mod tests {
     use super::*;
 
     const TEMPLATE: &str = "<html data-root=\"./\"><title>Faultline</title><meta content=\"%DESCRIPTION%\">\
-                            <link href=\"./a.css\"></head><div id=\"app\"></div>";
+                            <link href=\"./a.css\"><!-- preloads --></head><div id=\"app\"></div>";
 
     fn template() -> Template {
         Template::new(TEMPLATE, "quorum p/chunk.wasm p/quorum.wasm\ncap p/cap.wasm\n", "words/".to_owned())

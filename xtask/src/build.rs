@@ -27,6 +27,8 @@ use std::{
 pub const WORK_DIR: &str = "target/site";
 /// The source of the HTML template. Its URLs are root-relative, as `trunk serve` requires.
 const TEMPLATE: &str = "index.html";
+/// Where the template's preloads go. The prerenderer adds each page's own, and explains the position.
+const PRELOADS_MARKER: &str = "<!-- preloads -->";
 
 /// The directory of per-lab style sheets, which load with the labs' chunks.
 const LAB_STYLES_DIR: &str = "static/css/labs";
@@ -240,13 +242,13 @@ fn template(mode: Mode) -> Result<String> {
     // The glue imports the chunk loader. Preloading both saves a round trip.
     let scripts = [glue].into_iter().chain(mode.is_split().then_some(wasm::CHUNK_LOADER));
     let preloads: String = scripts.map(|path| format!("<link rel=\"modulepreload\" href=\"./{path}\">")).collect();
-    let end_of_head = format!(
+    let boot = format!(
         "{preloads}\
          <link rel=\"preload\" href=\"./{main}\" as=\"fetch\" crossorigin>\
          <script type=\"module\" src=\"./static/boot.js\" data-js=\"./{glue}\" data-wasm=\"./{main}\" \
-         data-wasm-bytes=\"0\"></script></head>"
+         data-wasm-bytes=\"0\"></script>{PRELOADS_MARKER}"
     );
-    Ok(page.replace("</head>", &end_of_head))
+    Ok(page.replace(PRELOADS_MARKER, &boot))
 }
 
 /// Copies `static/`, and adds the combined licence file and the vendored npm modules.

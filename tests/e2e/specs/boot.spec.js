@@ -72,3 +72,21 @@ for (const path of ["", "labs/quorum/", "labs/availability/"]) {
     await expect(button).not.toHaveText(label);
   });
 }
+
+test("on a slow connection, the fonts load after the app, and the app's files do not wait for each other", async ({ page }) => {
+  const requested = [];
+  page.on("request", (request) => requested.push(request.url()));
+  const chunkRequested = page.waitForRequest("**/program-*/shared_*.bin");
+  await page.route("**/theme-*.js", async (route) => {
+    await chunkRequested;
+    setTimeout(() => route.continue(), 200);
+  });
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route("**/faultline_bg.*", (route) => released.then(() => route.continue()));
+  await page.goto("labs/quorum/", { waitUntil: "domcontentloaded" });
+  await expect(page.getByRole("progressbar")).toBeVisible();
+  expect(requested.filter((url) => url.endsWith(".woff2"))).toEqual([]);
+  release();
+  await expect(page.locator("h1")).toHaveCSS("font-family", /^(Literata|Barlow)/, { timeout: 30_000 });
+});

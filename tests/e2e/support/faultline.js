@@ -77,7 +77,7 @@ export const test = base.extend({
 
 /** Waits until the app has taken over the page. */
 export async function ready(page) {
-  await page.waitForFunction(() => document.documentElement?.dataset.app === "ready");
+  await page.waitForFunction(() => document.querySelector("html[data-app=ready]:not([data-fonts])"));
 }
 
 /** Opens a page by its address and waits until the app has taken over. */

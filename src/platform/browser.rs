@@ -88,6 +88,14 @@ pub fn saves_data() -> bool {
     connection.and_then(|connection| get(&connection, "saveData")).is_some_and(|save_data| save_data.is_truthy())
 }
 
+/// Ends the current task, so that the browser can paint and handle input before the caller continues.
+pub async fn yield_now() {
+    let next_task = js_sys::Promise::new(&mut |resolve, _| {
+        Timeout::new(0, move || drop(resolve.call0(&JsValue::NULL))).forget();
+    });
+    let _ = JsFuture::from(next_task).await;
+}
+
 /// Resolves after a few animation frames, once the browser is idle (`requestIdleCallback`).
 pub async fn idle() {
     /// The initial delay, and the longest further wait for a busy browser, in milliseconds.

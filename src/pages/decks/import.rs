@@ -72,7 +72,8 @@ fn replaced_message(deck: &UserDeck, collection: &DeckCollection) -> String {
     }
 }
 
-/// Parses `source` asynchronously, stores the deck and reports the outcome.
+/// Parses `source`, stores the deck and reports the outcome. Each stage is a task of its own, so that a large deck does
+/// not block the page.
 pub fn import_deck(
     source: ImportSource,
     options: ImportOptions,
@@ -81,7 +82,9 @@ pub fn import_deck(
 ) {
     spawn_local(async move {
         let display_name = &source.display_name;
-        let outcome = match parse_source(&source, options).await {
+        let parsed = parse_source(&source, options).await;
+        browser::yield_now().await;
+        let outcome = match parsed {
             Ok(parsed) => store_deck(&source, parsed, &decks),
             Err(ImportBlocked::Invalid(error)) => {
                 ImportOutcome { message: format!("{display_name} was not opened. {error}"), ..ImportOutcome::default() }
@@ -102,7 +105,9 @@ async fn parse_source(source: &ImportSource, options: ImportOptions) -> Result<P
     }
     let importers = file_import::load_importers().await?;
     let bytes = file_import::read_bytes(&(importers.all_sheets)(source.blob.clone()).await).await?;
-    decks::parse(&source.file_name, &(importers.text)(&bytes, options)?, options)
+    let text = (importers.text)(&bytes, options)?;
+    browser::yield_now().await;
+    decks::parse(&source.file_name, &text, options)
 }
 
 /// Stores the parsed deck, unless it is empty or conflicts with an existing deck.

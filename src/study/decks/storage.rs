@@ -9,6 +9,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::collection::{CollectionError, DeckCollection};
@@ -28,10 +29,11 @@ pub struct DecksHandle {
 }
 
 impl DecksHandle {
-    /// Adds or replaces a deck and saves it.
+    /// Adds or replaces a deck and saves it. Its topic is built in a later task, since both are slow for a large deck.
     pub fn put(&self, deck: UserDeck) {
         self.change(move |collection| replace(collection, deck.clone()));
-        self.refresh();
+        let decks = self.clone();
+        Timeout::new(0, move || decks.refresh()).forget();
     }
 
     /// Removes a deck. Its cards' review history is kept.
@@ -133,10 +135,8 @@ impl DecksState {
     fn sync(&self, storage: &dyn Storage, change: Option<&mut dyn FnMut(&mut DeckCollection)>) -> DecksState {
         let texts = DECKS.read_all(storage);
         let is_change = change.is_some();
-        let is_up_to_date =
-            self.status.is_persisted() && texts.as_ref() == Ok(&self.texts) && self.topics_source == self.collection;
-        if is_up_to_date && !is_change {
-            return self.clone();
+        if self.status.is_persisted() && texts.as_ref() == Ok(&self.texts) && !is_change {
+            return self.clone().with_current_topics();
         }
         // Removing the last deck leaves an empty collection, so a missing key means that site data was cleared.
         let is_cleared = self.status.is_persisted() && texts.as_ref().is_ok_and(Vec::is_empty);
@@ -162,13 +162,18 @@ impl DecksState {
             Ok(_) => DECKS.save(storage, &report, &collection.to_text()),
         };
         let (status, texts) = (report.status(written), DECKS.read_all(storage).unwrap_or_default());
-        let collection = Rc::new(collection);
-        let (topics, topics_source) = if is_change || collection == self.topics_source {
-            (self.topics.clone(), self.topics_source.clone())
-        } else {
-            (content::register_user_topics(collection.decks().iter().map(deck_to_topic).collect()), collection.clone())
-        };
-        DecksState { collection, status, topics, topics_source, texts }
+        let (topics, topics_source) = (self.topics.clone(), self.topics_source.clone());
+        let next = DecksState { collection: Rc::new(collection), status, topics, topics_source, texts };
+        if is_change { next } else { next.with_current_topics() }
+    }
+
+    /// Rebuilds the topics if the decks have changed since they were built.
+    fn with_current_topics(mut self) -> DecksState {
+        if self.topics_source != self.collection {
+            self.topics = content::register_user_topics(self.collection.decks().iter().map(deck_to_topic).collect());
+            self.topics_source = self.collection.clone();
+        }
+        self
     }
 }
 

@@ -290,6 +290,7 @@ pub fn ProtocolEditorPage() -> Html {
     let own_program = is_from_link.then(|| saved.program.clone().unwrap_or_else(|| task.starter()));
     // An embed shows only the chosen challenge, and no tools for teachers.
     let is_embedded = embed::is_embedded();
+    let is_unsaved = (*is_from_link || is_embedded) && params.to_query().len() > QUERY_MAX;
     html! {
         <div class="page write simulated">
             <div class="head-of-task">
@@ -307,6 +308,11 @@ pub fn ProtocolEditorPage() -> Html {
                 <section class="code" aria-label={strings::PROGRAM}>
                     { help::program_notes(&params, own_program, &replace) }
                     <Editor program={params.program.source.clone()} {error} {on_input} />
+                    if is_unsaved {
+                        { notice("Your changes are not saved", paragraph(strings::NOT_SAVED)) }
+                    } else {
+                        { placeholder() }
+                    }
                     <p class="actions">
                         <button type="button" class="primary" onclick={on_search}>
                             { dynamic_text(if is_searching { strings::STOP } else { strings::SEARCH }) }

@@ -34,6 +34,7 @@ pub const COPY: &str = "Copy link";
 pub const COPIED: &str = "Link copied. It contains your program and this run.";
 pub const NOT_COPIED: &str = "The browser did not allow copying. Copy the address of this page instead.";
 pub const TOO_LONG: &str = "This program is too long for a link. Shorten it, or copy its text instead.";
+pub const NOT_SAVED: &str = "This program is too long for the page’s link. Copy its text before you reload or leave.";
 pub const NO_WORKER: &str = "The JavaScript engine could not be loaded. Check your connection, and reload the page.";
 pub const NO_EDITOR: &str = "The editor could not be loaded. Check your connection, and reload the page.";
 

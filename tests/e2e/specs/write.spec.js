@@ -99,6 +99,8 @@ test("a program is saved, and neither starting again nor other people's links lo
     await editor.program.fill(`function read(key) { reply(${value}0) }`);
     await expect.poll(() => parameter(page, "p")).toContain(`${value}0`);
   }
+  await editor.program.fill(`// ${"x".repeat(17_000)}`);
+  await expect(page.getByRole("status").filter({ hasText: "Your changes are not saved" })).toBeVisible();
   await editor.button("Open my program").click();
   await expect.poll(editor.text).toBe(mine);
   await open(page, "write/");

@@ -16,7 +16,7 @@
 //                                            from a press in a lab's picture to the next paint
 //   node bench.mjs live <name> <address>     frames a second while a live run plays
 //   node bench.mjs deck <name> <site>        a deck of 2,000 cards with 20 reviews each: until its list stands, until a
-//                                            question is asked, and the longest task meanwhile
+//                                            question is asked, until its file is imported, and the longest task meanwhile
 //   node bench.mjs beside <site> <other> [selector]
 //                                            the quorum lab in one folder and the page in another by turns: until each can
 //                                            be used, and from a press of an arrow key on its first slider to the next paint
@@ -92,17 +92,19 @@ async function load() {
   }
 }
 
-/** In the page: once it has loaded, our program has started, and the browser has nothing else to do. */
+/** In the page: once it has started or shown its result, and has painted that. */
 async function whenUsable(selector) {
-  // Another page may name the element that shows its result.
-  if (selector) {
-    while (!document.querySelector(selector)?.textContent.trim()) await new Promise(requestAnimationFrame);
-    return performance.now();
-  }
-  // Our pages name their program, and say when it has started.
-  const isAwaited = () => document.querySelector("script[data-wasm]") && document.documentElement.dataset.app !== "ready";
-  while (document.readyState !== "complete" || isAwaited()) await new Promise(requestAnimationFrame);
-  return new Promise((resolve) => requestIdleCallback(() => resolve(performance.now())));
+  const isReady = () => {
+    if (selector) return document.querySelector(selector)?.textContent.trim();
+    // Our pages name their program, and say when it has started.
+    if (document.querySelector("script[data-wasm]")) return document.documentElement.dataset.app === "ready";
+    return document.readyState === "complete";
+  };
+  do await new Promise(requestAnimationFrame);
+  while (!isReady());
+  const channel = new MessageChannel();
+  channel.port2.postMessage(null);
+  return new Promise((resolve) => (channel.port1.onmessage = () => resolve(performance.now())));
 }
 
 /** In the page: presses an arrow key on what has the focus; gives how long it took to the next paint. */
@@ -504,15 +506,47 @@ async function untilThere(address, selector, kept, slowdown) {
   return measured;
 }
 
+/** From choosing the deck's file until the deck is listed, and the longest task meanwhile. */
+async function untilImported(address, selector, { decks }, slowdown) {
+  const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
+  await page.goto(address);
+  await page.waitForSelector("[data-app=ready] input[type=file]", { state: "attached" });
+  await page.waitForTimeout(SETTLE_MS);
+  await slow(page, slowdown);
+  const measured = await page.evaluate(
+    async ([csv, selector, settle]) => {
+      let longest = 0;
+      new PerformanceObserver((list) => {
+        for (const { duration } of list.getEntries()) longest = Math.max(longest, duration);
+      }).observe({ type: "longtask" });
+      const [field, transfer] = [document.querySelector("input[type=file]"), new DataTransfer()];
+      transfer.items.add(new File([csv], "big.csv"));
+      field.files = transfer.files;
+      const start = performance.now();
+      field.dispatchEvent(new Event("change", { bubbles: true }));
+      while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
+      const time = performance.now() - start;
+      await new Promise((resolve) => setTimeout(resolve, settle));
+      return [time, longest];
+    },
+    [decks.slice(decks.indexOf("id,")), selector, SETTLE_MS],
+  );
+  await page.close();
+  return measured;
+}
+
 async function decks() {
   const kept = bigDeck();
   for (const [what, path, selector] of [
     ["list", "cards/?deck=big", ".all-cards li:nth-child(2000)"],
     ["study", "study/?topic=own-big", ".card .prompt"],
+    ["import", "deck/", ".shelf li"],
   ]) {
     for (const slowdown of SLOWDOWNS) {
       const runs = [];
-      for (let run = 0; run < RUNS; run += 1) runs.push(await untilThere(`${target}${path}`, selector, kept, slowdown));
+      for (let run = 0; run < RUNS; run += 1) {
+        runs.push(await (what === "import" ? untilImported : untilThere)(`${target}${path}`, selector, kept, slowdown));
+      }
       console.log(`${name}-${what}-${slowdown}x ${median(runs.map(([there]) => there))}`);
       console.log(`${name}-${what}-${slowdown}x-longest ${median(runs.map(([, longest]) => longest))}`);
     }

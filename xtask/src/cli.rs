@@ -53,7 +53,8 @@ bench [GROUP]...         Run benchmarks (default: all groups)
     search               Counterexample search, compared with stateright
     --no-build           Measure the existing dist/
     --beside <DIR>       Compare the quorum lab with the page in DIR; other groups then run only if named
-    --ready <SELECTOR>   Count that page as ready once this element has text, instead of once it is idle
+    --ready <SELECTOR>   Count that page as ready once this element has text, instead of once it has loaded
+    --porcupine <DIR>    Compare the linearizability checker with the checkout of Porcupine in DIR; needs Go
 
 record [PREFIX]...       Record scenarios on etcd, PostgreSQL and Valkey (default: all; Linux only)
     --check              Write nothing, and fail if an outcome differs from its recording
@@ -121,6 +122,10 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
             (Command::Bench(options), "--ready") => match rest.next() {
                 Some(selector) => options.ready_selector = Some(selector.clone()),
                 None => bail!("`--ready` needs a CSS selector, such as `--ready '#result'`"),
+            },
+            (Command::Bench(options), "--porcupine") => match rest.next().map(PathBuf::from) {
+                Some(dir) if dir.join("test_data/jepsen").is_dir() => options.porcupine = Some(dir),
+                _ => bail!("`--porcupine` needs a checkout of github.com/anishathalye/porcupine"),
             },
             (Command::Bench(options), "--no-build") => options.no_build = true,
             (Command::Bench(options), group) if bench::is_group(group) => options.groups.push(group.to_owned()),
@@ -229,6 +234,7 @@ mod tests {
         }
         check("bench --fast", Err("unexpected argument `--fast`"));
         check("bench --beside", Err("`--beside ../other-page`"));
+        check("bench --porcupine nowhere", Err("needs a checkout"));
         check("bench --beside nowhere", Err("`nowhere/index.html` not found"));
     }
 }

@@ -2,8 +2,8 @@
 //! the next paint.
 //!
 //! The two pages alternate within one run, and both are served gzipped, as by a static host. A page counts as
-//! interactive once it has loaded, the app (if it is Faultline) has started, and the browser is idle. With
-//! `--ready`, the other page counts as interactive as soon as the named element has text.
+//! interactive after the first paint at which it is ready: Faultline when its app has mounted, and the other page when
+//! the element named by `--ready` has text, or else when it has loaded.
 
 use super::{Row, in_chromium};
 use anyhow::{Context, Result};
@@ -16,7 +16,12 @@ const CONDITIONS: [(&str, &str); 3] =
 /// Compares the site in `dist` with the page in the directory `other`.
 pub fn rows(dist: &Path, other: &Path, ready_selector: Option<&str>) -> Result<Vec<Row>> {
     let other = other.canonicalize().context("cannot find the other page's directory")?;
-    to_rows(&in_chromium(&["beside", &dist.to_string_lossy(), &other.to_string_lossy(), ready_selector.unwrap_or_default()])?)
+    to_rows(&in_chromium(&[
+        "beside",
+        &dist.to_string_lossy(),
+        &other.to_string_lossy(),
+        ready_selector.unwrap_or_default(),
+    ])?)
 }
 
 fn to_rows(times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {

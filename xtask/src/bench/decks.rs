@@ -1,4 +1,4 @@
-//! Measures a large deck (2,000 cards with 20 reviews each): scheduling a day, and rendering its pages.
+//! Measures a large deck (2,000 cards with 20 reviews each): scheduling a day, rendering its pages, and importing it.
 //!
 //! Scheduling uses the `schedule` binary of `xtask/model-bench`, natively and in Chromium. Rendering uses the built
 //! site, with the deck and its reviews in browser storage. It is timed from the start of navigation until all cards are
@@ -31,7 +31,9 @@ pub fn rows(binaries: &Binaries, dist: PathBuf) -> Result<Vec<Row>> {
 
 fn page_rows(times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let mut rows = Vec::new();
-    for (page, until) in [("list", "all cards are listed"), ("study", "the first question is shown")] {
+    for (page, until) in
+        [("list", "all cards are listed"), ("study", "the first question is shown"), ("import", "its file is imported")]
+    {
         for (throttling, condition, total_ms, task_ms) in BUDGETS_MS {
             for (metric, variant, budget_ms) in [("", "time", total_ms), ("-longest", "longest task", task_ms)] {
                 let name = format!("deck-{page}-{throttling}{metric}");
@@ -54,16 +56,16 @@ mod tests {
     use crate::bench::parse_measurements;
 
     #[test]
-    fn compares_both_pages_with_their_budgets() {
+    fn compares_each_page_with_their_budgets() {
         let mut text = String::new();
-        for page in ["list", "study"] {
+        for page in ["list", "study", "import"] {
             for (throttling, ms) in [("1x", 500), ("4x", 6_000)] {
                 text += &format!("deck-{page}-{throttling} {ms}\ndeck-{page}-{throttling}-longest {}\n", ms / 10);
             }
         }
         let rows = page_rows(&parse_measurements(&text)).unwrap();
         let ratios: Vec<f64> = rows.iter().map(|row| row.ratio).collect();
-        assert_eq!(ratios, [0.5, 0.25, 2.0, 0.75].repeat(2));
+        assert_eq!(ratios, [0.5, 0.25, 2.0, 0.75].repeat(3));
         assert!(page_rows(&BTreeMap::new()).is_err());
     }
 }

@@ -14,6 +14,7 @@ mod labs;
 mod model;
 mod navigation;
 mod page_load;
+mod porcupine;
 mod programs;
 mod queues;
 mod rings;
@@ -51,19 +52,22 @@ const GROUPS: [(&str, Benchmark); 6] = [
 /// The options of `cargo xtask bench`.
 #[derive(Debug, Default, PartialEq)]
 pub struct Options {
-    /// The groups to run. An empty list means all of them, unless `compare_with` is set.
+    /// The groups to run. An empty list means all of them, unless a comparison is requested.
     pub groups: Vec<String>,
     /// The directory of another page to compare the quorum lab with.
     pub compare_with: Option<PathBuf>,
     /// A CSS selector: that page is ready once the first match has text.
     pub ready_selector: Option<String>,
+    /// A checkout of Porcupine to compare the linearizability checker with.
+    pub porcupine: Option<PathBuf>,
     /// Whether to measure the existing `dist/`.
     pub no_build: bool,
 }
 
 impl Options {
     fn includes(&self, group: &str) -> bool {
-        self.groups.iter().any(|name| name == group) || self.groups.is_empty() && self.compare_with.is_none()
+        let is_comparison = self.compare_with.is_some() || self.porcupine.is_some();
+        self.groups.iter().any(|name| name == group) || self.groups.is_empty() && !is_comparison
     }
 }
 
@@ -85,6 +89,10 @@ pub fn run(options: &Options) -> Result<()> {
     if let Some(other) = &options.compare_with {
         println!("\n=== compared with {} ===", other.display());
         println!("\n{}", markdown_table(&compare::rows(&dist, other, options.ready_selector.as_deref())?));
+    }
+    if let Some(checkout) = &options.porcupine {
+        println!("\n=== compared with Porcupine ===");
+        println!("\n{}", markdown_table(&porcupine::rows(checkout)?));
     }
     Ok(())
 }

@@ -59,15 +59,24 @@ pub(super) fn rows(binaries: &Binaries) -> Result<Vec<Row>> {
 /// Compiles the benchmarks natively and for wasm32.
 pub(super) fn compile() -> Result<Binaries> {
     println!("Compiling the model benchmarks");
-    let source = crate::root().join("xtask/model-bench");
-    copy_lock_file(&source)?;
-    let target = crate::root().join("target");
-    for args in [&["build", "--release"][..], &["build", "--release", "--target", "wasm32-unknown-unknown"]] {
-        let mut cargo = shell::cargo();
-        cargo.current_dir(&source).args(args).env("CARGO_TARGET_DIR", &target);
-        shell::run(&mut cargo, "compiling the model benchmarks")?;
-    }
+    cargo_build(&[])?;
+    let target = cargo_build(&["--target", "wasm32-unknown-unknown"])?;
     Ok(Binaries { native: target.join("release"), wasm: target.join("wasm32-unknown-unknown/release") })
+}
+
+/// Compiles one benchmark natively, and returns its path.
+pub(super) fn compile_native(name: &str) -> Result<PathBuf> {
+    Ok(cargo_build(&["--bin", name])?.join("release").join(name))
+}
+
+/// Runs a release build of the benchmarks, and returns the target directory.
+fn cargo_build(args: &[&str]) -> Result<PathBuf> {
+    let (source, target) = (crate::root().join("xtask/model-bench"), crate::root().join("target"));
+    copy_lock_file(&source)?;
+    let mut cargo = shell::cargo();
+    cargo.current_dir(&source).args(["build", "--release"]).args(args).env("CARGO_TARGET_DIR", &target);
+    shell::run(&mut cargo, "compiling the model benchmarks")?;
+    Ok(target)
 }
 
 impl Binaries {

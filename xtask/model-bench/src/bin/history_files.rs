@@ -1,0 +1,18 @@
+//! Times the linearizability check of each history file on the command line, without parsing. Prints one line for each:
+//! whether it is linearizable, and the milliseconds.
+
+use std::time::Instant;
+use std::{env, fs};
+
+use faultline::platform::history_file;
+use faultline_model::consistency::{FULL_BUDGET, Model, assess};
+
+fn main() {
+    for path in env::args().skip(1) {
+        let history = history_file::read(&fs::read(path).expect("the file exists")).expect("the file is valid").history;
+        let start = Instant::now();
+        let assessment = assess(&history, Model::Linearizable, FULL_BUDGET);
+        let ms = start.elapsed().as_secs_f64() * 1_000.0;
+        println!("{} {ms}", assessment.verdict(Model::Linearizable).is_allowed().expect("the check is decided"));
+    }
+}

@@ -3,7 +3,7 @@
 //! The LMS packages are zip archives that mostly contain the same compressed files. So an archive is split before each
 //! entry, and equal parts share their bytes. Any other file is a single part. Each part is deflated.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::Path;
 use std::{fs, io};
@@ -19,7 +19,7 @@ pub fn write(site: Option<&Path>, out_dir: &Path) -> io::Result<()> {
     site.map_or(Ok(()), |site| list(site, "", &mut paths))?;
     paths.sort_unstable();
     let (mut blob, mut index) = (Vec::new(), String::from("&[\n"));
-    let mut ranges: HashMap<Vec<u8>, (usize, usize)> = HashMap::new();
+    let mut ranges: BTreeMap<Vec<u8>, (usize, usize)> = BTreeMap::new();
     for (path, file) in paths {
         let bytes = fs::read(file)?;
         let parts = if path.ends_with(".zip") { split_archive(&bytes) } else { vec![&bytes[..]] };

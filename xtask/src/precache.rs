@@ -30,8 +30,18 @@ const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".t
 
 /// Name prefixes of the precached chunks: the main module, the students' pages, shared code, presenter mode and
 /// definitions. The others, such as the teachers' pages, custom decks and exams, are deferred.
-const PRECACHED_CHUNKS: [&str; 10] =
-    ["faultline_bg", "opening", "catalogue", "reading", "studying", "tonight", "progress", "shared_", "presenter", "definition"];
+const PRECACHED_CHUNKS: [&str; 10] = [
+    "faultline_bg",
+    "opening",
+    "catalogue",
+    "reading",
+    "studying",
+    "tonight",
+    "progress",
+    "shared_",
+    "presenter",
+    "definition",
+];
 /// Each lab's id, and whether `content/labs.toml` marks it for precaching. The content build reports any errors in
 /// that file.
 static LABS: LazyLock<BTreeMap<String, bool>> = LazyLock::new(|| {

@@ -114,7 +114,7 @@ pub fn render_play(HistoryTabProps { session, layout, can_go_back }: &HistoryTab
                 true => action_button("plain", "Back to the run", Some(Callback::from(|()| browser::go_back()))),
                 false => html! { <Link to={Route::Lab(lab)}>{ "Open that lab" }</Link> },
             };
-            html! { <p class="hint">{ format!("A run from the lab “{}”. ", lab.title) }{ back }</p> }
+            html! { <p class="hint">{ format!("A history from the lab “{}”. ", lab.title) }{ back }</p> }
         }
         (None, None) => placeholder(),
     };

@@ -115,7 +115,7 @@ pub fn describe(found: &Counterexample) -> Vec<String> {
 }
 
 /// Describes a run, one sentence per step. `late` has the sender and receiver of each delayed message.
-pub fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
+fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
     let (mut operations, mut late) = (operations.iter(), late.iter());
     let sentence = |step: &Step| match &step.deed {
         Action::Ask(_) => operations.next().map(describe_operation),

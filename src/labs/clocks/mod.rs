@@ -74,14 +74,7 @@ const HIDEABLE: &[EmbedOption] = &[
 
 fn report(query: &str) -> Report {
     let (config, warnings) = ClocksConfig::from_query(query);
-    let text = match config.exam {
-        0 => report::report(&config),
-        number => {
-            let question = exam::question(&number);
-            format!("{}\n{}", question.report(), report::report(&question.scene))
-        }
-    };
-    Report { text, fingerprint: fingerprint(&config), warnings }
+    Report { text: report::report(&config), fingerprint: fingerprint(&config), warnings }
 }
 
 /// Returns a short hash of the diagram and of what the model computes for it.

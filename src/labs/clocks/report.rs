@@ -3,11 +3,20 @@
 use faultline_model::logical_time::Relation;
 
 use super::settings::ClocksConfig;
-use super::strings;
 use super::view_model::Scene;
+use super::{exam, strings};
+
+/// Formats the configuration's results, or those of its exam question.
+pub fn report(config: &ClocksConfig) -> String {
+    if config.exam == 0 {
+        return results(config);
+    }
+    let question = exam::question(&config.exam);
+    format!("{}\n{}", question.report(), results(&question.scene))
+}
 
 /// Formats the timestamps, the selected event's relations, the cut or the deliveries, and then the caption.
-pub fn report(config: &ClocksConfig) -> String {
+fn results(config: &ClocksConfig) -> String {
     let scene = Scene::new(config, true);
     let diagram = scene.diagram;
     let mut lines = vec![format!("Diagram: {}", diagram.to_text(" ; "))];

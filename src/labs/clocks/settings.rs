@@ -182,7 +182,7 @@ impl Config for ClocksConfig {
                 lens: lens!(cut),
                 parse: parse_cut,
                 format: |cut| cut.iter().map(u8::to_string).collect::<Vec<_>>().join("."),
-                control: Control::Text { chars_max: 11 },
+                control: Control::Hidden,
             },
         ),
         row("markers", strings::MARKERS_LABEL, &BoolSetting { lens: lens!(has_markers), is_inverted: false }),

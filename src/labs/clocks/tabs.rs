@@ -51,7 +51,7 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
             panel(
                 "more-settings",
                 strings::SETTINGS,
-                vec![fields(&props.session, "many", &["cut", "markers", "results", "exam"]), tools],
+                vec![fields(&props.session, "many", &["markers", "results", "exam"]), tools],
             )
         }),
     ],

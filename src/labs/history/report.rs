@@ -3,10 +3,19 @@
 use faultline_model::consistency::{Evidence, Model, QUICK_BUDGET, Verdict, assess};
 
 use super::settings::{HistoryConfig, notation};
-use super::strings;
+use super::{exam, strings};
+
+/// Formats the configuration's results, or those of its exam question.
+pub fn report(config: &HistoryConfig) -> String {
+    if config.exam == 0 {
+        return results(config);
+    }
+    let question = exam::question(&config.exam);
+    format!("{}\n{}", question.report(), results(&question.scene))
+}
 
 /// Formats the verdicts, and the evidence for the selected model's.
-pub fn report(config: &HistoryConfig) -> String {
+fn results(config: &HistoryConfig) -> String {
     let history = &config.history;
     let assessment = assess(history, config.model, QUICK_BUDGET);
     let mut lines = vec![format!("Operations: {}", history.ops.len())];

@@ -7,6 +7,7 @@
 //!
 //! The splitter's own loader fetches every module separately, so `xtask/tools/parts.js` replaces it.
 
+mod grouping;
 mod pack;
 mod plan;
 
@@ -60,7 +61,8 @@ pub fn merge(dir: &Path) -> Result<String> {
         let owner = (0..names.len()).find(|bit| plan::with_dependants(1 << bit, &names) == group.chunks);
         let prefix = if users().all(precache::is_deferred_chunk) { precache::DEFERRED_PREFIX } else { "shared_" };
         let file = owner.map_or_else(|| format!("{prefix}{index}.bin"), |bit| format!("{}.bin", names[bit]));
-        writeln!(merge_list, "{file} {}", group.modules.join(" "))?;
+        let modules: Vec<&str> = group.modules.iter().map(|module| module.name).collect();
+        writeln!(merge_list, "{file} {}", modules.join(" "))?;
         for name in users() {
             files_by_chunk.entry(name).or_default().push(file.clone());
         }

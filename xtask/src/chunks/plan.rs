@@ -1,34 +1,39 @@
 //! Decides which wasm modules to merge into one file, trading requests against unneeded bytes.
 //!
-//! Merging two groups of modules saves a request for every chunk that needs both, and adds unneeded bytes to every
-//! chunk that needs only one. [`merge_greedily`] repeatedly makes the most profitable merge, given a weight per chunk.
-//! [`fit_to_allowances`] adjusts those weights over several rounds, so that pages stay near their first-load targets.
+//! [`grouping`] does that for given weights of the chunks. [`fit_to_allowances`] adjusts those weights over several
+//! rounds, so that pages stay near their first-load targets.
 
+use super::grouping::{self, ChunkSet, Module, ModuleGroup, Weights};
 use crate::{gzip, precache};
 use anyhow::{Result, ensure};
-use std::{array::from_fn, collections::BTreeMap};
+use std::collections::BTreeMap;
 
 /// The default first-load target, in gzipped bytes. The planner can miss a target where chunks share much code, so the
-/// tests enforce the higher limits in [`size_budget`](crate::size_budget). Targets that no page can reach would give all
-/// pages the maximum weight, and so no priority to the largest.
-const DEFAULT_TARGET: u64 = 298_000;
+/// tests enforce the limits in [`size_budget`](crate::size_budget). A target that a page cannot reach gives it the
+/// maximum weight, so only the pages that should come first have one.
+const DEFAULT_TARGET: u64 = 310_000;
 /// The target for labs and lessons.
-const LAB_TARGET: u64 = 276_000;
-/// The targets of the chunks that need more or less code than most.
-const CHUNK_TARGETS: [(&str, u64); 4] =
-    [("families", 285_000), ("cap", 278_000), ("availability", 255_000), ("opening", 240_000)];
+const LAB_TARGET: u64 = 290_000;
+/// Other targets, by chunk: lower for the pages that most visitors open first, and higher for the largest lab.
+const CHUNK_TARGETS: [(&str, u64); 7] = [
+    ("opening", 220_000),
+    ("availability", 225_000),
+    ("quorum", 235_000),
+    ("progress", 255_000),
+    ("cap", 260_000),
+    ("studying", 260_000),
+    ("families", 305_000),
+];
 /// The gzipped size of a page's HTML, style sheet and scripts.
 const PAGE_OVERHEAD: u64 = 37_500;
 /// The gzipped size of the content bundles of text-heavy pages, by chunk.
 const CONTENT_SIZES: [(&str, u64); 2] = [("reading", 29_500), ("studying", 22_000)];
 
-/// The cost of one request, in uncompressed bytes.
-const REQUEST_COST: u64 = 2_500;
 /// The maximum number of rounds of weight adjustment.
 const MAX_ROUNDS: usize = 12;
 /// The initial and minimum weight of a chunk that blocks a page's first load.
 const MIN_WEIGHT: u64 = 1_000;
-const MAX_WEIGHT: u64 = 10_000;
+const MAX_WEIGHT: u64 = 40_000;
 /// The weight of a chunk that loads after its page is interactive.
 const NON_BLOCKING_WEIGHT: u64 = 150;
 /// The weight of the service worker, which eventually fetches every file.
@@ -38,19 +43,6 @@ const MERGED_SIZE_PERCENT: u64 = 78;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
 const LOAD_ORDER: [(&str, &str); 2] = [("_tabs", ""), ("_search", "_tabs")];
 
-/// A bit set of chunks, indexed by their position in the list of names.
-type ChunkSet = u128;
-
-/// Modules that will be merged into one file.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ModuleGroup {
-    /// The chunks that load this file.
-    pub chunks: ChunkSet,
-    pub modules: Vec<String>,
-    /// The total uncompressed size of the modules.
-    bytes: u64,
-}
-
 /// Returns the chunk names in the splitter's `module_list`, and the groups to merge.
 ///
 /// `main_size` is the packed size of the main module.
@@ -58,7 +50,7 @@ pub fn plan(
     module_list: &str,
     read_module: impl Fn(&str) -> Result<Vec<u8>>,
     main_size: u64,
-) -> Result<(Vec<&str>, Vec<ModuleGroup>)> {
+) -> Result<(Vec<&str>, Vec<ModuleGroup<'_>>)> {
     let mut names = Vec::new();
     let mut chunks_by_module: BTreeMap<&str, ChunkSet> = BTreeMap::new();
     for line in module_list.lines() {
@@ -70,19 +62,17 @@ pub fn plan(
     }
     let contents: BTreeMap<&str, Vec<u8>> =
         chunks_by_module.keys().map(|module| Ok((*module, read_module(module)?))).collect::<Result<_>>()?;
-    let singleton = |(module, chunks): (&str, ChunkSet)| {
-        let bytes = contents[module].len() as u64;
-        ModuleGroup { chunks: with_dependants(chunks, &names), modules: vec![module.to_string()], bytes }
-    };
-    let groups: Vec<ModuleGroup> = chunks_by_module.into_iter().map(singleton).collect();
+    let module =
+        |(name, chunks)| Module { name, chunks: with_dependants(chunks, &names), bytes: contents[name].len() as u64 };
+    let modules: Vec<Module> = chunks_by_module.into_iter().map(module).collect();
     let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, &names, main_size)).collect();
     let compressed_size = |group: &ModuleGroup| {
-        let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[&**module][..]).collect();
+        let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
         gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100
     };
     let precached =
         (0..names.len()).filter(|bit| !precache::is_deferred_chunk(names[*bit])).fold(0, |set, bit| set | 1 << bit);
-    let groups = fit_to_allowances(&groups, &allowances, precached, compressed_size);
+    let groups = fit_to_allowances(&modules, &allowances, precached, compressed_size);
     Ok((names, groups))
 }
 
@@ -111,19 +101,19 @@ fn allowance(name: &str, names: &[&str], main_size: u64) -> Option<u64> {
 ///
 /// A chunk's weight rises after each round in which it is over its allowance, and falls when it is under. Groups that a
 /// `precached` chunk needs are never merged with the others, which keeps deferred code out of the precache.
-fn fit_to_allowances(
-    groups: &[ModuleGroup],
+fn fit_to_allowances<'a>(
+    modules: &[Module<'a>],
     allowances: &[Option<u64>],
     precached: ChunkSet,
     compressed_size: impl Fn(&ModuleGroup) -> u64,
-) -> Vec<ModuleGroup> {
+) -> Vec<ModuleGroup<'a>> {
+    let (eager, deferred): (Vec<_>, Vec<_>) = modules.iter().partition(|module| module.chunks & precached != 0);
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| MIN_WEIGHT)).collect();
     let mut best: Option<(u64, Vec<ModuleGroup>)> = None;
     for _ in 0..MAX_ROUNDS {
-        let (eager, deferred) = groups.iter().cloned().partition(|group| group.chunks & precached != 0);
-        let candidate =
-            [merge_greedily(eager, &weights, CACHE_WEIGHT), merge_greedily(deferred, &weights, CACHE_WEIGHT)].concat();
+        let table = Weights::new(&weights, CACHE_WEIGHT);
+        let candidate = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
         let sizes: Vec<u64> = candidate.iter().map(&compressed_size).collect();
         let bytes_loaded_by = |chunk: usize| -> u64 {
             let loaded = candidate.iter().zip(&sizes).filter(|(group, _)| group.chunks >> chunk & 1 == 1);
@@ -149,75 +139,9 @@ fn fit_to_allowances(
     best.map(|(_, groups)| groups).unwrap_or_default()
 }
 
-/// Merges the most profitable pair of groups until no merge saves more in requests than it costs in unneeded bytes.
-///
-/// Every merge also saves a request for the offline cache, whose weight is `cache_weight`.
-fn merge_greedily(groups: Vec<ModuleGroup>, weights: &[u64], cache_weight: u64) -> Vec<ModuleGroup> {
-    // The weight of a set is needed millions of times, so each byte of the bit set gets a lookup table.
-    let weight_of_byte = |byte: usize, bits: usize| -> u64 {
-        let weights = weights.iter().skip(8 * byte).take(8).enumerate();
-        weights.filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, weight)| weight).sum()
-    };
-    let tables: [[u64; 256]; size_of::<ChunkSet>()] = from_fn(|byte| from_fn(|bits| weight_of_byte(byte, bits)));
-    let weight = |chunks: ChunkSet| -> u64 {
-        tables.iter().zip(chunks.to_le_bytes()).map(|(table, bits)| table[usize::from(bits)]).sum()
-    };
-    let gain = |a: &ModuleGroup, b: &ModuleGroup| {
-        let saved = REQUEST_COST * (weight(a.chunks & b.chunks) + cache_weight);
-        let wasted = a.bytes * weight(b.chunks & !a.chunks) + b.bytes * weight(a.chunks & !b.chunks);
-        saved.checked_sub(wasted).filter(|gain| *gain > 0)
-    };
-    let mut groups: Vec<Option<ModuleGroup>> = groups.into_iter().map(Some).collect();
-    // The gain and index of a group's best partner among the groups before it.
-    let best_partner = |groups: &[Option<ModuleGroup>], index: usize| {
-        let group = groups[index].as_ref()?;
-        groups[..index].iter().enumerate().filter_map(|(i, other)| Some((gain(group, other.as_ref()?)?, i))).max()
-    };
-    let mut partners: Vec<Option<(u64, usize)>> = (0..groups.len()).map(|index| best_partner(&groups, index)).collect();
-    loop {
-        let pairs = partners.iter().enumerate().filter_map(|(from, best)| best.map(|(gain, into)| (gain, from, into)));
-        let Some((_, from, into)) = pairs.max() else { return groups.into_iter().flatten().collect() };
-        let (Some(source), Some(target)) = (groups[from].take(), groups[into].as_mut()) else {
-            unreachable!("partners refer to live groups")
-        };
-        target.chunks |= source.chunks;
-        target.bytes += source.bytes;
-        target.modules.extend(source.modules);
-        for index in 0..groups.len() {
-            let is_stale = partners[index].is_some_and(|(_, partner)| partner == from || partner == into);
-            if index == from || index == into || is_stale {
-                partners[index] = best_partner(&groups, index);
-            } else if index > into
-                && let (Some(group), Some(target)) = (&groups[index], &groups[into])
-            {
-                partners[index] = partners[index].max(gain(group, target).map(|gain| (gain, into)));
-            }
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn group(chunks: ChunkSet, bytes: u64) -> ModuleGroup {
-        ModuleGroup { chunks, modules: vec![format!("{chunks:b}")], bytes }
-    }
-
-    #[test]
-    fn merges_small_shared_modules_but_not_large_ones() {
-        let check = |groups: Vec<ModuleGroup>, expected: &[&[&str]]| {
-            let mut actual: Vec<_> =
-                merge_greedily(groups, &[1, 1, 1], 0).into_iter().map(|group| group.modules).collect();
-            actual.iter_mut().for_each(|modules| modules.sort());
-            actual.sort();
-            assert_eq!(actual, expected);
-        };
-        check(vec![group(0b011, 100), group(0b111, 100)], &[&["11", "111"]]);
-        check(vec![group(0b01, 100_000), group(0b10, 100_000), group(0b11, 100_000)], &[&["1"], &["10"], &["11"]]);
-        // Chunks that share nothing never load each other's code.
-        check(vec![group(0b01, 1), group(0b10, 1)], &[&["1"], &["10"]]);
-    }
 
     #[test]
     fn a_labs_lazy_chunks_depend_on_it_but_its_lesson_figure_does_not() {
@@ -227,13 +151,14 @@ mod tests {
 
     #[test]
     fn a_chunk_at_its_allowance_loads_no_unneeded_bytes() {
-        let groups =
-            [group(0b001, 400_000), group(0b010, 50_000), group(0b011, 1_000), group(0b111, 2_500), group(0b100, 900)];
+        let modules =
+            [("a", 0b001, 400_000), ("b", 0b010, 50_000), ("c", 0b011, 1_000), ("d", 0b111, 2_500), ("e", 0b100, 900)]
+                .map(|(name, chunks, bytes)| Module { name, chunks, bytes });
         let allowances = [Some(403_500), Some(500_000), Some(500_000)];
-        let merged = fit_to_allowances(&groups, &allowances, ChunkSet::MAX, |group| group.bytes);
+        let merged = fit_to_allowances(&modules, &allowances, ChunkSet::MAX, |group| group.bytes);
         let loaded: u64 = merged.iter().filter(|group| group.chunks & 1 == 1).map(|group| group.bytes).sum();
         assert_eq!(loaded, 403_500, "{merged:?}");
-        assert!(merged.len() < groups.len(), "chunks with bytes to spare save requests: {merged:?}");
+        assert!(merged.len() < modules.len(), "chunks with bytes to spare save requests: {merged:?}");
     }
 
     #[test]

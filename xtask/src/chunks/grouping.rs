@@ -1,0 +1,177 @@
+//! Groups wasm modules into files at a low total cost, given a weight for each chunk.
+//!
+//! A chunk pays for every file that contains one of its modules: for the request, and for all of the file's bytes. The
+//! total cost is the weighted sum over all chunks. Finding the minimum is a clustering problem, so two heuristics take
+//! turns: [`merge_greedily`] joins whole groups, and [`move_modules`] corrects it one module at a time.
+
+use std::array::from_fn;
+
+/// The cost of one more file, in uncompressed bytes: its request, and the compression that is lost by packing it apart.
+const REQUEST_COST: u64 = 5_500;
+/// The number of times that each heuristic runs.
+const PASSES: usize = 3;
+
+/// A bit set of chunks, indexed by their position in the list of names.
+pub type ChunkSet = u128;
+
+/// One of the splitter's modules.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Module<'a> {
+    pub name: &'a str,
+    /// The chunks that need it.
+    pub chunks: ChunkSet,
+    /// The uncompressed size.
+    pub bytes: u64,
+}
+
+/// Modules that will be merged into one file.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ModuleGroup<'a> {
+    /// The chunks that load this file.
+    pub chunks: ChunkSet,
+    pub modules: Vec<Module<'a>>,
+    /// The total uncompressed size of the modules.
+    pub bytes: u64,
+}
+
+impl<'a> ModuleGroup<'a> {
+    fn new(modules: Vec<Module<'a>>) -> Self {
+        let chunks = modules.iter().fold(0, |chunks, module| chunks | module.chunks);
+        ModuleGroup { chunks, bytes: modules.iter().map(|module| module.bytes).sum(), modules }
+    }
+}
+
+/// The chunks' weights.
+pub struct Weights {
+    /// The weight of a set is needed millions of times, so each byte of the bit set has a lookup table.
+    tables: [[u64; 256]; size_of::<ChunkSet>()],
+    /// The weight of the offline cache, which requests every file.
+    cache: u64,
+}
+
+impl Weights {
+    pub fn new(chunks: &[u64], cache: u64) -> Weights {
+        let weight_of_byte = |byte: usize, bits: usize| -> u64 {
+            let weights = chunks.iter().skip(8 * byte).take(8).enumerate();
+            weights.filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, weight)| weight).sum()
+        };
+        Weights { tables: from_fn(|byte| from_fn(|bits| weight_of_byte(byte, bits))), cache }
+    }
+
+    /// Returns the cost of a file that `chunks` load. A file that none loads does not exist.
+    fn cost(&self, chunks: ChunkSet, bytes: u64) -> u64 {
+        let weight: u64 =
+            self.tables.iter().zip(chunks.to_le_bytes()).map(|(table, bits)| table[usize::from(bits)]).sum();
+        if chunks == 0 { 0 } else { weight * (REQUEST_COST + bytes) + self.cache * REQUEST_COST }
+    }
+}
+
+/// Groups the modules. Each group lists its modules in the order of their chunk sets, which keeps related code together.
+pub fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'a>> {
+    let mut groups = modules.iter().map(|module| ModuleGroup::new(vec![*module])).collect();
+    for _ in 0..PASSES {
+        groups = merge_greedily(groups, weights);
+        while move_modules(&mut groups, weights) {}
+        groups.retain(|group| !group.modules.is_empty());
+    }
+    groups.iter_mut().for_each(|group| group.modules.sort_by_key(|module| module.chunks));
+    groups
+}
+
+/// Merges the most profitable pair of groups until no merge saves more in requests than it costs in unneeded bytes.
+fn merge_greedily<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
+    let gain = |a: &ModuleGroup, b: &ModuleGroup| {
+        let apart = weights.cost(a.chunks, a.bytes) + weights.cost(b.chunks, b.bytes);
+        apart.checked_sub(weights.cost(a.chunks | b.chunks, a.bytes + b.bytes)).filter(|gain| *gain > 0)
+    };
+    let mut groups: Vec<Option<ModuleGroup>> = groups.into_iter().map(Some).collect();
+    // The gain and index of a group's best partner among the groups before it.
+    let best_partner = |groups: &[Option<ModuleGroup>], index: usize| {
+        let group = groups[index].as_ref()?;
+        groups[..index].iter().enumerate().filter_map(|(i, other)| Some((gain(group, other.as_ref()?)?, i))).max()
+    };
+    let mut partners: Vec<Option<(u64, usize)>> = (0..groups.len()).map(|index| best_partner(&groups, index)).collect();
+    loop {
+        let pairs = partners.iter().enumerate().filter_map(|(from, best)| best.map(|(gain, into)| (gain, from, into)));
+        let Some((_, from, into)) = pairs.max() else { return groups.into_iter().flatten().collect() };
+        let (Some(source), Some(target)) = (groups[from].take(), groups[into].as_mut()) else {
+            unreachable!("partners refer to live groups")
+        };
+        target.chunks |= source.chunks;
+        target.bytes += source.bytes;
+        target.modules.extend(source.modules);
+        for index in 0..groups.len() {
+            let is_stale = partners[index].is_some_and(|(_, partner)| partner == from || partner == into);
+            if index == from || index == into || is_stale {
+                partners[index] = best_partner(&groups, index);
+            } else if index > into
+                && let (Some(group), Some(target)) = (&groups[index], &groups[into])
+            {
+                partners[index] = partners[index].max(gain(group, target).map(|gain| (gain, into)));
+            }
+        }
+    }
+}
+
+/// Moves each module to the group in which it costs least, and returns whether any has moved.
+///
+/// A small module joins a group early, to save its own request. That group may then grow, and be loaded by many chunks
+/// that do not need the module.
+fn move_modules(groups: &mut [ModuleGroup], weights: &Weights) -> bool {
+    let mut has_moved = false;
+    for from in 0..groups.len() {
+        for module in groups[from].modules.clone() {
+            let others = groups[from].modules.iter().filter(|other| other.name != module.name);
+            groups[from] = ModuleGroup::new(others.copied().collect());
+            let added_cost = |index: usize| {
+                let ModuleGroup { chunks, bytes, .. } = groups[index];
+                weights.cost(chunks | module.chunks, bytes + module.bytes) - weights.cost(chunks, bytes)
+            };
+            // On a tie the module stays, so that the moves come to an end.
+            let into = (0..groups.len()).min_by_key(|index| (added_cost(*index), *index != from)).unwrap_or(from);
+            groups[into].chunks |= module.chunks;
+            groups[into].bytes += module.bytes;
+            groups[into].modules.push(module);
+            has_moved |= into != from;
+        }
+    }
+    has_moved
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn module(name: &str, chunks: ChunkSet, bytes: u64) -> Module<'_> {
+        Module { name, chunks, bytes }
+    }
+
+    fn names<'a>(groups: &[ModuleGroup<'a>]) -> Vec<Vec<&'a str>> {
+        let mut names: Vec<Vec<&str>> =
+            groups.iter().map(|group| group.modules.iter().map(|module| module.name).collect()).collect();
+        names.sort();
+        names
+    }
+
+    #[test]
+    fn merges_small_shared_modules_but_not_large_ones() {
+        let check = |modules: &[Module], expected: &[&[&str]]| {
+            assert_eq!(names(&group(modules, &Weights::new(&[1, 1, 1], 0))), expected);
+        };
+        check(&[module("a", 0b011, 100), module("b", 0b111, 100)], &[&["a", "b"]]);
+        let large = [module("a", 0b01, 100_000), module("b", 0b10, 100_000), module("c", 0b11, 100_000)];
+        check(&large, &[&["a"], &["b"], &["c"]]);
+        // Chunks that share nothing never load each other's code.
+        check(&[module("a", 0b01, 1), module("b", 0b10, 1)], &[&["a"], &["b"]]);
+    }
+
+    #[test]
+    fn a_module_leaves_a_file_whose_other_users_do_not_need_it() {
+        let shared = ModuleGroup::new(vec![module("shared", 0b111, 9_000), module("small", 0b001, 100)]);
+        let mut groups = [shared, ModuleGroup::new(vec![module("own", 0b001, 9_000)])];
+        let weights = Weights::new(&[1, 1, 1], 0);
+        assert!(move_modules(&mut groups, &weights));
+        assert_eq!(names(&groups), [vec!["own", "small"], vec!["shared"]]);
+        assert!(!move_modules(&mut groups, &weights));
+    }
+}

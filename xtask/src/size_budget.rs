@@ -2,6 +2,8 @@
 //!
 //! Budgets are in gzipped bytes, since that is how most hosts serve files. The tests fail above a budget and list the
 //! largest files. The [chunk planner](crate::chunks) aims for lower targets.
+//!
+//! Each kind of page has one budget: its largest first load plus 3%. Budgets may be lowered, but never raised.
 
 use crate::{
     files::file_name,
@@ -12,25 +14,24 @@ use crate::{
 use anyhow::{Context, Result, bail, ensure};
 use std::{collections::BTreeMap, path::Path};
 
-/// First-load budgets by route prefix. The first match applies.
-const FIRST_LOAD_BUDGETS: [(&str, u64); 7] = [
-    // These two labs run several protocols side by side.
-    ("labs/families/", 357_500),
-    ("labs/cap/", 350_000),
+/// First-load budgets by route prefix.
+const FIRST_LOAD_BUDGETS: [(&str, u64); 6] = [
     ("labs/", LAB_BUDGET),
-    ("topics/", LAB_BUDGET),
+    ("topics/", LESSON_BUDGET),
     ("cards/", CARDS_BUDGET),
+    ("quiz/", CARDS_BUDGET),
     ("study/", CARDS_BUDGET),
     ("tonight/", CARDS_BUDGET),
 ];
-/// The budget of a lesson, and of a lab until its visualisation can be played.
-const LAB_BUDGET: u64 = 340_000;
+const HOME_BUDGET: u64 = 247_800;
+/// The budget of a lab, until its visualisation can be played.
+const LAB_BUDGET: u64 = 309_600;
+const LESSON_BUDGET: u64 = 318_900;
 /// The budget of a flashcard page, including the simulations that cards play.
-const CARDS_BUDGET: u64 = 401_500;
-const HOME_BUDGET: u64 = 341_000;
-const DEFAULT_BUDGET: u64 = 357_500;
+const CARDS_BUDGET: u64 = 316_300;
+const DEFAULT_BUDGET: u64 = 350_900;
 /// The budget of everything that the service worker precaches, excluding fonts.
-const PRECACHE_BUDGET: u64 = 1_850_000;
+const PRECACHE_BUDGET: u64 = 1_709_300;
 const FONTS_BUDGET: u64 = 80_000;
 
 /// The script that embedding sites load.

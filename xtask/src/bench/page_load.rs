@@ -119,7 +119,7 @@ mod tests {
         let (home, empty) = (page("", 50_000), page("empty/", 25_000));
         let text = markdown_table(&[budget_row(&home)]) + &markdown_table(&baseline_rows(&home, &empty));
         let budget = kilobytes(size_budget::page_budget(&home));
-        let expected = format!("| **first load of home, gzip** | 50.0 kB | budget {budget} | 0.15 |");
+        let expected = format!("| **first load of home, gzip** | 50.0 kB | budget {budget} | 0.20 |");
         assert!(text.contains(&expected), "{text}");
         assert!(text.contains("| first load of home, gzip | 50.0 kB | empty app 25.0 kB | 2.00 |"), "{text}");
     }

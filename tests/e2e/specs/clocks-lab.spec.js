@@ -31,3 +31,9 @@ test("an exam question hides the results until it is answered", async ({ page })
   await expect(page.getByText("In which order does")).toBeVisible();
   await expect(page.locator(".delivery")).toHaveCount(0);
 });
+
+test("an embed that locks the cut has no handles", async ({ page }) => {
+  const lab = await openLab(page, "clocks", "embed=1&view=cut&lock=cut");
+  await expect(lab.caption).toContainText(/^Consistent\./);
+  await expect(lab.slider("Cut on A")).toHaveCount(0);
+});

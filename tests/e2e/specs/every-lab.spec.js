@@ -67,7 +67,7 @@ const OTHER_STATES = {
 const WITHOUT_CONTROL = {
   multi_leader: ["a", "b", "gap"],
   cap: ["each", "workload"],
-  clocks: ["b", "order"],
+  clocks: ["b", "cut", "order"],
   placement: ["percent", "show"],
   rebalancing: ["per", "shards", "split", "at"],
   cache: ["typed", "places"],

@@ -61,10 +61,11 @@ test("a lab fetches the glossary's chunk only when a term is pressed", async ({ 
   const lab = labPage(page, "quorum");
   await lab.open();
   await lab.waitUntilLoaded();
-  expect(asked).not.toContain("definition.bin");
+  const missing = () => filesOf("definition").filter((file) => !asked.includes(file));
+  expect(missing()).not.toEqual([]);
   await lab.terms.inText().click();
   await expect(lab.terms.definition).toBeVisible();
-  expect(asked).toContain("definition.bin");
+  expect(missing()).toEqual([]);
 });
 
 test.describe("whoever saves no data", () => {

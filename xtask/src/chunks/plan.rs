@@ -9,8 +9,8 @@ use anyhow::{Result, ensure};
 use std::collections::BTreeMap;
 
 /// The default first-load target, in gzipped bytes. The planner can miss a target where chunks share much code, so the
-/// tests enforce the limits in [`size_budget`](crate::size_budget). A target that a page cannot reach gives it the
-/// maximum weight, so only the pages that should come first have one.
+/// tests enforce the limits in [`size_budget`](crate::size_budget). Most pages can reach it. A lower default would
+/// give them all the maximum weight, and so no priority to the pages in [`CHUNK_TARGETS`].
 const DEFAULT_TARGET: u64 = 310_000;
 /// The target for labs and lessons.
 const LAB_TARGET: u64 = 290_000;
@@ -97,9 +97,9 @@ fn allowance(name: &str, names: &[&str], main_size: u64) -> Option<u64> {
     (!is_non_blocking).then(|| (target - PAGE_OVERHEAD - content).saturating_sub(main_size).max(1))
 }
 
-/// Merges groups so that chunks exceed their allowances as little as possible, by least squares.
+/// Groups the modules so that chunks exceed their allowances as little as possible, by least squares.
 ///
-/// A chunk's weight rises after each round in which it is over its allowance, and falls when it is under. Groups that a
+/// A chunk's weight rises after each round in which it is over its allowance, and falls when it is under. Modules that a
 /// `precached` chunk needs are never merged with the others, which keeps deferred code out of the precache.
 fn fit_to_allowances<'a>(
     modules: &[Module<'a>],

@@ -25,6 +25,8 @@ pub struct LabDescriptor {
     pub canonical: fn(query: &str) -> String,
     /// Renders a scenario's visualisation statically, as it appears on the page.
     pub static_view: fn(&StaticViewProps) -> Html,
+    /// Returns the unencoded queries of the runs that the live goals start from, and of their solutions.
+    pub goal_queries: fn() -> Vec<String>,
     /// Query strings that must replay identically in all future versions, with their trace fingerprints.
     pub pinned_links: &'static [(&'static str, &'static str)],
 }

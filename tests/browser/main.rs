@@ -89,6 +89,7 @@ fn a_sample_of_corpus_links_keeps_its_fingerprints() {
 #[wasm_bindgen_test]
 fn reports_match_the_native_ones() {
     EXERCISES.iter().for_each(|(lab, lines)| register_exercises(lab, lines));
+    STORIES.iter().for_each(|(lab, lines)| register_story(lab, lines));
     let (wasm, native) = (parity::reports(), include_str!("../parity/reports.txt"));
     for (at, (wasm, native)) in wasm.lines().zip(native.lines()).enumerate() {
         assert_eq!(wasm, native, "line {}", at + 1);

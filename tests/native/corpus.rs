@@ -47,7 +47,11 @@ fn known_links() -> BTreeSet<(String, String)> {
         let id = descriptor.lab.id;
         let presets = content::presets_of(id).iter().map(|preset| preset.scenario);
         let challenges = content::challenges_of(id).iter().map(|challenge| challenge.start);
-        links.extend(presets.chain(challenges).map(|unencoded| (id.to_owned(), query::encode_query(unencoded))));
+        let steps = content::story_steps(id).iter().map(|step| step.scenario);
+        let goals = (descriptor.goal_queries)();
+        let queries =
+            goals.iter().map(String::as_str).chain(presets.chain(challenges).chain(steps).map(|it| it as &str));
+        links.extend(queries.map(|unencoded| (id.to_owned(), query::encode_query(unencoded))));
         links.extend(descriptor.pinned_links.iter().map(|(query, _)| (id.to_owned(), (*query).to_owned())));
     }
     for texts in TextBundle::all().into_iter().filter_map(TextBundle::texts) {

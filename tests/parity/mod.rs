@@ -1,15 +1,16 @@
 //! The golden text that native and wasm builds must both produce exactly: `reports.txt`, with the report and
-//! fingerprint of every lab's default, presets and pinned links.
+//! fingerprint of every lab's default, presets, pinned links, live story steps and live goals.
 //!
 //! Event logs are omitted. The fingerprint covers every event, `faultline report` prints them, and the model's golden
 //! traces pin their wording.
 //!
 //! The native test rewrites the file with `UPDATE_EXPECT=1`. The browser tests only read it.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use faultline::content;
-use faultline::labs::DESCRIPTORS;
+use faultline::labs::{DESCRIPTORS, LabDescriptor};
 use faultline::platform::query;
 
 /// Returns the expected contents of `reports.txt`.
@@ -20,7 +21,7 @@ pub fn reports() -> String {
         let pinned = descriptor.pinned_links.iter().map(|(query, _)| (*query).to_owned());
         let mut queries: Vec<String> = std::iter::once(String::new()).chain(presets).chain(pinned).collect();
         queries.dedup();
-        for query in queries {
+        for query in queries.into_iter().chain(live_queries(descriptor)) {
             let report = (descriptor.report)(&query);
             let (outcome, fingerprint) = (without_log(&report.text), report.fingerprint);
             writeln!(text, "--- {}?{query}\n{outcome}Trace: {fingerprint}\n", descriptor.lab.id)
@@ -28,6 +29,18 @@ pub fn reports() -> String {
         }
     }
     text
+}
+
+/// Returns a lab's live story steps and live goals. Each gets a playhead, so that a browser opens it paused.
+fn live_queries(descriptor: &LabDescriptor) -> BTreeSet<String> {
+    let steps = content::story_steps(descriptor.lab.id).iter().map(|step| step.scenario.to_owned());
+    let paused = |unencoded: String| {
+        let query = (descriptor.canonical)(&query::encode_query(&unencoded));
+        let value = |key| query.split('&').find_map(|pair| pair.strip_prefix(key));
+        let until = value("live=")?;
+        Some(if value("at=").is_some() { query.clone() } else { format!("{query}&at={until}") })
+    };
+    steps.chain((descriptor.goal_queries)()).filter_map(paused).collect()
 }
 
 /// Removes each run's event log from a report. A log ends at the heading for the replicas' final state.

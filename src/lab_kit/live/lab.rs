@@ -4,7 +4,7 @@
 use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::challenges::Goal;
+use crate::lab_kit::challenges::{Goal, live_query};
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::canvas::OverlayContext;
 use crate::viz::cluster::clients::summarise_ops;
@@ -101,9 +101,15 @@ pub trait LiveLab: SimConfig {
     }
 }
 
+/// Returns the unencoded queries of the initial live run, and of each goal's start and solution.
+pub fn goal_queries<C: LiveLab>() -> Vec<String> {
+    let actions = C::GOALS.iter().flat_map(|goal| [goal.start, goal.solution]);
+    std::iter::once("").chain(actions).map(|actions| live_query(C::LIVE_QUERY, actions)).collect()
+}
+
 /// Returns the initial live configuration with the actions of a goal's solution applied.
 #[cfg(test)]
 pub fn config_from_solution<C: SimConfig>(solution: &str) -> (C, Vec<crate::platform::query::QueryWarning>) {
-    let query = crate::lab_kit::challenges::live_query(C::LIVE_QUERY, solution);
+    let query = live_query(C::LIVE_QUERY, solution);
     C::from_query(&crate::platform::query::encode_query(&query))
 }

@@ -27,7 +27,7 @@ mod run_cache;
 mod side_by_side;
 
 pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
-pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES};
+pub use lab::{Guarantee, LiveLab, LiveStrings, READ_WRITE_GUARANTEES, goal_queries};
 pub use replica_logs::{LogRecorder, LogState, OpToExplain, leader_workload};
 pub use report::{live_report, render_static, report_text};
 pub use run_cache::{use_live_run, user_actions};

@@ -21,7 +21,7 @@ pub fn live_report<C: LiveLab>(query: &str) -> Option<Report> {
     let until = config.scenario().live.until?;
     let model = C::simulate(&phases(&config), until);
     let text = report_text(&config, &model, &user_actions(&config), until);
-    Some(Report { text, fingerprint: C::hash_traces(&model.traces), warnings })
+    Some(Report { text, fingerprint: super::fingerprint(&config), warnings })
 }
 
 /// Renders one instant of a live run, or returns `None` if the query is not in live mode.

@@ -40,6 +40,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| AlarmConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "xyw7vqx"),
         ("errors=10m%201%25&objective=99.5&seed=7", "548vecw"),

@@ -56,6 +56,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| AvailabilityConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "9pf9z79"),
         ("d=a+99%25+|+b+99%25&seed=7", "9162x80"),

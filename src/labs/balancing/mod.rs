@@ -34,6 +34,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| BalancingConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "r8r8j4e"),
         ("rule=fewest&n=20&busy=70&news=1s&trouble=slow&work=uneven&seed=7", "72gma5v"),

@@ -41,6 +41,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| CacheConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "v4m5v1f"),
         ("show=rules&keys=5000&zipf=0.80&asks=change&room=300&seed=7", "q5qb6s4"),

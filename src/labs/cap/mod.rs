@@ -41,6 +41,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| CapConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: crate::lab_kit::live::goal_queries::<CapConfig>,
     pinned_links: &[
         ("", "vpk012h"),
         ("nodes=5&lat=2ms..8ms&story=cart&merge=merge&seed=7", "9bpasey"),

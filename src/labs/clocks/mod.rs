@@ -40,6 +40,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| ClocksConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "n2bt4j4"),
         ("stamp=vector&d=A:+send(m1)@1;B(-40):+recv(m1)@5+local@6", "3rfpzxg"),

@@ -37,6 +37,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| CommitConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "6h8e00v"),
         ("silence=commit&refuse=on", "24y6bc2"),

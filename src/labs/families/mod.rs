@@ -44,6 +44,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| FamiliesConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: crate::lab_kit::live::goal_queries::<FamiliesConfig>,
     pinned_links: &[
         ("", "m5vynz5"),
         (

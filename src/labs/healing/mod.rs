@@ -38,6 +38,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| HealingConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "0g10r42"),
         ("trouble=load&pods=3&busy=67&scale=80", "cr1r39n"),

@@ -44,6 +44,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| HistoryConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "bgxcrpr"),
         ("model=causal", "bgxcrpr"),

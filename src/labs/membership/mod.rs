@@ -43,6 +43,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| MembershipConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: crate::lab_kit::live::goal_queries::<MembershipConfig>,
     pinned_links: &[
         ("", "27nznnh"),
         ("patience=8&do=1300+slow+r3+6000", "yad1xc4"),

@@ -39,6 +39,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| MultiConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: crate::lab_kit::live::goal_queries::<MultiConfig>,
     pinned_links: &[
         ("", "yj3bdmr"),
         ("story=cart&sites=3&followers=2&topology=ring&conflicts=merge&seed=7&lat=exp+5ms", "32ym1dt"),

@@ -40,6 +40,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| OnceConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "6sz5db3"),
         ("order=done-pay-note&tie=pay-note&crashes=3&work=40s", "zbadf2q"),

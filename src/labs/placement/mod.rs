@@ -42,6 +42,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| PlacementConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "hf1aje8"),
         ("data=sensors&n=20000&access=uniform&nodes=10&shards=64&seed=7", "9ad9n8c"),

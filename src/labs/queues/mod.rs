@@ -34,6 +34,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| QueuesConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "t3kszyn"),
         ("busy=95&n=10&line=turns&work=uneven&slow=2&seed=7", "5xjrr02"),

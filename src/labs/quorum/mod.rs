@@ -40,6 +40,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| QuorumConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: crate::lab_kit::live::goal_queries::<QuorumConfig>,
     pinned_links: &[
         ("", "x9hb6s6"),
         (

@@ -44,6 +44,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| RaftConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: crate::lab_kit::live::goal_queries::<RaftConfig>,
     pinned_links: &[
         ("", "2ffbps9"),
         ("servers=5", "eexg78y"),

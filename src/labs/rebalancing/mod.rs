@@ -44,6 +44,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| RebalancingConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "vj6xwg9"),
         ("scheme=mod&n=10&v=100&keys=100000&do=add;+fail+n3;+grow+2;+remove+n0", "d6171ts"),

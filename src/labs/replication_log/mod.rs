@@ -30,6 +30,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| LogConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("log=values", "qwr0mh8"),
         ("log=ids&script=insert+author=ann;insert+author=bob;delete+where+likes%3C5;insert+author=cy", "kj8vkew"),

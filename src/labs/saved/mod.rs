@@ -40,6 +40,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| SavedConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "eykx19h"),
         ("order=pages-forcepages-saved", "byn5c7t"),

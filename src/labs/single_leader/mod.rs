@@ -38,6 +38,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| LeaderConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: crate::lab_kit::live::goal_queries::<LeaderConfig>,
     pinned_links: &[
         ("", "d28kzrv"),
         (

@@ -37,6 +37,7 @@ pub const DESCRIPTOR: LabDescriptor = LabDescriptor {
     report,
     canonical: |query| StormConfig::from_query(query).0.to_query(),
     static_view: render_static,
+    goal_queries: Vec::new,
     pinned_links: &[
         ("", "6362hzr"),
         ("load=140&tries=4&pause=jitter&budget=20&order=newest&run=200s", "abxwaxp"),

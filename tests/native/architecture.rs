@@ -63,6 +63,9 @@ struct Rule {
     forbidden: &'static [&'static str],
 }
 
+/// The only file that may hold a hash table. It wraps one in types that cannot be iterated.
+const LOOKUP: &str = "crates/model/src/lookup.rs";
+
 const RULES: &[Rule] = &[
     Rule {
         reason: "the model uses no browser API, clock, I/O or entropy",
@@ -90,11 +93,36 @@ const RULES: &[Rule] = &[
         forbidden: &["f32", "f64"],
     },
     Rule {
-        reason: "runs and builds must be reproducible; use a BTreeMap or BTreeSet",
-        applies_to: |path| {
-            ["src/", "crates/", "build/", "xtask/src/", "xtask/bundle/"].iter().any(|it| path.starts_with(it))
-        },
-        forbidden: &["HashMap", "HashSet"],
+        reason: "a randomly seeded hasher makes runs and builds irreproducible",
+        applies_to: must_be_reproducible,
+        forbidden: &["RandomState", "DefaultHashBuilder", "FxRandomState"],
+    },
+    Rule {
+        reason: "hash order is not reproducible; use a BTreeMap or BTreeSet, or the model's `lookup`",
+        applies_to: |path| must_be_reproducible(path) && path != LOOKUP,
+        forbidden: &["HashMap", "HashSet", "FxHashMap", "FxHashSet", "hashbrown"],
+    },
+    Rule {
+        reason: "`lookup` exposes no hash order, and does not use std's randomly seeded tables",
+        applies_to: |path| path == LOOKUP,
+        forbidden: &[
+            "collections",
+            "Deref",
+            "Iterator",
+            "IntoIterator",
+            "in",
+            "iter",
+            "iter_mut",
+            "into_iter",
+            "keys",
+            "into_keys",
+            "values",
+            "values_mut",
+            "into_values",
+            "drain",
+            "retain",
+            "extract_if",
+        ],
     },
     Rule {
         reason: "a view model does not depend on Yew",
@@ -123,6 +151,10 @@ const MACHINE_PATHS: [&str; 2] = [concat!("/wo", "rk/"), concat!("../sha", "red"
 
 /// A 1-based line number and a message.
 type Violation = (usize, String);
+
+fn must_be_reproducible(path: &str) -> bool {
+    ["src/", "crates/", "build/", "xtask/src/", "xtask/bundle/"].iter().any(|it| path.starts_with(it))
+}
 
 fn is_model(path: &str) -> bool {
     path.starts_with("crates/model/src/")
@@ -239,7 +271,15 @@ fn forbidden_words_are_reported() {
         expect![[r#"
             crates/model/src/world.rs:2: `std::time`: the model uses no browser API, clock, I/O or entropy
             crates/model/src/world.rs:3: `f64`: the model uses floats only in `maths`
-            crates/model/src/world.rs:4: `HashMap`: runs and builds must be reproducible; use a BTreeMap or BTreeSet
+            crates/model/src/world.rs:4: `HashMap`: hash order is not reproducible; use a BTreeMap or BTreeSet, or the model's `lookup`
+        "#]],
+    );
+    check(
+        LOOKUP,
+        "use hashbrown::HashMap;\nuse std::hash::RandomState;\nself.0.keys()\n",
+        expect![[r#"
+            crates/model/src/lookup.rs:2: `RandomState`: a randomly seeded hasher makes runs and builds irreproducible
+            crates/model/src/lookup.rs:3: `keys`: `lookup` exposes no hash order, and does not use std's randomly seeded tables
         "#]],
     );
     check("crates/model/src/maths/probability.rs", "pub struct Probability(f64);\n", expect![[""]]);

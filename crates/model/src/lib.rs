@@ -1,6 +1,6 @@
 //! Deterministic simulators, protocols, consistency checks and reliability maths for distributed systems.
 //!
-//! The crate uses no browser API, wall clock, entropy or unordered map, so the same inputs give bit-identical results
+//! The crate uses no browser API, wall clock, entropy or hash order, so the same inputs give bit-identical results
 //! natively and in WebAssembly. Floating point is confined to [`maths`]; every other number is an exact [`decimal`] or
 //! an integer number of microseconds ([`tick`]).
 #![doc = include_str!("../README.md")]
@@ -28,6 +28,7 @@ pub mod job;
 pub mod kubernetes;
 pub mod leadership;
 pub mod logical_time;
+mod lookup;
 pub mod maths;
 pub mod network;
 pub mod placement;

@@ -38,6 +38,7 @@ use super::{monotonic_reads, stale_read};
 pub use crate::deprecated::in_checks_linearizable::*;
 use crate::history::{Command, Operation, Outcome, ReadValue, Value};
 use crate::ids::{OpId, ShortStr};
+use crate::lookup::LookupSet;
 use crate::tick::Tick;
 
 /// Maximum window per key, from the first unlinearized operation to the last candidate.
@@ -103,7 +104,7 @@ pub fn search(write_order: &WriteOrder<'_>, key: ShortStr) -> Search {
 }
 
 /// A configuration of the search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 struct Config {
     /// Length of the linearized prefix of the completed operations.
     base: usize,
@@ -140,7 +141,7 @@ struct RegisterSearch<'a> {
     indeterminate: Vec<&'a Operation>,
     states: Vec<Option<Value>>,
     order: Vec<OpId>,
-    visited: ConfigSet,
+    visited: LookupSet<Config>,
     /// The configuration with the most completed operations linearized, their number, and the linearization.
     deepest: (Config, usize, Vec<OpId>),
     is_too_wide: bool,
@@ -166,7 +167,7 @@ impl<'a> RegisterSearch<'a> {
             indeterminate: all().filter(is_indeterminate).filter(matters).collect(),
             states: vec![None],
             order: Vec::new(),
-            visited: ConfigSet::default(),
+            visited: LookupSet::default(),
             deepest: (Config::default(), 0, Vec::new()),
             is_too_wide: false,
         }
@@ -181,7 +182,7 @@ impl<'a> RegisterSearch<'a> {
             if frame.config.base == self.completed.len() {
                 return Some(true);
             }
-            if self.is_too_wide || self.visited.n > CONFIGS_MAX {
+            if self.is_too_wide || self.visited.len() > CONFIGS_MAX {
                 return None;
             }
             self.order.truncate(frame.n_ordered);
@@ -408,49 +409,6 @@ fn changes(operation: &&Operation) -> bool {
     };
     let after = operation.action.apply(before);
     operation.outcome.is_done() && after.is_some() && after.as_ref() != before
-}
-
-/// A set of visited configurations: an open-addressing hash table that is at most half full.
-#[derive(Default)]
-struct ConfigSet {
-    table: Vec<Option<Config>>,
-    n: usize,
-}
-
-impl ConfigSet {
-    /// Inserts a configuration and returns whether it was new.
-    fn insert(&mut self, config: Config) -> bool {
-        if self.n * 2 >= self.table.len() {
-            let size = (self.table.len() * 2).max(64);
-            let old = std::mem::replace(&mut self.table, vec![None; size]);
-            for config in old.into_iter().flatten() {
-                let at = self.probe(config);
-                self.table[at] = Some(config);
-            }
-        }
-        let at = self.probe(config);
-        let is_new = self.table[at].is_none();
-        if is_new {
-            self.table[at] = Some(config);
-            self.n += 1;
-        }
-        is_new
-    }
-
-    /// Returns the configuration's slot, or the free slot where it belongs (linear probing).
-    fn probe(&self, config: Config) -> usize {
-        let mask = self.table.len() - 1;
-        let mut hash: u64 = 0;
-        for word in [config.base as u64, config.placed, config.used, config.state as u64] {
-            // The multiplier is 2^64 over the golden ratio (Knuth's multiplicative hashing).
-            hash = (hash.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        }
-        let mut at = (hash >> 32) as usize & mask;
-        while self.table[at].is_some_and(|other| other != config) {
-            at = (at + 1) & mask;
-        }
-        at
-    }
 }
 
 #[cfg(test)]

@@ -338,7 +338,7 @@ impl RegisterSearch {
             *n_steps += (n / CHECKS_PER_STEP) as u64 + u64::from(other != state.used);
             counts[other as usize..][..n].iter().zip(&counts[state.used as usize..]).all(|(other, own)| other <= own)
         };
-        let key = [state.done, (state.response as u64) << 32 | u64::from(state.value)];
+        let key = (state.done, (state.response as u64) << 32 | u64::from(state.value));
         if self.visited.insert(key, state.used, covers) {
             self.stack.push(Frame { state, n_tried: 0, n_ordered: self.order.len() });
         }

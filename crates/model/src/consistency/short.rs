@@ -6,8 +6,8 @@
 
 use super::shrink::Shrinker;
 use super::timeline::sorted_by;
-use super::visited::Visited;
 use super::{Assessment, Evidence, History, Model, Obstacle, SHORT_MAX, Verdict, View, explain};
+use crate::lookup::LookupSet;
 
 /// A set of operations.
 type Set = u32;
@@ -98,7 +98,7 @@ struct OrderSearch {
     latest_allowed: Relation,
     skippable: Set,
     order: Vec<usize>,
-    visited: Visited,
+    visited: LookupSet<(Set, Set)>,
 }
 
 impl<'a> Checker<'a> {
@@ -163,7 +163,8 @@ impl<'a> Checker<'a> {
         latest_allowed: Relation,
         skippable: Set,
     ) -> Result<Option<Vec<usize>>, GaveUp> {
-        let (order, visited) = (Vec::new(), Visited::default());
+        // Most searches are so short that growing an empty table would be a large part of their cost.
+        let (order, visited) = (Vec::new(), LookupSet::with_capacity(64));
         let mut search = OrderSearch { ops, predecessors, latest_allowed, skippable, order, visited };
         Ok(self.extend(&mut search, ops, 0)?.then_some(search.order))
     }
@@ -173,7 +174,7 @@ impl<'a> Checker<'a> {
         if left == 0 {
             return Ok(true);
         }
-        if !search.visited.insert([left.into(), latest.into()], 0, |_| true) {
+        if !search.visited.insert((left, latest)) {
             return Ok(false);
         }
         self.spend(1)?;

@@ -1,52 +1,50 @@
-//! The states that a search has visited: a hash table with chaining, in which one key can have several tags.
+//! The states that the register search has visited. One key can have several tags.
 
-/// Ends a chain.
+use crate::lookup::LookupMap;
+
+/// Ends a list of tags.
 const NONE: u32 = u32::MAX;
 
 #[derive(Default)]
 pub(super) struct Visited {
-    /// The first entry of each chain. The length is zero or a power of two.
-    heads: Vec<u32>,
-    entries: Vec<Entry>,
-}
-
-struct Entry {
-    key: [u64; 2],
-    tag: u32,
-    next: u32,
+    /// The index in `tags` of each key's newest tag.
+    newest: LookupMap<(u64, u64), u32>,
+    /// Each tag, with the index of its key's previous one. Sharing one vector saves an allocation per key.
+    tags: Vec<(u32, u32)>,
 }
 
 impl Visited {
     /// Adds a state, unless one with the same key has a tag that `covers` it. Returns whether it was added.
-    pub fn insert(&mut self, key: [u64; 2], tag: u32, mut covers: impl FnMut(u32) -> bool) -> bool {
-        if self.entries.len() >= self.heads.len() {
-            self.grow();
-        }
-        let chain = self.chain(key);
-        let mut at = self.heads[chain];
-        while let Some(entry) = self.entries.get(at as usize) {
-            if entry.key == key && covers(entry.tag) {
+    ///
+    /// Tags are tried newest first. The search charges its budget for each, so verdicts depend on this order.
+    pub fn insert(&mut self, key: (u64, u64), tag: u32, mut covers: impl FnMut(u32) -> bool) -> bool {
+        let newest = self.newest.get_or_insert_with(key, || NONE);
+        let mut at = *newest;
+        while let Some(&(other, previous)) = self.tags.get(at as usize) {
+            if covers(other) {
                 return false;
             }
-            at = entry.next;
+            at = previous;
         }
-        let next = std::mem::replace(&mut self.heads[chain], self.entries.len() as u32);
-        self.entries.push(Entry { key, tag, next });
+        let previous = std::mem::replace(newest, self.tags.len() as u32);
+        self.tags.push((tag, previous));
         true
     }
+}
 
-    fn grow(&mut self) {
-        self.heads = vec![NONE; (self.heads.len() * 4).max(16)];
-        for at in 0..self.entries.len() {
-            let chain = self.chain(self.entries[at].key);
-            self.entries[at].next = std::mem::replace(&mut self.heads[chain], at as u32);
-        }
-    }
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-    fn chain(&self, [first, second]: [u64; 2]) -> usize {
-        // 2^64 over the golden ratio (Knuth's multiplicative hashing).
-        const MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
-        let hash = (first.wrapping_mul(MULTIPLIER).rotate_left(29) ^ second).wrapping_mul(MULTIPLIER);
-        (hash >> (64 - self.heads.len().ilog2())) as usize
+    #[test]
+    fn only_the_keys_own_tags_are_tried_newest_first() {
+        let mut visited = Visited::default();
+        assert!((0..3_000).all(|tag| visited.insert((u64::from(tag % 1_000), 0), tag, |_| false)));
+        let mut tried = Vec::new();
+        let is_new = visited.insert((7, 0), 0, |tag| {
+            tried.push(tag);
+            tag == 7
+        });
+        assert_eq!((is_new, tried), (false, vec![2_007, 1_007, 7]));
     }
 }

@@ -13,9 +13,9 @@ use std::ops::ControlFlow;
 
 use super::quiescent::{QuiescentCluster, QuiescentState, Scratch};
 use super::schedule::{Move, Schedule, next_ms};
-use super::visited::VisitedSet;
 use super::{Counterexample, SearchSpec};
 use crate::checks::Property;
+use crate::lookup::LookupSet;
 use crate::protocol::Protocol;
 use crate::tick::Tick;
 use crate::trace::DeliveryStatus;
@@ -95,7 +95,7 @@ pub fn supports(property: Property) -> bool {
 /// State of a deep search.
 struct DeepSearchState<P: Protocol> {
     heartbeat: Tick,
-    visited: VisitedSet,
+    visited: LookupSet<u64>,
     scratch: Scratch<P>,
     /// For each state, its parent and the move that first reached it. Index 0 is the initial state.
     parents: Vec<(u32, Move)>,
@@ -115,7 +115,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchState<P> {
     fn new(spec: &SearchSpec<P>, heartbeat: Tick) -> DeepSearchState<P> {
         let cluster = QuiescentCluster::new(spec, heartbeat);
         let start = Box::new(cluster.start());
-        let mut visited = VisitedSet::default();
+        let mut visited = LookupSet::default();
         visited.insert(start.fingerprint());
         DeepSearchState {
             heartbeat,

@@ -38,18 +38,17 @@ mod quiescent;
 mod schedule;
 mod state_hash;
 mod symmetry;
-mod visited;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
+use crate::lookup::LookupSet;
 pub use deep_search::DeepSearch;
 pub(crate) use deep_search::DeepSearchJob;
 pub use length::length;
 pub use schedule::Scope;
 use schedule::{Cost, Schedule, Successors, next_ms};
-use visited::VisitedSet;
 
 use crate::checks::Property;
 pub use crate::deprecated::in_counterexample::*;
@@ -106,7 +105,7 @@ pub struct Counterexample {
 /// An incremental counterexample search, driven as a [`Job`].
 pub struct Search<P: Protocol> {
     spec: SearchSpec<P>,
-    visited: VisitedSet,
+    visited: LookupSet<u64>,
     frontier: BTreeMap<Cost, VecDeque<Schedule>>,
     n_queued: u32,
     n_runs: u32,
@@ -133,7 +132,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
             (scope.n_late, scope.n_long) = (scope.n_steps - N_STEPS_SHORT + 1, scope.n_steps + n_more);
             scope.n_steps = N_STEPS_SHORT;
         }
-        let (visited, frontier) = (VisitedSet::default(), BTreeMap::new());
+        let (visited, frontier) = (LookupSet::default(), BTreeMap::new());
         let mut search = Search { spec, visited, frontier, n_queued: 0, n_runs: 0, deep: None };
         search.push(Schedule::new(search.spec.scope));
         search
@@ -247,7 +246,7 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
                 continue;
             }
             if self.deep.is_none() {
-                self.visited = VisitedSet::default();
+                self.visited = LookupSet::default();
                 self.deep = self.spec.deep_search();
             }
             match self.deep.as_mut().map(|deep| deep.go_on(&self.spec)) {

@@ -22,10 +22,10 @@ use super::check;
 use super::schedule::{Move, key_name};
 use super::state_hash::digest;
 use super::symmetry::{n_down_max, partition_sides, representatives};
-use super::visited::VisitedSet;
 use crate::checks::Property;
 use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::{CLIENTS_MAX, OpId, ShortStr};
+use crate::lookup::LookupMap;
 use crate::prng::{Fnv1a, SimRng, stream};
 use crate::protocol::{Answer, Effect, EffectSink, Outbox, Protocol, Request};
 use crate::tick::Tick;
@@ -59,7 +59,7 @@ pub struct Scratch<P: Protocol> {
     spare: RefCell<Vec<Box<QuiescentState<P>>>>,
     /// Bitmask of the writes that a server stores, cached by its fingerprint. Used only in searches without reads,
     /// where every request is a write.
-    stored_writes: RefCell<VisitedSet<u32>>,
+    stored_writes: RefCell<LookupMap<u64, u32>>,
 }
 
 impl<P: Protocol> Default for Scratch<P> {
@@ -320,7 +320,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> QuiescentCluster<'_, P> {
         };
         let stored_writes = server.stored_writes.get();
         let stored_writes = stored_writes.unwrap_or_else(|| {
-            self.scratch.stored_writes.borrow_mut().get_or_insert_with(server.state_hash(), compute)
+            *self.scratch.stored_writes.borrow_mut().get_or_insert_with(server.state_hash(), compute)
         });
         server.stored_writes.set(Some(stored_writes));
         stored_writes

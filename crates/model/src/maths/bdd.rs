@@ -11,11 +11,14 @@
 
 use std::fmt;
 
-use super::memo::Memo;
 use super::probability::Probability;
+use crate::lookup::LookupMap;
 
 /// Maximum number of nodes in one BDD. Memo tables may hold four times as many entries.
 pub const NODES_MAX: usize = 50_000;
+
+/// A memo table from three indices to one.
+type Memo = LookupMap<(u32, u32, u32), u32>;
 
 /// A Boolean function, identified by the index of its root node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,7 +58,7 @@ impl Bdd {
     /// Creates a store that contains only the two terminals.
     pub fn new() -> Bdd {
         let constant = |at| Node { variable: NO_VARIABLE, if_down: at, if_up: at };
-        Bdd { nodes: vec![constant(DOWN), constant(UP)], unique: Memo::new(), memo: Memo::new() }
+        Bdd { nodes: vec![constant(DOWN), constant(UP)], unique: Memo::default(), memo: Memo::default() }
     }
 
     /// Returns the function that is up exactly when `variable` is.
@@ -75,8 +78,8 @@ impl Bdd {
             _ if g == h => return Ok(g),
             _ => {}
         }
-        let key = [f.0, g.0, h.0];
-        if let Some(known) = self.memo.get(key) {
+        let key = (f.0, g.0, h.0);
+        if let Some(&known) = self.memo.get(&key) {
             return Ok(Ref(known));
         }
         let top = [f, g, h].map(|at| self.at(at).variable).into_iter().min().unwrap_or(NO_VARIABLE);
@@ -201,8 +204,8 @@ impl Bdd {
         if if_down == if_up {
             return Ok(if_up);
         }
-        let key = [variable, if_down.0, if_up.0];
-        if let Some(known) = self.unique.get(key) {
+        let key = (variable, if_down.0, if_up.0);
+        if let Some(&known) = self.unique.get(&key) {
             return Ok(Ref(known));
         }
         if self.nodes.len() >= NODES_MAX {
@@ -240,7 +243,7 @@ impl Gains<'_> {
             imperfect_from: perfect.iter().max().map_or(0, |&last| last as u32 + 1),
             better: bdd.probabilities(better, &improved),
             worse: bdd.probabilities(worse, variables),
-            memo: Memo::new(),
+            memo: Memo::default(),
             results: Vec::new(),
         }
     }
@@ -254,8 +257,8 @@ impl Gains<'_> {
             _ if better == worse && top >= self.imperfect_from => return Ok(0.0),
             _ => {}
         }
-        let key = [better.0, worse.0, 0];
-        if let Some(i) = self.memo.get(key) {
+        let key = (better.0, worse.0, 0);
+        if let Some(&i) = self.memo.get(&key) {
             return Ok(self.results[i as usize]);
         }
         let (better_down, better_up) = self.bdd.cofactors(better, top);

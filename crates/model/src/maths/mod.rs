@@ -21,7 +21,6 @@ mod failure_processes;
 pub mod latency;
 pub mod load_skew;
 pub mod membership;
-mod memo;
 pub mod mtbf;
 pub mod outages;
 pub mod placement;

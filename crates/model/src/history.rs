@@ -172,6 +172,8 @@ impl Outcome {
 }
 
 /// Formats the value in the scenario notation: `7`, `milk`, `{bread, milk}`.
+///
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -196,6 +198,8 @@ impl fmt::Display for Operation {
 }
 
 /// Formats the response, such as `7` or `failed: 1 of 2 answers`. Values are shown without their key.
+///
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Merged siblings share one value, which is printed once.

@@ -146,6 +146,7 @@ impl fmt::Display for OpId {
     }
 }
 
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for ShortStr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())

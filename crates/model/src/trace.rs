@@ -330,6 +330,8 @@ impl EventKind {
 }
 
 /// Formats a response: `done` for a successful write, and the outcome otherwise.
+///
+/// Fingerprints in released URLs depend on this text, so it must not change.
 pub(crate) fn reply_text(action: &Command, outcome: &Outcome) -> String {
     match (action, outcome) {
         (Command::Read, _) => outcome.to_string(),

@@ -70,6 +70,7 @@ impl FromStr for Name {
     }
 }
 
+/// This text seeds RNG streams. Fingerprints in released URLs depend on it, so it must not change.
 impl fmt::Display for Name {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)

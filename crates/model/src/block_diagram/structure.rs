@@ -11,6 +11,8 @@ pub struct Instance {
     /// The component's name.
     pub name: Name,
     /// The name with the replica's number: `app#2`; the bare name outside replicas.
+    ///
+    /// It seeds the instance's RNG stream, so fingerprints in released URLs depend on its format.
     pub id: String,
 }
 

@@ -259,6 +259,8 @@ impl Verdict {
     }
 
     /// Returns `yes`, `no` or `not decided`.
+    ///
+    /// Fingerprints in released URLs depend on this text, so it must not change.
     pub fn word(self) -> &'static str {
         self.is_allowed().map_or("not decided", |is_allowed| if is_allowed { "yes" } else { "no" })
     }
@@ -319,6 +321,8 @@ impl Op {
 }
 
 /// Formats the operation without its client, completion and times: `W(x)1`, `R(x)0`, `CAS(x)0→1`.
+///
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Op { key, value, expected, .. } = self;

@@ -215,6 +215,8 @@ impl<'a> Cursor<'a> {
 
 impl History {
     /// Formats the history in its notation, with `separator` between the clients.
+    ///
+    /// Fingerprints in released URLs depend on this text, so it must not change.
     pub fn to_text(&self, separator: &str) -> String {
         let mut parts: Vec<String> = self.clients.iter().map(|client| format!("{client}:")).collect();
         for op in &self.ops {

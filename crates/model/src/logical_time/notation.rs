@@ -79,6 +79,8 @@ fn event(text: &str, process: usize) -> Option<Event> {
 
 impl Diagram {
     /// Formats the diagram in its notation, with `separator` between the processes.
+    ///
+    /// Fingerprints in released URLs depend on this text, so it must not change.
     pub fn to_text(&self, separator: &str) -> String {
         let head = |Process { name, skew_ms }: &Process| match skew_ms {
             0 => format!("{name}:"),

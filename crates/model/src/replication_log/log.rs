@@ -24,6 +24,7 @@ pub struct LogLine {
     pub line: usize,
     /// The transaction's number; `None` for an autocommit statement.
     pub transaction: Option<u8>,
+    /// Fingerprints in released URLs depend on this text, so it must not change.
     pub text: String,
 }
 

@@ -243,6 +243,8 @@ pub(super) fn truncate(text: &str) -> String {
 
 impl Statement {
     /// Formats the statement for the log, substituting `pinned` values for function calls and the id.
+    ///
+    /// Fingerprints in released URLs depend on this text, so it must not change.
     pub(super) fn format_with(&self, pinned: &PinnedValues) -> String {
         let mut text = String::new();
         let (sets, condition) = match self {
@@ -312,6 +314,7 @@ impl fmt::Display for Statement {
     }
 }
 
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let symbol =

@@ -104,6 +104,7 @@ impl Column {
     }
 }
 
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for Cell {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -114,6 +115,8 @@ impl fmt::Display for Cell {
 }
 
 /// Writes the row as in the log: `author=ann likes=3 at=2000`.
+///
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for Row {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "author={} likes={} at={}", self.author, self.likes, self.at)

@@ -161,6 +161,7 @@ impl ServiceOutcome {
     }
 }
 
+/// Fingerprints in released URLs depend on this text, so it must not change.
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {

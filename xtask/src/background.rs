@@ -82,16 +82,16 @@ pub fn cancel_all() {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::{process::Command, time::Instant};
+    use std::process::Command;
 
     // One test, because cancellation is global.
     #[test]
     fn tasks_can_be_cancelled_and_report_their_failures() {
-        let start = Instant::now();
         let sleeping = spawn("unit-test", || shell::run(Command::new("sleep").arg("60"), "sleeping"));
         cancel_all();
-        assert!(sleeping.wait().is_err());
-        assert!(start.elapsed() < Duration::from_secs(30), "{:?}", start.elapsed());
+        // A `sleep` that ran to its end would succeed. Cancellation either kills it or keeps it from starting.
+        let error = sleeping.wait().unwrap_err().to_string();
+        assert!(error.contains("killed by a signal") || error.contains("was cancelled"), "{error}");
 
         let failing = spawn("unit-test", || shell::run(&mut Command::new("false"), "working"));
         let error = failing.wait().unwrap_err().to_string();

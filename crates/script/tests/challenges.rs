@@ -1,7 +1,5 @@
 //! The legacy language: its starters fail, its solutions pass, and every bad script gives a readable error.
 
-use std::time::{Duration, Instant};
-
 use expect_test::expect;
 use faultline_script::challenges::{CHALLENGES, Failure};
 
@@ -63,19 +61,33 @@ const BAD: [(&str, &str); 36] = [
     ("no handler", "function reed(key) { }"),
 ];
 
+/// The interpreter's step budgets for one handler call, and for one server in a run.
+const CALL_STEPS_MAX: u32 = 20_000;
+const RUN_STEPS_MAX: u32 = 400_000;
+
 #[test]
-fn bad_scripts_give_an_error_within_half_a_second() {
+fn an_infinite_loop_stops_at_the_first_step_over_budget() {
+    let servers = CHALLENGES[4].servers("function read(key) { while (true) { } }").expect("it compiles");
+    let checked = CHALLENGES[4].play(&servers, "0 read c0 r0 x").expect("it is a step");
+    assert_eq!(checked.run.replicas[0].0.n_steps(), CALL_STEPS_MAX + 1);
+}
+
+#[test]
+fn bad_scripts_give_an_error_within_the_step_budget() {
     let mut report = String::new();
     for (name, source) in BAD {
-        let started = Instant::now();
         let failure = match CHALLENGES[4].servers(source) {
             Err(error) => error.to_string(),
             Ok(servers) => {
                 let checked = CHALLENGES[4].play(&servers, "0 read c0 r0 x;100 heal").expect("it is a step");
+                // The run's budget is checked after each call, so the last call can overshoot it.
+                for (server, _) in &checked.run.replicas {
+                    let n_steps = server.n_steps();
+                    assert!(n_steps <= RUN_STEPS_MAX + CALL_STEPS_MAX, "{name} takes {n_steps} steps");
+                }
                 checked.trouble.map_or("nothing".into(), |failure| failure.to_string())
             }
         };
-        assert!(started.elapsed() < Duration::from_millis(500), "{name} takes {:?}", started.elapsed());
         report += &format!("{name}\n    {failure}\n");
     }
     expect![[r#"

@@ -344,6 +344,11 @@ impl Server {
         [&self.disk, &self.memory]
     }
 
+    /// Returns the number of interpreter steps that the server has spent in this run.
+    pub fn n_steps(&self) -> u32 {
+        self.n_steps
+    }
+
     /// Checks the server's resource limits after a call to the function on `line`.
     fn check_limits(&self, effects: &[Effect], line: u16) -> ScriptResult<()> {
         let n_timers = self.n_timers + effects.iter().filter(|effect| matches!(effect, Effect::After(..))).count();

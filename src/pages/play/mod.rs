@@ -199,6 +199,12 @@ mod tests {
     use faultline_model::prelude::*;
 
     #[test]
+    fn the_released_format_loads_whole() {
+        let text = include_str!("../../../tests/saved/run-1.run");
+        assert_eq!(RecordedRun::from_text(text).expect("a released format parses").to_text(), text);
+    }
+
+    #[test]
     fn example_run_is_up_to_date_and_violates_a_guarantee() {
         let cluster = Leaderless::new(3, 1, 1);
         let setup =

@@ -144,6 +144,22 @@ mod tests {
     }
 
     #[test]
+    fn every_released_format_loads_whole() {
+        for (text, language) in [
+            (include_str!("../../../tests/saved/program-1.txt"), Language::Legacy),
+            (include_str!("../../../tests/saved/program-2.txt"), Language::JavaScript),
+        ] {
+            let (_, source) = text.split_once('\n').expect("the first line is the header");
+            let program = Some(Program { language, source: source.to_owned() });
+            let unsolved = text.replacen(",solved", "", 1);
+            let disk =
+                FakeStorage::with(&[("faultline.write.a", text), ("faultline.write.a.before", unsolved.as_str())]);
+            let expected = SavedProgram { program: program.clone(), previous: program, is_solved: true };
+            assert_eq!(SavedProgram::read(&disk.view(), "a"), expected);
+        }
+    }
+
+    #[test]
     fn released_format_is_read_and_newer_versions_are_untouched() {
         let old = FakeStorage::with(&[("faultline.write.a", "faultline-program,1,solved\nfunction read(key) { }\n")]);
         let legacy = SavedProgram {

@@ -171,7 +171,7 @@ pub fn is_in_backup(backup: &str) -> bool {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::study::progress::Progress;
+    use crate::study::progress::{Progress, selected_topics};
     use proptest::prelude::*;
 
     const RELEASED: &str = include_str!("../../../../tests/saved/activity-1.txt");
@@ -221,6 +221,16 @@ pub(super) mod tests {
             assert_eq!(restored.merge_text(&from_backup(&text)), Ok("damaged\n".to_owned()));
             assert_eq!(restored, activity(RELEASED));
         }
+    }
+
+    #[test]
+    fn a_released_backup_loads_whole() {
+        let backup = include_str!("../../../../tests/saved/backup-2.csv");
+        let (progress, corrupt) = Progress::parse(backup).expect("a released format parses");
+        assert_eq!(corrupt, "");
+        assert_eq!(progress.to_text(), include_str!("../../../../tests/saved/progress-2.csv"));
+        assert_eq!(selected_topics::from_backup(backup), Some(vec!["quorums".to_owned(), "cap".to_owned()]));
+        assert_eq!(activity(&from_backup(backup)), activity(RELEASED));
     }
 
     #[test]

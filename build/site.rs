@@ -28,10 +28,6 @@ pub fn embed(out_dir: &Path, root: &Path) -> Result<(), String> {
     if env::var_os("CARGO_FEATURE_SITE").is_none() || !should_embed || is("CARGO_CFG_TARGET_ARCH", "wasm32") {
         return pack(None);
     }
-    // The release profile keeps symbols, because the wasm splitter needs them. The CLI does not.
-    if is("PROFILE", "release") && is("CARGO_CFG_TARGET_OS", "linux") {
-        println!("cargo::rustc-link-arg-bins=-Wl,--strip-all");
-    }
     if let Some(folder) = env::var_os(PREBUILT_ENV).map(PathBuf::from) {
         println!("cargo::rerun-if-changed={}", folder.display());
         if !folder.join("index.html").is_file() {

@@ -44,6 +44,7 @@ const JOBS_MODULE: &str = "jobs.bin";
 
 /// The cargo profile of development builds. The root `Cargo.toml` explains why it is not `dev`.
 const DEV_PROFILE: &str = "wasm-dev";
+const RELEASE_PROFILE: &str = "wasm-release";
 
 /// Builds the bundle below `sources`.
 ///
@@ -95,7 +96,7 @@ fn build_jobs_worker(module: &Path, dir: &Path, dev: bool) -> Result<()> {
 
 /// Compiles `package` of the workspace at `workspace` for wasm32. Returns the path of its module.
 pub fn compile(package: &str, workspace: &Path, dev: bool, cargo_args: &[&str]) -> Result<PathBuf> {
-    let profile = if dev { DEV_PROFILE } else { "release" };
+    let profile = if dev { DEV_PROFILE } else { RELEASE_PROFILE };
     let mut cargo = shell::cargo();
     cargo.current_dir(workspace).env("CARGO_TARGET_DIR", shell::target_dir());
     cargo.args(["build", "--package", package, "--bins", "--target", "wasm32-unknown-unknown", "--profile", profile]);

@@ -195,15 +195,16 @@ mod tests {
 
     #[test]
     fn benchmarks_use_the_sites_release_profile() {
-        let profile = |path: &str| {
+        let profile = |path: &str, name: &str| {
             let text = read(path);
-            let lines = text.lines().skip_while(|line| *line != "[profile.release]");
-            lines.take_while(|line| !line.is_empty()).map(String::from).collect::<Vec<_>>()
+            let lines = text.lines().skip_while(|line| *line != format!("[profile.{name}]")).skip(1);
+            let settings = lines.take_while(|line| !line.is_empty()).filter(|line| *line != "inherits = \"release\"");
+            settings.map(String::from).collect::<Vec<_>>()
         };
-        let site = profile("Cargo.toml");
+        let site = profile("Cargo.toml", "wasm-release");
         assert!(site.len() > 1, "the site has a profile");
-        for package in ["model-bench", "empty-app"] {
-            assert_eq!(profile(&format!("xtask/{package}/Cargo.toml")), site, "{package}");
+        for (package, name) in [("model-bench", "release"), ("empty-app", "wasm-release")] {
+            assert_eq!(profile(&format!("xtask/{package}/Cargo.toml"), name), site, "{package}");
         }
     }
 

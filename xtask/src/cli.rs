@@ -223,6 +223,50 @@ mod tests {
     }
 
     #[test]
+    fn released_command_lines_keep_their_meaning() {
+        let parsed = |line: &str| parse(&line.split_whitespace().map(String::from).collect::<Vec<_>>()).expect(line);
+        for line in ["help", "--help", "-h", "help -h", "build --dev -h", "record --help", "-- x"] {
+            check(line, Ok(Command::Help));
+        }
+        check("setup", Ok(Command::Setup));
+        check("trunk-hook", Ok(Command::TrunkHook));
+        for (line, equivalent) in [
+            ("serve --port 1 --port 2", "serve --port 2"),
+            ("serve -- ignored", "serve"),
+            ("build --unsplit --dev --dev", "build --dev"),
+            ("build --unsplit --in-one-piece", "build --unsplit"),
+            ("build --no-courses --no-offline --no-courses", "build --no-offline --no-courses"),
+            ("build --base-path /b/ --site-url http://h/a/", "build --site-url http://h/a/"),
+            ("test --no-build e2e --no-build", "test e2e --no-build"),
+            ("record --check a b", "record a --check b"),
+        ] {
+            assert_eq!(parsed(line), parsed(equivalent), "{line}");
+        }
+        let (base_path, site_url) = ("/b/".into(), Some("http://h/a/".into()));
+        let options = build::Options { base_path, site_url, ..build::Options::new(Mode::Release) };
+        check("build --site-url http://h/a/ --base-path /b/", Ok(Command::Build(options)));
+        let options = test::Options { playwright_args: vec!["--help".into(), "--".into()], ..test::Options::default() };
+        check("test -- --help --", Ok(Command::Test(options)));
+        let line = "test quick extended full lint js native smoke docs prometheus e2e compat install browser archive";
+        assert!(matches!(parsed(line), Command::Test(options) if options.groups.len() == 14));
+
+        let dir = crate::files::TempDir::new(&[("index.html", ""), ("test_data/jepsen/etcd.log", "")]);
+        let groups = "bytes start labs model programs search";
+        let options = bench::Options {
+            groups: groups.split(' ').map(String::from).collect(),
+            compare_with: Some(dir.0.clone()),
+            ready_selector: Some("#a".into()),
+            porcupine: Some(dir.0.clone()),
+            no_build: false,
+        };
+        let line = format!("bench {groups} --beside {0} --ready #a --porcupine {0}", dir.0.display());
+        check(&line, Ok(Command::Bench(options)));
+        for line in ["test fast", "bench fast", "serve --dev", "setup all", "record -x", "bench --ready"] {
+            check(line, Err(""));
+        }
+    }
+
+    #[test]
     fn usage_errors_suggest_a_fix() {
         check("sevre", Err("unknown command `sevre`"));
         check("serve --port", Err("`--port 8081`"));

@@ -12,8 +12,6 @@ use std::hint::black_box;
 
 use faultline_model::maths::latency::Latency;
 use faultline_model::maths::wars::Samples;
-use faultline_model::placement::keys::Keys;
-use faultline_model::placement::ring::{Ring, equal_nodes};
 
 /// Number of PBS trials sampled and evaluated, as in the quorum lab.
 pub const N_TRIALS: u32 = 100_000;
@@ -44,19 +42,6 @@ pub fn draw(n: u8) -> usize {
     black_box(sample_trials(n));
     // Four legs per replica: the write and the read, each with its response.
     N_TRIALS as usize * usize::from(n) * 4
-}
-
-/// Builds the ring that is compared with the npm packages: 100 nodes with 100 virtual nodes each.
-pub fn ring(seed: u64) -> Ring {
-    Ring::new(&equal_nodes(100), 100, seed)
-}
-
-/// Returns the keys to look up: `user-00000000` and so on.
-pub fn users() -> Keys {
-    const N: usize = 100_000;
-    let mut keys = Keys::with_capacity(N, 13);
-    (0..N).for_each(|number| assert!(keys.push(format!("user-{number:08}").as_bytes())));
-    keys
 }
 
 thread_local! {

@@ -16,8 +16,6 @@ mod navigation;
 mod page_load;
 mod porcupine;
 mod programs;
-mod queues;
-mod rings;
 mod search;
 
 use crate::{build, files, setup, shell, sizes::kilobytes};
@@ -107,8 +105,6 @@ fn startup_rows(dist: &Path) -> Result<Vec<Row>> {
 fn model_rows(dist: &Path) -> Result<Vec<Row>> {
     let binaries = model::compile()?;
     let mut rows = model::rows(&binaries)?;
-    rows.extend(rings::rows(&binaries)?);
-    rows.extend(queues::rows(&binaries)?);
     rows.extend(decks::rows(&binaries, dist.to_path_buf())?);
     Ok(rows)
 }

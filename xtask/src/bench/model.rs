@@ -17,10 +17,14 @@ const DELIVERIES_TARGET: f64 = 3e6;
 /// The rates of a bare prototype in wasm: trials evaluated and latencies sampled.
 const PROTOTYPE_REPLAYS_PER_S: f64 = 20e6;
 const PROTOTYPE_SAMPLES_PER_S: f64 = 8e6;
-/// The benchmarks of the history checker, each with its label and its budget in milliseconds.
-const HISTORY_CHECKS: [(&str, &str, f64); 2] = [
+/// The benchmarks that are timed as a whole, each with its label and its budget in milliseconds.
+const JOBS: [(&str, &str, f64); 6] = [
     ("history_short", "Six verdicts and a conflict for 16 operations", 50.0),
     ("history_long", "Generating 5,000 operations and finding their violation", 300.0),
+    ("place_million", "Placing a million keys under five strategies", 1_000.0),
+    ("plan_million", "Planning the rebalancing of a million keys", 1_000.0),
+    ("queue_million", "A million requests to one queue", 1_000.0),
+    ("storm", "A retry storm of 70,000 requests", 50.0),
 ];
 
 /// The duration of one call to a benchmark.
@@ -47,7 +51,7 @@ pub(super) fn rows(binaries: &Binaries) -> Result<Vec<Row>> {
         rows.push(replay_row(replicas, &binaries.measure(&format!("replay_{replicas}"))?));
         rows.push(sampling_row(replicas, &binaries.measure(&format!("draw_{replicas}"))?));
     }
-    for (name, what, budget_ms) in HISTORY_CHECKS {
+    for (name, what, budget_ms) in JOBS {
         let timing = binaries.measure(name)?;
         for (target, ms) in [("native", timing.native_ms), ("wasm in Chromium", timing.wasm_ms)] {
             rows.push(time_row(format!("{what}, {target}"), ms, "budget", budget_ms));
@@ -88,12 +92,7 @@ impl Binaries {
         Ok(Timing { count: measurement("things")?, native_ms: measurement("ms")?, wasm_ms })
     }
 
-    /// Runs a benchmark natively and returns the value that it prints for `key`.
-    pub(super) fn native_value(&self, name: &str, key: &str) -> Result<f64> {
-        self.run_native(name)?.get(key).copied().with_context(|| format!("{name} did not print `{key}`"))
-    }
-
-    pub(super) fn wasm_file(&self, name: &str) -> PathBuf {
+    fn wasm_file(&self, name: &str) -> PathBuf {
         self.wasm.join(name).with_extension("wasm")
     }
 
@@ -107,7 +106,7 @@ impl Binaries {
 
 impl Timing {
     /// Returns operations per second, given the duration of one call.
-    pub(super) fn per_s(&self, ms: f64) -> f64 {
+    fn per_s(&self, ms: f64) -> f64 {
         self.count / ms * 1_000.0
     }
 }

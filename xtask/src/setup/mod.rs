@@ -18,20 +18,18 @@ mod servers;
 
 pub use browser::{chromedriver, chromium, headless_chromium};
 pub use compat::{firefox, nginx};
-pub use npm::{
-    e2e_dir, esbuild, hash_rings_dir, lightningcss, vendored_licences, vendored_modules, vendored_packages, wasm_opt,
-};
+pub use npm::{e2e_dir, esbuild, lightningcss, vendored_licences, vendored_modules, vendored_packages, wasm_opt};
 pub use prometheus::promtool;
-pub use python::{anki_dir, python_linters_path, simpy_dir};
+pub use python::{anki_dir, python_linters_path};
 pub use servers::servers_path;
 
 use crate::{background, build::Mode, bundle_tools, shell};
 use anyhow::{Context, Result};
 use browser::{CHROMEDRIVER, CHROMIUM, HEADLESS_CHROMIUM};
 use compat::{FIREFOX, NGINX, WEBKIT};
-use npm::{E2E_PACKAGES, HASH_RINGS, NODE, OPTIMISERS, VENDORED_PACKAGES};
+use npm::{E2E_PACKAGES, NODE, OPTIMISERS, VENDORED_PACKAGES};
 use prometheus::PROMTOOL;
-use python::{ANKI, MYPY, PYTHON, RUFF, SIMPY};
+use python::{ANKI, MYPY, PYTHON, RUFF};
 use rust::{LINT_COMPONENTS, RUSTC, WASM_TARGET};
 use servers::SERVERS;
 use std::{path::PathBuf, sync::Mutex, time::Instant};
@@ -98,10 +96,6 @@ pub const PROMETHEUS: &[Tool] = &[PROMTOOL];
 pub const PYTHON_LINT: &[Tool] = &[PYTHON, RUFF, MYPY];
 /// Tools for recording real systems.
 pub const RECORD: &[Tool] = &[PYTHON, SERVERS];
-/// Tools for the hash ring benchmark.
-pub const RING_BENCH: &[Tool] = &[NODE, HASH_RINGS];
-/// Tools for the queue benchmark.
-pub const QUEUE_BENCH: &[Tool] = &[NODE, PYTHON, SIMPY];
 
 static BUNDLE_LOCK: Mutex<()> = Mutex::new(());
 
@@ -137,18 +131,8 @@ const WASM_TEST_RUNNER: Tool = Tool {
 /// Installs and lists every tool: `cargo xtask setup`.
 pub fn run() -> Result<()> {
     let mut listed: Vec<&str> = Vec::new();
-    let all = [
-        LINT,
-        WASM_TESTS,
-        BUILD,
-        &[OPTIMISERS, WASM_SPLITTER, WASM_BINDGEN],
-        E2E,
-        RING_BENCH,
-        QUEUE_BENCH,
-        COMPAT,
-        PROMETHEUS,
-        PYTHON_LINT,
-    ];
+    let all =
+        [LINT, WASM_TESTS, BUILD, &[OPTIMISERS, WASM_SPLITTER, WASM_BINDGEN], E2E, COMPAT, PROMETHEUS, PYTHON_LINT];
     for tool in all.into_iter().flatten() {
         if !listed.contains(&tool.name) {
             listed.push(tool.name);

@@ -39,21 +39,10 @@ pub const E2E_PACKAGES: Tool = Tool {
     install: || npm_ci("tests/e2e", &e2e_dir()),
     lock: &NPM_LOCK,
 };
-pub const HASH_RINGS: Tool = Tool {
-    name: "the npm hash rings",
-    find: || Ok(find_packages("xtask/ring-bench", &hash_rings_dir())),
-    install_time: "a few seconds",
-    install: || install_packages("xtask/ring-bench", &hash_rings_dir()),
-    lock: &NPM_LOCK,
-};
 
 /// Returns the directory of the browser tests, which is an npm package of its own.
 pub fn e2e_dir() -> PathBuf {
     crate::root().join("tests/e2e")
-}
-
-pub fn hash_rings_dir() -> PathBuf {
-    tools_dir("rings")
 }
 
 fn optimisers_dir() -> PathBuf {

@@ -11,7 +11,6 @@ struct PipPackage {
 }
 
 const ANKI_PACKAGE: PipPackage = PipPackage { name: "anki", version: "26.9.3" };
-const SIMPY_PACKAGE: PipPackage = PipPackage { name: "simpy", version: "4.1.2" };
 const RUFF_PACKAGE: PipPackage = PipPackage { name: "ruff", version: "0.17.8" };
 const MYPY_PACKAGE: PipPackage = PipPackage { name: "mypy", version: "2.5.0" };
 /// A marker file, written once the installation has succeeded.
@@ -26,13 +25,6 @@ pub const ANKI: Tool = Tool {
     find: || Ok(ANKI_PACKAGE.find()),
     install_time: "a few seconds",
     install: || ANKI_PACKAGE.install(),
-    lock: &PIP_LOCK,
-};
-pub const SIMPY: Tool = Tool {
-    name: "SimPy",
-    find: || Ok(SIMPY_PACKAGE.find()),
-    install_time: "a few seconds",
-    install: || SIMPY_PACKAGE.install(),
     lock: &PIP_LOCK,
 };
 pub const RUFF: Tool = Tool {
@@ -58,11 +50,6 @@ pub fn python_linters_path() -> Result<OsString> {
 /// Returns the `PYTHONPATH` entry for the Anki library.
 pub fn anki_dir() -> PathBuf {
     tools_dir(ANKI_PACKAGE.name)
-}
-
-/// Returns the `PYTHONPATH` entry for SimPy.
-pub fn simpy_dir() -> PathBuf {
-    tools_dir(SIMPY_PACKAGE.name)
 }
 
 fn find_python() -> Result<Option<String>> {

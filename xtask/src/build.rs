@@ -13,7 +13,7 @@
 //! development build skips splitting, optimisation, minification, previews, the offline cache and the downloads.
 
 use crate::{
-    assets, editor, files, first_load, gzip, licences, lms, minify, precache, setup, shell, single_file, size_budget,
+    assets, editor, files, first_load, gzip, licences, lms, minify, precache, setup, shell, single_file, size_ceilings,
     verify_site, wasm,
 };
 use anyhow::{Result, ensure};
@@ -150,9 +150,9 @@ pub fn run(options: &Options) -> Result<()> {
     let work = WorkDir::new("dist");
     let chunk_list = compile_wasm(options.mode, &work)?;
     assemble(options, &work, &chunk_list, NativeTools::CargoRun)?;
-    // Only the tests enforce the budgets, because another compiler version may need a few more bytes.
+    // Only the tests enforce the ceilings, because another compiler version may need a few more bytes.
     if !options.mode.is_dev()
-        && let Some(violations) = size_budget::report(&options.out_dir)?
+        && let Some(violations) = size_ceilings::report(&options.out_dir)?
     {
         println!("note: {violations:#}");
     }

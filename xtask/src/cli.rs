@@ -36,7 +36,7 @@ test [GROUP]...          Run tests (default: quick)
     smoke                Browser smoke tests on a development build
     docs                 Check that rustdoc reports no warnings
     prometheus           Test the exported alert rules with promtool
-    e2e                  Release build into dist/, size budgets and end-to-end tests
+    e2e                  Release build into dist/, size ceilings and end-to-end tests
     compat               Test the site in dist/ in Firefox and WebKit, and behind nginx
     install              Test `cargo install --git`, with the site in dist/
     browser              wasm-bindgen tests in Chromium (not in full; run nightly)

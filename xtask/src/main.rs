@@ -29,7 +29,7 @@ mod serve;
 mod setup;
 mod shell;
 mod single_file;
-mod size_budget;
+mod size_ceilings;
 mod sizes;
 mod test;
 mod verify_site;

@@ -1,7 +1,7 @@
 //! Measures file sizes: uncompressed, gzipped and with Brotli.
 //!
 //! Node does the compression, because the build needs Node anyway and unoptimised Rust compressors take minutes. Node's
-//! zlib output is about 1% larger than the `gzip` command's, which errs on the safe side of a budget.
+//! zlib output is about 1% larger than the `gzip` command's, which errs on the safe side of a ceiling.
 
 use crate::shell;
 use anyhow::{Context, Result, bail};

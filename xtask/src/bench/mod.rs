@@ -2,7 +2,7 @@
 //!
 //! Each row compares a value with a baseline: a budget, a target, another library or an empty Yew application. The
 //! ratio is value over baseline, so lower is better for sizes and times, and higher is better for rates. Times depend
-//! on the machine and its load, so no benchmark fails a build; [`size_budget`](crate::size_budget) has the enforced
+//! on the machine and its load, so no benchmark fails a build; [`size_ceilings`](crate::size_ceilings) has the enforced
 //! limits.
 //!
 //! To add a benchmark, write a function that returns [`Row`]s and call it from one of the [`GROUPS`].

@@ -1,13 +1,13 @@
 //! Measures page loads: first-load sizes, first contentful paint and time to interactive.
 //!
 //! The baseline is an empty Yew application that goes through the same build steps. Every page's size is compared with
-//! its budget, and one page per chunk is also compared with the baseline.
+//! its ceiling, and one page per chunk is also compared with the baseline.
 
 use super::{Row, bytes_row, copy_lock_file, in_chromium};
 use crate::{
     build, files,
     first_load::{self, FirstLoad},
-    serve, size_budget,
+    serve, size_ceilings,
     sizes::Size,
     wasm,
 };
@@ -24,7 +24,7 @@ pub fn size_rows(dist: &Path) -> Result<Vec<Row>> {
     let loads = first_load::of_all_pages(dist, &sizes)?;
     // The empty application has only a home page.
     let baseline = first_load::of_all_pages(&empty_app, &first_load::file_sizes(&empty_app)?)?.remove(0);
-    let mut rows: Vec<Row> = loads.iter().map(budget_row).collect();
+    let mut rows: Vec<Row> = loads.iter().map(ceiling_row).collect();
     rows.extend(loads.iter().filter(|load| is_representative(load)).flat_map(|load| baseline_rows(load, &baseline)));
     rows.push(content_row(&sizes, &loads[0]));
     Ok(rows)
@@ -65,9 +65,9 @@ fn is_representative(load: &FirstLoad) -> bool {
         || load.route.starts_with("labs/")
 }
 
-fn budget_row(load: &FirstLoad) -> Row {
+fn ceiling_row(load: &FirstLoad) -> Row {
     let label = format!("**first load of {}, gzip**", load.name());
-    bytes_row(label, load.total().gzip, "budget", size_budget::page_budget(load))
+    bytes_row(label, load.total().gzip, "ceiling", size_ceilings::page_ceiling(load))
 }
 
 fn baseline_rows(load: &FirstLoad, baseline: &FirstLoad) -> [Row; 3] {
@@ -117,9 +117,9 @@ mod tests {
     #[test]
     fn formats_sizes_as_a_markdown_table() {
         let (home, empty) = (page("", 50_000), page("empty/", 25_000));
-        let text = markdown_table(&[budget_row(&home)]) + &markdown_table(&baseline_rows(&home, &empty));
-        let budget = kilobytes(size_budget::page_budget(&home));
-        let expected = format!("| **first load of home, gzip** | 50.0 kB | budget {budget} | 0.20 |");
+        let text = markdown_table(&[ceiling_row(&home)]) + &markdown_table(&baseline_rows(&home, &empty));
+        let ceiling = kilobytes(size_ceilings::page_ceiling(&home));
+        let expected = format!("| **first load of home, gzip** | 50.0 kB | ceiling {ceiling} | 0.14 |");
         assert!(text.contains(&expected), "{text}");
         assert!(text.contains("| first load of home, gzip | 50.0 kB | empty app 25.0 kB | 2.00 |"), "{text}");
     }

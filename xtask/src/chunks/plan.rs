@@ -9,7 +9,7 @@ use anyhow::{Result, ensure};
 use std::collections::BTreeMap;
 
 /// The default first-load target, in gzipped bytes. The planner can miss a target where chunks share much code, so the
-/// tests enforce the limits in [`size_budget`](crate::size_budget). Most pages can reach it. A lower default would
+/// tests enforce the limits in [`size_ceilings`](crate::size_ceilings). Most pages can reach it. A lower default would
 /// give them all the maximum weight, and so no priority to the pages in [`CHUNK_TARGETS`].
 const DEFAULT_TARGET: u64 = 310_000;
 /// The target for labs and lessons.

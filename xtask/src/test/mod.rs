@@ -43,7 +43,7 @@ pub enum Group {
     Docs,
     /// `promtool` on the exported Prometheus rules.
     Prometheus,
-    /// The release build, its size budgets and the end-to-end tests.
+    /// The release build, its size ceilings and the end-to-end tests.
     E2e,
     /// Smoke tests of the site in `dist/` in Firefox and WebKit, and the nginx configuration.
     Compat,
@@ -220,7 +220,7 @@ mod tests {
         let expected = [
             "Summary",
             "  Release build                 passed    1 min 05 s",
-            "  Size budgets                  FAILED          12 s",
+            "  Size ceilings                 FAILED          12 s",
             "  End-to-end tests              not run",
             "Flaky tests (passed only on retry):",
             "  a test",

@@ -7,7 +7,7 @@ use super::{
 use crate::{
     background, build, files, install_test, record,
     setup::{self, Tool},
-    shell, size_budget,
+    shell, size_ceilings,
 };
 use anyhow::{Context, Result, ensure};
 use std::{
@@ -51,10 +51,10 @@ pub const STEPS: &[Step] = &[
     Step { name: "Prometheus rules", groups: &[Extended, Prometheus], tools: setup::PROMETHEUS, run: prometheus_tests },
     Step { name: "Release build", groups: &[Extended, E2e], tools: &[], run: |run| run.sites.wait_for_release() },
     Step {
-        name: "Size budgets",
+        name: "Size ceilings",
         groups: &[Extended, E2e],
         tools: &[],
-        run: |_| size_budget::report(&build::existing_dist()?)?.map_or(Ok(()), Err),
+        run: |_| size_ceilings::report(&build::existing_dist()?)?.map_or(Ok(()), Err),
     },
     Step { name: "End-to-end tests", groups: &[Extended, E2e], tools: setup::E2E, run: end_to_end_tests },
     Step { name: "Firefox, WebKit and nginx", groups: &[Extended, Compat], tools: setup::COMPAT, run: compat_tests },

@@ -1,80 +1,107 @@
-//! Parses xtask's command line.
-//!
-//! The parser is a plain `match`: there are only six commands, and every dependency of xtask has to compile before
-//! the user sees any output.
+//! Defines xtask's command line. `xflags` generates the parser and the help, and compiles much faster than clap.
 
 use crate::{
     bench,
     build::{self, Mode},
     record, test,
 };
-use anyhow::{Result, bail};
-use std::path::PathBuf;
+use anyhow::{Context, Result, bail, ensure};
+use std::{ffi::OsString, path::PathBuf};
 
-pub const USAGE: &str = "\
-Usage: cargo xtask <COMMAND>
+// Every flag is `repeated`, so that a later value overrides an earlier one.
+xflags::xflags! {
+    /// Usage: cargo xtask COMMAND
+    ///
+    /// Runs on Linux and macOS; on Windows, use WSL. Each command installs the tools it needs.
+    cmd xtask {
+        /// Serve a development build; rebuild and reload on every change
+        cmd serve {
+            /// Port to listen on (default: 8080)
+            repeated --port port: String
+        }
+        /// Write the static site to dist/
+        cmd build {
+            /// Make a development build: unoptimised and unsplit
+            repeated --dev
+            /// Skip code splitting, in case a compiler update breaks the splitter; pages load more wasm
+            repeated --unsplit
+            /// The same as --unsplit
+            repeated --in-one-piece
+            /// Path of the site on its host, such as /faultline/; only the fallback pages need it
+            repeated --base-path path: String
+            /// Public URL of the site's root, for link previews (Open Graph, oEmbed); sets the base path
+            repeated --site-url url: String
+            /// Omit the LMS packages (SCORM, cmi5), which are most of the site's size
+            repeated --no-courses
+            /// Disable the offline cache, and clear it in browsers that already have it
+            repeated --no-offline
+        }
+        /// Run tests (default: quick). Arguments after `--` go to Playwright
+        cmd test {
+            /// quick       Formatting, clippy, JavaScript lint, unit and native tests, browser smoke tests
+            /// extended    Clippy for wasm32, Python lint, docs, prometheus, e2e and compat
+            /// full        quick and extended
+            /// lint        Formatting, clippy (native and wasm32), and lint and types for JavaScript and Python
+            /// js          JavaScript lint, types and unit tests
+            /// native      Native tests of the whole workspace
+            /// smoke       Browser smoke tests on a development build
+            /// docs        Check that rustdoc reports no warnings
+            /// prometheus  Test the exported alert rules with promtool
+            /// e2e         Release build into dist/, size ceilings and end-to-end tests
+            /// compat      Test the site in dist/ in Firefox and WebKit, and behind nginx
+            /// install     Test `cargo install --git`, with the site in dist/ (not in full; run nightly)
+            /// browser     wasm-bindgen tests in Chromium (not in full; run nightly)
+            /// archive     Test `cargo install` from a source archive (not in full; run before a release)
+            repeated group: String
+            /// Test the existing dist/, and the previous smoke build if there is one
+            repeated --no-build
+        }
+        /// Run benchmarks (default: all groups)
+        cmd bench {
+            /// bytes       First-load sizes
+            /// start       Time to interactive, navigation latency and embeds
+            /// labs        Input latency, frame rates and long-running jobs
+            /// model       Simulator throughput
+            /// programs    The search for a run that breaks a student's program
+            /// search      Counterexample search, compared with stateright
+            repeated group: String
+            /// Measure the existing dist/
+            repeated --no-build
+            /// Compare the quorum lab with the page in this directory; other groups then run only if named
+            repeated --beside dir: String
+            /// Count that page as ready once this element has text, instead of once it has loaded
+            repeated --ready selector: String
+            /// Compare the linearizability checker with this checkout of Porcupine; needs Go
+            repeated --porcupine dir: String
+        }
+        /// Record scenarios on etcd, PostgreSQL and Valkey (Linux only)
+        cmd record {
+            /// The start of a scenario's name (default: all)
+            repeated prefix: String
+            /// Write nothing, and fail if an outcome differs from its recording
+            repeated --check
+        }
+        /// Install all tools, except the servers for `record`, and list them
+        cmd setup {}
+        /// Complete the site that Trunk is building; Trunk runs this itself
+        cmd trunk-hook {}
+        /// Print this help
+        cmd help {}
+    }
+}
 
-serve                    Serve a development build; rebuild and reload on every change
-    --port <PORT>        Port to listen on (default: 8080)
-
-build                    Write the static site to dist/
-    --dev                Make a development build: unoptimised and unsplit
-    --unsplit            Skip code splitting, in case a compiler update breaks the splitter; pages load more wasm
-                         (alias: --in-one-piece)
-    --base-path <PATH>   Path of the site on its host, such as /faultline/; only the fallback pages need it
-    --site-url <URL>     Public URL of the site's root, for link previews (Open Graph, oEmbed); sets the base path
-    --no-courses         Omit the LMS packages (SCORM, cmi5), which are three quarters of the site's size
-    --no-offline         Disable the offline cache, and clear it in browsers that already have it
-
-test [GROUP]...          Run tests (default: quick)
-    quick                Formatting, clippy, JavaScript lint, unit and native tests, browser smoke tests
-    extended             Clippy for wasm32, Python lint, docs, prometheus, e2e, compat and install
-    full                 quick and extended
-    lint                 Formatting, clippy (native and wasm32), and lint and types for JavaScript and Python
-    js                   JavaScript lint, types and unit tests
-    native               Native tests of the whole workspace
-    smoke                Browser smoke tests on a development build
-    docs                 Check that rustdoc reports no warnings
-    prometheus           Test the exported alert rules with promtool
-    e2e                  Release build into dist/, size ceilings and end-to-end tests
-    compat               Test the site in dist/ in Firefox and WebKit, and behind nginx
-    install              Test `cargo install --git`, with the site in dist/
-    browser              wasm-bindgen tests in Chromium (not in full; run nightly)
-    archive              Test `cargo install` from a source archive (not in full; run before a release)
-    --no-build           Test the existing dist/, and the previous smoke build if there is one
-    -- <ARGS>...         Pass arguments to Playwright
-
-bench [GROUP]...         Run benchmarks (default: all groups)
-    bytes                First-load sizes
-    start                Time to interactive, navigation latency and embeds
-    labs                 Input latency, frame rates and long-running jobs
-    model                Simulator throughput
-    programs             The search of \"Write it yourself\"
-    search               Counterexample search, compared with stateright
-    --no-build           Measure the existing dist/
-    --beside <DIR>       Compare the quorum lab with the page in DIR; other groups then run only if named
-    --ready <SELECTOR>   Count that page as ready once this element has text, instead of once it has loaded
-    --porcupine <DIR>    Compare the linearizability checker with the checkout of Porcupine in DIR; needs Go
-
-record [PREFIX]...       Record scenarios on etcd, PostgreSQL and Valkey (default: all; Linux only)
-    --check              Write nothing, and fail if an outcome differs from its recording
-
-setup                    Install all tools, except the servers for `record`, and list them
-
-Each command installs the tools it needs. See CONTRIBUTING.md for details.";
+pub const USAGE: &str = Xtask::HELP_;
+const SEE_HELP: &str = "see `cargo xtask help`";
 
 /// A parsed command line.
 #[derive(Debug, PartialEq)]
 pub enum Command {
-    Serve {
-        port: u16,
-    },
+    Serve { port: u16 },
     Build(build::Options),
     Test(test::Options),
     Bench(bench::Options),
     Record(record::Options),
     Setup,
-    /// Not listed in the usage text, because only `Trunk.toml` calls it.
     TrunkHook,
     Help,
 }
@@ -85,92 +112,99 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
         Some(index) => (&arguments[..index], &arguments[index + 1..]),
         None => (arguments, &[][..]),
     };
-    let Some((name, rest)) = own.split_first() else {
-        return Ok(Command::Help);
+    let from_words = |extra: Option<&str>| {
+        Xtask::from_vec(own.iter().map(OsString::from).chain(extra.map(OsString::from)).collect())
     };
-    let mut rest = rest.iter();
-    let mut command = match name.as_str() {
-        "serve" => Command::Serve { port: 8080 },
-        "build" => Command::Build(build::Options::new(Mode::Release)),
-        "test" => Command::Test(test::Options { playwright_args: forwarded.to_vec(), ..test::Options::default() }),
-        "bench" => Command::Bench(bench::Options::default()),
-        "record" => Command::Record(record::Options::default()),
-        "setup" => Command::Setup,
-        "trunk-hook" => Command::TrunkHook,
-        "help" | "--help" | "-h" => Command::Help,
-        other => bail!("unknown command `{other}`\n\n{USAGE}"),
+    let flags = match from_words(None) {
+        Ok(flags) => flags,
+        Err(error) if error.is_help() || own.is_empty() => return Ok(Command::Help),
+        // A missing last value counts as an empty one, so that the flag's own error gives an example.
+        Err(error) => from_words(Some("")).ok().with_context(|| format!("{error}; {SEE_HELP}"))?,
     };
-    while let Some(argument) = rest.next() {
-        match (&mut command, argument.as_str()) {
-            (_, "--help" | "-h") => return Ok(Command::Help),
-            (Command::Serve { port }, "--port") => *port = parse_port(rest.next())?,
-            (Command::Build(options), "--dev") => options.mode = Mode::Development,
-            (Command::Build(options), "--unsplit" | "--in-one-piece") => {
-                // A development build is unsplit already.
-                if !options.mode.is_dev() {
-                    options.mode = Mode::Unsplit;
-                }
-            }
-            (Command::Build(options), "--no-offline") => options.offline_cache = false,
-            (Command::Build(options), "--no-courses") => options.lms_packages = false,
-            (Command::Build(options), "--base-path") => options.base_path = parse_base_path(rest.next())?,
-            (Command::Build(options), "--site-url") => {
-                let (url, path) = parse_site_url(rest.next())?;
-                (options.site_url, options.base_path) = (Some(url), path);
-            }
-            (Command::Bench(options), "--beside") => options.compare_with = Some(parse_page_dir(rest.next())?),
-            (Command::Bench(options), "--ready") => match rest.next() {
-                Some(selector) => options.ready_selector = Some(selector.clone()),
-                None => bail!("`--ready` needs a CSS selector, such as `--ready '#result'`"),
-            },
-            (Command::Bench(options), "--porcupine") => match rest.next().map(PathBuf::from) {
-                Some(dir) if dir.join("test_data/jepsen").is_dir() => options.porcupine = Some(dir),
-                _ => bail!("`--porcupine` needs a checkout of github.com/anishathalye/porcupine"),
-            },
-            (Command::Bench(options), "--no-build") => options.no_build = true,
-            (Command::Bench(options), group) if bench::is_group(group) => options.groups.push(group.to_owned()),
-            (Command::Test(options), "--no-build") => options.no_build = true,
-            (Command::Test(options), group) if test::Group::parse(group).is_some() => {
-                options.groups.extend(test::Group::parse(group));
-            }
-            (Command::Record(options), "--check") => options.check = true,
-            (Command::Record(options), prefix) if !prefix.starts_with('-') => options.prefixes.push(prefix.to_owned()),
-            (_, other) => bail!("unexpected argument `{other}` for `{name}`\n\n{USAGE}"),
-        }
-    }
-    Ok(command)
+    Ok(match flags.subcommand {
+        XtaskCmd::Serve(flags) => Command::Serve { port: last(&flags.port, parse_port)?.unwrap_or(8080) },
+        XtaskCmd::Build(flags) => Command::Build(build_options(&flags, own)?),
+        XtaskCmd::Test(flags) => Command::Test(test::Options {
+            groups: parse_groups(&flags.group, test::Group::parse)?,
+            no_build: flags.no_build > 0,
+            playwright_args: forwarded.to_vec(),
+        }),
+        XtaskCmd::Bench(flags) => Command::Bench(bench::Options {
+            groups: parse_groups(&flags.group, |name| bench::is_group(name).then(|| name.to_owned()))?,
+            compare_with: last(&flags.beside, parse_page_dir)?,
+            ready_selector: last(&flags.ready, parse_selector)?,
+            porcupine: last(&flags.porcupine, parse_porcupine_dir)?,
+            no_build: flags.no_build > 0,
+        }),
+        XtaskCmd::Record(flags) => Command::Record(record::Options { check: flags.check > 0, prefixes: flags.prefix }),
+        XtaskCmd::Setup(Setup) => Command::Setup,
+        XtaskCmd::TrunkHook(TrunkHook) => Command::TrunkHook,
+        XtaskCmd::Help(Help) => Command::Help,
+    })
 }
 
-fn parse_port(value: Option<&String>) -> Result<u16> {
-    match value.and_then(|value| value.parse().ok()) {
-        Some(port) if port > 0 => Ok(port),
-        _ => bail!("`--port` needs a number from 1 to 65535, such as `--port 8081`"),
-    }
+fn build_options(flags: &Build, arguments: &[String]) -> Result<build::Options> {
+    let release = if flags.unsplit + flags.in_one_piece > 0 { Mode::Unsplit } else { Mode::Release };
+    let defaults = build::Options::new(if flags.dev > 0 { Mode::Development } else { release });
+    let (site_url, url_path) = last(&flags.site_url, parse_site_url)?.unzip();
+    let given_path = last(&flags.base_path, parse_base_path)?;
+    // Both flags set the base path, and the later one wins.
+    let position = |flag: &str| arguments.iter().rposition(|argument| argument == flag);
+    let base_path = if position("--site-url") > position("--base-path") { url_path } else { given_path };
+    Ok(build::Options {
+        base_path: base_path.unwrap_or(defaults.base_path),
+        site_url,
+        offline_cache: flags.no_offline == 0,
+        lms_packages: flags.no_courses == 0,
+        ..defaults
+    })
+}
+
+/// Parses all values of a flag, and returns the last.
+fn last<T>(values: &[String], parse: fn(&str) -> Result<T>) -> Result<Option<T>> {
+    values.iter().try_fold(None, |_, value| parse(value).map(Some))
+}
+
+fn parse_groups<T>(names: &[String], parse: fn(&str) -> Option<T>) -> Result<Vec<T>> {
+    names.iter().map(|name| parse(name).with_context(|| format!("unknown group `{name}`; {SEE_HELP}"))).collect()
+}
+
+fn parse_port(value: &str) -> Result<u16> {
+    let port = value.parse().ok().filter(|port| *port > 0);
+    port.context("`--port` needs a number from 1 to 65535, such as `--port 8081`")
 }
 
 /// Parses the path of a directory that contains an `index.html`.
-fn parse_page_dir(value: Option<&String>) -> Result<PathBuf> {
-    match value.map(PathBuf::from) {
-        Some(dir) if dir.join("index.html").is_file() => Ok(dir),
-        Some(dir) => bail!("`{}` not found: `--beside` needs a page's directory", dir.join("index.html").display()),
-        None => bail!("`--beside` needs a page's directory, such as `--beside ../other-page`"),
-    }
+fn parse_page_dir(value: &str) -> Result<PathBuf> {
+    ensure!(!value.is_empty(), "`--beside` needs a page's directory, such as `--beside ../other-page`");
+    let page = PathBuf::from(value).join("index.html");
+    ensure!(page.is_file(), "`{}` not found: `--beside` needs a page's directory", page.display());
+    Ok(value.into())
 }
 
-fn parse_base_path(value: Option<&String>) -> Result<String> {
-    match value {
-        Some(path) if path.starts_with('/') && path.ends_with('/') => Ok(path.clone()),
-        _ => bail!("`--base-path` needs a path that starts and ends with a slash, such as `/faultline/`"),
-    }
+fn parse_selector(value: &str) -> Result<String> {
+    ensure!(!value.is_empty(), "`--ready` needs a CSS selector, such as `--ready '#result'`");
+    Ok(value.into())
+}
+
+fn parse_porcupine_dir(value: &str) -> Result<PathBuf> {
+    let has_logs = PathBuf::from(value).join("test_data/jepsen").is_dir();
+    ensure!(has_logs, "`--porcupine` needs a checkout of github.com/anishathalye/porcupine");
+    Ok(value.into())
+}
+
+fn parse_base_path(value: &str) -> Result<String> {
+    let is_valid = value.starts_with('/') && value.ends_with('/');
+    ensure!(is_valid, "`--base-path` needs a path that starts and ends with a slash, such as `/faultline/`");
+    Ok(value.into())
 }
 
 /// Parses the URL of the site's root. Returns the URL and its path.
-fn parse_site_url(value: Option<&String>) -> Result<(String, String)> {
+fn parse_site_url(url: &str) -> Result<(String, String)> {
     let is_safe = |c: char| c.is_ascii_graphic() && !matches!(c, '"' | '<' | '>' | '\'' | '?' | '#' | '\\');
-    let url = value.filter(|url| url.ends_with('/') && url.chars().all(is_safe));
-    let host = url.and_then(|url| url.strip_prefix("https://").or_else(|| url.strip_prefix("http://")));
-    match (url, host.and_then(|host| Some(&host[host.find('/').filter(|index| *index > 0)?..]))) {
-        (Some(url), Some(path)) => Ok((url.clone(), path.to_string())),
+    let host = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
+    match host.and_then(|host| Some(&host[host.find('/').filter(|index| *index > 0)?..])) {
+        Some(path) if url.ends_with('/') && url.chars().all(is_safe) => Ok((url.into(), path.into())),
         _ => bail!("`--site-url` needs a URL that ends with a slash, such as `https://example.org/faultline/`"),
     }
 }
@@ -268,7 +302,7 @@ mod tests {
 
     #[test]
     fn usage_errors_suggest_a_fix() {
-        check("sevre", Err("unknown command `sevre`"));
+        check("sevre", Err("unexpected argument: \"sevre\"; see `cargo xtask help`"));
         check("serve --port", Err("`--port 8081`"));
         check("serve --port 70000", Err("1 to 65535"));
         check("build --base-path faultline", Err("starts and ends with a slash"));
@@ -276,7 +310,7 @@ mod tests {
         {
             check(&format!("build --site-url {url}"), Err("`https://example.org/faultline/`"));
         }
-        check("bench --fast", Err("unexpected argument `--fast`"));
+        check("bench --fast", Err("unexpected flag: `--fast`; see `cargo xtask help`"));
         check("bench --beside", Err("`--beside ../other-page`"));
         check("bench --porcupine nowhere", Err("needs a checkout"));
         check("bench --beside nowhere", Err("`nowhere/index.html` not found"));

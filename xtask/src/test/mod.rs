@@ -207,7 +207,7 @@ mod tests {
         for (name, group) in GROUP_NAMES {
             assert_eq!(Group::parse(name), Some(group));
             assert!(!step_names(&[group]).is_empty(), "{name}");
-            assert!(crate::cli::USAGE.contains(&format!("\n    {name} ")), "{name}");
+            assert!(crate::cli::USAGE.contains(&format!("\n      {name} ")), "{name}");
         }
         assert_eq!(Group::parse("fast"), None);
     }

@@ -15,7 +15,6 @@ mod golden_images;
 mod lab_claims;
 mod library;
 mod links;
-mod markup;
 mod pages;
 mod parity;
 mod project;
@@ -25,3 +24,5 @@ mod source;
 mod syllabus;
 mod term_links;
 mod verdicts;
+
+use faultline_strict_html as markup;

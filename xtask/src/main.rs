@@ -16,7 +16,6 @@ mod files;
 mod first_load;
 mod fuel;
 mod gzip;
-mod html;
 mod install_test;
 mod licences;
 mod lms;

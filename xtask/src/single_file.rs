@@ -13,12 +13,11 @@
 use crate::{
     editor,
     files::{self, file_name},
-    first_load, gzip,
-    html::{self, Tag},
-    licences, minify, references, setup, shell, wasm,
+    first_load, gzip, licences, minify, references, setup, shell, wasm,
 };
 use anyhow::{Context, Result, bail, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use faultline_strict_html::{self as html, Element};
 use sha2::{Digest, Sha256};
 use std::{collections::BTreeSet, path::Path};
 
@@ -68,10 +67,10 @@ pub fn write(site: &Path, scripts: &Path, work: &Path) -> Result<()> {
 impl Inventory {
     /// Builds the inventory from the home page's HTML and the paths of all files.
     fn new(page: &str, files: BTreeSet<String>) -> Result<Inventory> {
-        let tags = html::tags(page);
+        let tags = html::parse(page).map_err(anyhow::Error::msg).context("the home page is malformed")?;
         let boot =
             tags.iter().find(|tag| tag.get("data-wasm").is_some()).context("the home page has no boot script")?;
-        let asset = |tag: &Tag, name: &str| asset_path(tag.get(name).unwrap_or_default());
+        let asset = |tag: &Element, name: &str| asset_path(tag.get(name).unwrap_or_default());
         let mut inventory = Inventory {
             glue: asset(boot, "data-js")?,
             main_module: asset(boot, "data-wasm")?,
@@ -110,7 +109,7 @@ impl Inventory {
 }
 
 /// Returns the `<link>` tags with the given `rel`.
-fn link_tags<'a>(tags: &'a [Tag<'a>], relation: &'a str) -> impl Iterator<Item = &'a Tag<'a>> {
+fn link_tags<'a>(tags: &'a [Element], relation: &'a str) -> impl Iterator<Item = &'a Element> {
     tags.iter().filter(move |tag| tag.name == "link" && tag.get("rel") == Some(relation))
 }
 
@@ -185,7 +184,7 @@ fn page(inventory: &Inventory, script: &str, read: &dyn Fn(&str) -> Result<Vec<u
     page += &format!("<style>{HIDE_HOSTED_ONLY}</style>\n");
     page += BODY_START;
     // As plain text, the notices can also be read in an editor. `static/single.js` offers them as a download.
-    page += &format!("<pre id=\"licences\" hidden>{}</pre>\n", html::escape(&text(licences::FILE_NAME)?));
+    page += &format!("<pre id=\"licences\" hidden>{}</pre>\n", html_escape::encode_text(&text(licences::FILE_NAME)?));
     // Content bundles keep their scheme, because a chunk may have the same file name.
     let key =
         |path: &str| format!("{}{}", if first_load::is_content(path) { CONTENT_SCHEME } else { "" }, file_name(path));
@@ -295,16 +294,17 @@ mod tests {
         assert_eq!((glue.as_str(), main_module.as_str()), ("assets/program-1/it.js", "assets/program-1/it_bg.wasm"));
         assert_eq!((blocking_scripts.len(), linked_sheets.len(), embedded.len()), (1, 2, 3));
         assert_eq!(lazy_sheets, ["assets/print-1.css".to_string()].into());
-        let error = Inventory::new("<p>", BTreeSet::new()).unwrap_err();
+        let error = Inventory::new("<p></p>", BTreeSet::new()).unwrap_err();
         assert!(error.to_string().contains("no boot script"), "{error}");
     }
 
     #[test]
     fn inlines_everything_and_has_no_external_references() {
         let page = page(&inventory(), "go();", &file).unwrap();
-        let tags = html::tags(&page);
-        let is_external =
-            |tag: &&Tag| ["href", "src"].iter().any(|name| tag.get(name).is_some_and(|url| !url.starts_with("data:")));
+        let tags = html::parse(&page).unwrap();
+        let is_external = |tag: &&Element| {
+            ["href", "src"].iter().any(|name| tag.get(name).is_some_and(|url| !url.starts_with("data:")))
+        };
         assert_eq!(tags.iter().find(is_external), None);
         let files: Vec<&str> = tags.iter().filter_map(|tag| tag.get("data-file")).collect();
         assert_eq!(
@@ -327,7 +327,7 @@ mod tests {
     #[test]
     fn the_csp_allows_only_the_hashed_scripts_and_styles() {
         let page = page(&inventory(), "go();", &file).unwrap();
-        let tags = html::tags(&page);
+        let tags = html::parse(&page).unwrap();
         let policy =
             tags.iter().find_map(|tag| tag.get("http-equiv").and(tag.get("content"))).expect("the page has a CSP");
         assert!(policy.starts_with("default-src 'none'; script-src 'wasm-unsafe-eval' 'sha256-"), "{policy}");
@@ -335,8 +335,10 @@ mod tests {
             !["'self'", "unsafe-inline", "http", "connect-src"].iter().any(|word| policy.contains(word)),
             "{policy}"
         );
-        for tag in tags.iter().filter(|tag| ["script", "style"].contains(&tag.name) && tag.get("type").is_none()) {
-            assert!(policy.contains(&csp_hash(tag.body)), "<{}> on line {}", tag.name, tag.line);
+        for tag in
+            tags.iter().filter(|tag| ["script", "style"].contains(&tag.name.as_str()) && tag.get("type").is_none())
+        {
+            assert!(policy.contains(&csp_hash(&tag.text)), "<{}> on line {}", tag.name, tag.line);
         }
         // `printf 'go();' | openssl dgst -sha256 -binary | base64`
         assert_eq!(csp_hash("go();"), "sha256-bYOqbsii8BMz1hC57p5sZG4K4cMuk6QQDiwupM2aRMM=");

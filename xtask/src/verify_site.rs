@@ -1,15 +1,11 @@
-//! Verifies a built site: every page obeys the Content Security Policy (CSP) and has no broken links.
+//! Verifies a built site: every page is well-formed, obeys the Content Security Policy (CSP) and has no broken links.
 //!
 //! Without this check, visitors would be the first to notice a bad template. Browsers block inline scripts and styles
 //! silently, and a URL that works at the root of a host can break in a subdirectory.
 
-use crate::{
-    files,
-    html::{self, Tag},
-    references::resolve,
-    single_file,
-};
+use crate::{files, references::resolve, single_file};
 use anyhow::{Result, bail};
+use faultline_strict_html::{self as html, Element};
 use std::path::Path;
 
 /// Pages that are served for any URL, and so cannot use URLs relative to their own location.
@@ -43,15 +39,18 @@ pub fn verify(site: &Path, base_path: &str, omitted: &[&str]) -> Result<()> {
 
 /// Returns one page's errors with their line numbers.
 fn page_errors(page: &str, text: &str, base_path: &str, exists: &dyn Fn(&str) -> bool) -> Vec<(usize, String)> {
-    let tags = html::tags(text);
-    let is_csp = |tag: &Tag| tag.get("http-equiv") == Some("Content-Security-Policy");
+    let tags = match html::parse(text) {
+        Ok(tags) => tags,
+        Err(error) => return vec![(1, format!("malformed HTML: {error}"))],
+    };
+    let is_csp = |tag: &Element| tag.get("http-equiv") == Some("Content-Security-Policy");
     let mut errors = Vec::new();
     if !tags.iter().any(is_csp) {
         errors.push((1, "missing Content-Security-Policy: copy it from the template".to_string()));
     }
     for tag in &tags {
         let new_errors = csp_violations(tag).into_iter().chain(url_attributes(tag).filter_map(|(attribute, url)| {
-            let error = url_error(page, url, tag.name, base_path, exists)?;
+            let error = url_error(page, url, &tag.name, base_path, exists)?;
             Some(format!("{attribute}=\"{url}\" {error}"))
         }));
         errors.extend(new_errors.map(|error| (tag.line, error)));
@@ -60,10 +59,10 @@ fn page_errors(page: &str, text: &str, base_path: &str, exists: &dyn Fn(&str) ->
 }
 
 /// Reports the inline scripts and styles that the CSP would block.
-fn csp_violations(tag: &Tag) -> Vec<String> {
+fn csp_violations(tag: &Element) -> Vec<String> {
     let mut errors = Vec::new();
     let is_data = matches!(tag.get("type"), Some("application/json" | "application/ld+json"));
-    if tag.name == "script" && !is_data && (tag.get("src").is_none() || !tag.body.trim().is_empty()) {
+    if tag.name == "script" && !is_data && (tag.get("src").is_none() || !tag.text.trim().is_empty()) {
         errors.push("the CSP blocks this inline script: move it to a file in static/".to_string());
     }
     if tag.name == "style" {
@@ -80,11 +79,12 @@ fn csp_violations(tag: &Tag) -> Vec<String> {
 }
 
 /// Returns the names and values of a tag's URL attributes.
-fn url_attributes<'a>(tag: &'a Tag) -> impl Iterator<Item = (&'a str, &'a str)> {
+fn url_attributes(tag: &Element) -> impl Iterator<Item = (&str, &str)> {
     const ATTRIBUTES: &[&str] = &["href", "src", "data-js", "data-wasm", "poster", "xlink:href"];
     // An alternate link (oEmbed discovery) is for other sites. The page never fetches it.
     let is_metadata = tag.name == "link" && tag.get("rel") == Some("alternate");
-    tag.attributes.iter().copied().filter(move |(name, _)| ATTRIBUTES.contains(name) && !is_metadata)
+    let attributes = tag.attributes.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    attributes.filter(move |(name, _)| ATTRIBUTES.contains(name) && !is_metadata)
 }
 
 /// Describes what is wrong with a URL, if anything.
@@ -134,37 +134,46 @@ mod tests {
     }
 
     #[test]
+    fn rejects_malformed_html() {
+        check("index.html", "<p>", &["<p> is never closed"]);
+    }
+
+    #[test]
     fn rejects_inline_scripts_and_styles() {
         check("index.html", "<script>go()</script>", &["inline script"]);
         check("index.html", "<script src=\"assets/app-1.css\">go()</script>", &["inline script"]);
         check("index.html", "<script type=\"application/json\">{}</script>", &[]);
         check("index.html", "<style>p{}</style>", &["inline style sheet"]);
-        check("index.html", "<p style=\"color:red\">", &["style attribute on <p>"]);
-        check("index.html", "<p onclick=\"go()\">", &["onclick on <p>"]);
+        check("index.html", "<p style=\"color:red\"></p>", &["style attribute on <p>"]);
+        check("index.html", "<p onclick=\"go()\"></p>", &["onclick on <p>"]);
     }
 
     #[test]
     fn rejects_a_page_without_a_csp() {
-        let errors = page_errors("index.html", "\n<p>", "/", &|_| true);
+        let errors = page_errors("index.html", "\n<p></p>", "/", &|_| true);
         assert_eq!(errors.len(), 1);
         assert!(errors[0].1.contains("Content-Security-Policy"));
     }
 
     #[test]
     fn urls_must_resolve_to_a_file() {
-        check("cards/index.html", "<a href=\"../\"><a href=\"mixed/?x=1#y\"><a href=\"#here\"><a href=\"?q=/x\">", &[]);
+        check(
+            "cards/index.html",
+            "<a href=\"../\"></a><a href=\"mixed/?x=1#y\"></a><a href=\"#here\"></a><a href=\"?q=/x\"></a>",
+            &[],
+        );
         check("cards/index.html", "<link href=\"../assets/app-1.css\">", &[]);
         check("cards/index.html", "<link href=\"./assets/app-1.css\">", &["no cards/assets/app-1.css"]);
-        check("cards/index.html", "<a href=\"mixed\">", &["needs a trailing slash"]);
-        check("index.html", "<a href=\"../other/\">", &["leads above the site's root"]);
-        check("index.html", "<a href=\"/cards/\">", &["is absolute"]);
-        check("index.html", "<script data-wasm=\"./a.wasm\" src=\"assets/app-1.css\">", &["no a.wasm"]);
+        check("cards/index.html", "<a href=\"mixed\"></a>", &["needs a trailing slash"]);
+        check("index.html", "<a href=\"../other/\"></a>", &["leads above the site's root"]);
+        check("index.html", "<a href=\"/cards/\"></a>", &["is absolute"]);
+        check("index.html", "<script data-wasm=\"./a.wasm\" src=\"assets/app-1.css\"></script>", &["no a.wasm"]);
     }
 
     #[test]
     fn only_fallback_pages_use_absolute_urls_under_the_base_path() {
-        check("404.html", "<a href=\"/base/cards/\">", &[]);
-        check("404.html", "<a href=\"/cards/\">", &["base path /base/"]);
+        check("404.html", "<a href=\"/base/cards/\"></a>", &[]);
+        check("404.html", "<a href=\"/cards/\"></a>", &["base path /base/"]);
         check("404.html", "<script src=\"./../../assets/app-1.css\"></script>", &[]);
         check("404.html", "<script src=\"./../lost.js\"></script>", &["no lost.js"]);
     }
@@ -181,9 +190,9 @@ mod tests {
 
     #[test]
     fn external_urls_may_be_linked_but_not_loaded() {
-        check("index.html", "<a href=\"https://example.org/\"><img src=\"data:image/png;base64,\">", &[]);
-        check("index.html", "<script src=\"https://example.org/x.js\">", &["is external"]);
+        check("index.html", "<a href=\"https://example.org/\"></a><img src=\"data:image/png;base64,\">", &[]);
+        check("index.html", "<script src=\"https://example.org/x.js\"></script>", &["is external"]);
         check("index.html", "<img src=\"//example.org/x.png\">", &["is external"]);
-        check("index.html", "<a href=\"javascript:go()\">", &["is external"]);
+        check("index.html", "<a href=\"javascript:go()\"></a>", &["is external"]);
     }
 }

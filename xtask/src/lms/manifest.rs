@@ -12,7 +12,7 @@ use super::{
     listing::Subject,
     package::{Item, Package},
 };
-use crate::html::escape;
+use html_escape::encode_double_quoted_attribute as escape;
 use std::{collections::BTreeSet, fmt::Write as _};
 
 /// The percentage of correct cards needed to pass a topic.

@@ -25,7 +25,7 @@ mod zip;
 use crate::{
     files::{self, file_name},
     first_load::{self, Scope},
-    html, licences,
+    licences,
     shell::progress,
     sizes::kilobytes,
 };
@@ -203,7 +203,7 @@ impl Packager<'_> {
         let page = self
             .template
             .replace("%CONNECT%", standard.connect_src())
-            .replace("%TITLE%", &html::escape(item.title))
+            .replace("%TITLE%", &html_escape::encode_text(item.title))
             .replace("%DATA%", &launch_data(standard, item));
         ensure!(!page.contains('%'), "{LAUNCH_TEMPLATE} has an unfilled placeholder");
         Ok(page)

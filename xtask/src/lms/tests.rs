@@ -1,7 +1,7 @@
 //! Builds the LMS packages of a small site, and checks their contents, manifests and reproducibility.
 
 use super::*;
-use crate::{files::TempDir, html};
+use crate::files::TempDir;
 use ::zip::ZipArchive;
 use std::{
     collections::BTreeMap,
@@ -229,7 +229,7 @@ fn launch_pages_obey_the_csp_and_load_only_packaged_files() {
     for (name, bytes) in packages() {
         let entries = entries(&bytes);
         for (path, page) in entries.iter().filter(|(path, _)| path.ends_with(".html") && !path.contains('/')) {
-            let tags = html::tags(page);
+            let tags = faultline_strict_html::parse(page).expect("well-formed HTML");
             let policy = tags.iter().find_map(|tag| tag.get("http-equiv").and(tag.get("content"))).expect("a policy");
             assert!(policy.starts_with("default-src 'none'; script-src 'self';"), "{policy}");
             assert_eq!(policy.contains("connect-src 'none'"), !name.contains("cmi5"), "{name}: {policy}");
@@ -237,7 +237,7 @@ fn launch_pages_obey_the_csp_and_load_only_packaged_files() {
                 let target = tag.get("src").or_else(|| tag.get("href").filter(|_| tag.name == "link"));
                 assert!(target.is_none_or(|target| entries.contains_key(target)), "{path}: {target:?}");
                 let is_data = tag.get("type") == Some("application/json");
-                assert!(tag.name != "script" || is_data || tag.body.is_empty(), "{path}: an inline script");
+                assert!(tag.name != "script" || is_data || tag.text.is_empty(), "{path}: an inline script");
                 assert!(tag.attributes.iter().all(|(name, _)| *name != "style" && !name.starts_with("on")), "{path}");
             }
         }

@@ -1,16 +1,18 @@
-//! A strict HTML and SVG parser for tests: every element must be closed, and every attribute quoted and unique.
+//! A strict HTML and SVG parser: every element must be closed, and every attribute quoted and unique.
 //!
 //! It deliberately rejects markup that a browser would repair silently. It does not support namespaces, or character
 //! references other than those that the renderer writes.
 
 /// An element. Elements are stored in document order.
-#[derive(Debug)]
+#[derive(Debug, PartialEq)]
 pub struct Element {
+    /// The 1-based line of the start tag.
+    pub line: usize,
     pub name: String,
     pub attributes: Vec<(String, String)>,
     /// The index of the parent element.
     pub parent: Option<usize>,
-    /// The text content, including that of descendants.
+    /// The text content, including that of descendants other than scripts and style sheets.
     pub text: String,
 }
 
@@ -56,10 +58,11 @@ const VOID: &[&str] = &["area", "base", "br", "col", "embed", "hr", "img", "inpu
 /// # Errors
 /// Returns the first error, with the source text at that point.
 pub fn parse(source: &str) -> Result<Vec<Element>, String> {
-    let mut parser = Parser { rest: source, elements: Vec::new(), open: Vec::new() };
+    let mut parser = Parser { rest: source, line: 1, elements: Vec::new(), open: Vec::new() };
     while !parser.rest.is_empty() {
         let at = parser.rest;
         parser.node().map_err(|error| format!("{error}, at: {}", at.chars().take(120).collect::<String>()))?;
+        parser.line += at[..at.len() - parser.rest.len()].matches('\n').count();
     }
     match parser.open.last() {
         Some(at) => Err(format!("{} is never closed", parser.elements[*at].tag())),
@@ -69,6 +72,8 @@ pub fn parse(source: &str) -> Result<Vec<Element>, String> {
 
 struct Parser<'a> {
     rest: &'a str,
+    /// The line on which the current node starts.
+    line: usize,
     elements: Vec<Element>,
     /// The stack of open elements, outermost first.
     open: Vec<usize>,
@@ -76,7 +81,9 @@ struct Parser<'a> {
 
 impl<'a> Parser<'a> {
     fn node(&mut self) -> Result<(), String> {
-        if let Some(text) = self.rest.strip_prefix("<!") {
+        if let Some(text) = self.rest.strip_prefix("<!--") {
+            (_, self.rest) = text.split_once("-->").ok_or("a comment does not end")?;
+        } else if let Some(text) = self.rest.strip_prefix("<!") {
             let (_, rest) = text.split_once('>').ok_or("a declaration does not end")?;
             self.rest = rest;
         } else if let Some(text) = self.rest.strip_prefix("</") {
@@ -123,12 +130,20 @@ impl<'a> Parser<'a> {
             attributes.push((key, value));
         }
         let is_void = VOID.contains(&name.as_str());
+        let text = if matches!(name.as_str(), "script" | "style") { self.raw_text(&name) } else { String::new() };
         let parent = self.open.last().copied();
-        self.elements.push(Element { name, attributes, parent, text: String::new() });
+        self.elements.push(Element { line: self.line, name, attributes, parent, text });
         if !is_void {
             self.open.push(self.elements.len() - 1);
         }
         Ok(())
+    }
+
+    /// Reads up to an element's end tag, without looking for markup.
+    fn raw_text(&mut self, name: &str) -> String {
+        let (text, rest) = self.rest.split_at(self.rest.find(&format!("</{name}")).unwrap_or(self.rest.len()));
+        self.rest = rest;
+        text.to_owned()
     }
 
     fn attribute(&mut self) -> Result<(String, String), String> {
@@ -190,4 +205,15 @@ fn malformed_markup_is_rejected() {
     check(r#"<p a="1" a="2"></p>"#, Some("`a` appears twice in one tag"));
     check(r#"<p a="<"></p>"#, Some("`a` contains a bare <"));
     check("<p>a & b</p>", Some("`& b` is a bare &"));
+    check("<a href=\"x", Some("`href` does not end"));
+    check("<!-- ", Some("a comment does not end"));
+    check("<script>x", Some("<script> is never closed"));
+    check("<", Some("expected a name"));
+}
+
+#[test]
+fn comments_and_scripts_contain_no_elements_but_count_as_lines() {
+    let elements = parse("<!-- <a>\n<b> --><script>a<b &&\nc</script><i\nid=\"x > y\"></i><br>").unwrap();
+    let actual: Vec<String> = elements.iter().map(|it| format!("{} {}{}", it.line, it.tag(), it.text)).collect();
+    assert_eq!(actual, ["2 <script>a<b &&\nc", "3 <i id=\"x > y\">", "4 <br>"]);
 }

@@ -4,7 +4,8 @@
 //! total cost is the weighted sum over all chunks. Finding the minimum is a clustering problem, so two heuristics take
 //! turns: [`merge_greedily`] joins whole groups, and [`move_modules`] corrects it one module at a time.
 
-use std::array::from_fn;
+use fixedbitset::{Block, FixedBitSet};
+use std::{array::from_fn, mem};
 
 /// The cost of one more file, in uncompressed bytes: its request, and the compression that is lost by packing it apart.
 const REQUEST_COST: u64 = 5_500;
@@ -12,10 +13,10 @@ const REQUEST_COST: u64 = 5_500;
 const PASSES: usize = 3;
 
 /// A bit set of chunks, indexed by their position in the list of names.
-pub type ChunkSet = u128;
+pub type ChunkSet = FixedBitSet;
 
 /// One of the splitter's modules.
-#[derive(Debug, Clone, Copy, PartialEq)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Module<'a> {
     pub name: &'a str,
     /// The chunks that need it.
@@ -36,15 +37,16 @@ pub struct ModuleGroup<'a> {
 
 impl<'a> ModuleGroup<'a> {
     fn new(modules: Vec<Module<'a>>) -> Self {
-        let chunks = modules.iter().fold(0, |chunks, module| chunks | module.chunks);
+        let mut chunks = ChunkSet::new();
+        modules.iter().for_each(|module| chunks |= &module.chunks);
         ModuleGroup { chunks, bytes: modules.iter().map(|module| module.bytes).sum(), modules }
     }
 }
 
-/// The chunks' weights.
+/// The chunks' weights, which are all positive.
 pub struct Weights {
-    /// The weight of a set is needed millions of times, so each byte of the bit set has a lookup table.
-    tables: [[u64; 256]; size_of::<ChunkSet>()],
+    /// The weight of a set is needed millions of times, so each byte of each block has a lookup table.
+    tables: Vec<[[u64; 256]; size_of::<Block>()]>,
     /// The weight of the offline cache, which requests every file.
     cache: u64,
 }
@@ -55,34 +57,41 @@ impl Weights {
             let weights = chunks.iter().skip(8 * byte).take(8).enumerate();
             weights.filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, weight)| weight).sum()
         };
-        Weights { tables: from_fn(|byte| from_fn(|bits| weight_of_byte(byte, bits))), cache }
+        let first_bytes = (0..chunks.len().div_ceil(8)).step_by(size_of::<Block>());
+        let tables = first_bytes.map(|first| from_fn(|byte| from_fn(|bits| weight_of_byte(first + byte, bits))));
+        Weights { tables: tables.collect(), cache }
     }
 
-    /// Returns the cost of a file that `chunks` load. A file that none loads does not exist.
-    fn cost(&self, chunks: ChunkSet, bytes: u64) -> u64 {
-        let weight: u64 =
-            self.tables.iter().zip(chunks.to_le_bytes()).map(|(table, bits)| table[usize::from(bits)]).sum();
-        if chunks == 0 { 0 } else { weight * (REQUEST_COST + bytes) + self.cache * REQUEST_COST }
+    /// Returns the cost of a file that the union of `sets` loads. A file that no chunk loads does not exist.
+    fn cost<const N: usize>(&self, sets: [&ChunkSet; N], bytes: u64) -> u64 {
+        let mut weight = 0;
+        for (index, tables) in self.tables.iter().enumerate() {
+            let block = sets.iter().fold(0, |block, set| block | set.as_slice().get(index).unwrap_or(&0));
+            weight += (0..tables.len()).map(|byte| tables[byte][block >> (8 * byte) & 0xff]).sum::<u64>();
+        }
+        if weight == 0 { 0 } else { weight * (REQUEST_COST + bytes) + self.cache * REQUEST_COST }
     }
 }
 
 /// Groups the modules. Each group lists its modules in the order of their chunk sets, which keeps related code together.
 pub fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'a>> {
-    let mut groups = modules.iter().map(|module| ModuleGroup::new(vec![*module])).collect();
+    let mut groups = modules.iter().map(|module| ModuleGroup::new(vec![module.clone()])).collect();
     for _ in 0..PASSES {
         groups = merge_greedily(groups, weights);
         while move_modules(&mut groups, weights) {}
         groups.retain(|group| !group.modules.is_empty());
     }
-    groups.iter_mut().for_each(|group| group.modules.sort_by_key(|module| module.chunks));
+    for group in &mut groups {
+        group.modules.sort_by(|a, b| a.chunks.ones().rev().cmp(b.chunks.ones().rev()));
+    }
     groups
 }
 
 /// Merges the most profitable pair of groups until no merge saves more in requests than it costs in unneeded bytes.
 fn merge_greedily<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
     let gain = |a: &ModuleGroup, b: &ModuleGroup| {
-        let apart = weights.cost(a.chunks, a.bytes) + weights.cost(b.chunks, b.bytes);
-        apart.checked_sub(weights.cost(a.chunks | b.chunks, a.bytes + b.bytes)).filter(|gain| *gain > 0)
+        let apart = weights.cost([&a.chunks], a.bytes) + weights.cost([&b.chunks], b.bytes);
+        apart.checked_sub(weights.cost([&a.chunks, &b.chunks], a.bytes + b.bytes)).filter(|gain| *gain > 0)
     };
     let mut groups: Vec<Option<ModuleGroup>> = groups.into_iter().map(Some).collect();
     // The gain and index of a group's best partner among the groups before it.
@@ -121,15 +130,16 @@ fn move_modules(groups: &mut [ModuleGroup], weights: &Weights) -> bool {
     let mut has_moved = false;
     for from in 0..groups.len() {
         for module in groups[from].modules.clone() {
-            let others = groups[from].modules.iter().filter(|other| other.name != module.name);
-            groups[from] = ModuleGroup::new(others.copied().collect());
+            let mut others = mem::take(&mut groups[from].modules);
+            others.retain(|other| other.name != module.name);
+            groups[from] = ModuleGroup::new(others);
             let added_cost = |index: usize| {
-                let ModuleGroup { chunks, bytes, .. } = groups[index];
-                weights.cost(chunks | module.chunks, bytes + module.bytes) - weights.cost(chunks, bytes)
+                let ModuleGroup { chunks, bytes, .. } = &groups[index];
+                weights.cost([chunks, &module.chunks], bytes + module.bytes) - weights.cost([chunks], *bytes)
             };
             // On a tie the module stays, so that the moves come to an end.
             let into = (0..groups.len()).min_by_key(|index| (added_cost(*index), *index != from)).unwrap_or(from);
-            groups[into].chunks |= module.chunks;
+            groups[into].chunks |= &module.chunks;
             groups[into].bytes += module.bytes;
             groups[into].modules.push(module);
             has_moved |= into != from;
@@ -142,8 +152,8 @@ fn move_modules(groups: &mut [ModuleGroup], weights: &Weights) -> bool {
 mod tests {
     use super::*;
 
-    fn module(name: &str, chunks: ChunkSet, bytes: u64) -> Module<'_> {
-        Module { name, chunks, bytes }
+    fn module(name: &str, bits: Block, bytes: u64) -> Module<'_> {
+        Module { name, chunks: ChunkSet::with_capacity_and_blocks(3, [bits]), bytes }
     }
 
     fn names<'a>(groups: &[ModuleGroup<'a>]) -> Vec<Vec<&'a str>> {

@@ -56,9 +56,10 @@ pub fn merge(dir: &Path) -> Result<String> {
     let mut all_files = Vec::new();
     let mut merge_list = String::new();
     for (index, group) in groups.iter().enumerate() {
-        let users = || names.iter().enumerate().filter(|(bit, _)| group.chunks & 1 << bit != 0).map(|(_, name)| *name);
+        let users = || group.chunks.ones().map(|bit| names[bit]);
         // A file is named after a chunk if only that chunk and its dependants use it.
-        let owner = (0..names.len()).find(|bit| plan::with_dependants(1 << bit, &names) == group.chunks);
+        let owner =
+            group.chunks.ones().find(|bit| plan::with_dependants([*bit].into_iter().collect(), &names) == group.chunks);
         let prefix = if users().all(precache::is_deferred_chunk) { precache::DEFERRED_PREFIX } else { "shared_" };
         let file = owner.map_or_else(|| format!("{prefix}{index}.bin"), |bit| format!("{}.bin", names[bit]));
         let modules: Vec<&str> = group.modules.iter().map(|module| module.name).collect();

@@ -5,7 +5,7 @@
 
 use super::grouping::{self, ChunkSet, Module, ModuleGroup, Weights};
 use crate::{gzip, precache};
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use std::collections::BTreeMap;
 
 /// The default first-load target, in gzipped bytes. The planner can miss a target where chunks share much code, so the
@@ -56,8 +56,7 @@ pub fn plan(
     for line in module_list.lines() {
         let mut fields = line.split_whitespace();
         let Some(name) = fields.next() else { continue };
-        ensure!(names.len() < ChunkSet::BITS as usize, "the app has more than {} chunks", ChunkSet::BITS);
-        fields.for_each(|module| *chunks_by_module.entry(module).or_default() |= 1 << names.len());
+        fields.for_each(|module| chunks_by_module.entry(module).or_default().grow_and_insert(names.len()));
         names.push(name);
     }
     let contents: BTreeMap<&str, Vec<u8>> =
@@ -70,18 +69,21 @@ pub fn plan(
         let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
         gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100
     };
-    let precached =
-        (0..names.len()).filter(|bit| !precache::is_deferred_chunk(names[*bit])).fold(0, |set, bit| set | 1 << bit);
-    let groups = fit_to_allowances(&modules, &allowances, precached, compressed_size);
+    let precached = (0..names.len()).filter(|bit| !precache::is_deferred_chunk(names[*bit])).collect();
+    let groups = fit_to_allowances(&modules, &allowances, &precached, compressed_size);
     Ok((names, groups))
 }
 
 /// Adds the chunks that always load after one of `chunks`. For them, a module that is already loaded costs nothing.
 pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
+    // Sets of different lengths are never equal.
+    chunks.grow(names.len());
     for (suffix, earlier_suffix) in LOAD_ORDER {
         for (bit, lab) in names.iter().enumerate().filter_map(|(bit, name)| Some((bit, name.strip_suffix(suffix)?))) {
             let earlier = names.iter().position(|name| name.strip_prefix(lab) == Some(earlier_suffix));
-            chunks |= earlier.map_or(0, |earlier| (chunks >> earlier & 1) << bit);
+            if earlier.is_some_and(|earlier| chunks.contains(earlier)) {
+                chunks.insert(bit);
+            }
         }
     }
     chunks
@@ -104,10 +106,11 @@ fn allowance(name: &str, names: &[&str], main_size: u64) -> Option<u64> {
 fn fit_to_allowances<'a>(
     modules: &[Module<'a>],
     allowances: &[Option<u64>],
-    precached: ChunkSet,
+    precached: &ChunkSet,
     compressed_size: impl Fn(&ModuleGroup) -> u64,
 ) -> Vec<ModuleGroup<'a>> {
-    let (eager, deferred): (Vec<_>, Vec<_>) = modules.iter().partition(|module| module.chunks & precached != 0);
+    let (eager, deferred): (Vec<_>, Vec<_>) =
+        modules.iter().cloned().partition(|module| !module.chunks.is_disjoint(precached));
     let mut weights: Vec<u64> =
         allowances.iter().map(|allowance| allowance.map_or(NON_BLOCKING_WEIGHT, |_| MIN_WEIGHT)).collect();
     let mut best: Option<(u64, Vec<ModuleGroup>)> = None;
@@ -116,7 +119,7 @@ fn fit_to_allowances<'a>(
         let candidate = [grouping::group(&eager, &table), grouping::group(&deferred, &table)].concat();
         let sizes: Vec<u64> = candidate.iter().map(&compressed_size).collect();
         let bytes_loaded_by = |chunk: usize| -> u64 {
-            let loaded = candidate.iter().zip(&sizes).filter(|(group, _)| group.chunks >> chunk & 1 == 1);
+            let loaded = candidate.iter().zip(&sizes).filter(|(group, _)| group.chunks.contains(chunk));
             loaded.map(|(_, size)| size).sum()
         };
         let mut excess = 0;
@@ -143,20 +146,27 @@ fn fit_to_allowances<'a>(
 mod tests {
     use super::*;
 
+    fn set(bits: usize) -> ChunkSet {
+        ChunkSet::with_capacity_and_blocks(3, [bits])
+    }
+
     #[test]
     fn a_labs_lazy_chunks_depend_on_it_but_its_lesson_figure_does_not() {
         let names = ["cap", "cap_tabs", "cap_static", "cap_search", "raft_tabs"];
-        assert_eq!([0b1, 0b10, 0b100].map(|chunks| with_dependants(chunks, &names)), [0b1011, 0b1010, 0b100]);
+        assert_eq!(
+            [0b1, 0b10, 0b100].map(|bits| with_dependants(set(bits), &names).as_slice()[0]),
+            [0b1011, 0b1010, 0b100]
+        );
     }
 
     #[test]
     fn a_chunk_at_its_allowance_loads_no_unneeded_bytes() {
         let modules =
             [("a", 0b001, 400_000), ("b", 0b010, 50_000), ("c", 0b011, 1_000), ("d", 0b111, 2_500), ("e", 0b100, 900)]
-                .map(|(name, chunks, bytes)| Module { name, chunks, bytes });
+                .map(|(name, bits, bytes)| Module { name, chunks: set(bits), bytes });
         let allowances = [Some(403_500), Some(500_000), Some(500_000)];
-        let merged = fit_to_allowances(&modules, &allowances, ChunkSet::MAX, |group| group.bytes);
-        let loaded: u64 = merged.iter().filter(|group| group.chunks & 1 == 1).map(|group| group.bytes).sum();
+        let merged = fit_to_allowances(&modules, &allowances, &set(0b111), |group| group.bytes);
+        let loaded: u64 = merged.iter().filter(|group| group.chunks.contains(0)).map(|group| group.bytes).sum();
         assert_eq!(loaded, 403_500, "{merged:?}");
         assert!(merged.len() < modules.len(), "chunks with bytes to spare save requests: {merged:?}");
     }
@@ -165,6 +175,16 @@ mod tests {
     fn reads_each_modules_chunks_from_the_list() {
         let (names, groups) = plan("a x.wasm y.wasm\nb y.wasm\n", |_| Ok(vec![0; 1_000_000]), 0).unwrap();
         assert_eq!(names, ["a", "b"]);
-        assert_eq!(groups.iter().map(|group| group.chunks).collect::<Vec<_>>(), [0b01, 0b11]);
+        assert_eq!(groups.iter().map(|group| group.chunks.as_slice()[0]).collect::<Vec<_>>(), [0b01, 0b11]);
+    }
+
+    #[test]
+    fn the_number_of_chunks_is_not_limited() {
+        let list: String = (0..300).map(|chunk| format!("c{chunk} own{chunk} shared\n")).collect();
+        let (_, groups) = plan(&list, |_| Ok(vec![0; 20_000]), 0).unwrap();
+        for chunk in 0..300 {
+            let loaded = groups.iter().filter(|group| group.chunks.contains(chunk)).flat_map(|group| &group.modules);
+            assert_eq!(loaded.map(|module| module.name).collect::<Vec<_>>(), [&format!("own{chunk}"), "shared"]);
+        }
     }
 }

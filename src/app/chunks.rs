@@ -3,7 +3,7 @@
 //! Release builds split the wasm bundle at the functions marked with [`wasm_split`]. The main module holds the app
 //! shell and the code that all chunks share. Each lab and each group of pages is a chunk of its own, so adding a lab
 //! makes no other page heavier. A chunk exports the function that renders its pages. A lab's chunk holds only its
-//! visualisation and story; the rest is in further chunks (see `ui::lazy`).
+//! visualisation and story; the rest is in further chunks (see `ui::lazy`). `chunks/table.rs` lists the chunks.
 //!
 //! Without the `split` feature, the same code is one module and every chunk counts as loaded: natively, in tests, and
 //! under `cargo xtask serve` and `trunk serve`.
@@ -15,6 +15,8 @@
 //!
 //! [`wasm_split`]: https://docs.rs/wasm_split_helpers
 
+#[cfg(feature = "split")]
+use wasm_split_helpers::SplitLoaderError;
 use yew::Html;
 
 use crate::labs;
@@ -22,43 +24,76 @@ use crate::pages;
 use crate::platform::loader::PAGE_STYLES;
 use crate::platform::route::Route;
 
+/// Renders a page. Returns `None` if its text bundles are not loaded.
+type PageView = fn(&Route) -> Option<Html>;
+
 /// The render function that a chunk exports.
 #[derive(Clone, Copy)]
 enum EntryPoint {
-    /// Renders a page. Returns `None` if its text bundles are not loaded.
-    Pages(fn(&Route) -> Option<Html>),
+    Pages(PageView),
     /// Renders a lab's interactive view.
     Lab(fn() -> Html),
 }
 
-/// A lazily loaded chunk of the wasm bundle.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Chunk {
-    /// The home page and its demo run.
-    Home,
-    /// The gallery of labs and the course page.
-    Catalogue,
-    /// Topics, glossary, myths and search.
-    Reading,
-    /// Flashcards.
-    Studying,
-    /// Interview preparation, including its runs.
-    InterviewPrep,
-    /// The Quiz page and the progress page.
-    Progress,
-    /// Exams and numeric practice.
-    Assessment,
-    /// The capacity calculator.
-    CapacityCalculator,
-    /// User decks, including the import parsers.
-    UserDecks,
-    /// Pages for teachers.
-    Teaching,
-    /// The protocol editor and the player for recorded runs.
-    ProtocolEditor,
-    /// The lab with this id.
-    Lab(&'static str),
+/// Declares [`Chunk`] and the split point of each group of pages.
+macro_rules! chunk_table {
+    (
+        pages { $($(#[$doc:meta])* $variant:ident: $name:ident, $view:path, precached: $_page:literal;)* }
+        shared { $($shared:ident: $users:pat, precached: $_shared:literal;)* }
+    ) => {
+        /// A lazily loaded chunk of the wasm bundle.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub enum Chunk {
+            $($(#[$doc])* $variant,)*
+            /// The lab with this id.
+            Lab(&'static str),
+        }
+
+        impl Chunk {
+            /// Returns the chunk's `#[wasm_split]` name, which the build uses to find its files.
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Chunk::$variant => stringify!($name),)*
+                    Chunk::Lab(id) => id,
+                }
+            }
+
+            /// Returns the names of the shared chunks that this chunk's pages may load.
+            #[cfg(not(target_arch = "wasm32"))]
+            pub fn shared_chunks(self) -> impl Iterator<Item = &'static str> {
+                [$(matches!(self, $users).then_some(stringify!($shared))),*].into_iter().flatten()
+            }
+
+            #[cfg(not(feature = "split"))]
+            fn linked_code(self) -> Option<EntryPoint> {
+                Some(match self {
+                    $(Chunk::$variant => EntryPoint::Pages($view),)*
+                    Chunk::Lab(id) => EntryPoint::Lab(labs::descriptor(id)?.view),
+                })
+            }
+
+            #[cfg(feature = "split")]
+            async fn fetch_code(self) -> Result<EntryPoint, SplitLoaderError> {
+                // Boxed, so that this future does not embed the futures of all chunks.
+                let view: labs::ChunkFuture<PageView> = match self {
+                    $(Chunk::$variant => Box::pin($name()),)*
+                    Chunk::Lab(id) => return labs::fetch(id).await.map(EntryPoint::Lab),
+                };
+                view.await.map(EntryPoint::Pages)
+            }
+        }
+
+        $(
+            #[cfg(feature = "split")]
+            #[wasm_split_helpers::wasm_split($name, fallible)]
+            fn $name() -> Result<PageView, SplitLoaderError> {
+                Ok($view)
+            }
+        )*
+    };
 }
+
+include!("chunks/table.rs");
 
 impl Chunk {
     /// Returns the chunk that renders a route.
@@ -77,24 +112,6 @@ impl Chunk {
             Route::Home => Chunk::Home,
             Route::Labs | Route::Course => Chunk::Catalogue,
             Route::Topic(_) | Route::Glossary | Route::Myths | Route::Search | Route::NotFound(_) => Chunk::Reading,
-        }
-    }
-
-    /// Returns the chunk's `#[wasm_split]` name, which the build uses to find its files.
-    pub fn name(self) -> &'static str {
-        match self {
-            Chunk::Home => "opening",
-            Chunk::Catalogue => "catalogue",
-            Chunk::Reading => "reading",
-            Chunk::Studying => "studying",
-            Chunk::InterviewPrep => "tonight",
-            Chunk::Progress => "progress",
-            Chunk::Assessment => "examining",
-            Chunk::CapacityCalculator => "service",
-            Chunk::UserDecks => "own_decks",
-            Chunk::Teaching => "teaching",
-            Chunk::ProtocolEditor => "writing",
-            Chunk::Lab(id) => id,
         }
     }
 
@@ -137,20 +154,7 @@ mod registry {
     use super::*;
 
     pub fn entry_point(chunk: Chunk) -> Option<EntryPoint> {
-        Some(match chunk {
-            Chunk::Home => EntryPoint::Pages(pages::home_page),
-            Chunk::Catalogue => EntryPoint::Pages(pages::catalogue_page),
-            Chunk::Reading => EntryPoint::Pages(pages::reading_page),
-            Chunk::Studying => EntryPoint::Pages(pages::study_page),
-            Chunk::InterviewPrep => EntryPoint::Pages(pages::interview_prep_page),
-            Chunk::Progress => EntryPoint::Pages(pages::progress_page),
-            Chunk::Assessment => EntryPoint::Pages(pages::assessment_page),
-            Chunk::CapacityCalculator => EntryPoint::Pages(pages::capacity_calculator_page),
-            Chunk::UserDecks => EntryPoint::Pages(pages::user_decks_page),
-            Chunk::Teaching => EntryPoint::Pages(pages::teaching_page),
-            Chunk::ProtocolEditor => EntryPoint::Pages(pages::protocol_editor_page),
-            Chunk::Lab(id) => EntryPoint::Lab(labs::descriptor(id)?.view),
-        })
+        chunk.linked_code()
     }
 
     pub async fn fetch(_: Chunk) -> Result<(), String> {
@@ -163,13 +167,8 @@ mod registry {
 mod registry {
     use std::cell::RefCell;
 
-    use wasm_split_helpers::{SplitLoaderError, wasm_split};
-
     use super::*;
-    use crate::labs::ChunkFuture;
     use crate::platform::loader;
-
-    type View = fn(&Route) -> Option<Html>;
 
     thread_local! {
         static LOADED: RefCell<Vec<(Chunk, EntryPoint)>> = const { RefCell::new(Vec::new()) };
@@ -181,31 +180,12 @@ mod registry {
 
     pub async fn fetch(chunk: Chunk) -> Result<(), String> {
         let stylesheets: Vec<_> = chunk.stylesheets().into_iter().filter_map(loader::load_stylesheet).collect();
-        let entry = fetch_code(chunk).await.map_err(error_message)?;
+        let entry = chunk.fetch_code().await.map_err(error_message)?;
         for stylesheet in stylesheets {
             let _ = stylesheet.await;
         }
         register(chunk, entry);
         Ok(())
-    }
-
-    async fn fetch_code(chunk: Chunk) -> Result<EntryPoint, SplitLoaderError> {
-        // Boxed, so that this future does not embed the futures of all chunks.
-        let view: ChunkFuture<View> = match chunk {
-            Chunk::Home => Box::pin(opening()),
-            Chunk::Catalogue => Box::pin(catalogue()),
-            Chunk::Reading => Box::pin(reading()),
-            Chunk::Studying => Box::pin(studying()),
-            Chunk::InterviewPrep => Box::pin(tonight()),
-            Chunk::Progress => Box::pin(progress()),
-            Chunk::Assessment => Box::pin(examining()),
-            Chunk::CapacityCalculator => Box::pin(service()),
-            Chunk::UserDecks => Box::pin(own_decks()),
-            Chunk::Teaching => Box::pin(teaching()),
-            Chunk::ProtocolEditor => Box::pin(writing()),
-            Chunk::Lab(id) => return labs::fetch(id).await.map(EntryPoint::Lab),
-        };
-        view.await.map(EntryPoint::Pages)
     }
 
     fn register(chunk: Chunk, entry: EntryPoint) {
@@ -214,60 +194,5 @@ mod registry {
 
     fn error_message(_: SplitLoaderError) -> String {
         "a part of the program did not arrive".to_owned()
-    }
-
-    #[wasm_split(opening, fallible)]
-    fn opening() -> Result<View, SplitLoaderError> {
-        Ok(pages::home_page)
-    }
-
-    #[wasm_split(catalogue, fallible)]
-    fn catalogue() -> Result<View, SplitLoaderError> {
-        Ok(pages::catalogue_page)
-    }
-
-    #[wasm_split(reading, fallible)]
-    fn reading() -> Result<View, SplitLoaderError> {
-        Ok(pages::reading_page)
-    }
-
-    #[wasm_split(studying, fallible)]
-    fn studying() -> Result<View, SplitLoaderError> {
-        Ok(pages::study_page)
-    }
-
-    #[wasm_split(tonight, fallible)]
-    fn tonight() -> Result<View, SplitLoaderError> {
-        Ok(pages::interview_prep_page)
-    }
-
-    #[wasm_split(progress, fallible)]
-    fn progress() -> Result<View, SplitLoaderError> {
-        Ok(pages::progress_page)
-    }
-
-    #[wasm_split(examining, fallible)]
-    fn examining() -> Result<View, SplitLoaderError> {
-        Ok(pages::assessment_page)
-    }
-
-    #[wasm_split(service, fallible)]
-    fn service() -> Result<View, SplitLoaderError> {
-        Ok(pages::capacity_calculator_page)
-    }
-
-    #[wasm_split(own_decks, fallible)]
-    fn own_decks() -> Result<View, SplitLoaderError> {
-        Ok(pages::user_decks_page)
-    }
-
-    #[wasm_split(teaching, fallible)]
-    fn teaching() -> Result<View, SplitLoaderError> {
-        Ok(pages::teaching_page)
-    }
-
-    #[wasm_split(writing, fallible)]
-    fn writing() -> Result<View, SplitLoaderError> {
-        Ok(pages::protocol_editor_page)
     }
 }

@@ -6,6 +6,7 @@
 //! step    lab    labs/cap/              CAP
 //! step    cards  cards/cap/             Cards: CAP and consistency
 //! also    labs/quorum/
+//! chunk   studying
 //! words   concept-cap.bin
 //! card    eventual-which-value          marked
 //! ```
@@ -20,13 +21,16 @@
 //! ```
 //!
 //! Each line is a tab-separated record. This is all that xtask knows about the course content. `step` lines are the
-//! pages that the student goes through, and `also` lines are pages that the text links to. A card is either marked
-//! automatically (`marked`) or self-assessed (`told`).
+//! pages that the student goes through, and `also` lines are pages that the text links to. `chunk` lines name the
+//! code that those pages may load. A card is either marked automatically (`marked`) or self-assessed (`told`).
 //!
 //! Other topics that the text mentions are not included, since they have their own packages.
 
+use std::collections::BTreeSet;
+
 use faultline_script::challenges::{CHALLENGES, Challenge};
 
+use crate::app::chunks::Chunk;
 use crate::content::{self, CardKind, TextBundle, Topic};
 use crate::platform::route::Route;
 
@@ -39,6 +43,7 @@ fn challenge_course(challenge: &Challenge) -> String {
     let Challenge { name, title, question, .. } = challenge;
     [
         line(&["challenge", name, title, question]),
+        chunk_lines([&Route::ProtocolEditor]),
         line(&["step", "task", &Route::ProtocolEditor.path(), title]),
         line(&["card", name, "marked"]),
     ]
@@ -59,6 +64,7 @@ fn topic_course(topic: &'static Topic) -> String {
     for route in &linked {
         lines += &line(&["also", &route.path()]);
     }
+    lines += &chunk_lines(steps.iter().map(|(_, route)| route).chain(&linked));
     let is_included = |lab: &Route| labs_of_topic.contains(lab) || linked.contains(lab);
     let labs = content::LABS.iter().filter(|lab| is_included(&Route::Lab(lab)));
     // Each lab's exercises and embed options.
@@ -72,6 +78,13 @@ fn topic_course(topic: &'static Topic) -> String {
         lines += &line(&["card", &card.id, marking]);
     }
     lines
+}
+
+/// Lists the chunks of some pages, and the shared chunks that they may load.
+fn chunk_lines<'a>(routes: impl IntoIterator<Item = &'a Route>) -> String {
+    let chunks = routes.into_iter().map(Chunk::for_route);
+    let names: BTreeSet<&str> = chunks.flat_map(|chunk| chunk.shared_chunks().chain([chunk.name()])).collect();
+    names.into_iter().map(|name| line(&["chunk", name])).collect()
 }
 
 fn topic_bundles(topic: &'static Topic) -> [TextBundle; 3] {
@@ -125,10 +138,21 @@ mod tests {
     }
 
     #[test]
+    fn a_course_lists_the_chunks_of_its_pages() {
+        let cap = course("cap");
+        for chunk in ["reading", "cap", "quorum", "studying", "definition", "real_system"] {
+            assert!(cap.contains(&format!("chunk\t{chunk}\n")), "{chunk}");
+        }
+        assert!(!cap.contains("chunk\tteaching\n"), "{cap}");
+    }
+
+    #[test]
     fn each_challenge_is_a_course_with_a_unique_name() {
         for challenge in &CHALLENGES {
             assert!(content::topic(challenge.name).is_none(), "{}: a topic has the same id", challenge.name);
-            assert_eq!(challenge_course(challenge).lines().count(), 3);
+            let listed = challenge_course(challenge);
+            assert_eq!(listed.lines().count(), 5);
+            assert!(listed.contains("chunk\tdefinition\nchunk\twriting\n"), "{listed}");
         }
         assert!(listing().ends_with("step\ttask\twrite/\tRaft\ncard\traft\tmarked\n"));
     }

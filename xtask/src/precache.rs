@@ -6,7 +6,7 @@
 //!   style sheets and the web app manifest. The only page among them is the app shell, in which the app can
 //!   render any route.
 //! - `pages` are cached when first requested, and the hash shows whether a cached copy belongs to this build. They are
-//!   the prerendered pages and the rarely used chunks ([`is_deferred_chunk`]), which returning visitors also prefetch.
+//!   the prerendered pages and the rarely used chunks ([`table::is_deferred`]), which returning visitors also prefetch.
 //!
 //! Downloads (LMS packages, the single-file build), link previews and the embed script are never cached.
 //!
@@ -15,11 +15,12 @@
 
 use crate::{
     assets::short_hash,
+    chunks::table,
     files::{self, file_name},
     wasm,
 };
 use anyhow::{Result, ensure};
-use std::{collections::BTreeMap, fs, path::Path, sync::LazyLock};
+use std::{collections::BTreeMap, path::Path};
 
 const SERVICE_WORKER: &str = "sw.js";
 const APP_SHELL: &str = "shell.html";
@@ -28,28 +29,6 @@ const ICONS_DIR: &str = "icons/";
 /// Extensions of the cacheable files in `assets/`.
 const ASSET_EXTENSIONS: [&str; 7] = [".js", ".css", ".wasm", ".svg", ".bin", ".txt", ".woff2"];
 
-/// Name prefixes of the precached chunks: the main module, the students' pages, shared code, presenter mode and
-/// definitions. The others, such as the teachers' pages, custom decks and exams, are deferred.
-const PRECACHED_CHUNKS: [&str; 10] = [
-    "faultline_bg",
-    "opening",
-    "catalogue",
-    "reading",
-    "studying",
-    "tonight",
-    "progress",
-    "shared_",
-    "presenter",
-    "definition",
-];
-/// Each lab's id, and whether `content/labs.toml` marks it for precaching. The content build reports any errors in
-/// that file.
-static LABS: LazyLock<BTreeMap<String, bool>> = LazyLock::new(|| {
-    let labs_toml = fs::read_to_string(crate::root().join("content/labs.toml"));
-    labs_toml.ok().and_then(|text| parse_labs(&text)).unwrap_or_default()
-});
-/// Name suffixes of the chunks that are deferred in every lab: the counterexample search.
-const DEFERRED_SUFFIXES: [&str; 1] = ["_search"];
 /// Name prefixes of lazy-loaded scripts: the XLSX reader and the QR code generator.
 const DEFERRED_SCRIPTS: [&str; 4] = ["workbook-", "fflate-", "numfmt-", "qr-"];
 /// Name prefixes of the files that belong to one lab: its style sheet, story, exercises and embed options.
@@ -58,6 +37,8 @@ const LAB_FILE_PREFIXES: [&str; 4] = ["looks-", "story-", "lessons-", "lab-"];
 const THUMBNAIL_PREFIX: &str = "thumbnail-";
 /// The name prefix of a file that only deferred chunks share.
 pub const DEFERRED_PREFIX: &str = "later_";
+/// The name prefix of any other file that chunks share.
+pub const SHARED_PREFIX: &str = "shared_";
 
 /// Prepends the manifest to the service worker in `site`, or a null manifest unless `enabled` is set.
 ///
@@ -106,27 +87,19 @@ pub fn is_precached(path: &str) -> bool {
     is_cacheable(path) && (path == APP_SHELL || !is_page(path)) && !is_deferred
 }
 
-/// Returns whether a chunk is left out of the first visit's precache.
-pub fn is_deferred_chunk(name: &str) -> bool {
-    let labs = LABS.iter().filter(|(_, is_precached)| **is_precached).map(|(id, _)| id.as_str());
-    let mut precached = PRECACHED_CHUNKS.into_iter().chain(labs);
-    DEFERRED_SUFFIXES.iter().any(|suffix| name.ends_with(suffix)) || !precached.any(|prefix| name.starts_with(prefix))
+/// Returns whether the wasm bundle's file with this stem is left out of the first visit's precache.
+fn is_deferred_chunk(stem: &str) -> bool {
+    let is_main_module = file_name(wasm::PACKED_MAIN_MODULE).strip_suffix(".bin") == Some(stem);
+    !is_main_module && !stem.starts_with(SHARED_PREFIX) && table::is_deferred(stem)
 }
 
 /// Returns whether a file is of use only to a lab whose code is deferred.
 fn belongs_to_deferred_lab(name: &str) -> bool {
     let stem = name.split('.').next().unwrap_or_default();
-    LAB_FILE_PREFIXES.iter().filter_map(|prefix| stem.strip_prefix(prefix)).any(|id| LABS.get(id) == Some(&false))
-}
-
-fn parse_labs(labs_toml: &str) -> Option<BTreeMap<String, bool>> {
-    let document = toml::de::DeTable::parse(labs_toml).ok()?.into_inner();
-    let labs = document.get("lab")?.get_ref().as_array()?.iter().map(|lab| lab.get_ref());
-    labs.map(|lab| {
-        let is_precached = lab.get("is_kept_at_once").and_then(|flag| flag.get_ref().as_bool()) == Some(true);
-        Some((lab.get("id")?.get_ref().as_str()?.to_owned(), is_precached))
-    })
-    .collect()
+    LAB_FILE_PREFIXES
+        .iter()
+        .filter_map(|prefix| stem.strip_prefix(prefix))
+        .any(|id| table::is_lab(id) && table::is_deferred(id))
 }
 
 /// Formats the manifest. Its version is a hash of the other fields, so identical sites get identical service workers.
@@ -198,7 +171,7 @@ mod tests {
         {
             assert!(is_deferred_chunk(chunk), "{chunk}");
         }
-        for chunk in ["quorum", "quorum_tabs", "cap_static", "shared_3", "studying"] {
+        for chunk in ["quorum", "quorum_tabs", "cap_static", "shared_3", "faultline_bg", "studying"] {
             assert!(!is_deferred_chunk(chunk), "{chunk}");
         }
     }

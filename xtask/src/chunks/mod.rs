@@ -10,6 +10,7 @@
 mod grouping;
 mod pack;
 mod plan;
+pub mod table;
 
 use crate::{
     bundle_tools,
@@ -51,6 +52,7 @@ pub fn merge(dir: &Path) -> Result<String> {
     let mut packer = Packer::default();
     let main_size = pack_main_module(dir, &mut packer)?;
     let (names, groups) = plan::plan(&module_list, read_module, main_size)?;
+    table::check_owners(&names)?;
 
     let mut files_by_chunk: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
     let mut all_files = Vec::new();
@@ -60,7 +62,7 @@ pub fn merge(dir: &Path) -> Result<String> {
         // A file is named after a chunk if only that chunk and its dependants use it.
         let owner =
             group.chunks.ones().find(|bit| plan::with_dependants([*bit].into_iter().collect(), &names) == group.chunks);
-        let prefix = if users().all(precache::is_deferred_chunk) { precache::DEFERRED_PREFIX } else { "shared_" };
+        let prefix = if users().all(table::is_deferred) { precache::DEFERRED_PREFIX } else { precache::SHARED_PREFIX };
         let file = owner.map_or_else(|| format!("{prefix}{index}.bin"), |bit| format!("{}.bin", names[bit]));
         let modules: Vec<&str> = group.modules.iter().map(|module| module.name).collect();
         writeln!(merge_list, "{file} {}", modules.join(" "))?;

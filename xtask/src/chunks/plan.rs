@@ -4,7 +4,8 @@
 //! rounds, so that pages stay near their first-load targets.
 
 use super::grouping::{self, ChunkSet, Module, ModuleGroup, Weights};
-use crate::{gzip, precache};
+use super::table;
+use crate::gzip;
 use anyhow::Result;
 use std::collections::BTreeMap;
 
@@ -14,7 +15,8 @@ use std::collections::BTreeMap;
 const DEFAULT_TARGET: u64 = 310_000;
 /// The target for labs and lessons.
 const LAB_TARGET: u64 = 290_000;
-/// Other targets, by chunk: lower for the pages that most visitors open first, and higher for the largest lab.
+/// Other targets, by chunk: lower for the pages that most visitors open first, and higher for the largest lab. A new
+/// lab needs no entry.
 const CHUNK_TARGETS: [(&str, u64); 7] = [
     ("opening", 220_000),
     ("availability", 225_000),
@@ -64,12 +66,12 @@ pub fn plan(
     let module =
         |(name, chunks)| Module { name, chunks: with_dependants(chunks, &names), bytes: contents[name].len() as u64 };
     let modules: Vec<Module> = chunks_by_module.into_iter().map(module).collect();
-    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, &names, main_size)).collect();
+    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
     let compressed_size = |group: &ModuleGroup| {
         let modules: Vec<&[u8]> = group.modules.iter().map(|module| &contents[module.name][..]).collect();
         gzip::estimate_size(&modules.concat()) * MERGED_SIZE_PERCENT / 100
     };
-    let precached = (0..names.len()).filter(|bit| !precache::is_deferred_chunk(names[*bit])).collect();
+    let precached = (0..names.len()).filter(|bit| !table::is_deferred(names[*bit])).collect();
     let groups = fit_to_allowances(&modules, &allowances, &precached, compressed_size);
     Ok((names, groups))
 }
@@ -90,10 +92,9 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
 }
 
 /// Returns how many gzipped bytes a chunk may load within its pages' target, or `None` if it blocks no first load.
-fn allowance(name: &str, names: &[&str], main_size: u64) -> Option<u64> {
-    let is_lab = names.contains(&format!("{name}_static").as_str());
-    let is_non_blocking = names.iter().any(|other| name.strip_prefix(other).is_some_and(|rest| rest.starts_with('_')));
-    let default = if is_lab || name == "reading" { LAB_TARGET } else { DEFAULT_TARGET };
+fn allowance(name: &str, main_size: u64) -> Option<u64> {
+    let is_non_blocking = table::owner(name).is_some_and(|owner| owner != name);
+    let default = if table::is_lab(name) || name == "reading" { LAB_TARGET } else { DEFAULT_TARGET };
     let target = CHUNK_TARGETS.iter().find(|(chunk, _)| *chunk == name).map_or(default, |(_, bytes)| *bytes);
     let content = CONTENT_SIZES.iter().find(|(chunk, _)| *chunk == name).map_or(0, |(_, bytes)| *bytes);
     (!is_non_blocking).then(|| (target - PAGE_OVERHEAD - content).saturating_sub(main_size).max(1))

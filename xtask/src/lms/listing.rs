@@ -28,6 +28,8 @@ pub struct Course {
     pub linked_pages: Vec<String>,
     /// The file names of the content bundles that its pages fetch.
     pub content_bundles: Vec<String>,
+    /// The chunks that its pages load. Each stands for all chunks that it [owns](crate::chunks::table).
+    pub chunks: Vec<String>,
     /// The cards, in order. A challenge counts as a single card.
     pub cards: Vec<Card>,
 }
@@ -75,6 +77,7 @@ pub fn parse(text: &str) -> Result<Vec<Course>> {
                 course.steps.push(Step { kind, path, title });
             }
             (["also", path], Some(course)) => course.linked_pages.push((*path).to_owned()),
+            (["chunk", name], Some(course)) => course.chunks.push((*name).to_owned()),
             (["words", name], Some(course)) => course.content_bundles.push((*name).to_owned()),
             (["card", id, grading], Some(course)) => {
                 course.cards.push(Card { id: (*id).to_owned(), is_auto_graded: *grading == "marked" });
@@ -89,7 +92,7 @@ pub fn parse(text: &str) -> Result<Vec<Course>> {
 impl Course {
     fn new(subject: Subject, id: &str, title: &str, question: &str) -> Course {
         let [id, title, question] = [id, title, question].map(str::to_owned);
-        let (steps, linked_pages, content_bundles, cards) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        Course { subject, id, title, question, steps, linked_pages, content_bundles, cards }
+        let (steps, linked_pages, content_bundles, chunks, cards) = Default::default();
+        Course { subject, id, title, question, steps, linked_pages, content_bundles, chunks, cards }
     }
 }

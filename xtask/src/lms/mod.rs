@@ -23,6 +23,7 @@ mod package;
 mod zip;
 
 use crate::{
+    chunks,
     files::{self, file_name},
     first_load::{self, Scope},
     licences,
@@ -32,23 +33,17 @@ use crate::{
 use anyhow::{Context, Result, ensure};
 use listing::Course;
 use package::{Item, Package};
-use std::{collections::BTreeSet, fmt::Write as _, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt::Write as _,
+    path::Path,
+};
 use zip::ZipPool;
 
 /// The output directory, relative to the site's root.
 pub const PACKAGES_DIR: &str = "packages";
 /// The route of the protocol editor.
 const EDITOR_ROUTE: &str = "write/";
-/// The chunks that pages load on demand, apart from each lab's own, as route prefix and chunk name prefix: glossary
-/// popups, card pictures, the readers for imported keys and the recordings of real systems.
-const LAZY_CHUNKS: [(&str, &str); 6] = [
-    ("", "definition"),
-    ("cards/", "studying_"),
-    ("labs/placement/", "files"),
-    ("labs/single_leader/", "real_system"),
-    ("labs/raft/", "real_system"),
-    ("labs/cap/", "real_system"),
-];
 /// The player's HTML template.
 const LAUNCH_TEMPLATE: &str = "course.html";
 /// The directory of the player's other files within a package.
@@ -121,6 +116,8 @@ struct Packager<'a> {
     template: String,
     /// The paths of the files that every package contains: the player's other files and the licence notices.
     common_files: Vec<String>,
+    /// The results of [`Packager::site_files`], since each course is in several packages.
+    files_by_course: BTreeMap<String, BTreeSet<String>>,
     pool: ZipPool,
 }
 
@@ -135,7 +132,7 @@ impl Packager<'_> {
             pool.add(&path, &files::read(&player.join(&name))?)?;
             paths.push(path);
         }
-        Ok(Packager { site, chunk_list, template, common_files: paths, pool })
+        Ok(Packager { site, chunk_list, template, common_files: paths, files_by_course: BTreeMap::new(), pool })
     }
 
     /// Builds a package's zip archive.
@@ -155,10 +152,12 @@ impl Packager<'_> {
 
     /// Adds the site files that a course needs to the pool. Returns their paths within a package.
     fn site_files(&mut self, course: &Course) -> Result<BTreeSet<String>> {
-        let mut paths = BTreeSet::new();
+        if let Some(paths) = self.files_by_course.get(&course.id) {
+            return Ok(paths.clone());
+        }
+        let mut paths = self.chunk_files(course);
         for page in course.pages() {
             paths.extend(first_load::reachable_files(self.site, &format!("{page}index.html"), Scope::IncludingLazy)?);
-            paths.extend(self.lazy_chunk_files(page).map(str::to_owned));
             if page == EDITOR_ROUTE {
                 // The app starts the script worker at run time, so no page refers to it.
                 let is_script_worker = |path: &String| path.contains(&format!("/{}", crate::wasm::SCRIPT_WORKER_DIR));
@@ -186,16 +185,16 @@ impl Packager<'_> {
             self.pool.add(&path, &bytes)?;
             package_paths.insert(path);
         }
+        self.files_by_course.insert(course.id.clone(), package_paths.clone());
         Ok(package_paths)
     }
 
-    /// Returns the files of the chunks that a page loads on demand, such as a lab's tabs. No page refers to them.
-    fn lazy_chunk_files(&self, page: &str) -> impl Iterator<Item = &str> {
-        let of_lab = page.strip_prefix("labs/").map(|lab| format!("{}_", lab.trim_end_matches('/')));
-        let others = LAZY_CHUNKS.iter().filter(|(route, _)| page.starts_with(route));
-        let prefixes: Vec<String> = others.map(|(_, chunk)| (*chunk).to_owned()).chain(of_lab).collect();
-        let chunks = self.chunk_list.lines().filter(move |line| prefixes.iter().any(|prefix| line.starts_with(prefix)));
-        chunks.flat_map(|line| line.split_whitespace().skip(1))
+    /// Returns the files of a course's chunks, including lazy views such as a lab's tabs, which no page refers to.
+    fn chunk_files(&self, course: &Course) -> BTreeSet<String> {
+        let is_needed = |chunk: &str| course.chunks.iter().any(|owner| chunks::table::owner(chunk) == Some(owner));
+        let lines = self.chunk_list.lines().filter_map(|line| line.split_once(' '));
+        let needed = lines.filter(|(chunk, _)| is_needed(chunk));
+        needed.flat_map(|(_, files)| files.split_whitespace().map(str::to_owned)).collect()
     }
 
     /// Renders the page that the LMS opens for an item.

@@ -12,8 +12,9 @@ use std::{
 const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n\
     step\tread\ttopics/cap/\tCAP\nstep\tlab\tlabs/cap/\tCAP lab\nstep\tcards\tcards/cap/\tCards: 100 %\n\
     also\tglossary/\nwords\tcards-cap.bin\ncard\twhat-is-c\tmarked\ncard\twhat-is-a\ttold\n\
+    chunk\tcap\nchunk\tstudying\nchunk\tdefinition\n\
     topic\ttraffic\tTraffic\tWho answers?\nstep\tread\ttopics/traffic/\tTraffic\nwords\tcards-traffic.bin\n\
-    card\tproxy\ttold\n";
+    chunk\tdefinition\ncard\tproxy\ttold\n";
 
 const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_tabs assets/shared.bin assets/cap_tabs.bin\n\
                      cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_tabs assets/q.bin\n\
@@ -40,6 +41,7 @@ fn site() -> TempDir {
         ("assets/lab.css", "p{}".to_owned()),
         ("assets/boot.js", "if (isAsked) import(\"./print.js\");".to_owned()),
         ("assets/print.js", "new URL(\"./lab.css\", here)".to_owned()),
+        ("assets/cap.bin", "lab".to_owned()),
         ("assets/cap_tabs.bin", "tabs".to_owned()),
         ("assets/cap_more.bin", "more".to_owned()),
         ("assets/cap_static.bin", "static view".to_owned()),
@@ -116,6 +118,7 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
         "site/assets/a.css",
         "site/assets/b.svg",
         "site/assets/boot.js",
+        "site/assets/cap.bin",
         "site/assets/cap_more.bin",
         "site/assets/cap_static.bin",
         "site/assets/cap_tabs.bin",

@@ -1,0 +1,41 @@
+// The chunk table. `chunks.rs` and `xtask/src/chunks/table.rs` each define `chunk_table!` and include this file.
+//
+// Labs need no row, because `content/labs.toml` lists them. Nor does a lazy view whose chunk is named after its owner,
+// such as `quorum_tabs` or `studying_player`: it is precached and packaged with that owner.
+//
+// The service worker fetches a `precached` chunk on the first visit, and the others on the second.
+
+chunk_table! {
+    // Variant: chunk name, render function.
+    pages {
+        /// The home page and its demo run.
+        Home: opening, pages::home_page, precached: true;
+        /// The gallery of labs and the course page.
+        Catalogue: catalogue, pages::catalogue_page, precached: true;
+        /// Topics, glossary, myths and search.
+        Reading: reading, pages::reading_page, precached: true;
+        /// Flashcards.
+        Studying: studying, pages::study_page, precached: true;
+        /// Interview preparation, including its runs.
+        InterviewPrep: tonight, pages::interview_prep_page, precached: true;
+        /// The Quiz page and the progress page.
+        Progress: progress, pages::progress_page, precached: true;
+        /// Exams and numeric practice.
+        Assessment: examining, pages::assessment_page, precached: false;
+        /// The capacity calculator.
+        CapacityCalculator: service, pages::capacity_calculator_page, precached: false;
+        /// User decks, including the import parsers.
+        UserDecks: own_decks, pages::user_decks_page, precached: false;
+        /// Pages for teachers.
+        Teaching: teaching, pages::teaching_page, precached: false;
+        /// The protocol editor and the player for recorded runs.
+        ProtocolEditor: writing, pages::protocol_editor_page, precached: false;
+    }
+    // Lazy views without an owner: chunk name, and the page chunks that may load it.
+    shared {
+        definition: _, precached: true;
+        presenter: Chunk::Lab(_), precached: true;
+        real_system: Chunk::Lab(_), precached: false;
+        files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Teaching, precached: false;
+    }
+}
